@@ -52,7 +52,7 @@ export default defineConfig({
     viewport: { width: 1280, height: 800 },
     // The service worker would download the whole site for every test.
     serviceWorkers: 'block',
-    // Recording takes a quarter of the time. Enable it with `RAFTARIUM_TRACE=1`.
+    // Tracing takes a quarter of the run time, so it's off unless you set `RAFTARIUM_TRACE=1`.
     trace: process.env.RAFTARIUM_TRACE ? 'retain-on-failure' : 'off',
     launchOptions: { executablePath, args: JSON.parse(args) },
   },

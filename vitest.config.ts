@@ -24,18 +24,18 @@ export default defineConfig(({ mode }) => {
     test: {
       update: mode === 'golden',
       setupFiles: ['src/testing/setup.ts'],
-      // Other style sheets are empty in tests. Figures and drawings read these.
+      // Vitest replaces CSS with empty strings by default, but figures and drawings need their inlined styles.
       css: { include: [/\?inline$/] },
       // A full test may play a whole tour frame by frame.
       testTimeout: process.env.RAFTARIUM_FULL ? 300_000 : 60_000,
-      // Loading modules once for all files of a worker halves the time. No module keeps what a test changes.
+      // Sharing modules between a worker's test files halves the run time. Tests must not leave module state behind.
       isolate: false,
       pool: 'threads',
       // The default leaves one core idle, which is half of a small machine.
       maxWorkers: '100%',
-      // Since Node 25, its own `localStorage` would hide that of happy-dom.
+      // Node 25 and later have a built-in `localStorage`, which would shadow happy-dom's.
       execArgv: ['--no-experimental-webstorage'].filter((flag) => process.allowedNodeEnvironmentFlags.has(flag)),
-      // A worker starts anew whenever the environment changes, so each project has only one.
+      // A worker restarts whenever the test environment changes, so each project uses a single environment.
       projects: [
         {
           extends: true,

@@ -16,7 +16,7 @@ export async function viteBuildInMemory(config: InlineConfig) {
   return [result].flat().flatMap((built) => (built as Rolldown.RolldownOutput).output);
 }
 
-/** Builds a source with all that it imports as one classic script. */
+/** Bundles a source file and its imports into one classic script. */
 export async function bundleScript(
   source: string,
   target: string | string[] = BROWSER_TARGETS,

@@ -4,7 +4,7 @@
  */
 import type { Rolldown } from 'vite';
 
-/** Matches the modules with these paths, which need only end like this and have no extension. `*` is any name. */
+/** Matches modules whose paths end in one of `paths`. Omit the extension, and use `*` for any name. */
 const modules = (...paths: string[]) =>
   new RegExp(`[\\\\/](${paths.join('|').replaceAll('/', '.').replaceAll('*', '[\\w-]+')})\\.tsx?$`);
 

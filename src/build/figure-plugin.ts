@@ -19,7 +19,7 @@ export const ON_PREACT: Plugin = {
 const NOTICE =
   '/*! Raftarium (MIT), with Preact (MIT) and D3 (ISC). Their notices are in licences.txt of the same build. */';
 
-/** In ASCII, because a classic script is read in the encoding of the page that loads it. */
+/** Escapes non-ASCII characters, because browsers decode a classic script with the host page's encoding. */
 async function figureScript(): Promise<string> {
   const code = await bundleScript('src/embed/figure/figure-script.ts', undefined, [ON_PREACT]);
   return `${NOTICE}\n${code}`.replace(

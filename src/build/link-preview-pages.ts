@@ -65,8 +65,8 @@ export function linkPreviewPages(site: string | null, pictures: ReadonlySet<stri
 }
 
 /**
- * The home page in every language. The pages differ in their meta tags, and link to one another. They have no canonical
- * address: links to runs use the same page, and it would lead a preview away from the run.
+ * The home page in every language. The pages differ in their meta tags and link to one another. They have no canonical
+ * URL, because links to runs use the same page and their previews would then point to the home page.
  *
  * @param english the page as Vite wrote it
  */
@@ -105,7 +105,7 @@ export function localizedHomePages(english: string, site: string | null): BuildO
 const drawnIn = (language: Language) =>
   new RegExp(`<script type="text/html" lang="${language}"[^]*?</script>\\s*`, 'g');
 
-/** Names all pages for search engines, each with the same page in the other languages. */
+/** Lists every page for search engines, along with its translations. */
 function sitemapOf(root: string, pages: readonly BuildOutputFile[]): BuildOutputFile {
   const others = LANGUAGES.map(languageSuffix).filter((ending) => ending !== '');
   const names = pages

@@ -1,4 +1,4 @@
-/** Renders the first picture of pages as HTML. It runs in a process of its own, because it has the globals of a browser. */
+/** Prerenders pages to HTML. It runs in a separate process because it installs browser globals. */
 
 import { builtinEnvironments } from 'vitest/runtime';
 import { COURSE } from '../content/course';
@@ -50,7 +50,6 @@ const DEEP_LINKS = [
   ]),
 ];
 
-/** How a page looks at first. */
 interface PrerenderedPage {
   readonly address: string;
   readonly language: string;
@@ -88,7 +87,7 @@ function looksNew(run: Run): boolean {
   return servers.every(isNew) && !network.cuts.some(Boolean) && options.off.length === 0;
 }
 
-/** Prints them as JSON, in the language of a folder in `src/i18n`. */
+/** Prints the prerendered pages and embeds as JSON. `folder` is the language's folder in `src/i18n`. */
 export async function main([folder, deepLinks]: readonly string[]): Promise<number> {
   const language = LANGUAGES.find((one) => languageFolder(one) === folder) ?? LANGUAGES[0];
   const pages: PrerenderedPage[] = [];

@@ -8,7 +8,6 @@ import { bundleScript } from './bundle-script.ts';
 const NOT_CACHED =
   /^\.vite\/|^(?:book-)?sw\.js$|^raftarium\.html$|^(?:old-browser|redirect|figure)\.js$|^article\.|^(?:[cqs]|first|oembed|preview)\/|^(?:pages\.css|sitemap\.xml)$|\.png$|\.map$/;
 
-/** A file of the page and its digest. */
 type PrecacheEntry = readonly [path: string, digest: string];
 
 /** A SHA-256 cut to 64 bits, which keeps the list of several hundred files short. */

@@ -4,7 +4,7 @@
  * worker waits until the reader accepts the update, reloads, or closes all pages.
  */
 
-/** Inserted by the build: its name, and its files with the beginning of their SHA-256 in hexadecimal. */
+/** Injected at build time: the build's ID, and its files, each with a prefix of its SHA-256 in hex. */
 declare const BUILD: string;
 declare const FILES: readonly (readonly [path: string, digest: string])[];
 /** How long a first visit waits before it starts caching, in milliseconds. */
@@ -12,7 +12,7 @@ declare const DELAY: number;
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 const base = new URL('.', worker.location.href).href;
-/** Other copies of the page may be in other folders of the host. */
+/** Cache names include the scope, because the same origin may host other copies of the site. */
 const PREFIX = `raftarium ${worker.registration.scope} `;
 const NAME = PREFIX + BUILD;
 const addressOf = (path: string) => new URL(path, base).href;
@@ -59,7 +59,7 @@ async function install(): Promise<void> {
     await Promise.all(Array.from({ length: CONCURRENT_FETCHES }, () => keepEach(cache, rest)));
     await remember({ older, pages: [] });
   } catch (error) {
-    // A complete older cache stays, for example after a rollback. After a network error the partial cache stays too.
+    // Keep the cache if it was already complete, as after a rollback, or if only the network failed.
     if (error instanceof NotOfBuild && !isWhole) await caches.delete(NAME);
     throw error;
   }
@@ -95,7 +95,7 @@ async function putIfSame(cache: Cache, address: string, response: Response, dige
   const headers = new Headers(response.headers);
   // These headers describe the transfer, not the decoded bytes.
   for (const name of ['content-encoding', 'content-length']) headers.delete(name);
-  // Browsers reject redirected responses for pages, so this is a new one.
+  // Browsers reject a redirected response for a navigation, so cache a newly constructed one.
   await cache.put(address, new Response(bytes, { headers }));
   return true;
 }
@@ -118,7 +118,7 @@ async function tidy(): Promise<void> {
   await remember({ older: [], pages: [] });
 }
 
-/** The address of the file, without the query, which is for the page. */
+/** The URL that a file is cached under. It has no query string, because only the page's scripts read that. */
 function fileOf(address: string): string {
   const { origin, pathname } = new URL(address);
   return `${origin}${pathname}` === base ? addressOf('index.html') : `${origin}${pathname}`;

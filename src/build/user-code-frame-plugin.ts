@@ -53,10 +53,10 @@ const documentOf = (body: string): string =>
     USER_CODE_CSP,
   );
 
-/** The `<iframe>` with the thread in it. */
+/** The sandboxed `<iframe>`, with the worker's code inlined. */
 export async function sandboxedFrameHtml(): Promise<string> {
   const code = await bundleScript('src/workers/user-code-entry.ts', undefined, [withoutOthers]);
-  // The text is taken as it is: nothing in it may look like the end of its element.
+  // The code is inlined in a <script>, so escape anything that would change where that element ends.
   const thread = code.replaceAll(/<\/(script)/gi, '<\\/$1').replaceAll('<!--', '\\x3C!--');
   const inner = documentOf(
     `<script type="text/plain" id="thread">${thread}</script><script>${USER_CODE_FRAME_RELAY_SCRIPT}</script>`,

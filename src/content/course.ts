@@ -6,7 +6,7 @@ import { TOURS } from './tours/catalogue';
 interface PartPlan {
   /** The id of its section in the article, which is also the name of its Markdown files. */
   readonly anchor: string;
-  /** The step whose picture stands for the part, and the only servers that it draws. */
+  /** The step to use for the part's thumbnail, optionally followed by the servers to limit it to. */
   readonly thumbnail: readonly [step: string, ...servers: number[]];
   /**
    * The summary line shown on the part's closing screen. Without one, the tour continues straight into the next part.
@@ -16,7 +16,7 @@ interface PartPlan {
   readonly exercises?: readonly [] | readonly [string];
   /** Optional exercises, in the same format. */
   readonly offered?: readonly string[];
-  /** A chapter, with the first and the last of its steps that add something. Unlisted ones stay for old links. */
+  /** The "Go deeper" chapter and the range of its steps to show. Unlisted chapters stay here so that old links work. */
   readonly deeper?: readonly [chapter: string, first: string, last?: string];
   /** Optional steps that the main path skips and offers at the end of the part. */
   readonly asides?: readonly string[];
@@ -152,7 +152,7 @@ export interface CoursePart extends OutlinedPart, Omit<PartPlan, 'exercises'> {
   readonly number: number;
   readonly exercises: readonly string[];
   readonly asides: readonly string[];
-  /** The id of the step at which the reader chooses how to go on; none if the story runs on. */
+  /** The ID of the step that shows the closing screen. Absent if the tour continues straight into the next part. */
   readonly ending?: string;
 }
 

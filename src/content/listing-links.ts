@@ -1,4 +1,4 @@
-/** Where each line of the pseudocode leads. */
+/** Maps each line of the pseudocode to its article section and its exercise. */
 import type { DecisionId } from '../engine/raft';
 
 /** The lines that each section of the article explains. A line that isn't listed goes with its block's heading. */

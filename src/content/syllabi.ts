@@ -1,9 +1,11 @@
-/** Courses to copy: parts of the tours, challenges, puzzles and quizzes in order. */
+/** Sample syllabi for instructors to copy. Each is a sequence of tour parts, challenges, puzzles, and quizzes. */
 export interface SyllabusItem {
   readonly kind: 'part' | 'chapter' | 'challenge' | 'puzzle' | 'task' | 'quiz';
   /** For a part: its tour and first step. For a quiz: its questions, in the format of `serializeWorksheet`. */
   readonly id: string;
-  /** Minutes of a lecture, or the day of a self-study. In a lecture, a part knows its own. */
+  /**
+   * In a lecture, the item's length in minutes, which defaults to a part's own. Otherwise, the day it's scheduled for.
+   */
   readonly when?: number;
 }
 

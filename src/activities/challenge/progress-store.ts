@@ -22,7 +22,7 @@ interface ProgressStore extends Omit<StoreApi<ChallengeProgress>, 'setState' | '
 
 type BrowserStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 
-/** @param storage null where it is blocked; methods may throw */
+/** @param storage null if the browser blocks storage. Its methods may throw. */
 export function createChallengeProgressStore(storage: BrowserStorage | null): ProgressStore {
   let saved = storage !== null;
   let unsaved: ((progress: ChallengeProgress) => ChallengeProgress)[] = [];

@@ -21,5 +21,5 @@ async function loadContent(language: Language, id: string): Promise<LoadedChapte
   return { chapter, captions };
 }
 
-/** By the id of the chapter's texts; null if there is no such chapter. */
+/** Keyed by `chapterTextsId`. The value is null if there's no such chapter. */
 export const CHAPTER_CACHE = createLazyCache((language, id = '') => loadContent(language as Language, id));

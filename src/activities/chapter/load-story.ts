@@ -8,8 +8,8 @@ import { CHAPTER_CACHE } from './chapter-cache';
 import { stepsOfChapter } from './chapter-steps';
 
 /**
- * The cache key of a story: that of a chapter's retired version if `stepId` is one of its steps. Empty if there is no
- * such story.
+ * A story's cache key, or an empty string if there's no such story. If `stepId` belongs to a retired version of a
+ * chapter, this returns that version's key.
  */
 export function storyKeyOf(id: string, stepId: string | null): string {
   const entry = findChapter(id, stepId);

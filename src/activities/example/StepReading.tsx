@@ -32,7 +32,7 @@ export function StepReading({ step: { scene, line, time } }: { readonly step: Te
   );
 }
 
-/** @param lesson null while the text can't be read */
+/** @param lesson null while the text has errors */
 export function ReadingNotes({ lesson }: { readonly lesson: Lesson | null }) {
   const { note } = useTexts(SCENARIO_ERROR_TEXTS);
   const notes = useMemo(() => (lesson ? notesOfLesson(lesson, STEP_IDS) : []), [lesson]);

@@ -1,7 +1,9 @@
-/** The lessons and examples that were typed on this device. Each has a key of its own, so that tabs do not overwrite each other's. */
+/**
+ * Lessons and examples written on this device. Each has its own storage key, so tabs don't overwrite each other's work.
+ */
 import { browserStorage, saveToStorage } from '../../store/browser-storage';
 
-/** The key of the first text, which was the only one in earlier versions. The others add a dot and an id. */
+/** The storage key of the first text. The keys of later texts add a dot and an ID. */
 const FIRST_KEY = 'raftarium.example';
 const LATEST_KEY = 'raftarium.latest-example';
 
@@ -29,8 +31,8 @@ export function latestText(): SavedText | null {
 }
 
 /**
- * Saves a text in place of its earlier version. If there is none, or another tab has changed it, the text becomes a new
- * one. Null if the storage is full or blocked.
+ * Overwrites `before` with the text. If there's no `before`, or another tab has changed it, the text is saved
+ * separately. Returns null if storage is full or blocked.
  */
 export function saveText(text: string, before: SavedText | null): SavedText | null {
   const isUnchanged = before !== null && read(before.key) === before.text;
@@ -55,7 +57,7 @@ export function removeText({ key, text }: SavedText): SavedText {
 
 export const restoreText = ({ key, text }: SavedText): void => void saveToStorage('localStorage', key, text);
 
-/** Its heading, or else how it begins. */
+/** The text's heading, or its first few lines if it has none. */
 const titleOf = (text: string): string =>
   (
     /^\s*[#＃]+(.*\S)/m.exec(text)?.[1] ??

@@ -1,4 +1,7 @@
-/** What a click does to a table of logs. Every result can be printed and read again. Rows and columns count from 0. */
+/**
+ * The edits that clicks make to a log table. Every result can be printed and parsed again. Rows and columns are
+ * 0-based.
+ */
 import {
   highestTermOf,
   initialStatesOf,
@@ -11,7 +14,7 @@ import {
 
 const lastTermOf = (log: readonly TableEntry[]) => log.at(-1)?.term ?? 0;
 
-/** Keeps the bar within the log, and the server's term at or above that of its last entry. */
+/** Updates a row, keeping its commit index within the log and its term at least as high as its last entry's. */
 export function withRow(table: LogTable, at: number, change: Partial<TableRow>): LogTable {
   const row = { ...table.rows[at], ...change };
   const least = Math.max(lastTermOf(row.log) + (row.candidate ? 1 : 0), row.leader ? 1 : 0);
@@ -22,7 +25,7 @@ export function withRow(table: LogTable, at: number, change: Partial<TableRow>):
   };
 }
 
-/** The server gets the next entry of a log that begins like its own, a leader's if there is one. */
+/** Appends an entry. A non-leader copies it from a longer matching log if there is one, preferably a leader's. */
 export function withEntryAdded(table: LogTable, at: number): LogTable {
   const { log, leader } = table.rows[at];
   const term = termsOf(table)[at];
@@ -34,7 +37,7 @@ export function withEntryAdded(table: LogTable, at: number): LogTable {
   return withRow(table, at, { log: [...log, entry] });
 }
 
-/** Its neighbours follow as far as they must, because terms never fall along a log. */
+/** Sets an entry's term and adjusts the other entries as needed, because terms never decrease along a log. */
 export function withEntryTerm(table: LogTable, at: number, column: number, term: number): LogTable {
   const log = table.rows[at].log.map((entry, i) => ({
     ...entry,
@@ -46,7 +49,9 @@ export function withEntryTerm(table: LogTable, at: number, column: number, term:
 export const withLogCut = (table: LogTable, at: number, length: number): LogTable =>
   withRow(table, at, { log: table.rows[at].log.slice(0, length) });
 
-/** Null: nobody leads. Votes that the table gives are dropped, so that they follow the new leader. */
+/**
+ * Makes row `at` the leader, or no row if it's null. Explicit votes are dropped so that they adapt to the new leader.
+ */
 export function withLeader(table: LogTable, at: number | null): LogTable {
   const rows = table.rows.map(({ votedFor: _, candidate, ...row }, i) => ({
     ...row,
@@ -70,7 +75,7 @@ export function withoutUsualTerms(table: LogTable): LogTable {
   return plain;
 }
 
-/** The terms to offer: those near the current one, up to one that nobody has yet. */
+/** The terms to offer in a menu: those near `term`, up to one above the highest term in the table. */
 export function termsAround(term: number, least: number, table: LogTable): readonly number[] {
   const from = Math.max(least, term - 3);
   const to = Math.min(SCENARIO_LIMITS.term, term + 4, Math.max(term, highestTermOf(table)) + 1);

@@ -16,9 +16,9 @@ interface Place {
 }
 
 interface TableEditor {
-  /** For a stage in rows. */
+  /** The click targets to draw over a stage that's arranged in rows. */
   readonly overlay: (layout: StageLayout, columns: LogColumns) => ReactNode;
-  /** Stands anywhere outside the stage. */
+  /** Render this anywhere outside the stage. */
   readonly menu: ReactNode;
 }
 
@@ -30,9 +30,9 @@ const ARROWS: Readonly<Record<string, readonly [rows: number, columns: number]>>
 };
 
 /**
- * @param table null: nothing can be edited now
- * @param options.servers false: only the logs can be edited
- * @param options.movesOf further items for the menu of a server, by its id
+ * @param table null disables editing
+ * @param options.servers if false, only the logs can be edited
+ * @param options.movesOf returns extra menu items for the server with this ID
  */
 export function useTableEditor(
   table: LogTable | null,
@@ -110,7 +110,7 @@ export function useTableEditor(
           tabIndex={row === activeRow && column === activeColumn ? 0 : -1}
           aria-label={labelOf({ row, column })}
           aria-haspopup={isSlot ? undefined : 'menu'}
-          // After a click, arrows and Space still go through the steps.
+          // A click must not focus the cell, so that the arrow keys and Space keep moving through the steps.
           onMouseDown={(event) => event.preventDefault()}
           onClick={(event) => {
             event.stopPropagation();

@@ -1,4 +1,4 @@
-/** Makes the case in which a turn or a puzzle returns. */
+/** Generates a variation (a "case") of a tour question or a puzzle, for when it comes up again in practice. */
 import { ruleOfExercise } from '../../content/practice-rules';
 import { findPuzzle } from '../../content/puzzles';
 import { type Puzzle, puzzleOfText } from '../../engine/board';
@@ -11,7 +11,10 @@ import { COMPILED_TOURS } from '../chapter/load-lesson';
 import type { CourseExercise } from '../progress/exercises';
 import { otherCaseOf } from './other-case';
 
-/** The question and its answer. @param number of the case, from 1 */
+/**
+ * Loads a variation of a tour question, along with its answer.
+ * @param number which variation, starting at 1
+ */
 export async function loadTurnCase(language: Language, { id, key }: CourseExercise, number: number) {
   const [textId, stepId] = id.split('/');
   const [{ text, scenes }, words] = await Promise.all([
@@ -32,7 +35,9 @@ export async function loadTurnCase(language: Language, { id, key }: CourseExerci
   return [options && shared ? inSharedWords(asked, options, shared, words.yesAndNo) : asked, answer];
 }
 
-/** Asks a turn as all cases of its rule are asked. `chosen` are the two of its options that mean Yes and No. */
+/**
+ * Gives a question the wording that all cases of its rule share. `chosen` has the indexes of its Yes and No options.
+ */
 function inSharedWords(
   step: Step,
   chosen: readonly number[],
@@ -52,7 +57,7 @@ function inSharedWords(
   };
 }
 
-/** @param number of the case, from 1 */
+/** @param number which variation, starting at 1 */
 export async function loadPuzzleCase(language: Language, { id }: CourseExercise, number: number): Promise<Puzzle> {
   const entry = findPuzzle(id);
   const text = entry && (await PUZZLE_TEXTS.load(language))[entry.id];

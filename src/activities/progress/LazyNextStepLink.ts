@@ -1,7 +1,7 @@
 import { lazyComponent } from '../../store/loading/lazy-component';
 import type { NextStepLinkProps } from './NextStepLink';
 
-/** For pages that show it only to somebody who has begun the course. */
+/** Lazy, because the pages that use this link don't show it to every reader. */
 export const LazyNextStepLink = lazyComponent<NextStepLinkProps>(
   async () => (await import('./NextStepLink')).NextStepLink,
 );

@@ -7,12 +7,12 @@ import { findPuzzle, PUZZLES } from '../../content/puzzles';
 
 export interface CourseExercise {
   readonly kind: 'turn' | 'puzzle' | 'challenge' | 'written';
-  /** Of the puzzle or the challenge; `TEXT/STEP` of a turn, and the key of a written question's part. */
+  /** The puzzle's or challenge's ID, `TEXT/STEP` for a tour question, or the part's key for a written question. */
   readonly id: string;
-  /** `KIND/ID`: its name in the practice record and in addresses. */
+  /** `KIND/ID`, which identifies the exercise in the practice record and in URLs. */
   readonly key: string;
   readonly part: CoursePart;
-  /** Only an aside teaches it. */
+  /** The step that teaches this exercise is optional, so the reader may have skipped it. */
   readonly isAside?: boolean;
 }
 
@@ -27,7 +27,7 @@ export const COURSE_EXERCISES: readonly CourseExercise[] = [
   ...COURSE.flatMap(({ tour, turns }) =>
     turns.flatMap((turn) => taughtAt('turn', `${tour}/${turn}`, `${tour}/${turn}`)),
   ),
-  // A case that no tour has is taught where its rule's first case is.
+  // A practice-only case isn't in any tour, so it belongs to the part that teaches its rule's first case.
   ...PRACTICE_RULES.flatMap((rule) => {
     const [first, ...others] = Object.keys(rule.cases);
     return others.flatMap((id) => (id.startsWith('practice/') ? taughtAt('turn', id, first) : []));

@@ -55,7 +55,7 @@ export const dueRules = (progress: Progress, now = Date.now()): readonly Practic
     .sort((a, b) => Number(b.isMissed) - Number(a.isMissed) || a.due - b.due)
     .map(({ rule }) => rule);
 
-/** In how many days the next round is due, after today's; undefined if nothing ever is. */
+/** The number of days until the next round after today's, or undefined if nothing is scheduled. */
 export function daysToNextRound(progress: Progress, now = Date.now()): number | undefined {
   const days = scheduleOf(progress).map(({ due }) => daysUntil(due, now));
   return days.length === 0 ? undefined : Math.max(1, Math.min(...days));
@@ -83,7 +83,7 @@ export function drawExercise(rule: PracticeRule, progress: Progress): CourseExer
   return [...pool.slice(shift), ...pool.slice(0, shift)].sort((a, b) => metAt(a) - metAt(b)).at(0);
 }
 
-/** Estimates, with the time to watch the outcome. */
+/** The estimated time for each kind of exercise, including watching the outcome. */
 const SECONDS: Readonly<Record<CourseExercise['kind'], number>> = {
   turn: 30,
   challenge: 60,

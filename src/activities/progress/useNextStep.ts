@@ -3,7 +3,7 @@ import { titleOfPart } from '../../store/texts/part-title';
 import { nextStepOf } from './next-step';
 import { useProgress } from './progress';
 
-/** The dark button that leads on through the course from where the reader is. */
+/** The label and URL of the button that takes the reader to their next step in the course. */
 export function useNextStep(): { readonly label: string; readonly address: string } {
   const { language, pages } = useTexts();
   const words = useTexts(PROGRESS_TEXTS).next;

@@ -29,7 +29,7 @@ export function useWayOn(from: string | undefined): Readonly<Record<'end' | 'ski
   if (from === undefined) return null;
   const [story, stepId] = from.split('/');
   const part = partWithStep(story, stepId);
-  // Otherwise, `from` is the start of the next part or the summary.
+  // The reader returns to where they left off, unless `from` is the start of a part or the summary.
   const isBack = from !== 'summary' && findPart(from) === undefined;
   const title = part === undefined ? pages.summary : titleOfPart(part, language);
   const back = part === undefined ? pages.backToStory : words.backTo(title);

@@ -25,7 +25,7 @@ export const useProtocolDraft = (start: string, linked: string | null) =>
     linked,
   );
 
-/** What is wrong with the code; `lost`: it did not answer. */
+/** An error in the user's code, or `lost` if the code didn't respond. */
 export type UserProtocolFault = UserCodeError | 'lost';
 
 interface ConsentState {

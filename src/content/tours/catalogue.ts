@@ -8,7 +8,7 @@ export const TOURS: readonly Tour[] = [{ id: 'tour' }, { id: 'tour-2' }, { id: '
 
 export const isTour = (id: string | null): boolean => TOURS.some((tour) => tour.id === id);
 
-/** Whether it is a text in this folder, whose steps an answer may show. */
+/** Whether the ID names a lesson in this folder. Answers can show steps from these lessons. */
 export const isBuiltInLesson = (id: string): boolean => isTour(id) || id === 'bugs';
 
 /** Lessons that are assembled from the tours, following the outlines in `ready-lectures.ts`. */
