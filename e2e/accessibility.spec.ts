@@ -1,4 +1,4 @@
-/** Checks each distinct screen with axe, its colours, and what the keyboard reaches, wide and at 400 % zoom. */
+/** Checks each distinct screen with axe, for color contrast, and for keyboard access, both wide and at 400% zoom. */
 import type { Page } from '@playwright/test';
 import { ANY, describeServer, en, exactly, matching, startingWith } from '../src/testing/wording';
 import { type AxeScope, accessibilityViolations } from './axe.ts';
@@ -19,7 +19,7 @@ import { describeFocus, smallTouchTargets, unreachableWhenZoomed, walkTabOrder }
 
 test.use({ drawers: ['timeline', 'inspector', 'clients'] });
 
-/** The faults in any theme, with the state in which they occur. */
+/** The accessibility violations in every theme, each labeled with the state in which it occurs. */
 async function check(page: Page, what: string, scope?: AxeScope): Promise<void> {
   await waitForPaint(page);
   await test.step(what, async () => {
@@ -49,7 +49,7 @@ const WIDE = { width: 1280, height: 800 };
 /** 1280 × 1024 at 400 %. */
 const ZOOMED = { width: 320, height: 256 };
 
-/** Shows another page, complete. */
+/** Navigates to another page and waits until it has fully loaded. */
 async function enter(page: Page, hash: string): Promise<void> {
   // The previous page stays in sight for a moment.
   await page.evaluate(() => {
@@ -79,7 +79,7 @@ test('on every page axe finds nothing, the tab key comes out again, and at 400 %
         await waitForPaint(page);
         const where = `${hash}, ${size.width} wide`;
         expect(await page.evaluate(unreachableWhenZoomed), where).toEqual([]);
-        // The order is that of the document, whatever the size; the sandbox is walked through by keyboard.spec.ts.
+        // Tab order doesn't depend on the window's size, so one size is enough. keyboard.spec.ts covers the sandbox.
         if (size === WIDE) continue;
         const stops = await walkTabOrder(page);
         expect(stops.length, where).toBeGreaterThan(5);
@@ -90,7 +90,7 @@ test('on every page axe finds nothing, the tab key comes out again, and at 400 %
       }
     });
   }
-  // Makes sure that the colours are checked at all.
+  // Plant some pale text to prove that the contrast check works.
   await page.evaluate(() => {
     document.body.insertAdjacentHTML('beforeend', '<p id="pale" style="color: #999; background: #fff">pale</p>');
   });
@@ -160,7 +160,7 @@ test('axe finds nothing with every mark on the page, in any menu and in any pane
     await expect(dialog).toBeVisible();
     // The page around a sheet or dialog does not change.
     const isWhole = name === en.commands.rules.label || name === en.commands.palette.label;
-    // Axe takes a link to a scenario for a skip link once it is scrolled out of sight.
+    // Axe mistakes a scenario link for a skip link once it's scrolled out of view.
     await check(page, name, { except: ['skip-link'], ...(isWhole ? {} : { within: '[role="dialog"], dialog' }) });
     expect(await page.evaluate(smallTouchTargets), name).toEqual([]);
     expect(await page.evaluate('document.activeElement.closest("[role=dialog], dialog") !== null'), name).toBe(true);

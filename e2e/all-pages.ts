@@ -1,4 +1,4 @@
-/** Every kind of page. Of chapters, challenges and questions, a seeded sample. */
+/** Every kind of page, with a seeded sample of the chapters, challenges, and questions. */
 import { CHALLENGES } from '../src/content/challenges/catalogue.ts';
 import { CHAPTERS } from '../src/content/chapters/catalogue.ts';
 import { FAQ_QUESTIONS } from '../src/content/faq/index.ts';
@@ -7,7 +7,7 @@ import { randomSample } from '../src/testing/seeded-sample.ts';
 
 const STAGE = '[data-server="1"]';
 
-/** Typed by route, so that a new page has to be listed. Each address comes with something that only that page shows. */
+/** Keyed by route, so a new page must be listed here. Each URL comes with something that only its page shows. */
 export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: string, selector: string])[]>> = {
   home: [['#home', `.hero ${STAGE}`]],
   learn: [['#learn', '.contents__picture .stage-svg']],
@@ -46,6 +46,6 @@ export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: 
   handout: [['#handout=leader-election', '.server__disc']],
   sheet: [['#sheet=near-tie.3,healing.1', 'main h1']],
   quiz: [['#quiz=near-tie.3,healing.1', 'main h1']],
-  // It needs a server: class-fixture.ts starts one.
+  // This page needs a class server, which class-fixture.ts starts.
   class: [],
 };

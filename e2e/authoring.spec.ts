@@ -1,4 +1,4 @@
-/** Authors keep their work, and can see how we read it. */
+/** The editors keep an author's work and show how it was interpreted. */
 import type { Page } from '@playwright/test';
 import { stepReadingTexts } from '../src/i18n/en/scenario-text/step-reading';
 import { captionOf, en } from '../src/testing/wording';

@@ -29,10 +29,10 @@ async function tabOf(browser: Browser): Promise<BrowserTab> {
   };
 }
 
-/** Without the options that the configuration has for Chromium. */
+/** Launches without the Chromium options in playwright.config.ts. */
 const PLAIN = { executablePath: undefined, args: [] };
 
-/** Null if there is none. */
+/** Returns null if the browser isn't installed. */
 export async function openFirefox(): Promise<BrowserTab | null> {
   if (existsSync(firefox.executablePath())) return tabOf(await firefox.launch(PLAIN));
   const executablePath = findOnPath('firefox-esr', 'firefox');
@@ -42,7 +42,7 @@ export async function openFirefox(): Promise<BrowserTab | null> {
   return null;
 }
 
-/** Null if there is none. */
+/** Returns null if the browser isn't installed. */
 export async function openWebKit(): Promise<BrowserTab | null> {
   if (existsSync(webkit.executablePath())) return tabOf(await webkit.launch(PLAIN));
   const [driver, xvfb] = [findOnPath('WebKitWebDriver'), findOnPath('xvfb-run')];

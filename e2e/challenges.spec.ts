@@ -126,7 +126,7 @@ test('a task is completed in the sandbox, and the user’s run is saved', async 
   await expect(serversInState(page, 'leader')).toHaveCount(2);
 });
 
-/** Runs in the page: what stands beside servers or is offered as an answer, and cannot be read whole. */
+/** Runs in the page. Returns the server labels and answer choices that are cut off. */
 function cutLabels(): string[] {
   const texts = [...document.querySelectorAll('.stage-text, .judged td, .is-open .button')];
   return texts

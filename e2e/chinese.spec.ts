@@ -66,10 +66,10 @@ const LATIN = [
 
 const ADDRESS = /https?:\/\/\S+/g;
 
-/** Western marks between Chinese words. */
+/** Western punctuation between Chinese words. */
 const MARKS = /\p{Script=Han}[,:;?!]|[,:;?!] ?\p{Script=Han}/gu;
 
-/** All other words with two or more Latin letters that the page shows or announces, and Western marks. */
+/** The unexpected Latin words (two or more letters) and Western punctuation that the page shows or announces. */
 async function foreignWords(page: Page): Promise<string[]> {
   const texts: string[] = await page.evaluate(() => {
     const found: string[] = [];

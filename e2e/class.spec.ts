@@ -13,7 +13,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   const projector = await context.newPage();
   await projector.goto(forYou);
   await expect(projector.getByText(en.classPoll.desk.phones(0))).toBeVisible();
-  // The class is known to pages that open later.
+  // A lecture that's opened later still finds the class.
   const steps = encodeLecture({ name: '', steps: [{ type: 'challenge', challenge: 'near-tie', variant: 1 }] });
   await projector.goto(new URL(`#lecture=named&steps=${steps}`, forYou).href);
   await projector.reload();
@@ -24,23 +24,23 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await phone.goto(forPhones);
   await expect(desk.getByText(en.classPoll.desk.phones(1))).toBeVisible();
   await desk.close();
-  // A phone gets over a lost request by itself.
+  // A phone recovers from a lost request on its own.
   const dropped = phone.waitForEvent('requestfailed', (request) => chunkNamed('elections').test(request.url()));
   await phone.route(chunkNamed('elections'), (route) => route.abort(), { times: 1 });
   await projector.keyboard.press('PageDown');
   await dropped;
   await phone.getByRole('button', { name: '2', exact: true }).click();
   await expect(projector.getByText(en.classPoll.answered(1, 1))).toBeVisible();
-  // A phone that loads the page anew still knows what it answered.
+  // A phone remembers its answer after a reload.
   await phone.reload();
   await expect(phone.getByText(en.classPoll.sent)).toBeVisible();
-  // The remote shows the bars, and only then the answer.
+  // The presenter's remote reveals the poll results first and then the answer.
   await projector.keyboard.press('PageDown');
   await expect(projector.locator('.hall__bars')).toBeVisible();
   await expect(projector.locator('.hall__bars .is-right')).toHaveCount(0);
   await projector.keyboard.press('PageDown');
   await expect(projector.locator('.hall__bars .is-right').first()).toBeVisible();
-  // A question of the lecturer's own reaches the phones with its words, and the table of answers names it.
+  // The text of an instructor's own question appears on the phones and in the exported answers.
   const text = 'S1: 1 / S2: 2 / S3: 2\n? Can S1 win?\n- [ ] Sure\n- [x] Never\n> Both refuse.\nS1 times out';
   const own = encodeLecture({ name: '', steps: [{ type: 'scenario', text }] });
   await projector.goto(new URL(`#lecture=named&steps=${own}`, forYou).href);
@@ -76,7 +76,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await projector.getByRole('button', { name: en.classPoll.groups.start, exact: true }).click();
   await expect(phone.getByRole('heading', { name: en.levels.ask.standForElection })).toBeVisible();
   await phone.getByRole('button', { name: en.levels.answers.standForElection[0] }).click();
-  // The others follow Raft, so S4 is asked next what its votes are worth.
+  // The other servers follow Raft, so the next question asks S4 whether it has enough votes.
   await expect(projector.getByText(en.classPoll.groups.earlier(4, true))).toBeVisible();
   // While a question is open, neither an earlier answer nor the explanation gives it away.
   await expect(projector.locator('.server__last, .why__sentence')).toHaveCount(0);

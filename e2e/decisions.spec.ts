@@ -1,4 +1,4 @@
-/** At rest no mark covers another, in chapters, levels and random runs. */
+/** Once a picture stops moving, no mark covers another. Checks chapters, levels, and random runs. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { CHAPTERS } from '../src/content/chapters';
@@ -22,7 +22,7 @@ test.beforeEach(({ page }) =>
 
 const LANGUAGES = ['en', 'zh-CN'] as const;
 
-/** The standing marks that cover each other. The layout only estimates the width of words, so a browser measures it. */
+/** The marks that overlap. The layout code only estimates text widths, so this check needs a real browser. */
 function overlapsIn(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     /** Each kind of mark, and the share of its box at each side that is empty: texts have leading, others are round. */
@@ -39,7 +39,7 @@ function overlapsIn(page: Page): Promise<string[]> {
         const { x, y, width, height } = element.getBoundingClientRect();
         const margin = Math.min(width, height) * empty;
         const box = { left: x + margin, right: x + width - margin, top: y + margin, bottom: y + height - margin };
-        // What fades is coming or going.
+        // Marks may overlap while they fade in or out.
         const isFading = element.closest('g[opacity]') !== null;
         return width === 0 || isFading ? [] : { kind, name: element.textContent || kind, ...box };
       }),
@@ -172,7 +172,7 @@ test('a level shows no verdict while its question is open', async ({ page }) => 
   await expect(page.locator('.stage-text', { hasText: /[✓✗]/ })).toHaveCount(0);
 });
 
-// Free play tells a broken guarantee below the stage. An exported picture has to say it itself.
+// The sandbox reports a safety violation below the stage, so an exported picture needs its own label for it.
 for (const [address, onStage, verdict] of [
   ['#scenario=figure-8&t=395', en.decisionCard.butTerm(2, 4), en.decisionCard.butTerm(2, 4)],
   ['#scenario=figure-8-unsafe&t=600', en.decisionCard.lost, en.decisionCard.broken('stateMachineSafety')],

@@ -19,7 +19,7 @@ test('the space-time diagram: a link, causes and effects, the list, a click, and
 
   const list = diagram.getByRole('listbox', { name: en.diagram.events });
   await expect(list.getByRole('option').first()).toHaveAttribute('aria-setsize', '208');
-  // The list is where the play head is.
+  // The list scrolls to the playhead.
   await expect(list.getByRole('option').first()).toHaveAccessibleName(/^1,6\d\d\sms/);
   await list.focus();
   await page.keyboard.press('Home');
@@ -69,7 +69,7 @@ test('the space-time diagram: a link, causes and effects, the list, a click, and
   await expect(page.locator('[data-server="1"]')).toBeVisible();
   expect(page.url()).not.toContain('view=diagram');
   await page.keyboard.press('Shift+D');
-  // All of it is there while the run rests.
+  // The diagram is drawn in full even though the run is paused.
   await expect(diagram.locator('.timeline-mark').first()).toBeVisible();
   expect(page.url()).toContain('view=diagram');
   await list.focus();

@@ -36,7 +36,7 @@ test('a challenge is predicted, decided and reported to the host, right and wron
   const [first, wins] = situation.parts;
   await open(page, { challenge: 'first-candidate', seed: 2 });
   await expect(answersIn(embed).last()).toBeInViewport({ ratio: 1 });
-  // The answer needs the times of the four that run, also at the height that the builder writes.
+  // The reader needs the four running servers' timers to answer, even at the embed builder's default height.
   for (const height of [375, 302]) {
     await page.locator('iframe').evaluate((frame, height) => Object.assign(frame, { height }), height);
     await expect(embed.locator('.stage-text', { hasText: /^\d+ ms/ })).toHaveCount(4);
@@ -82,7 +82,7 @@ test('a challenge is predicted, decided and reported to the host, right and wron
   await expect(await opened).toHaveURL(/\/raftarium\/#run=.*&back=challenge:first-candidate\.2/);
   await (await opened).close();
 
-  // Watching again sends nothing twice; another variant is another question.
+  // A replay doesn't report the result again, but a different variant counts as a new question.
   await ask(page, 'play');
   await embed.getByRole('button', { name: en.challenges.another }).click();
   await expect.poll(() => ask(page, 'getState')).toMatchObject({ variant: 3, phase: 'predict' });
@@ -153,9 +153,9 @@ test('the host is told about unreadable input, failed requests and exceptions', 
   await page.route(chunkNamed('split-votes'), (route) => route.abort());
   await open(page, { story: 'split-votes', views: ['cluster'] });
   await expect(embed.getByText(en.embed.missing)).toBeVisible();
-  // Its script and its sentences, each once.
+  // The chapter's script and its captions each report one error.
   await expect.poll(errors).toEqual(Array(2).fill(expect.stringContaining('/split-votes-')));
-  // Not even the first texts load: the figure for readers without scripts remains.
+  // If even the startup texts fail to load, the fallback figure stays.
   await page.route(chunkNamed('en-startup-texts'), (route) => route.abort());
   await open(page, {});
   await expect(embed.getByRole('img', { name: /S4 .*leader in term 1/ })).toBeVisible();
@@ -177,7 +177,7 @@ test('the host is told about unreadable input, failed requests and exceptions', 
   await embed.getByRole('button', { name: /^S1, / }).click();
   await expect(embed.getByRole('button', { name: en.commands.crash.states![0], exact: true })).toBeVisible();
   await expect(embed.locator('.inspector__head button')).toHaveCount(0);
-  // The frame is too low for all views: one is shown at a time, and announcements and focus are right.
+  // The frame is too short for all views, so it shows one at a time. Announcements and focus must still work.
   await open(page, { scenario: 'split-vote', views: ['cluster', 'log', 'safety', 'clients', 'inspector'] }, 320, 480);
   await embed.getByRole('button', { name: /^S1, / }).click();
   await expect(embed.getByRole('button', { name: en.commands.crash.states![0], exact: true })).toBeInViewport();

@@ -26,7 +26,7 @@ import { servedSites } from './hosts/sites';
 const pages: Record<string, string> = {};
 const sites = servedSites(pages);
 
-// An emulated colour scheme would override the host page's scheme inside iframes.
+// An emulated color scheme would override the host page's scheme inside iframes.
 test.use({ colorScheme: null });
 
 /** Errors of the page and its frames. */
@@ -38,7 +38,7 @@ function watch(page: Page): string[] {
     if (['error', 'warning'].includes(message.type())) faults.push(message.text());
   });
   page.on('pageerror', ({ message }) => {
-    // Playwright asks for it in sandboxed frames, too.
+    // Playwright's script for blocking service workers also runs in sandboxed frames, where it throws.
     if (!message.includes("'serviceWorker' property")) faults.push(`thrown: ${message}`);
   });
   return faults;
@@ -51,7 +51,7 @@ const embedsOf = (page: Page): Frame[] => page.frames().filter((frame) => frame.
 
 const playing = (frame: Frame): Promise<boolean> => frame.getByRole('button', { name: en.embed.pause }).isVisible();
 
-/** The result of a script that uses an element. */
+/** Evaluates `script` with the embed element as `e`. Returns its result or its error message. */
 function ask(page: Page, script: string): Promise<unknown> {
   return page.evaluate(
     `(async (e) => { try { return await ${script}; } catch (error) { return String(error); } })(document.querySelector('raftarium-embed'))`,
@@ -112,13 +112,13 @@ test('in a post its size never changes, lets an unknown host only read, and lets
   expect(await ask(page, "e.setViews(['cluster', 'why', 'safety', 'clients', 'inspector', 'spacetime', 'log'])")).toBe(
     null,
   );
-  // The frame is too low for all views: they take turns.
+  // The frame is too short for all views, so it shows one at a time.
   const view = embed.getByRole('combobox', { name: en.embed.view });
   await view.selectOption(en.embed.safety);
   await expect(
     embed.getByRole('region', { name: en.embed.safety }).getByText(en.propertyNames.electionSafety).first(),
   ).toBeVisible();
-  // The logs are on the stage, and alone they are a table.
+  // The logs are normally part of the stage. Without the cluster view, they become a table.
   await ask(page, "e.setViews(['log'])");
   await expect(embed.getByRole('region', { name: en.tables.log.title }).getByRole('rowheader').first()).toBeVisible();
   await ask(page, "e.setViews(['cluster'])");
@@ -225,7 +225,7 @@ test('of ten on a page one plays; none runs out of sight or in a hidden tab; san
     return (await total()) - before;
   };
   expect(await framesAsked(500)).toBeGreaterThan(5);
-  // Out of sight none requests frames; back in sight one plays again.
+  // Offscreen embeds request no animation frames. An embed resumes when it scrolls back into view.
   await page.evaluate(() => window.scrollTo(0, 2600));
   await expect.poll(() => framesAsked(300)).toBe(0);
   await page.evaluate(() => window.scrollTo(0, 0));
@@ -301,9 +301,9 @@ test('in a deck it plays when its slide is shown, also after a reload, pages thr
   const embed = embedIn(page, '.present iframe');
   const caption = embed.locator('.why__sentence');
   await expect(caption).toContainText(matching(en.leaderElectionChapter.steps.timeout.say));
-  // It is as dark as the deck, which does not specify its colours.
+  // The embed matches the dark deck, even though the deck doesn't declare a color scheme.
   await expect(embed.locator('html')).toHaveAttribute('data-theme', 'dark');
-  // Everything can be read from the back of the hall.
+  // All text is large enough to read from the back of a classroom.
   await page.setViewportSize({ width: 1920, height: 1080 });
   await expect.poll(() => smallestText(page, '.present iframe')).toBeGreaterThanOrEqual(24);
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -443,7 +443,7 @@ test('on phones all servers are in sight, also where an embed was pasted years a
     heights.push(await page.locator('#root .stage-svg').getAttribute('height'));
   }
   expect(heights[0]).toBe(heights[1]);
-  // The logs share a low frame, with every server and the whole sentence in sight, and the slider never jumps.
+  // In a short frame with logs, every server and the whole caption stay visible, and the slider doesn't jump.
   await page.addInitScript(() => {
     new MutationObserver((_, observer) => {
       const head = document.querySelector('.embed__head');
@@ -465,7 +465,7 @@ test('on phones all servers are in sight, also where an embed was pasted years a
     const head = await page.locator('.embed__head').getAttribute('cx');
     await expect(page.locator('html')).toHaveAttribute('data-first', head ?? '');
   }
-  // Nobody needs to move a pointer to leave the lecture.
+  // The button for leaving the lecture stays visible while the pointer is idle.
   await page.getByRole('button', { name: en.embed.lecture }).press('Enter');
   await expect(page.locator('.lecture.is-idle')).toBeVisible();
   for (const button of await page.locator('.slide__steps .button').all()) {
@@ -498,7 +498,7 @@ test('the first swipe over a chapter or challenge scrolls the page around it, an
       return page.evaluate(() => scrollY);
     };
     await swipe('touchStart', y);
-    // The finger stays down: of a swipe that ends at once, a busy browser hands only a part to the page around a frame.
+    // Keep the finger down. If a swipe ends at once, a busy browser passes only part of it to the host page.
     await expect.poll(moved, { message: attributes, intervals: [50] }).toBeGreaterThan(50);
     await swipe('touchEnd');
   }
@@ -604,7 +604,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
     inOrder(en.embedBuilder.files.local, en.embedBuilder.copy, '<iframe'),
   );
   await expect(page.getByText(en.embedBuilder.frameTheme)).toBeVisible();
-  // Another run begins at its own moment, and its code links to it before the preview shows it.
+  // A different scenario starts at its own time. The code updates without waiting for the preview.
   await page.getByLabel(en.embedBuilder.scenario).selectOption('two-leaders');
   await expect(code).toContainText('#scenario=two-leaders');
   await expect(preview.getByRole('button', { name: inState('leader') })).toHaveCount(2);
@@ -694,7 +694,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await page.keyboard.press('Shift+V');
   await page.getByRole('button', { name: en.embed.forward }).click();
   await expect(page.getByRole('button', { name: inState('candidate') }).first()).toBeVisible();
-  // No timer had to run down for that.
+  // The election started right away, without waiting for a timeout.
   await expect(page.getByRole('link', { name: en.embed.open })).toHaveAttribute('href', /&t=1000(\.\d+)?$/);
   await page.getByRole('button', { name: startingWith(en.app.transport.speed) }).click();
   await page.getByRole('menuitemradio', { name: '1/2', exact: true }).click();

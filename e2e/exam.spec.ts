@@ -1,4 +1,4 @@
-/** From the first page through the tours to a test and its mistakes; Raft on one page. */
+/** Goes from the home page through the tours to the test and its review. Also covers the one-page summary. */
 
 import type { Page } from '@playwright/test';
 import { STEP_COUNTS } from '../src/content/step-counts';

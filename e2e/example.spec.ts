@@ -1,4 +1,4 @@
-/** "Your own example": typed, clicked, asked about, handed on and presented. */
+/** The scenario editor: typing and clicking to build an example, then querying, sharing, and presenting it. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { exampleAddress } from '../src/store/route.ts';
@@ -273,7 +273,7 @@ test('an example downloads as PNG, as a GIF that loops, and as a video that can 
   await expect(page.getByRole('textbox', { name: startingWith(en.download.altText) })).toHaveValue(
     'Crash\nIt crashes.',
   );
-  // A page of its own, since the site's policy allows no video.
+  // The site's Content Security Policy blocks video, so play it in a separate page.
   const viewer = await page.context().newPage();
   const seen = await viewer.evaluate(
     async ([gifBytes, videoBytes]) => {

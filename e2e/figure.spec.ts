@@ -1,4 +1,4 @@
-/** The article of src/content/example-post/post.en.md, and figures in pages that are less kind. */
+/** Figures in the example post (src/content/example-post/post.en.md) and in host pages that make embedding harder. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
@@ -15,7 +15,7 @@ const sentence = (figure: Locator) => figure.locator('figcaption [aria-live] p')
 const fillOf = (mark: Locator) => mark.first().evaluate((one) => getComputedStyle(one).fill);
 const heightOf = async (one: Locator) => (await one.boundingBox())?.height;
 
-/** Opens a page of an author's beside the site. */
+/** Opens a host page that's served next to the site. */
 async function openHost(page: Page, body: string, head = '<script src="figure.js"></script>'): Promise<void> {
   const html = `<!doctype html><html lang="en"><title>Host</title>${head}<body>${body}`;
   await page.route('**/host.html', (route) => route.fulfill({ contentType: 'text/html', body: html }));

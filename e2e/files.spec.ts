@@ -49,7 +49,7 @@ function busyRun(): Run {
   return createRaftRun(5, { ...config, clients, network: { ...config.network, latency: { min: 500, max: 1000 } } });
 }
 
-/** Drops a file on the page. A number stands for as many spaces, which the page makes itself. */
+/** Drops a file on the page. Given a number, the page generates a file with that many spaces. */
 async function dropFile(page: Page, name: string, text: string | number): Promise<void> {
   const data = await page.evaluateHandle(
     ({ name, text }) => {
@@ -59,7 +59,7 @@ async function dropFile(page: Page, name: string, text: string | number): Promis
     },
     { name, text },
   );
-  // Browsers repeat dragover events, because the listener is added after the first picture.
+  // Repeat dragover as a browser would, because the listener is only added after the first render.
   await expect(async () => {
     await page.dispatchEvent('main', 'dragover', { dataTransfer: data });
     await expect(page.getByText(en.app.drop)).toBeVisible({ timeout: 300 });
@@ -219,7 +219,7 @@ test('a run opens when dropped, and a link when pasted', async ({ page }) => {
   await expect(page.getByRole('status').filter({ hasText: notOpened(null, 'damaged') })).toBeVisible();
   await expect(page.getByRole('button', { name: /^S\d, / })).toHaveCount(7);
 
-  // As a mail breaks it.
+  // Email clients wrap a long link and put angle brackets around it.
   await field.fill(`<https://example.org/${linkTo(quietRun(2, 4), 300).replace(/(?=.{9}$)/, '\n')}>.`);
   await page.getByRole('button', { name: en.panels.open.go, exact: true }).click();
   await expect(page.getByRole('button', { name: /^S\d, / })).toHaveCount(4);

@@ -22,10 +22,10 @@ export type HostMachine = {
 };
 
 /**
- * Parts of the browser that no journey meets. The first two draw the suggestions of the address bar, and cost every new
- * window a second; the third keeps a process ready that each new context throws away. Only the last such flag counts,
- * so those that Playwright turns off are named again, but for one: embeds have to live with storage that is kept apart for
- * each site.
+ * Chromium features that no test needs. The first two draw the address bar's suggestions and add a second to every new
+ * window. The third keeps a spare process that each new context discards. Chromium only honors the last
+ * `--disable-features` flag, so the rest repeats Playwright's list. Storage partitioning stays on because embeds must
+ * work with it.
  */
 const UNUSED_FEATURES = [
   'WebUIOmniboxPopup',
@@ -111,7 +111,7 @@ export async function findBrowser(machine: HostMachine): Promise<BrowserSearch> 
   return { ok: false, reason: INSTRUCTIONS };
 }
 
-/** The first has no window to draw, so journeys take a fifth less time. */
+/** The headless shell comes first because it draws no window, which makes the tests about 20% faster. */
 const COMMANDS = [
   'chromium-headless-shell',
   'chromium',

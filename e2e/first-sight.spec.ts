@@ -1,4 +1,4 @@
-/** The sandbox as somebody sees it who comes for the first time. */
+/** The sandbox as a first-time visitor sees it. */
 
 import { ANY, en, facts, matching, narration, startingWith } from '../src/testing/wording';
 import {
@@ -20,7 +20,7 @@ test('by default one sees timers, a vote, a term, a heartbeat and an entry; a cr
   page,
 }) => {
   const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
-  // Looks in every frame: what travels is gone between two of the usual polls.
+  // Check on every animation frame, because a message can come and go between two of Playwright's polls.
   const seen = (selector: string) => page.waitForFunction((one) => document.querySelector(one) !== null, selector);
   await openPage(page, '#play');
   await page.waitForFunction(() => {
@@ -41,7 +41,7 @@ test('by default one sees timers, a vote, a term, a heartbeat and an entry; a cr
   await press(startingWith(en.app.transport.pause));
   await actOnServer(page, second, en.commands.isolate.states![0]);
   await expect(page.locator('.why__sentence')).toContainText(narration('leaderCutOff', { leader: second }));
-  // The reader's pause has held.
+  // The run is still paused, as the reader left it.
   await press(startingWith(en.app.transport.play));
   await expect(serversInState(page, 'leader')).toHaveCount(2);
 });
@@ -51,7 +51,7 @@ test('the leader can be crashed at once, and everybody can go back', { tag: '@sl
   const leader = await serverIdOf(serversInState(page, 'leader').first());
   await page.getByRole('button', { name: en.app.few.crash(leader) }).click();
   await expect(serversInState(page, 'crashed')).toHaveCount(1);
-  // The next leader, in a cluster without the first.
+  // The remaining servers elect a new leader.
   await expect(serversInState(page, 'leader')).toHaveCount(1);
   await page.getByRole('button', { name: en.app.few.back }).click();
   await expect(serversInState(page, 'crashed')).toHaveCount(0);
@@ -66,7 +66,7 @@ test('the leader can be crashed at once, and everybody can go back', { tag: '@sl
   );
   await expect(task).toBeHidden({ timeout: 30_000 });
 
-  // A user who acts before a task appears gets none.
+  // A reader who acts before the first task appears isn't given one.
   await openPage(page, '#scenario=two-phase-commit/all-say-yes');
   await page.getByRole('button', { name: en.app.few.crash(1) }).click();
   await expect(page.getByRole('button', { name: en.app.few.restart(1) })).toBeVisible();

@@ -70,10 +70,10 @@ test('on a first visit the servers remember a word after their leader crashes, a
   const won = matching(en.home.say.elected(facts({ votes: 3, all: 5, word: 'apples', knows: true })));
   await expect(says).toHaveText(won);
 
-  // Who tells another word first can go on, too.
+  // The introduction also continues if the reader writes another word first.
   await page.getByRole('button', { name: en.home.tell, exact: true }).click();
   await expect(says).toContainText(matching(en.home.say.kept(facts({ word: ANY_TEXT, isFirst: false }))));
-  // A sentence comes before its event. Presses in between would all happen before the word is confirmed.
+  // A caption appears before its event, so wait for the commit before pressing anything else.
   await expect(
     live.locator('[data-cell]:has(.entry__body:not([stroke-dasharray]))', { hasText: en.home.suggestions[0] }).first(),
   ).toBeVisible();
@@ -82,7 +82,7 @@ test('on a first visit the servers remember a word after their leader crashes, a
     await live.getByRole('button', { name, exact: true }).click();
     await expect(live.getByRole('button', { name, exact: true })).toHaveCount(0);
   }
-  // The second crash may come while the two are still electing.
+  // The second crash may happen while the two remaining servers are still holding an election.
   await expect(says).toHaveText(matching(en.home.say.tooFew(facts({ word: ANY_TEXT }))));
   await serverLocator(page, 4).focus();
   await page.keyboard.press('Enter');
@@ -119,10 +119,10 @@ test('the home page replaces its leader by itself, and then the visitor partitio
   await expect(serversInState(page, 'crashed')).toHaveCount(0);
 });
 
-/** Keeps the page's scripts away until the returned function is called. */
+/** Blocks the page's scripts until the returned function is called. */
 const holdScripts = (page: Page) => delayRequests(page, /(assets|embed)\/.*\.js/);
 
-// The full suite always builds them, so a missing page must fail there instead of skipping these tests.
+// The full suite always builds the static pages, so a missing one must fail there instead of skipping these tests.
 const HAS_DEEP_LINKS =
   process.env.RAFTARIUM_NO_SKIP ||
   process.env.npm_lifecycle_event === 'test:full' ||
@@ -176,7 +176,7 @@ test('a first visit has the fonts before the scripts', async ({ page }) => {
 });
 
 test.describe('on a phone', () => {
-  // Its window is as wide as a desktop's until the page says otherwise.
+  // With `isMobile`, the layout is as wide as a desktop's until the viewport meta tag applies.
   test.use({ viewport: { width: 390, height: 844 }, isMobile: true });
 
   for (const [what, address, sentence] of [
@@ -353,7 +353,7 @@ test('in the sandbox a leader is elected within seconds, with an explanation', a
   const id = await serverIdOf(leader);
   const why = page.getByRole('region', { name: en.app.regions.why });
   await page.keyboard.press('k');
-  // Clients write soon after the election, so a slow machine looks back at it.
+  // Clients write soon after the election, so a slow machine may have to step back to reach it.
   await expect(async () => {
     await page.keyboard.press('Shift+ArrowLeft');
     await expect(why).toContainText(matching(narration('elected', { leader: { id, term: ANY } })), {
@@ -446,7 +446,7 @@ for (const [what, address, sign] of [
       await again.click();
       await expect(page.locator('#root .head__run')).toContainText(sign);
     }
-    // The browser reports what was held back, and nothing else.
+    // The only errors are for the requests that this test blocked.
     expect(new Set(faults.splice(0))).toEqual(new Set(['console: Failed to load resource: net::ERR_FAILED']));
   });
 }

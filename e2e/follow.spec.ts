@@ -66,7 +66,7 @@ async function atRest(frame: Frame): Promise<EmbedState> {
   return before;
 }
 
-/** Both show the same instant, paused. */
+/** Expects both embeds to be paused at the same time. */
 async function expectSame(one: Frame, other: Frame): Promise<EmbedState> {
   await expect(async () => {
     expect(seen(await stateOf(other))).toEqual(seen(await stateOf(one)));
@@ -99,7 +99,7 @@ async function openSpeaker(page: Page): Promise<{ speaker: Page; current: Frame;
   const opened = page.context().waitForEvent('page');
   await page.evaluate("document.dispatchEvent(new KeyboardEvent('keydown', { key: 's', keyCode: 83, bubbles: true }))");
   const speaker = await opened;
-  // The current and the next slide, which contains the embed too while it comes next.
+  // The speaker view shows the current slide and the next one, each with its own copy of the embed.
   await expect.poll(() => embedsOf(speaker).length).toBe(2);
   const [current, upcoming] = embedsOf(speaker).sort((a, b) => Number(isNext(a)) - Number(isNext(b)));
   return { speaker, current, upcoming };
@@ -133,7 +133,7 @@ test('the copies of an embed in a speaker view follow each other, and the next s
   expect(await ask(upcoming, { type: 'play' })).toBe('A preview stands still.');
   expect(await ask(upcoming, { type: 'seek', t: 400 })).toBe('A preview stands still.');
 
-  // A step in the speaker's copy is one in the deck and vice versa, through all acts.
+  // Stepping in the speaker view also steps the deck, and vice versa, through every act.
   await ask(current, { type: 'step', by: 'cue', n: 2 });
   const on = await expectSame(current, main);
   expect(on.cue).not.toBe(before.cue);
@@ -163,7 +163,7 @@ test('the copies of an embed in a speaker view follow each other, and the next s
   await expect.poll(async () => (await stateOf(current)).speed).toBe('auto');
   await ask(main, { type: 'pause' });
   await expectSame(main, current);
-  // Out of sight it requests no frames, but is at the right instant.
+  // An offscreen copy requests no animation frames but stays in sync.
   await page.evaluate('deck.slide(0)');
   await ask(current, { type: 'seek', t: 900 });
   await expectSame(current, main);
@@ -332,7 +332,7 @@ test('an audience follows without leading, a preview stands still, and a sandbox
   page.on('console', (message) => {
     if (message.type() === 'warning') warnings.push(message.text());
   });
-  // The tests keep service workers out, by a script that sandboxes refuse.
+  // Playwright's script for blocking service workers throws in sandboxed frames.
   page.on('pageerror', ({ message }) => {
     if (!message.includes("'serviceWorker' property")) warnings.push(`thrown: ${message}`);
   });
@@ -352,7 +352,7 @@ test('an audience follows without leading, a preview stands still, and a sandbox
   const all = embedsOf(page);
   for (const frame of all) await expect(frame.getByRole('button', { name: /^S1, / })).toBeVisible();
   const [lead, audience, preview] = all;
-  // Each embed started its own cluster; those with the same name show one.
+  // Each embed starts its own cluster, but embeds with the same name end up sharing one.
   await ask(lead, { type: 'seek', t: 500 });
   await expectSame(lead, audience);
   // Changes by the audience stay there until the lecturer continues.

@@ -1,4 +1,4 @@
-/** Off the classic demo: open requests, reads, marks that answer, and proposals. */
+/** Sandbox features beyond the basic demo: pending requests, reads, clickable marks, and suggested actions. */
 import type { Locator, Page } from '@playwright/test';
 import { type Action, MILLISECOND, type Run, withRecordedAction } from '../src/engine/sim/index.ts';
 import { en, exactly, facts, inOrder, narration, startingWith } from '../src/testing/wording';

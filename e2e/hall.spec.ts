@@ -26,7 +26,7 @@ test('the class’s wrong answer is named, played once, and undone, and phones f
   };
   await projector.emulateMedia({ reducedMotion: 'no-preference' });
   await projector.keyboard.press('PageDown');
-  // The first words, while the choice still plays.
+  // Read the text without retrying, because it must appear while the choice is still playing.
   expect(await projector.locator('.hall__choice').textContent()).toContain(
     en.classPoll.chose(turnOf('tour/lacks').wrong),
   );

@@ -37,7 +37,7 @@ async function heardUntil(page: Page, last: RegExp): Promise<string[]> {
   return all;
 }
 
-/** Whole sentences, from their start. */
+/** Matches complete sentences only. */
 const SENTENCES = /^[\w“].*[.?!]$/;
 
 test('a chapter, a crash, steps and writes are announced in whole sentences', async ({ page }) => {
@@ -73,11 +73,11 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
   await page.getByRole('button', { name: en.pages.story.takeOver }).press('Enter');
   await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
   await expect(page.getByRole('region', { name: en.app.regions.describe })).toHaveText(/\S/);
-  // What announces steps loads after the first picture.
+  // The step announcer loads after the first render.
   await expect(page.locator('p.unseen[aria-live]')).toHaveCount(3);
   await goTo(page, linkTo(quietRun(), 400));
   await expect.poll(() => displayedTime(page)).toBe(400);
-  // What was taken over has been playing.
+  // Discard whatever was announced while the run was playing.
   await takeAnnouncements(page);
   await page.keyboard.press('Space');
   await heardUntil(page, exactly(en.screenReader.playing));
@@ -141,7 +141,7 @@ test('each round of Paxos is announced in the words that one reads', async ({ pa
   const said = await heardUntil(page, matching(en.protocols.rules.choose(facts({ value: 'x=5' }))));
   expect(said).toContain(en.protocols.rules.proposeOwn(facts({ s: 'S1', value: 'x=5' })));
   for (const sentence of said) expect(sentence).toMatch(SENTENCES);
-  // What happened is no election.
+  // Paxos has no elections, so the announcements must not use Raft's terms.
   expect(said.join(' ')).not.toMatch(/election|leader/);
 });
 

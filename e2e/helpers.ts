@@ -1,4 +1,4 @@
-/** Helpers for the journeys: a page monitored for errors, links to exact instants, and ways to read the state. */
+/** Helpers for browser tests: a page monitored for errors, links to exact times, and ways to read the state. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { encodeRun } from '../src/engine/share/run-link';
 import { createRaftRun, defaultRunConfig, MILLISECOND, type Run } from '../src/engine/sim';
@@ -7,11 +7,11 @@ import { ANY, describeServer, en, matching, type ServerState, startingWith } fro
 import { test as base } from './shared-tab-fixture.ts';
 
 /**
- * A journey fails if the page logs an error, throws, or contacts another host. Journeys that break the page on purpose
+ * A test fails if the page logs an error, throws, or contacts another host. Tests that break the page on purpose
  * clear the list.
  */
 export const test = base.extend<{ faults: string[]; drawers: readonly Drawer[] }>({
-  // A journey finds the sandbox as a new reader does, unless it asks for drawers with `test.use`.
+  // Drawers start closed, as they do for a new reader. A test can open them with `test.use`.
   drawers: [[], { option: true }],
   page: async ({ page, drawers }, use) => {
     if (drawers.length > 0) await page.addInitScript(rememberDrawers, drawers);
@@ -22,14 +22,14 @@ export const test = base.extend<{ faults: string[]; drawers: readonly Drawer[] }
       const faults: string[] = [];
       const host = new URL(baseURL ?? '').host;
       page.on('console', (message) => {
-        // Only one journey needs the service worker; Playwright logs that it blocks it.
+        // Most tests block the service worker, and Playwright logs a message when it does.
         if (/^Service Worker registration blocked/.test(message.text())) return;
         // On a busy machine a preloaded file may be used late.
         if (/was preloaded using link preload but not used/.test(message.text())) return;
         if (['error', 'warning'].includes(message.type())) faults.push(`console: ${message.text()}`);
       });
       page.on('pageerror', ({ message }) => {
-        // Playwright asks for it in sandboxed frames, too.
+        // Playwright's script for blocking service workers also runs in sandboxed frames, where it throws.
         if (!message.includes("'serviceWorker' property")) faults.push(`thrown: ${message}`);
       });
       page.on('request', (request) => {
@@ -175,7 +175,7 @@ export async function logOf(page: Page, id: number): Promise<string[]> {
   return (await row.getByRole('cell').allTextContents()).filter(Boolean);
 }
 
-/** What those entries hold. */
+/** The commands in the latest entries of a server's log. */
 export async function entriesOf(page: Page, id: number): Promise<string[]> {
   return (await logOf(page, id)).map((entry) => entry.split(', ')[0]);
 }
@@ -183,7 +183,7 @@ export async function entriesOf(page: Page, id: number): Promise<string[]> {
 /** Everything that identifies the state at the playhead: the address, and the description of the cluster with its logs. */
 export async function pageState(page: Page): Promise<string> {
   const region = page.getByRole('region', { name: en.app.regions.describe });
-  // Loaded after the first picture.
+  // The description loads after the first render.
   await expect(region).toHaveText(/\S/);
   await waitForDescription(page);
   return `${page.url()}\n${await region.textContent()}`;
@@ -216,7 +216,7 @@ export async function letSecondsPass(page: Page, seconds: number): Promise<void>
   await waitForPaint(page);
 }
 
-/** Plays as fast as real servers, without slowing down around what there is to see. */
+/** Plays in real time, without slowing down for interesting events. */
 export async function playAtRealSpeed(page: Page): Promise<void> {
   await chooseFromMenu(page, startingWith(en.app.transport.speed), '1×');
   await page.locator('#stage').focus();
@@ -235,7 +235,7 @@ export async function runPaletteCommand(page: Page, name: string): Promise<void>
   const search = page.getByRole('combobox', { name: en.search.field });
   await search.fill(name);
   await page.keyboard.press('Enter');
-  // It stays until it knows the commands.
+  // The palette stays open until its commands have loaded.
   await expect(search).toBeHidden();
 }
 

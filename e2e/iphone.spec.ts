@@ -25,7 +25,7 @@ const WITH_SERVERS = [
   'article.html',
 ];
 
-/** Runs in the page around the phone. */
+/** Runs in the outer page, which holds the phone-sized frame. */
 function faultsOnPhone(selector: string): string[] {
   const page = window.frames[0].document;
   const roots = [page, ...[...page.querySelectorAll('*')].flatMap(({ shadowRoot }) => shadowRoot ?? [])];

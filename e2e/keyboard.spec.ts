@@ -17,7 +17,7 @@ import {
 
 test.use({ drawers: ['timeline', 'inspector', 'clients'] });
 
-// The bundler has to load them: it finds the languages that the settings offer.
+// These modules must load through Vite, because it discovers the available languages.
 const load = <Module>(path: string) => runnerImport<Module>(path, { configFile: false }).then(({ module }) => module);
 
 /** Role and name of the focused element, or null. */
@@ -216,11 +216,11 @@ test('after a click, Space plays and does not click again', async ({ page }) => 
 
 interface FocusStop {
   readonly name: string;
-  /** Which part of the page it is in. */
+  /** The part of the page that contains the element. */
   readonly region: string;
   /** The focus is visible: the element or its surroundings look different without it. */
   readonly seen: boolean;
-  /** What lies over it, or that it is out of sight. */
+  /** What covers the element, or a note that it's offscreen. Null if it's visible. */
   readonly cover: string | null;
 }
 

@@ -59,7 +59,7 @@ function smallTexts(page: Page): Promise<string[]> {
 
 test('bookmarks are reordered by keyboard, and the focus stays', async ({ page }) => {
   await openAt(page, quietRun(), 200);
-  // The name may be typed before its field is there.
+  // A fast typist can start on the name before its field appears.
   await page.keyboard.press('m');
   await page.keyboard.type('First');
   await expect(nameField(page)).toHaveValue('First');
@@ -105,10 +105,10 @@ test('a lecturer adds bookmarks, presents them with a remote, and reloads in bet
   await page.keyboard.press('j');
   await page.keyboard.press('n');
   await expect(page.getByRole('region', { name: en.bookmark.told })).toHaveText('The entry is on every disk.');
-  // A bookmark is played into.
+  // The run plays up to the bookmark instead of jumping there.
   await expect.poll(() => displayedTime(page)).toBe(1200);
 
-  // Nothing is left to tell after the last bookmark, so it starts with the first.
+  // The playhead is at the last bookmark, so the lecture starts over from the first.
   await page.keyboard.press('s');
   await expect(caption(page)).toHaveText('Nothing has been written yet.');
   await expect(step(page)).toHaveText(en.lecture.step(1, 2));
@@ -226,7 +226,7 @@ test('a lecturer collects steps, and takes them away as slides that live without
   await expect(page.getByText(en.lectureEditor.added(en.lectureEditor.unnamed(1)))).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
   await page.getByRole('link', { name: en.lectureEditor.edit }).click();
-  // What loads later pushes the button down.
+  // Content that loads later pushes the button down.
   await page.getByRole('button', { name: en.lectureEditor.addChallenge }).press('Enter');
   await page.getByRole('button', { name: en.lectureEditor.earlier(2) }).press('Enter');
   await expect(page.getByRole('button', { name: en.lectureEditor.earlier(1) })).toBeFocused();
@@ -249,7 +249,7 @@ test('a lecturer collects steps, and takes them away as slides that live without
   expect(await what(3)).toBe(first);
   await rows.nth(3).locator('.editor__grip').hover();
   await page.mouse.down();
-  // A browser looks where it may drop only when the pointer moves again.
+  // The browser only updates the drop target when the pointer moves again.
   await rows.nth(1).hover();
   await rows.nth(0).hover();
   await rows.nth(0).hover({ position: { x: 200, y: 20 } });
@@ -258,7 +258,7 @@ test('a lecturer collects steps, and takes them away as slides that live without
   expect(await what(0)).toBe(first);
   for (const _ of [1, 2]) await page.getByRole('button', { name: en.lectureEditor.removeStep(2) }).press('Enter');
 
-  // A colleague who has only the link keeps the lecture, once.
+  // A colleague who only has the link can save the lecture, and doesn't end up with duplicates.
   const link = await page
     .getByRole('link', { name: en.lectureEditor.present, exact: true })
     .evaluate((one) => (one as HTMLAnchorElement).href);
@@ -286,7 +286,7 @@ test('a lecturer collects steps, and takes them away as slides that live without
   await page.getByRole('button', { name: 'reveal.js' }).click();
   const files = unzipSync(await readFile(await (await download).path()));
   expect(Object.keys(files)).toContain('reveal/LICENSE');
-  // The size of a PNG is in its head.
+  // A PNG's dimensions are in its header.
   const size = new DataView(files['pictures/01.png'].buffer, files['pictures/01.png'].byteOffset + 16, 8);
   expect([size.getUint32(0), size.getUint32(4)]).toEqual([1920, 1080]);
   for (const [name, bytes] of Object.entries(files)) {
@@ -322,7 +322,7 @@ test('a slide is drawn once all it shows is there', async ({ page }) => {
   const download = page.waitForEvent('download');
   await slides.getByRole('button', { name: en.download.pictures }).click();
   const files = unzipSync(await readFile(await (await download).path()));
-  // An empty one has a few thousand bytes.
+  // A blank picture would be only a few thousand bytes.
   expect(files['01.png'].length).toBeGreaterThan(100_000);
 });
 
@@ -344,7 +344,7 @@ test('a handout of long logs is printed at full size', async ({ page }) => {
   ];
   await page.goto(`./#handout=named&steps=${encodeLecture({ name: 'Long', steps })}`);
   await expect(page.locator('.handout__steps .stage-svg')).toHaveCount(5);
-  // Smaller, all five pictures would fit on one sheet.
+  // If the pictures were printed too small, all five would fit on one sheet.
   expect(await countPages(page, 'A4')).toBe(2);
 });
 
@@ -370,7 +370,7 @@ test('nothing on paper leads to this computer', async ({ page }) => {
 test('exercises are printed two on a page, on any paper', async ({ page }) => {
   await page.goto('./#sheet');
   await expect(page.locator('.exercise .logs-table')).toHaveCount(8);
-  // Without these times, nobody could answer.
+  // Students need these timer values to answer the question.
   for (const [number, time] of [
     [0, en.challenges.timeLeft(208)],
     [2, '72 ms'],
@@ -385,7 +385,7 @@ test('every page of slides as PDF has its logs', async ({ page }) => {
   await page.goto(`./#handout=named&steps=${encodeLecture({ name: '', steps: [step, step] })}&slides=1`);
   await expect(page.locator('.handout__slides .stage-svg')).toHaveCount(2);
   const [first, last] = [await page.pdf({ pageRanges: '1' }), await page.pdf({ pageRanges: '2' })];
-  // Both show the same, and the logs are a quarter of it.
+  // Both pages show the same picture. A page that lost its logs would be about 25% smaller.
   expect(first.length / last.length).toBeCloseTo(1);
 });
 

@@ -63,7 +63,7 @@ test('while playing, the address follows, and a reload returns to the same time'
 const badRun = (code: 'notALink' | 'damaged') => en.notices.badLink({ part: 'run', error: { code, detail: '' } });
 const encoded = encodeRun(quietRun());
 
-/** One of each way into the page; `parse-address.test.ts` has the others. */
+/** One bad link of each kind. `parse-address.test.ts` covers the rest. */
 const BAD: readonly (readonly [what: string, hash: string, sentence: string])[] = [
   ['foreign', '#run=<img src=x onerror=alert(1)>', badRun('notALink')],
   ['changed', `#run=${encoded.slice(0, 9)}A${encoded.slice(10)}`, badRun('damaged')],
@@ -71,7 +71,7 @@ const BAD: readonly (readonly [what: string, hash: string, sentence: string])[] 
   ['a time alone', '#t=5', en.notices.badLink({ part: 'link', error: null })],
 ];
 
-/** One sentence, and a new cluster of five servers that plays. */
+/** Expects a single notice and a new, running cluster of five servers. */
 async function expectFresh(page: Page, sentence: string): Promise<void> {
   const notice = page.getByRole('status').filter({ hasText: sentence });
   await expect(notice).toHaveCount(1);
@@ -82,7 +82,7 @@ async function expectFresh(page: Page, sentence: string): Promise<void> {
 test('an invalid link is explained in one clear sentence, beside a new cluster', async ({ page }) => {
   for (const [i, [what, hash, sentence]] of BAD.entries()) {
     await test.step(what, async () => {
-      // The first opens the page, the others come after a valid one.
+      // The first link is tested on page load, and the others by navigating from a valid link.
       if (i === 0) await openPage(page, hash);
       else {
         await goTo(page, linkTo(quietRun(i, 3), 300 + i));

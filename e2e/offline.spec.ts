@@ -36,7 +36,7 @@ function complaintsOf(page: Page): string[] {
   return complaints;
 }
 
-/** Plays a wrong function of the reader's. */
+/** Runs a buggy function in the code editor. */
 async function expectCodeToRun(page: Page): Promise<void> {
   await page.evaluate('location.hash = "#write=countVotes"');
   await page.getByRole('button', { name: en.userFunction.hunt }).click();

@@ -271,7 +271,7 @@ for (const [scale, width, height] of [
     for (const part of ['.stage', '.tour__sentence']) {
       const box = await page.locator(part).boundingBox();
       if (bar === null || box === null) throw new Error(`${part} or the controls are not shown`);
-      // In a low window, the stage stands beside the controls.
+      // In a short window, the stage is next to the controls.
       const foot = box.x + box.width <= bar.x + scale ? height : bar.y + scale;
       expect(box.y + box.height).toBeLessThanOrEqual(foot);
     }

@@ -1,4 +1,4 @@
-/** A protocol that the reader wrote, from its mistake to the sandbox of somebody else. */
+/** A protocol that the reader wrote, from finding its bug to opening it in someone else's sandbox. */
 
 import type { Page } from '@playwright/test';
 import { ANY, ANY_TEXT, en, matching, startingWith } from '../src/testing/wording';

@@ -36,9 +36,9 @@ const COMMAND = 'node_modules/raftarium/lib/cli/raftarium.js';
 test.beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'raftarium-package-'));
   run(process.execPath, ['src/cli/run.mjs', 'src/build/build-npm-package.ts'], '.');
-  // The build that the other journeys use is packed, so no scripts.
+  // Skip the npm scripts, so that this packs the same build that the other tests use.
   const packed = npm(['pack', '--ignore-scripts', '--json', '--pack-destination', folder], '.');
-  // A list up to npm 11, an object by name since npm 12.
+  // The output is an array up to npm 11, and an object keyed by package name since npm 12.
   const [{ filename, size }] = Object.values<{ filename: string; size: number }>(JSON.parse(packed));
   expect(size).toBeLessThan(LIMIT);
   writeFileSync(join(folder, 'package.json'), '{"type":"module"}');
@@ -84,7 +84,7 @@ test('the command opens a file in the page, on the next port if one is in use, u
 });
 
 test('the component and the element work in an app that Vite builds from the guide', async ({ page }) => {
-  // Those of this project, so that nothing is fetched.
+  // Link this project's copy of React, so that nothing is downloaded.
   mkdirSync(join(folder, 'node_modules/@types'), { recursive: true });
   for (const name of ['react', 'react-dom', '@types/react', '@types/react-dom']) {
     symlinkSync(resolve('node_modules', name), join(folder, 'node_modules', name), 'junction');

@@ -37,7 +37,7 @@ async function expectLarge(button: Locator): Promise<void> {
   expect(box?.width, `width of ${name}`).toBeGreaterThanOrEqual(44);
 }
 
-/** That one ends where the other begins, or before: once everything has its place. */
+/** Expects `one` to be entirely above `other` once the layout has settled. */
 async function expectAbove(one: Locator, other: Locator, message?: string): Promise<void> {
   await expect(async () => {
     const [above, below] = [await one.boundingBox(), await other.boundingBox()];
@@ -155,7 +155,7 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
     await waitForPaint(page);
     await expectAbove(last, page.getByRole('group', { name: en.app.few.label }), `the stage at ${width}`);
   }
-  // Figure 8 is about its logs, so what to see there does not push them out of sight.
+  // Figure 8 is about the logs, so its caption must not push them offscreen.
   await openPage(page, '#scenario=figure-8');
   await expect(page.locator('#root .told')).toContainText(en.scenarioClimax['figure-8'].sees);
   for (const [width, height] of [
@@ -174,7 +174,7 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
     ['./#story=same-trouble&cue=through', 20, '.tour__sentence'],
   ] as const) {
     await page.goto(address);
-    // The drawing that comes first has servers, too.
+    // The prerendered placeholder has servers too, so look only inside #root.
     const servers = page.locator('#root .stage-svg .server');
     await expect(servers).toHaveCount(count);
     for (const one of await servers.all()) await expect(one).toBeInViewport({ ratio: 0.9 });
@@ -193,7 +193,7 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
   await expect(page.getByRole('button', { name: en.app.transport.play, exact: true })).toBeVisible();
   for (const id of [3, 4]) await expectAbove(serverLocator(page, id), page.locator('.page__foot'));
 
-  // There are no keys for the next step of a lecture.
+  // A phone has no keyboard, so a lecture needs a button for the next step.
   await page.goto('./#lecture=leader-election');
   const next = page.getByRole('button', { name: en.lecture.actions.slideNext.label });
   await expectLarge(next);
@@ -206,7 +206,7 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
     'the way out and the cluster',
   );
 
-  // Where the bars of a browser take a part of the screen, the next step is in sight.
+  // The button for the next step stays visible when the browser's toolbars take up part of the screen.
   await page.setViewportSize({ width: 360, height: 612 });
   await page.goto('./#home');
   await page.getByRole('button', { name: en.home.tell, exact: true }).tap();
@@ -327,7 +327,7 @@ test('what became of requests is in sight beside their clients, however long the
   }
 });
 
-/** The second is that of a window zoomed to 400 %, less its scrollbar. */
+/** A phone, and a desktop window at 400% zoom minus its scrollbar. */
 const WIDTHS = [390, 303];
 
 /** Parts that extend beyond the sides at any of the widths. */

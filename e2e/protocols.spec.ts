@@ -57,7 +57,7 @@ test('copies of an embed follow each other from protocol to protocol, and into a
   await expect(other.getByRole('button', { name: /^S2, / })).toBeVisible();
   for (const protocol of NON_RAFT_PROTOCOL_IDS) {
     await page.evaluate((name) => frames[0].postMessage({ raftarium: 1, type: 'load', protocol: name }, '*'), protocol);
-    // Raft says more about a server.
+    // A Raft server's label has more parts, so this only matches once the other protocol has loaded.
     await one.getByRole('button', { name: new RegExp(`^S2, (?!${en.protocolStage.status.crashed})[^,]+$`) }).click();
     await page.keyboard.press('c');
     await expect(other.getByRole('button', { name: `S2, ${en.protocolStage.status.crashed}` })).toBeVisible();
@@ -123,7 +123,7 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
     await expect(page).toHaveURL(/#lecture=paxos&cue=/, { timeout: 1000 });
   }).toPass();
   await expect(page.getByRole('link', { name: en.lecture.leave })).toBeAttached();
-  // It plays there by itself; a second press on a busy machine could mean the step after.
+  // Press only once and wait. On a busy machine, a second press could skip a step.
   await page.keyboard.press('PageDown');
   await expect(page.getByText(en.lecture.step(2, 15))).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);

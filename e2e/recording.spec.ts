@@ -179,7 +179,7 @@ test('the page explains how to record, with an example that opens', async ({ pag
   await expect(serverLocator(page, 1)).toHaveAccessibleName(serverLabel(1, 'leader', 1));
 });
 
-/** Two servers of Consul. The first one leads, and hears from too few others. */
+/** Logs from two Consul servers. The first is the leader and loses contact with a majority. */
 const CONSUL = [1, 2].map((own) => {
   const line = (ms: number, text: string) =>
     `${new Date(Date.UTC(2027, 1, 3, 2, 0, 0) + ms).toISOString()} [INFO]  agent.server.raft: ${text}`;

@@ -66,7 +66,7 @@ function countWork(): void {
   });
 }
 
-/** Expects that the page comes to rest, after what it still loads: nothing is pending, and nothing new for this long. */
+/** Expects the page to go idle after loading: no frames or timers are pending, and none are requested for this long. */
 async function expectRest(page: Page, milliseconds = 300): Promise<void> {
   const newWork = async () => {
     const before = await page.evaluate<number>('work.asked()');
@@ -145,7 +145,7 @@ test.describe('with reduced motion', () => {
     // A message stands still between two events, of which an election has about twenty.
     expect(places.length).toBeGreaterThan(3);
     expect(Math.max(...places)).toBeLessThan(12);
-    // It jumps from event to event instead of advancing a little in each frame.
+    // The clock jumps from event to event instead of advancing a little in each frame.
     const leaps = times.slice(1).map((time, i) => time - times[i]);
     expect(Math.max(...leaps)).toBeGreaterThan(5);
     expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);

@@ -70,7 +70,7 @@ test('with a rule off, a search finds a violation, and the cluster plays into it
   await rules.getByRole('button', { name: en.violationSearch.show }).click();
   await expect(rules).toBeHidden();
 
-  // It plays from before the first action, and stops where the promise breaks.
+  // Playback starts before the first action and stops at the safety violation.
   const broken = page
     .locator('.sandbox__words')
     .getByText(matching(en.safety.properties.electionSafety.broken(facts({}), [ANY, ANY])));

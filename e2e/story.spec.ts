@@ -31,7 +31,7 @@ import {
 let loading: ReturnType<typeof loadTexts> | undefined;
 const loadTexts = () => runnerImport<typeof import('./captions.ts')>('./e2e/captions.ts', { configFile: false });
 
-// The longest file: all workers share it.
+// This file takes the longest, so its tests are spread across all workers.
 test.describe.configure({ mode: 'parallel' });
 
 interface Said {
@@ -86,7 +86,7 @@ function layoutFaults(page: Page): Promise<string[]> {
 }
 
 const caption = (page: Page) => page.locator('.tour__sentence');
-/** Shown after the first picture. */
+/** The cluster's description for screen readers, which loads after the first render. */
 const words = async (page: Page) => {
   const region = page.getByRole('region', { name: exactly(en.app.regions.describe, zh.app.regions.describe) });
   await expect(region).not.toBeEmpty();
@@ -94,13 +94,13 @@ const words = async (page: Page) => {
 };
 
 async function expectStep(page: Page, said: Said, index: number): Promise<void> {
-  // For screen readers, a question follows it.
+  // For screen readers, the caption may be followed by a question.
   await expect(caption(page)).toContainText(said.caption);
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', String(index + 1));
   await expect(page).toHaveURL(new RegExp(`#story=[a-z0-9-]+&cue=${said.id}$`));
 }
 
-/** Then the answers stand in the place of Next. */
+/** Whether a question is open, in which case its answers replace the Next button. */
 const isAsking = (page: Page) => page.getByRole('button', { name: en.tour.skip }).isVisible();
 
 const KEYS = ['Space', 'Enter', 'ArrowRight', 'PageDown'];
@@ -198,7 +198,7 @@ test.describe('on a screen of 1280 × 720', () => {
   });
 
   test('take over, break something, return to the same step, and reload there', async ({ page }) => {
-    // The cluster stays where it was, even for those who like to have all tools.
+    // Taking over must not move the cluster, even for a reader who left a drawer open.
     await presetSettings(page, { drawers: ['timeline'] });
     const said = await saidIn('leader-election', 'en');
     await openPage(page, '#story=leader-election&cue=requests');
@@ -213,7 +213,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await expect(page.getByRole('link', { name: en.pages.backToStory })).toBeVisible();
     await expect(page.getByRole('main')).toContainText(matching(en.leaderElectionChapter.steps.requests.tryIt));
     await expect(page.getByRole('region', { name: en.bookmark.told })).toHaveText(said[2].caption);
-    // The buttons below it take a little more room.
+    // The sandbox's buttons take a little more room, so allow a small shift.
     const now = await serverLocator(page, 4).boundingBox();
     expect(Math.hypot((now?.x ?? 0) - (place?.x ?? 0), (now?.y ?? 0) - (place?.y ?? 0))).toBeLessThan(60);
     await expect(page).toHaveURL(/#run=.*&back=leader-election\.requests$/);
@@ -223,7 +223,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await expect(serverLocator(page, 4)).toHaveAccessibleName(inState('crashed'));
     // The reader has not changed the future of the run.
     await expect(page.getByText(matching(en.notices.branchKept({ name: ANY_TEXT })))).toBeHidden();
-    // The chapter has no logs, but whoever writes sees where that goes.
+    // This chapter hides the logs, but they appear when the reader sends a write.
     const slots = page.locator('[data-cell]');
     await expect(slots).toHaveCount(0);
     await page.getByRole('button', { name: en.client.send }).click();
@@ -239,7 +239,7 @@ test.describe('on a screen of 1280 × 720', () => {
     expect(await words(page)).toBe(before);
     await pressNext(page, 0);
     await expectStep(page, said[3], 3);
-    // Another step is another experiment: undoing does not return to the first.
+    // Taking over at a different step starts a new undo history.
     await page.getByRole('button', { name: en.pages.story.takeOver }).click();
     await expect(page).toHaveURL(new RegExp(`&back=leader-election\\.${said[3].id}$`));
     await page.keyboard.press('Control+z');
@@ -335,7 +335,7 @@ test.describe('on a phone', () => {
     await page.getByRole('button', { name: en.pages.story.takeOver }).tap();
     await page.getByRole('link', { name: en.pages.backToStory }).tap();
     await expectStep(page, said[said.length - 2], said.length - 2);
-    // The warning that a rule is off leaves room for the way back.
+    // The warning about a disabled rule leaves room for the link back to the chapter.
     await openPage(page, '#story=earlier-terms&cue=off');
     await page.getByRole('button', { name: en.pages.story.takeOver }).tap();
     await expect(page.locator('.head__off')).toBeVisible();
@@ -358,7 +358,7 @@ test('the longest caption of every chapter fits on one screen', async ({ page })
     // Chinese captions are shorter.
     const said = await saidIn(id, 'en');
     const longest = said.reduce((a, b) => (b.caption.length > a.caption.length ? b : a));
-    // It may be shown with a diagram, where there are no servers to wait for.
+    // A step may show a diagram instead, which has no servers to wait for.
     await goTo(page, `#story=${id}&cue=${longest.id}`);
     await expectStep(page, longest, said.indexOf(longest));
     await waitForPaint(page);
@@ -375,7 +375,7 @@ test('axe finds nothing in a chapter’s kinds of picture, in any theme', async 
     '#story=where-raft-stands&cue=paxos-cut',
     '#story=where-raft-stands&cue=raft-stays',
   ]) {
-    // Or the page before, which stays while this one loads, would pass for it.
+    // The previous page stays visible while the next one loads and could satisfy the assertions, so clear it.
     await page.goto('about:blank');
     await goTo(page, hash);
     await expect(caption(page)).toBeVisible();

@@ -1,4 +1,4 @@
-/** From a tour to a lecture, or to a post. */
+/** Turning a tour into a lecture or a blog post. */
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';

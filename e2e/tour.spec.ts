@@ -1,4 +1,4 @@
-/** The tour, as a reader with a hand in it, and as one who only watches. */
+/** The tour, both for a reader who interacts with it and for one who only watches. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { ANY_TEXT, captionOf, en, lineOf, serverLabel, startingWith, titleOf, turnOf } from '../src/testing/wording';
@@ -32,7 +32,7 @@ async function drawBetween(page: Page, ...pairs: readonly (readonly [number, num
   }
 }
 
-/** Sends a word, crashes the leader, predicts and draws the cut. */
+/** Sends a word, crashes the leader, makes a prediction, and draws the partition. */
 async function doTheTour(page: Page, except: string[] = []): Promise<void> {
   await goOnTo(page, 'word');
   expect(await accessibilityViolations(page, { except })).toEqual([]);

@@ -9,7 +9,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 const translatable = (page: Page) =>
   page.locator('body *:not(font, svg *, script, style, noscript, textarea, option, [translate=no], [translate=no] *)');
 
-/** As Chrome does it: it joins texts, and later puts `<font>` elements in their place. Capitals are the other language. */
+/** Mimics Chrome, which merges text nodes and later replaces them with `<font>` elements. "Translates" to capitals. */
 async function translate(page: Page): Promise<void> {
   await translatable(page).evaluateAll(async (all) => {
     const textsOf = (element: Element) => [...element.childNodes].filter((node) => node instanceof Text);
@@ -21,7 +21,7 @@ async function translate(page: Page): Promise<void> {
   });
 }
 
-/** As Firefox does it: it empties an element, and refills it with one of its text nodes for each stretch of text. */
+/** Mimics Firefox, which empties an element and reuses one of its text nodes for each run of text. */
 async function translateAsFirefox(page: Page): Promise<void> {
   await translatable(page).evaluateAll((all) => {
     for (const element of all) {
@@ -40,7 +40,7 @@ async function translateAsFirefox(page: Page): Promise<void> {
   });
 }
 
-/** All that a sighted reader reads, in either language. */
+/** All visible text, whether or not it has been translated. */
 const wordsOn = (page: Page) =>
   page.locator('#root, .figure:has(button)').evaluateAll((all) =>
     all.flatMap((root) => {

@@ -7,7 +7,7 @@ import { expect, test } from './helpers.ts';
 const gzipped = (file: string) => gzipSync(readFileSync(`dist/${file}`)).length;
 const kilobytes = (sizes: readonly number[]) => Math.round(sizes.reduce((sum, size) => sum + size, 0) / 1000);
 
-/** The HTML, scripts and styles that a page asks for until it is at rest: kB with gzip, and files. */
+/** The gzipped size in kB and the number of the HTML, script, and style files that a page loads before it goes idle. */
 const LIMITS = {
   '#home': [360, 18],
   '#story=tour': [380, 21],
@@ -19,7 +19,7 @@ const LIMITS = {
 
 for (const [address, [limit, maxFiles]] of Object.entries(LIMITS)) {
   test(`${address} weighs at most ${limit} kB in ${maxFiles} files`, async ({ page }) => {
-    // Then the first page does not fetch the tour ahead.
+    // Data saver mode keeps the home page from prefetching the tour.
     await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
     const files = new Set<string>();
     page.on('request', (request) => {

@@ -1,4 +1,4 @@
-/** Writing a function of a server: in the editor, in a thousand clusters, and fenced in. */
+/** Writing one of a server's functions: the editor, the test on a thousand clusters, and the code's isolation. */
 import type { Page } from '@playwright/test';
 import { userFunctionAddress } from '../src/activities/code-editor/user-function-link';
 import { ANY, en, facts, matching, turnOf } from '../src/testing/wording';
@@ -7,7 +7,7 @@ import { expect, serversInState, test } from './helpers.ts';
 
 const outcome = (page: Page) => page.locator('.write__outcome');
 
-/** Replaces what stands in the editor. */
+/** Replaces the editor's contents. */
 async function write(page: Page, source: string): Promise<void> {
   await page.getByRole('textbox', { name: en.userFunction.editor }).click();
   await page.keyboard.press('ControlOrMeta+a');
@@ -79,7 +79,7 @@ test('the code reaches neither storage nor network', async ({ page, baseURL, fau
   await expect(outcome(page)).toContainText(en.userFunction.errors.boolean('"nothing"'), {
     timeout: 30_000,
   });
-  // The policy stops them before anything is sent.
+  // The Content Security Policy blocks these requests before anything is sent.
   expect(new Set(blocked)).toEqual(new Set(['csp']));
   faults.length = 0;
 });

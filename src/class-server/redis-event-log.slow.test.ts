@@ -24,7 +24,7 @@ async function freePort(): Promise<string> {
   return String(port);
 }
 
-/** An empty Redis that saves nothing. Returns how to stop it. */
+/** Starts an empty Redis without persistence. Returns a function that stops it. */
 async function startRedis(port: string): Promise<() => Promise<void>> {
   const redis = spawn('redis-server', ['--port', port, '--bind', '127.0.0.1', '--save', '', '--appendonly', 'no']);
   const exit = once(redis, 'exit');
@@ -41,7 +41,7 @@ async function startRedis(port: string): Promise<() => Promise<void>> {
 const command = (port: string, ...words: string[]): string =>
   execFileSync('redis-cli', ['-h', '127.0.0.1', '-p', port, ...words], { encoding: 'utf8' }).trim();
 
-/** One process of a class. */
+/** One of the server processes that share a class. */
 async function joinClass(port: string, isNew = false) {
   const warn = vi.fn();
   const log = await createRedisClassLog(`redis://127.0.0.1:${port}`, { isNew, warn, presenceSeconds: 3 });

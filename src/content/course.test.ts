@@ -1,4 +1,4 @@
-/** The map of the course names only what exists, and leaves nothing out. */
+/** The course outline refers only to content that exists, and leaves none out. */
 import { expect, test } from 'vitest';
 import { CHAPTER_SUBJECTS, LISTED_CHAPTERS } from '../store/texts/listed-chapters';
 import { CHALLENGES } from './challenges/catalogue';

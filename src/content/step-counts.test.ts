@@ -42,7 +42,7 @@ test('the ids of steps are those of the tours and chapters', async () => {
   const lines = (await Promise.all([...tours, ...chapters])).map(([id, steps]) => {
     const items = [`'${id}'`, `'${steps.filter((step) => /^\p{L}/u.test(step)).join(' ')}'`];
     const line = `  [${items.join(', ')}],`;
-    // As the formatter writes it.
+    // Match Biome's formatting, so that the generated file passes the linter.
     return line.length <= 120 ? line : `  [\n    ${items.join(',\n    ')},\n  ],`;
   });
   expectGoldenFile(join(import.meta.dirname, 'step-ids.ts'), [IDS_HEAD, ...lines, ']);'].join('\n'));

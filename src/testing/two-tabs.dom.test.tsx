@@ -73,7 +73,7 @@ function fullAtFirst() {
   };
 }
 
-/** By the name of the file that writes. */
+/** Keyed by the name of the source file that writes to storage. */
 const CASES: Readonly<Record<string, () => void>> = {
   'won-games.ts'() {
     inTurn(() => (word) => saveWonGame(word, word));

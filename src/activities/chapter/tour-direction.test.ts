@@ -1,4 +1,4 @@
-/** What the tours' pictures must show and say, whatever their golden lines are. */
+/** Requirements for the tours' pictures that must hold even after the golden files are regenerated. */
 
 import { describe, expect, test } from 'vitest';
 import { TOURS } from '../../content/tours/catalogue';

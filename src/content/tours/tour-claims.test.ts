@@ -1,4 +1,4 @@
-/** What the sentences of the tours say about the cluster. */
+/** Checks the claims in the tours' captions against the cluster's state. */
 import { describe, expect, test } from 'vitest';
 import { findViolations } from '../../engine/invariants';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';

@@ -21,7 +21,7 @@ const chaos = (seed: number, options: Partial<RaftOptions> = {}, length = LENGTH
 
 const stepsOf = (run: Run, until = LENGTH) => listingStepsBetween(createTrace(run), 0, until);
 
-/** The steps that light no lines, described well enough to find them again. */
+/** The steps that highlight no lines of the listing, with enough detail to reproduce them. */
 const unlit = (steps: readonly ListingStep[]) =>
   steps.flatMap(({ extension, transition: { at, kind, rules } }) =>
     extension ? `${extension}: ${kind} at ${at}, ${rules}` : [],

@@ -30,7 +30,7 @@ function seen(until: number, of = run) {
   return trace;
 }
 
-/** How long one watches a part of a run, in real milliseconds. */
+/** How long a part of a run takes to play, in real milliseconds. */
 function watched(trace: Trace, from: number, to: number): number {
   let real = 0;
   for (let time = from; time < to; time += virtualTimeAtAutoSpeed(trace, time, 4)) real += 4;

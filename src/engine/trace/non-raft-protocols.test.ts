@@ -1,4 +1,4 @@
-/** The tools of free play on runs of the non-Raft protocols. */
+/** The sandbox's tools, used on protocols other than Raft. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { nonRaftScenarioById, scenarioPlansOf } from '../../content/protocols';
 import { act } from '../../content/vocabulary';

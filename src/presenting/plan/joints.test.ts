@@ -1,4 +1,4 @@
-/** Slides that are shown one after the other must follow from each other, although steps between them are left out. */
+/** Each slide must follow from the previous one, even when the lecture skips steps between them. */
 import { describe, expect, test } from 'vitest';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
 import { LECTURE_EDITIONS } from '../../content/tours/catalogue';

@@ -70,7 +70,7 @@ describe.each(['en', 'zh-CN'] as const)('in %s', async (language) => {
     expect(await termsTooEarlyIn(items)).toEqual([]);
   });
 
-  /** The terms that a slide says before the step that introduces them is shown, and before any has them in bold. */
+  /** The terms that a slide uses before they're introduced, either by their own step or in bold on any slide. */
   function unexplainedIn(slides: readonly SlideStep[], isKnown: (term: string) => boolean = () => false): string[] {
     const termsIn = (text: string) =>
       markGlossaryTerms([text], glossary)[0].flatMap((one) => (typeof one === 'string' ? [] : one.term));

@@ -320,7 +320,7 @@ test('an entry on a majority that was never committed is named when a leader wit
   );
 });
 
-/** The sentences that stand while false, if a run plays at a twenty-fifth of its speed. */
+/** The sentences that stay on screen after they've become false, when a run plays at 1/25 speed. */
 function falseSentences(trace: Trace, hold: typeof holdSentence): string[] {
   const found = new Set<string>();
   let held: HeldSentence | null = null;

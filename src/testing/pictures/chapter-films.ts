@@ -47,8 +47,10 @@ export function filmOf(animation: StepAnimation, steps: readonly Step[], size: S
   };
 }
 
-/** @param plan the animation between a step and the next */
-/** @param only the ids of the steps whose moves are checked; all by default */
+/**
+ * @param plan the animation between a step and the next
+ * @param only the ids of the steps whose moves are checked; all by default
+ */
 export async function motionFaultsOfChapter(
   id: string,
   size: Size,
@@ -116,7 +118,7 @@ export async function stillOfChapter(chapter: string, step: string, about: Step[
   return still;
 }
 
-/** All that can be read on some marks, from the back to the front. */
+/** The text of these marks, in drawing order. */
 export const wordsOf = (marks: readonly Mark[]): string[] =>
   marks
     .flatMap((mark) =>

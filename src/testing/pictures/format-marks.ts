@@ -1,9 +1,9 @@
-/** A picture as one line for a golden file: what stands there, with hue and state, and without places or sizes. */
+/** Formats a picture as one line of a golden file: its marks with their hue and state, but no positions or sizes. */
 import type { Mark } from '../../picture/marks/mark-types';
 
 const SEATS = { open: 'o', yes: '+', no: 'x', twice: '!' };
 
-/** Its parts that are not empty. */
+/** Joins the parts that aren't empty. */
 function partsOf(mark: Mark): readonly (string | false | undefined)[] {
   const hue = mark.term ? `h${mark.term}` : '';
   switch (mark.type) {
@@ -24,7 +24,7 @@ function partsOf(mark: Mark): readonly (string | false | undefined)[] {
       return [`"${mark.text}"`, mark.look === 'fault' && 'red', hue];
     case 'box':
     case 'path':
-      // A message's way and a row's background say nothing of their own.
+      // A message's path and a row's background add no information.
       return mark.look === 'way' || mark.look === 'ground'
         ? []
         : [mark.type === 'box' ? mark.key.split(' of ')[0] : mark.look];

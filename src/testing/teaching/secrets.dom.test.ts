@@ -1,4 +1,4 @@
-/** Whatever the parser takes for a note or a marking guide reaches no outlet for an audience. */
+/** Speaker notes and grading guides must never appear in anything that's exported for an audience. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
@@ -41,7 +41,7 @@ const lessonText = fc
   )
   .map(([table, step, between, secret, end]) => [table, step, between, secret, '> Two.'].join(end));
 
-/** With the runs of its links spelled out. */
+/** Decodes the runs in a text's links, so that a secret can't hide in one. */
 const opened = (address: string) =>
   decodeURIComponent(address) +
   JSON.stringify([...address.matchAll(/run=([\w.~-]+)/g)].map(([, run]) => decodeAnyRun(run)));

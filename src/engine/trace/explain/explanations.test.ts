@@ -237,7 +237,7 @@ test('without a rule that writes depend on, an answer to a client is not called 
 });
 
 test('a client that a server has sent on was not told to ask only the next one', () => {
-  // S2, which was asked, names S1.
+  // The client asks S2, which redirects it to S1.
   expect(
     factsIn('two-leaders', 'clientRetries').map(topicTextsOf(loadAllTextsSync('en'), 'clientRetries').why),
   ).toContain(
