@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
-import { ANY, ANY_TEXT, en, facts, matching, serverLabel, startingWith } from '../src/testing/wording';
+import { ANY, ANY_TEXT, en, exactly, facts, matching, serverLabel, startingWith } from '../src/testing/wording';
 import {
   displayedTime,
   expect,
@@ -174,7 +174,9 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
   await panel.getByRole('button', { name: en.playback.share.copy, exact: true }).click();
   await expect(panel.getByRole('button', { name: en.playback.share.copied, exact: true })).toBeVisible();
   const copied = await page.evaluate(() => navigator.clipboard.readText());
-  expect(copied).toMatch(/^<iframe src="http[^"]*\/embed\.html#t=700&amp;run=[\w-]+" title="[^"]+at 700\sms"/);
+  const caption = matching(en.playback.share.at('', '700 ms'));
+  const title = /^<iframe src="http[^"]*\/embed\.html#t=700&amp;run=[\w-]+" title="([^"]+)"/.exec(copied)?.[1];
+  expect(title, copied).toMatch(exactly(en.playback.share.at(ANY_TEXT, '700 ms')));
 
   const saved = async (name: string) => {
     const download = page.waitForEvent('download');
@@ -183,13 +185,15 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
   };
   const plain = String(await saved('SVG'));
   expect(plain).toContain(`>${en.stage.role.leader}<`);
-  expect(plain).not.toMatch(/at 700|127\.0\.0\.1/);
+  expect(plain).not.toMatch(caption);
+  expect(plain).not.toMatch(/127\.0\.0\.1/);
   expect((await saved('PNG')).readUInt32BE(16)).toBe(2 * Number(/width="(\d+)"/.exec(plain)?.[1]));
   await panel.getByLabel(en.playback.share.captioned).check();
   const text = String(await saved('SVG'));
   expect(text).toMatch(/^<svg xmlns="http:\/\/www\.w3\.org\/2000\/svg" width="960"/);
   expect(text).not.toMatch(/class=|style=|var\(--|url\(|href=/);
-  for (const word of ['S1', 'S5', en.stage.role.leader, en.stage.chip(1), 'at 700']) expect(text).toContain(word);
+  for (const word of ['S1', 'S5', en.stage.role.leader, en.stage.chip(1)]) expect(text).toContain(word);
+  expect(text).toMatch(caption);
 
   const [film] = await Promise.all([
     page.waitForEvent('download'),
@@ -206,6 +210,6 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
     expect(frame).toMatch(/^<svg xmlns="http:\/\/www\.w3\.org\/2000\/svg" width="960"/);
     expect(frame).not.toMatch(/class=|style=|var\(--|url\(|href=/);
   }
-  expect(texts[0]).toContain('at 700');
+  expect(texts[0]).toMatch(caption);
   expect(new Set(texts).size).toBe(texts.length);
 });
