@@ -106,39 +106,69 @@ describe.each([
   });
 });
 
-test.each([
-  ['1 1 3 / 1 2 3 / 1', 'No. S1 and S2 both have entry 3 from term 3, but their logs differ before it.'],
-  ['2 / 1 2 / 1', 'No. Term 2 begins at index 1 on S1 and at index 2 on S2.'],
-  ['1:x←1 / 1 / 1:x←2', 'No. S1 and S3 have different commands in entry 1 from term 1.'],
-  [
-    '3 / 1 / 4',
-    'No. The leader of term 4 must have been elected with an empty log. But 2 of the 3 servers had more up-to-date logs, with entry 1 from term 1 and entry 1 from term 3, and would have voted no. The remaining servers aren’t a majority.',
-  ],
-  ['1 / 1 / 2 / 3 / 4', 'No. The leader of term 4'],
-  ['1 3 3 / 1 4 6 / 1 4 4 / 1 5 / 1 4 6', 'No. S2 couldn’t have received entry 2 from term 4 in time to win term 6.'],
-  ['1 / 1 / 2 / 2 / 3', 'Yes, but it takes a later election, in term 5, that leaves no entries behind.'],
-  ['3 / 2 / 2 / 2 / 2', 'Yes, but it takes a later election, in term 4, that leaves no entries behind.'],
-  [
-    '3, term 3 / 2 / 2 / 2 / 2',
-    'No. These terms and votes are impossible. The logs themselves are possible, but they need elections up to term 4.',
-  ],
-  ['1, leader / 1, leader / 1', 'Yes. Starting from empty logs, it takes 2 elections.'],
-  ['2 2 2, leader / 2 3 / 2 3', 'Yes. Starting from empty logs, it takes 2 elections.'],
-  ['1, leader, term 1 / 1, leader, term 1 / 1', 'No. S1 and S2 are each marked as the leader of term 1.'],
-  ['1, leader, term 1 / 1 1 / 1', 'No. The logs are possible, but not with S1 as leader.'],
-  ['1, leader / 1 1 / 1', 'Yes. Starting from empty logs, it takes 2 elections.'],
-  ['1, leader, term 1 / 1 2, leader / 1 2', 'Yes. Starting from empty logs, it takes 2 elections.'],
-  ['1, term 1 / 1, term 2, voted for S1 / 1', 'No. S2 has voted for S1 in term 2'],
-  ['1 1 | / 1 / 1', 'No. The logs are possible, but entry 2 can’t be committed.'],
-  ['1 2 | 4 / 1 2 / 1 2 / 1 / 1 3', 'No. The logs are possible, but entry 2 can’t be committed.'],
-  ['1 2 | 4 / 1 2 4 / 1 2 4 / 1 / 1 3', 'Yes.'],
-  [
-    'first entry 21\n甲: 3:"a" 500:x←1 / 乙: 3 / 丙: 3 4 4',
-    'Yes. Starting from logs that end with entry 20, it takes 3 elections.',
-  ],
-  ['servers 3', 'Yes, even before the first election.'],
-])('%j: %s', (text, sentence) => {
-  expect(english.possibility(provenAnswers(tableOf(text)).possible)).toContain(sentence);
+test('the answer says whether a table is possible, and why', () => {
+  const answerTo = (text: string) => english.possibility(provenAnswers(tableOf(text)).possible);
+  expect(answerTo('1 1 3 / 1 2 3 / 1')).toMatchInlineSnapshot(
+    `"No. S1 and S2 both have entry 3 from term 3, but their logs differ before it. A server accepts an entry only if the previous entry matches the leader’s."`,
+  );
+  expect(answerTo('2 / 1 2 / 1')).toMatchInlineSnapshot(
+    `"No. Term 2 begins at index 1 on S1 and at index 2 on S2. A term has only one leader, so its entries start at the same index in every log."`,
+  );
+  expect(answerTo('1:x←1 / 1 / 1:x←2')).toMatchInlineSnapshot(
+    `"No. S1 and S3 have different commands in entry 1 from term 1. A term has only one leader, and a leader creates only one entry at each index."`,
+  );
+  expect(answerTo('3 / 1 / 4')).toMatchInlineSnapshot(
+    `"No. The leader of term 4 must have been elected with an empty log. But 2 of the 3 servers had more up-to-date logs, with entry 1 from term 1 and entry 1 from term 3, and would have voted no. The remaining servers aren’t a majority."`,
+  );
+  expect(answerTo('1 / 1 / 2 / 3 / 4')).toMatchInlineSnapshot(
+    `"No. The leader of term 4 must have been elected with an empty log. But 3 of the 5 servers had more up-to-date logs, with entry 1 from term 1, entry 1 from term 2, and entry 1 from term 3, and would have voted no. The remaining servers aren’t a majority."`,
+  );
+  expect(answerTo('1 3 3 / 1 4 6 / 1 4 4 / 1 5 / 1 4 6')).toMatchInlineSnapshot(
+    `"No. S2 couldn’t have received entry 2 from term 4 in time to win term 6. If the entry had arrived early, S2 would have denied a vote that another leader needed. After that election, no leader could have sent it."`,
+  );
+  expect(answerTo('1 / 1 / 2 / 2 / 3')).toMatchInlineSnapshot(
+    `"Yes, but it takes a later election, in term 5, that leaves no entries behind."`,
+  );
+  expect(answerTo('3 / 2 / 2 / 2 / 2')).toMatchInlineSnapshot(
+    `"Yes, but it takes a later election, in term 4, that leaves no entries behind."`,
+  );
+  expect(answerTo('3, term 3 / 2 / 2 / 2 / 2')).toMatchInlineSnapshot(
+    `"No. These terms and votes are impossible. The logs themselves are possible, but they need elections up to term 4."`,
+  );
+  expect(answerTo('1, leader / 1, leader / 1')).toMatchInlineSnapshot(
+    `"Yes. Starting from empty logs, it takes 2 elections."`,
+  );
+  expect(answerTo('2 2 2, leader / 2 3 / 2 3')).toMatchInlineSnapshot(
+    `"Yes. Starting from empty logs, it takes 2 elections."`,
+  );
+  expect(answerTo('1, leader, term 1 / 1, leader, term 1 / 1')).toMatchInlineSnapshot(
+    `"No. S1 and S2 are each marked as the leader of term 1. A server votes only once per term, so only one candidate can get a majority."`,
+  );
+  expect(answerTo('1, leader, term 1 / 1 1 / 1')).toMatchInlineSnapshot(
+    `"No. The logs are possible, but not with S1 as leader. A leader has every entry from its own term, and its log was at least as up-to-date as its voters’ logs."`,
+  );
+  expect(answerTo('1, leader / 1 1 / 1')).toMatchInlineSnapshot(
+    `"Yes. Starting from empty logs, it takes 2 elections."`,
+  );
+  expect(answerTo('1, leader, term 1 / 1 2, leader / 1 2')).toMatchInlineSnapshot(
+    `"Yes. Starting from empty logs, it takes 2 elections."`,
+  );
+  expect(answerTo('1, term 1 / 1, term 2, voted for S1 / 1')).toMatchInlineSnapshot(
+    `"No. S2 has voted for S1 in term 2, but S1 hasn’t reached that term."`,
+  );
+  expect(answerTo('1 1 | / 1 / 1')).toMatchInlineSnapshot(
+    `"No. The logs are possible, but entry 2 can’t be committed. Committing requires a majority to store an entry from the leader’s current term, and every later leader would then have that entry."`,
+  );
+  expect(answerTo('1 2 | 4 / 1 2 / 1 2 / 1 / 1 3')).toMatchInlineSnapshot(
+    `"No. The logs are possible, but entry 2 can’t be committed. Committing requires a majority to store an entry from the leader’s current term, and every later leader would then have that entry."`,
+  );
+  expect(answerTo('1 2 | 4 / 1 2 4 / 1 2 4 / 1 / 1 3')).toMatchInlineSnapshot(
+    `"Yes. Starting from empty logs, it takes 4 elections."`,
+  );
+  expect(answerTo('first entry 21\n甲: 3:"a" 500:x←1 / 乙: 3 / 丙: 3 4 4')).toMatchInlineSnapshot(
+    `"Yes. Starting from logs that end with entry 20, it takes 3 elections."`,
+  );
+  expect(answerTo('servers 3')).toMatchInlineSnapshot(`"Yes, even before the first election."`);
 });
 
 describe('assumed terms', () => {
@@ -192,8 +222,8 @@ describe('assumed terms', () => {
 
 test('a log that ends before the first column is not called empty', () => {
   const { candidates } = provenAnswers(tableOf('first entry 21\nA: 3\nB: 3\nC:'));
-  expect(english.candidate(candidates[2])).toContain(
-    'C can’t win. A and B vote no because the candidate’s log ends at index 20 and theirs are longer.',
+  expect(english.candidate(candidates[2])).toMatchInlineSnapshot(
+    `"C can’t win. A and B vote no because the candidate’s log ends at index 20 and theirs are longer."`,
   );
 });
 
@@ -229,11 +259,13 @@ test('a leader that could not win again can still append, and then win', () => {
 
 test('servers that are down neither stand nor vote, but may come back', () => {
   const text = '1 2, down / 1 / -';
-  expect(provenAnswers(tableOf(text)).candidates.map(english.candidate)).toEqual([
-    'S1 is down.',
-    'S2 can win with votes from S2 and S3.',
-    'S3 can’t win. S1 is down. S2 votes no because its last entry is from term 1 and the candidate’s log is empty.',
-  ]);
+  expect(provenAnswers(tableOf(text)).candidates.map(english.candidate)).toMatchInlineSnapshot(`
+    [
+      "S1 is down.",
+      "S2 can win with votes from S2 and S3.",
+      "S3 can’t win. S1 is down. S2 votes no because its last entry is from term 1 and the candidate’s log is empty.",
+    ]
+  `);
   expect(fatesIn(text, 'open')).toEqual(['2/2']);
 });
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
+import { thrownBy } from '../../testing/thrown-by';
 import { notesOfLesson } from '.';
 
 const TABLE = 'S1: 1 |, leader / S2: 1 / S3: 1\n';
@@ -57,18 +58,36 @@ test.each([
   expect(notes.map(({ type, line, hint = '' }) => `${type} ${line} ${hint}`.trim()).join(', ')).toBe(expected);
 });
 
-test.each([
-  ['> Both followers\nanswer at once.', 'Line 3: “answer at once.” looks like a continuation'],
-  ['? Who?\n- [ ] the one\nbefore them', 'Line 4: “before them” looks like a continuation'],
-  ['? Who?\n- [ ] S1, as it\nwins the election\n- [x] S2', 'Line 4: “wins the election” looks like a continuation'],
-  ['? Who?\n- [ ] S1, once the\nleader crashes\n- [x] S2', 'Line 4: “leader crashes” looks like a continuation'],
-  [`? Who?\n- [x] S2\n- [ ] S1, ${'and '.repeat(15)}\nwins it`, 'Line 5: “wins it” looks like a continuation'],
-  ['scene\nBefore the crash\nS1: 1\nS2: 1\nS3: 1', 'Line 3: “Before the crash” comes before the servers.'],
-  ['cut S1 | all', 'Line 2: “all” includes S1.'],
-  [
-    '? Who?\n• S1 wins\n• Nobody',
-    'Line 3: A question needs at least two choices, each on a line that starts with “- [ ]” or “- [x]”.',
-  ],
-  ['> Bob follows.\nabout Bob', 'Line 3: There’s no server named “Bob”. This cluster has S1, S2, and S3.'],
-  ['> One.\ncrash S1\n## Two\nwiat 300 ms', 'Line 5: “wiat 300 ms” isn’t recognized. Did you mean “wait 300 ms”?'],
-])('%j is refused for its cause', (lines, error) => expect(() => lessonOrThrow(TABLE + lines)).toThrow(error));
+test('an error names its cause', () => {
+  const errorOf = (lines: string) => thrownBy(() => lessonOrThrow(TABLE + lines));
+  expect(errorOf('> Both followers\nanswer at once.')).toMatchInlineSnapshot(
+    `"Line 3: “answer at once.” looks like a continuation of the line above, but each line is read separately. Join the two lines, or put a blank line between them."`,
+  );
+  expect(errorOf('? Who?\n- [ ] the one\nbefore them')).toMatchInlineSnapshot(
+    `"Line 4: “before them” looks like a continuation of the line above, but each line is read separately. Join the two lines, or put a blank line between them."`,
+  );
+  expect(errorOf('? Who?\n- [ ] S1, as it\nwins the election\n- [x] S2')).toMatchInlineSnapshot(
+    `"Line 4: “wins the election” looks like a continuation of the line above, but each line is read separately. Join the two lines, or put a blank line between them."`,
+  );
+  expect(errorOf('? Who?\n- [ ] S1, once the\nleader crashes\n- [x] S2')).toMatchInlineSnapshot(
+    `"Line 4: “leader crashes” looks like a continuation of the line above, but each line is read separately. Join the two lines, or put a blank line between them."`,
+  );
+  expect(errorOf(`? Who?\n- [x] S2\n- [ ] S1, ${'and '.repeat(15)}\nwins it`)).toMatchInlineSnapshot(
+    `"Line 5: “wins it” looks like a continuation of the line above, but each line is read separately. Join the two lines, or put a blank line between them."`,
+  );
+  expect(errorOf('scene\nBefore the crash\nS1: 1\nS2: 1\nS3: 1')).toMatchInlineSnapshot(
+    `"Line 3: “Before the crash” comes before the servers. If it’s a heading, start it with “#”. If it’s an action, move it below them."`,
+  );
+  expect(errorOf('cut S1 | all')).toMatchInlineSnapshot(
+    `"Line 2: “all” includes S1. To separate S1 from the other servers, write “cut S1”."`,
+  );
+  expect(errorOf('? Who?\n• S1 wins\n• Nobody')).toMatchInlineSnapshot(
+    `"Line 3: A question needs at least two choices, each on a line that starts with “- [ ]” or “- [x]”."`,
+  );
+  expect(errorOf('> Bob follows.\nabout Bob')).toMatchInlineSnapshot(
+    `"Line 3: There’s no server named “Bob”. This cluster has S1, S2, and S3."`,
+  );
+  expect(errorOf('> One.\ncrash S1\n## Two\nwiat 300 ms')).toMatchInlineSnapshot(
+    `"Line 5: “wiat 300 ms” isn’t recognized. Did you mean “wait 300 ms”?"`,
+  );
+});

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { clusterFacts, lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { runsOf } from '../../testing/seeded-sample';
+import { thrownBy } from '../../testing/thrown-by';
 import { decodeRun } from '../share/run-link';
 import { MILLISECOND } from '../sim';
 import { compileScenario, lessonOfRun, printTable } from '.';
@@ -59,17 +60,30 @@ test.each([
   expect(compiled(`servers 3 / ${lines}`).notes.map(({ type }) => type)).toEqual(notes);
 });
 
-test.each([
-  ['stop S2', '“crash S2”'],
-  ['disconnect S3', 'Did you mean “isolate S3”?'],
-  ['S2 becomes leader', '“elect S2”'],
-  ['crash S1 at 100 ms', '“wait until 100 ms”'],
-  ['S1 在 100 毫秒时宕机', 'Line 3: An action can’t include a time.'],
-  ['S2 挂掉', '“S2 宕机”'],
-  ['server 7', '“servers 7”'],
-  ['split 1 | 2 3', '“cut <server> | <server>”'],
-  ['write, only to nobody / add S4', 'Let a write reach a majority first'],
-])('"%s" is refused with %s', (line, hint) => expect(() => compiled(`${LED} / ${line}`)).toThrow(hint));
+test('a rejected line comes with a hint', () => {
+  const errorOf = (lines: string) => thrownBy(() => compiled(`${LED} / ${lines}`));
+  expect(errorOf('stop S2')).toMatchInlineSnapshot(`"Line 3: “stop S2” isn’t recognized. Did you mean “crash S2”?"`);
+  expect(errorOf('disconnect S3')).toMatchInlineSnapshot(
+    `"Line 3: “disconnect S3” isn’t recognized. Did you mean “isolate S3”?"`,
+  );
+  expect(errorOf('S2 becomes leader')).toMatchInlineSnapshot(
+    `"Line 3: “S2 becomes leader” describes an outcome, and the simulator decides those. To show it as a caption, start the line with “>”. To make it happen, write “elect S2”."`,
+  );
+  expect(errorOf('crash S1 at 100 ms')).toMatchInlineSnapshot(
+    `"Line 3: An action can’t include a time. Put “wait until 100 ms” or “wait 100 ms” on its own line."`,
+  );
+  expect(errorOf('S1 在 100 毫秒时宕机')).toMatchInlineSnapshot(
+    `"Line 3: An action can’t include a time. Put “wait until 100 毫秒” or “wait 100 毫秒” on its own line."`,
+  );
+  expect(errorOf('S2 挂掉')).toMatchInlineSnapshot(`"Line 3: “S2 挂掉” isn’t recognized. Did you mean “S2 宕机”?"`);
+  expect(errorOf('server 7')).toMatchInlineSnapshot(`"Line 3: “server 7” isn’t recognized. Did you mean “servers 7”?"`);
+  expect(errorOf('split 1 | 2 3')).toMatchInlineSnapshot(
+    `"Line 3: “split 1 | 2 3” isn’t recognized. Use the form “cut <server> | <server>” or “cut <server> to <server>” or “cut between <server> and <server>”. If this is a caption, start the line with “>”."`,
+  );
+  expect(errorOf('write, only to nobody / add S4')).toMatchInlineSnapshot(
+    `"Line 4: S1 can’t change the configuration until it has committed an entry from its current term. Let a write reach a majority first."`,
+  );
+});
 
 test.each([
   'Peer,1,2 / A leader,1,2 / B,1, / C,1,2',

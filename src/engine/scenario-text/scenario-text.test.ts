@@ -5,6 +5,7 @@ import { scenarioErrorTexts as english } from '../../i18n/en/scenario-text/scena
 import { scenarioExamples as chineseExamples } from '../../i18n/zh/scenario-text/examples';
 import { scenarioErrorTexts as chinese } from '../../i18n/zh/scenario-text/scenario-errors';
 import { runsOf } from '../../testing/seeded-sample';
+import { thrownBy } from '../../testing/thrown-by';
 import { findViolations } from '../invariants';
 import { entriesBetween, isBlankCommand } from '../raft';
 import { runFromJson, runToJson } from '../share/run-json';
@@ -48,6 +49,8 @@ function outcome(text: string): string {
 
 const LED = 'S1: 1, leader\nS2: 1\nS3: 1\n';
 const EXAMPLES = [...Object.values(englishExamples), ...Object.values(chineseExamples)];
+
+const errorOf = (lines: string) => thrownBy(() => compiled(lines));
 
 describe('a table', () => {
   test.each([
@@ -154,45 +157,67 @@ describe('a line', () => {
     expect(findViolations(run, end)).toEqual([]);
   });
 
-  test.each([
-    [
-      'S1: 1 2 3\nS2: 1 4\nS3: 1 4\nelect S1',
-      'Line 4: S1 can’t win. S2 and S3 vote no because their last entry is from term 4 and the candidate’s is from term 3.',
-    ],
-    [
-      'servers 5\ncrash S2\ncut S3\nelect S1 by S2 S3 S4',
-      'Line 4: S1 can’t win. S2 is down. S3 is unreachable. S5 isn’t asked to vote.',
-    ],
-    [`${LED}S2 sends heartbeats`, 'Line 4: S2 isn’t the leader, and only a leader can do this.'],
-    [`${LED}S1 times out`, 'Line 4: S1 is the leader, so it has no election timer.'],
-    [`${LED}elect S2 by S3\ncopy S1 to S3 up to entry 2`, 'Line 5: S1 has no entry 2.'],
-    ['S1: 1 1, leader, term 1\nS2: 1, term 2\nS3: 1\ncopy S1 to S2', 'Line 4: S1 discovers term 2 and steps down.'],
-    [
-      'S1: 1, leader, term 2\nS2:\nS3:\nS1 sends heartbeats, until entry 1 commits',
-      'Line 4: S1 can’t commit entry 1, which is from term 1, because a leader counts replicas only for entries from its current term.',
-    ],
-    ['servers 3\ncrash leader', 'Line 2: There’s no leader at this point.'],
-    ['servers 3\n\nelct S1', 'Line 3: “elct S1” isn’t recognized. Did you mean “elect S1”?'],
-    ['servers 3\ncrash S4', 'Line 2: There’s no server named “S4”. This cluster has S1, S2, and S3.'],
-    ['servers 3\nwithout commitOldTerms', 'Did you mean own-term-rule?'],
-    ['S1: 1\nS2: 2 1\nS3: 1', 'Line 2: S2 has term 1 after term 2.'],
-    ['2 4 3', 'Line 1: S1 has term 3 after term 4.'],
-    [
-      'S1\t1\t\t2\nS2\t1\nS3\t1',
-      'Line 1: S1’s log has a gap. That’s impossible, because a server only accepts an entry if it has the previous one.',
-    ],
-    ['S1: 1\nS2: 1', 'Line 2: A table needs three to nine servers, but this one has 2.'],
-    [
-      'servers 3\n? Why\n- [x] So',
-      'Line 2: A question needs at least two choices, each on a line that starts with “- [ ]” or “- [x]”.',
-    ],
-    [`S1: ${'1 '.repeat(101)}\nS2:\nS3:`, 'Line 1: A line can have at most 100 entries.'],
-    [
-      `servers 3\n> ${'x'.repeat(60_000)}`,
-      'Line 2: A scenario can have at most 60,000 characters, and a Chinese character counts as three.',
-    ],
-    [`servers 9\n${'wait 60 s\n'.repeat(9)}`, 'Line 5: The simulation reaches its event limit here.'],
-  ])('is refused with its reason, case %#', (text, sentence) => expect(() => compiled(text)).toThrow(sentence));
+  test('is rejected with a reason', () => {
+    expect(errorOf('S1: 1 2 3\nS2: 1 4\nS3: 1 4\nelect S1')).toMatchInlineSnapshot(
+      `"Line 4: S1 can’t win. S2 and S3 vote no because their last entry is from term 4 and the candidate’s is from term 3."`,
+    );
+    expect(errorOf('servers 5\ncrash S2\ncut S3\nelect S1 by S2 S3 S4')).toMatchInlineSnapshot(
+      `"Line 4: S1 can’t win. S2 is down. S3 is unreachable. S5 isn’t asked to vote."`,
+    );
+    expect(errorOf(`${LED}S2 sends heartbeats`)).toMatchInlineSnapshot(
+      `"Line 4: S2 isn’t the leader, and only a leader can do this. Add “elect S2” before this line, or add “, leader” to its row if it should start as the leader."`,
+    );
+    expect(errorOf(`${LED}S1 times out`)).toMatchInlineSnapshot(
+      `"Line 4: S1 is the leader, so it has no election timer. Let a follower time out instead."`,
+    );
+    expect(errorOf(`${LED}elect S2 by S3\ncopy S1 to S3 up to entry 2`)).toMatchInlineSnapshot(
+      `"Line 5: S1 has no entry 2. Use an index that’s in its log."`,
+    );
+    expect(errorOf('S1: 1 1, leader, term 1\nS2: 1, term 2\nS3: 1\ncopy S1 to S2')).toMatchInlineSnapshot(
+      `"Line 4: S1 discovers term 2 and steps down. Use the current leader, or elect S1 again."`,
+    );
+    expect(
+      errorOf('S1: 1, leader, term 2\nS2:\nS3:\nS1 sends heartbeats, until entry 1 commits'),
+    ).toMatchInlineSnapshot(
+      `"Line 4: S1 can’t commit entry 1, which is from term 1, because a leader counts replicas only for entries from its current term. Write a new entry first."`,
+    );
+    expect(errorOf('servers 3\ncrash leader')).toMatchInlineSnapshot(
+      `"Line 2: There’s no leader at this point. Use “elect” first, or add “, leader” to a server’s row."`,
+    );
+    expect(errorOf('servers 3\n\nelct S1')).toMatchInlineSnapshot(
+      `"Line 3: “elct S1” isn’t recognized. Did you mean “elect S1”?"`,
+    );
+    expect(errorOf('servers 3\ncrash S4')).toMatchInlineSnapshot(
+      `"Line 2: There’s no server named “S4”. This cluster has S1, S2, and S3."`,
+    );
+    expect(errorOf('servers 3\nwithout commitOldTerms')).toMatchInlineSnapshot(
+      `"Line 2: There’s no rule named “commitOldTerms”. Did you mean own-term-rule?"`,
+    );
+    expect(errorOf('S1: 1\nS2: 2 1\nS3: 1')).toMatchInlineSnapshot(
+      `"Line 2: S2 has term 1 after term 2. That’s impossible, because the terms in a log never decrease."`,
+    );
+    expect(errorOf('2 4 3')).toMatchInlineSnapshot(
+      `"Line 1: S1 has term 3 after term 4. That’s impossible, because the terms in a log never decrease."`,
+    );
+    expect(errorOf('S1\t1\t\t2\nS2\t1\nS3\t1')).toMatchInlineSnapshot(
+      `"Line 1: S1’s log has a gap. That’s impossible, because a server only accepts an entry if it has the previous one."`,
+    );
+    expect(errorOf('S1: 1\nS2: 1')).toMatchInlineSnapshot(
+      `"Line 2: A table needs three to nine servers, but this one has 2. Add “servers 3” to fill it with empty servers, or “servers 2” if you want a cluster this small."`,
+    );
+    expect(errorOf('servers 3\n? Why\n- [x] So')).toMatchInlineSnapshot(
+      `"Line 2: A question needs at least two choices, each on a line that starts with “- [ ]” or “- [x]”."`,
+    );
+    expect(errorOf(`S1: ${'1 '.repeat(101)}\nS2:\nS3:`)).toMatchInlineSnapshot(
+      `"Line 1: A line can have at most 100 entries."`,
+    );
+    expect(errorOf(`servers 3\n> ${'x'.repeat(60_000)}`)).toMatchInlineSnapshot(
+      `"Line 2: A scenario can have at most 60,000 characters, and a Chinese character counts as three. Shorten it or split it into two files."`,
+    );
+    expect(errorOf(`servers 9\n${'wait 60 s\n'.repeat(9)}`)).toMatchInlineSnapshot(
+      `"Line 5: The simulation reaches its event limit here. Use shorter waits or fewer actions."`,
+    );
+  });
 });
 
 describe('timers', () => {
@@ -253,14 +278,26 @@ describe('time', () => {
     expect([RACE, `${LED}wait 10 ms`].map((text) => compiled(text).isTimed)).toEqual([true, false]);
   });
 
-  test.each([
-    ['servers 3\ndelay 10 ms\ntimeout 150 ms\nwait until somebody leads', 'within 60 seconds'],
-    [`${RACE}wait 50 ms\nwait until 40 ms`, 'Line 7: The clock is already at 50 ms. Choose a later time.'],
-    ['servers 3\ndelay 10', 'Did you mean “delay 10 ms”?'],
-    ['servers 3\ntimeout S1 0 ms', 'Line 2: A timer must be set to at least 1 ms.'],
-    ['A: 1 2, candidate, term 2\nB:\nC:', 'Line 1: A can’t be a candidate in this state.'],
-    ['servers 3\ngo on', 'Line 2: No messages are in flight.'],
-  ])('%j is refused', (text, sentence) => expect(() => compiled(text)).toThrow(sentence));
+  test('impossible timing is rejected', () => {
+    expect(errorOf('servers 3\ndelay 10 ms\ntimeout 150 ms\nwait until somebody leads')).toMatchInlineSnapshot(
+      `"Line 4: Every server fails to become the leader within 60 seconds. Check for crashes or partitions, or wait for a fixed time instead."`,
+    );
+    expect(errorOf(`${RACE}wait 50 ms\nwait until 40 ms`)).toMatchInlineSnapshot(
+      `"Line 7: The clock is already at 50 ms. Choose a later time."`,
+    );
+    expect(errorOf('servers 3\ndelay 10')).toMatchInlineSnapshot(
+      `"Line 2: “delay 10” isn’t recognized. Did you mean “delay 10 ms”?"`,
+    );
+    expect(errorOf('servers 3\ntimeout S1 0 ms')).toMatchInlineSnapshot(
+      `"Line 2: A timer must be set to at least 1 ms."`,
+    );
+    expect(errorOf('A: 1 2, candidate, term 2\nB:\nC:')).toMatchInlineSnapshot(
+      `"Line 1: A can’t be a candidate in this state. A candidate has voted for itself, isn’t the leader, and is in a later term than its last entry."`,
+    );
+    expect(errorOf('servers 3\ngo on')).toMatchInlineSnapshot(
+      `"Line 2: No messages are in flight. To let timers run, write “wait 300 ms”."`,
+    );
+  });
 });
 
 describe('losses, snapshots and members', () => {
@@ -286,17 +323,26 @@ describe('losses, snapshots and members', () => {
     expect(simulateRaftRun(run, end).hosts.map(({ server }) => server.snapshot?.last.index ?? 0)).toEqual([2, 0, 2]);
   });
 
-  test.each([
-    [`${LED}retry at S1`, 'Line 4: The client has no unanswered request to retry.'],
-    [`${LED}snapshot S2`, 'Line 4: S2 has no applied entries to compact.'],
-    [
-      `${LED}add S4`,
-      'Line 4: S1 can’t change the configuration until it has committed an entry from its current term.',
-    ],
-    [`${LED}write at S1\nadd S2`, 'Line 5: S2 is already a member.'],
-    [`${LED}write at S1\ncrash S2\nremove S3`, 'Line 6: The membership change doesn’t commit.'],
-    [`${LED}write at S1\nremove S1\nelect S1`, 'Line 6: S1 isn’t a member of the cluster.'],
-  ])('%j is refused', (text, sentence) => expect(() => compiled(text)).toThrow(sentence));
+  test('impossible requests are rejected', () => {
+    expect(errorOf(`${LED}retry at S1`)).toMatchInlineSnapshot(
+      `"Line 4: The client has no unanswered request to retry. Add “, answer lost” to the earlier request, or send a new one."`,
+    );
+    expect(errorOf(`${LED}snapshot S2`)).toMatchInlineSnapshot(
+      `"Line 4: S2 has no applied entries to compact. Let it apply a write first."`,
+    );
+    expect(errorOf(`${LED}add S4`)).toMatchInlineSnapshot(
+      `"Line 4: S1 can’t change the configuration until it has committed an entry from its current term. Let a write reach a majority first."`,
+    );
+    expect(errorOf(`${LED}write at S1\nadd S2`)).toMatchInlineSnapshot(
+      `"Line 5: S2 is already a member. Use a new name to add a server."`,
+    );
+    expect(errorOf(`${LED}write at S1\ncrash S2\nremove S3`)).toMatchInlineSnapshot(
+      `"Line 6: The membership change doesn’t commit. Make sure the leader can reach a majority and any new servers."`,
+    );
+    expect(errorOf(`${LED}write at S1\nremove S1\nelect S1`)).toMatchInlineSnapshot(
+      `"Line 6: S1 isn’t a member of the cluster. Add it first or choose a different server."`,
+    );
+  });
 });
 
 test('one exchange can be told in several steps', () => {

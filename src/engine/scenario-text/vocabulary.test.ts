@@ -134,33 +134,81 @@ test.each([
   ['lose 30% of messages', 'loss 30%'],
 ])('%j means %j', (other, usual) => expect(sceneOf(LED + other).run.actions).toEqual(sceneOf(LED + usual).run.actions));
 
-test.each([
-  ['restore S3 from backup', 'The simulator has no backups'],
-  ['corrupt S2', 'The simulator never corrupts data, and its servers never lie'],
-  ['S2 的磁盘满了', 'Simulated disks never fill up, but you can stall one with “slow disk”.'],
-  ['upgrade S1', 'isn’t recognized. See the'],
-  ['shop for disks', 'isn’t recognized. See the'],
-  ['升级节点 S1', 'isn’t recognized. See the'],
-  ['Everything is fine.', 'start the line with “>”'],
-  ['slow disk S1', '“slow disk <server> … ms”'],
-  ['slow network', '“delay … ms”'],
-  ['wpie S3', 'Did you mean “wipe S3”?'],
-  ['S3 has priority 2', 'Did you mean “priority S3 2”?'],
-  ['client sends x=1 to S1', 'Did you mean “write x=1 at S1”?'],
-  ['S1 sends its log to S2', 'Did you mean “copy S1 to S2”?'],
-  ['S1 sends hartbeats', 'Did you mean “S1 sends heartbeats”?'],
-  ['S1 sends flowers', 'isn’t recognized. See the'],
-  ['S1 takes over', 'isn’t recognized. See the'],
-  ['S2 is partitioned', 'Did you mean “isolate S2”?'],
-  ['split into two groups', '“cut <server> | <server>”'],
-  ['heartbeats every 50 ms', 'Did you mean “heartbeat 50 ms”?'],
-  ['S2 truncates its log', '“S2 truncates its log” describes an outcome, and the simulator decides those.'],
-  ['loss 120%', 'at most 100%'],
-  ['clock S1 0%', 'A clock’s speed must be between 1% and 10000%.'],
-  ['drop S1 to S2', 'No message from S1 to S2 is in flight.'],
-  ['release S1 to S2', 'Messages from S1 to S2 aren’t being held.'],
-  ['cut S1\nrejoin S1', 'S1 isn’t isolated.'],
-  ['transfer leadership to S1', 'S1 is already the leader.'],
-  ['priority S2 0\nelect S2', 'S2 has priority 0'],
-  ['crash client\nwrite at S1', 'The client is down.'],
-])('%j is refused with its cause', (line, error) => expect(errorOf(line)).toContain(error));
+test('an error names its cause', () => {
+  expect(errorOf('restore S3 from backup')).toMatchInlineSnapshot(
+    `"“restore S3 from backup” isn’t supported. The simulator has no backups. To erase a server’s disk, use “wipe”."`,
+  );
+  expect(errorOf('corrupt S2')).toMatchInlineSnapshot(
+    `"“corrupt S2” isn’t supported. The simulator never corrupts data, and its servers never lie. To erase a server’s disk, use “wipe”."`,
+  );
+  expect(errorOf('S2 的磁盘满了')).toMatchInlineSnapshot(
+    `"“S2 的磁盘满了” isn’t supported. Simulated disks never fill up, but you can stall one with “slow disk”."`,
+  );
+  expect(errorOf('upgrade S1')).toMatchInlineSnapshot(
+    `"“upgrade S1” isn’t recognized. See the editor’s syntax reference for the available actions. If this is a caption, start the line with “>”."`,
+  );
+  expect(errorOf('shop for disks')).toMatchInlineSnapshot(
+    `"“shop for disks” isn’t recognized. See the editor’s syntax reference for the available actions. If this is a caption, start the line with “>”."`,
+  );
+  expect(errorOf('升级节点 S1')).toMatchInlineSnapshot(
+    `"“升级节点 S1” isn’t recognized. See the editor’s syntax reference for the available actions. If this is a caption, start the line with “>”."`,
+  );
+  expect(errorOf('Everything is fine.')).toMatchInlineSnapshot(
+    `"“Everything is fine.” isn’t recognized. See the editor’s syntax reference for the available actions. If this is a caption, start the line with “>”."`,
+  );
+  expect(errorOf('slow disk S1')).toMatchInlineSnapshot(
+    `"“slow disk S1” isn’t recognized. Use the form “slow disk <server> … ms”. If this is a caption, start the line with “>”."`,
+  );
+  expect(errorOf('slow network')).toMatchInlineSnapshot(
+    `"“slow network” isn’t recognized. Use the form “delay … ms” or “delay <server> to <server> … ms”. If this is a caption, start the line with “>”."`,
+  );
+  expect(errorOf('wpie S3')).toMatchInlineSnapshot(`"“wpie S3” isn’t recognized. Did you mean “wipe S3”?"`);
+  expect(errorOf('S3 has priority 2')).toMatchInlineSnapshot(
+    `"“S3 has priority 2” isn’t recognized. Did you mean “priority S3 2”?"`,
+  );
+  expect(errorOf('client sends x=1 to S1')).toMatchInlineSnapshot(
+    `"“client sends x=1 to S1” isn’t recognized. Did you mean “write x=1 at S1”?"`,
+  );
+  expect(errorOf('S1 sends its log to S2')).toMatchInlineSnapshot(
+    `"“S1 sends its log to S2” isn’t recognized. Did you mean “copy S1 to S2”?"`,
+  );
+  expect(errorOf('S1 sends hartbeats')).toMatchInlineSnapshot(
+    `"“S1 sends hartbeats” isn’t recognized. Did you mean “S1 sends heartbeats”?"`,
+  );
+  expect(errorOf('S1 sends flowers')).toMatchInlineSnapshot(
+    `"“S1 sends flowers” isn’t recognized. See the editor’s syntax reference for the available actions. If this is a caption, start the line with “>”."`,
+  );
+  expect(errorOf('S1 takes over')).toMatchInlineSnapshot(
+    `"“S1 takes over” isn’t recognized. See the editor’s syntax reference for the available actions. If this is a caption, start the line with “>”."`,
+  );
+  expect(errorOf('S2 is partitioned')).toMatchInlineSnapshot(
+    `"“S2 is partitioned” isn’t recognized. Did you mean “isolate S2”?"`,
+  );
+  expect(errorOf('split into two groups')).toMatchInlineSnapshot(
+    `"“split into two groups” isn’t recognized. Use the form “cut <server> | <server>” or “cut <server> to <server>” or “cut between <server> and <server>”. If this is a caption, start the line with “>”."`,
+  );
+  expect(errorOf('heartbeats every 50 ms')).toMatchInlineSnapshot(
+    `"“heartbeats every 50 ms” isn’t recognized. Did you mean “heartbeat 50 ms”?"`,
+  );
+  expect(errorOf('S2 truncates its log')).toMatchInlineSnapshot(
+    `"“S2 truncates its log” describes an outcome, and the simulator decides those. To show it as a caption, start the line with “>”."`,
+  );
+  expect(errorOf('loss 120%')).toMatchInlineSnapshot(`"A loss or duplication rate can be at most 100%."`);
+  expect(errorOf('clock S1 0%')).toMatchInlineSnapshot(`"A clock’s speed must be between 1% and 10000%."`);
+  expect(errorOf('drop S1 to S2')).toMatchInlineSnapshot(
+    `"No message from S1 to S2 is in flight. Stop an earlier line while one is on its way, with “, until S1 hears” for a write or a reply, or “, until sent” for a timeout or a heartbeat."`,
+  );
+  expect(errorOf('release S1 to S2')).toMatchInlineSnapshot(
+    `"Messages from S1 to S2 aren’t being held. Add “hold S1 to S2” before they’re sent."`,
+  );
+  expect(errorOf('cut S1\nrejoin S1')).toMatchInlineSnapshot(`"S1 isn’t isolated. To end a partition, use “heal”."`);
+  expect(errorOf('transfer leadership to S1')).toMatchInlineSnapshot(
+    `"S1 is already the leader. Choose a different server or remove this line."`,
+  );
+  expect(errorOf('priority S2 0\nelect S2')).toMatchInlineSnapshot(
+    `"S2 has priority 0, so it never starts an election. Raise its priority first."`,
+  );
+  expect(errorOf('crash client\nwrite at S1')).toMatchInlineSnapshot(
+    `"The client is down. Add “restart client” before this line."`,
+  );
+});

@@ -34,12 +34,24 @@ const read = (...files: string[]): LogReport => buildLogReport(feed(new LogFileR
 
 const [english, chinese] = await Promise.all([LOG_REPORT_TEXTS.load('en'), LOG_REPORT_TEXTS.load('zh-CN')]);
 
+function sentenceOf(finding: Parameters<typeof english.finding>[0]): string {
+  expect(chinese.finding(finding)).not.toMatch(/undefined|null|NaN|object/);
+  return english.finding(finding).replaceAll('\u00a0', ' ');
+}
+
 /** The leaderships, then all that stands out. */
 function sentences(...files: (readonly Line[])[]): string[] {
   const { groups, findings } = read(...files.map((lines) => logOf(lines)));
   const all = [...groups[0].leaderships.map(leadershipAsFinding), ...findings.filter(({ type }) => type !== 'ended')];
-  for (const one of all) expect(chinese.finding(one)).not.toMatch(/undefined|null|NaN|object/);
-  return all.map((one) => english.finding(one).replaceAll('\u00a0', ' '));
+  return all.map(sentenceOf);
+}
+
+function sentencesAbout(
+  types: readonly LogReport['findings'][number]['type'][],
+  ...files: (readonly Line[])[]
+): string[] {
+  const { findings } = read(...files.map((lines) => logOf(lines)));
+  return findings.filter(({ type }) => types.includes(type)).map(sentenceOf);
 }
 
 const every = (from: number, to: number, lines: (second: number) => readonly string[]): Line[] =>
@@ -70,15 +82,17 @@ describe('a server without a leader', () => {
     const ignores = () => [
       'b [logterm: 4, index: 9, vote: 0] ignored MsgPreVote from a [logterm: 4, index: 9] at term 4',
     ];
-    expect(sentences(every(0, 8, asks), every(0, 8, ignores))).toEqual([
-      'As far as the logs show, a found no leader for at least 8 s, until its log ends. b ignored a vote request because that server still had a leader. No reply from c was logged during that time.',
-    ]);
+    expect(sentences(every(0, 8, asks), every(0, 8, ignores))).toMatchInlineSnapshot(`
+      [
+        "As far as the logs show, a found no leader for at least 8 s, until its log ends. b ignored a vote request because that server still had a leader. No reply from c was logged during that time.",
+      ]
+    `);
   });
 
   test('does not call a rival silent', () => {
     const refuses: Line = [1, 'a [logterm: 4, index: 9, vote: a] rejected MsgPreVote from b [logterm: 4, index: 9]'];
-    expect(sentences([...every(0, 0, asks), refuses, ...every(2, 8, asks)])[0]).toMatch(
-      /No reply from c was logged during that time\.$/,
+    expect(sentences([...every(0, 0, asks), refuses, ...every(2, 8, asks)])[0]).toMatchInlineSnapshot(
+      `"As far as the logs show, a found no leader for at least 8 s, until its log ends. No reply from c was logged during that time."`,
     );
   });
 
@@ -90,33 +104,37 @@ describe('a server without a leader', () => {
       ],
       every(0, 8, asks),
     );
-    expect(sentence).toContain('No reply from b and c was');
-    expect(sentence).toContain('If the cluster has 3 voters');
+    expect(sentence).toMatchInlineSnapshot(
+      `"As far as the logs show, a found no leader for at least 8 s, until its log ends. No reply from b and c was logged during that time. They may have been down, cut off, or following a leader. If the cluster has 3 voters, it had no majority without them. d joined as a non-voting learner."`,
+    );
   });
 
   test('names a server that answers only at the end', () => {
     const answer: Line = [8, 'a received MsgPreVoteResp from b at term 4'];
-    expect(sentences([...every(0, 8, asks), answer])[0]).toMatch(
-      /No reply from c was logged during that time\. Replies from b appear only at the end\.$/,
+    expect(sentences([...every(0, 8, asks), answer])[0]).toMatchInlineSnapshot(
+      `"As far as the logs show, a found no leader for at least 8 s, until its log ends. No reply from c was logged during that time. Replies from b appear only at the end."`,
     );
   });
 
   test('names the learner that it did not ask', () => {
     const configured: Line = [0, 'a switched to configuration voters=(10 11 12) learners=(13)'];
-    expect(sentences([configured, ...every(0, 8, asks)])[0]).toMatch(/ d joined as a non-voting learner\.$/);
+    expect(sentences([configured, ...every(0, 8, asks)])[0]).toMatchInlineSnapshot(
+      `"As far as the logs show, a found no leader for at least 8 s, until its log ends. No reply from b and c was logged during that time. They may have been down, cut off, or following a leader. If the cluster has 3 voters, it had no majority without them. d joined as a non-voting learner."`,
+    );
   });
 
-  test.each([
-    ['too late', 'a [term: 4] ignored a MsgVoteResp message with lower term from b [term: 3]', /b replied after/],
-    [
-      'with a newer term',
-      'a [term: 4] received a MsgPreVoteResp message with higher term from b [term: 9]',
-      /^As far as the logs show, a found/,
-    ],
-  ])('does not call a server silent that answers %s', (_, answer, expected) => {
-    const [sentence] = sentences([...every(0, 8, asks), [8, answer]]);
-    expect(sentence).toMatch(expected);
-    expect(sentence).toContain('No reply from c was');
+  test('does not call a server silent that answers too late', () => {
+    const answer = 'a [term: 4] ignored a MsgVoteResp message with lower term from b [term: 3]';
+    expect(sentences([...every(0, 8, asks), [8, answer]])[0]).toMatchInlineSnapshot(
+      `"As far as the logs show, a found no leader for at least 8 s, until its log ends. b replied after the next election had begun. No reply from c was logged during that time. Replies from b appear only at the end."`,
+    );
+  });
+
+  test('does not call a server silent that answers with a newer term', () => {
+    const answer = 'a [term: 4] received a MsgPreVoteResp message with higher term from b [term: 9]';
+    expect(sentences([...every(0, 8, asks), [8, answer]])[0]).toMatchInlineSnapshot(
+      `"As far as the logs show, a found no leader for at least 8 s. No reply from c was logged during that time."`,
+    );
   });
 
   test('goes on searching where Kafka returns to the leader that it remembers', () => {
@@ -126,7 +144,12 @@ describe('a server without a leader', () => {
       [`${asking} from ${following}`, `${following} from ${asking}`].map(
         (change) => `[RaftManager id=1] Completed transition to ${change}`,
       );
-    expect(sentences(every(0, 8, round))).toContain('As far as the logs show, 1 found no leader for at least 8 s.');
+    expect(sentences(every(0, 8, round))).toMatchInlineSnapshot(`
+      [
+        "2 led term 4; no later leader is known.",
+        "As far as the logs show, 1 found no leader for at least 8 s.",
+      ]
+    `);
   });
 
   test('was not refused where hashicorp/raft counts failed requests as refusals', () => {
@@ -139,8 +162,8 @@ describe('a server without a leader', () => {
       ]),
       'raft: pre-vote campaign failed, waiting for election timeout: term=7 tally=1 refused=2',
     ];
-    expect(sentences(every(0, 6, round))[0]).toBe(
-      'As far as the logs show, a found no leader for at least 6 s, until its log ends. b and c could not be reached at least once.',
+    expect(sentences(every(0, 6, round))[0]).toMatchInlineSnapshot(
+      `"As far as the logs show, a found no leader for at least 6 s, until its log ends. b and c could not be reached at least once."`,
     );
   });
 
@@ -155,29 +178,36 @@ describe('a server without a leader', () => {
   test('has not searched while it followed a leader that no line names', () => {
     const stands = (second: number): Line => [second, enters('a:1', 'Candidate', 5 + second)];
     const lines: Line[] = [stands(0), stands(2), [3, enters('a:1', 'Follower')], stands(40)];
-    expect(sentences(lines)[0]).toBe('As far as the logs show, a:1 found no leader for at least 2 s.');
+    expect(sentences(lines)[0]).toMatchInlineSnapshot(
+      `"As far as the logs show, a:1 found no leader for at least 2 s."`,
+    );
   });
 
   test('has searched for an exact time only if its own log shows the end', () => {
     const finds = (server: string): Line => [9, `raft.node: ${server} elected leader c at term 5`];
-    expect(sentences([...every(0, 8, asks), finds('a')])[1]).toMatch(
-      /^As far as the logs show, a found no leader for 9 s\./,
+    expect(sentences([...every(0, 8, asks), finds('a')])[1]).toMatchInlineSnapshot(
+      `"As far as the logs show, a found no leader for 9 s. No reply from b and c was logged during that time. They may have been down, cut off, or following a leader. If the cluster has 3 voters, it had no majority without them."`,
     );
-    expect(sentences(every(0, 8, asks), [finds('b')])[1]).toMatch(
-      /^As far as the logs show, a found no leader for at least 8 s\./,
+    expect(sentences(every(0, 8, asks), [finds('b')])[1]).toMatchInlineSnapshot(
+      `"As far as the logs show, a found no leader for at least 8 s. No reply from b and c was logged during that time. They may have been down, cut off, or following a leader. If the cluster has 3 voters, it had no majority without them."`,
     );
   });
 
   test('is said to be refused by several, though it soon finds a leader', () => {
     const refusals = ['b', 'c'].map((peer): Line => [0, `a received MsgPreVoteResp rejection from ${peer} at term 4`]);
-    expect(sentences([...every(0, 0, asks), ...refusals, [2, 'raft.node: a elected leader c at term 5']])).toContain(
-      'As far as the logs show, a found no leader for 2 s. b and c denied a vote request.',
-    );
+    expect(
+      sentences([...every(0, 0, asks), ...refusals, [2, 'raft.node: a elected leader c at term 5']]),
+    ).toMatchInlineSnapshot(`
+      [
+        "c led term 5; the logs show no later leader.",
+        "As far as the logs show, a found no leader for 2 s. b and c denied a vote request.",
+      ]
+    `);
   });
 
   test('has not searched between two requests that are far apart', () => {
-    expect(sentences([...every(0, 6, asks), ...every(600, 602, asks)])[0]).toMatch(
-      /^As far as the logs show, a found no leader for at least 6 s\. /,
+    expect(sentences([...every(0, 6, asks), ...every(600, 602, asks)])[0]).toMatchInlineSnapshot(
+      `"As far as the logs show, a found no leader for at least 6 s. No reply from b and c was logged during that time. They may have been down, cut off, or following a leader. If the cluster has 3 voters, it had no majority without them."`,
     );
   });
 });
@@ -189,102 +219,117 @@ describe('a leadership', () => {
     [5, 'a became follower at term 3'],
   ];
 
-  test.each<readonly [string, readonly (readonly Line[])[], string]>([
-    [
-      'outlives a candidacy if later lines show it',
+  test('outlives a candidacy if later lines show it', () => {
+    const [sentence] = sentences(
+      [...elected(0, 'a', 2), [20, 'a [logterm: 2, index: 9, vote: a] ignored MsgVote from b [logterm: 2, index: 5]']],
+      [[10, 'b became candidate at term 3']],
+    );
+    expect(sentence).toMatchInlineSnapshot(`"a led term 2; no later leader is known."`);
+  });
+
+  test('is not ended by a candidacy alone', () => {
+    const [sentence] = sentences([
+      [0, 'raft.node: b elected leader a at term 2'],
+      [10, 'b became candidate at term 3'],
+    ]);
+    expect(sentence).toMatchInlineSnapshot(
+      `"a led term 2; later b started an election; whether a still led is not known."`,
+    );
+  });
+
+  test('is handed over when the target leads', () => {
+    const [sentence] = sentences([...elected(0, 'a', 2), transfers, ...yields], elected(5, 'b', 3));
+    expect(sentence).toMatchInlineSnapshot(
+      `"a led term 2 for 5 s; then it handed over to b. This assumes that the clocks agree."`,
+    );
+  });
+
+  test('is not known to be handed over without that', () => {
+    const [sentence] = sentences([...elected(0, 'a', 2), transfers, ...yields]);
+    expect(sentence).toMatchInlineSnapshot(
+      `"a led term 2 for 5 s; then it began a transfer to b and stepped down for it; the winner is unknown."`,
+    );
+  });
+
+  test('is not handed over if the target wins much later', () => {
+    const [sentence] = sentences([...elected(0, 'a', 2), transfers], elected(30, 'b', 3));
+    expect(sentence).toMatchInlineSnapshot(
+      `"a led term 2 for at most 30 s; then b started an election. This assumes that the clocks agree."`,
+    );
+  });
+
+  test('has an upper bound that is rounded up', () => {
+    const [sentence] = sentences(elected(0, 'a', 2), elected(625, 'b', 3));
+    expect(sentence).toMatchInlineSnapshot(
+      `"a led term 2 for at most 11 minutes; then b started an election. This assumes that the clocks agree."`,
+    );
+  });
+
+  test('has one in seconds, too', () => {
+    const [sentence] = sentences(elected(0, 'a', 2), elected(12.31, 'b', 3));
+    expect(sentence).toMatchInlineSnapshot(
+      `"a led term 2 for at most 12.4 s; then b started an election. This assumes that the clocks agree."`,
+    );
+  });
+
+  test('names the server with the newer term', () => {
+    const [sentence] = sentences([
+      ...elected(0, 'a', 2),
+      [9, 'a [term: 2] received a MsgAppResp message with higher term from c [term: 8]'],
+    ]);
+    expect(sentence).toMatchInlineSnapshot(
+      `"a led term 2 for at most 9 s; then it learned that c was in a newer term, and stepped down."`,
+    );
+  });
+
+  test('does not count the time for which the leader was down', () => {
+    const [sentence] = sentences([...elected(0, 'a', 2), ...starts(60, 'a', 2)]);
+    expect(sentence).toMatchInlineSnapshot(`"a led term 2; later it was restarted."`);
+  });
+
+  test('says when a follower lost a leader that restarts later', () => {
+    const [sentence] = sentences(
+      [...elected(0, 'a', 2), ...starts(60, 'a', 2)],
+      [[7, 'raft.node: b lost leader a at term 3']],
+    );
+    expect(sentence).toMatchInlineSnapshot(
+      `"a led term 2; later it was restarted. b lost a as its leader after 7 s. This assumes that the clocks agree."`,
+    );
+  });
+
+  test('has no upper bound if it was first heard of without an election', () => {
+    const [sentence] = sentences([[0, 'raft.node: c elected leader a at term 2'], ...elected(9, 'c', 3)]);
+    expect(sentence).toMatchInlineSnapshot(`"a led term 2; then c started an election."`);
+  });
+
+  test('is not ended by the start of a server without a name', () => {
+    const [sentence] = sentences(
+      [[0, 'raft.node: b elected leader a at term 2']],
+      [[9, 'etcdmain: etcd Version: 3.4.16']],
+    );
+    expect(sentence).toMatchInlineSnapshot(`"a led term 2; the logs show no later leader."`);
+  });
+
+  test('goes on after SIGHUP', () => {
+    const [sentence] = sentences([
+      [0, enters('a:1', 'Candidate', 2)],
+      [0, enters('a:1', 'Leader')],
+      [9, 'agent: Caught signal: hangup'],
+    ]);
+    expect(sentence).toMatchInlineSnapshot(`"a:1 led term 2; no later leader is known in the next 9 s of the logs."`);
+  });
+
+  test('that a voter still believes in came before the candidate', () => {
+    const [sentence] = sentences(
       [
-        [
-          ...elected(0, 'a', 2),
-          [20, 'a [logterm: 2, index: 9, vote: a] ignored MsgVote from b [logterm: 2, index: 5]'],
-        ],
-        [[10, 'b became candidate at term 3']],
+        [0, enters('b:1', 'Candidate', 5)],
+        [0.1, enters('b:1', 'Leader')],
       ],
-      'a led term 2; no later leader is known.',
-    ],
-    [
-      'is not ended by a candidacy alone',
-      [
-        [
-          [0, 'raft.node: b elected leader a at term 2'],
-          [10, 'b became candidate at term 3'],
-        ],
-      ],
-      'a led term 2; later b started an election; whether a still led is not known.',
-    ],
-    [
-      'is handed over when the target leads',
-      [[...elected(0, 'a', 2), transfers, ...yields], elected(5, 'b', 3)],
-      'a led term 2 for 5 s; then it handed over to b. This assumes that the clocks agree.',
-    ],
-    [
-      'is not known to be handed over without that',
-      [[...elected(0, 'a', 2), transfers, ...yields]],
-      'a led term 2 for 5 s; then it began a transfer to b and stepped down for it; the winner is unknown.',
-    ],
-    [
-      'is not handed over if the target wins much later',
-      [[...elected(0, 'a', 2), transfers], elected(30, 'b', 3)],
-      'a led term 2 for at most 30 s; then b started an election. This assumes that the clocks agree.',
-    ],
-    [
-      'has an upper bound that is rounded up',
-      [elected(0, 'a', 2), elected(625, 'b', 3)],
-      'a led term 2 for at most 11 minutes; then b started an election. This assumes that the clocks agree.',
-    ],
-    [
-      'has one in seconds, too',
-      [elected(0, 'a', 2), elected(12.31, 'b', 3)],
-      'a led term 2 for at most 12.4 s; then b started an election. This assumes that the clocks agree.',
-    ],
-    [
-      'names the server with the newer term',
-      [[...elected(0, 'a', 2), [9, 'a [term: 2] received a MsgAppResp message with higher term from c [term: 8]']]],
-      'a led term 2 for at most 9 s; then it learned that c was in a newer term, and stepped down.',
-    ],
-    [
-      'does not count the time for which the leader was down',
-      [[...elected(0, 'a', 2), ...starts(60, 'a', 2)]],
-      'a led term 2; later it was restarted.',
-    ],
-    [
-      'says when a follower lost a leader that restarts later',
-      [[...elected(0, 'a', 2), ...starts(60, 'a', 2)], [[7, 'raft.node: b lost leader a at term 3']]],
-      'a led term 2; later it was restarted. b lost a as its leader after 7 s. This assumes that the clocks agree.',
-    ],
-    [
-      'has no upper bound if it was first heard of without an election',
-      [[[0, 'raft.node: c elected leader a at term 2'], ...elected(9, 'c', 3)]],
-      'a led term 2; then c started an election.',
-    ],
-    [
-      'is not ended by the start of a server without a name',
-      [[[0, 'raft.node: b elected leader a at term 2']], [[9, 'etcdmain: etcd Version: 3.4.16']]],
-      'a led term 2; the logs show no later leader.',
-    ],
-    [
-      'goes on after SIGHUP',
-      [
-        [
-          [0, enters('a:1', 'Candidate', 2)],
-          [0, enters('a:1', 'Leader')],
-          [9, 'agent: Caught signal: hangup'],
-        ],
-      ],
-      'a:1 led term 2; no later leader is known in the next 9 s of the logs.',
-    ],
-    [
-      'that a voter still believes in came before the candidate',
-      [
-        [
-          [0, enters('b:1', 'Candidate', 5)],
-          [0.1, enters('b:1', 'Leader')],
-        ],
-        [[0.05, 'raft: rejecting vote request since we have a leader: from=b:1 leader=a:1']],
-      ],
-      'a:1 led; the next known leader is b:1. This assumes that the clocks agree.',
-    ],
-  ])('%s', (_, files, sentence) => {
-    expect(sentences(...files)[0]).toBe(sentence);
+      [[0.05, 'raft: rejecting vote request since we have a leader: from=b:1 leader=a:1']],
+    );
+    expect(sentence).toMatchInlineSnapshot(
+      `"a:1 led; the next known leader is b:1. This assumes that the clocks agree."`,
+    );
   });
 });
 
@@ -295,67 +340,94 @@ describe('lines may be missing', () => {
     `raft: heartbeat timeout reached, starting election: last-leader=${leader}`,
   ];
 
-  test.each<readonly [string, readonly Line[], readonly string[]]>([
-    [
-      'a server that stops may have stepped down long before',
-      [...elected(0, 'a', 2), stops],
-      ['a led term 2; 60 s after that election it was stopped.'],
-    ],
-    [
-      'a leader that is told to stop leads on while its transfer hangs',
-      [...elected(0, 'a', 2), stops, [60, 'a [term 2] starts to transfer leadership to b']],
+  test('a server that stops may have stepped down long before', () => {
+    const lines: Line[] = [...elected(0, 'a', 2), stops];
+    expect(sentences(lines)).toMatchInlineSnapshot(`
       [
-        'a led term 2; 60 s after that election it was stopped.',
-        'a began to transfer its leadership to b; whether that succeeded is not known.',
-      ],
-    ],
-    [
-      'the leader of a much later term is no culprit',
+        "a led term 2; 60 s after that election it was stopped.",
+      ]
+    `);
+  });
+
+  test('a leader that is told to stop leads on while its transfer hangs', () => {
+    const lines: Line[] = [...elected(0, 'a', 2), stops, [60, 'a [term 2] starts to transfer leadership to b']];
+    expect(sentences(lines)).toMatchInlineSnapshot(`
       [
-        [0, 'raft.node: c elected leader a at term 2'],
-        [60, 'raft.node: c elected leader b at term 9'],
-      ],
-      ['a led term 2; the next known leader is b.', 'b led term 9; the logs show no later leader.'],
-    ],
-    [
-      'a slow win may be that of the next election',
+        "a led term 2; 60 s after that election it was stopped.",
+        "a began to transfer its leadership to b; whether that succeeded is not known.",
+      ]
+    `);
+  });
+
+  test('the leader of a much later term is no culprit', () => {
+    const lines: Line[] = [
+      [0, 'raft.node: c elected leader a at term 2'],
+      [60, 'raft.node: c elected leader b at term 9'],
+    ];
+    expect(sentences(lines)).toMatchInlineSnapshot(`
       [
-        [0, enters('a:1', 'Candidate', 2)],
-        [3, enters('a:1', 'Leader')],
-      ],
-      ['a:1 led term 2 (probably); the logs show no later leader.'],
-    ],
-    [
-      'a leader that is lost twice may have led throughout',
-      [timeout(0, 'b:1'), timeout(60, 'b:1')],
-      ['b:1 led; no later leader is known.'],
-    ],
-    [
-      'a log without a name may name its own writer',
+        "a led term 2; the next known leader is b.",
+        "b led term 9; the logs show no later leader.",
+      ]
+    `);
+  });
+
+  test('a slow win may be that of the next election', () => {
+    const lines: Line[] = [
+      [0, enters('a:1', 'Candidate', 2)],
+      [3, enters('a:1', 'Leader')],
+    ];
+    expect(sentences(lines)).toMatchInlineSnapshot(`
       [
-        [0, 'raft: pipelining replication'],
-        [0, 'raft: rejecting vote request since we have a leader: from=c:1 leader=a:1'],
-      ],
+        "a:1 led term 2 (probably); the logs show no later leader.",
+      ]
+    `);
+  });
+
+  test('a leader that is lost twice may have led throughout', () => {
+    const lines: Line[] = [timeout(0, 'b:1'), timeout(60, 'b:1')];
+    expect(sentences(lines)).toMatchInlineSnapshot(`
       [
-        '0 led; no later leader is known.',
-        'c:1 started an election. 0 denied a vote request because that server still had a leader.',
-      ],
-    ],
-    [
-      'timeouts that are far apart are no outage',
-      [0, 45, 90].map((second) => [second, 'RaftInstance: Election timeout, initiate leader election']),
-      ['0 started an election, and no leader is known after that.'],
-    ],
-    [
-      'a leader that names itself was elected some time before',
+        "b:1 led; no later leader is known.",
+      ]
+    `);
+  });
+
+  test('a log without a name may name its own writer', () => {
+    const lines: Line[] = [
+      [0, 'raft: pipelining replication'],
+      [0, 'raft: rejecting vote request since we have a leader: from=c:1 leader=a:1'],
+    ];
+    expect(sentences(lines)).toMatchInlineSnapshot(`
       [
-        [0, 'RaftInstance: my id: 1, leader: 1, term: 6'],
-        [9, 'RaftInstance: will yield the leadership of this node'],
-      ],
-      ['1 led term 6; later it heard from too few of the others and stepped down.'],
-    ],
-  ])('%s', (_, lines, expected) => {
-    expect(sentences(lines)).toEqual(expected);
+        "0 led; no later leader is known.",
+        "c:1 started an election. 0 denied a vote request because that server still had a leader.",
+      ]
+    `);
+  });
+
+  test('timeouts that are far apart are no outage', () => {
+    const lines: Line[] = [0, 45, 90].map((second) => [
+      second,
+      'RaftInstance: Election timeout, initiate leader election',
+    ]);
+    expect(sentences(lines)).toMatchInlineSnapshot(`
+      [
+        "0 started an election, and no leader is known after that.",
+      ]
+    `);
+  });
+
+  test('a leader that names itself was elected some time before', () => {
+    const lines: Line[] = [
+      [0, 'RaftInstance: my id: 1, leader: 1, term: 6'],
+      [9, 'RaftInstance: will yield the leadership of this node'],
+    ];
+    expect(sentences(lines)).toMatchInlineSnapshot(`
+      [
+        "1 led term 6; later it heard from too few of the others and stepped down.",
+      ]
+    `);
   });
 });
 
@@ -400,13 +472,21 @@ describe('pasted excerpts', () => {
     expect(caveatsOf(losesQuorum, otherLog)).toEqual(['mixedLines', 'electionsOnly']);
   });
 
-  test.each([
-    ['tocommit(9) is out of range [lastIndex(0)]', /^A server has lost stored data/],
-    ['sync duration of 2s, expected less than 1s', /^A server’s disk was slow/],
-  ])('"%s" is reported without a name', (text, sentence) => {
-    expect(sentences([...elected(50, 'a', 2), [51, 'b became follower at term 2'], [52, text]])).toContainEqual(
-      expect.stringMatching(sentence),
-    );
+  test('a problem is reported without a name', () => {
+    const reportOn = (text: string) =>
+      sentences([...elected(50, 'a', 2), [51, 'b became follower at term 2'], [52, text]]);
+    expect(reportOn('tocommit(9) is out of range [lastIndex(0)]')).toMatchInlineSnapshot(`
+      [
+        "a led term 2; no later leader is known.",
+        "A server has lost stored data or is using the wrong data directory, and it crashed at least once as a result. Restarting won’t help. If the data is gone and the other servers have a leader, remove it from the cluster, empty its data directory, and add it as a new member.",
+      ]
+    `);
+    expect(reportOn('sync duration of 2s, expected less than 1s')).toMatchInlineSnapshot(`
+      [
+        "a led term 2; no later leader is known in the next 2 s of the logs.",
+        "A server’s disk was slow, up to 2 s, according to 1 line.",
+      ]
+    `);
   });
 
   test.each([0, 1])('a jump back after the first line does not reverse the next %i s', (second) => {
@@ -423,38 +503,62 @@ test('a removal under an id and an address is reported once, beside that of anot
     [20, removes('alpha')],
     [20, 'raft: removed ourself, transitioning to follower'],
   ]);
-  expect(all.filter((one) => one.includes('removed')).map((one) => one.split(' ')[0])).toEqual(['a:1', 'bravo']);
+  expect(all).toMatchInlineSnapshot(`
+    [
+      "a:1 led; 20 s after that election it was removed from the cluster.",
+      "bravo was removed from the cluster.",
+    ]
+  `);
 });
 
-test.each([
-  ['our last term is greater', 'the candidate’s log is behind'],
-  ['node is not a voter', 'the candidate is not a voter in that server’s configuration'],
-  ['node is not in configuration', 'the candidate is not in that server’s configuration'],
-])('a refusal since %s blames the candidate, not the voter', (since, reason) => {
-  const all = sentences([
-    [0, enters('a:1', 'Follower')],
-    [9, `raft: rejecting vote request since ${since}: candidate=b:1`],
-  ]);
-  expect(all.join(' ')).toContain(`a:1 denied a vote request because ${reason}.`);
+test('a denied vote blames the candidate, not the voter', () => {
+  const deniedSince = (since: string) =>
+    sentences([
+      [0, enters('a:1', 'Follower')],
+      [9, `raft: rejecting vote request since ${since}: candidate=b:1`],
+    ]);
+  expect(deniedSince('our last term is greater')).toMatchInlineSnapshot(`
+    [
+      "b:1 started an election. a:1 denied a vote request because the candidate’s log is behind.",
+    ]
+  `);
+  expect(deniedSince('node is not a voter')).toMatchInlineSnapshot(`
+    [
+      "b:1 started an election. a:1 denied a vote request because the candidate is not a voter in that server’s configuration.",
+    ]
+  `);
+  expect(deniedSince('node is not in configuration')).toMatchInlineSnapshot(`
+    [
+      "b:1 started an election. a:1 denied a vote request because the candidate is not in that server’s configuration.",
+    ]
+  `);
 });
 
 test('a vote and its receipt show that two clocks agree', () => {
   const vote: Line = [0, 'b [logterm: 1, index: 3, vote: 0] cast MsgVote for a [logterm: 1, index: 3] at term 2'];
   const leader = elected(0, 'a', 2).toSpliced(1, 0, [0, 'a received MsgVoteResp from b at term 2']);
-  expect(sentences(leader, [vote, ...elected(30, 'b', 3)])[0]).toBe(
-    'a led term 2 for at most 30 s; then b started an election.',
+  expect(sentences(leader, [vote, ...elected(30, 'b', 3)])[0]).toMatchInlineSnapshot(
+    `"a led term 2 for at most 30 s; then b started an election."`,
   );
 });
 
 test('a long time between two leaders is no outage if terms lie between them and nobody asks', () => {
   const resigns: Line = [9, 'a stepped down to follower since quorum is not active'];
   const outages = (term: number) =>
-    sentences([...elected(0, 'a', 2), resigns, ...elected(3609, 'a', term)]).filter((one) => /no leader/.test(one));
-  expect(outages(3)).toEqual(['The logs show no leader for at least 60 minutes before term 3.']);
+    sentencesAbout(['leaderless', 'searched'], [...elected(0, 'a', 2), resigns, ...elected(3609, 'a', term)]);
+  expect(outages(3)).toMatchInlineSnapshot(`
+    [
+      "The logs show no leader for at least 60 minutes before term 3.",
+    ]
+  `);
   expect(outages(7)).toEqual([]);
-  expect(sentences([...elected(0, 'a', 2), resigns], elected(69, 'b', 3))).toContain(
-    'The logs show no leader for at least 60 s before term 3, if the clocks agree.',
-  );
+  expect(sentences([...elected(0, 'a', 2), resigns], elected(69, 'b', 3))).toMatchInlineSnapshot(`
+    [
+      "a led term 2 for at most 9 s; later it heard from too few of the others and stepped down.",
+      "b led term 3; the logs show no later leader.",
+      "The logs show no leader for at least 60 s before term 3, if the clocks agree.",
+    ]
+  `);
 });
 
 describe('a removal', () => {
@@ -466,10 +570,18 @@ describe('a removal', () => {
   ];
 
   test('is told, and so is the return', () => {
-    expect(sentences(leads)).toContain('b was removed from the cluster.');
-    expect(sentences([...leads, [90, 'raft: added peer, starting replication: peer=b']])).toContain(
-      'b was removed from the cluster and later added again.',
-    );
+    expect(sentences(leads)).toMatchInlineSnapshot(`
+      [
+        "a:1 led term 3; no later leader is known in the next 1 s of the logs.",
+        "b was removed from the cluster.",
+      ]
+    `);
+    expect(sentences([...leads, [90, 'raft: added peer, starting replication: peer=b']])).toMatchInlineSnapshot(`
+      [
+        "a:1 led term 3; no later leader is known in the next 70 s of the logs.",
+        "b was removed from the cluster and later added again.",
+      ]
+    `);
   });
 
   test('by the successor does not end a leadership', () => {
@@ -477,7 +589,9 @@ describe('a removal', () => {
       [0, enters('b:1', 'Candidate', 2)],
       [0, enters('b:1', 'Leader')],
     ];
-    expect(sentences(before, leads)[0]).toMatch(/^b led term 2 for at most 20 s; then a:1 started an election/);
+    expect(sentences(before, leads)[0]).toMatchInlineSnapshot(
+      `"b led term 2 for at most 20 s; then a:1 started an election. This assumes that the clocks agree."`,
+    );
   });
 
   test('that etcd replays when it starts is not told', () => {
@@ -532,9 +646,11 @@ test('a vote that comes late proves no wrong clock', () => {
 test('a crash on lost data is counted once, though two lines tell it', () => {
   const panic = 'tocommit(9) is out of range [lastIndex(0)].';
   const life = (second: number): Line[] => [...starts(second, 'a', 0), [second, panic], [second, `panic: ${panic}`]];
-  expect(sentences([...life(0), ...life(10)])).toEqual([
-    expect.stringMatching(/^a has lost stored data .* crashed at least 2 times .*remove it/),
-  ]);
+  expect(sentences([...life(0), ...life(10)])).toMatchInlineSnapshot(`
+    [
+      "a has lost stored data or is using the wrong data directory, and it crashed at least 2 times as a result. Restarting won’t help. If the data is gone and the other servers have a leader, remove it from the cluster, empty its data directory, and add it as a new member.",
+    ]
+  `);
 });
 
 describe('a peer of TiKV', () => {
@@ -543,7 +659,7 @@ describe('a peer of TiKV', () => {
 
   test('restarts with a message that has no quotes', () => {
     const start = line(60, '[newRaft] [peers="voters: {5, 6}"] ["last term"=2] ["last index"=9] [term=2]');
-    expect(sentences([leads, start])[0]).toBe('5 led term 2; later it was restarted.');
+    expect(sentences([leads, start])[0]).toMatchInlineSnapshot(`"5 led term 2; later it was restarted."`);
   });
 
   test('stays in its region when it panics', () => {
@@ -623,10 +739,12 @@ describe('a term with two leaders', () => {
     ['one is only named by another server', [[hears(0, 'a')], elected(60, 'b', 8)]],
     ['both are', [[hears(0, 'a'), hears(60, 'b')]]],
   ])('has both, and a remark instead of an alarm, if %s', (_, files) => {
-    expect(sentences(...files)).toEqual([
-      'a led term 8; b led the same term.',
-      'b led term 8; the logs show no later leader.',
-    ]);
+    expect(sentences(...files)).toMatchInlineSnapshot(`
+      [
+        "a led term 8; b led the same term.",
+        "b led term 8; the logs show no later leader.",
+      ]
+    `);
     const report = read(...files.map((lines) => logOf(lines)));
     expect(reportCaveats(report)).toContainEqual({ type: 'mixed', term: 8, servers: ['a', 'b'] });
   });
@@ -635,22 +753,25 @@ describe('a term with two leaders', () => {
 describe('hosts in two time zones', () => {
   const HOUR = 3600;
   const hears = (second: number): Line => [second, 'raft.node: b elected leader a at term 3'];
-  const clocksOf = (...files: Line[][]) => sentences(...files).filter((one) => one.startsWith('Timestamps'));
+  const clocksOf = (...files: Line[][]) => sentencesAbout(['clock'], ...files);
 
-  test.each([
-    [
-      4 * HOUR,
-      'Timestamps from b seem to be 4 h ahead of those from a, which suggests a different time zone. This report corrects for that.',
-    ],
-    [
-      -5.5 * HOUR,
-      'Timestamps from a seem to be 5.5 h ahead of those from b, which suggests a different time zone. This report corrects for that.',
-    ],
-  ])('are told by a common election, %i s apart', (apart, sentence) => {
-    const files = [elected(0, 'a', 3), [hears(apart + 1)]];
-    expect(clocksOf(...files)).toEqual([sentence]);
-    const { first, last } = read(...files.map((lines) => logOf(lines)));
-    expect((last ?? 0) - (first ?? 0)).toBeLessThanOrEqual(1000);
+  test('are told by a common election', () => {
+    const clocksWhen = (apart: number) => {
+      const files = [elected(0, 'a', 3), [hears(apart + 1)]];
+      const { first, last } = read(...files.map((lines) => logOf(lines)));
+      expect((last ?? 0) - (first ?? 0)).toBeLessThanOrEqual(1000);
+      return clocksOf(...files);
+    };
+    expect(clocksWhen(4 * HOUR)).toMatchInlineSnapshot(`
+      [
+        "Timestamps from b seem to be 4 h ahead of those from a, which suggests a different time zone. This report corrects for that.",
+      ]
+    `);
+    expect(clocksWhen(-5.5 * HOUR)).toMatchInlineSnapshot(`
+      [
+        "Timestamps from a seem to be 5.5 h ahead of those from b, which suggests a different time zone. This report corrects for that.",
+      ]
+    `);
   });
 
   test('are not assumed of a server that hears late, or starts on the hour', () => {
@@ -660,47 +781,71 @@ describe('hosts in two time zones', () => {
 
   test('do not lengthen each other’s logs in one file', () => {
     const later: Line[] = [0, 9].map((second) => [4 * HOUR + second, 'b became follower at term 3']);
-    expect(sentences([...later, ...elected(0, 'a', 3)])).toEqual(['a led term 3; no later leader is known.']);
+    expect(sentences([...later, ...elected(0, 'a', 3)])).toMatchInlineSnapshot(`
+      [
+        "a led term 3; no later leader is known.",
+      ]
+    `);
   });
 });
 
-test.each<readonly [string, Line[]]>([
-  ['its own term is unknown', [[9, 'raft.node: a changed leader from a to b at term 6']]],
-  [
-    'it steps down for a much later term',
-    [...elected(0, 'a', 2), [9, 'a [term: 2] received a MsgHeartbeat message with higher term from b [term: 6]']],
-  ],
-])('"then" does not lead from a leader to an election terms later, if %s', (_, lines) => {
-  expect(sentences(lines)[0]).toMatch(/^a led.*; the next known leader is b\./);
+describe('"then" does not lead from a leader to an election terms later', () => {
+  test('if its own term is unknown', () => {
+    const lines: Line[] = [[9, 'raft.node: a changed leader from a to b at term 6']];
+    expect(sentences(lines)[0]).toMatchInlineSnapshot(`"a led; the next known leader is b."`);
+  });
+
+  test('if it steps down for a much later term', () => {
+    const lines: Line[] = [
+      ...elected(0, 'a', 2),
+      [9, 'a [term: 2] received a MsgHeartbeat message with higher term from b [term: 6]'],
+    ];
+    expect(sentences(lines)[0]).toMatchInlineSnapshot(`"a led term 2 for at most 9 s; the next known leader is b."`);
+  });
 });
 
 describe('a line that states the cause', () => {
   const KAFKA_WIN = '[RaftManager id=1] Completed transition to Leader(localId=1, epoch=2) from Candidate(epoch=2)';
 
-  test.each<readonly [string, string]>([
-    [
-      'rafthttp: request cluster ID mismatch (got 1a want 2b)',
-      '0 and a peer have different cluster IDs, according to 1 line.',
-    ],
-    ['raft: no known peers, aborting election', '0 didn’t start an election because it had no known peers.'],
-    ['agent.server: New leader elected: payload=oak', 'oak was announced as leader; its term is not known.'],
-    ['etcdserver: the member has been permanently removed from the cluster', '0 was removed from the cluster.'],
-  ])('is a finding even alone: %s', (line, sentence) => {
-    expect(sentences([[0, line]])).toEqual([expect.stringContaining(sentence)]);
+  test('is a finding even alone', () => {
+    expect(sentences([[0, 'rafthttp: request cluster ID mismatch (got 1a want 2b)']])).toMatchInlineSnapshot(`
+      [
+        "0 and a peer have different cluster IDs, according to 1 line. They belong to different clusters and ignore each other. Check how each was first started and which data directory it uses.",
+      ]
+    `);
+    expect(sentences([[0, 'raft: no known peers, aborting election']])).toMatchInlineSnapshot(`
+      [
+        "0 didn’t start an election because it had no known peers.",
+      ]
+    `);
+    expect(sentences([[0, 'agent.server: New leader elected: payload=oak']])).toMatchInlineSnapshot(`
+      [
+        "oak was announced as leader; its term is not known.",
+      ]
+    `);
+    expect(
+      sentences([[0, 'etcdserver: the member has been permanently removed from the cluster']]),
+    ).toMatchInlineSnapshot(`
+      [
+        "0 was removed from the cluster.",
+      ]
+    `);
   });
 
   test('ends a leadership', () => {
     const agent = (second: number, what: string): Line => [second, `agent.server: cluster leadership ${what}`];
-    expect(sentences([agent(0, 'acquired'), agent(30, 'lost'), agent(60, 'acquired')])).toEqual([
-      '0 led for at most 30 s; later it logged that it had lost its leadership, but not why.',
-      '0 led; the logs show no later leader.',
-    ]);
+    expect(sentences([agent(0, 'acquired'), agent(30, 'lost'), agent(60, 'acquired')])).toMatchInlineSnapshot(`
+      [
+        "0 led for at most 30 s; later it logged that it had lost its leadership, but not why.",
+        "0 led; the logs show no later leader.",
+      ]
+    `);
     expect(
       sentences([
         [0, KAFKA_WIN],
         [2, 'Encountered fatal fault: x'],
       ])[0],
-    ).toBe('1 led term 2; 2 s after that election it crashed.');
+    ).toMatchInlineSnapshot(`"1 led term 2; 2 s after that election it crashed."`);
   });
 
   test.each([

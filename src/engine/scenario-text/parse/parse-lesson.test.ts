@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { clusterFacts, lessonOrThrow } from '../../../testing/runs/scenario-helpers';
+import { thrownBy } from '../../../testing/thrown-by';
 import { decodeRun, encodeRun } from '../../share/run-link';
 import { lessonOfRun } from '..';
 
@@ -60,19 +61,38 @@ test('servers may be named like the lines of a lesson', () => {
   expect([title, ...table.rows.map(({ name }) => name)]).toEqual(['Old', 'note', 'next', 'word', 'scene']);
 });
 
-test.each([
-  ['label leder "Chef"', 'Line 2: “leder” isn’t a valid option. Try leader.'],
-  ['language German', '“language de”'],
-  ['name early', 'Line 2: This line describes a step'],
-  ['> a\nname x\n> b\nname x', 'Line 4: Two steps are named “x”.'],
-  ['> a\nabout timer', 'Try timers.'],
-  ['> a\nabout copies', '“about S1, entry 2, copies”'],
-  ['> a\ninvite crash\n> b', 'Line 2: This step invites'],
-  ['> a\npredict b\n- [x] c\n- [ ] d', 'Line 2: This prediction is never answered.'],
-  ['scene\n> a', 'Line 2: Start by listing the servers, with rows like “S1: 1 1 2” or the line “servers 5”.'],
-  ['elect S1\nwrite, from client 3', 'Line 3: A scenario can have at most 2 clients.'],
-  [`> ${'字'.repeat(20_000)}`, 'counts as three'],
-])('a fault is named, case %#', (lines, error) => expect(() => lessonOrThrow(`servers 3\n${lines}`)).toThrow(error));
+test('an error says what is wrong and where', () => {
+  const errorOf = (lines: string) => thrownBy(() => lessonOrThrow(`servers 3\n${lines}`));
+  expect(errorOf('label leder "Chef"')).toMatchInlineSnapshot(`"Line 2: “leder” isn’t a valid option. Try leader."`);
+  expect(errorOf('language German')).toMatchInlineSnapshot(
+    `"Line 2: “language German” isn’t recognized. Use the form “language de”. If this is a caption, start the line with “>”."`,
+  );
+  expect(errorOf('name early')).toMatchInlineSnapshot(
+    `"Line 2: This line describes a step, but no step has started. Add a caption that starts with “>” above it."`,
+  );
+  expect(errorOf('> a\nname x\n> b\nname x')).toMatchInlineSnapshot(
+    `"Line 4: Two steps are named “x”. Rename one of them."`,
+  );
+  expect(errorOf('> a\nabout timer')).toMatchInlineSnapshot(`"Line 3: “timer” isn’t a valid option. Try timers."`);
+  expect(errorOf('> a\nabout copies')).toMatchInlineSnapshot(
+    `"Line 3: “copies” isn’t recognized. Use the form “about S1, entry 2, copies”. If this is a caption, start the line with “>”."`,
+  );
+  expect(errorOf('> a\ninvite crash\n> b')).toMatchInlineSnapshot(
+    `"Line 2: This step invites the reader to do something that doesn’t happen in the next step. Add that action there, or remove “invite”."`,
+  );
+  expect(errorOf('> a\npredict b\n- [x] c\n- [ ] d')).toMatchInlineSnapshot(
+    `"Line 2: This prediction is never answered. Add a step after it that shows what happens."`,
+  );
+  expect(errorOf('scene\n> a')).toMatchInlineSnapshot(
+    `"Line 2: Start by listing the servers, with rows like “S1: 1 1 2” or the line “servers 5”."`,
+  );
+  expect(errorOf('elect S1\nwrite, from client 3')).toMatchInlineSnapshot(
+    `"Line 3: A scenario can have at most 2 clients. Use a lower client number."`,
+  );
+  expect(errorOf(`> ${'字'.repeat(20_000)}`)).toMatchInlineSnapshot(
+    `"Line 2: A scenario can have at most 60,000 characters, and a Chinese character counts as three. Shorten it or split it into two files."`,
+  );
+});
 
 test.each([
   ['servers 3\nelect S1\n## Two\nwith no-op\nA: 1\nB: 1\nC:\nD:', [3, 4]],

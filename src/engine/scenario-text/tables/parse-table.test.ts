@@ -81,43 +81,68 @@ test.each([
   ['server,1,2,term\nA,1,2,2\nB,1,,2\nC,,,1', 'A: 1 2, term 2 / B: 1, term 2 / C: term 1'],
 ])('%j is %j', (text, read) => expect(reading(text)).toBe(read));
 
-test.each([
-  [`${ROWS}\ncommitIndex: 2`, 'Line 4: “commitIndex: 2” doesn’t look like a server’s row.'],
-  [`nextIndex 1 2 3\n${ROWS}`, 'Line 1: “nextIndex 1 2 3” doesn’t look like a server’s row.'],
-  [`${ROWS}\ncommitted index: 2`, 'Line 4: “committed index: 2” doesn’t look like a server’s row.'],
-  [`Term: 3\n${ROWS}`, 'Line 1: “Term: 3” doesn’t look like a server’s row.'],
-  [`${ROWS}\nCase 2\nS4: 1`, 'Line 4: “Case 2” doesn’t look like a server’s row.'],
-  [`${ROWS}\n2 2`, 'Line 4: “2 2” doesn’t look like a server’s row.'],
-  ['S1: 1/1 2/1\nS2: 1/1\nS3: 1/1', 'Line 1: “1 2” doesn’t look like a server’s row.'],
-  [
-    'A: (1,3) (1,5)\nB: (1,3)\nC:',
-    'Line 1: It isn’t clear which number in “(1,5)” is the index and which is the term.',
-  ],
-  [
-    'A: (1,1,5) (2,1,6)\nB:\nC:',
-    'Line 1: It isn’t clear which number in “(2,1,6)” is the index and which is the term.',
-  ],
-  ['A (3): 1 1\nB: 1\nC: 1', 'Line 1: The 3 in A’s row is separate from its log.'],
-  ['A: [1, 1] 3\nB: 1\nC: 1', 'Line 1: The 3 in A’s row is separate from its log.'],
-  ['A: 1 1, leader 3\nB: 1\nC: 1', 'Line 1: The 3 in A’s row is separate from its log.'],
-  ['A: 1 Term 2 Term 3\nB: 1\nC: 1', 'Line 1: The 3 in A’s row is separate from its log.'],
-  [
-    'A: 1 1\nB: _ 1\nC: 1',
-    'Line 2: B’s log has a gap. That’s impossible, because a server only accepts an entry if it has the previous one.',
-  ],
-  [
-    'A\t1\t1\nB\t\t1\nC\t1',
-    'Line 2: B’s log has a gap. That’s impossible, because a server only accepts an entry if it has the previous one.',
-  ],
-  ['Server\tLog\tnextIndex\nA\t1\t2\nB\t1\t2\nC\t1\t2', 'Line 1: The column “nextIndex” isn’t recognized.'],
-  ['Server Log currentTerm\nA 1 4\nB 1 4\nC 1 2', 'Line 1: '],
-  ['Server Term Log\nA 1 4\nB 1 4\nC 1 2', 'Line 1: '],
-  ['\t1\t2\tAge\nA\t1\t1\t7\nB\t1\t1\t7\nC\t1\t1\t7', 'Line 1: '],
-  [
-    `first entry 5\nindex 1 2 3\n${ROWS}`,
-    'Line 2: The indexes in the header must be consecutive and start at the log’s first index.',
-  ],
-])('%j is refused', (text, error) => expect(reading(text)).toContain(error));
+test('an ambiguous or impossible table is rejected', () => {
+  expect(reading(`${ROWS}\ncommitIndex: 2`)).toMatchInlineSnapshot(
+    `"Line 4: “commitIndex: 2” doesn’t look like a server’s row. Use the form “S1: 1 1 | 2, term 3”, or start the line with “//” to make it a comment."`,
+  );
+  expect(reading(`nextIndex 1 2 3\n${ROWS}`)).toMatchInlineSnapshot(
+    `"Line 1: “nextIndex 1 2 3” doesn’t look like a server’s row. Use the form “S1: 1 1 | 2, term 3”, or start the line with “//” to make it a comment."`,
+  );
+  expect(reading(`${ROWS}\ncommitted index: 2`)).toMatchInlineSnapshot(
+    `"Line 4: “committed index: 2” doesn’t look like a server’s row. Use the form “S1: 1 1 | 2, term 3”, or start the line with “//” to make it a comment."`,
+  );
+  expect(reading(`Term: 3\n${ROWS}`)).toMatchInlineSnapshot(
+    `"Line 1: “Term: 3” doesn’t look like a server’s row. Use the form “S1: 1 1 | 2, term 3”, or start the line with “//” to make it a comment."`,
+  );
+  expect(reading(`${ROWS}\nCase 2\nS4: 1`)).toMatchInlineSnapshot(
+    `"Line 4: “Case 2” doesn’t look like a server’s row. Use the form “S1: 1 1 | 2, term 3”, or start the line with “//” to make it a comment."`,
+  );
+  expect(reading(`${ROWS}\n2 2`)).toMatchInlineSnapshot(
+    `"Line 4: “2 2” doesn’t look like a server’s row. Use the form “S1: 1 1 | 2, term 3”, or start the line with “//” to make it a comment."`,
+  );
+  expect(reading('S1: 1/1 2/1\nS2: 1/1\nS3: 1/1')).toMatchInlineSnapshot(
+    `"Line 1: “1 2” doesn’t look like a server’s row. Use the form “S1: 1 1 | 2, term 3”, or start the line with “//” to make it a comment."`,
+  );
+  expect(reading('A: (1,3) (1,5)\nB: (1,3)\nC:')).toMatchInlineSnapshot(
+    `"Line 1: It isn’t clear which number in “(1,5)” is the index and which is the term. List only the terms, as in 1 1 2."`,
+  );
+  expect(reading('A: (1,1,5) (2,1,6)\nB:\nC:')).toMatchInlineSnapshot(
+    `"Line 1: It isn’t clear which number in “(2,1,6)” is the index and which is the term. List only the terms, as in 1 1 2."`,
+  );
+  expect(reading('A (3): 1 1\nB: 1\nC: 1')).toMatchInlineSnapshot(
+    `"Line 1: The 3 in A’s row is separate from its log. List the entries together, followed by details like “, term 3”."`,
+  );
+  expect(reading('A: [1, 1] 3\nB: 1\nC: 1')).toMatchInlineSnapshot(
+    `"Line 1: The 3 in A’s row is separate from its log. List the entries together, followed by details like “, term 3”."`,
+  );
+  expect(reading('A: 1 1, leader 3\nB: 1\nC: 1')).toMatchInlineSnapshot(
+    `"Line 1: The 3 in A’s row is separate from its log. List the entries together, followed by details like “, term 3”."`,
+  );
+  expect(reading('A: 1 Term 2 Term 3\nB: 1\nC: 1')).toMatchInlineSnapshot(
+    `"Line 1: The 3 in A’s row is separate from its log. List the entries together, followed by details like “, term 3”."`,
+  );
+  expect(reading('A: 1 1\nB: _ 1\nC: 1')).toMatchInlineSnapshot(
+    `"Line 2: B’s log has a gap. That’s impossible, because a server only accepts an entry if it has the previous one."`,
+  );
+  expect(reading('A\t1\t1\nB\t\t1\nC\t1')).toMatchInlineSnapshot(
+    `"Line 2: B’s log has a gap. That’s impossible, because a server only accepts an entry if it has the previous one."`,
+  );
+  expect(reading('Server\tLog\tnextIndex\nA\t1\t2\nB\t1\t2\nC\t1\t2')).toMatchInlineSnapshot(
+    `"Line 1: The column “nextIndex” isn’t recognized. Use one column for the log or one per index. You can also add role, currentTerm, votedFor, and commitIndex."`,
+  );
+  expect(reading('Server Log currentTerm\nA 1 4\nB 1 4\nC 1 2')).toMatchInlineSnapshot(
+    `"Line 1: “Server Log currentTerm” isn’t recognized. See the editor’s syntax reference for the available actions. If this is a caption, start the line with “>”."`,
+  );
+  expect(reading('Server Term Log\nA 1 4\nB 1 4\nC 1 2')).toMatchInlineSnapshot(
+    `"Line 1: “Server Term Log” isn’t recognized. See the editor’s syntax reference for the available actions. If this is a caption, start the line with “>”."`,
+  );
+  expect(reading('\t1\t2\tAge\nA\t1\t1\t7\nB\t1\t1\t7\nC\t1\t1\t7')).toMatchInlineSnapshot(
+    `"Line 1: “1	2	Age” doesn’t look like a server’s row. Use the form “S1: 1 1 | 2, term 3”, or start the line with “//” to make it a comment."`,
+  );
+  expect(reading(`first entry 5\nindex 1 2 3\n${ROWS}`)).toMatchInlineSnapshot(
+    `"Line 2: The indexes in the header must be consecutive and start at the log’s first index."`,
+  );
+});
 
 test('a click keeps headings and comments', () => {
   const text = 'Exercise 3\nS1: 1 // stale\nS2: 1\nS3: 1';
