@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { draw, drawSteps } from './draw';
 import { FIGURE_MARKS } from './engine/scenario-text';
-import { en, zh } from './testing/wording';
+import { ANY, en, matching, zh } from './testing/wording';
 
 const TEXT = '# A write\nservers 3\n> S1 wins.\nS1 times out\n> It **writes**.\nwrite x←1 at S1';
 
@@ -62,7 +62,7 @@ test.each(FIGURE_MARKS)('"without %s" leaves them out', (mark) => {
 
 test('a picture says where a rule that is off has broken Raft', () => {
   const text = 'servers 3\nwithout voteTwice\nS1 times out, only to S2\nS3 times out, until S3 leads';
-  expect(wordsIn(draw(text)).join()).toMatch(/two leaders/i);
+  expect(wordsIn(draw(text)).join()).toMatch(matching(en.decisionCard.twoLeaders(ANY)));
 });
 
 test('names, commands and sentences stay text', () => {

@@ -79,14 +79,16 @@ test('ask says which step it judges', async () => {
 
 test('ask tells what happened when', async () => {
   const [, said] = await runOn('servers 3\ndelay 10 ms\ntimeout 300 ms\ntimeout S2 150 ms\nwait until S2 leads', 'ask');
-  expect(said.split('\n\n')[1].split('\n')).toEqual([
-    'What happened',
-    '   ms  who  what            term',
-    '  150  S2   times out       1',
-    '  160  S1   votes for S2    1',
-    '  160  S3   votes for S2    1',
-    '  170  S2   becomes leader  1',
-  ]);
+  expect(said.split('\n\n')[1].split('\n')).toMatchInlineSnapshot(`
+    [
+      "What happened",
+      "   ms  who  what            term",
+      "  150  S2   times out       1",
+      "  160  S1   votes for S2    1",
+      "  160  S3   votes for S2    1",
+      "  170  S2   becomes leader  1",
+    ]
+  `);
 });
 
 test.each(['2 1 / 1 / 1', 'A: 1 _ 2\nB: 1\nC: 1'])('%j is answered with no', async (text) => {

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
+import { en } from '../testing/wording';
 import { main } from './hunt';
 
 const folder = mkdtempSync(join(tmpdir(), 'raftarium-'));
@@ -24,12 +25,16 @@ test('each function of a file is judged, and a wrong one ends with 1 and a link 
     function grantVote(me, request) { return request.term >= me.currentTerm; }
     const countVotes = (me) => me.votes.length > me.servers.length / 2;`);
   expect(code).toBe(1);
-  expect(text).toMatch(
-    /^grantVote: S\d and S\d both led term \d+\.\n {2}S\d voted for S\d in term \d+, then for S\d\. Once a server has voted .+\n {2}http.+#run=/,
+  const [violation, reason, link] = text.split('\n');
+  expect(violation).toMatch(/^grantVote: S\d and S\d both led term \d+\.$/);
+  expect(reason.replace(/\d+/g, '#')).toMatchInlineSnapshot(
+    `"  S# voted for S# in term #, then for S#. Once a server has voted in a term, it turns down every other candidate."`,
   );
-  expect(text).toMatch(
-    /did not look at:\n {4}me\.votedFor: \d\n(.+\n)+ {2}Your function returned: true\n {2}Raft returns: false\n/,
-  );
+  expect(link).toMatch(/^ {2}http.+#run=/);
+  const { unread, returned, returnedByRaft } = en.userFunction.call;
+  const [, afterUnread] = text.split(`${unread}:\n`);
+  expect(afterUnread).toMatch(/^ {4}me\.votedFor: \d\n/);
+  expect(afterUnread).toContain(`\n  ${returned}: true\n  ${returnedByRaft}: false\n`);
   expect(text).toMatch(/\ncountVotes: Right\. In 5 clusters/);
 });
 

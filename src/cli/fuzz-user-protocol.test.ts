@@ -1,4 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
+import { en, startingWith } from '../testing/wording';
 import { definesUserProtocol, fuzzProtocolFile } from './fuzz-user-protocol';
 
 afterEach(() => vi.restoreAllMocks());
@@ -19,13 +20,15 @@ test('the exit code says whether a protocol keeps its promises', async () => {
   expect(definesUserProtocol('function grantVote(me) { const start = 1; return true; }')).toBe(false);
   expect(await hunt(`${COUNT}const promises = { 'They count': ({ me }) => me.count >= 0 };`)).toEqual([
     0,
-    expect.stringMatching(/^All promises held in 4 clusters/),
+    expect.stringMatching(startingWith(en.userProtocol.right(4, 1, 0))),
   ]);
   const [code, text] = await hunt(`${COUNT}const promises = { 'They stop at 3': ({ me }) => me.count <= 3 };`);
   expect(code).toBe(1);
-  expect(text).toMatch(
-    /^This promise is broken: They stop at 3\.\n {2}No failures were needed\. S\d broke it with me\.count = 4\.\n {2}http/,
-  );
+  expect(text.replace(/S\d/, 'S#').replace(/http.*/s, 'LINK')).toMatchInlineSnapshot(`
+    "This promise is broken: They stop at 3.
+      No failures were needed. S# broke it with me.count = 4.
+      LINK"
+  `);
   expect((await hunt(COUNT))[0]).toBe(2);
-  expect(await hunt('function timeout( {')).toEqual([1, 'Line 1 has a syntax error.\n']);
+  expect(await hunt('function timeout( {')).toEqual([1, `${en.userFunction.errors.syntax(1)}\n`]);
 });

@@ -14,7 +14,7 @@ import { createFakeEnvironment } from '../store/fake-environment';
 import { StoreProvider } from '../store/store-hooks';
 import { enableReactAct } from '../testing/react-act';
 import { createStrictRoot } from '../testing/strict-root';
-import { en, startingWith } from '../testing/wording';
+import { ANY, en, exactly, startingWith } from '../testing/wording';
 import { StepAnnouncer } from './StepAnnouncer';
 
 enableReactAct();
@@ -54,7 +54,7 @@ test('playing and pausing are announced, also where the browser drops every othe
     expect(host.textContent).toBe(en.screenReader.playing);
     await act(() => store.pause());
     await pass(20);
-    expect(host.textContent).toMatch(/^Paused at \d+\sms\.$/);
+    expect(host.textContent).toMatch(exactly(en.screenReader.pausedAt(ANY)));
   }
 
   // Playback stops at the answer to a write, and that answer is still announced.
@@ -62,7 +62,7 @@ test('playing and pausing are announced, also where the browser drops every othe
   const operation = { type: 'put', key: 'x', value: 'tea' } as const;
   await act(() => store.act({ type: 'clientRequest', client: 1, operation, to: null }));
   while (store.getState().playback.playing) await pass(10);
-  expect(host.textContent).toMatch(/x←tea: ok, committed at index \d/);
+  expect(host.textContent).toMatchInlineSnapshot(`"Playing.x←tea: ok, committed at index 2 after 262 ms."`);
 
   // Another page has its own paused store. Its start is announced too, although the words are the same as before.
   await act(() => store.play());

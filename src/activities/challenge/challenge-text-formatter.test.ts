@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { CHALLENGES, challengeInstanceOf } from '../../content/challenges';
 import { CHALLENGE_LIST_TEXTS, loadChallengeTexts } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
-import { ANY, en, startingWith } from '../../testing/wording';
+import { ANY, en, endingWith, matching, startingWith } from '../../testing/wording';
 import { createChallengeTextFormatter, firstSentenceOf } from './challenge-text-formatter';
 
 test.each([
@@ -19,13 +19,15 @@ test.each([
   );
 });
 
+const { lease, leaseEarly } = en.partitionsChallenges['stale-read'].ask;
+
 test.each([
-  ['silent-leader', 1, /append a no-op here\.$/],
-  ['silent-leader', 2, /ms later\.$/],
-  ['everybody-off', 2, /append a no-op here\.$/],
-  ['stale-read', 4, /hear a leader\.$/],
-  ['near-tie', 1, /some luck involved/],
-  ['deposed-leader', 1, /from\s2 of the other servers/],
+  ['silent-leader', 1, endingWith(en.challenges.conditions.noNoop)],
+  ['silent-leader', 2, endingWith(en.commitsChallenges['silent-leader'].ask.noop)],
+  ['everybody-off', 2, endingWith(en.challenges.conditions.noNoop)],
+  ['stale-read', 4, endingWith(lease, leaseEarly)],
+  ['near-tie', 1, matching(en.challenges.conditions.luck)],
+  ['deposed-leader', 1, matching(en.commitsChallenges['deposed-leader'].ask.ask.replace('{replies}', '2'))],
 ])('%s.%i states what the answer depends on', async (id, variant, stated) => {
   const [entry] = CHALLENGES.filter((one) => one.id === id);
   const situation = challengeInstanceOf(await entry.load(), variant);

@@ -3,17 +3,20 @@ import { expect, test } from 'vitest';
 import { PHONE_STAGE, stillOfChapter, stillsOfChapter, wordsOf } from '../../testing/pictures/chapter-films';
 import { findHiddenWords } from '../../testing/pictures/find-covered-marks';
 import { findMiscounts } from '../../testing/pictures/find-miscounts';
+import { en, verdictOf } from '../../testing/wording';
+
+const card = en.decisionCard;
 
 const marksAt = async (...step: Parameters<typeof stillOfChapter>) => (await stillOfChapter(...step)).marks;
 const wordsAt = async (chapter: string, step: string) => wordsOf(await marksAt(chapter, step));
 
 test('a step draws its claim in place of the latest verdict', async () => {
   expect(await wordsAt('election-restriction', 'wins')).toEqual(
-    expect.arrayContaining(['has entry 3', 'voted for S3', 'S2 and S3 are in both']),
+    expect.arrayContaining([card.hold(card.entries(3, 3)), card.votedFor(3), card.inBoth([2, 3])]),
   );
-  expect(await wordsAt('earlier-terms', 'd')).toContain('S5 vs. S2: last term 3 > 2');
+  expect(await wordsAt('earlier-terms', 'd')).toContain(card.comparison(5, 2, 'term', '3 > 2'));
   const few = (await wordsAt('partition', 'few')).join(' | ');
-  expect(few).toMatch(/2 of 5 \| no majority/);
+  expect(few).toContain(`${card.ofAll(2, 5)} | ${card.majority(false)}`);
   expect(few).not.toMatch(/stores/);
 });
 
@@ -40,27 +43,35 @@ async function messagesAt(chapter: string, step: string, about = {}): Promise<st
 const toFour = (words: string) => ['', '', '', words];
 
 test('in rows, an entry travels to each follower over its column, after the check', async () => {
-  expect(await messagesAt('log-replication', 'send')).toEqual(['term 1?, x←1', 'x←1', 'x←1', 'x←1']);
+  expect(await messagesAt('log-replication', 'send')).toEqual([
+    `${card.asks(en.stage.chip(1))}, x←1`,
+    'x←1',
+    'x←1',
+    'x←1',
+  ]);
   const marks = await marksAt('log-replication', 'send');
   const columns = marks.flatMap(({ key, x }) => (key === 'index 2' || key.startsWith('carried') ? Math.round(x) : []));
   expect(new Set(columns).size).toBe(1);
-  expect(await messagesAt('log-replication', 'tell')).toEqual(toFour('heartbeat, commit 2'));
+  expect(await messagesAt('log-replication', 'tell')).toEqual(toFour(`${card.isHeartbeat}, ${en.stage.commit(2)}`));
 });
 
+const LABELS = { ...card.messageLabels, ...en.protocolStage.messageLabels };
+const labelOf = (kind: string, ...numbers: number[]) => LABELS[kind](numbers).join(', ');
+
 test.each([
-  ['two-phase-commit', 'ask', toFour('can you commit?, x=5')],
-  ['paxos', 'report', ['', '', 'I promise 25, but have accepted, x=5']],
-  ['paxos', 'adopt', toFour('accept?, x=5')],
-  ['zab', 'share', ['take my history, x=5']],
-  ['viewstamped-replication', 'logs', ['', 'my log for view 1, x=5']],
-  ['staying-calm', 'would', toFour('would you vote for S5?, pre-vote for term 2')],
-  ['staying-calm', 'begin', ['TimeoutNow, start an election']],
+  ['two-phase-commit', 'ask', toFour(`${labelOf('canCommit')}, x=5`)],
+  ['paxos', 'report', ['', '', `${labelOf('promiseWith', 25)}, x=5`]],
+  ['paxos', 'adopt', toFour(`${labelOf('accept')}, x=5`)],
+  ['zab', 'share', [`${labelOf('history')}, x=5`]],
+  ['viewstamped-replication', 'logs', ['', `${labelOf('logForView', 1)}, x=5`]],
+  ['staying-calm', 'would', toFour(labelOf('preVote', 5, 2))],
+  ['staying-calm', 'begin', [labelOf('timeoutNow')]],
 ])('the messages of %s/%s say what they ask or carry', async (chapter, stepId, said) => {
   expect(await messagesAt(chapter, stepId)).toEqual(said);
 });
 
 test.each([
-  ['en', 'old+new'],
+  ['en', card.change.joint()],
   ['zh-CN', '新+旧'],
 ] as const)('in %s, a joint entry keeps its words on a phone', async (language, label) => {
   const stills = await stillsOfChapter('members', language, PHONE_STAGE);
@@ -115,25 +126,25 @@ test.each([
 });
 
 test.each([
-  ['staying-calm', 'deposed', 'S1 steps down'],
-  ['staying-calm', 'hold', 'S1 turns the client away'],
-  ['staying-calm', 'abandon', 'S1 cancels the leadership transfer'],
-  ['staying-calm', 'wanted', 'S1 transfers leadership to S3'],
-  ['staying-calm', 'never', 'S5 doesn’t start an election'],
-  ['paxos', 'adopt', 'S5 proposes x=5 instead of its own x=7'],
-  ['two-phase-commit', 'recover', 'S1 aborts'],
-  ['two-phase-commit', 'torn', 'S4 aborts'],
+  ['staying-calm', 'deposed', verdictOf(1, { type: 'stepDown' })],
+  ['staying-calm', 'hold', verdictOf(1, { type: 'redirect', leader: null })],
+  ['staying-calm', 'abandon', verdictOf(1, { type: 'handOver', heir: null })],
+  ['staying-calm', 'wanted', verdictOf(1, { type: 'handOver', heir: 3 })],
+  ['staying-calm', 'never', verdictOf(5, { type: 'abstain' })],
+  ['paxos', 'adopt', verdictOf(5, { type: 'adopt', value: 'x=5', own: 'x=7' })],
+  ['two-phase-commit', 'recover', verdictOf(1, { type: 'transaction' }, 'no')],
+  ['two-phase-commit', 'torn', verdictOf(4, { type: 'transaction' }, 'no')],
 ])('the verdict at %s/%s is its subject: %s', async (chapter, stepId, verdict) => {
   expect((await wordsAt(chapter, stepId)).join(' ')).toContain(verdict);
 });
 
 test('entries that depose a leader do not bounce off it', async () => {
-  expect(await messagesAt('partition', 'refuse')).toContain('no: term 2');
-  expect(await messagesAt('partition', 'gone')).not.toContain('no-op, x←9');
+  expect(await messagesAt('partition', 'refuse')).toContain(card.newerTerm(2));
+  expect(await messagesAt('partition', 'gone')).not.toContain(`${card.noop}, x←9`);
 });
 
 test('a request that is sent again says so', async () => {
-  expect(await messagesAt('partition', 'many', { messages: true })).toContain('x←7 again');
+  expect(await messagesAt('partition', 'many', { messages: true })).toContain(card.again('x←7'));
 });
 
 test('what a crashed leader had committed stays solid', async () => {
@@ -145,7 +156,7 @@ test('what a crashed leader had committed stays solid', async () => {
 });
 
 test('a step rests without the messages that it is not about', async () => {
-  const isBetweenServers = (words: string) => words !== '✓ done';
+  const isBetweenServers = (words: string) => words !== card.clientResult('ok', null);
   expect((await messagesAt('log-replication', 'commit')).filter(isBetweenServers)).toHaveLength(0);
   expect((await messagesAt('log-replication', 'commit', { messages: true })).filter(isBetweenServers)).toHaveLength(2);
   expect(await messagesAt('earlier-terms', 'd-gone')).toEqual([]);

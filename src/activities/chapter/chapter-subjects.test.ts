@@ -3,33 +3,36 @@ import type { Mark } from '../../picture/marks/mark-types';
 import { boxAround, boxesOverlap } from '../../picture/primitives/geometry';
 import { stillOfChapter, wordsOf } from '../../testing/pictures/chapter-films';
 import { findFalseCounts } from '../../testing/pictures/find-false-counts';
-import { en } from '../../testing/wording';
+import { en, facts, verdictOf } from '../../testing/wording';
 
 async function marksAt(address: string, about = {}): Promise<readonly Mark[]> {
   const [chapter, step] = address.split('/');
   return (await stillOfChapter(chapter, step, about)).marks;
 }
 
+const card = en.decisionCard;
+const [oldConfig, newConfig] = card.halves;
+
 test.each([
-  ['reads/index-yes', 'still leader | 3 of 5 | a majority'],
-  ['reads/cut-few', 'still leader | 2 of 5 | no majority'],
-  ['reads/lease-over', 'no lease'],
-  ['reads/old', 'S1 answers the read'],
-  ['reads/off-broken', '✕ reads 1 | but x = 2'],
-  ['reads/cut-done', 'x? | reads 2'],
-  ['snapshots/take', 'snapshot up to index 6, term 1'],
-  ['snapshots/late', 'S3 doesn’t need S1’s snapshot'],
-  ['members/joint-half', 'old config | 1 of 3 | no majority'],
-  ['members/joint-half', `new config | 2 of 3 | a majority | ${en.decisionCard.counted(3, [1, 4, 5])}`],
-  ['members/one-entry', 'add S4'],
-  ['members/wait-second', 'the previous change isn’t committed'],
-  ['replacing-servers/fails', `2 of 4 | no majority | ${en.decisionCard.counted('running', [1, 2])}`],
-  ['slow-disks/waits', '4 queued heartbeats'],
-  ['what-clients-do/numbered', 'x++ #1 | x++ #1'],
-  ['what-clients-do/once', 'skipped'],
-  ['consistency-check/step', 'nextIndex for S5 = 6'],
-])('%s says "%s"', async (step, words) => {
-  expect(wordsOf(await marksAt(step)).join(' | ')).toContain(words);
+  ['reads/index-yes', [card.stillLeader, card.ofAll(3, 5), card.majority(true)]],
+  ['reads/cut-few', [card.stillLeader, card.ofAll(2, 5), card.majority(false)]],
+  ['reads/lease-over', [card.lease(null)]],
+  ['reads/old', [verdictOf(1, { type: 'read' })]],
+  ['reads/off-broken', [`✕ ${card.clientResult('ok', '1')}`, card.butIs('x = 2')]],
+  ['reads/cut-done', ['x?', card.clientResult('ok', '2')]],
+  ['snapshots/take', [card.snapshot({ index: 6, term: 1 })]],
+  ['snapshots/late', [verdictOf(3, facts({ type: 'install' }), 'no', 1)]],
+  ['members/joint-half', [oldConfig, card.ofAll(1, 3), card.majority(false)]],
+  ['members/joint-half', [newConfig, card.ofAll(2, 3), card.majority(true), card.counted(3, [1, 4, 5])]],
+  ['members/one-entry', [card.change.add([4])]],
+  ['members/wait-second', [card.reason({ type: 'changeOpen' }, null)]],
+  ['replacing-servers/fails', [card.ofAll(2, 4), card.majority(false), card.counted('running', [1, 2])]],
+  ['slow-disks/waits', [card.stuck(true, 4)]],
+  ['what-clients-do/numbered', ['x++ #1', 'x++ #1']],
+  ['what-clients-do/once', [card.skipped]],
+  ['consistency-check/step', [card.progress(5, 6, 0)]],
+])('%s says %j', async (step, words) => {
+  expect(wordsOf(await marksAt(step)).join(' | ')).toContain(words.join(' | '));
 });
 
 test('a lease runs out before any follower would vote', async () => {

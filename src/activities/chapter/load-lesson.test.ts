@@ -42,7 +42,12 @@ test('the candidate that refuses its vote says so, and why', async () => {
   const verdict = still?.marks.flatMap((mark) =>
     mark.type === 'text' && mark.key.startsWith('verdict') ? mark.text : [],
   );
-  expect(verdict).toEqual(['✕ S2 denies S3 its vote', 'S3’s log ends at index 1, mine at 2']);
+  expect(verdict).toMatchInlineSnapshot(`
+    [
+      "✕ S2 denies S3 its vote",
+      "S3’s log ends at index 1, mine at 2",
+    ]
+  `);
 });
 
 test('the reader’s word takes the place of the tea, and trades places with a word of the story', () => {

@@ -5,6 +5,7 @@ import { TOURS } from '../../content/tours/catalogue';
 import type { Size } from '../../picture/primitives/geometry';
 import type { StagePicture } from '../../picture/stage/scene/stage-scene';
 import { LAPTOP_STAGE, PHONE_STAGE, stepsOfChapter, stillsOfChapter } from '../../testing/pictures/chapter-films';
+import { titleOf } from '../../testing/wording';
 
 /** In pixels of the screen. */
 const UNNOTICED = 2;
@@ -41,9 +42,9 @@ async function movesOf(tour: string, size: Size) {
 
 /** Each of these changes the arrangement. */
 const MOVES: Readonly<Record<string, Record<string, string[]>>> = {
-  tour: { 'Log replication': ['machines'], 'Network partitions': ['three-roles'] },
+  tour: { [titleOf('tour/machines')]: ['machines'], [titleOf('tour/three-roles')]: ['three-roles'] },
   'tour-2': {},
-  'tour-3': { 'Client retries': ['answer-lost', 'turn-retry-2-answer'] },
+  'tour-3': { [titleOf('tour-3/answer-lost')]: ['answer-lost', 'turn-retry-2-answer'] },
 };
 
 test.each(cross(TOURS, [LAPTOP_STAGE, PHONE_STAGE], ({ id }, size) => ({ id, size })))(

@@ -69,7 +69,8 @@ describe.each(TOURS.map(({ id }) => id))('in %s', (tour) => {
     for (const { id, marks } of (await stillsOfTour(tour)).filter(({ moment }) => moment.view.isHarm)) {
       const red = wordsOf(marks.filter((mark) => mark.type === 'text' && mark.look === 'fault'));
       expect(red, id).not.toEqual([]);
-      if (red.includes(texts.verdicts.lost)) expect(wordsOf(marks), id).not.toContain('✓ done');
+      if (red.includes(texts.verdicts.lost))
+        expect(wordsOf(marks), id).not.toContain(en.decisionCard.clientResult('ok', null));
     }
   });
 
@@ -108,8 +109,8 @@ test.each([
 
 test('the entry that follows a commit appears only after its beat', async () => {
   const { animation, film } = await moveTo('tour-3', 'joint-commits');
-  expect(wordsOf(film(animation.settling - 1))).not.toContain('new only');
-  expect(wordsOf(film(animation.duration))).toContain('new only');
+  expect(wordsOf(film(animation.settling - 1))).not.toContain(en.decisionCard.change.newOnly());
+  expect(wordsOf(film(animation.duration))).toContain(en.decisionCard.change.newOnly());
 });
 
 test.each(['asks', 'replicate'])('the messages of tour/%s are first seen at their sender', async (id) => {

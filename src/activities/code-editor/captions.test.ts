@@ -6,6 +6,7 @@ import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace
 import type { RaftTrace } from '../../engine/trace/trace-types';
 import { topicTextsOf } from '../../i18n';
 import { explanationTexts } from '../../i18n/en/explanations/explanations';
+import { exactly, facts } from '../../testing/wording';
 import { simulateUserFunction, type UserFunctionId } from '../../user-code/rules';
 import { FUZZ_RUN_DURATION, nthFuzzRun } from '../../user-code/rules/demo-and-fuzz-runs';
 
@@ -17,6 +18,7 @@ function captionsOf(run: Run, rule: string): readonly string[] {
     .slice(0, 40)
     .map((transition) => {
       const { topic, facts } = explainTransition(trace, transition);
+      if (rule === 'overruled') expect(topic).toBe(rule);
       return (topic === 'overruled' ? explanationTexts.overruledByFunction : topicTextsOf(explanationTexts, topic)).why(
         facts,
       );
@@ -32,24 +34,26 @@ const captions = (id: UserFunctionId, answer: string, rule: string): readonly st
   return [];
 };
 
+const overruled = (known: object) => exactly(explanationTexts.overruledByFunction.why(facts(known)));
+
 test.each([
-  [
-    'keepEntries',
-    'Math.max(0, request.prevLogIndex - 2)',
-    /^Your function deleted entries \d+ and \d+ from S\d’s log\./,
-  ],
-  ['keepEntries', 'me.lastLogIndex', /^Your function kept S\d’s entry \d+, which conflicts with the leader’s\./],
-  ['grantVote', 'false', /^Your function made S\d deny S\d’s vote request\./],
-  ['persist', "['currentTerm', 'log']", /^Your function didn’t persist S\d’s vote\./],
-  ['countVotes', 'true', /^Your function made S\d the leader without a majority\./],
-] as const)('%s returns %s', (id, answer, sentence) => {
+  ['keepEntries', 'Math.max(0, request.prevLogIndex - 2)', { decision: { type: 'keepEntries' }, count: 2 }],
+  ['keepEntries', 'me.lastLogIndex', { decision: { type: 'keepEntries' }, count: 0 }],
+  ['grantVote', 'false', { decision: { type: 'grantVote', answer: false } }],
+  ['persist', "['currentTerm', 'log']", { decision: { type: 'storeVote' } }],
+  ['countVotes', 'true', { decision: { type: 'countVotes', answer: true } }],
+] as const)('%s returns %s', (id, answer, known) => {
   const told = captions(id, answer, 'overruled');
-  expect(told).toContainEqual(expect.stringMatching(sentence));
-  expect(told.filter((one) => !one.startsWith('Your function') || one.includes('decided for'))).toEqual([]);
+  expect(told).toContainEqual(expect.stringMatching(overruled(known)));
+  expect(told).not.toContainEqual(expect.stringMatching(overruled({ decision: undefined })));
 });
 
 test('Raft’s rules do not tell who can win, where a function decides', () => {
   const told = captions('grantVote', 'request.lastLogIndex > me.lastLogIndex', 'electAgain');
   expect(told.length).toBeGreaterThan(0);
-  expect(told.filter((one) => !/It starts term \d+\.$/.test(one))).toEqual([]);
+  expect(new Set(told.map((one) => one.replace(/\d+/g, '#')))).toMatchInlineSnapshot(`
+    Set {
+      "S# timed out again without winning term # or hearing from a winner. It starts term #.",
+    }
+  `);
 });

@@ -10,6 +10,7 @@ import { LEVELS } from '../../content/levels/levels';
 import { consequenceOfMistake } from '../../content/levels/mistake-consequences';
 import { EXPLANATION_TEXTS, LANGUAGES, LEVEL_TEXTS } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { en, exactly } from '../../testing/wording';
 import {
   decisionAnswerText,
   decisionPromptContent,
@@ -54,7 +55,7 @@ describe.each(LANGUAGES)('%s', (language) => {
     const level = LEVELS.find(({ id }) => id === 'commit');
     const due = level && nextPendingLevelDecision(level, []);
     const asked = due && decisionPromptContent(due, await LEVEL_TEXTS.load(language), loadAllTextsSync(language));
-    expect(asked?.head?.at(-1)).toMatch(/^Acknowledged by$|确认/);
+    expect(asked?.head?.at(-1)).toMatch(language === 'zh-CN' ? /确认/ : exactly(en.levels.facts.confirmed));
   });
 
   test('whoever waits after a split vote hears why not', async () => {

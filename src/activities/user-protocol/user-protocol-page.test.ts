@@ -46,9 +46,9 @@ test('a told run stops at its rules, in words that fit, and its film ends where 
   const trace = createTrace(run as AnyRun);
   const stop = firstBreakpointHit(trace, [{ type: 'leader' }], 0, 2_000_000);
   if (stop === null) throw new Error('nobody took over');
-  expect(noticeTextBundle.stops.stopped(stop.rule, stop.facts, stop.at, noticeTextBundle.stops.names)).toMatch(
-    /: S[2-5] is the leader\.$/,
-  );
+  expect(
+    noticeTextBundle.stops.stopped(stop.rule, stop.facts, stop.at, noticeTextBundle.stops.names),
+  ).toMatchInlineSnapshot(`"Stopped at 272 ms: S3 is the leader."`);
   const times = videoFrameTimes(trace, 1_800_000, { loop: null, auto: false, rate: 1 });
   expect(times).toEqual([1_800_000, 1_880_000, 1_960_000]);
 });

@@ -121,7 +121,9 @@ test('a leader that waits says why, and never of a word that is committed', () =
   expect(told(play(raft, '12-w1-12-23')).at(-1)).toMatchInlineSnapshot(
     `"S2 wins term 2 with S3’s vote and replicates “tea” to S3. It doesn’t know yet that “tea” is committed."`,
   );
-  expect(told(play(puzzleIn(en.longest), 'w1-21-23-w2-23-12')).at(-1)).not.toContain('doesn’t know');
+  expect(play(puzzleIn(en.longest), 'w1-21-23-w2-23-12').at(-1)?.outcome).not.toMatchObject({
+    waits: { type: 'unaware' },
+  });
   expect(told(play(five, 'w1-12-54-53-w5-13-12-13-12')).at(-1)).toMatchInlineSnapshot(
     `"S1 learns that S2 has “tea” and commits it."`,
   );

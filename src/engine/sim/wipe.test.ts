@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { NOTICE_TEXTS } from '../../i18n';
 import { violationSentence } from '../../store/texts/violation-text';
 import { clusterFacts, lessonOrThrow } from '../../testing/runs/scenario-helpers';
+import { en } from '../../testing/wording';
 import { findViolations } from '../invariants';
 import { runFromJson, runToJson } from '../share/run-json';
 import { decodeRun, encodeRun } from '../share/run-link';
@@ -54,7 +55,7 @@ describe('a server that loses its disk', () => {
     expect(violationSentence(kept, texts)).toMatchInlineSnapshot(
       `"Leader Completeness was violated: S2 became the leader without entry 1 from term 1, which was committed. S3 lost its disk. No rule prevents this, because Raft assumes that disks don’t lose data."`,
     );
-    expect(violationSentence(broken, texts)).not.toContain('No rule');
+    expect(violationSentence(broken, texts)).not.toContain(en.safety.lostDisks([3]));
   });
 
   test('is kept in links, and in files of version 6', () => {

@@ -8,7 +8,7 @@ import { chaosProtocolRun } from '../../lab/random-protocol-runs';
 import { transitionSentence } from '../../picture/texts/protocol-sentences';
 import { actionRefusalReason } from '../../store/action-refusal';
 import { transitionsOf } from '../../testing/runs/protocol-run-helpers';
-import { en, facts, inOrder } from '../../testing/wording';
+import { ANY, en, facts, inOrder, matching } from '../../testing/wording';
 import { loadNarrator } from '../../views/explain/load-narrator';
 import { emptyRun, withRulesDisabled } from '../protocols/default-config';
 import { loadAllProtocols, protocolKitOf } from '../protocols/kit-registry';
@@ -161,7 +161,9 @@ describe.each(NON_RAFT_PROTOCOL_IDS)('%s', (id) => {
     expect(await causesOf({ type: 'partition', groups: [[leader, 2]] })).toContain(
       texts.actionsDone.partition({} as never),
     );
-    expect((await causesOf({ type: 'setNetwork', quality })).join()).toMatch(/A message from S\d to S\d is lost/);
+    expect((await causesOf({ type: 'setNetwork', quality })).join()).toMatch(
+      matching(en.protocols.lost(facts({ from: `S${ANY}`, to: `S${ANY}` }))),
+    );
   });
 
   test('more patience lets servers wait longer', () => {

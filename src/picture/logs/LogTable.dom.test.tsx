@@ -14,7 +14,7 @@ import { stepsOfChapter } from '../../testing/pictures/chapter-films';
 import { enableReactAct } from '../../testing/react-act';
 import { runOfScenario, testRun } from '../../testing/runs/simulator-test-helpers';
 import { createStrictRoot } from '../../testing/strict-root';
-import { ANY_TEXT, en, exactly, zh } from '../../testing/wording';
+import { ANY, ANY_TEXT, en, exactly, facts, startingWith, zh } from '../../testing/wording';
 import { termColorClassName } from '../primitives/canvas-styles';
 import { staticFrameSource } from '../stage/stage-types';
 import { protocolPageTexts } from '../texts/protocol-page-texts';
@@ -56,10 +56,13 @@ test('is a table whose cells describe their content', () => {
   const box = show(logTable());
   expect(box.querySelectorAll('tbody tr').length).toBe(5);
   const names = [...box.querySelectorAll('tbody td')].map((cell) => cell.getAttribute('aria-label'));
-  expect(names.some((name) => /^entry \d+, term 1, .+, committed$/.test(name ?? ''))).toBe(true);
+  const committed = en.tables.log.cell(facts({ term: 1, command: ANY_TEXT, committed: true, durable: true }));
+  expect(names).toContainEqual(expect.stringMatching(exactly(committed)));
   const rows = [...box.querySelectorAll('tbody th')].map((name) => name.getAttribute('aria-label'));
-  expect(rows[0]).toMatch(/^S1, leader, \d+ entries, commit index \d+$/);
-  expect(rows[1]).toMatch(/^S2, follower, .*match index \d+, next index \d+$/);
+  expect(rows[0]).toMatch(exactly(en.tables.log.row(1, 'leader', ANY, ANY)));
+  expect(rows[1]).toMatch(
+    exactly(en.tables.log.row(2, 'follower', ANY, ANY) + ANY_TEXT + en.tables.log.progress(ANY, ANY)),
+  );
 });
 
 test('an entry is dashed only until it is committed, also if its leader crashes before anybody hears of it', () => {
@@ -101,7 +104,7 @@ test('another protocol speaks neither of roles and terms nor of a commit index',
   const cell = { index: 1, term: 25, command: 'x=5', note: '25', committed: false, durable: true };
   expect(tables.log.cell(cell)).toBe('x=5, 25');
   const does = stage.says({ state: 'promised', numbers: [25] });
-  expect(stage.describe(2, does, 25, [stage.isolated])).toBe('S2, promised 25, isolated');
+  expect(stage.describe(2, does, 25, [stage.isolated])).toMatchInlineSnapshot(`"S2, promised 25, isolated"`);
 });
 
 test('what a server has promised has a column of its own, and an entry has the colour of its number', () => {
@@ -150,10 +153,10 @@ test('what is left out appears when it is clicked, but not when a drag ends ther
   expect(shown()).toMatch(exactly(`${en.tables.log.serverColumn}123${ANY_TEXT}⋯`));
   point('pointerdown', 8);
   point('pointerup', 0);
-  expect(shown()).toMatch(/^Server123/);
+  expect(shown()).toMatch(startingWith(`${en.tables.log.serverColumn}123`));
   point('pointerdown', 0);
   point('pointerup', 0);
-  expect(shown()).toMatch(/^Server⋯/);
+  expect(shown()).toMatch(startingWith(`${en.tables.log.serverColumn}⋯`));
 });
 
 test('servers can be selected, in Chinese too', () => {
@@ -187,7 +190,7 @@ test('words look alike, whatever their length and the room', () => {
   const box = show(logTable(at(run, 400_000)));
   const [first] = box.querySelectorAll('tbody tr');
   expect([...first.querySelectorAll('.entry__command')].map((cell) => cell.textContent)).toEqual([
-    'no-op',
+    en.tables.log.noop,
     'bread',
     'tea',
     'x←7',
@@ -196,19 +199,23 @@ test('words look alike, whatever their length and the room', () => {
 
 test('a snapshot is one block over the entries that it replaced', () => {
   const cells = cellsOf('install-snapshot', 800, 3);
-  expect(cells[0]).toBe('snapshot through entry 6, from term 1 | 1snapshot to 6');
-  expect(cells[1]).toMatch(/^entry 7, term 1, x←9, /);
+  expect(cells[0]).toMatchInlineSnapshot(`"snapshot through entry 6, from term 1 | 1snapshot to 6"`);
+  expect(cells[1]).toMatchInlineSnapshot(`"entry 7, term 1, x←9, committed | 1x←9"`);
 });
 
 test('configuration entries show who was added or removed', () => {
   const added = cellsOf('add-server', 460, 2);
-  expect(added.find((cell) => cell?.includes('members'))).toMatch(/^entry 4, .*members S1, S2, S3, and S4.* \| \+S4$/);
+  expect(added.find((cell) => cell?.endsWith('| +S4'))).toMatchInlineSnapshot(
+    `"entry 4, term 1, members S1, S2, S3, and S4, committed | +S4"`,
+  );
   end();
   const removed = cellsOf('remove-leader', 300, 2);
-  expect(removed.find((cell) => cell?.includes('members'))).toContain('| −S1');
+  expect(removed.find((cell) => cell?.includes('| −S1'))).toMatchInlineSnapshot(
+    `"entry 3, term 1, members S2, S3, and S4, committed | −S1"`,
+  );
   end();
   const joint = cellsOf('joint-consensus', 248, 1);
-  expect(joint.find((cell) => cell?.includes('joint'))).toContain('123/345');
+  expect(joint.find((cell) => cell?.includes(en.tables.log.members([1, 2, 3], [3, 4, 5])))).toContain('123/345');
 });
 
 test('the scrubber is a slider with the time as its value, and keys move it', () => {
@@ -217,7 +224,7 @@ test('the scrubber is a slider with the time as its value, and keys move it', ()
     <Timeline trace={trace} source={staticFrameSource(frame)} rate={0.05} onSeek={onSeek} height={256} />,
   );
   const slider = box.querySelector('[role=slider]');
-  expect(slider?.getAttribute('aria-valuetext')).toBe('900 milliseconds, term 1, leader S1');
+  expect(slider?.getAttribute('aria-valuetext')).toBe(en.tables.timeline.now(900_000, 1, 1));
   const press = (key: string) => act(() => slider?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true })));
   press('ArrowLeft');
   press('Home');

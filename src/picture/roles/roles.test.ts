@@ -41,10 +41,12 @@ test('each server stands at its role, and a crashed one outside', () => {
   expect(stationsIn(momentOf(...lines, 'crash S1', 'restart S1'))[0]).toBe('follower');
 });
 
+const { causes } = en.decisionCard;
+
 test.each([
-  [['S2 times out, only to nobody', 'S1 sends heartbeats, until S1 hears', 'go on'], 'sees a higher term'],
-  [['crash S2', 'wait 10 ms', 'restart S2'], 'restarts'],
-  [['write x←1', 'remove S1'], 'steps down on its own'],
+  [['S2 times out, only to nobody', 'S1 sends heartbeats, until S1 hears', 'go on'], causes.stepsDown],
+  [['crash S2', 'wait 10 ms', 'restart S2'], causes.restarts],
+  [['write x←1', 'remove S1'], causes.givesUp],
 ])('after %j, the arrow says "%s"', (lines, cause) => {
   const moment = momentOf('servers 3', 'elect S1', ...lines);
   expect(litIn(stagePicture(moment, null, { size: LAPTOP_STAGE, texts }).marks)).toBe(cause);
@@ -67,11 +69,11 @@ test('the tour takes all five arrows, one after the other, and no server jumps',
   const animation = planAnimation(steps[at - 1], steps[at]);
   const film = filmOf(animation, steps, LAPTOP_STAGE);
   expect([...new Set(animation.holds.map(({ begins, lasts }) => litIn(film(begins + lasts / 2))))]).toEqual([
-    'times out',
-    'times out again',
-    'sees a higher term',
-    'finds a leader or a higher term',
-    'wins a majority',
+    causes.timesOut,
+    causes.again,
+    causes.stepsDown,
+    causes.yields,
+    causes.wins,
   ]);
   expect(findMotionFaults(film, animation.duration, LAPTOP_STAGE)).toEqual([]);
 });

@@ -140,7 +140,8 @@ test('where a message is lost, a client is not taken for a server', () => {
     (step) => step.kind === 'lose' && step.flight !== null && !isServerToServerPacket(step.flight.packet),
   );
   expect(lost.length).toBeGreaterThan(0);
-  for (const step of lost) expect(messageReasonSentence(en, 'zab', step)).toMatch(/a client/i);
+  const aboutClient = matching(en.lostRequest(facts({})), en.lostAnswer(facts({})));
+  for (const step of lost) expect(messageReasonSentence(en, 'zab', step)).toMatch(aboutClient);
 });
 
 test('in Paxos, whoever ignores what was accepted is not said to propose a value that it does not have', () => {

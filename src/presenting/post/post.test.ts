@@ -3,6 +3,7 @@ import { CENTRAL_MOMENTS } from '../../content/central-moments';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson } from '../../engine/scenario-text';
 import { loadTexts } from '../../i18n';
+import { ANY, en, matching } from '../../testing/wording';
 import { loadDownloadPlans } from '../download/load-download-plans';
 import { drawFilm, drawNumberedPicture } from './draw-post';
 import { centralStepsOf, keyStepsOfPost } from './post-steps';
@@ -60,11 +61,12 @@ test('a question for an operator is left out, along with its answer', async () =
 test('picture, GIF and alt text of Figure 8 show the harm, and say that a rule is off', async () => {
   const { key } = await postsOf('#lecture=tour-2', 'figure-8');
   const film = drawFilm({ ...key, steps: key.steps.filter(({ id }) => id === 'figure-8') }, FRAME_MS, '');
+  const warning = en.stage.rulesOff(['commitOldTerm']);
   for (const svg of [drawNumberedPicture(key, '').svg, film.frame(film.count - 1)]) {
-    expect(svg).toContain('>committed but lost<');
-    expect(svg).toContain('>Not Raft');
+    expect(svg).toContain(`>${en.decisionCard.lost}<`);
+    expect(svg.replace(/<desc>.*?<\/desc>|<[^>]*>/gs, '')).toMatch(matching(warning));
   }
-  expect(altTextOf(key)).toMatch(/\n\d\. \(Not Raft/);
+  expect(altTextOf(key)).toMatch(matching(`\n${ANY}. (${warning}`));
   expect(key.steps.filter(({ question }) => question?.turn)).toEqual([]);
 });
 
@@ -73,7 +75,7 @@ test('a film tells each step, moves between them, and keeps one size', async () 
   const files = Array.from({ length: count }, (_, n) => frame(n));
   expect(files.filter((svg) => !svg.includes(`width="${width}" height="${height}"`))).toEqual([]);
   expect(files[0]).toContain('>S1 wins.<');
-  expect(files.some((svg) => svg.includes('>Candidate<'))).toBe(true);
+  expect(files.some((svg) => svg.includes(`>${en.stage.role.candidate}<`))).toBe(true);
   expect(files.at(-1)).toContain('<tspan font-weight="600">crashes</tspan>');
 });
 

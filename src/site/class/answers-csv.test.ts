@@ -1,3 +1,4 @@
+import { csvFormatValue } from 'd3';
 import { expect, test } from 'vitest';
 import { ClassRoomModel } from '../../class-server/class-room';
 import * as links from '../../engine/protocols/run-link';
@@ -9,13 +10,13 @@ import { en } from '../../testing/wording';
 import { readableAnswersCsv } from './answers-csv';
 
 const { columns } = en.classPoll;
-const { parts } = en.electionsChallenges['first-candidate'];
+const { ask, parts } = en.electionsChallenges['first-candidate'];
 
 test('answers are saved with their words, and whether they are right', async () => {
   const rows = ['question,round,phone,answer', 'first-candidate.1,1,7,3|1', 's4-grantvote-158.1,1,2,1', ''];
   const words = { words: classPollTexts, levels: levelTexts, texts: loadAllTextsSync('en') };
   const table = await readableAnswersCsv(rows.join('\r\n'), words, links as unknown as LinkCodec);
-  const question = '"The leader, S3, has just crashed. The followers’ election timers are counting down."';
+  const question = csvFormatValue(ask.ask.replace('{leader}', 'S3'));
   expect(table.slice(1).split('\r\n')).toEqual([
     [columns.question, columns.vote, columns.phone, columns.part, columns.answer, columns.isRight].join(),
     `${question},1,7,${parts.first},S4,${columns.no}`,

@@ -5,8 +5,10 @@ export const { stage } = startupTexts;
 
 export { boardTexts as board } from '../../i18n/en/board/board';
 export { dareTexts as dare } from '../../i18n/en/board/dare';
+export { challengeTexts as commitsChallenges } from '../../i18n/en/challenges/commits';
 export { challengeListTexts as challenges } from '../../i18n/en/challenges/contents';
 export { challengeTexts as electionsChallenges } from '../../i18n/en/challenges/elections';
+export { challengeTexts as partitionsChallenges } from '../../i18n/en/challenges/partitions';
 export { challengeTexts as twoPhaseCommitChallenges } from '../../i18n/en/challenges/two-phase-commit';
 export { appTexts as app } from '../../i18n/en/core/app';
 export { commonPhrases as common } from '../../i18n/en/core/common-phrases';

@@ -29,6 +29,7 @@ const anyOf = (texts: readonly string[]) => `(?:${texts.map(sourceOf).join('|')}
 /** Matches text that contains one of these alternatives. Each wildcard becomes a capturing group. */
 export const matching = (...texts: string[]) => new RegExp(anyOf(texts));
 export const startingWith = (...texts: string[]) => new RegExp(`^${anyOf(texts)}`);
+export const endingWith = (...texts: string[]) => new RegExp(`${anyOf(texts)}$`);
 export const exactly = (...texts: string[]) => new RegExp(`^${anyOf(texts)}$`);
 
 /** Matches text that contains all of these, with anything in between. */

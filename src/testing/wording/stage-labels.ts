@@ -1,6 +1,7 @@
-/** The accessible names of things in the picture. */
+/** The labels and accessible names of things in the picture. */
 import type { MessageSymbol } from '../../engine/cluster-model';
-import { board, stage } from './en';
+import type { DecisionView } from '../../engine/trace/decision-evidence';
+import { board, decisionCard, stage } from './en';
 import { ANY, ANY_TEXT, facts, matching, startingWith } from './patterns';
 
 const STATES = { ...stage.role, ...stage.standing, crashed: stage.crashed };
@@ -28,3 +29,11 @@ export const talkButtons = (from: number, to: number) => [
   startingWith(...TALKS.map((kind) => board.choose(kind, from))),
   startingWith(...TALKS.map((kind) => board.talk(kind, from, to, ANY))),
 ];
+
+/** The label for a server's decision, such as "S1 steps down". */
+export const verdictOf = (
+  server: number,
+  question: DecisionView['question'],
+  answer: DecisionView['answer'] = 'yes',
+  asker: number | null = null,
+) => decisionCard.decided(facts({ server, question, answer, asker }));

@@ -50,16 +50,16 @@ test('Raft’s value has the form that the function returns', () => {
 });
 
 test.each([
-  ['request.candidateId > 0', 'Line 2 reads request.candidateId, which does not exist. Did you mean request.from?'],
-  ['me.curentTerm > 0', 'Line 2 reads me.curentTerm, which does not exist. Did you mean me.currentTerm?'],
-  ['me.term > 0', 'Line 2 reads me.term, which does not exist. Did you mean me.currentTerm?'],
-  ['request.votedFor === null', 'Line 2 reads request.votedFor, which does not exist. Did you mean me.votedFor?'],
-  ['me.log.size > 0', 'Line 2 reads me.log.size, which does not exist.'],
+  ['request.candidateId > 0', { owner: 'request', name: 'candidateId', nearest: 'request.from' }],
+  ['me.curentTerm > 0', { owner: 'me', name: 'curentTerm', nearest: 'me.currentTerm' }],
+  ['me.term > 0', { owner: 'me', name: 'term', nearest: 'me.currentTerm' }],
+  ['request.votedFor === null', { owner: 'request', name: 'votedFor', nearest: 'me.votedFor' }],
+  ['me.log.size > 0', { owner: 'me.log', name: 'size', nearest: null }],
   // The missing field is reported instead of the TypeError that it causes.
-  ['me.logs.length > 0', 'Line 2 reads me.logs, which does not exist. Did you mean me.log?'],
-])('%s names the field that does not exist', (answer, sentence) => {
+  ['me.logs.length > 0', { owner: 'me', name: 'logs', nearest: 'me.log' }],
+])('%s names the field that does not exist', (answer, field) => {
   const call = callOf('grantVote', `function grantVote(me, request) {\n  return ${answer};\n}`);
-  expect(codingHintSentences(call, texts)).toEqual([sentence]);
+  expect(codingHintSentences(call, texts)).toEqual([texts.unknownField({ ...field, line: 2 })]);
 });
 
 test('a field that does not exist is named, too, if the call of the verdict does not reach it', () => {
@@ -75,7 +75,11 @@ test('a field that does not exist is named, too, if the call of the verdict does
 test('a field of a number is named, and no rule is cited for it', () => {
   const found = hunt('acceptEntries', changed('acceptEntries', 'prevLogIndex]', 'prevLogIndex].term'));
   if (found.type !== 'stuck') throw new Error(found.type);
-  expect(codingHintSentences(found.call, texts)).toEqual([expect.stringMatching(/^Line 2 reads \.term on a number/)]);
+  expect(codingHintSentences(found.call, texts)).toMatchInlineSnapshot(`
+    [
+      "Line 2 reads .term on a number, which has no fields. me.log holds only terms, so me.log[i] is the term of entry i.",
+    ]
+  `);
   expect(raftReasonSentence('acceptEntries', found.because, found.call, texts)).toBe('');
   expect(Object.getPrototypeOf(Number.prototype)).toBe(Object.prototype);
 });

@@ -57,7 +57,9 @@ test('a pre-vote that is refused for a shorter log of a later term is explained 
     (step) => explanationTopicOf(step) === 'refusePreVote' && step.server === 1,
   );
   const { facts } = explainTransition(trace, refusal ?? expect.fail());
-  expect(topicTextsOf(loadAllTextsSync('en'), 'refusePreVote').why(facts)).toContain('longer but less up-to-date');
+  expect(topicTextsOf(loadAllTextsSync('en'), 'refusePreVote').why(facts)).toMatchInlineSnapshot(
+    `"S3’s log ends at index 2 in term 2. S1’s log ends at index 3 in term 1, so it’s longer but less up-to-date. Real Raft would grant the vote to the log with the later last term."`,
+  );
   expect(topicTextsOf(loadAllTextsSync('zh-CN'), 'refusePreVote').why(facts)).toMatchInlineSnapshot(
     `"S3 的日志到任期 2 的条目 2；S1 的日志到任期 1 的条目 3，只是更长。按 Raft 的规则，最后任期更大的一方应当得票。"`,
   );
@@ -220,8 +222,16 @@ function factsIn(id: string, topic: ExplanationTopic) {
 test('a hint is either a conflicting term or a log that is too short', () => {
   const why = topicTextsOf(loadAllTextsSync('en'), 'jumpBack').why;
   const sentences = factsIn('figure-7-hint', 'jumpBack').map(why);
-  expect(sentences).toContain('S2’s log ends at entry 9, so S1 skips straight back and sets nextIndex to 10.');
-  expect(sentences.some((sentence) => /^S7 reported that the conflict is in term 3,/.test(sentence))).toBe(true);
+  expect(new Set(sentences)).toMatchInlineSnapshot(`
+    Set {
+      "S2’s log ends at entry 9, so S1 skips straight back and sets nextIndex to 10.",
+      "S3’s log ends at entry 4, so S1 skips straight back and sets nextIndex to 5.",
+      "S6’s log ends at entry 7, so S1 skips straight back and sets nextIndex to 8.",
+      "S7 reported that the conflict is in term 3, so S1 doesn’t have to back up one entry at a time. It sets nextIndex to 7.",
+      "S6 reported that the conflict is in term 4, so S1 doesn’t have to back up one entry at a time. It sets nextIndex to 6.",
+      "S7 reported that the conflict is in term 2, so S1 doesn’t have to back up one entry at a time. It sets nextIndex to 4.",
+    }
+  `);
 });
 
 test('a candidate waits for other votes only while they could elect it', () => {
@@ -231,18 +241,37 @@ test('a candidate waits for other votes only while they could elect it', () => {
 
 test('without a rule that writes depend on, an answer to a client is not called final', () => {
   const why = topicTextsOf(loadAllTextsSync('en'), 'clientDone').why;
-  expect(factsIn('break-lengthOnly', 'clientDone').map(why).join()).not.toContain('can’t be lost');
-  expect(factsIn('replication', 'clientDone').map(why).join()).toContain('can’t be lost');
-  expect(factsIn('break-readLocal', 'clientDone').map(why).join()).toContain('can’t be lost');
+  expect(factsIn('break-lengthOnly', 'clientDone').map(why)).toMatchInlineSnapshot(`
+    [
+      "S2 told client 1 that x←2 succeeded, but it could still be lost because this run breaks a rule.",
+    ]
+  `);
+  expect(factsIn('replication', 'clientDone').map(why)).toMatchInlineSnapshot(`
+    [
+      "S1 told client 1 that x←1 succeeded, and now it can’t be lost. Every server stores it.",
+      "S1 told client 1 that y←4 succeeded, and now it can’t be lost. Every server stores it.",
+    ]
+  `);
+  expect(factsIn('break-readLocal', 'clientDone').map(why)).toMatchInlineSnapshot(`
+    [
+      "S1 told client 1 that x←1 succeeded, and now it can’t be lost. Every server stores it.",
+      "S2 told client 1 that x←2 succeeded, and now it can’t be lost. It’s stored on a majority (S2 and S3).",
+      "S1 told client 1 the value of x.",
+    ]
+  `);
 });
 
 test('a client that a server has sent on was not told to ask only the next one', () => {
   // The client asks S2, which redirects it to S1.
   expect(
-    factsIn('two-leaders', 'clientRetries').map(topicTextsOf(loadAllTextsSync('en'), 'clientRetries').why),
-  ).toContain(
-    'Client 1 timed out and tries S1 again. It was told to use that server, so it doesn’t look for another one, and y←0 has to wait for S1.',
-  );
+    new Set(factsIn('two-leaders', 'clientRetries').map(topicTextsOf(loadAllTextsSync('en'), 'clientRetries').why)),
+  ).toMatchInlineSnapshot(`
+    Set {
+      "Client 1 timed out and tries S1 again. It was told to use that server, so it doesn’t look for another one, and x←7 has to wait for S1.",
+      "Client 1 timed out and tries S3 again. It was told to use that server, so it doesn’t look for another one, and z←3 has to wait for S3.",
+      "Client 1 timed out and tries S1 again. It was told to use that server, so it doesn’t look for another one, and y←0 has to wait for S1.",
+    }
+  `);
 });
 
 describe('a leader', () => {
