@@ -39,7 +39,7 @@ afterEach(() => {
 /** A window opened at an address, with the history state that the browser restored. */
 function begin(plan: LecturePlan, address: string, { kept = null as unknown, reduced = false } = {}) {
   const { store, page } = createFakeEnvironment({ hash: '#seed=0&t=0.001', reduced });
-  const around = { state: kept, address };
+  const around = { state: kept, address, windows: [] as string[] };
   const found = parseLectureAddress(address);
   if (found === null) throw new Error('no lecture');
   const session = new LectureSession(
@@ -55,7 +55,7 @@ function begin(plan: LecturePlan, address: string, { kept = null as unknown, red
         around.state = structuredClone(state);
         around.address = next;
       },
-      openWindow: () => undefined,
+      openWindow: (_, name) => void around.windows.push(name),
       onLeave: () => () => undefined,
     },
     { encodeRun, decodeRun, validateAction },
@@ -139,6 +139,15 @@ describe('with the four buttons of a remote', () => {
     for (let n = 0; n < 400 && lecture.session.state().place.goal !== null; n++) lecture.page.pass(16);
     expect(lecture.store.getState().playback.playing).toBe(false);
     expect(lecture.store.time()).toBe(plan.steps[3].time);
+  });
+
+  test('the presenter window keeps its name in later chapters, so that the browser reuses it', () => {
+    const names = ['abc', 'abc-turn1'].flatMap((channel) => {
+      const lecture = begin(own, `${ownAddress}&with=${channel}`);
+      lecture.session.controls.presenter();
+      return lecture.around.windows;
+    });
+    expect(names).toEqual(['raftarium-presenter-abc', 'raftarium-presenter-abc']);
   });
 
   test('a press on the black screen only brings the picture back', () => {

@@ -363,7 +363,7 @@ export class LectureSession {
       this.save();
     }
     const role = address.role === 'audience' ? 'presenter' : 'audience';
-    environment.openWindow(this.addressNow(role), `raftarium-${role}-${this.channel?.split('-next')[0]}`);
+    environment.openWindow(this.addressNow(role), `raftarium-${role}-${this.channel?.split('-turn')[0]}`);
   }
 
   /** Toggles zooming in on the selected server, or on the leader if none is selected. */
