@@ -631,3 +631,17 @@ test('what is read follows the frame while the run plays, and a jump at once', (
   page.pass(16);
   expect([store.settledFrame().time, waiting]).toEqual([store.time(), []]);
 });
+
+test('an action during playback changes the run at once, and the URL after the paint', () => {
+  const { store, page, environment } = createFakeEnvironment();
+  page.pass(16);
+  const waiting: (() => void)[] = [];
+  const urls: unknown[] = [];
+  environment.afterFrame = (callback) => waiting.push(callback);
+  environment.history.replaceState = (_state, _title, url) => urls.push(url);
+  store.act({ type: 'crash', server: 2 });
+  expect([store.settledFrame().servers[1].status, urls]).toEqual(['crashed', []]);
+  for (const callback of waiting) callback();
+  const reopened = createFakeEnvironment({ hash: String(urls[0]) }).store;
+  expect(reopened.getState().session.run.actions).toEqual(store.getState().session.run.actions);
+});

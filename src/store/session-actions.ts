@@ -38,7 +38,9 @@ import {
   replaceSession,
   type StoreInternals,
   showNotice,
+  syncAddressBar,
   syncAfterSeek,
+  syncStateWithPlayhead,
   type UndoRecord,
 } from './store-internals';
 
@@ -98,7 +100,11 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
   const branch = isWorthKeeping ? kept.branches.at(-1) : undefined;
   if (branch !== undefined) showNotice(core, { type: 'branchKept', branch: branch.id, name: branch.name });
   else if (!continued) patchAppState(core, 'view', { notice: null });
-  syncAfterSeek(core);
+  if (playback.playing) {
+    syncStateWithPlayhead(core);
+    // Encoding the link can wait until the action has been painted.
+    core.environment.afterFrame(() => syncAddressBar(core));
+  } else syncAfterSeek(core);
   // The next frame only shows the action: advancing in it too would slow the response by half.
   if (playback.playing && core.publisher.isWatched()) core.startDelayMs ||= 1;
   // A run that was already paused stays paused after an action on a message, because the user may want to act on the next one too.
