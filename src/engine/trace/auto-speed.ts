@@ -13,6 +13,7 @@ import {
   type Microseconds,
 } from '../sim';
 import { clamp } from '../utils';
+import { actionsOfType } from './actions-of-type';
 import { commitIndexAdvance, leaderSteppedDown, truncatedEntriesOf } from './explain/detect-server-changes';
 import { isNarratedInRounds, isSameRound, roundEventIdOf } from './explain/protocol-rounds';
 import type { ProtocolKit } from './protocol-kit';
@@ -124,8 +125,8 @@ export function autoSpeedSlowdownWeight(kit: ProtocolKit, transition: AnyTransit
 const OCCASIONAL: Microseconds = 300 * MILLISECOND;
 
 function hasSteadyLoad({ run }: Trace, time: Microseconds): boolean {
-  const chosen = run.actions.findLast(({ at, action }) => at <= time && action.type === 'setClients')?.action;
-  if (chosen?.type === 'setClients') return chosen.interval > 0;
+  const chosen = actionsOfType(run, 'setClients').findLast(({ at }) => at <= time)?.action;
+  if (chosen !== undefined) return chosen.interval > 0;
   const { interval } = run.config.clients;
   return interval > 0 && interval < OCCASIONAL;
 }
@@ -160,12 +161,10 @@ function pacingAt(trace: Trace, time: Microseconds, hurries = false): Pacing {
 
 /** Reads the actions instead of the cluster, so that it never extends the trace. */
 function settingsAt({ run, keyframes: [start] }: Trace, time: Microseconds) {
-  const settings = { timing: start.timing, quality: start.network.quality };
-  for (const { at, action } of run.actions) {
-    if (at <= time && action.type === 'setTiming') settings.timing = action.timing;
-    if (at <= time && action.type === 'setNetwork') settings.quality = action.quality;
-  }
-  return settings;
+  return {
+    timing: actionsOfType(run, 'setTiming').findLast(({ at }) => at <= time)?.action.timing ?? start.timing,
+    quality: actionsOfType(run, 'setNetwork').findLast(({ at }) => at <= time)?.action.quality ?? start.network.quality,
+  };
 }
 
 /** The least real time for an average flight, a heartbeat interval, and the longest timeout, in milliseconds. */

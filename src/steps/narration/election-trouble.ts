@@ -3,6 +3,7 @@ import { isMember } from '../../engine/cluster-model';
 import type { RaftOptions } from '../../engine/raft';
 import { isUpToDate } from '../../engine/raft/log';
 import { type Action, defaultRunConfig, isLinkCut, type Microseconds } from '../../engine/sim';
+import { actionsOfType } from '../../engine/trace/actions-of-type';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from '../../engine/trace/reach';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -27,7 +28,7 @@ const isHeard = ({ servers, network }: Frame, { id }: ServerView): boolean =>
 
 function removedServer(trace: Trace, frame: Frame): Situation | null {
   const { spans, run } = trace;
-  const change = run.actions.findLast(({ at, action }) => at <= frame.time && action.type === 'changeMembers');
+  const change = actionsOfType(run, 'changeMembers').findLast(({ at }) => at <= frame.time);
   const newest = frame.servers.reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
   if (change === undefined || protectsLeader(frame) || newest.configurationIndex > newest.commitIndex) return null;
   const removed = frame.servers.find(

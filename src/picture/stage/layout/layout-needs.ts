@@ -5,6 +5,7 @@
 
 import { max, range, sort } from 'd3';
 import type { Entry, Operation, ServerId } from '../../../engine/cluster-model';
+import { actionsOfType } from '../../../engine/trace/actions-of-type';
 import type { ServerView } from '../../../engine/trace/frame-types';
 import type { StepClaim } from '../../../engine/trace/step-subject';
 import type { Trace } from '../../../engine/trace/trace-types';
@@ -32,9 +33,6 @@ const RIVALS = { width: 600, entries: 5 };
 /** With more servers than this, messages cross the middle of the ring, where a large tally would go. */
 export const MAX_SERVERS_AROUND_COUNT = 3;
 
-const actionsOf = ({ trace }: StageInstant) => trace.run.actions.map(({ action }) => action);
-const requestsOf = (scene: StageInstant) => actionsOf(scene).filter((action) => action.type === 'clientRequest');
-
 /** In more rows than this, the word "term" at every disc and run of entries would drown the numbers. */
 const MAX_ROWS_WITH_TERM_WORDS = 5;
 
@@ -54,10 +52,13 @@ export function castOf(scene: StageInstant): Cast {
     (server) => server.membership !== 'spare' || inFocus.includes(server) || (!isAlone && scene.shows('roles')),
   );
   const present = known.length > 0 ? known : frame.servers;
-  const requests = requestsOf(scene);
+  const requests = actionsOfType(scene.trace.run, 'clientRequest');
   const clients = frame.clients.filter(
     ({ id, interval, serial }) =>
-      interval > 0 || serial > 0 || requests.some(({ client }) => client === id) || (id === 1 && view.expectsClient),
+      interval > 0 ||
+      serial > 0 ||
+      requests.some(({ action }) => action.client === id) ||
+      (id === 1 && view.expectsClient),
   );
   return {
     present,
@@ -73,11 +74,11 @@ const widest = (texts: readonly string[]) =>
 
 export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }: Cast): LayoutNeeds {
   const { view, frame, trace } = scene;
-  const actions = actionsOf(scene);
+  const changes = actionsOfType(trace.run, 'changeMembers');
   const given = remember(trace, 'given entries', () => givenEntries(trace));
-  const sent = requestsOf(scene)
+  const sent = actionsOfType(trace.run, 'clientRequest')
     .slice(-20)
-    .map(({ operation }) => operation as Operation);
+    .map(({ action }) => action.operation as Operation);
   const operations = [...sent, ...given.flatMap(({ command }) => (command.type === 'client' ? command.operation : []))];
   const hasLoad = frame.clients.some(({ interval }) => interval > 0);
   const written = operations.filter(({ type }) => type !== 'text');
@@ -97,9 +98,9 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
   const isOneWord = values === 1 && !scene.shows('keys') && view.arrangement === 'ring' && servers.length <= 3;
 
   // A story keeps the seats of the servers that it will add.
-  const planned = trace.run.config.servers + actions.filter(({ type }) => type === 'addServer').length;
+  const planned = trace.run.config.servers + actionsOfType(trace.run, 'addServer').length;
   const isWhole = servers.length === frame.servers.length && view.entries !== undefined;
-  const joining = actions.flatMap((action) => (action.type === 'changeMembers' ? action.voters : []));
+  const joining = changes.flatMap(({ action }) => action.voters);
   const later = [
     ...(isWhole ? range(servers.length + 1, planned + 1) : []),
     ...joining.filter((id) => id <= frame.servers.length),
@@ -108,9 +109,9 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
   const sides = sidesAmong(ids, scene.network);
   const seating = seatingOf(ids, sides, view.arrangement);
 
-  const changesMembers = actions.some(({ type }) => type === 'changeMembers');
-  const isJoint = actions.some((action) => action.type === 'changeMembers' && action.joint);
-  const isHubCrossed = seating.length > MAX_SERVERS_AROUND_COUNT || actions.some(({ type }) => type === 'partition');
+  const changesMembers = changes.length > 0;
+  const isJoint = changes.some(({ action }) => action.joint);
+  const isHubCrossed = seating.length > MAX_SERVERS_AROUND_COUNT || actionsOfType(trace.run, 'partition').length > 0;
   const hasRoomForRivals = scene.options.size.width >= RIVALS.width && (view.entries ?? 0) <= RIVALS.entries;
   const claimsOfScene = (view.subject && view.room?.claims) ?? [];
   const strips = Math.max(
@@ -151,8 +152,8 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
 
 /** A story reserves space for every partition in its run, so that no row moves when one starts or heals. */
 function bordersOfRows(scene: StageInstant, seating: readonly ServerId[], sides: readonly ServerId[][]): number[] {
-  const partitions = scene.view.subject ? actionsOf(scene).filter((action) => action.type === 'partition') : [];
-  const all = [sides, ...partitions.map(({ groups }) => groups)].map((some) => bordersIn(seating, some, 'rows'));
+  const partitions = scene.view.subject ? actionsOfType(scene.trace.run, 'partition') : [];
+  const all = [sides, ...partitions.map(({ action }) => action.groups)].map((some) => bordersIn(seating, some, 'rows'));
   return sort(new Set(all.flat()));
 }
 

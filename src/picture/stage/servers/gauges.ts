@@ -1,6 +1,7 @@
 /** What a server waits for, in words: its timer, a lease that drains, and a slow disk with the messages behind it. */
 import type { Operation } from '../../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket, MILLISECOND, type Microseconds } from '../../../engine/sim';
+import { actionsOfType } from '../../../engine/trace/actions-of-type';
 import type { ServerClocks } from '../../../engine/trace/frame-at';
 import type { Words } from '../../marks/label';
 import type { StageInstant } from '../scene/stage-instant';
@@ -37,13 +38,13 @@ const hasGauges = ({ view, kit }: StageInstant) => !view.isQuestion && kit.hasRo
 /** The longest words that gauges may have in this run. */
 export function gaugeSamples(scene: StageInstant): string[] {
   const { verdicts } = scene.texts;
-  const actions = scene.trace.run.actions.map(({ action }) => action);
+  const { run } = scene.trace;
   const time = verdicts.timeLeft(999);
   const hasDisk =
     promisesEarly(scene) ||
     scene.clocks().some(({ diskTime }) => diskTime >= SLOW_DISK) ||
-    actions.some((action) => action.type === 'setDisk' && action.latency.max >= SLOW_DISK);
-  const hasLease = actions.some((action) => action.type === 'clientRequest' && isLeaseRead(action.operation));
+    actionsOfType(run, 'setDisk').some(({ action }) => action.latency.max >= SLOW_DISK);
+  const hasLease = actionsOfType(run, 'clientRequest').some(({ action }) => isLeaseRead(action.operation));
   return [
     countsDown(scene) ? time : '',
     hasGauges(scene) && hasDisk ? verdicts.slowDisk(time, true) : '',
