@@ -109,6 +109,7 @@ test('code from a link is shown, and waits for a click', async ({ page }) => {
   await page.goto(`./${userFunctionAddress('grantVote', 'const grantVote = () => false; // 投票')}`);
   await expect(page.getByRole('textbox', { name: en.userFunction.editor })).toContainText('投票');
   await expect(page.getByText(en.userFunction.fromLink)).toBeVisible();
+  await expect(page.getByText(en.userFunction.replacesDraft)).toBeVisible();
   await expect(outcome(page)).toBeEmpty();
   await expect(serversInState(page, 'follower')).toHaveCount(5);
   await page.getByRole('button', { name: en.userFunction.play }).click();

@@ -214,8 +214,8 @@ export const userFunctionTexts = {
   done: 'solved',
   unknown: 'This link points to an exercise that doesn’t exist.',
   badCode: 'Couldn’t read the code in this link, so here’s the starter code instead.',
-  fromLink:
-    'Someone else wrote this code. It won’t run until you press a button. Editing it replaces your saved draft.',
+  fromLink: 'Someone else wrote this code. It won’t run until you press a button.',
+  replacesDraft: 'Editing this code replaces your saved draft.',
   searching: (done: number, all: number): string =>
     done >= all
       ? 'Checking edge cases…'
