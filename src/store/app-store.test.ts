@@ -632,7 +632,7 @@ test('what is read follows the frame while the run plays, and a jump at once', (
   expect([store.settledFrame().time, waiting]).toEqual([store.time(), []]);
 });
 
-test('an action during playback changes the run at once, and the URL after the paint', () => {
+test('an action during playback changes the run at once, and the URL in a later task', () => {
   const { store, page, environment } = createFakeEnvironment();
   page.pass(16);
   const waiting: (() => void)[] = [];

@@ -18,7 +18,7 @@ export interface ResolvedScenario {
 }
 
 export interface StoreEnvironment extends ClockEnvironment {
-  /** Runs something in a task of its own, once the frame is painted. */
+  /** Runs something in a later task, which gives the browser a chance to paint first. */
   afterFrame(callback: () => void): void;
   /** Null where storage is blocked. Methods may throw. */
   readonly storage: Pick<Storage, 'getItem' | 'setItem'> | null;

@@ -102,7 +102,7 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
   else if (!continued) patchAppState(core, 'view', { notice: null });
   if (playback.playing) {
     syncStateWithPlayhead(core);
-    // Encoding the link can wait until the action has been painted.
+    // Encoding the link is slow, so let the browser paint the action first.
     core.environment.afterFrame(() => syncAddressBar(core));
   } else syncAfterSeek(core);
   // The next frame only shows the action: advancing in it too would slow the response by half.
