@@ -5,11 +5,11 @@ import { PREACT_ALIAS, SITE_URL_DEFINE } from './src/build/build-options.ts';
 
 const SLOW = '**/*.slow.test.ts';
 const DOM = '**/*.dom.test.{ts,tsx}';
-/** The package's React component runs in its host's React, like the site. */
+/** The embed tests, which run on Preact. The package's React component is excluded because it uses real React. */
 const EMBED = 'src/embed/**/!(react|*.slow).test.{ts,tsx}';
 
-// Modes: `full` picks a new seed, and runs the whole of each sample; `golden` rewrites the golden files and
-// inline snapshots.
+// The `full` mode picks a new seed and runs every case instead of a sample. The `golden` mode rewrites the golden files
+// and inline snapshots.
 export default defineConfig(({ mode }) => {
   if (process.env.RAFTARIUM_SEED === undefined) {
     process.env.RAFTARIUM_SEED = String(mode === 'full' ? randomInt(2, 1e9) : 1);
@@ -46,7 +46,7 @@ export default defineConfig(({ mode }) => {
         {
           extends: true,
           resolve: { alias: PREACT_ALIAS },
-          // Aliases reach only the libraries that Vite transforms.
+          // Aliases only apply to libraries that Vite transforms.
           test: {
             name: 'embed',
             include: [EMBED],

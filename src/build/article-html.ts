@@ -1,4 +1,4 @@
-/** Turns the article's Markdown into a complete page, with a still of every figure. */
+/** Turns the article's Markdown into a complete page, with a static image of every figure. */
 import { Marked, type Token } from 'marked';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
@@ -33,7 +33,7 @@ export async function renderMarkdown(markdown: string, language: Language): Prom
       token.text = renderToStaticMarkup(
         createElement(Listing, { texts: await LISTING_TEXTS.load(language), linkTo: (anchor) => `#${anchor}` }),
       );
-    // CommonMark ignores `**` between Chinese punctuation and a character.
+    // CommonMark doesn't treat `**` as bold if there's punctuation just inside it and a Chinese character just outside.
     if (token.type === 'text' && !token.tokens && token.text.includes('**'))
       throw new Error(`Move the punctuation outside the ** marks in “${token.text}”.`);
     const parts = token.type === 'paragraph' ? (token.tokens ?? []).filter(({ raw }) => raw.trim() !== '') : [];

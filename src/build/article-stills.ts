@@ -3,7 +3,9 @@ import type { Language } from '../i18n';
 import type { FigureImage } from '../site/article/figure-props';
 import { loadFigure } from '../site/article/load-figure';
 
-/** This module doesn't import the article's text, so the development server keeps the stills when that text changes. */
+/**
+ * Caches rendered figures. This module doesn't import the article, so the cache survives edits to it in development.
+ */
 const stills = new Map<string, string>();
 
 /** The HTML that a figure shows until the reader uses it. */

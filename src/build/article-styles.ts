@@ -9,7 +9,10 @@ import fonts from '../ui/fonts.css?raw';
 import tokens from '../ui/tokens.css?raw';
 import widgets from '../ui/widgets.css?inline';
 
-/** The site picks its theme in a script. The article has to follow the system without one, and always prints light. */
+/**
+ * The site sets its theme with JavaScript. The article uses CSS to follow the system theme, and prints in the light
+ * one.
+ */
 const themes = tokens.replace(
   /\[data-theme="dark"\] (\{[^}]*\})/,
   '@media screen { $& } @media screen and (prefers-color-scheme: dark) { :root:not([data-theme]) $1 }',

@@ -1,7 +1,7 @@
 import { build, type InlineConfig, type Plugin, type Rolldown } from 'vite';
 import { BROWSER_TARGETS, SITE_URL_DEFINE, treeshakeOptions } from './build-options.ts';
 
-/** Runs a further Vite build in memory and returns its files. */
+/** Runs a separate Vite build in memory and returns its files. */
 export async function viteBuildInMemory(config: InlineConfig) {
   const result = await build({
     configFile: false,

@@ -1,6 +1,7 @@
 /**
- * Which modules share a file. Left alone, Vite makes a chunk for each set of importers, most of them under 1 kB, and a
- * slow phone pays for each request. A group also takes the imports of its modules, unless an earlier group has them.
+ * Groups modules into chunks. By default, Vite makes a chunk for each set of importers. Most of those are under 1 kB,
+ * and the extra requests slow down phones. A group also includes its modules' imports, unless they're already in an
+ * earlier group.
  */
 import type { Rolldown } from 'vite';
 
@@ -178,12 +179,12 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'MainLinks',
     ),
   },
-  // Loaded after the first picture. `e2e/weight.spec.ts` fails if one of these takes a module that the first picture
-  // needs.
+  // Loaded after the first render. `e2e/weight.spec.ts` fails if one of these groups includes a module that the first
+  // render needs.
   { name: 'links', test: modules('link-codec', 'saved-branches', 'run-address') },
   { name: 'background', test: modules('invariants/index', 'NewVersionPrompt') },
   { name: 'explain', test: modules('ExplanationPane', 'Headline', 'StepAnnouncer') },
-  // Loaded by pages that need some of the groups above before their first picture.
+  // Loaded by pages that need some of the groups above for their first render.
   { name: 'run-files', test: modules('parse-run-text', 'load-detected-protocol') },
   { name: 'challenge', test: modules('ChallengePage') },
   // The Teach page lists lectures without the code that plays them.
@@ -209,7 +210,7 @@ export const EMBED_CHUNKS: Rolldown.CodeSplittingGroup[] = [
     debugName: 'first texts',
     name: (id) => /src.i18n.(\w+).(core.startup-texts|embed.embed)\.ts/.exec(id)?.[1].concat('-startup-texts') ?? null,
   },
-  // Loaded after the first picture.
+  // Loaded after the first render.
   CORE_TEXTS,
   {
     name: 'controls',

@@ -1,7 +1,7 @@
 /** Options for `npm start` and `npm run dev`. */
 import type { UserConfig } from 'vite';
 
-/** These are CommonJS, or consist of many files. Other packages are served as they are. */
+/** Packages to prebundle because they're CommonJS or have many files. Other packages are served as is. */
 const PREBUNDLED = [
   'react',
   'react/jsx-runtime',
@@ -30,7 +30,7 @@ export const devServerOptions = ({ isDemo }: { readonly isDemo: boolean }): User
   cacheDir: `node_modules/.vite/${isDemo ? 'demo' : 'dev'}`,
   server: { warmup: { clientFiles: FIRST_PAGES } },
   optimizeDeps: {
-    // A scan of all sources would delay the first page.
+    // Scanning the source files for dependencies would delay the first page load.
     noDiscovery: true,
     include: PREBUNDLED,
     rolldownOptions: isDemo ? { transform: { define: { 'process.env.NODE_ENV': '"production"' } } } : {},

@@ -46,7 +46,7 @@ const CHUNKS: InlineConfig = {
   experimental: { renderBuiltUrl: (file) => ({ runtime: JSON.stringify(`./${file}`) }) },
   define: { ...SITE_URL_DEFINE, 'import.meta.url': 'document.baseURI', 'process.env.NODE_ENV': '"production"' },
   build: {
-    // Strict policies forbid styles that a script adds, so the styles are files.
+    // A strict Content Security Policy blocks inline styles added by scripts, so emit CSS files.
     cssCodeSplit: true,
     lib: { entry: 'src/embed/frame/main.tsx', formats: ['cjs'] },
     rolldownOptions: {
@@ -62,7 +62,7 @@ const CHUNKS: InlineConfig = {
   },
 };
 
-/** A chunk as a classic script. The parentheses make browsers compile its outer function at once. */
+/** Wraps a chunk as a classic script. The parentheses make browsers compile the wrapper function eagerly. */
 const asClassicScript = (dependencies: readonly string[], code: string): string =>
   `embedModule(${JSON.stringify(dependencies)},(function(require,exports){"use strict";${code}\n}))`;
 
@@ -108,8 +108,8 @@ async function buildFrame() {
 }
 
 /**
- * The development server shows `embed.html` from its sources. The ZIP files of embeds and slides have to work without
- * that server, so a script that fetches the page gets the built one.
+ * Whether a script is fetching the file for a ZIP download of an embed or slides. Downloads have to work without the
+ * development server, so they get the built `embed.html` instead of the source version.
  */
 const isForDownload = (name: string, { headers }: IncomingMessage): boolean =>
   name === 'embed.html' ? headers.accept === '*/*' : name === 'embed-files.json' || /^(embed|assets)\//.test(name);

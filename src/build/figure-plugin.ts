@@ -7,10 +7,7 @@ import { bundleScript } from './bundle-script.ts';
 import { ARTICLE_CSP, withCspMeta } from './content-security-policy.ts';
 import { serveGenerated } from './serve-generated.ts';
 
-/**
- * Without CSS splitting, the styles that components import stay out of the script, which would add them to the host
- * page.
- */
+/** Builds with Preact. CSS splitting is off, or the script would inject component styles into the host page. */
 export const ON_PREACT: Plugin = {
   name: 'raftarium:figure-script',
   config: () => ({ resolve: { alias: PREACT_ALIAS }, build: { cssCodeSplit: false } }),

@@ -1,7 +1,7 @@
 /**
- * Pages for link previews and search engines: the title, description and picture of a scenario or chapter. A script
- * forwards readers to the real page. A `refresh` would do so too, but crawlers follow it and miss the description.
- * Questions have pages to read, in `static-faq-pages.ts`.
+ * Generates pages that give link previews and search engines the title, description, and image of a scenario or
+ * chapter. They redirect readers with a script, because crawlers would follow a meta refresh and miss the description.
+ * The FAQ's pages are generated in `static-faq-pages.ts`.
  */
 
 import { CHAPTERS } from '../content/chapters';
@@ -36,7 +36,7 @@ interface Subject {
   /** `s` for scenarios, `c` for chapters. */
   readonly kind: 's' | 'c';
   readonly id: string;
-  /** The hash that opens it on the page. */
+  /** The URL fragment that opens the scenario or chapter. */
   readonly hash: string;
   readonly title: string;
   readonly about: string;
@@ -124,7 +124,7 @@ function sitemapOf(root: string, pages: readonly BuildOutputFile[]): BuildOutput
   return { path: 'sitemap.xml', text };
 }
 
-/** Top-level await: Vite closes its module runner after the import, so later dynamic imports fail. */
+/** Uses top-level await, because dynamic imports fail once Vite has loaded this file and closed its module runner. */
 const TEXTS_BY_LANGUAGE = await Promise.all(
   LANGUAGES.map(async (language) => ({
     language,
@@ -157,7 +157,7 @@ const oembedPath = ({ kind, id }: Subject, language: Language) =>
 
 const GENERAL = 'preview/c-leader-election.jpg';
 
-/** The picture of the subject, or else the general one. */
+/** The preview image for a scenario or chapter, falling back to the site's default image. */
 function pictureOf({ kind, id }: Subject, pictures: ReadonlySet<string>): string {
   const name = `${kind}-${id}`;
   return pictures.has(name) ? `preview/${name}.jpg` : GENERAL;
@@ -213,7 +213,7 @@ ${lines.join('\n')}
 `;
 }
 
-/** The oEmbed response: the embed in a frame. */
+/** Builds the oEmbed response, which contains an iframe with the embed. */
 function oembedOf(
   subject: Subject,
   language: Language,

@@ -8,7 +8,7 @@ const steps = [
   ['src/cli/run.mjs', 'src/build/build-npm-package.ts'],
 ];
 if (process.env.npm_command !== 'ci') {
-  // Standard output belongs to npm, for example for `npm pack --json`.
+  // Send the build's output to stderr, so that it doesn't corrupt the output of commands like `npm pack --json`.
   const stdio = ['ignore', process.stderr, process.stderr];
   process.exitCode = steps.every((step) => spawnSync(process.execPath, step, { stdio }).status === 0) ? 0 : 1;
 }

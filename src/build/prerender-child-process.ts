@@ -20,7 +20,7 @@ import { LISTED_CHAPTERS } from '../store/texts/listed-chapters';
 
 const WINDOWS = { narrow: { width: 390, height: 844 }, wide: { width: 1280, height: 800 } };
 
-/** How large the stage is in these windows, by address or page. */
+/** The size of the cluster diagram for each window size in `WINDOWS`, keyed by URL fragment or page name. */
 const STAGES: Readonly<Record<keyof typeof WINDOWS, Readonly<Record<string, Size>>>> = {
   narrow: {
     home: { width: 390, height: 525 },
@@ -33,7 +33,7 @@ const STAGES: Readonly<Record<keyof typeof WINDOWS, Readonly<Record<string, Size
   wide: { home: { width: 728, height: 542 } },
 };
 
-/** The course. Like the links below, it is prerendered for phones, where scripts load slowly. */
+/** Links to the course's tours and parts. Like `DEEP_LINKS`, they're prerendered for phones, where scripts are slow. */
 const COURSE_LINKS = [...TOURS.map(({ id }) => id), ...COURSE.map(({ key }) => key)].map(stepAddress);
 
 const MAIN_PAGES = ['#home', '#play', '#learn', '#games', '#reference', '#teach', '#summary'];
@@ -99,7 +99,7 @@ export async function main([folder, deepLinks]: readonly string[]): Promise<numb
   for (const form of ['narrow', 'wide'] as const) {
     const happyDOM = { url: 'https://localhost/', ...WINDOWS[form] };
     const { teardown } = await builtinEnvironments['happy-dom'].setup(globalThis, { happyDOM });
-    // Without random numbers, a new cluster is the same in every build.
+    // Disable randomness, so that every build prerenders the same cluster.
     globalThis.crypto.getRandomValues = (numbers) => numbers;
     const { prerenderPageHtml } = await import('./prerender-to-html');
     for (const address of addresses[form]) {

@@ -26,7 +26,7 @@ function filesToKeep(folder: string): PrecacheEntry[] {
 /** The article has its own worker, so that its readers don't download the whole site. */
 const ARTICLE_FILES = /^book\.|^icon\.svg$|\.woff2$/;
 
-/** Downloading hundreds of files would cost a slow phone several frames a second just when a visit begins. */
+/** Delays caching on a first visit, because downloading hundreds of files makes a slow phone drop frames. */
 const FIRST_VISIT_DELAY_MS = 10_000;
 
 /** Writes the service workers for the files in a folder. A build's name depends on its files and the worker's code. */

@@ -1,7 +1,7 @@
 /**
- * The service worker. It caches one build of the page, completely or not at all. Assets have a hash in their names, so
- * a page of an older build still finds its own in the older cache, which stays until such pages are closed. A new
- * worker waits until the reader accepts the update, reloads, or closes all pages.
+ * The service worker. It caches a build of the site either completely or not at all. An older build's cache is kept
+ * until the pages that use it are closed, so they can still load their assets, which have hashed names. A new worker
+ * waits until the reader accepts the update, reloads, or closes all pages.
  */
 
 /** Injected at build time: the build's ID, and its files, each with a prefix of its SHA-256 in hex. */
@@ -53,7 +53,7 @@ async function install(): Promise<void> {
   const cache = await caches.open(NAME);
   const isWhole = (await cache.match(MEMORY)) !== undefined;
   try {
-    // A first visit shouldn't be slowed down, but a returning reader is on an outdated site until this finishes.
+    // Wait on a first visit, to avoid slowing the page down. Updates start right away, since the cached site is stale.
     if (worker.registration.active === null) await Promise.race([wait(DELAY), hurried]);
     const rest = FILES.values();
     await Promise.all(Array.from({ length: CONCURRENT_FETCHES }, () => keepEach(cache, rest)));

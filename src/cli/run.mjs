@@ -35,7 +35,7 @@ const readRecord = (path) => {
   }
 };
 
-/** The bundle is named by its content and moved into place, so that two runs at once cannot disturb each other. */
+/** Writes to a temporary file and renames it, so that a concurrent run never reads a partly written file. */
 const writeAtomically = (path, text) => {
   const draft = `${path}.${process.pid}`;
   writeFileSync(draft, text);
@@ -44,7 +44,7 @@ const writeAtomically = (path, text) => {
 
 const bundle = async (entry, recordPath) => {
   const { build } = await import('vite');
-  // Every parsed module counts as a source, even one of which only an inlined constant remains in the bundle.
+  // Track every parsed module as a source file, even if all it adds to the bundle is an inlined constant.
   const sources = new Set([fileURLToPath(import.meta.url)]);
   const noteSource = {
     name: 'note-source',
@@ -67,7 +67,7 @@ const bundle = async (entry, recordPath) => {
       rolldownOptions: { output: { codeSplitting: false } },
     },
   });
-  // A build sets this to production, which the program and its children must not inherit.
+  // Vite's build sets NODE_ENV to production. Restore it so that the program and its subprocesses aren't affected.
   if (NODE_ENV === undefined) delete process.env.NODE_ENV;
   else process.env.NODE_ENV = NODE_ENV;
   const [chunk] = output;

@@ -1,10 +1,10 @@
-/** The course: the parts of the three tours, and what each of them leads to. */
+/** Defines the course: the parts of the three tours, with the exercises and further reading for each. */
 import type { SummaryLineId } from './summary/summary-lines';
 import { type OutlinedPart, TOUR_OUTLINE } from './tour-outline';
 import { TOURS } from './tours/catalogue';
 
 interface PartPlan {
-  /** The id of its section in the article, which is also the name of its Markdown files. */
+  /** The ID of the part's section in the article, which is also the name of that section's Markdown files. */
   readonly anchor: string;
   /** The step to use for the part's thumbnail, optionally followed by the servers to limit it to. */
   readonly thumbnail: readonly [step: string, ...servers: number[]];
@@ -20,7 +20,7 @@ interface PartPlan {
   readonly deeper?: readonly [chapter: string, first: string, last?: string];
   /** Optional steps that the main path skips and offers at the end of the part. */
   readonly asides?: readonly string[];
-  /** The challenges that need those steps. */
+  /** Challenges that rely on the optional steps in `asides`. */
   readonly afterAsides?: readonly string[];
 }
 
@@ -148,7 +148,7 @@ export type PartKey = keyof typeof PLANS;
 
 export interface CoursePart extends OutlinedPart, Omit<PartPlan, 'exercises'> {
   readonly key: PartKey;
-  /** From 1. */
+  /** The part's position in the course, starting at 1. */
   readonly number: number;
   readonly exercises: readonly string[];
   readonly asides: readonly string[];
@@ -187,14 +187,14 @@ export const partEndingAt = (place: string | undefined): CoursePart | undefined 
 export const isAside = (tour: string, stepId: string | null): boolean =>
   partWithStep(tour, stepId)?.asides.includes(stepId ?? '') === true;
 
-/** Where the course goes on after a part: the key of the next one, or `summary`. */
+/** What comes after a part: the next part's key, or `summary` at the end of the course. */
 export const placeAfter = ({ number }: CoursePart): string => COURSE.at(number)?.key ?? 'summary';
 
-/** Estimates. The pictures of the first tour are the easiest to take in, and a question takes time to decide. */
+/** The estimated time to look at a picture or answer a question (`turn`). The first tour's pictures are simpler. */
 const SECONDS = { firstTourPicture: 5, picture: 9, turn: 10 };
 const WORDS_PER_MINUTE = 180;
 
-/** The time to read these parts, without their asides. */
+/** The time it takes to read these parts, not counting optional steps. */
 export function readingMinutesOf(parts: readonly CoursePart[]): number {
   const secondsOf = ({ tour, steps, turns, asides, words }: CoursePart) =>
     (steps.length - asides.length) * (tour === TOURS[0].id ? SECONDS.firstTourPicture : SECONDS.picture) +

@@ -5,13 +5,15 @@ import { type ReadyLectureId, readyLectureOf, shortEditionOf } from './tours/cat
 export interface LectureSection {
   readonly minutes: number;
   readonly tour: string;
-  /** The parts it takes its rules and notes from, named by their first steps. The first one gives it its title. */
+  /**
+   * The tour parts that supply the section's rules and notes, by first step. The first part also supplies the title.
+   */
   readonly parts: readonly string[];
   /** The parts whose written question can be answered from these slides. By default, all of them. */
   readonly exercises?: readonly string[];
   /** Steps of the tour. `a+b` is one slide that plays both steps, and `a?` can be skipped if time is short. */
   readonly slides: string;
-  /** The slides of the short edition, which is presented by default. Without this, it only skips those with a `?`. */
+  /** The slides in the short edition, which is the default. If omitted, it uses the `slides` that have no `?`. */
   readonly short?: string;
   /** The short edition skips the section's rule if the captions have just stated it. */
   readonly isRuleOptional?: true;

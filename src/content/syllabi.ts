@@ -3,9 +3,7 @@ export interface SyllabusItem {
   readonly kind: 'part' | 'chapter' | 'challenge' | 'puzzle' | 'task' | 'quiz';
   /** For a part: its tour and first step. For a quiz: its questions, in the format of `serializeWorksheet`. */
   readonly id: string;
-  /**
-   * In a lecture, the item's length in minutes, which defaults to a part's own. Otherwise, the day it's scheduled for.
-   */
+  /** In a lecture, the item's length in minutes (by default, the tour part's length). Otherwise, its scheduled day. */
   readonly when?: number;
 }
 
@@ -50,7 +48,9 @@ export const SYLLABI = {
   ],
 } as const satisfies Readonly<Record<string, readonly SyllabusItem[]>>;
 
-/** The same courses with chapters in place of the tours. Classes have been given these plans, so they stay. */
+/**
+ * Older versions of the syllabi that use chapters instead of tours. They're kept for classes that already have them.
+ */
 export const SYLLABI_OF_CHAPTERS = {
   lecture: [
     chapter('replicated-state', 10),
@@ -94,7 +94,7 @@ export const SYLLABI_OF_CHAPTERS = {
   ],
 } as const satisfies Readonly<Record<keyof typeof SYLLABI, readonly SyllabusItem[]>>;
 
-/** The URL fragment of an item. A task links to the list of challenges: its own link needs an encoded run. */
+/** An item's URL fragment. Tasks link to the list of challenges, because a direct link would need an encoded run. */
 export function syllabusItemAddress({ kind, id }: SyllabusItem): string {
   if (kind === 'task') return '#challenges';
   if (kind === 'puzzle') return `#puzzle=${id}`;

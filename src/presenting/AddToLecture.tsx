@@ -12,7 +12,7 @@ import { getSavedLectureStore } from './saved-lectures';
 
 interface StepsOffered {
   readonly label: string;
-  /** Rejects if they cannot be loaded. */
+  /** Loads the steps to add. Rejects if loading fails. */
   readonly steps: () => Promise<readonly LectureStep[]>;
 }
 
@@ -39,7 +39,7 @@ export function AddChapterStepToLecture({ chapter, onClose }: AddToLectureProps 
   );
 }
 
-/** The address always names the step on stage. */
+/** Reads the current step from the URL, which is always up to date. */
 function stepOfPage(): string | null {
   const route = parseRoute(window.location.hash);
   return route?.page === 'story' ? route.stepId : null;
@@ -104,7 +104,7 @@ interface ChoosingProps extends AddToLectureProps {
   readonly offers: readonly StepsOffered[];
 }
 
-/** A form to choose what to add, and to which lecture. It preselects the lecture added to last. */
+/** A form for choosing what to add and to which lecture. It defaults to the lecture that was most recently added to. */
 function AddToLectureForm({ offers, onClose }: ChoosingProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const { app } = useTexts();

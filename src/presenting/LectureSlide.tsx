@@ -115,7 +115,7 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
   const { plan } = useLectureSession();
   const step = plan.steps[useLectureState().place.index];
   const { picture = pictureOfRun(step.run), lines } = step;
-  // Rows need the width, unless there are options to choose from.
+  // Servers arranged in rows get the slide's full width, unless the slide also needs room for answer options.
   const isWide = picture.arrangement === 'rows' && picture.words === undefined && lines === undefined;
   const isWhole = isWide || !showsStage(step);
   return (
@@ -146,7 +146,10 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
   );
 }
 
-/** The caption of the current step, dimmed once the run has moved on. Improvised runs get an automatic explanation. */
+/**
+ * The current step's caption, dimmed once playback has passed that step. If the presenter changes the simulation, this
+ * shows a generated explanation instead.
+ */
 function Caption({ quiet }: { readonly quiet: boolean }) {
   const { explains, voice, task } = useToldSlideStep();
   const { improvised } = useLectureState();
@@ -249,7 +252,7 @@ function SlideStage() {
 
 const SCALE = 2.3;
 
-/** The transform that centres a server on the stage; null shows the whole stage. */
+/** The CSS transform that zooms in on a server. If `server` is null, the whole cluster is shown. */
 function useFocusTransform(box: RefObject<HTMLElement | null>, server: number | null): string {
   const [transform, setTransform] = useState('none');
   useLayoutEffect(() => {

@@ -12,7 +12,7 @@ import {
 import { countLectureSteps } from './plan/lecture-plan';
 import { useWhatIf } from './what-if/useWhatIf';
 
-/** The footer of a slide: the progress of the lecture, the keys, and the lecture's title. */
+/** A slide's footer, with the progress bar, keyboard hints, and lecture title. */
 export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
   const { plan } = useLectureSession();
   const { improvised } = useLectureState();
@@ -44,7 +44,9 @@ export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
   );
 }
 
-/** Says what Next does on a changed slide, and then that the change has been undone. */
+/**
+ * After the presenter changes a slide's cluster, this hint says what Next will do. Once the slide is reset, it says so.
+ */
 function useWhatIfHint(): string | undefined {
   const { returned } = useTexts(LECTURE_TEXTS).whatIf;
   const whatIf = useWhatIf();

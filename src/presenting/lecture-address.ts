@@ -1,9 +1,16 @@
 /**
- * The address of a lecture names the plan, the step, and the exact instant, so that a reload restores everything:
- * `#lecture=<chapter>&cue=<id>&t=<ms>`, `#lecture=own&run=<run>&cue=<number>&t=<ms>` for the bookmarks of a run, or
- * `#lecture=named&steps=<lecture>&cue=<number>&t=<ms>` for a lecture with a name. `now` is the
- * improvised run on stage, `until` the end of the automatic steps for a run without bookmarks, `of` its scenario, `with` the channel that
- * syncs the windows, and `role` the view of this window. `optional=1` selects the full edition of a ready-made lecture.
+ * A lecture's URL holds the lecture, the step, and the exact time, so that a reload can restore them. Its forms are:
+ * - `#lecture=<chapter>&cue=<id>&t=<ms>` for a chapter
+ * - `#lecture=own&run=<run>&cue=<number>&t=<ms>` for a run's bookmarks
+ * - `#lecture=named&steps=<lecture>&cue=<number>&t=<ms>` for a custom lecture
+ *
+ * The optional parameters are:
+ * - `now`: the current run, if the presenter has changed it
+ * - `until`: when the generated steps end, for a run without bookmarks
+ * - `of`: the scenario that the run started from
+ * - `with`: the channel that syncs the windows
+ * - `role`: which view this window shows
+ * - `optional=1`: selects the full edition of a ready-made lecture
  */
 import { isOnlyInFullEdition } from '../content/ready-lectures';
 import { readyLectureOf, shortEditionOf } from '../content/tours/catalogue';
@@ -16,14 +23,14 @@ export interface LectureAddress {
     | { readonly type: 'chapter'; readonly id: string }
     /** A run, encoded as in a link, and the scenario that it began as. */
     | { readonly type: 'own'; readonly run: string; readonly of?: string }
-    /** As `encodeLecture` writes it. */
+    /** A custom lecture, encoded by `encodeLecture`. */
     | { readonly type: 'named'; readonly steps: string };
-  /** A step of the chapter, or the number of a bookmark or step from 1; null: the first. */
+  /** A chapter step's ID, or the 1-based number of a bookmark or step. Null means the first step. */
   readonly stepId: string | null;
-  /** Null: the time of the step. */
+  /** The playback position. Null means the step's own time. */
   readonly time: Microseconds | null;
   readonly now: string | null;
-  /** For a run without bookmarks; null: not set yet. */
+  /** When the generated steps end, for a run without bookmarks. Null if it hasn't been set yet. */
   readonly until: Microseconds | null;
   readonly channel: string | null;
   readonly role: 'presenter' | 'audience';

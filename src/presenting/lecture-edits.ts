@@ -59,7 +59,7 @@ export function placeInLaterVersion(before: Lecture['steps'], at: number, later:
   );
 }
 
-/** Puts a removed step back beside its nearest neighbor, keeping every edit since. Null if the lecture is full. */
+/** Puts a removed step back beside its nearest neighbor without undoing later edits. Null if the lecture is full. */
 export function restoreLectureStep(
   before: Lecture,
   at: number,
@@ -109,7 +109,7 @@ export function lectureStepToMove(
 export const plannedLectureMinutes = ({ steps }: Lecture): number =>
   steps.reduce((sum, { minutes = 0 }) => sum + minutes, 0);
 
-/** The minutes that somebody typed: rounded, within the limits; 0 for none. */
+/** Parses a number of minutes, rounding it and clamping it to the allowed range. Returns 0 if there's no number. */
 export function parseMinutes(text: string): number {
   const [number = '0'] = /\d+([.,]\d+)?/.exec(text) ?? [];
   return Math.min(LECTURE_LIMITS.minutes, Math.round(Number(number.replace(',', '.'))));

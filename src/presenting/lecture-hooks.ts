@@ -29,14 +29,14 @@ interface CurrentStep {
   readonly step: SlideStep | null;
   /** The number of steps reached, including this one. */
   readonly reached: number;
-  /** The run has moved on from the step. */
+  /** Whether playback has moved past the step. */
   readonly isPast: boolean;
 }
 
 export function useCurrentStep(): CurrentStep {
   const { plan } = useLectureSession();
   const { place, side, improvised } = useLectureState();
-  // During a rewind, the step that it leads to already counts as the current one.
+  // While rewinding, treat the destination step as the current one.
   if (place.goal !== null && place.goal < place.index)
     return { step: plan.steps[place.goal], reached: place.goal + 1, isPast: true };
   const isAhead = side < 0 && !improvised;
@@ -143,7 +143,7 @@ export function useDocumentTitle(title: string): void {
   }, [title]);
 }
 
-/** Whether the slide asks a question, whose answer its pictures must not give away. */
+/** Whether the slide has an unanswered question. If it does, its pictures must not give away the answer. */
 export function useIsQuestionOpenOnSlide(): boolean {
   const { side, improvised } = useLectureState();
   const { step } = useCurrentStep();

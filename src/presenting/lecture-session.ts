@@ -41,17 +41,19 @@ export interface LectureState extends LectureOverlays {
   readonly side: -1 | 0 | 1;
   /** The active pointer tool of this window. */
   readonly tool: 'laser' | 'ink' | null;
-  /** The run on stage differs from the plan. */
+  /** Whether the presenter has changed the simulation from what the lecture planned. */
   readonly improvised: boolean;
-  /** Whether other windows are connected, and whether they show the same. */
+  /** Whether other windows are connected, and whether they're in sync with this one. */
   readonly others: 'none' | 'apart' | 'same';
 }
 
-/** The shortest intervals for updates of the address during playback and of the laser pointer, in real milliseconds. */
+/** The minimum time between URL updates during playback and between laser pointer updates, in real milliseconds. */
 const ADDRESS_INTERVAL = 500;
 const LASER_INTERVAL = 30;
 
-/** How long a consequence plays, in real milliseconds, unless that would be slower than this rate. */
+/**
+ * How long to play each consequence of a presenter's change, in real time. It never plays slower than `SLOWEST_RATE`.
+ */
 const CONSEQUENCE_MS = 1500;
 const SLOWEST_RATE = 0.02;
 
@@ -65,7 +67,7 @@ export interface LectureEnvironment {
   /** The history state from before a reload. */
   readonly kept: unknown;
   readonly openWindow: (address: string, name: string) => void;
-  /** Whether this window decides when a step is reached, if windows outside the lecture follow it too. */
+  /** Whether this window decides when playback has reached a step. Used when it syncs with non-lecture windows. */
   readonly drivesPlayback?: () => boolean;
   /** Called when there is no further step in that direction. */
   readonly onEnd?: (direction: -1 | 1) => void;
@@ -87,8 +89,8 @@ export const BROWSER_SERVICES: Pick<LectureEnvironment, 'hidden' | 'clock' | 'to
 };
 
 /**
- * The step that is being played to, whose caption is shown in advance. Null after a question, so that the answer is not
- * shown before the run has played.
+ * The index of the step that playback is heading to, whose caption is shown early. Null after a question, so that the
+ * caption doesn't give away the answer.
  */
 export const announcedIndex = (steps: readonly SlideStep[], { index, goal }: StepPosition): number | null =>
   goal === null || (goal > index && steps[index].isQuestion) ? null : goal;
@@ -105,7 +107,7 @@ export class LectureSession {
   private readonly endings: readonly (() => void)[];
   private planOnStage: LecturePlan;
   private current: LectureState;
-  /** The name of the sync channel of this lecture's windows; null: there is only this one. */
+  /** The name of the channel that syncs this lecture's windows, or null if this is the only window. */
   private channel: string | null;
   private sync: WindowSync | null = null;
   private following: StoreSync | null = null;
@@ -151,7 +153,7 @@ export class LectureSession {
     this.save();
   }
 
-  /** The plan. During a turn, it has the steps of the option that the audience chose. */
+  /** The lecture plan. During an interactive question, it includes the steps for the option the audience chose. */
   get plan(): LecturePlan {
     const { steps } = this.player;
     if (steps !== this.planOnStage.steps) this.planOnStage = { ...this.planOnStage, steps };
@@ -199,9 +201,9 @@ export class LectureSession {
 
   private addressNow(role = this.address.role): string {
     const { index, goal } = this.current.place;
-    // A reload does not resume a rewind, so the address names the step that it leads to.
+    // A reload doesn't resume a rewind, so put the destination step in the URL.
     const rewound = goal !== null && goal < index ? this.player.written[goal] : null;
-    // A reload also forgets the option chosen in a turn, so the address names the step as it was written.
+    // A reload also forgets which answer was chosen, so use the original step instead of that answer's outcome.
     const written = this.player.written[index];
     const unchosen = written.run === this.plan.steps[index].run ? null : written;
     return serializeLectureAddress({
@@ -221,7 +223,7 @@ export class LectureSession {
     this.environment.replaceState({ lecture: { show, timer } }, this.addressNow());
   }
 
-  /** Called after the position changes. `own`: the change was made in this window. */
+  /** Called after the position changes. `own` is true if the change was made in this window. */
   private moved(own: boolean): void {
     this.put(this.position());
     if (own) this.sync?.set({ place: this.player.position() });
@@ -268,8 +270,8 @@ export class LectureSession {
   }
 
   /**
-   * Opens another chapter, at its end if the name says so. The windows switch to that chapter's channel, so that
-   * neither applies the other's stale position.
+   * Opens another chapter. `name` is its ID, or `ID/end` to open its last step. The windows switch to a new sync
+   * channel, so that neither one applies a stale position from the other.
    */
   private turnTo(name: string): void {
     const [id, stepId = null] = name.split('/');
@@ -292,7 +294,7 @@ export class LectureSession {
 
   // Keys and buttons
 
-  /** The first step starts the timer, and every step closes the panel and ends the black screen. */
+  /** Closes any panel and starts the timer if needed. Then calls `move`, or just unblanks the screen if it's black. */
   private step(move: () => unknown): void {
     this.store.showPanel(null);
     if (this.current.timer.since === null) this.restartTimer();
@@ -300,7 +302,7 @@ export class LectureSession {
     else move();
   }
 
-  /** On a changed slide, Next plays the consequences one at a time and then restores the slide. */
+  /** If the presenter changed the cluster, Next plays the consequences one at a time and then resets the slide. */
   private playWhatIf(): boolean {
     const { store, player } = this;
     const { index, turn } = player.position();
@@ -397,7 +399,7 @@ export class LectureSession {
     if (fields.show !== undefined || fields.timer !== undefined) this.save();
   };
 
-  /** Updates the current step; needed where no animation frames arrive. */
+  /** Updates the current step when animation frames aren't firing, such as in a hidden window. */
   readonly look = () => {
     this.store.stopIfArrived();
     this.player.look();
@@ -419,15 +421,15 @@ export class LectureSession {
     this.sync?.set({ ink: this.current.ink });
   };
 
-  /** Intercepts the next step for as long as the callback returns true; null removes it. */
+  /** Sets a callback that can intercept a move to the next step by returning true. Pass null to remove it. */
   readonly divert = (detour: (() => boolean) | null) => {
     this.detour = detour;
   };
 
-  /** Plays an option of the turn on the slide. */
+  /** Plays the outcome of one answer to the slide's question. */
   readonly choose = (option: number) => this.step(() => this.player.choose(option));
 
-  /** Adds the hands that were counted for a question. */
+  /** Records the show of hands for a question. */
   readonly count = (question: string, tally: PollTally) => {
     const { hands } = this.current.show;
     this.setShow({ hands: { ...hands, [question]: [...(hands[question] ?? []), tally] } });
@@ -446,13 +448,13 @@ export class LectureSession {
 
 interface FirstPlace {
   readonly index: number;
-  /** The position of the play head; null: at the step. */
+  /** The playback position. Null means the step's own time. */
   readonly time: Microseconds | null;
-  /** The improvised run; null: none. */
+  /** The run with the presenter's changes, or null if there are none. */
   readonly now: AnyRun | null;
 }
 
-/** Where the lecture begins: at the step in the address, at the play head if it comes from the run itself, or at the start. */
+/** Where the lecture starts: at the URL's step, at the URL's time if it has no step, or else at the first step. */
 function firstPlace({ steps }: LecturePlan, { now, ...address }: LectureAddress, { decodeRun }: LinkCodec): FirstPlace {
   const { stepId, time } = upgradeStepAddress(steps, address);
   const named = steps.findIndex(({ id }) => id === stepId);
@@ -493,7 +495,7 @@ function runTexts(encodeRun: (run: AnyRun) => string) {
     texts.set(run, known);
     return known;
   };
-  /** Compares runs without their bookmarks, which do not affect the simulation. */
+  /** Strips a run's bookmarks before it's compared, because they don't affect the simulation. */
   const bare = (run: AnyRun): AnyRun => {
     const known = bares.get(run) ?? (run.bookmarks === undefined ? run : withBookmarks(run, []));
     bares.set(run, known);

@@ -27,7 +27,7 @@ interface SavedLectureStore extends Pick<StoreApi<readonly SavedLecture[]>, 'get
   /** Puts a new lecture first, and returns its id. */
   add(lecture: Lecture): string;
   change(id: string, change: (lecture: Lecture) => Lecture): void;
-  /** Appends steps, and puts the lecture first, because the next step goes there too. Returns false if it is full. */
+  /** Appends steps and moves the lecture to the top, making it the default next time. Returns false if it's full. */
   append(id: string, steps: readonly LectureStep[]): boolean;
   remove(id: string): void;
   /** Undoes the latest removal. */
@@ -74,7 +74,7 @@ export function createSavedLectureStore(storage: Pick<Storage, 'getItem' | 'setI
       saved = there !== null;
       if (saved) lastStored = all;
     } catch {
-      // Storage is full or blocked: the lectures last as long as the page.
+      // Storage is full or blocked, so the changes are kept only in memory.
       saved = false;
     }
     store.setState(all, true);

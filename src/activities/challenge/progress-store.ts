@@ -40,7 +40,7 @@ export function createChallengeProgressStore(storage: BrowserStorage | null): Pr
       if (storage !== null) work(storage);
       saved = storage !== null;
     } catch {
-      // Storage is full or blocked: the progress lasts as long as the page.
+      // Storage is full or blocked, so the progress is kept only in memory.
       saved = false;
     }
   };

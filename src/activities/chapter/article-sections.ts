@@ -1,4 +1,4 @@
-/** The text of the article: a section for each part of the course, and a few unnumbered ones of its own. */
+/** The article's text, which has a section for each part of the course and a few extra, unnumbered sections. */
 import { COURSE, type CoursePart } from '../../content/course';
 
 const FILES = import.meta.glob<string>('../../content/article/*.md', { query: '?raw', import: 'default', eager: true });

@@ -87,7 +87,7 @@ function scenesOfSection(section: Section, tour: Lesson, text: ReadyLectureText)
     }));
 }
 
-/** A lecture has its own sections, and it has no key steps because its exports show every slide. */
+/** Removes a step's part details and `isKey` flag. A lecture has its own sections and exports every slide. */
 const withoutPart = ({ part, teaching: _, isKey: __, note, ...step }: ScenarioStep): ScenarioStep => ({
   ...step,
   note: part === undefined ? note : undefined,

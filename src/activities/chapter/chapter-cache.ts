@@ -1,4 +1,4 @@
-/** A chapter with its texts. Cached, so that nothing flickers when readers take over and come back. */
+/** Caches each chapter with its text, so that nothing flickers when a reader leaves to experiment and comes back. */
 
 import type { Chapter } from '../../content/chapters';
 import { chapterTextsId, findChapterByTextsId } from '../../content/chapters/catalogue';

@@ -1,4 +1,4 @@
-/** Loads a tour, a ready-made lecture, or a chapter as its steps. */
+/** Loads the steps of a story, which is a tour, a ready-made lecture, or a chapter. */
 
 import { chapterTextsId, findChapter } from '../../content/chapters/catalogue';
 import { isReadyLecture, isTour } from '../../content/tours/catalogue';

@@ -1,4 +1,4 @@
-/** Shows authors how we read their scenario. */
+/** Shows authors how their scenario was interpreted, by describing what happens in a step. */
 import './step-reading.css';
 import { useMemo } from 'react';
 import { STEP_IDS } from '../../content/step-ids';
@@ -7,13 +7,13 @@ import { type Lesson, notesOfLesson } from '../../engine/scenario-text';
 import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
 import type { TextStep } from '../../steps/scenario-steps';
 
-/** A long step shows this many effects from its start and from its end. */
+/** If a step has too many effects to list, only this many are shown from each end of the list. */
 const SHOWN_AT_EACH_END = 20;
 
 export function StepReading({ step: { scene, line, time } }: { readonly step: TextStep }) {
   const texts = useTexts(EXAMPLE_TEXTS).reading;
   const written = scene.steps.find((step) => step.line === line);
-  // If the first step has no actions of its own, its picture shows the result of the lines above it.
+  // If the first step has no actions, describe the setup that comes before it in the scenario.
   const isSetup = (written ?? scene.steps[0]) === scene.steps[0] && time === scene.start && time > scene.tableAt;
   const from = isSetup ? scene.tableAt : (written?.from ?? time);
   const effects = useMemo(() => stepEffectsOf(scene, from, time), [scene, from, time]);

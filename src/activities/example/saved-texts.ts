@@ -14,7 +14,7 @@ export interface SavedText {
 
 const read = (key: string) => browserStorage('localStorage')?.getItem(key) ?? null;
 
-/** The oldest first. */
+/** Returns the saved lessons and examples, oldest first. */
 export function savedTexts(): readonly SavedText[] {
   const storage = browserStorage('localStorage');
   return Array.from({ length: storage?.length ?? 0 }, (_, i) => storage?.key(i) ?? '')
@@ -24,7 +24,7 @@ export function savedTexts(): readonly SavedText[] {
     .filter(({ text }) => text.trim() !== '');
 }
 
-/** The one that was edited last. */
+/** Returns the most recently edited lesson or example. */
 export function latestText(): SavedText | null {
   const all = savedTexts();
   return all.find(({ key }) => key === read(LATEST_KEY)) ?? all.at(-1) ?? null;

@@ -49,9 +49,7 @@ export function withEntryTerm(table: LogTable, at: number, column: number, term:
 export const withLogCut = (table: LogTable, at: number, length: number): LogTable =>
   withRow(table, at, { log: table.rows[at].log.slice(0, length) });
 
-/**
- * Makes row `at` the leader, or no row if it's null. Explicit votes are dropped so that they adapt to the new leader.
- */
+/** Makes row `at` the leader, or clears the leader if `at` is null. Resets votes to their defaults. */
 export function withLeader(table: LogTable, at: number | null): LogTable {
   const rows = table.rows.map(({ votedFor: _, candidate, ...row }, i) => ({
     ...row,

@@ -1,4 +1,7 @@
-/** Edits a table of logs in its picture: each server and cell opens a menu, and the slot after a log adds an entry. */
+/**
+ * Makes a log diagram editable. Clicking a server or an entry opens a menu, and clicking the empty slot after a log
+ * appends an entry.
+ */
 import './table-editor.css';
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { type LogTable, SCENARIO_LIMITS, termsOf } from '../../engine/scenario-text';

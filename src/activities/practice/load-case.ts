@@ -36,7 +36,8 @@ export async function loadTurnCase(language: Language, { id, key }: CourseExerci
 }
 
 /**
- * Gives a question the wording that all cases of its rule share. `chosen` has the indexes of its Yes and No options.
+ * Rewrites a question in the Yes/No wording shared by the practice questions for its rule. `chosen` holds the indexes
+ * of the original options that become Yes and No.
  */
 function inSharedWords(
   step: Step,

@@ -16,7 +16,7 @@ export interface CourseExercise {
   readonly isAside?: boolean;
 }
 
-/** @param place the step that teaches it, as `TOUR/STEP` */
+/** @param place the step that teaches the exercise, as `TOUR/STEP` */
 function taughtAt(kind: CourseExercise['kind'], id: string, place = ''): CourseExercise | [] {
   const [tour, stepId] = place.split('/');
   const part = partWithStep(tour, stepId);
@@ -27,7 +27,7 @@ export const COURSE_EXERCISES: readonly CourseExercise[] = [
   ...COURSE.flatMap(({ tour, turns }) =>
     turns.flatMap((turn) => taughtAt('turn', `${tour}/${turn}`, `${tour}/${turn}`)),
   ),
-  // A practice-only case isn't in any tour, so it belongs to the part that teaches its rule's first case.
+  // Practice-only questions aren't in any tour, so they go in the same part as the first question for their rule.
   ...PRACTICE_RULES.flatMap((rule) => {
     const [first, ...others] = Object.keys(rule.cases);
     return others.flatMap((id) => (id.startsWith('practice/') ? taughtAt('turn', id, first) : []));

@@ -24,9 +24,9 @@ export interface Explanation {
 export interface PracticeRecord {
   /** When the reader first finished each part, keyed by its first step's `TOUR/STEP`; 0 if the time is unknown. */
   readonly read: Readonly<Record<string, number>>;
-  /** By the key of an exercise, or by `rule/ID`. */
+  /** Keyed by an exercise's `key`, or by `rule/ID` for a rule. */
   readonly attempts: Readonly<Record<string, Attempts>>;
-  /** By part. */
+  /** The reader's written answers, keyed by course part. */
   readonly explanations: Readonly<Record<string, Explanation>>;
   /** When the reader last finished a practice round. */
   readonly practisedAt?: number;
@@ -44,8 +44,9 @@ export function changePractice(change: (record: PracticeRecord) => PracticeRecor
 }
 
 /**
- * The reader's attempts at a rule. Older records and files only track exercises, so this prefers an exercise missed
- * since the rule's last attempt, then the rule's own record, then the exercise that's due first.
+ * The reader's practice history for a rule. Older saved data only tracks individual exercises, so this returns the
+ * first history that exists: that of an exercise missed since the rule was last practiced, the rule's own, or that of
+ * the exercise that's due soonest.
  */
 export function attemptsOfRule(rule: PracticeRule, { attempts }: PracticeRecord): Attempts | undefined {
   const own: Attempts | undefined = attempts[`rule/${rule.id}`];
@@ -79,7 +80,10 @@ export function forgetAttempts(kind: string): void {
   }));
 }
 
-/** Marks a part as read at its last step. Call this before saving the reading position, which `migrated` reads. */
+/**
+ * Marks a course part as read when the reader reaches its last step. Call this before saving the reading position,
+ * because `migrated` uses that position.
+ */
 export function saveTourStep(tour: string, stepId: string): void {
   const part = COURSE.find(
     (one) => one.tour === tour && one.steps.findLast((id) => !one.asides.includes(id)) === stepId,
@@ -125,7 +129,7 @@ const validEntries = <Value>(saved: unknown, isValid: (value: unknown) => value 
     Object.entries(isRecord(saved) ? saved : {}).filter((one): one is [string, Value] => isValid(one[1])),
   );
 
-/** The valid parts of what was saved. */
+/** Builds a practice record from saved data, dropping anything invalid. */
 export const practiceOf = (saved: Readonly<Record<string, unknown>>): PracticeRecord => ({
   read: validEntries(saved.read, isCount),
   attempts: validEntries(saved.attempts, isAttempts),

@@ -8,11 +8,11 @@ import { attemptsOfRule } from './practice-record';
 import type { Progress } from './progress';
 import { type Attempts, daysAfter, daysUntil, isMissed, withAttempt } from './schedule';
 
-/** Whether the latest answer to a challenge was wrong and predates the practice record. */
+/** Whether the reader last got this challenge wrong, at a time before practice attempts were recorded. */
 const wasMissedEarlier = ({ kind, id, key }: CourseExercise, { practice, answers }: Progress): boolean =>
   kind === 'challenge' && !(key in practice.attempts) && latestAnswerOf(id, answers)?.right === false;
 
-/** A rule's exercises that the reader has tried or read the part for, except for puzzles that are already solved. */
+/** The exercises that can be used to practice a rule, given what the reader has read or tried. Omits solved puzzles. */
 function exercisesFor(rule: PracticeRule, progress: Progress): readonly CourseExercise[] {
   const { attempts, read } = progress.practice;
   const all = exerciseKeysOf(rule).flatMap((key) => findExercise(key) ?? []);
@@ -20,7 +20,8 @@ function exercisesFor(rule: PracticeRule, progress: Progress): readonly CourseEx
     kind === 'puzzle' && id in progress.puzzles && attempts[key]?.result !== 'skipped';
   const hasMet = (one: CourseExercise) =>
     one.key in attempts || wasMissedEarlier(one, progress) || (!one.isAside && one.part.key in read);
-  // Trying one of a part's questions unlocks the rule's other cases in that part.
+  // Once the reader has come across a required question about this rule in a part of the course, the rule's other
+  // Yes/No questions from that part can come up in practice.
   const begun = all.filter((one) => one.kind === 'turn' && !one.isAside && hasMet(one)).map(({ part }) => part);
   const isCase = (one: CourseExercise) => caseKeysOf(rule).includes(one.key);
   return all.filter((one) => !isKnown(one) && (hasMet(one) || (isCase(one) && begun.includes(one.part))));
@@ -62,8 +63,9 @@ export function daysToNextRound(progress: Progress, now = Date.now()): number | 
 }
 
 /**
- * The next exercise for a rule. Its Yes/No cases alternate with its other exercises, and a missed rule gets a case.
- * Cases are drawn at random, because any fixed order would give away the answer. The others come oldest first.
+ * Picks the next exercise for a rule, alternating between Yes/No questions ("cases") and other exercises. After a miss,
+ * it prefers a Yes/No question. Those are picked at random, because a fixed order would give away the answers. Among
+ * other exercises, it picks the least recently tried.
  */
 export function drawExercise(rule: PracticeRule, progress: Progress): CourseExercise | undefined {
   const { attempts, read } = progress.practice;
@@ -95,7 +97,7 @@ const ROUND_SECONDS = 300;
 export const hasPractisedToday = ({ practice: { practisedAt } }: Progress, now = Date.now()): boolean =>
   practisedAt !== undefined && daysUntil(now, practisedAt) === 0;
 
-/** An exercise for each of the first due rules that fit into five minutes. There is one round a day. */
+/** Picks one exercise per due rule, up to five minutes in total. Empty if the reader has already practiced today. */
 export function todaysRound(progress: Progress, now = Date.now()): readonly CourseExercise[] {
   if (hasPractisedToday(progress, now)) return [];
   let left = ROUND_SECONDS;

@@ -1,4 +1,4 @@
-/** The draft of the user protocol, saved on the device, and which code the reader has allowed to run. */
+/** Saves the draft of the user's own protocol on the device, and tracks which code they've allowed to run. */
 import { createStore } from 'zustand/vanilla';
 import { compressUserCode, decompressUserCode } from '../../engine/share/compress-text';
 import { browserStorage, saveToStorage } from '../../store/browser-storage';

@@ -16,7 +16,7 @@ export const READY_LECTURES = ['45-minutes', 'second-lecture'] as const;
 
 export type ReadyLectureId = (typeof READY_LECTURES)[number];
 
-/** A lecture's own ID names the story with all its slides, because that's what released copies and embeds refer to. */
+/** The short edition gets a suffix, because existing copies and embeds use the plain ID for the full lecture. */
 export const shortEditionOf = (id: ReadyLectureId): string => `${id}-short`;
 
 export const LECTURE_EDITIONS = READY_LECTURES.flatMap((id) => [id, shortEditionOf(id)]);

@@ -103,7 +103,7 @@ interface RangeFieldsProps {
   readonly onChange: (range: StepRange) => void;
 }
 
-/** Moving one end past the other takes the other along, so the range is never empty. */
+/** Fields for the first and last step. If one is moved past the other, both change, so the range is never empty. */
 function RangeFields({ part, range: [first, last], onChange }: RangeFieldsProps) {
   const texts = useTexts(DOWNLOAD_TEXTS);
   const choices = part.steps.map(({ name }, i) => ({ value: String(i), label: `${i + 1}. ${name}` }));

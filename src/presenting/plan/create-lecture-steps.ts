@@ -79,7 +79,7 @@ export async function lectureStepsOfFile(text: string): Promise<StepsFound> {
   return found(steps.length > 0 ? steps : [lectureStepOfRun(run.value, run.value.actions.at(-1)?.at ?? 0)]);
 }
 
-/** The steps that a link of this page shows, or the text of a file. Rejects if a chapter cannot be loaded. */
+/** Creates steps from a Raftarium link or a file's contents. Rejects if a chapter can't be loaded. */
 export async function lectureStepsOfLinkOrText(text: string): Promise<StepsFound> {
   if (/^\s*\{/.test(text)) return lectureStepsOfFile(text);
   const typed = await stepsOfScenarioText(text);

@@ -46,7 +46,7 @@ interface PlanContext {
   readonly links: Pick<LinkCodec, 'decodeRun'>;
 }
 
-/** The plan of a lecture in a link; null if it cannot be read or has no step. Rejects when loading fails. */
+/** Loads the plan for a lecture encoded in a link. Null if it's invalid or empty. Rejects when loading fails. */
 export async function loadLinkedLecturePlan(link: string, context: PlanContext): Promise<LecturePlan | null> {
   const found = decodeLecture(link);
   const plan = found.ok ? await loadCustomLecturePlan(found.value, context) : null;
@@ -67,7 +67,7 @@ export async function loadCustomLecturePlan({ name, steps }: Lecture, context: P
 export const countSlidesOfLecture = async (lecture: Lecture, context: PlanContext): Promise<number> =>
   countLectureSteps((await loadCustomLecturePlan(lecture, context)).steps);
 
-/** The slides of a step in a lecture file: one, two for each question, or those of a scenario. None if it is unknown. */
+/** Loads the slides for one step of a saved lecture. A step can have several, and an unrecognized step has none. */
 type StepLoader = (step: LectureStep, index: number) => Promise<readonly SlideStep[]>;
 
 export function createLectureStepLoader(context: PlanContext): StepLoader {
@@ -78,7 +78,7 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
     const id = String(index + 1);
     const steps = await slidesOf(step, id);
     const sentence = (await import('../../engine/scenario-text/syntax/sentences')).parseSentence(step.caption ?? '');
-    // The slides of a scenario or a part each count as a step. Other slides count together with the first.
+    // Each slide of a scenario or a part counts as its own step. For other types, all the slides count as one step.
     const further = step.type === 'scenario' || step.type === 'part' ? {} : ({ continues: true } as const);
     return steps.map((slide, i) => (i === 0 ? withWords(slide, step, sentence) : { ...slide, ...further }));
   };
@@ -168,14 +168,14 @@ export async function splitLecturePart(part: LecturePartStep, language: Language
   }));
 }
 
-/** The first slide of a step has the step's number as its id, and the ids of the others begin with it. */
+/** Assigns slide IDs. The first slide gets the step's number, and the others use that number as a prefix. */
 const numbered = (steps: readonly SlideStep[], id: string): readonly SlideStep[] =>
   steps.map((step, i) => ({ ...step, id: i === 0 ? id : `${id}-${step.id}` }));
 
-/** The lecturer's own words replace the caption and come before the other notes. */
+/** Applies the instructor's text to a slide. Their caption replaces the original, and their notes go first. */
 function withWords(slide: SlideStep, step: LectureStep, sentence: Sentence): SlideStep {
   const { caption = '', notes = '', minutes = step.type === 'scenario' ? slide.minutes : undefined } = step;
-  // A question highlights none of the servers that its sentence names.
+  // On a question slide, don't highlight the servers that the caption mentions.
   const named = slide.isQuestion ? {} : { servers: undefined, cells: undefined, ...mentionsInCaption(sentence.text) };
   const name = (step.type === 'run' && step.name) || slide.heading || sentence.text || slide.name;
   return {
@@ -183,7 +183,7 @@ function withWords(slide: SlideStep, step: LectureStep, sentence: Sentence): Sli
     name,
     minutes,
     notes: [notes, slide.notes].filter((text) => text !== '').join('\n\n'),
-    // What the lecturer has written belongs in a short deck, too.
+    // Keep a slide in the short deck if the instructor wrote a caption or notes for it.
     ...(caption + notes !== '' && { isMinor: false }),
     ...(caption !== '' && { sentence, about: { ...slide.about, ...named }, explains: false }),
   };

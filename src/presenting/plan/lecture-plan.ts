@@ -1,4 +1,4 @@
-/** The plan of a lecture: an ordered list of steps, each an instant of a run with its texts. */
+/** A lecture plan is an ordered list of steps. Each step is a moment in a simulation run, with a caption and notes. */
 
 import type { Sentence } from '../../engine/scenario-text';
 import { type AnyRun, createRaftRun, defaultRunConfig, type Microseconds, SECOND } from '../../engine/sim';
@@ -9,7 +9,7 @@ import type { LectureAddress } from '../lecture-address';
 import type { ClassPollQuestion } from '../poll';
 
 export interface SlideStep extends Step {
-  /** Set on the slides before and after a part. */
+  /** Marks the slide that introduces a part (`opening`) or the one that states its rule at the end (`rule`). */
   readonly frames?: 'opening' | 'rule';
   /** On a text slide, shows the lines of the sentence as a list. */
   readonly isList?: true;
@@ -17,25 +17,28 @@ export interface SlideStep extends Step {
   readonly isCode?: true;
   /** The presenter's notes; may be empty. */
   readonly notes: string;
-  /** The part that it belongs to. */
+  /** The part of the lecture that this slide belongs to. */
   readonly inPart?: { readonly title: string; readonly notes: string };
   /** The slide isn't a key step, so short handouts and decks omit it. */
   readonly isMinor?: boolean;
   /** The instructor can skip it if time is short. */
   readonly isOptional?: true;
-  /** Its story has its own summary, so none is generated for it. */
+  /** The slide comes from a story that already has a summary, so no summary is generated. */
   readonly isSummarized?: true;
-  /** The title in lists. */
+  /** The slide's title in lists of slides. */
   readonly name: string;
-  /** Shows disabled rules and violations. Chapters and challenges choose when to reveal them. */
+  /**
+   * Whether the slide automatically shows notices about disabled Raft rules and safety violations. This is off for
+   * chapters and challenges, which decide for themselves when to reveal those.
+   */
   readonly showsFaults?: boolean;
-  /** An explanation of what has just happened replaces the sentence. */
+  /** Whether to replace the caption with a generated explanation of what just happened. */
   readonly explains?: boolean;
-  /** The question that `lines` belong to, if it is not the sentence. */
+  /** The question that `lines` answers, if it's separate from the caption. */
   readonly asks?: Sentence;
   /** The goal of the slide's puzzle, which stays visible. */
   readonly task?: Sentence;
-  /** Below the caption: what there is to choose from, or the answer. */
+  /** The answer options or the correct answer, shown below the caption. */
   readonly lines?: readonly string[];
   /** What the class can vote on. */
   readonly poll?: ClassPollQuestion;
@@ -47,7 +50,7 @@ export interface SlideStep extends Step {
   readonly continues?: true;
   /** Steps that older links may name, which redirect to this one. */
   readonly replaces?: readonly StepAddress[];
-  /** The planned time. */
+  /** How long the instructor plans to spend. */
   readonly minutes?: number;
   /**
    * The story step that an embed can show for this slide. If `story` is null, the lesson's text is in the slide's run.
@@ -91,16 +94,17 @@ export function withoutLonePrediction(step: SlideStep, i: number, steps: readonl
   return asks === undefined || step.origin?.story === null || isPaired ? step : plain;
 }
 
-/** Whether it is the slide with a part's title. */
+/** Whether the step is a part's title slide. */
 export const opensPart = ({ heading, part }: SlideStep): boolean => heading !== undefined && part !== undefined;
 
 /**
- * Draw each key step relative to this list, so that a picture can say when its cluster differs from the previous one.
+ * The steps that short handouts and decks include. Use this list to find the previous step when drawing them, so that a
+ * picture can point out when it shows a different cluster from the one before it.
  */
 export const keyStepsOf = (steps: readonly SlideStep[]): readonly SlideStep[] =>
   steps.filter(({ isMinor }) => !isMinor);
 
-/** Whether its picture is too wide to have words beside it. */
+/** Whether the step's picture is too wide to have text beside it. */
 export const stepNeedsFullWidth = (step: SlideStep): boolean => !showsStage(step);
 
 /** A step's notes without the lines of the previous step, so that a handout prints them once. */
@@ -113,7 +117,7 @@ export function withoutRepeatedNotes({ notes, source }: SlideStep, before: Slide
 export interface LecturePlan {
   readonly title: string;
   readonly steps: readonly SlideStep[];
-  /** The chapters around this one. */
+  /** The previous and next chapters. */
   readonly before?: string;
   readonly next?: { readonly id: string; readonly title: string };
   /** The address where the lecture is edited, for the back link. */
@@ -123,11 +127,11 @@ export interface LecturePlan {
 export interface NamedInstant {
   readonly at: Microseconds;
   readonly name: string;
-  /** In place of the explanation of what has just happened. */
+  /** Replaces the generated explanation of what just happened. */
   readonly caption?: string;
 }
 
-/** An instant of a run. Without a caption, the slide explains what has just happened. */
+/** Creates a slide for one moment in a run. If there's no caption, the slide explains what just happened. */
 export function createSlideStep(
   run: AnyRun,
   { at, name }: NamedInstant,
@@ -177,17 +181,17 @@ export function lecturePlanOfKeyMoments(run: AnyRun, title: string, moments: rea
 /** Keeps step indexes within the range that sync messages between windows accept. */
 const MOMENTS_MOST = 1000;
 
-/** The start, followed by the named instants after it. Of several at the same time, only the first is kept. */
+/** Returns the start time and the named moments after it. If several have the same time, only the first is kept. */
 export function distinctNamedInstants(named: readonly NamedInstant[], from: Microseconds): readonly NamedInstant[] {
   const moments = [{ at: from, name: formatInstant(from) }];
   for (const moment of named) if (moment.at > moments[moments.length - 1].at) moments.push(moment);
   return moments.slice(0, MOMENTS_MOST);
 }
 
-/** Automatic steps continue this long after the last action and the start of the lecture, in virtual time. */
+/** How much simulated time generated steps cover after the last action or the lecture's start, whichever is later. */
 const AFTER: Microseconds = SECOND;
 
-/** The end of the automatic steps. */
+/** When the generated steps end, for a run without bookmarks. */
 export function automaticStepsEndTime(run: AnyRun, begun: Microseconds | null): Microseconds {
   return Math.max(run.actions.at(-1)?.at ?? 0, begun ?? 0) + AFTER;
 }

@@ -27,7 +27,7 @@ async function splitAt(lecture: Lecture, at: number, language: Language) {
   return { steps, lecture: { ...lecture, steps: lecture.steps.toSpliced(at, 1, ...steps) } };
 }
 
-/** For a slide of the story that `lectureOfStory` copied. Returns null if the slide is generated. */
+/** Gives a slide its own step in a copy made by `lectureOfStory`. Returns null if the slide is generated. */
 export async function isolateStorySlide(copy: Lecture, id: string, language: Language): Promise<IsolatedSlide | null> {
   for (const at of copy.steps.keys()) {
     const { steps, lecture } = await splitAt(copy, at, language);
@@ -37,7 +37,7 @@ export async function isolateStorySlide(copy: Lecture, id: string, language: Lan
   return null;
 }
 
-/** For a slide of a saved lecture. Returns null if the slide is generated, or if a scenario's text defines it. */
+/** Gives a slide its own step in a saved lecture. Returns null if the slide is generated or comes from a scenario. */
 export async function isolateSlide(
   saved: Lecture,
   slides: readonly SlideStep[],

@@ -1,4 +1,4 @@
-/** A story as a lecture: each step is a slide, and each question a poll. */
+/** Converts a story to a lecture, turning its steps into slides and its questions into polls. */
 
 import { loadStory } from '../../activities/chapter/load-story';
 import { CHAPTER_LIST_TEXTS, formatInstant, type Language, STEP_QUESTION_TEXTS } from '../../i18n';
@@ -50,7 +50,7 @@ export async function planOfStory(story: Story, language: Language, word = store
     const told = step.voice?.isForeign ? `✓ ${right.join('; ')}` : words.answerIs(right);
     return { poll, lines: right.length === 0 ? [] : [told], asks: step.question.sentence };
   };
-  /** Converts the outcomes of a turn to slides, too. A second case gets a poll of its own. */
+  /** Converts the outcomes of a question's options to slides. A follow-up question (`secondCase`) gets its own poll. */
   const turnOf = (asking: Step, { detours, secondCase, goesOn }: StepTurn): StepTurn => {
     const [again, answer] = secondCase ? slidesOf([{ ...secondCase[0], id: `${asking.id}-again` }, secondCase[1]]) : [];
     const asked = answerTo(asking);
@@ -89,10 +89,12 @@ const withLetters = (choices: readonly string[]): readonly string[] =>
     ? choices
     : choices.map((choice, i) => `${String.fromCharCode(65 + i)}. ${choice}`);
 
-/** The poll's id includes a hash of the whole story, because another story may ask the same words about other logs. */
+/**
+ * The poll's ID includes a hash of the whole story, because another story may ask the same question about other logs.
+ */
 function pollOf(story: string, { id, sentence, question }: Step): ClassPollQuestion {
   const options = question?.options ?? [];
-  // A step's name is hashed, because it may have characters that a poll's id may not.
+  // Hash the step's name, because it may contain characters that aren't allowed in a poll ID.
   const isNumbered = /^\d+$/.test(id);
   const hash =
     [...(isNumbered ? story : story + id)].reduce(

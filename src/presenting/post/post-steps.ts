@@ -9,7 +9,7 @@ import type { LecturePlan, SlideStep } from '../plan/lecture-plan';
 
 export interface PostPart {
   readonly title: string;
-  /** What a reader needs to know first, and the rule to remember. Each may be empty. */
+  /** The part's introduction and its closing rule. Either may be empty. */
   readonly opening: string;
   readonly rule: string;
   /** The part's steps that show a cluster. */
@@ -30,7 +30,7 @@ export function postPartsOf({ title, steps: all }: LecturePlan): readonly PostPa
 const orAll = <T>(all: readonly T[], isWanted: (one: T) => boolean) =>
   all.some(isWanted) ? all.filter(isWanted) : all;
 
-/** An image can't take the reader's answer, so it leaves out turns. It also skips the empty starting picture. */
+/** Leaves out the empty first step and the interactive steps, because readers can't interact with an exported image. */
 const toldStepsOf = ({ steps }: PostPart) =>
   orAll(steps, (step) => {
     const isTurn = step.question?.turn || steps[steps.indexOf(step) - 1]?.question?.turn;
@@ -40,7 +40,10 @@ const toldStepsOf = ({ steps }: PostPart) =>
 export const keyStepsOfPost = (part: PostPart): readonly SlideStep[] =>
   orAll(toldStepsOf(part), ({ isMinor }) => !isMinor);
 
-/** Empty if the part doesn't come from a tour. A lecture's section can cover two parts, and then the first one counts. */
+/**
+ * The steps that `CENTRAL_MOMENTS` lists for this part, or none if it isn't from a tour. If a lecture section covers
+ * two tour parts, this uses the first.
+ */
 export function centralStepsOf({ steps }: PostPart): readonly SlideStep[] {
   const idOf = ({ origin }: SlideStep) =>
     origin && (isReadyLecture(origin.story) ? origin.stepId : `${origin.story}-${origin.stepId}`);

@@ -16,13 +16,13 @@ export interface Post {
   /** The steps of `part` to include. */
   readonly steps: readonly SlideStep[];
   readonly texts: StageTexts;
-  /** A short loop, which has no opening and spends more of its time moving. */
+  /** Whether this is a short looping clip, which skips the introduction and pauses less. */
   readonly isClip?: boolean;
 }
 
 export interface PostStill extends Still {
   readonly sentence: string;
-  /** The sentence with its bold words. */
+  /** The caption, split into bold and regular spans. */
   readonly spans: readonly SentenceSpan[];
 }
 
@@ -45,7 +45,7 @@ function stillOf(step: SlideStep, among: readonly SlideStep[], post: Post, hides
   };
 }
 
-/** The opening describes how the part starts, so a range that starts later goes without it. So does a single step. */
+/** The part's introduction. It's empty for a clip, a single step, or a range that skips the start of the part. */
 export function openingOf({ part, steps, isClip }: Post): string {
   const startsLater = part.steps.indexOf(steps[0]) > part.steps.indexOf(keyStepsOfPost(part)[0]);
   return isClip || startsLater || steps.length === 1 ? '' : part.opening;
@@ -103,7 +103,7 @@ export function framesOfPost(post: Post, frameMs: number): PostStill[] {
   return [...opening, ...story];
 }
 
-/** The title and the sentences. A step without a sentence is described. */
+/** Builds alt text from the title and captions. A step with no caption gets a description of its picture. */
 export function altTextOf(post: Post): string {
   const { part, steps, texts } = post;
   const stills = stillsOfPost(post);

@@ -1,4 +1,4 @@
-/** The pseudocode that ends the handout and the decks of a ready-made lecture, as a reference for a lab. */
+/** The pseudocode at the end of a ready-made lecture's handout and slide decks, for students to use in a lab. */
 import type { ListingTexts } from '../../i18n';
 import { plainSentence } from '../../steps/step';
 import { listingBlocks, withoutMarkup } from '../../tools/algorithm/listing-rows';

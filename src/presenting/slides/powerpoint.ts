@@ -1,4 +1,4 @@
-/** A lecture as a PowerPoint file: a picture on each slide, and all words as text. */
+/** Exports a lecture as a PowerPoint file, with images for the diagrams and editable text for the rest. */
 import PptxGenJS from 'pptxgenjs';
 import type { Sentence } from '../../engine/scenario-text';
 import { answeredQuestionOf, printedSentenceOf, type SlideStep, stepNeedsFullWidth } from '../plan/lecture-plan';

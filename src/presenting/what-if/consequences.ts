@@ -1,4 +1,4 @@
-/** What follows from an instructor's change to a Raft cluster, as the few moments that are worth stopping at. */
+/** Works out what happens after an instructor changes a Raft cluster, and picks the moments worth pausing at. */
 import { type Entry, isMember } from '../../engine/cluster-model';
 import type { Microseconds, Run, Transition } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
@@ -16,9 +16,9 @@ export interface Moment {
   readonly says: readonly Consequence<Entry>[];
 }
 
-/** Long enough for several failed elections, in election timeouts. */
+/** How far ahead to simulate, in election timeouts. This is long enough for several failed elections. */
 const HORIZON = 8;
-/** A cluster with a steady stream of writes or elections never settles. */
+/** A limit is needed because a cluster with a steady stream of writes or elections never settles. */
 const MAX_CHANGES = 12;
 
 /** The first moment is the action itself, and the last one is the outcome. */
@@ -88,7 +88,9 @@ function firstMissing(server: ServerView, log: Entry): Entry | null {
   return first;
 }
 
-/** Without a caption, it would look as if a crashed server had answered the client. */
+/**
+ * Detects a reply that arrives after its sender crashed. It needs a caption, or the crashed server seems to respond.
+ */
 function lateReplyIn(trace: RaftTrace, { at, kind, flight }: Transition): Consequence<Entry> | null {
   const reply = flight?.packet;
   if (kind !== 'deliver' || reply?.type !== 'ClientResponse' || reply.answer.type !== 'done') return null;
@@ -125,7 +127,7 @@ function timeoutOf(trace: RaftTrace, frame: Frame, server: number, told: Moment[
   const { term } = candidate;
   const winnerOf = (wanted: number) =>
     trace.spans.flat().find((span) => span.role === 'leader' && span.term === wanted);
-  // Servers in a minority time out forever, and once is enough to make the point.
+  // Servers in a minority keep timing out, so report only the first timeout.
   if (!reachesMajority(frame, candidate))
     return told.some(({ type }) => type === 'timeoutInMinority') ? null : { type: 'timeoutInMinority', server, term };
   const isBehind = !reachesMajority(frame, candidate, (voter) => isUp(voter) && !isAhead(voter.log, candidate.log));
@@ -138,7 +140,7 @@ function timeoutOf(trace: RaftTrace, frame: Frame, server: number, told: Moment[
   return { type: 'timeout', server, term, isRetry };
 }
 
-/** Followers that do the same thing one after another share a moment. */
+/** Merges consecutive events in which different followers do the same thing. */
 function mergedWith(last: Consequence<Entry> | undefined, next: Consequence<Entry>): Consequence<Entry> | null {
   if (last?.type !== next.type || !('servers' in last && 'servers' in next)) return null;
   return isSameEntry(last.entry, next.entry) ? { ...next, servers: [...last.servers, ...next.servers].sort() } : null;

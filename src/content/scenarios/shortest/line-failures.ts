@@ -1,4 +1,4 @@
-/** For each line of the algorithm that has a switch, a short run that fails without it. */
+/** For each line of the pseudocode that can be turned off, a short run that fails without that line. */
 import { findViolations } from '../../../engine/invariants';
 import { listingStepsBetween, needsRule } from '../../../engine/listing/listing-step';
 import type { RuleSwitch } from '../../../engine/raft';
@@ -18,8 +18,9 @@ import {
 } from './counterexample-steps';
 
 /**
- * The listed run for this rule changes membership, which the listing doesn't cover. Without that, a request stops short
- * of a conflicting entry only if nextIndex has moved back too far, which takes a rejection of an outdated request.
+ * The usual counterexample for this rule needs a membership change, which the pseudocode doesn't cover. This one uses a
+ * rejection of an outdated request to move nextIndex back too far, so that the next AppendEntries ends before the
+ * follower's conflicting entry.
  */
 const COMMIT_UNCHECKED = defineCounterexample({
   rule: 'commitNoMin',
@@ -50,7 +51,7 @@ interface LineFailure {
   readonly run: Run;
   /** The run's name, if links can open it by name. */
   readonly scenario: string | null;
-  /** The last step at which the line could still have prevented the damage. */
+  /** The last time at which turning the line back on would prevent the failure. */
   readonly at: Microseconds;
 }
 
@@ -62,8 +63,8 @@ export function lineFailureOf(rule: RuleSwitch): LineFailure {
   const chances = listingStepsBetween(createTrace(run), 0, violation?.at ?? until)
     .filter((step) => needsRule(step, rule))
     .map(({ transition }) => transition.at);
-  // Turning the rule on too late may only delay the damage, so that check looks past the end of the run.
-  // A run that only stalls has no violation, so it opens at the first wrong decision.
+  // Check past the end of the run, because turning the rule on too late may only delay the violation. If the run stalls
+  // without a violation, use the first step that needed the rule.
   const last =
     violation && chances.findLast((at) => findViolations(withRulesOnFrom(run, at - 1), until + SECOND).length === 0);
   return { run, scenario: found === COMMIT_UNCHECKED ? null : id, at: last ?? chances[0] };

@@ -1,10 +1,10 @@
 /**
- * Finds servers that asked for votes without success, and what the others answered.
+ * Finds servers that requested votes without success, and how the other servers responded.
  *
- * 1. A "search" is a series of vote requests seen in one log, so one clock measures it. The server's own log is
- *    preferred.
- * 2. It ends at any sign that the server had a leader or was down, and at an unexplained pause.
- * 3. Its outcomes are the lines about its requests in that time. Each shows that something happened at least once.
+ * A "search" is a series of vote requests from one candidate. It comes from a single log, preferably the candidate's,
+ * so that its timestamps share a clock. It ends when the logs show that the candidate had a leader or was down, or when
+ * the requests pause with no explanation. Each outcome logged during a search, such as a denied vote, applies to at
+ * least one request but not necessarily to all of them.
  */
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import {
@@ -18,7 +18,7 @@ import type { LeadershipContext } from './leadership-periods';
 import { isSameStep, type LoggedEvent, UNKNOWN_LOG_WRITER } from './logged-event';
 
 export interface VoteRefusalGroup {
-  /** Empty if the lines name nobody. */
+  /** The servers that denied the vote. Empty if the logs don't identify them. */
   readonly servers: readonly string[];
   readonly isMajority: boolean;
   readonly reason: VoteRefusalReason | null;
@@ -34,16 +34,16 @@ export interface FailedElections extends LogFilePosition {
   /** Whether the server is still asking for votes when its log ends. */
   readonly isOpen: boolean;
   readonly isWon: boolean;
-  /** Whether it had been removed from the cluster. */
+  /** Whether the candidate had been removed from the cluster. */
   readonly isRemoved: boolean;
   readonly refusals: readonly VoteRefusalGroup[];
-  /** Servers to which it could not send its request. */
+  /** Servers that the candidate couldn't send its vote request to. */
   readonly unreachable: readonly string[];
-  /** Servers whose answers came after it had begun the next election. */
+  /** Servers whose responses arrived after the candidate had started its next election. */
   readonly late: readonly string[];
-  /** Servers whose first answer came at the end of a long search. */
+  /** Servers that didn't respond until the end of a long series of vote requests. */
   readonly returned: readonly string[];
-  /** Learners, which it did not ask. */
+  /** Non-voting members, which the candidate didn't ask for a vote. */
   readonly learners: readonly string[];
   /** Servers that were asked for a vote but have no logged response. */
   readonly silent: readonly string[];
@@ -57,7 +57,7 @@ interface Search {
   /** The line of the last request. */
   last: LogFilePosition;
   end: LoggedEvent | null;
-  /** Whether its log shows that it had no leader after the last request. */
+  /** Whether the log shows that the candidate still had no leader after its last request. */
   isWaiting: boolean;
 }
 
@@ -76,7 +76,7 @@ const ENDS_PROCESS: ReadonlySet<LogFactKind> = new Set(['stopped', 'crashed', 'b
 /** A reachable server responds within this time. */
 const MAX_RESPONSE_MS = 1000;
 const NEXT_ROUND_MS = 3000;
-/** An older removal may have been undone. */
+/** Ignore a server's removal if it's older than this, because the server may have rejoined the cluster since. */
 const RECENT_REMOVAL_MS = 60_000;
 
 export function findFailedElections(run: readonly LoggedEvent[], context: LeadershipContext): FailedElections[] {
@@ -124,8 +124,8 @@ function searchesOf(seeker: string, events: readonly LoggedEvent[], news: Readon
       if ((event.until ?? 0) >= (search.last.at ?? 0)) search.last = lastLineOf(event);
     } else if (news.has(event) || endsSearch(event, seeker)) {
       for (const [witness, open] of openByWriter) {
-        // Two cases do not end the search: etcd logs the loss of a leader just after the first request, and merged
-        // repeats of a request may go on past this line.
+        // Keep the search open if a lost leader is logged along with the first request, as etcd does, or if the
+        // requests keep repeating after this event.
         if (
           kind === 'lostLeader'
             ? isSameStep(open.requests[0], event)
@@ -185,7 +185,7 @@ function withoutOverlaps(searches: readonly Search[]): Search[] {
  * Returns a function that finds a search's events, from first request to last response. Pass it searches in time order.
  */
 function eventsDuringSearch(events: readonly LoggedEvent[]): (search: Search) => LoggedEvent[] {
-  /** Lines that began earlier and are still repeated. */
+  /** Repeating events that started before this search and continue into it. */
   let repeated: LoggedEvent[] = [];
   let passed = 0;
   return ({ requests: [first], last, end }) => {
@@ -206,7 +206,7 @@ function eventsDuringSearch(events: readonly LoggedEvent[]): (search: Search) =>
   };
 }
 
-/** hashicorp/raft counts a request that failed as a refusal, and logs an error beside it. */
+/** hashicorp/raft logs a failed request as a denied vote plus an error, so a denial with no reason is ambiguous. */
 const mayBeFailure = ({ program, reason }: LoggedEvent): boolean => program === 'hashicorp' && reason === null;
 
 /** Groups the other servers by the outcome of the vote request, each with a log line as evidence. */
@@ -229,7 +229,7 @@ function outcomesOf(seeker: string, events: readonly LoggedEvent[]) {
   });
   const [outnumbered] = [...sent('outnumbered').values()].filter((one) => !(mayBeFailure(one) && unreachable.size > 0));
   const late = [...answers.values()].flatMap((all) => (all.every(({ kind }) => kind === 'answeredLate') ? all[0] : []));
-  // Any message of a server shows that it was not silent.
+  // Don't report a server as silent if the candidate received other messages from it.
   const senders = new Set(
     events.flatMap(({ kind, server, other, writer }) => {
       if (writer !== seeker) return [];
@@ -257,7 +257,7 @@ function summaryOf(
   } = search;
   const [start, lastRequestAt] = [startOf(search), search.last.at ?? 0];
   const found = end?.kind === 'led' || end?.kind === 'heard' ? end : null;
-  // A win is logged right after the last request; another leader may appear later.
+  // A candidate logs its own win right after its last request, but it can take longer to hear from another leader.
   const isEndExact =
     first.isOwn &&
     found?.server === first.server &&

@@ -1,7 +1,7 @@
 /**
- * Infers terms for lines that name a leader but not its term. Only the writer's own log is used, so clocks do not
- * matter. A server's term never decreases, so the lines before and after give a range even if lines are missing. Only a
- * line logged at the same moment (`isSameStep`) gives an exact term.
+ * Infers terms for log lines that name a leader but not its term. It only compares lines logged by the same server (the
+ * "writer"), so clock skew doesn't matter. A server's term never decreases, so the surrounding lines give a range of
+ * terms even if some lines are missing. A line logged at the same moment (`isSameStep`) can give the exact term.
  */
 import { groupBy } from '../../../engine/utils';
 import { type LogFactKind, REQUEST_RETRY_WINDOW_MS } from '../parse/log-facts';
@@ -27,7 +27,7 @@ export function inferTerms(events: readonly LoggedEvent[]): LoggedEvent[] {
 
 const isRoleChange = ({ kind, isOwn }: LoggedEvent): boolean => isOwn && ROLE_FACTS.has(kind);
 
-/** The term that the writer was in when it gave up on its leader. */
+/** The term that the logging server was in when it gave up on its leader. */
 function termLeftBy({ kind, term, formerTerm, isOwn }: LoggedEvent): number | null {
   if (formerTerm !== null || term === null || !isOwn) return formerTerm;
   if (kind === 'stood' || kind === 'requestedVote') return term - 1;
@@ -45,7 +45,7 @@ function inferTermsInLog(log: readonly LoggedEvent[]): LoggedEvent[] {
 
   let min = 0;
   let candidacy: LoggedEvent | null = null;
-  /** The lines that show the writer leaving a term since it last named a leader. */
+  /** The lines that show this server leaving a term since it last mentioned a leader. */
   let departures: LoggedEvent[] = [];
   return log.map((logged, i) => {
     const { kind, term, formerTerm, isOwn } = logged;
@@ -73,11 +73,11 @@ function inferTermsInLog(log: readonly LoggedEvent[]): LoggedEvent[] {
   });
 }
 
-/** etcd logs the loss of a leader afterwards, with the term that the writer has reached by then. */
+/** The terms in which a lost leader may have led. etcd logs the loss late, with the server's term at that point. */
 function termsOfLostLeader(loss: LoggedEvent, reached: number, departures: readonly LoggedEvent[]): TermRange {
   const last = departures.at(-1);
   if (last?.term !== reached) return { min: 0, max: reached };
-  // If time passed between the two lines, the writer may have had a leader in the term that it entered.
+  // If time passed between entering the new term and logging the loss, the lost leader may be from the new term.
   const max = isSameStep(last, loss) ? (termLeftBy(last) ?? reached) : reached;
   return { min: termLeftBy(departures[0]) ?? 0, max };
 }

@@ -1,11 +1,11 @@
 /**
- * Determines how a leadership ended.
+ * Determines how a server's time as leader (a "leadership") ended.
  *
- * 1. It has ended by the first line that shows the leader in another role, or by the election of a successor. Another
- *    server's candidacy or lost connection does not end it: that server may be the one that is cut off.
- * 2. Only the leader's own lines give a reason.
- * 3. A line counts as the direct cause only if its term ties it to this leadership. Otherwise it is reported as
- *    something that happened later.
+ * A leadership is over once a log line shows the leader in another role or a successor is elected. It isn't enough for
+ * another server to start an election or lose its connection, because that server may be the isolated one.
+ *
+ * Only the leader's own log can say why it stepped down. A line is reported as the direct cause only if its term ties
+ * it to this leadership. Otherwise, it's reported as something that happened later.
  */
 import type { LogFactKind } from '../parse/log-facts';
 import {
@@ -25,7 +25,7 @@ import {
 } from './term-leaders';
 
 export type LeadershipEndReason =
-  /** The logs end. */
+  /** The logs end with no sign that the leadership did. */
   | 'open'
   /** The logs end, and another server started an election after the last sign of the leader. */
   | 'challenged'
@@ -39,33 +39,33 @@ export type LeadershipEndReason =
   | 'lostQuorum'
   | 'resigned'
   | 'handedOver'
-  /** It stepped down for the target of its transfer. No line shows who won. */
+  /** The leader stepped down to transfer leadership, but the logs don't show who won the election. */
   | 'madeWay'
-  /** Another server stood for election, and won or made the leader step down. */
+  /** Another server started an election and either won it or made the leader step down. */
   | 'outvoted'
-  /** Another server led later. What happened in between is not known. */
+  /** Another server became the leader later, but the logs don't show what happened in between. */
   | 'replaced'
   /** The leader learned of a newer term from a server that wasn't a leader. */
   | 'newerTerm'
-  /** Another server led the same term. */
+  /** Another server was the leader in the same term. */
   | 'shared'
-  /** It logged that it no longer leads, but not why. */
+  /** The leader logged that it stepped down, but not why. */
   | 'deposed'
-  /** The next leader may be the same server under another name, or may have led before. */
+  /** The apparent successor may be the same server under another name, or may actually be an earlier leader. */
   | 'unsure'
   | 'unknown';
 
 export interface ElectedLeader extends LoggedLeader {
-  /** A line of its election, close to its first line as leader. Without one, it may have been elected much earlier. */
+  /** A log line from the election that this leader just won. If null, it may have been elected much earlier. */
   readonly election: LoggedEvent | null;
 }
 
 export interface LeadershipEndContext {
   readonly leader: ElectedLeader;
   readonly successor: ElectedLeader | null;
-  /** What the logs say about the leader, up to its next leadership. */
+  /** The events about this server, up to the next time it becomes the leader. */
   readonly aboutLeader: readonly LoggedEvent[];
-  /** Everything that happened up to the successor. */
+  /** All events until the next leader takes over. */
   readonly meanwhile: readonly LoggedEvent[];
   readonly terms: ReadonlyMap<number, AnalyzedTerm>;
 }
@@ -78,7 +78,7 @@ export interface LeadershipEnding {
   readonly reason: LoggedEvent | null;
   /** The line that shows that the leadership was over, or that the leader had started to step down. */
   readonly moment: LoggedEvent | null;
-  /** Whether no other term can lie between the leadership and its reason. */
+  /** Whether `reason` directly ended this leadership, with no other term in between. */
   readonly isDirect: boolean;
   /** Whether the logs prove that the server was still the leader up to `moment`. */
   readonly isExact: boolean;
@@ -86,7 +86,7 @@ export interface LeadershipEnding {
   readonly comparesClocks: boolean;
   /** The first line in which another server reports losing this leader, after the last sign that it led. */
   readonly doubt: LoggedEvent | null;
-  /** The restart of a leader that was replaced without logging it. */
+  /** The leader's restart, if it was replaced without ever logging that it stepped down. */
   readonly restart: LoggedEvent | null;
   /** Transfers that are not known to have succeeded. */
   readonly transfers: readonly LoggedEvent[];
@@ -107,7 +107,7 @@ const STATED_END_REASONS: Partial<Record<LogFactKind, LeadershipEndReason>> = {
   resigned: 'resigned',
 };
 
-/** Facts that show that their writer is no longer leader. */
+/** Facts that show that the server that logged them is no longer the leader. */
 const NOT_LEADING: ReadonlySet<LogFactKind> = new Set([
   'follows',
   'leftOffice',
@@ -132,11 +132,11 @@ export function findLeadershipEnding(context: LeadershipEndContext): LeadershipE
   );
   const attempt = attempts.get(rival?.server ?? null);
   const transfer = attempt && rival && isTransfer(attempt, rival, context) ? attempt : null;
-  // An isolated leader goes on for a while after the others have elected a new one.
+  // An isolated leader keeps acting as the leader for a while after the other servers have elected a new one.
   const isLate = exit !== null && successor !== null && isAfter(exit, successor, CLOCK_SKEW_TOLERANCE_MS);
   const linesAtExit = aboutLeader.filter((one) => exit !== null && one.writer === exit.writer && isNear(one, exit));
   const sign = linesAtExit.find((one) => LEADER_ONLY_LOG_FACTS.has(one.kind) && isOfTerm(one, leader)) ?? null;
-  // A recording has no gaps, so its leader is known to have led until its exit.
+  // A recorded trace has no gaps, so the server is known to have been the leader until `exit`.
   const ledUntilExit = sign !== null || leader.program === 'trace';
   const isExitDirect =
     ledUntilExit ||
@@ -175,7 +175,7 @@ export function findLeadershipEnding(context: LeadershipEndContext): LeadershipE
   if (stated === 'lostQuorum') return ending(stated, exit, { lines: [sign] });
   if (stated !== undefined) {
     const next = successor && (transfer?.other ?? null);
-    // A leader that is asked to leave may go on leading for a while, so a line must show that it stopped.
+    // A leader may keep its role for a while after it's told to leave, so look for a line that shows it stepping down.
     const hasLeft =
       leader.program === 'trace' || linesAtExit.some(({ kind }) => kind === 'resigned' || NOT_LEADING.has(kind));
     const isExact = ledUntilExit && hasLeft;
@@ -241,7 +241,7 @@ function exitOf({ leader, successor, aboutLeader }: LeadershipEndContext): Logge
   const index = aboutLeader.findIndex((event) => {
     const { kind, isOwn, term, place } = event;
     if (isAfter(leader, event, event.isCoarse ? SAME_EXIT_MS : 0)) return false;
-    // A successor may remove a leader that has long been down.
+    // Ignore a removal that another server logs after the successor took over. The old leader may be long gone by then.
     if (kind === 'removed') return isOwn || place < (successor?.place ?? Number.POSITIVE_INFINITY);
     if (!isOwn || kind === 'lostLeader') return false;
     // With clock skew between logs, a startup that came before the election can appear to follow it.
@@ -256,13 +256,13 @@ function exitOf({ leader, successor, aboutLeader }: LeadershipEndContext): Logge
   });
   if (index < 0) return null;
   const [exit, next] = [aboutLeader[index], aboutLeader.at(index + 1)];
-  // A line without a time may be followed by one that has it.
+  // If this line has no timestamp, prefer the next line of the same kind, which may have one.
   if (exit.at === null && next?.kind === exit.kind) return next;
-  // A starting server logs "became follower" before its start line.
+  // A server that's starting up logs "became follower" before its startup message.
   return NOT_LEADING.has(exit.kind) && next?.kind === 'began' && isNear(exit, next) ? next : exit;
 }
 
-/** The lines in which other servers report losing the leader, after the last sign that anybody had of it. */
+/** The lines in which other servers lose the leader or try to replace it, after the last sign that it was alive. */
 function doubtsOf(leader: ElectedLeader, meanwhile: readonly LoggedEvent[]): LoggedEvent[] {
   let signAt = Number.NEGATIVE_INFINITY;
   let doubts: LoggedEvent[] = [];
@@ -277,7 +277,7 @@ function doubtsOf(leader: ElectedLeader, meanwhile: readonly LoggedEvent[]): Log
       signAt = Math.max(signAt, until ?? signAt);
       doubts = [];
     } else if ((at ?? signAt) < signAt) continue;
-    // A server that gives up its candidacy within the term may have heard the leader again.
+    // A server that goes back to being a follower in the same term may have heard from the leader again.
     else if (kind === 'follows' && one.isOwn && (term ?? 0) <= Math.ceil(leader.term))
       doubts = doubts.filter((doubt) => doubt.server !== server);
     else if (server === leader.server) {

@@ -1,6 +1,6 @@
 /**
- * Puts events in order, by their times if the servers' clocks agree. Where times are whole seconds or clocks differ,
- * causes come before effects, such as a candidacy before its votes.
+ * Sorts log events by timestamp. Where timestamps only have whole seconds or the servers' clocks disagree, it puts
+ * causes before their effects, such as the start of an election before its votes.
  */
 import { groupBy } from '../../../engine/utils';
 import {
@@ -21,9 +21,9 @@ interface WrongClock {
   readonly other: string;
   /** A lower bound on how far the clock of `server` is ahead of that of `other`, in milliseconds. */
   readonly by: number;
-  /** Whether they seem to be in different time zones. Then `by` is the difference of the zones. */
+  /** Whether the two servers seem to be in different time zones. If so, `by` is the offset between the zones. */
   readonly isZone: boolean;
-  /** What shows it: an effect that seems to precede its cause. */
+  /** The evidence of clock skew: an event whose timestamp is earlier than that of its cause. */
   readonly effect: LoggedEvent;
   readonly cause: LoggedEvent;
 }
@@ -35,7 +35,7 @@ export interface LoggedEventOrder {
   /** Servers that led a one-server group and later deleted it. The events of such groups are left out. */
   readonly ledAlone: readonly string[];
   clockOf(writer: string): string;
-  /** The time of a line, corrected for its clock. */
+  /** Corrects a timestamp from this section for clock skew. */
   timeOf(section: LogFileSection, at: number): number;
 }
 
@@ -65,8 +65,8 @@ export function orderLoggedEvents(evidence: LogFactCollector, servers: ServerIde
 }
 
 /**
- * Drops duplicate lines that name no writer. In a pasted file only one copy may be attributed to a writer, so
- * `withoutCopies` would not recognize them.
+ * Drops duplicate lines that don't say which server logged them. When logs are pasted together, only one of the copies
+ * may get attributed to a server, so `withoutCopies` would miss the duplicate.
  */
 function withoutNamelessCopies(facts: readonly ParsedLogFact[], { pasted }: ServerIdentities): ParsedLogFact[] {
   const seen = new Set<string>();
@@ -77,7 +77,7 @@ function withoutNamelessCopies(facts: readonly ParsedLogFact[], { pasted }: Serv
   });
 }
 
-/** Drops what was read twice: a file that was saved again, or two parts that overlap. */
+/** Drops duplicate events, which appear when a log is included twice or two excerpts overlap. */
 function withoutCopies(happenings: readonly LoggedEvent[]): readonly LoggedEvent[] {
   const times = Float64Array.from(happenings, ({ at }) => at ?? Number.NaN);
   const byTime = Uint32Array.from(happenings.keys()).sort((a, b) => times[a] - times[b] || a - b);
@@ -94,7 +94,7 @@ function withoutCopies(happenings: readonly LoggedEvent[]): readonly LoggedEvent
   return copies.size === 0 ? happenings : happenings.filter((one) => !copies.has(one));
 }
 
-/** Sorts by time. Lines of one writer keep their order, even if its threads mixed up the times. */
+/** Sorts by time, but keeps each server's lines in log order, even if its threads wrote timestamps out of order. */
 function sortByTime(happenings: readonly LoggedEvent[]): LoggedEvent[] {
   let section: LogFileSection | null = null;
   let previous = 0;
@@ -117,17 +117,15 @@ function sortByTime(happenings: readonly LoggedEvent[]): LoggedEvent[] {
 const moved = (one: LoggedEvent, by: number): LoggedEvent =>
   by === 0 || one.at === null ? one : { ...one, at: one.at + by, until: (one.until ?? one.at) + by };
 
-/**
- * Each section's order: 1 for oldest first, -1 for newest first. A section that's too short to tell follows its file.
- */
+/** Each section's order: 1 for oldest first, -1 for newest first. If it's unclear, the rest of the file decides. */
 function directionsOf({ sections, facts }: LogFactCollector): ReadonlyMap<LogFileSection, 1 | -1> {
   const directions = new Map<LogFileSection, 1 | -1>();
   for (const file of groupBy(sections, (section) => section.file).values()) {
     const fileTrend =
       file.reduce((sum, { trend }) => sum + trend, 0) ||
       termTrend(facts.filter(({ section }) => section.file === file[0].file));
-    // A jump back, as to the log of another server, does not outweigh steps forward. Nor does one small step
-    // back, which threads can cause.
+    // Treat a section as oldest first if most of its timestamps increase, even if time jumps back where two logs were
+    // joined. If it's too close to tell, follow the file's trend.
     const directionOf = ({ direction, trend }: LogFileSection) =>
       direction < 0 && (trend === 0 || trend === -1 ? fileTrend : trend) > 0 ? 1 : direction;
     const fileDirection = file.reduce((sum, section) => sum + directionOf(section), 0);
@@ -167,7 +165,7 @@ function shiftsOf(sections: readonly LogFileSection[]): Map<LogFileSection, numb
   return shifts;
 }
 
-/** Maps a fact that the writer logs about another server to what that server must have done. */
+/** Maps a fact that one server logs about a peer to what that peer must have done. */
 const IMPLIED_PEER_FACTS: Partial<Record<LogFactKind, LogFactKind>> = {
   gotVote: 'voted',
   gotVoteDenial: 'deniedVote',
@@ -185,10 +183,10 @@ const IMPLIED_PEER_FACTS: Partial<Record<LogFactKind, LogFactKind>> = {
   learner: 'learner',
 };
 
-/** These facts are about the writer unless the line names another server. */
+/** These facts are about the server that logged them, unless the line names another server. */
 const REFLEXIVE: ReadonlySet<LogFactKind> = new Set(['leads', 'lostLeader', 'removed', 'learner']);
 
-/** Facts that also imply the writer's reply. */
+/** Facts about a pre-vote or vote request that also imply how the logging server replied. */
 const REPLIES: Partial<Record<LogFactKind, LogFactKind>> = {
   grantedPreVote: 'gotPreVote',
   deniedKeepingTerm: 'gotPreVoteDenial',
@@ -196,14 +194,14 @@ const REPLIES: Partial<Record<LogFactKind, LogFactKind>> = {
 
 function loggedEventOf(fact: ParsedLogFact, servers: ServerIdentities, shift: number): LoggedEvent[] {
   const { kind, program, group, term, formerTerm, reason, last, isCoarse, times, section } = fact;
-  // Where the newest line is first, a repetition comes before the fact that it repeats.
+  // In a newest-first log, a repeated fact's last occurrence is read first, so swap its start and end.
   const isReversed = (fact.until ?? 0) < (fact.at ?? 0);
   const [at, until] = isReversed ? [fact.until, fact.at] : [fact.at, fact.until];
   const [line, lastLine] = isReversed ? [fact.lastLine, fact.line] : [fact.line, fact.lastLine];
   const writer = servers.writer(section, program, group, fact);
   const named = fact.server === null ? null : servers.root(fact.server);
   const other = fact.other === null ? null : servers.root(fact.other);
-  // A line of an unknown writer still counts if it names another server, such as its leader, or reports lost data.
+  // Keep a line from an unidentified server if it names another server, such as its leader, or reports lost data.
   const subject = named ?? writer ?? (other === null && kind !== 'lostData' ? null : UNKNOWN_LOG_WRITER);
   if (subject === null) return [];
   const stated: LoggedEvent = {
@@ -239,8 +237,8 @@ function loggedEventOf(fact: ParsedLogFact, servers: ServerIdentities, shift: nu
 }
 
 /**
- * For a fact in a server's own log, what the other server must have done earlier in the same term. A candidate cannot
- * have been in that term before it stood.
+ * Maps a fact in a server's own log to what the peer that it names must have done earlier in that term. For example, a
+ * server can't vote for a candidate before that candidate has started its election.
  */
 const CAUSE_OF_OWN_FACT: Partial<Record<LogFactKind, LogFactKind>> = {
   voted: 'stood',
@@ -251,8 +249,8 @@ const CAUSE_OF_OWN_FACT: Partial<Record<LogFactKind, LogFactKind>> = {
 const CAUSE_OF_RECEIPT: Partial<Record<LogFactKind, LogFactKind>> = { voted: 'voted', stood: 'stood' };
 
 /**
- * Finds differences between clocks from effects that seem to precede their causes. A late effect proves nothing: its
- * server may have been paused.
+ * Measures the time from causes to their effects on other servers, to detect clock skew. Only a negative gap proves
+ * skew, because a long gap could just mean that a server was paused.
  */
 function causeEffectGaps(happenings: readonly LoggedEvent[]): CauseEffectGap[] {
   const causes = new Map<string, LoggedEvent[]>();
@@ -285,7 +283,7 @@ const MAX_ZONE_DIFFERENCE_MS = 26 * 60 * 60_000;
 /** News of an election spreads within this time. */
 const MAX_NEWS_DELAY_MS = 5000;
 
-/** The difference of two time zones that explains a gap, or null. */
+/** The time zone offset that would explain a gap between timestamps, or null if there isn't one. */
 function zoneDifferenceOf(gap: number): number | null {
   const zones = Math.round(gap / ZONE_STEP_MS) * ZONE_STEP_MS;
   const fits = zones !== 0 && Math.abs(zones) <= MAX_ZONE_DIFFERENCE_MS && Math.abs(gap - zones) <= MAX_NEWS_DELAY_MS;
@@ -293,7 +291,8 @@ function zoneDifferenceOf(gap: number): number | null {
 }
 
 /**
- * Assumes that two servers are in different time zones if all their shared elections differ by the same zone offset.
+ * Infers that two servers are in different time zones if their timestamps differ by the same time zone offset for every
+ * election that both of them logged.
  */
 function timeZoneGaps(happenings: readonly LoggedEvent[], proven: readonly CauseEffectGap[]): CauseEffectGap[] {
   const startedAt = new Map<string, number>();
@@ -350,7 +349,7 @@ interface CauseEffectGap {
 
 const isWrong = ({ by }: CauseEffectGap): boolean => by < -CLOCK_SKEW_TOLERANCE_MS;
 
-/** The nearest cause on another clock. Terms repeat when a cluster is recreated. */
+/** The closest cause in time from another log. There can be several, because a recreated cluster reuses terms. */
 function nearestCause({ at, log }: LoggedEvent, causes: readonly LoggedEvent[] = []): LoggedEvent | undefined {
   const distance = (cause: LoggedEvent) => Math.abs((at ?? 0) - (cause.at ?? 0));
   return causes.filter((cause) => cause.log !== log).sort((a, b) => distance(a) - distance(b))[0];
@@ -375,7 +374,7 @@ function offsetsOf(gaps: readonly CauseEffectGap[]): ReadonlyMap<string, number>
   for (const first of apart.keys()) {
     if (offsets.has(first)) continue;
     const cluster = new Map([[first, 0]]);
-    // Iterating over a map includes entries that are added meanwhile.
+    // This loop also visits the entries that it adds to the map.
     for (const [server, own] of cluster) {
       for (const [other, offset] of apart.get(server) ?? []) if (!cluster.has(other)) cluster.set(other, own + offset);
     }

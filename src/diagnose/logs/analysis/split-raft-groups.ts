@@ -16,7 +16,7 @@ export interface LoggedRaftGroup {
   readonly runs: readonly (readonly LoggedEvent[])[];
   /** Whether the lines have no terms, so that elections are numbered instead. */
   readonly isCounted: boolean;
-  /** The ids of all servers that it ever had, as far as known. */
+  /** The IDs of all servers known to have been in the group at any time. */
   readonly servers: readonly string[];
 }
 
@@ -43,7 +43,7 @@ export function splitIntoRaftGroups(
     const [{ program, group: name }] = all;
     if (!all.some(({ kind }) => SAYS_RAFT.has(kind))) return [];
     const voters = [...new Set([...(members.get(key) ?? [])].map((id) => servers.root(id)))];
-    // A server that is known only by its id may be one that others know by its address.
+    // hashicorp/raft names servers by ID or by address, so an ID with no known address may be a duplicate.
     const isComparable = (id: string) => program !== 'hashicorp' || servers.idsOf(id).some(isHostAndPort);
     const parts = name === null ? clustersOf(all, voters, links, isComparable) : [{ all, ids: idsIn(all, voters) }];
     return parts.map(({ all: own, ids }) => ({
@@ -108,7 +108,7 @@ function numberElections(all: readonly LoggedEvent[]): readonly LoggedEvent[] {
   });
 }
 
-/** Facts that only voting members log. Following is not among them: non-members may follow a leader too. */
+/** Facts that only voting members log. `follows` isn't included, because non-members can follow a leader too. */
 const MEMBER_ONLY_FACTS: ReadonlySet<string> = new Set([
   'probed',
   'stood',
@@ -127,13 +127,13 @@ function idsIn(all: readonly LoggedEvent[], members: readonly string[]): Set<str
     if (MEMBER_ONLY_FACTS.has(kind) && server !== UNKNOWN_LOG_WRITER) ids.add(server);
     if (other !== null && kind === 'heard') ids.add(other);
   }
-  // Warnings alone may name nobody but their writer.
+  // Logs that contain only warnings may not name any members, so fall back to the servers that wrote them.
   return ids.size > 0 ? ids : new Set(all.flatMap(({ server, isOwn }) => (isOwn ? [server] : [])));
 }
 
 /**
- * Leaves out a server that may be another one under a second name. Lines name a server by its id or by its address, and
- * a log that does not name its writer is known only by its file.
+ * Drops servers that may be duplicates under another name. The same server can appear under its ID, under its address,
+ * or as the unidentified author of a log file.
  */
 function withoutAliases(all: readonly LoggedEvent[], ids: ReadonlySet<string>, servers: ServerIdentities): string[] {
   const logs = groupBy(
@@ -178,7 +178,8 @@ function clustersOf(
     root(server === UNKNOWN_LOG_WRITER ? (other ?? UNKNOWN_LOG_WRITER) : server),
   );
   const led = [...parts].filter(([, part]) => part.some(({ kind }) => MEMBER_ONLY_FACTS.has(kind) || kind === 'heard'));
-  // A server that names no other may belong to any cluster, unless it has a different leader in the same term.
+  // A server that mentions no peers could be in any cluster. Split only if at least two clusters have several known
+  // members, or if two of them elected a leader in the same term.
   const named = led.filter(([key]) => [...members].filter((id) => root(id) === key && isComparable(id)).length > 1);
   const terms = led.flatMap(([, part]) => [
     ...new Set(part.flatMap(({ kind, term }) => (kind === 'led' && term !== null ? [term] : []))),
@@ -191,24 +192,24 @@ function clustersOf(
   }));
 }
 
-/** After this many returns to older terms, the lines come from several groups that cannot be separated. */
+/** If terms go backward more than this many times per server, assume that the logs mix several Raft groups. */
 const MIXED_GROUPS_THRESHOLD = 4;
 
 /** The term that a server says it is in. */
 const ownTerm = ({ isOwn, term }: LoggedEvent): number | null => (isOwn ? term : null);
 
-/** A server in an older term than before. */
+/** A point in the logs where a server's term goes backward. */
 interface TermRegression {
   readonly at: number;
-  /** The term before. */
+  /** The term that the server had reached before it went backward. */
   readonly former: number;
   /** Whether the server takes part in elections for terms that it had already passed. */
   isNew: boolean;
 }
 
 /**
- * The runs of a group. If most servers elect leaders in terms long past, the cluster was recreated. If only one server
- * is in an older term and catches up, it lost its state.
+ * Splits a group's events wherever the cluster was recreated, which shows up as most servers holding elections in terms
+ * that they had already passed. If just one server falls back to an older term and catches up, it only lost its state.
  */
 function runsOf(all: readonly LoggedEvent[]): LoggedEvent[][] {
   // Without times, the order of the lines proves nothing.
@@ -234,7 +235,7 @@ function runsOf(all: readonly LoggedEvent[]): LoggedEvent[][] {
     if (kind === 'heard' ? term < back.former : term <= back.former && ELECTION_FACTS.has(kind)) back.isNew = true;
     else if (term >= back.former && !back.isNew) returns.delete(server);
     const anew = new Map([...returns].filter(([, { isNew }]) => isNew));
-    // A single server that lost its state is a candidate in old terms, too, but no leader is elected in them.
+    // A server that lost its state also starts elections in old terms, but those elections don't produce a leader.
     if (anew.size * 2 <= writers.size || (writers.size === 1 && kind !== 'led' && kind !== 'heard')) continue;
     const begun = Math.min(...[...anew.values()].map(({ at }) => at));
     const isAfter = (index: number) => index >= (returns.get(writerOf(all[index]))?.at ?? begun);

@@ -1,10 +1,11 @@
 /**
- * Finds who led in which term.
+ * Works out from the logs which server was the leader in each term. One server's time as leader is a "leadership."
  *
- * 1. A line that states a leader and its term counts, the leader's own line first.
- * 2. A server logs each of its wins once, so each is a leadership.
- * 3. Any other line adds a leadership only if it cannot mean one that is known.
- * 4. Leaderships are ordered by their possible terms, and by time only where those overlap.
+ * It starts with the lines that state both a leader and a term, preferring the leader's own lines. A server logs each
+ * election win only once, so a win with no term also counts as a new leadership. Any other mention of a leader adds a
+ * leadership only if it can't refer to one that was already found.
+ *
+ * Leaderships are sorted by term. If their terms are uncertain and could overlap, they're sorted by time.
  */
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import type { LogFactKind } from '../parse/log-facts';
@@ -21,14 +22,14 @@ export interface LoggedLeader extends LoggedEvent {
 
 export interface AnalyzedTerm {
   readonly term: number;
-  /** In order of time. More than one breaks Election Safety. */
+  /** The term's leaders in chronological order. Having more than one violates Election Safety. */
   readonly leaders: readonly LoggedLeader[];
   readonly stood: readonly LoggedEvent[];
   readonly votes: readonly LoggedEvent[];
   readonly refused: readonly LoggedEvent[];
 }
 
-/** Facts that apply only to leaders, which may have been elected long before. */
+/** Facts that show that a server was the leader, but not when it was elected. */
 export const LEADER_ONLY_LOG_FACTS: ReadonlySet<LogFactKind> = new Set([
   'leads',
   'lostLeader',
@@ -42,7 +43,7 @@ const DEPOSED_MS = 60_000;
 const MAX_NEIGHBOURS = 50;
 const UNKNOWN_TERM_STEP = 2 ** -16;
 
-/** The terms of a run in which somebody stood for election or led, in order. */
+/** Returns the terms that had a candidate or a leader, in ascending order. */
 export function analyzeTerms(run: readonly LoggedEvent[]): AnalyzedTerm[] {
   const stated = groupBy(
     run.filter(({ term }) => term !== null),
@@ -68,7 +69,7 @@ export function analyzeTerms(run: readonly LoggedEvent[]): AnalyzedTerm[] {
     .filter((term) => term.leaders.length + term.stood.length > 0);
 }
 
-/** The events of some kinds, as events about the other server that they name. */
+/** Selects the events of the given kinds and makes each one's `other` server its subject. */
 const aboutOthers = (events: readonly LoggedEvent[], ...kinds: LogFactKind[]): LoggedEvent[] =>
   events.flatMap((one) =>
     kinds.includes(one.kind) && one.other !== null ? [{ ...one, server: one.other, isOwn: false }] : [],
@@ -97,7 +98,7 @@ function statedLeaders(events: readonly LoggedEvent[], previous: LoggedLeader | 
   // Other servers that are named as leader of this term are reported too.
   for (const one of named) if (!leaders.some((known) => mayBeSameServer(known, one))) leaders.push(one);
   if (wins.length > 0 || leaders.length > 1) return leaders.sort((a, b) => a.place - b.place);
-  // When a term begins, RabbitMQ may name the previous leader once more: only votes would prove that it was elected again.
+  // Early in a new term, RabbitMQ may still name the previous leader. Believe that only if it got a vote in this term.
   const rumours = aboutOthers(events, 'rumoured').filter(
     ({ server }) =>
       server !== previous?.server || events.some(({ kind, other }) => kind === 'voted' && other === server),
@@ -146,14 +147,14 @@ function addUnstatedLeaders(run: readonly LoggedEvent[], leaders: LoggedLeader[]
     if (!isDated(mention) && knownLeadership(mention, leadersNear(mention, leaders)) === undefined) add(mention);
 }
 
-/** The leaderships around a line. Comparing it with all would take minutes for a cluster that flapped for weeks. */
+/** The leaderships near a log line. Checking all of them would take minutes if the cluster was unstable for weeks. */
 function leadersNear(mention: LoggedEvent, leaders: readonly LoggedLeader[]): LoggedLeader[] {
   const { min, max } = possibleTermsOf(mention);
   const index = countLeadingMatches(leaders, ({ term, place }) => term < min || (term <= max && place < mention.place));
   return leaders.slice(Math.max(0, index - MAX_NEIGHBOURS), index + MAX_NEIGHBOURS);
 }
 
-/** The threads of a deposed leader may still log as leader for a moment. */
+/** Just after a leader steps down, some of its threads may still log as if it were the leader. */
 const mayBeLoggedLate = ({ isOwn, kind }: LoggedEvent): boolean => isOwn && kind === 'leads';
 
 const lineOf = (event: LoggedEvent | LoggedLeader): LoggedEvent => ('mention' in event ? event.mention : event);
@@ -166,7 +167,7 @@ export function isProvenEarlier(a: LoggedEvent, b: LoggedEvent): boolean {
   return a.writer === b.writer && a.writer !== UNKNOWN_LOG_WRITER && a.place <= b.place;
 }
 
-/** A log with an unidentified writer may belong to a server that other lines mention by name. */
+/** A log from an unidentified server may belong to a server that other lines mention by name. */
 export function mayBeSameServer(a: LoggedEvent, b: LoggedEvent): boolean {
   const mayName = (unnamed: LoggedEvent, { isOwn, writer, kind }: LoggedEvent) =>
     isUnknownWriterId(unnamed.server) && !isOwn && (writer !== unnamed.server || kind === 'leads');
@@ -193,7 +194,7 @@ function knownLeadership(mention: LoggedEvent, leaders: readonly LoggedLeader[])
   return leaders.slice(index + 1).some(liesBetween) ? undefined : known;
 }
 
-/** A fraction that puts a leadership of an unknown term in its likely place among the known ones. */
+/** Makes up a fractional term for a leader whose term is unknown, so that it sorts into its most likely position. */
 function placeholderTerm(mention: LoggedEvent, leaders: readonly LoggedLeader[]): number {
   const comesFirst = (known: LoggedLeader): boolean => {
     if (isProvenEarlier(mention, known)) return false;
@@ -207,7 +208,7 @@ function placeholderTerm(mention: LoggedEvent, leaders: readonly LoggedLeader[])
   return previous + Math.min(UNKNOWN_TERM_STEP, (next - previous) / 2);
 }
 
-/** The candidates: by their own lines, and by the votes and refusals that others logged. */
+/** Finds the candidates, using both their own logs and the votes that other servers granted or denied. */
 function candidatesIn(events: readonly LoggedEvent[]): LoggedEvent[] {
   const stood = events.filter(({ kind }) => kind === 'stood');
   return firstOfEachServer([

@@ -1,4 +1,7 @@
-/** ClickHouse Keeper and others on NuRaft. Servers have numbers, and only some lines name their writer. */
+/**
+ * Parses logs from ClickHouse Keeper and other NuRaft users. Server IDs are numbers, and only some lines say which
+ * server logged them.
+ */
 import { compileLinePatterns, type ServerLogFormat } from './log-format';
 
 const DENIED = '[PRE-VOTE RESP] peer $other (X), term $term';
@@ -15,7 +18,7 @@ export const clickHouseKeeperLogFormat: ServerLogFormat = {
     ['led', '=== LEADER (term $term)', 'Server is elected as leader for term $term'],
     ['follows', '[BECOME FOLLOWER] term $term'],
     ['gotPreVote', '[PRE-VOTE RESP] peer $other (O), term $term'],
-    // "live" counts the peers that still hear a leader, "abandoned" those that do not know the candidate.
+    // "live" counts peers that still hear from a leader, and "abandoned" counts peers that don't know the candidate.
     [['gotPreVoteDenial', 'notMember'], `${DENIED}… live 0, abandoned`],
     [['gotPreVoteDenial', 'hasLeader'], `${DENIED}… live $id, {abandoned 0|num voting}`],
     ['gotPreVoteDenial', DENIED],
@@ -55,7 +58,7 @@ export const clickHouseKeeperLogFormat: ServerLogFormat = {
     if (text.startsWith('my id: ')) evidence.continueRecord();
     const voter = /RESP\] peer (\d+)/.exec(text)?.[1];
     if (voter !== undefined) evidence.isOther(voter);
-    // A decision does not name the candidate: the request before it does.
+    // The line with the vote decision doesn't name the candidate, so get it from the preceding request.
     const [, peer, theirTerm, ownTerm] =
       /VOTE REQ\].*from peer (\d+), log term: req (\d+) \/ mine (\d+)/.exec(text) ?? [];
     if (peer !== undefined)

@@ -23,7 +23,7 @@ const PAIRS = [
 
 function readServers(text: string, evidence: LogFactCollector): void {
   const pairs = [...text.matchAll(PEER)].map(([, id, address]) => [address, id] as const);
-  // A single server outside a list is a peer. A list of one may hold just the writer.
+  // A server mentioned outside a list is a peer, but a one-item list may contain the logging server itself.
   if (pairs.length === 1 && !text.includes('[{')) evidence.isOther(pairs[0][0]);
   else evidence.listsMembers(pairs.map(([address]) => address));
   const named = PAIRS.map(([address, id]) => [parseLogField(text, address), parseLogField(text, id)] as const);
@@ -34,14 +34,14 @@ function readServers(text: string, evidence: LogFactCollector): void {
   }
 }
 
-/** A server gives its address in one line, and its id in another. In JSON logs it gives only its id. */
+/** Links a server's address to its ID, which it logs on separate lines. JSON logs have only the ID. */
 function joinOwnId(text: string, term: string | null, evidence: LogFactCollector): void {
   const { notes } = evidence;
   const [, node, role] = /Node at (\S+) \[(\w+)/.exec(text) ?? [];
   if (node !== undefined) {
     const id = notes.get('id');
     if (id !== undefined && notes.delete('id')) evidence.isSame(node, id);
-    // In a mixed log, two candidates of one term cannot be told apart.
+    // If several servers share a log and two are candidates in the same term, there's no telling whose ID is whose.
     const isRival = notes.get('term') === term && notes.get('candidate') !== node;
     if (role === 'Candidate') notes.set('candidate', isRival ? '' : node).set('term', term ?? '');
   }
@@ -55,7 +55,7 @@ function joinOwnId(text: string, term: string | null, evidence: LogFactCollector
   evidence.isMember(id);
 }
 
-/** Only a leader logs these. The line patterns extract their other facts. */
+/** Messages that only a leader logs. Any other facts in them are extracted by the line patterns. */
 const AS_LEADER =
   /emoved ourself|emoved peer|RemoveServer|dded peer.*starting replication|has newer term, stopping|ew leader elected, stepping down|cluster leadership lost/;
 
@@ -161,9 +161,9 @@ export const hashicorpLogFormat: ServerLogFormat = {
     const [, name, address] = /EventMemberJoin: (\S+) (\S+)/.exec(text) ?? [];
     if (name !== undefined) evidence.isNamed(address, name.replace(/\.(?:global|dc\d+)$/, ''));
     readServers(text, evidence);
-    // In JSON logs the field is empty.
+    // JSON logs leave the server's own address empty.
     const me = /Node at (\S+) \[/.exec(text)?.[1] ?? null;
-    // The term of a pre-vote's outcome is that of the last answer.
+    // Ignore the term in a pre-vote result, because it comes from the last response and may not be this server's term.
     const term = text.includes('pre-vote campaign')
       ? null
       : (parseLogField(text, 'term') ?? /in term (\d+)/.exec(text)?.[1] ?? null);

@@ -1,4 +1,4 @@
-/** Kafka without ZooKeeper (KRaft). Terms are called epochs. Each change names the new state, then the old one. */
+/** Parses KRaft (Kafka without ZooKeeper) logs. Terms are called epochs, and transitions list the new state first. */
 import type { LogFactCollector } from '../parse/log-facts';
 import { compileLinePatterns, type ServerLogFormat } from './log-format';
 
@@ -22,7 +22,7 @@ function readVotes(state: string, me: string | null, evidence: LogFactCollector)
   }
 }
 
-/** The leader that a state knows: another server, or the writer. */
+/** Extracts the leader from a logged state. It can be a peer or the logging server itself. */
 function leaderIn(state: string): { readonly other: string | null; readonly term: number } | null {
   const [, own, epoch, other] =
     /^(?:(Leader|Resigned)|Follower)\w*\(.*?epoch=(\d+)(?:.*?(?:leader(?:Id)?=|\(id: )(\d+))?/.exec(state) ?? [];
@@ -32,7 +32,7 @@ function leaderIn(state: string): { readonly other: string | null; readonly term
 
 const keyOf = (leader: ReturnType<typeof leaderIn>): string => `${leader?.term} ${leader?.other}`;
 
-/** The leader that a server had before its pre-vote, as `keyOf` writes it. */
+/** The leader that a server had before its pre-vote, in the format that `keyOf` returns. */
 const knownLeaderOf = (state: string): string | undefined =>
   /^Prospective.*?epoch=(\d+), leaderId=OptionalInt\[(\d+)/.exec(state)?.slice(1).join(' ');
 

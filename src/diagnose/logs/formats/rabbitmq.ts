@@ -1,5 +1,6 @@
 /**
- * RabbitMQ: the metadata store and each quorum queue are groups of its library, ra. Lines name the queue, but rarely the node that wrote them.
+ * Parses RabbitMQ logs. The metadata store and each quorum queue are separate Raft groups, run by the Ra library. Lines
+ * name the queue, but rarely the node that wrote them.
  */
 import { compileLinePatterns, type ServerLogFormat } from './log-format';
 
@@ -7,7 +8,7 @@ import { compileLinePatterns, type ServerLogFormat } from './log-format';
 const QUEUE = /queue '([^']*)' in vhost '([^']*)':? (.*)/;
 const SERVER = /(?:^|[\s>])\{?'?(?:%2F_)?([\w%.-]+)'?(?:,'?[\w@.-]+'?\})?: (.*)/;
 
-/** Its lines begin with "RabbitMQ metadata store:". */
+/** The group name for lines that begin with "RabbitMQ metadata store:". */
 const METADATA_STORE = 'store';
 
 const OWN_NAME = /(?:\bnode {2,}:|Khepri clustering: Attempt to add node) '?([^\s']+@[^\s']+)/;
@@ -25,7 +26,7 @@ export const rabbitmqLogFormat: ServerLogFormat = {
     ['deniedVote', '^declining vote {for|to} …$other… for term $term'],
     ['deniedKeepingTerm', '^declining pre-vote {for|to} …$other'],
     ['heard', 'saw append_entries_rpc from …$other… for term $term'],
-    // This may still name the previous leader, so it's only a rumor.
+    // This message may still name the previous leader, so treat it as unconfirmed.
     ['rumoured', 'detected a new leader …$other… in term $term'],
     ['leaderDown', '^Leader monitor down with'],
     // This looks like a role change in hashicorp/raft, but here the role stays the same.

@@ -22,7 +22,7 @@ const newer = (type: string): string[] => [
 /** TiKV quotes a message only if it needs to. */
 const withQuotes = (text: string): string => text.replace(/(?<=\.rs:\d+\] )\[(\w+)\]/, '["$1"]');
 
-/** Qdrant and panics write fields as `, name: value`. This gives them the brackets of TiKV. */
+/** Converts the `, name: value` fields in Qdrant logs and panic messages to TiKV's bracketed format. */
 function inBrackets(text: string): string {
   const at = text.indexOf(', raft_id: ');
   if (at < 0) return text;

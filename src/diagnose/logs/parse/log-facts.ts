@@ -1,7 +1,9 @@
 /**
- * Collects the facts that log lines state, whatever program wrote them. Conclusions are drawn elsewhere. Repeated facts
- * are merged, and trouble such as a slow disk is kept only near another fact, so memory grows with the number of
- * elections, not with the size of the files.
+ * Collects facts from log lines in a form that's the same for every program. The "writer" is the server that logged a
+ * line, and a "peer" is another server that the line names.
+ *
+ * Repeated facts are merged, and problems such as a slow disk are kept only if they happen near a Raft event. As a
+ * result, memory use grows with the number of elections and not with the size of the files.
  */
 import type { LogTimestamp } from './timestamps';
 
@@ -15,32 +17,32 @@ export type LogFactKind =
   | 'crashed'
   /** The writer deleted its copy of a group, with its term and its log. */
   | 'deleted'
-  /** The server became a follower. The other one, if named, showed it a newer term. */
+  /** The server became a follower. If the line names a peer, the server learned of a newer term from that peer. */
   | 'follows'
   /** The server started a pre-vote. */
   | 'probed'
   /** The server's election timer ran out. */
   | 'timedOut'
-  /** The writer granted this server a pre-vote. */
+  /** The writer granted a peer's pre-vote request. */
   | 'grantedPreVote'
   /** The writer refused or ignored a request for a vote or pre-vote, and stayed in its term. */
   | 'deniedKeepingTerm'
-  /** A majority did not grant the writer its pre-vote. The line names nobody. */
+  /** The writer's pre-vote failed to win a majority. The line doesn't say which servers denied it. */
   | 'outnumbered'
   | 'stood'
-  /** The writer learned that this server started an election. */
+  /** The writer learned that a peer started an election. */
   | 'sawCandidate'
   | 'voted'
   | 'deniedVote'
-  /** The writer asked this server for a vote or a pre-vote. */
+  /** The writer asked a peer for a vote or a pre-vote. */
   | 'requestedVote'
   | 'requestedPreVote'
-  /** The writer received this server's answer to a request for a vote or a pre-vote. */
+  /** The writer received a peer's response to a vote or pre-vote request. */
   | 'gotVote'
   | 'gotVoteDenial'
   | 'gotPreVote'
   | 'gotPreVoteDenial'
-  /** The writer received an answer of this server to a request of an earlier election. */
+  /** The writer received a peer's response to a request from an earlier election. */
   | 'answeredLate'
   /** The server says that it was elected. */
   | 'led'
@@ -51,12 +53,13 @@ export type LogFactKind =
   | 'heard'
   /** The writer names a leader that may belong to the previous term. */
   | 'rumoured'
-  /** The writer couldn't send its vote request to this server. */
+  /** The writer couldn't send its vote request to a peer. */
   | 'unreachable'
   /** The writer, or the server that it names, is the leader. The line doesn't say since when. */
   | 'leads'
   /**
-   * The writer lost this leader in or before the given term. With no term, it did so just before starting an election.
+   * The writer lost the named leader in or before the given term. If the line has no term, this happened just before
+   * the writer started an election.
    */
   | 'lostLeader'
   /** The writer lost its connection to its leader, and does not name it. */
@@ -64,15 +67,15 @@ export type LogFactKind =
   /** The leader says why it stepped down. */
   | 'lostQuorum'
   | 'resigned'
-  /** The leader began to transfer its leadership to this server. It may fail. */
+  /** The leader started transferring leadership to a peer. The transfer may still fail. */
   | 'transferBegan'
-  /** This leader asked the writer to take over. */
+  /** The leader asked the writer to take over. */
   | 'toldToStand'
-  /** This server, or else the writer, was removed from the cluster. */
+  /** The named server (by default, the writer) was removed from the cluster. */
   | 'removed'
-  /** This server is a member, perhaps again. */
+  /** The named server is a member of the cluster, even if it was removed earlier. */
   | 'added'
-  /** This server, or else the writer, is a member without a vote. */
+  /** The named server (by default, the writer) is a non-voting member. */
   | 'learner'
   /** The writer exited because entries that it had persisted are missing. */
   | 'lostData';
@@ -91,20 +94,20 @@ export type VoteRefusalReason =
 export type TroubleKind = 'slowDisk' | 'slowApply' | 'slowWork' | 'lateHeartbeat' | 'lostPeer';
 
 /**
- * Statements that belong to no term: a peer has another cluster's id, the writer knows no peers, or a leader was
- * announced under a name that Raft does not use.
+ * Messages that aren't tied to a term: a peer has a different cluster ID, the server doesn't know any peers, or a
+ * leader was announced under a name that Raft doesn't use.
  */
 export const NOTICE_KINDS = ['otherCluster', 'noPeers', 'announced'] as const;
 export type NoticeKind = (typeof NOTICE_KINDS)[number];
 
-/** All lines of a section with the same notice. */
+/** All occurrences of the same notice in one section of a log. */
 interface Notice {
   readonly kind: NoticeKind;
   readonly program: LoggingProgram;
   readonly section: LogFileSection;
   readonly other: string | null;
   readonly at: number | null;
-  /** The first lines that were counted. */
+  /** The line numbers of the first occurrences, up to `MAX_COUNTED_LINES`. */
   readonly lines: number[];
   lastLine: number;
   times: number;
@@ -113,7 +116,7 @@ interface Notice {
 export interface LoggedLastEntry {
   readonly index: number;
   readonly term: number;
-  /** How far the log was committed, if the line tells that. */
+  /** The commit index, if the line includes it. */
   readonly commit?: number;
 }
 
@@ -122,11 +125,11 @@ export interface ParsedLogFact {
   readonly program: LoggingProgram;
   readonly section: LogFileSection;
   readonly line: number;
-  /** Counts the records that were read. A line may hold several, and a record may state several facts. */
+  /** The log record's sequence number. A line may hold several records, and a record may state several facts. */
   readonly record: number;
   readonly at: number | null;
   readonly group: string | null;
-  /** Null means the writer of the line. */
+  /** The server that the fact is about. Null means the server that logged the line. */
   readonly server: string | null;
   readonly other: string | null;
   readonly term: number | null;
@@ -143,7 +146,7 @@ export interface ParsedLogFact {
   times: number;
 }
 
-/** Occurrences of one kind of trouble within a few seconds, merged. */
+/** A problem such as a slow disk. Occurrences within a few seconds of each other are merged. */
 interface Trouble {
   readonly kind: TroubleKind;
   readonly program: LoggingProgram;
@@ -153,7 +156,7 @@ interface Trouble {
   readonly from: number;
   to: number;
   times: number;
-  /** In milliseconds, if the lines give a duration. */
+  /** The longest duration in milliseconds, if the lines include durations. */
   worst: number;
   line: number;
 }
@@ -174,7 +177,7 @@ export interface LogLineRange {
   readonly lastLine: number;
 }
 
-/** Consecutive lines of one writer in one file, while time runs in one direction. */
+/** A stretch of one log file whose lines come from the same source and are all oldest first or all newest first. */
 export interface LogFileSection {
   readonly index: number;
   readonly file: number;
@@ -183,49 +186,50 @@ export interface LogFileSection {
   direction: 1 | -1 | 0;
   /** The number of times that the timestamp goes up from one line to the next, minus the times that it goes down. */
   trend: number;
-  /** The directions in which time moves from line to line, ignoring steps small enough to come from threads. */
+  /** Has 1 if the timestamps ever go up and -1 if they ever go down, ignoring small jitter between threads. */
   readonly steps: Set<number>;
   lacks: LogTimestamp['lacks'];
   readonly zone: number;
   first: number | null;
   last: number | null;
-  /** Its newest line. */
+  /** The line with the section's latest timestamp. */
   latest: { readonly line: number; readonly at: number } | null;
   /**
-   * The last time of each precision. Whole seconds are rounded down, so each time is compared only with its own kind.
+   * The last whole-second (`coarse`) and sub-second (`precise`) timestamps seen. They're tracked separately, because
+   * comparing a rounded-down timestamp with a precise one could make time appear to go backward.
    */
   readonly lastByPrecision: { coarse?: number; precise?: number };
-  /** The servers that wrote its lines, by program and group. */
+  /** The servers that wrote this section, keyed by program and Raft group. */
   readonly writers: Map<string, Set<string>>;
-  /** From the first to the last line that names its writer. */
+  /** The range from the first to the last line that says which server logged it. */
   namedRange: LogLineRange | null;
-  /** Names that the writer uses for itself, each with its last line. */
+  /** Maps each name that the logging server uses for itself to the last line with that name. */
   readonly names: Map<string, number>;
-  /** `others` has the servers that are known not to be the writer, and `mentioned` has every member that it names. */
+  /** `others` has the servers known not to have written this section. `mentioned` has every member named in it. */
   readonly others: Set<string>;
   readonly mentioned: Set<string>;
-  /** The servers in its lists of all members. */
+  /** The servers that appear in this section's cluster membership lists. */
   readonly listed: Set<string>;
   readonly totals: Map<TroubleKind, Total>;
-  /** The latest pre-votes and their answers, or the latest leader. Servers repeat them endlessly. */
+  /** Recent facts that servers tend to log repeatedly, such as pre-votes, kept so that repeats can be merged. */
   readonly repeated: Map<string, ParsedLogFact>;
   /** State that a format's parser keeps between lines, for facts that span two lines. */
   readonly notes: Map<string, string>;
 }
 
-/** How often there was trouble, and the worst case. */
+/** How many times a problem occurred, and its worst occurrence. */
 interface Total {
   readonly program: LoggingProgram;
   times: number;
   worst: number;
   at: number;
   line: number;
-  /** The first lines that were counted. */
+  /** The line numbers of the first occurrences, up to `MAX_COUNTED_LINES`. */
   readonly lines: number[];
   lastLine: number;
 }
 
-/** How far the clock of another server differs from the writer's, as the writer measured it. */
+/** The clock difference that a server measured between itself and a peer. */
 interface Drift extends Total {
   readonly section: LogFileSection;
   readonly other: string;
@@ -257,19 +261,19 @@ const REPEATING_FACTS: ReadonlySet<LogFactKind> = new Set([
   'leads',
 ]);
 
-/** The server that these name may be the writer. A candidate may log its own vote. */
+/** Facts whose `other` server may be the logging server itself, as when a candidate logs its own vote. */
 const MAY_NAME_WRITER: ReadonlySet<LogFactKind> = new Set(['leads', 'removed', 'learner', 'gotVote', 'gotPreVote']);
 
-/** Just above the longest usual election timeout. A server that pauses for longer has stopped asking. */
+/** Just over the longest common election timeout. After a longer pause, assume the server stopped requesting votes. */
 export const REQUEST_RETRY_WINDOW_MS = 21_000;
 const MAX_REPEATED_FACTS = 500;
 const MAX_COUNTED_LINES = 20;
 
 /** The largest difference between the clocks of threads or log collectors. */
 const CLOCK_JITTER_MS = 5000;
-/** Threads of one process rarely write their lines further out of order. */
+/** Threads in one process rarely log lines out of order by more than this. */
 const THREAD_JITTER_MS = 50;
-/** Trouble is kept only if it is this close to a Raft event. */
+/** A problem such as a slow disk is kept only if it happens this close to a Raft event. */
 const TROUBLE_WINDOW_MS = 60_000;
 const TROUBLE_MERGE_MS = 5000;
 
@@ -277,19 +281,19 @@ export class LogFactCollector {
   readonly facts: ParsedLogFact[] = [];
   readonly troubles: Trouble[] = [];
   readonly sections: LogFileSection[] = [];
-  /** By section and the other server. */
+  /** Keyed by section index and peer. */
   readonly drifts = new Map<string, Drift>();
   readonly notices = new Map<string, Notice>();
   /** Members of the cluster, by group. */
   readonly members = new Map<string, Set<string>>();
-  /** Servers named in one line belong together. Each points to another one (union-find). */
+  /** A union-find structure that groups servers named in the same line. It maps each server to its parent. */
   readonly together = new Map<string, string>();
   /** Pairs of ids of the same server. */
   readonly same: (readonly [string, string])[] = [];
   /** Names that people gave to servers or addresses. */
   readonly names = new Map<string, Set<string>>();
   readonly addresses = new Map<string, Set<string>>();
-  /** Times increase from line to line. */
+  /** Whether the lines so far are in chronological order, allowing for clock jitter. */
   isInOrder = true;
   program: LoggingProgram = 'etcd';
   private readonly open = new Map<string, LogFileSection>();
@@ -301,15 +305,15 @@ export class LogFactCollector {
   private named: string | null = null;
   private at: number | null = null;
   private isCoarse = false;
-  /** Trouble of the last minute, kept if a Raft event follows. */
+  /** Recent problems, which move to `troubles` if a Raft event follows within a minute. */
   private recent: Trouble[] = [];
   private readonly anchors = new Map<LogFileSection, number>();
 
-  /** Starts a line. The facts that follow are from it. */
+  /** Starts a new log line. Facts recorded after this call are attributed to that line. */
   begin(file: number, from: string | null, line: number, at: number | null, stamp: LogTimestamp | null): void {
     const key = `${file} ${from ?? ''}`;
     let section = this.open.get(key);
-    // A file that was cut within its first line lacks part of that date. Start a new section at the first full date.
+    // A file that starts mid-line may be missing part of its first date, so start a new section at the first full date.
     const isCut = section !== undefined && section.lacks !== 'nothing' && stamp?.lacks === 'nothing';
     if (section === undefined || isCut || !fits(section, at)) {
       section = {
@@ -357,7 +361,7 @@ export class LogFactCollector {
     this.at ??= this.section?.last ?? null;
   }
 
-  /** Notes on the earlier lines of this writer. */
+  /** State that the parser saved from earlier lines in the current section. */
   get notes(): Map<string, string> {
     return this.section?.notes ?? new Map();
   }
@@ -482,7 +486,7 @@ export class LogFactCollector {
       });
   }
 
-  /** Sets the writer's id, for one group or for the whole program. */
+  /** Records the ID of the server that logged this line, for one Raft group or for the whole program. */
   isMe(id: string, group: string | null = null): void {
     if (this.section === null) return;
     this.section.namedRange = { line: this.section.namedRange?.line ?? this.line, lastLine: this.line };
@@ -490,12 +494,12 @@ export class LogFactCollector {
     this.join(id);
   }
 
-  /** Adds a name that the writer uses for itself. */
+  /** Records a name that the logging server uses for itself. */
   isCalled(name: string): void {
     this.section?.names.set(name, this.line);
   }
 
-  /** Records that this server isn't the writer. */
+  /** Records that `id` isn't the server that wrote the current section. */
   isOther(id: string): void {
     this.section?.others.add(id);
   }
@@ -560,7 +564,7 @@ function advance(section: LogFileSection, at: number, isCoarse: boolean): void {
   section.last = at;
 }
 
-/** Whether a line continues the section's direction of time. */
+/** Whether a timestamp fits the section's order (oldest first or newest first), allowing for clock jitter. */
 function fits({ direction, trend, last }: LogFileSection, at: number | null): boolean {
   if (at === null || last === null) return true;
   return (at - last) * (direction || Math.sign(trend)) > -CLOCK_JITTER_MS;

@@ -1,4 +1,4 @@
-/** An excerpt of a group's logs as a recording, for the stage. */
+/** Converts an excerpt of a Raft group's logs to a recording that the visualization can play. */
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import { createRecordingDecoder, type RecordingDecodeResult } from '../../recordings';
 import type { LeadershipPeriod } from '../analysis/leadership-periods';
@@ -9,20 +9,20 @@ import type { RaftGroupReport } from './group-report';
 
 interface LogExcerpt {
   readonly decoded: RecordingDecodeResult;
-  /** The instant within the recording, in microseconds. */
+  /** The time of the requested log line within the recording, in microseconds. */
   readonly at: number;
 }
 
-/** How much to show before and after the instant. */
+/** How much time to show before and after the requested log line. */
 const EXCERPT_BEFORE_MS = 15_000;
 const EXCERPT_AFTER_MS = 10_000;
-/** The travel time drawn for a message if the logs have only one end of it. */
+/** The latency to draw for a message if the logs show only when it was sent or only when it arrived. */
 const DEFAULT_FLIGHT_MS = 2;
 
 /** The stage has room for this many servers. */
 const MAX_SERVERS = 9;
 
-/** Longer logs are shown in parts only. */
+/** Logs with more events than this can only be played as excerpts. */
 const MAX_EVENTS = 5000;
 
 type TraceLine = Readonly<Record<string, unknown>>;
@@ -92,7 +92,7 @@ class Writer {
   private readonly begun: ReadonlyMap<string, LeadershipPeriod>;
   /** The events in which each server logs its own role. */
   private readonly told: ReadonlyMap<string, readonly LoggedEvent[]>;
-  /** Whether any server logs that it follows. */
+  /** Whether any server logs becoming a follower. */
   private readonly tellsFollowers: boolean;
   private leader: string | null = null;
   private readonly logs = new Map<string, LoggedLastEntry & { readonly root: number }>();
@@ -128,7 +128,7 @@ class Writer {
   /** What the servers know at an instant, after all events before it. */
   stateAt(zero: number): TraceLine {
     this.latest = zero;
-    // Some programs log only the terms of candidates and leaders. The others follow them.
+    // Some programs log terms only for candidates and leaders, so assume that other servers are in the highest term.
     const reached = this.highest();
     const latest = this.leaderships.find(({ end, until }) => end === 'open' || until === null || until >= zero);
     const leadership = latest !== undefined && (latest.at ?? Number.NEGATIVE_INFINITY) < zero ? latest : null;
@@ -176,7 +176,7 @@ class Writer {
 
   private readonly highest = (): number => Math.max(0, ...[...this.memories.values()].map((one) => one.currentTerm));
 
-  /** The term for a line that names the current leader but no term: the leader's own. */
+  /** If a line names the current leader, returns that leader's term, for use when the line has no term. */
   private termOf({ kind, other }: LoggedEvent): number | null {
     const leader = kind === 'heard' && other !== null ? this.call(other) : null;
     return leader !== null && leader === this.leader ? (this.memories.get(leader)?.currentTerm ?? null) : null;
@@ -192,8 +192,9 @@ class Writer {
   }
 
   /**
-   * Infers step-downs that are not logged. The former leader follows the new one unless its own log says when. So do
-   * all other servers if the program never logs that it follows.
+   * Adds transitions to follower that the logs leave out. When a new leader appears, the old leader steps down, unless
+   * its own log shows when it did. If the logs never show a server becoming a follower, the other servers become
+   * followers here too.
    */
   private follow(leader: string, term: number, t: number, place: number, former: string | null, isRival: boolean) {
     for (const node of this.nodes) {
@@ -275,7 +276,7 @@ class Writer {
     this.line(asked + DEFAULT_FLIGHT_MS, candidate, 'recv', { id: msg.id, state });
   }
 
-  /** A log of which only the last entry is known. Entries before it get term 0. */
+  /** Builds a Raft log when only its last entry is known. Unknown earlier entries get term 0. */
   private log(node: string, { index, term }: LoggedLastEntry): TraceLine {
     const known = this.logs.get(node);
     if (known?.index === index && known.term === term) return {};
@@ -293,7 +294,7 @@ class Writer {
 
 const REQUESTS: Partial<Record<LogFactKind, string>> = { requestedVote: 'RequestVote', requestedPreVote: 'PreVote' };
 
-/** The request that was answered, and whether it was granted. */
+/** Maps each kind of vote response to its request type and whether the vote was granted. */
 const VOTE_REPLIES: Partial<Record<LogFactKind, readonly [request: string, isGranted: boolean]>> = {
   voted: ['RequestVote', true],
   deniedVote: ['RequestVote', false],
