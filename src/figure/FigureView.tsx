@@ -169,7 +169,7 @@ export function PlayerFigure({ player, texts, title = null, language, ...site }:
   );
 }
 
-/** For screen readers: the number of a step and, if it has no sentence, its picture. */
+/** Screen reader text for a step: its number and, if it has no caption, a description of its picture. */
 function describe(step: TextStep, steps: readonly TextStep[], texts: FigureWords): string {
   const place = step.line === null ? [] : [texts.step(step.number, steps[steps.length - 1].number)];
   if (step.sentence.text !== '' || step.id === '0') return place.join();

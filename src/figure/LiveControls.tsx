@@ -67,7 +67,7 @@ function Narration({ player, texts, frame }: LiveControlsProps & { readonly fram
   const held = useRef<HeldSentence | null>(null);
   const present = narrate(picture, frame, texts, picture.reducedMotion);
   held.current = holdSentence(isRunning ? held.current : null, present, picture.trace, frame, performance.now());
-  // A screen reader isn't interrupted by a cluster that its user hasn't touched.
+  // Don't interrupt a screen reader with announcements until the user has interacted with the cluster.
   const hasActed = step !== player.steps[0];
   return (
     <p className="live__narration" part="caption" aria-live={hasActed ? 'polite' : 'off'}>

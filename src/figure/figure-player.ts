@@ -1,4 +1,4 @@
-/** Plays one figure: a list of steps, their loop or a live cluster, and what the reader does. */
+/** Controls a figure's playback (step by step, looping, or as a live cluster) and applies the reader's actions. */
 import type { ServerId } from '../engine/cluster-model';
 import { continueRun, type ScenarioError } from '../engine/scenario-text';
 import { type Action, type Microseconds, withRecordedAction } from '../engine/sim';
@@ -17,7 +17,7 @@ import { restOf, stepAfterAction } from './reader-action';
 export interface FigureState {
   /** The index of the author's current step, which stays the same while the reader acts. */
   readonly index: number;
-  /** The step on stage: the author's, or the one that the reader has made. */
+  /** The step being shown, which the author wrote or a reader's action created. */
   readonly step: TextStep;
   /** For the current question: the options already tried, and what Next shows instead of the next step. */
   readonly tried?: readonly number[];
@@ -35,7 +35,7 @@ export type FigurePicture = StageMoment & {
 
 export type FigureEnvironment = Omit<StandaloneEnvironment, 'isHidden' | 'onVisibility'>;
 
-/** How long a loop stays on a step, in real milliseconds: time to read its sentence, and to see the end. */
+/** How long a looping figure pauses on a step, in real milliseconds. Long captions and the last step get more time. */
 const holdOf = (step: TextStep, isLast: boolean) => 700 + 40 * wordsOf(step).length + (isLast ? 1500 : 0);
 
 export class FigurePlayer {
@@ -84,7 +84,7 @@ export class FigurePlayer {
 
   readonly frame = (): Frame => this.playback.frames.current();
 
-  /** The same object until something moves. */
+  /** Returns the current picture, which is cached until something changes. */
   readonly picture = (): FigurePicture => {
     this.currentPicture ??= this.isLive ? this.livePicture() : this.stepPicture();
     return this.currentPicture;
@@ -141,7 +141,7 @@ export class FigurePlayer {
     if (!this.reset()) this.player.back();
   }
 
-  /** Plays the step on stage once more. */
+  /** Replays the current step. */
   again(): void {
     this.player.again();
   }
@@ -162,7 +162,7 @@ export class FigurePlayer {
     else if (index > 0) this.player.next();
   }
 
-  /** A loop that is paused stops in the middle of its animation. */
+  /** Starts or stops automatic playback. By default, stopping freezes the animation where it is. */
   setLooping(isLooping: boolean, isFrozen = !isLooping): void {
     if (isLooping && this.isLive) this.runLive();
     else if (isLooping) this.reset();

@@ -51,7 +51,7 @@ export function livePace(trace: Trace, time: Microseconds, elapsed: number): Mic
   return virtualTimeAtAutoSpeed(trace, time, elapsed * SPEEDUP);
 }
 
-/** Writes the next of these words. The second client writes to a leader that can't reach a majority. */
+/** Returns a request to write the next value in `words`. Uses client 2 if the receiver can't reach a majority. */
 export function nextWrite(trace: Trace, frame: Frame, target: ServerId | null, words: readonly string[]): Action {
   const receiver = target === null ? leadersOf(frame)[0] : frame.servers[target - 1];
   const client = receiver === undefined || reachesMajority(frame, receiver) ? 1 : 2;

@@ -10,8 +10,8 @@ import { fillSlide, hasPageForEachStep, isExportOfSlidev, letDeckDrive, slideOf 
 export const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 /**
- * The step that scrolling last chose. Moving a figure in the DOM reports it again, although the reader has not
- * scrolled.
+ * The step most recently selected by scrolling. Used to ignore the duplicate notification that comes when a figure is
+ * moved in the DOM.
  */
 const scrolledTo = new WeakMap<FigurePlayer, string>();
 

@@ -65,7 +65,7 @@ interface AppProps {
 
 /** Loads what the first render needs: the page named by the address and the texts of the chosen language. */
 export async function preloadApp(): Promise<AppProps> {
-  // Read now: the store soon replaces it with the address of its run.
+  // Read the hash now, before the store overwrites it with a link to the current run.
   const { hash } = window.location;
   let hasMoved = false;
   const onMove = () => {
@@ -142,7 +142,7 @@ function useTourPrefetch(leadsThere: boolean): void {
 /** How long the old page stays visible while the next one loads. */
 const OLD_PAGE_STAYS_MS = 250;
 
-/** The route, and how to read it anew. Null if the address cannot be parsed because a chunk failed to load. */
+/** Returns the route and a function to refresh it. The route is null if the code to parse the URL failed to load. */
 function useRoute(language: Language, isReadable: boolean): [Route | null, () => void] {
   const [route, setRoute] = useState(() => (isReadable ? (parseRoute(window.location.hash) ?? NOT_FOUND) : null));
   useEffect(() => {
@@ -207,7 +207,7 @@ function Page({ initial, route, isMissing, onResume }: PageProps) {
   );
 }
 
-/** Paper and projectors have their own themes, whatever the reader chose. */
+/** Pages meant for printing or projecting override the reader's theme. */
 function themeFor(route: Route): 'projector' | 'light' | null {
   if (route.page === 'handout' || route.page === 'sheet') return 'light';
   const isProjected = route.page === 'lecture' || (route.page === 'class' && route.groups && route.desk !== null);

@@ -138,7 +138,7 @@ export async function loadPageContent(route: Route, hash: string, language: Lang
     return FAQ_PAGE_CACHE.load(language, faqPageKey(route.question));
   }
   if (route.page === 'course') return (await import('../activities/chapter/tour-parts')).TOUR_PARTS.load(language);
-  // Otherwise Raft's wording would show first.
+  // Preload the other protocols' strings, or Raft's would appear briefly.
   return NON_RAFT_ADDRESS_PATTERN.test(hash) ? LAZY_PROTOCOL_TEXT_ADAPTER.load(language) : undefined;
 }
 

@@ -5,7 +5,7 @@ import { type AppStore, browserEnvironment, createAppStore, type StoreEnvironmen
 import { loadedLinkCodec, loadedScenario, preloadForAddress } from '../store/loading/preload-for-address';
 import { parseRoute, type Route, withoutSandboxOrigin, withSandboxOrigin } from '../store/route';
 
-/** Each taken-over run has its own store, keyed by where it came from, so that undo never leads to another task. */
+/** A run opened in the sandbox gets a separate store for each place it came from, so undo never crosses tasks. */
 type StoreId = 'home' | 'story' | 'challenge' | 'lecture' | 'example' | `play${string}`;
 
 export interface PageStores {
@@ -34,7 +34,7 @@ export function createPageStores(): PageStores {
       store.subscribe((state) => {
         settings = state.settings;
       });
-      // Chapters, challenges and lectures set a speed for each step.
+      // Only the home page and the sandbox use automatic speed. Other pages set a speed for each step.
       if (id === 'home' || route.page === 'play') store.setAuto(true);
       stores.set(id, store);
       return store;
@@ -129,7 +129,7 @@ function withAddress(base: StoreEnvironment, id: StoreId): StoreEnvironment {
         if (window.location.hash === written) window.history.replaceState(window.history.state, '', hash);
         opening = hash;
         void preloadForAddress(hash).then((isReadable) => {
-          // The address stays, so that the reader can try again.
+          // Leave the URL unchanged so that the reader can try again.
           if (!isReadable) return;
           if (opening === hash) opening = null;
           // The user may have left in the meantime.

@@ -17,15 +17,15 @@ interface QuestionOptionsProps {
   /** Repeats the question when the caption above no longer shows it. */
   readonly repeatsLabel?: boolean;
   readonly options: readonly QuestionOption[];
-  /** Indexes of options. */
+  /** The indexes of the selected options. */
   readonly chosen: readonly number[];
   /** Several options may be chosen, and a button confirms them. */
   readonly isMultiple: boolean;
-  /** Marks what is right. */
+  /** Whether to show which options are correct. */
   readonly isRevealed: boolean;
-  /** In a turn, the wrong options that the reader has already tried. */
+  /** The wrong options already tried, for a question that allows another attempt. */
   readonly missed?: readonly number[];
-  /** Null: the choice cannot be changed. */
+  /** Null if the selection can't be changed. */
   readonly onChoose: ((chosen: readonly number[]) => void) | null;
 }
 
@@ -106,7 +106,7 @@ interface StepQuestionProps {
   readonly onAnswered?: () => void;
   /** The caption already asks the question, so only the options are rendered. */
   readonly isAsked?: boolean;
-  /** What follows the question, such as the button that goes on. `isOpen`: the reader has yet to answer. */
+  /** Renders what follows the question, such as the Next button. `isOpen` is true until the reader answers. */
   readonly children?: (isOpen: boolean) => ReactNode;
 }
 

@@ -1,4 +1,4 @@
-/** The steps of a lesson's text. */
+/** Converts a compiled lesson into steps to play. */
 import type { CompiledScenario, Lesson, ScenarioStep, ScenarioView } from '../engine/scenario-text';
 import { subjectOfStep } from '../engine/scenario-text/compile/step-subject';
 import type { Run } from '../engine/sim';
@@ -9,7 +9,7 @@ import { plainSentence, SILENCE, type Step, type StepPicture, type StepTurn } fr
 export interface TextStep extends Step {
   readonly run: Run;
   readonly scene: CompiledScenario;
-  /** Its number in the text, from 1. The opening of a scene has the number of the step before it. */
+  /** The step's 1-based number in the lesson. A scene's opening step shares the previous step's number. */
   readonly number: number;
   /** The line number of the step's `>` or `?`, or null for a scene's opening. */
   readonly line: number | null;
@@ -100,7 +100,7 @@ export function stepsOfLesson(lesson: Lesson, { word, usual, hasHues }: TellingO
     const before = scenes.slice(0, place).flatMap((earlier) => earlier.steps).length;
     const written = steps.map((_, i) => stepOf(scene, i, before + i + 1));
     if (written[0]?.time === start || written[0]?.isSkipped) return written;
-    // The opening is drawn like a step if lines have run before it, or to hide the spares beside a single server.
+    // Draw the opening like a regular step if actions ran before it, or to hide spare servers in a one-server cluster.
     const isTold = start > scene.tableAt || scene.table.rows.length === 1;
     const title = place === 0 ? undefined : all.slice(0, before + 1).findLast(({ part }) => part)?.part;
     const opening: TextStep = {
@@ -128,8 +128,8 @@ const asHarm = (step: TextStep): TextStep => ({ ...step, picture: step.picture &
 const lastTurnIn = ({ steps }: CompiledScenario): number => steps.findLastIndex(({ turn }) => turn);
 
 /**
- * Removes skipped steps. The next step begins the part in their place, and a question is dropped if its answer is
- * skipped.
+ * Removes skipped steps. If one of them began a part of the lesson, the next remaining step begins that part instead. A
+ * question is dropped if its answer is skipped.
  */
 function withoutSkipped(steps: readonly TextStep[]): readonly TextStep[] {
   const shown = steps.flatMap((step, i) => {

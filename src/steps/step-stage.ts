@@ -1,4 +1,4 @@
-/** What the stage shows of a step, and of the animation to it. */
+/** Works out what the stage shows for a step and for the animation leading to it. */
 
 import type { Entry } from '../engine/cluster-model';
 import { protocolKitOf } from '../engine/protocols/kit-registry';
@@ -84,9 +84,9 @@ const hasRuleOff = ({ run }: Step) => run.config.options.off.length > 0;
 function noticeOf(step: Step, steps: readonly Step[]): StageView['notice'] {
   const before = steps[steps.indexOf(step) - 1];
   if (before === undefined || !showsStage(before) || !isNewCluster(before, step)) return undefined;
-  // A part's rule goes back to a picture that the reader has already seen.
+  // The screen that sums up a part reuses an earlier picture, so it isn't a new example.
   if (step.standsAt === before.id) return undefined;
-  // A turn or a new part shows a new example; it does not replay the previous one with the rule on.
+  // Treat this as a replay with the rule back on, unless it starts a new part or has the reader play a server.
   const isAgain = hasRuleOff(before) && !hasRuleOff(step) && step.part === undefined && step.picture?.you === undefined;
   if (isAgain && protocolKitOf(step.run).hasRoles) return 'byTheRules';
   // Don't announce a story's closing picture as a new example.
@@ -121,7 +121,7 @@ function roomOf(step: Step, scene: readonly Step[]): SceneRoom {
   };
 }
 
-/** Steps of one run have the same frame and the same columns, so that no server and no entry moves. */
+/** A step's view settings. Steps in the same run share their bounds and columns, so servers and entries stay put. */
 export function viewOfStep(step: Step, steps: readonly Step[]): StageView {
   const scene = steps.filter(({ run, group = 1 }) => run === step.run && group === (step.group ?? 1));
   const room = roomOf(step, scene);

@@ -1,4 +1,4 @@
-/** A step, as every kind of output receives it: page, embed, lecture, phones, slides, handout, film and figure. */
+/** The lesson step format shared by pages, embeds, lectures, phones, slides, handouts, videos, and figures. */
 
 import type { Chapter, ChapterFigure, LocatedStep, SideBySideRun } from '../content/chapters';
 import type { Lesson, QuestionOption, Sentence, StepDetails } from '../engine/scenario-text';
@@ -16,35 +16,35 @@ export interface StepPicture extends Omit<StageView, 'subject' | 'entries' | 'pl
 }
 
 export interface StepQuestion {
-  /** Asked below the step's sentence. Without it, that sentence is the question. */
+  /** The question's text, shown below the step's caption. If omitted, the caption itself is the question. */
   readonly sentence?: Sentence;
   readonly options: readonly QuestionOption[];
-  /** Set if the outcome of the reader's choice is played. Without a reader, the question is an ordinary prediction. */
+  /** Set if the reader's choice is simulated. In noninteractive output, the question is an ordinary prediction. */
   readonly turn?: StepTurn;
 }
 
 export type StepPair = readonly [question: Step, answer: Step];
 
-/** What a player can show in place of a question and its answer. */
+/** The extra steps for an interactive question, where the reader's choice determines what plays next. */
 export interface StepTurn {
   /** The outcome of each wrong option, by option index. Each run matches the question's run up to the question. */
   readonly detours: Readonly<Record<number, Step>>;
   /** A second, similar question for a reader who answered wrongly. */
   readonly secondCase?: StepPair;
-  /** Set on a second case if more steps follow in the scene of the first case. */
+  /** Set on the second question (`secondCase`) if the original question's scene has more steps. */
   readonly goesOn?: boolean;
 }
 
-/** What a reader has done in a turn. */
+/** The reader's progress on an interactive question. */
 export interface TurnState {
   /** The index of the step that asks the question. */
   readonly index: number;
   readonly phase: 'first' | 'second' | 'recap';
-  /** The options of this case that were chosen, the latest last. */
+  /** The options chosen so far for the current question, oldest first. */
   readonly tried: readonly number[];
-  /** One of them was wrong. */
+  /** Whether any chosen option was wrong. */
   readonly isMissed: boolean;
-  /** The wrong option that is on stage. */
+  /** The wrong option whose outcome is being shown. */
   readonly detour: number | null;
 }
 
@@ -52,7 +52,7 @@ export interface TurnState {
 export interface Voice {
   readonly language?: string;
   readonly labels: Lesson['labels'];
-  /** We have no texts in that language, so the audience sees only labels and signs. */
+  /** True if the site isn't translated into the lesson's language, so the audience sees only labels and symbols. */
   readonly isForeign: boolean;
 }
 
@@ -72,18 +72,18 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly time: Microseconds;
   /** Empty if the step has no sentence. */
   readonly sentence: Sentence;
-  /** The next step answers it. */
+  /** A question for the reader, which the next step answers. */
   readonly question?: StepQuestion;
-  /** Set on a part's opening and rule screens: the ID of the adjacent step. */
+  /** For a screen that introduces or sums up a course part, the ID of the adjacent step. */
   readonly standsAt?: string;
   /** The step continues the story in a new run, so it isn't announced as a new example. */
   readonly isSequel?: boolean;
-  /** For the lecturer. */
+  /** Speaker notes for the instructor. */
   readonly notes?: string;
   readonly voice?: Voice;
   /** Hides the names of disabled rules, which would give away the answer to a later question. */
   readonly hidesRules?: boolean;
-  /** The reader may type a word in place of this one. */
+  /** The default value to write, which the reader can replace with a word of their own. */
   readonly usualWord?: string;
   /** The supporting passage in the paper, and the ID of the answer that has the details. */
   readonly source?: { readonly section: string; readonly text: string; readonly details?: string };
@@ -92,7 +92,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly tryAt?: string;
   /** What the sentence is about. */
   readonly about?: StepSubject;
-  /** How the stage shows it; by default in rows, with everything. */
+  /** How to draw the step. Defaults to the row layout with nothing hidden. */
   readonly picture?: StepPicture;
   /** The Raft group that is shown, from 1. */
   readonly group?: number;
@@ -102,7 +102,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly point?: () => StageSelectionTarget | null;
   /** Makes this a text-only step, with this title (which may be empty) and its sentence. */
   readonly heading?: string;
-  /** Shown in place of the cluster. Nothing is played to or from it. */
+  /** A figure shown instead of the cluster. There's no animation into or out of it. */
   readonly figure?: StepFigure;
   /** Runs of several protocols, side by side in place of `run`, with a caption for each protocol. */
   readonly together?: {
@@ -113,21 +113,21 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   };
 }
 
-/** A tour, a chapter or a typed lesson, in one language. */
+/** A tour, a chapter, or a user-written lesson, in one language. */
 export interface Story {
-  /** Null for a typed lesson. */
+  /** Null for a user-written lesson. */
   readonly id: string | null;
   readonly title: string;
   readonly steps: readonly Step[];
   /** A chapter's suggestion of what to try after taking over. */
   readonly tryIt?: string;
-  /** Its own title and summary slides, which replace the generated ones, and the steps that an instructor can skip. */
+  /** Custom title and summary slides that replace the generated ones, and the steps that an instructor can skip. */
   readonly deck?: {
     readonly subtitle: string;
     readonly summaries: readonly { readonly id: string; readonly heading: string; readonly lines: readonly string[] }[];
     readonly optional: readonly string[];
   };
-  /** Absent for a chapter, which is code. */
+  /** Absent for chapters, which are defined in code instead of lesson text. */
   readonly lesson?: {
     /** Empty if the lesson is assembled from other lessons. */
     readonly text: string;
@@ -152,22 +152,22 @@ export const stepToTakeOver = (steps: readonly Step[], step: Step): Step =>
 export interface StepPosition {
   /** The step that was reached last. */
   readonly index: number;
-  /** The step that is being played to; null if there is none. */
+  /** The step that the current animation leads to, or null if none is playing. */
   readonly goal: number | null;
-  /** The latest turn in which something was chosen. */
+  /** The state of the interactive question that the reader answered most recently. */
   readonly turn?: TurnState;
 }
 
 /** The step whose sentence is shown: during an animation, the one that it leads to. */
 export const toldStepIndex = ({ index, goal }: StepPosition): number => goal ?? index;
 
-/** How far an animation between two steps has come, besides its time. */
+/** The progress of an animation between two steps, apart from the simulated time. */
 export interface StepMotion<S extends Step = Step> {
   readonly from: S;
   readonly to: S;
-  /** The wait before the motion, from 0 to 1. */
+  /** Progress through the lead-in before simulated time starts moving, from 0 to 1. */
   readonly lead: number;
-  /** The time after arrival, from 0 to 1. */
+  /** Progress through the settling phase after the step is reached, from 0 to 1. */
   readonly settle: number;
   readonly hold?: Hold;
 }
@@ -178,14 +178,14 @@ export interface StepProgress<S extends Step = Step> {
   readonly motion: StepMotion<S> | null;
 }
 
-/** What a player of steps drives: a page's store, or a figure's own playback. */
+/** The playback interface that a step player controls, backed by a page's store or by a figure. */
 export interface StepPlayback {
   time(): Microseconds;
   subscribeTime(listener: () => void): () => void;
   isOnStage(run: AnyRun): boolean;
   /** Opens the step's run if necessary, and pauses at its instant. */
   show(step: Step): void;
-  /** Updates the picture for a step that is about to be played to. */
+  /** Updates the picture just before animating to a step. */
   turnTo?(step: Step): void;
   /** Returns a function that withdraws the request. */
   playTo(playRequest: PlayRequest): () => void;
@@ -196,8 +196,8 @@ export interface StepPlayback {
 }
 
 /**
- * The step for an instant, given the previous one. Steps are in the order of telling, which may differ from their order
- * in time.
+ * Finds the step for a given time, starting from the current step at `index`. Steps are in presentation order, which
+ * isn't always chronological.
  */
 export function stepIndexAt(steps: readonly Step[], index: number, time: Microseconds): number {
   const { run, time: from } = steps[index];

@@ -1,4 +1,4 @@
-/** The state of the page beside the run: play head, selection, panels and settings. */
+/** The page's UI state: playhead, selection, panels, and settings. */
 
 import type { LogReport } from '../diagnose/logs';
 import type { RecordingParseError } from '../diagnose/recordings';
@@ -49,7 +49,7 @@ export interface RunBranch extends BranchName {
   readonly run: AnyRun;
   /** The position of the play head when the user left the branch. */
   readonly leftAt: Microseconds;
-  /** How far it was simulated then. */
+  /** How far the branch had been simulated when the user left it. */
   readonly seen: Microseconds;
 }
 
@@ -63,18 +63,18 @@ export interface PlaybackLoop {
 }
 
 /**
- * The moment that a run is about or, once the reader has tried its suggestion, the outcome of that. Playback slows down
- * just before it, and stops there.
+ * A scenario's key moment or, once the reader has tried the suggested action, that action's outcome. Playback slows
+ * down just before this moment and stops there.
  */
 export interface ScenarioClimaxState {
   readonly from: Microseconds;
-  /** When playback stops for the moment; Infinity: the task applies at every instant. */
+  /** The time at which playback stops, or Infinity if the task isn't tied to a particular time. */
   readonly at: Microseconds;
-  /** Until when the suggestion of what to try is shown. */
+  /** The time at which the suggested action is no longer shown. */
   readonly until: Microseconds;
   /** The reader has acted on the suggestion. */
   readonly hasTriedSuggestion: boolean;
-  /** Whether the reader had reached the moment's task. */
+  /** Whether to show the suggested task. False if the reader acted at a time when it wasn't showing. */
   readonly isAsked: boolean;
 }
 
@@ -84,7 +84,7 @@ export interface PlaybackState {
   readonly playing: boolean;
   /** Virtual time per real time. */
   readonly rate: number;
-  /** Automatic speed: slow near decisive moments. `rate` is the speed to return to. */
+  /** Whether playback slows down automatically near key moments. `rate` is the speed to return to. */
   readonly auto: boolean;
   readonly loop: PlaybackLoop | null;
   /** The breakpoints that pause playback. */
@@ -122,12 +122,12 @@ export type SideView = 'diagram' | 'algorithm';
 export interface OpenedLogReport {
   readonly report: LogReport;
   readonly files: readonly File[];
-  /** Closed while one of its moments is on stage; it can be reopened. */
+  /** False while the reader is viewing a moment from the report, which can then be reopened. */
   readonly isOpen: boolean;
 }
 
 export type StageSelection =
-  /** `isByKey`: chosen by its number key. Such a selection outlasts the next action. */
+  /** `isByKey` means that the server was selected with its number key, so it stays selected after an action. */
   | { readonly type: 'server'; readonly id: ServerId; readonly isByKey?: boolean }
   | { readonly type: 'message'; readonly key: number };
 
@@ -141,7 +141,7 @@ const PANELS = [
   'safety',
   'ask',
   'partition',
-  /** The exact numbers behind the sliders of `timing`, and single links. */
+  /** Exact values for the `timing` panel's sliders, and settings for individual network links. */
   'network',
   'machine',
   'members',
@@ -165,12 +165,12 @@ const PANELS = [
 ] as const;
 export type PanelId = (typeof PANELS)[number];
 
-/** A short message to the user, as data; `texts.notices` has the words. */
+/** A short message to the user. Its text comes from `texts.notices`. */
 export type Notice = { readonly id: number } & NoticeContent;
 
 export type NoticeContent =
   | { readonly type: 'refused'; readonly reason: ActionRefusalReason; readonly action: AnyAction }
-  /** Acting in the past saved the old future as a branch. */
+  /** The user acted at an earlier point in the run, so the original timeline was saved as a branch. */
   | { readonly type: 'branchKept'; readonly branch: number; readonly name: string }
   | { readonly type: 'branchMade'; readonly branch: number; readonly name: string }
   | { readonly type: 'branchOpened' | 'branchDeleted'; readonly branch: BranchName }
@@ -179,7 +179,7 @@ export type NoticeContent =
   | { readonly type: 'nothingToUndo' }
   /** A request waits for a leader. */
   | { readonly type: 'noLeader' }
-  /** No key moment in that direction; forward: none in the next ten virtual seconds. */
+  /** No key moment was found in that direction. A forward search covers ten simulated seconds. */
   | { readonly type: 'noMoment'; readonly direction: TimeDirection }
   /** Stepping by server events requires a selected server. */
   | { readonly type: 'noServer' }
@@ -190,7 +190,7 @@ export type NoticeContent =
   /** The simulation has no more events. */
   | { readonly type: 'noEvent' }
   | { readonly type: 'badLink'; readonly part: InvalidLinkPart; readonly error: RunLinkError | null }
-  /** For a file, which has a name, or pasted text. Without part and error it could not be read at all. */
+  /** A file or pasted text couldn't be opened. With no `part` or `error`, it couldn't be read at all. */
   | {
       readonly type: 'notOpened';
       readonly name: string | null;
@@ -198,7 +198,7 @@ export type NoticeContent =
       readonly error: RunLinkError | null;
     }
   | { readonly type: 'opened'; readonly name: string | null }
-  /** A file without any trace of Raft, with its detected format. */
+  /** A file with no recognizable Raft content, and its detected format. */
   | { readonly type: 'noLog'; readonly name: string; readonly what: UnreadableFileCause }
   /** A recording that couldn't be opened, and why. */
   | {

@@ -46,13 +46,13 @@ const COMMANDS = {
   time: ({ playhead }: StoreInternals) => playhead.time,
   /** Virtual time per real time; 0 while paused. */
   speed: ({ playhead, state }: StoreInternals) => (state.getState().playback.playing ? playhead.speed : 0),
-  /** The distant instant that is being simulated, or null once it is reached. */
+  /** The target time of a long seek that's still being simulated, or null once it's reached. */
   goal: ({ playhead }: StoreInternals) => playhead.goal,
   /** The cluster at the play head. Read-only, and valid only until the next call of the store. */
   cluster: ({ playhead }: StoreInternals) => clusterAt(playhead.trace, playhead.time),
   /** The state of the safety properties at a simulated instant; null before the monitor is loaded. */
   safety: ({ playhead }: StoreInternals, time: Microseconds) => safetyStatusAt(playhead.trace, time),
-  /** The violation to explain at an instant: the latest one so far, else the first known to follow; or null. */
+  /** The latest violation as of this time, or else the next known one. Null if there are none. */
   violation: ({ playhead }: StoreInternals, time: Microseconds) => violationToExplainAt(playhead.trace, time),
   /** The state of every group at the play head. Valid only until the next call of the store. */
   groups: raftGroupStates,
@@ -156,7 +156,7 @@ const COMMANDS = {
   setReading: (core: StoreInternals, reading: ViewState['reading']) => patchAppState(core, 'view', { reading }),
   /** Opens the report on log files; null closes it. */
   showReport: (core: StoreInternals, report: ViewState['report']) => patchAppState(core, 'view', { report }),
-  /** Takes over the previous page's settings. Saving them would undo the changes made in other tabs. */
+  /** Copies the previous page's settings without saving them, which would overwrite changes made in other tabs. */
   adoptSettings: (core: StoreInternals, settings: UserSettings) => patchAppState(core, 'settings', settings),
   setSettings: (core: StoreInternals, settings: Partial<UserSettings>) => {
     patchAppState(core, 'settings', settings);
@@ -190,7 +190,7 @@ export interface AppStore extends Bound<typeof COMMANDS>, Omit<FramePublisher, '
 
 /**
  * @param openAddress also called when the address changes
- * @param protocol of the first cluster; it has to be loaded
+ * @param protocol the initial cluster's protocol, which must already be loaded
  */
 export function createAppStoreWithEnvironment(
   environment: StoreEnvironment,
@@ -231,8 +231,8 @@ export function createAppStoreWithEnvironment(
 type Command = (core: StoreInternals, ...args: unknown[]) => unknown;
 
 /**
- * Opens a run in JSON or a link, from a file or pasted text; null if it could not be read. On failure shows a notice
- * and changes nothing. Resolves to whether it was opened.
+ * Opens a run from JSON or a link, and resolves to whether that succeeded. `text` is null if the input couldn't be
+ * read. On failure, this shows a notice and changes nothing else.
  */
 async function importRun(core: StoreInternals, text: string | null, name: string | null): Promise<boolean> {
   const found = await import('./address/import-run').catch(() => null);

@@ -16,7 +16,7 @@ export function loadFromStorage(key: string, kind: 'localStorage' | 'sessionStor
   }
 }
 
-/** Keeps a text for the next visit, or forgets it if it is null. Returns false where storage is full or blocked. */
+/** Saves a string, or removes the key if the value is null. Returns false if storage is full or blocked. */
 export function saveToStorage(kind: 'localStorage' | 'sessionStorage', key: string, text: string | null): boolean {
   try {
     if (text === null) window[kind].removeItem(key);

@@ -8,7 +8,7 @@ export interface ChapterLink {
   readonly stepId: string | null;
   /** An encoded run that contains a custom lesson. `chapter` is then `own`. */
   readonly run?: string;
-  /** The story and the step that the reader came from, as `STORY/STEP`, for the way back. */
+  /** The step that the reader came from, as `STORY/STEP`, for the back link. */
   readonly from?: string;
   /** The Raft group that is shown, if not the first. */
   readonly group?: number;
@@ -17,7 +17,7 @@ export interface ChapterLink {
 /** A variant of a challenge in a link. */
 export interface ChallengeLink {
   readonly challenge: string;
-  /** From 1; NaN if the link has something else. */
+  /** The 1-based variant number, or NaN if the link's value is invalid. */
   readonly variant: number;
   /** As in `PuzzleLink`. */
   readonly from?: string | undefined;
@@ -39,7 +39,7 @@ export interface PracticeLink {
   readonly exercises: readonly string[];
 }
 
-/** Where the sandbox was opened from, for its way back. */
+/** Where the sandbox was opened from, for its back link. */
 export type SandboxOrigin =
   | ChapterLink
   | ChallengeLink
@@ -79,13 +79,13 @@ export type Route =
   | ({ readonly page: 'challenge' } & ChallengeLink)
   | ({ readonly page: 'puzzle' } & PuzzleLink)
   | ({ readonly page: 'practise' } & PracticeLink)
-  /** The written question of a part, which is `TOUR/STEP`. `from`: as in `PuzzleLink`. */
+  /** The free-response question for a course part, given as `TOUR/STEP`. See `PuzzleLink` for `from`. */
   | { readonly page: 'explain'; readonly part: string; readonly from: string | undefined }
   /** "Raft on one page". `place`: a line or the glossary; empty for the top. */
   | { readonly page: 'summary'; readonly place: string }
   /** The list of the levels of "Be a server". */
   | { readonly page: 'levels' }
-  /** `level`: null for the first that is not passed. */
+  /** A null `level` opens the first level that the reader hasn't passed. */
   | { readonly page: 'server'; readonly level: string | null }
   /** `lecture` is the locally saved lecture to edit, or null for the list. */
   | { readonly page: 'teach'; readonly lecture: string | null }
@@ -100,7 +100,10 @@ export type Route =
   | { readonly page: 'sheet'; readonly items: string | null; readonly show: string | null; readonly lecture?: string }
   /** A worksheet's exercises as an online quiz. `review` is the id of a missed question, or `done`. */
   | { readonly page: 'quiz'; readonly items: string; readonly review?: string | undefined }
-  /** A class. `desk`: the lecturer key, empty if saved in the browser; null on phones. `groups`: a class cluster. */
+  /**
+   * A live class. `desk` is the instructor's key, which is empty if it's saved in the browser and null on students'
+   * phones. `groups` is for a class that acts out a cluster.
+   */
   | { readonly page: 'class'; readonly code: string; readonly desk: string | null; readonly groups: boolean }
   /** `id` is the function to write, or null for the list. `code` is source code packed into the link. */
   | { readonly page: 'write'; readonly id: string | null; readonly code: string | null }
@@ -191,7 +194,7 @@ export function stepAddress(place: string): string {
   return chapterAddress({ chapter, stepId });
 }
 
-/** @param place where a reader goes on: `summary`, or as for `stepAddress` */
+/** @param place where the reader continues: `summary`, `STORY`, or `STORY/STEP` */
 export const placeAddress = (place: string): string => (place === 'summary' ? summaryAddress() : stepAddress(place));
 
 export function puzzleAddress({ puzzle, run, moves, from }: PuzzleLink): string {
@@ -206,7 +209,7 @@ const fromField = (from: string | undefined) => (from === undefined ? '' : `&fro
 
 export const explainAddress = (part: string, from?: string): string => `#explain=${part}${fromField(from)}`;
 
-/** The same step in a lecture. */
+/** The URL that opens this chapter step as a lecture. */
 export const chapterLectureAddress = (link: ChapterLink): string => chapterAddress(link).replace('story=', 'lecture=');
 
 /** The URL of a lecture's handout. */
@@ -225,7 +228,7 @@ export function printVersionAddress(hash: string): string | null {
   return route?.page === 'lecture' ? handoutAddress(hash) : null;
 }
 
-/** The list of challenges in one variant; null: for each challenge the first unanswered one. */
+/** The URL of the challenge list for a variant. With null, each challenge uses its first unanswered variant. */
 export function challengeListAddress(variant: number | null): string {
   return variant === null ? '#challenges' : `#challenges&v=${variant}`;
 }
@@ -303,7 +306,7 @@ const readVariant = (text: string | null): number | null => {
 
 const variantOf = (text: string): number => (/^[1-9]\d?$/.test(text) ? Number(text) : Number.NaN);
 
-/** A new cluster of Raft, or the first scenario of another protocol. */
+/** The URL that opens a new Raft cluster, or the first scenario of any other protocol. */
 export const protocolAddress = (id: string): string => (id === DEFAULT_PROTOCOL ? '#servers=5' : `#protocol=${id}`);
 
 /** Except for Raft, a scenario's ID starts with its protocol, as in `paxos/duel`. */

@@ -25,7 +25,7 @@ import { createFramePublisher, type FramePublisher } from './playback/frame-publ
 import { movePlayheadTo, type Playhead } from './playback/playhead';
 import { loadSettings } from './settings-storage';
 
-/** How often the address is updated while playing, in real milliseconds. Each time, the browser repaints its own bars. */
+/** The time between URL updates during playback, in real milliseconds. Each update repaints the browser's toolbar. */
 const ADDRESS_INTERVAL = { usual: 1000, slow: 5000 };
 
 export interface StoreInternals {
@@ -54,11 +54,11 @@ export interface StoreInternals {
   showsOutcomes: boolean;
   /** The reader paused, as opposed to the page pausing by itself. */
   isHeld: boolean;
-  /** When selecting a message interrupted playback, which resumes once the reader acts on the message. */
+  /** The time at which selecting a message paused playback. Playback resumes once the reader acts on the message. */
   interruptedAt: Microseconds | null;
-  /** The current speed was set by a step for its move, not by the reader. */
+  /** Whether the current speed was set by a step's animation instead of by the reader. */
   hasRateOfPlayRequest: boolean;
-  /** How long playback still waits, in real milliseconds, so that the reader can read first. */
+  /** The remaining delay before playback starts, in real milliseconds, which gives the reader time to read. */
   startDelayMs: number;
   /** When the address was last written, in real milliseconds, and its text. */
   addressedAt: number;
@@ -212,7 +212,8 @@ export function syncStateWithPlayhead(core: StoreInternals): void {
 export function runAddressAt({ state, environment }: StoreInternals, time: Microseconds, links: LinkCodec): string {
   const { session, view, playback } = state.getState();
   const { run, scenario } = session;
-  // A modified scenario loses its name in the URL. Chapters play scenarios without a climax.
+  // Name the scenario in the URL only if it's unmodified. Raft scenarios played by a chapter (no `climax`) aren't
+  // named.
   const isNamed = scenario !== null && (run.protocol !== undefined || playback.climax !== null);
   const isWhole = isNamed && environment.findScenario(scenario)?.run === run;
   return serializeAddress(run, time, links, { sideView: view.sideView, scenario: isWhole ? scenario : null });
@@ -230,7 +231,7 @@ export function syncAddressBar(core: StoreInternals): void {
   try {
     environment.history.replaceState(null, '', address);
   } catch {
-    // Too many changes in a short time, or a sandboxed frame: the next change tries again.
+    // The browser blocks URL updates that are too frequent or in a sandboxed frame. The next change tries again.
   }
 }
 
@@ -239,7 +240,7 @@ export function isAddressUpdateDue({ environment, addressedAt, publisher }: Stor
 }
 
 /**
- * Replaces the run on stage, by another one or by a new version of the same.
+ * Replaces the current run with a different run or an updated version of it.
  *
  * @param goal an instant to move to from `time` before subscribers are notified, so that synced windows get the run
  * together with its final instant

@@ -17,9 +17,9 @@ import { BreakpointBar } from './breakpoints/BreakpointBar';
 import { TimelineLoopRange } from './breakpoints/TimelineLoopRange';
 
 interface TimelinePaneProps {
-  /** The scrubber only. */
+  /** Shows the scrubber without the timeline. */
   readonly low?: boolean;
-  /** At the end of the controls. */
+  /** Extra content to show after the playback controls. */
   readonly children?: ReactNode;
 }
 

@@ -4,7 +4,7 @@ import { Button, Icon, type IconName } from '../ui';
 interface CopyProps {
   readonly text: string;
   readonly copied: string;
-  /** The browser denies clipboard access, as in a sandboxed frame. */
+  /** Called if the browser denies clipboard access, as in a sandboxed frame. */
   readonly onRefused: () => void;
 }
 

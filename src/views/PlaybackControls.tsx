@@ -3,7 +3,7 @@ import { formatInstant, formatPlaybackRate, useTexts } from '../i18n';
 import { type TimeDirection, useAppState, useAppStore } from '../store';
 import { Icon, IconButton, MenuButton, type MenuItem } from '../ui';
 
-/** The keys [ and ] also reach the speeds between and beyond these. 0: automatic. */
+/** The speeds in the menu, where 0 means automatic. The [ and ] keys step through a longer list. */
 const SPEEDS: readonly number[] = [0, 1 / 100, 1 / 20, 1 / 5, 1];
 
 /** Play or pause, one event back or forward, the time, and the speed. */
@@ -20,7 +20,7 @@ export function PlaybackControls() {
   );
 }
 
-/** On phones: one row, with the scrubber as its `children`. */
+/** The single-row playback controls for phones. Pass the scrubber as `children`. */
 export function MobilePlaybackControls({ children }: { readonly children: ReactNode }) {
   const { transport } = useTexts().app;
   return (

@@ -1,4 +1,4 @@
-/** The one row below a cluster that the reader can act on: crash, cut, write, tune, go back, and a menu for the rest. */
+/** The row of buttons below an interactive cluster, such as crash, partition, and write, with a menu for the rest. */
 import './quick-actions.css';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { Frame } from '../engine/trace/frame-types';
@@ -102,7 +102,7 @@ function CutButton() {
   );
 }
 
-/** What else can be done to the cluster as a whole. */
+/** A menu of the other actions that apply to the whole cluster. */
 function ClusterMenu() {
   const store = useAppStore();
   const texts = useTexts();
@@ -128,7 +128,7 @@ function ClusterMenu() {
 const lastMessage = ({ messages }: Frame): number =>
   messages.findLast(({ phase, dropReason }) => phase === 'flying' && dropReason === null)?.key ?? -1;
 
-/** Loses the last message that was sent; if there is none, the next. */
+/** Returns a function that drops the newest message in flight, or the next one sent if there is none. */
 function useLoseMessage(): () => void {
   const store = useAppStore();
   const [isLosing, setLosing] = useState(false);

@@ -1,6 +1,6 @@
 /**
- * Fenced blocks of the language `raft`, as Markdown tools write them. A block belongs to its page, which may change or
- * remove it at any time. So it stays where it is, hidden, and its figure is added after it.
+ * Finds the HTML that Markdown tools generate for `raft` code blocks. The host page may change or remove a block at any
+ * time, so we hide the block and add a figure after it instead of replacing it.
  */
 import { slideOf } from '../../figure/slides';
 
@@ -15,7 +15,10 @@ const MARKED = /^\s*\/\/ *raft *(?:\n|$)/;
 const WRAPPER =
   '.highlight, .highlight-raft, .highlighter-rouge, .sourceCode, .expressive-code, .slidev-code-wrapper, .theme-code-block, div.language-raft';
 
-/** VitePress finds its wrappers by their position, when it hydrates and when it switches tabs. So a figure goes inside. */
+/**
+ * VitePress finds its wrappers by position when it hydrates or switches tabs. Adding a sibling would break that, so the
+ * figure goes inside the wrapper.
+ */
 const COUNTED = 'div.language-raft:has(> .lang)';
 
 /** Line numbers, buttons and labels that highlighters add. */
@@ -58,7 +61,7 @@ function textOf(source: Element): string {
 /** reveal.js repeats the code for each group of highlighted lines. */
 const codeIn = (block: Element) => [...block.children].find(({ localName }) => localName === 'code') ?? block;
 
-/** The text in a `<raftarium-figure>`. With line numbers in a table, the last `pre` has it. */
+/** The source text of a `<raftarium-figure>`. If a table adds line numbers, the source is in the last `pre`. */
 export const sourceTextOf = (figure: Element): string =>
   figure.getAttribute('text') ?? textOf([...figure.querySelectorAll('pre')].at(-1) ?? figure);
 
@@ -107,7 +110,7 @@ function setAttribute(element: Element, name: string, value: string): void {
   if (element.getAttribute(name) !== value) element.setAttribute(name, value);
 }
 
-/** A block with its own height has reserved room while the script loaded. The figure fills it, so the page stays put. */
+/** If the author gave the block a height, the figure takes the same height so that the page doesn't shift. */
 function createFigureFor(block: HTMLElement): Element {
   const figure = document.createElement('raftarium-figure');
   if (block.matches('.raft[lang]')) figure.lang = block.lang;
@@ -120,7 +123,7 @@ function createFigureFor(block: HTMLElement): Element {
   return figure;
 }
 
-/** Gives each block its figure, and takes away those whose block has gone. Calling it again changes nothing. */
+/** Adds a figure for each code block and removes figures whose block is gone. Safe to call repeatedly. */
 export function showFencedBlocks(root: ParentNode): void {
   const stale = new Set(root.querySelectorAll('[data-raft-source], [data-raft-added]'));
   for (const block of root.querySelectorAll<HTMLElement>(

@@ -19,7 +19,7 @@ if (typeof customElements !== 'undefined' && customElements.get('raftarium-figur
   sheet.replaceSync(BLOCK_CSS);
   document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
   showBlocks();
-  // In the head of a page, this sees each block before the browser first paints it.
+  // If the script is in the page's `<head>`, the observer sees each code block before it's first painted.
   new MutationObserver(showBlocks).observe(document, {
     childList: true,
     characterData: true,

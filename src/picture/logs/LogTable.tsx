@@ -45,14 +45,14 @@ export interface LogTableProps extends Pick<LogTableScene, 'decision' | 'differi
   height: number;
   /** The name of the table, if there are several. */
   of?: string;
-  /** Initial columns for tables side by side: the first index, and the last index of all. */
+  /** Aligns side-by-side tables. `from` is the first index shown, and `last` is the highest index in any table. */
   together?: { readonly from: number; readonly last: number };
-  /** Without a title, for phones. */
+  /** Hides the title, to save space on phones. */
   compact?: boolean;
 }
 
 const TITLE_HEIGHT_PX = 26;
-/** Longer logs have no columns to spare for long commands. */
+/** Cells widen to fit long commands only if the table has fewer columns than this. */
 const MAX_COLUMNS_FOR_WIDE_CELLS = 30;
 
 /** The servers' logs, one row each. Long logs are shown at their end; keys and dragging scroll. */
@@ -180,7 +180,7 @@ export function LogTable({
   );
 }
 
-/** The width that the longest command from `floor` on needs. */
+/** The cell width needed for the longest command, starting at index `floor`. */
 function widestCell({ servers }: Frame, floor: number): number {
   let widest = 0;
   for (const server of servers) {
@@ -207,7 +207,7 @@ function useColumns(
 ): readonly LogColumn[] {
   const follows = last + 2 - floor > layout.room && start === null;
   const focus = follows ? firstDivergingIndex(frame.servers) : null;
-  // Only when the logs overflow: otherwise a changing `keep` would invalidate the memo without changing a column.
+  // Cap `keep` so that it changes only when the logs overflow. Otherwise it would invalidate the memo needlessly.
   const keep = follows
     ? Math.min(logIndexToKeepVisible(frame.servers, layout.room), maxLogScrollIndex(last, layout.room))
     : 0;

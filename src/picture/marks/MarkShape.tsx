@@ -1,4 +1,4 @@
-/** How each kind of mark looks, around the origin. Its colours are in `marks.css`. */
+/** Draws each kind of mark, relative to the origin. The colors are in `marks.css`. */
 import { range } from 'd3';
 import { clamp } from '../../engine/utils';
 import { estimateTextWidth, type Size, roundToTenth as tenth } from '../primitives/geometry';
@@ -89,7 +89,7 @@ const textAt = (x: number, y: number, font: number) => ({
   fontSize: tenth(font),
 });
 
-/** The largest font, up to `most`, in which a text fits a width. */
+/** The largest font size, up to `most`, at which the text fits the width. */
 const fontOf = (text: string, most: number, width: number): number =>
   Math.max(MIN_FONT, Math.min(most, width / estimateTextWidth(text, 1)));
 
@@ -99,7 +99,7 @@ const termFontOf = (r: number): number => clamp(r * 0.36, MIN_FONT, 17);
 export const termInDisc = (wordings: readonly string[], r: number): string =>
   r < MIN_RADIUS_FOR_TERM ? '' : firstThatFits(wordings, r * 1.62, termFontOf(r));
 
-/** The sizes and heights of the lines in a disc: name, value and term. */
+/** The font sizes and vertical positions of the name, value, and term inside a server's disc. */
 function linesInDisc({ r, name, value, termText, termNumber }: ServerMark) {
   const termFont = termFontOf(r);
   const term = termInDisc([termText, termNumber], r);

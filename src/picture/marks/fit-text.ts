@@ -1,6 +1,6 @@
 import { estimateTextWidth } from '../primitives/geometry';
 
-/** A text that is too wide ends in an ellipsis. */
+/** Truncates the text with an ellipsis if it's too wide. */
 export function fitText(text: string, width: number, font: number): string {
   if (estimateTextWidth(text, font) <= width) return text;
   const chars = [...text];
@@ -19,7 +19,10 @@ export function fitName(name: string, width: number, font: number): string {
 export const firstThatFits = (texts: readonly string[], width: number, font: number): string =>
   texts.find((text) => text !== '' && estimateTextWidth(text, font) <= width) ?? '';
 
-/** Breaks after a colon or comma if that is enough, else at spaces and between Chinese characters. A number stays with its word. */
+/**
+ * Wraps text after a colon or comma if possible, and otherwise at spaces or between Chinese characters. A number stays
+ * on the same line as the word it belongs to.
+ */
 export function wrapText(text: string, width: number, font: number): string[] {
   const fits = (line: string) => estimateTextWidth(line.trim(), font) <= width;
   const clauses = text.split(/(?<=[:,] |[：，])/);

@@ -6,7 +6,7 @@ import type { ServerId } from '../../engine/cluster-model';
 import type { HostStatus } from '../../engine/sim';
 import type { Point, Size } from '../primitives/geometry';
 
-/** From the back to the front. */
+/** The drawing layers, from back to front. */
 export const LAYER = { ground: 0, ways: 1, bodies: 2, notes: 3, signs: 4, messages: 5 } as const;
 
 /** `x` and `y` are the mark's center, except that text is aligned to `x` by its anchor. */
@@ -37,7 +37,7 @@ export interface ServerMark extends MarkBase {
   /** `outsider` is a server that isn't a voting member. */
   readonly look: 'leader' | 'candidate' | 'precandidate' | 'follower' | 'outsider';
   readonly status: HostStatus;
-  /** Its term in words and as a number; empty if terms are not shown. */
+  /** The server's term, as a phrase and as a bare number. Both are empty if terms are hidden. */
   readonly termText: string;
   readonly termNumber: string;
   /** The server's only stored value, drawn in the disc when no table shows it. */
@@ -66,7 +66,7 @@ export interface EntryMark extends MarkBase, Size {
   /** Already shortened to fit. */
   readonly label: string;
   readonly font: number;
-  /** Its term or serial number in words, which the picture writes only once for a run of entries. */
+  /** A label with the entry's term or serial number. It's drawn only once for consecutive entries that share it. */
   readonly head?: string;
   /** The entry's term, shown on a tab when there's no room above the cell. */
   readonly tab?: string;
@@ -77,7 +77,7 @@ export interface EntryMark extends MarkBase, Size {
   /** How many entries a bar stands for. */
   readonly count?: number;
   readonly degrees?: number;
-  /** Its server and index. */
+  /** Identifies the entry's server and log index. */
   readonly cell?: string;
 }
 
@@ -85,15 +85,15 @@ export interface EntryMark extends MarkBase, Size {
 export interface CommitBarMark extends MarkBase, Size {
   readonly type: 'commitBar';
   readonly server: ServerId;
-  /** The indexes that it covers. In Raft, `to` is the commitIndex. */
+  /** The range of log indexes that the bar covers. In Raft, `to` is the commitIndex. */
   readonly from: number;
   readonly to: number;
 }
 
-/** A message: a few words in a rounded shape or, without words, a small sign. */
+/** A message, drawn as a rounded label or, if it has no text, as a small symbol. */
 export interface PillMark extends MarkBase, Size {
   readonly type: 'pill';
-  /** `echo` answers a heartbeat. `plain` passes between a client and a server. */
+  /** `echo` is a response to a heartbeat. `plain` is a message between a client and a server. */
   readonly look: 'heartbeat' | 'echo' | 'ask' | 'yes' | 'no' | 'snapshot' | 'plain';
   readonly lines: readonly string[];
   readonly font: number;
@@ -101,7 +101,7 @@ export interface PillMark extends MarkBase, Size {
   readonly ballot?: 'vote' | 'preVote';
 }
 
-/** A voter's place in a strip, from the centre of the strip. */
+/** One voter's slot in a tally, positioned relative to the tally's center. */
 export interface StripSeat extends Point {
   readonly id: ServerId;
   /** `twice` means that the server also voted for another winner of the same term. */
@@ -131,7 +131,7 @@ export interface TextMark extends MarkBase {
   readonly text: string;
   readonly font: number;
   readonly anchor: 'start' | 'middle' | 'end';
-  /** `term` has the hue of its term. */
+  /** The `term` style colors the text by the mark's term. */
   readonly look: 'quiet' | 'plain' | 'strong' | 'term' | 'fault';
 }
 

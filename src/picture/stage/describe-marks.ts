@@ -7,20 +7,20 @@ import type { StageMoment } from './stage-view';
 
 export interface SpokenCell {
   readonly label: string;
-  /** Its term or its serial number, in words; empty if the picture shows neither. */
+  /** A label with the entry's term or serial number. Empty if the picture shows neither. */
   readonly head: string;
   /** Null if the picture doesn't show what's committed. */
   readonly state: 'open' | 'unaware' | 'committed' | 'snapshot' | 'aborted' | null;
 }
 
 export interface SpokenPicture {
-  /** What has just happened, what is broken, and what is counted. */
+  /** Sentences about the latest event, any violation, and the tallies. */
   readonly subject: readonly string[];
   readonly servers: readonly string[];
   /** A cell for each of `indexes`; null where a log has none. */
   readonly logs: readonly { readonly name: string; readonly cells: readonly (SpokenCell | null)[] }[];
   readonly indexes: readonly number[];
-  /** What is wrong with the network, the clients, and the messages on their way. */
+  /** Sentences about network faults, clients, and messages in flight. */
   readonly rest: readonly string[];
 }
 
@@ -115,14 +115,14 @@ function tableOf(marks: readonly Mark[]): Pick<SpokenPicture, 'logs' | 'indexes'
   return { logs, indexes };
 }
 
-/** For a page, where the logs are a table. */
+/** Describes the picture for an HTML page, with the logs as a table. */
 export function describeMarks(moment: StageMoment, options: SpokenOptions): SpokenPicture {
   const marks = marksOf(moment, options);
   const servers = discsOf(marks).map((disc) => serverOf(marks, disc, disc.says ?? ''));
   return { subject: subjectOf(marks), servers, ...tableOf(marks), rest: restOf(marks) };
 }
 
-/** For plain text, where each log follows its server. */
+/** Describes the picture as plain text, with each log listed after its server. */
 export function describeInLines(moment: StageMoment, options: SpokenOptions): string[] {
   const marks = marksOf(moment, options);
   const servers = discsOf(marks).map((disc) => serverOf(marks, disc, disc.description));

@@ -1,4 +1,4 @@
-/** The stage as marks: a pure function of a trace, a time and the progress of a step. */
+/** Computes the shapes to draw on the stage, as a pure function of a trace, a time, and the animation's progress. */
 import { easeSinInOut } from 'd3';
 import { clamp } from '../../engine/utils';
 import { withServerNames } from '../../i18n/server-display-names';
@@ -35,7 +35,7 @@ import { serverMarks } from './servers/server-marks';
 import { timerMarks } from './servers/timer-marks';
 import type { StageAnimation, StageMoment } from './stage-view';
 
-/** @param animation the step that is being played; null for a still */
+/** @param animation the animation in progress, or null for a static picture */
 export function stagePicture(moment: StageMoment, animation: StageAnimation | null, usual: StageOptions): StagePicture {
   const options = { ...usual, texts: moment.view.wording?.(usual.texts) ?? usual.texts };
   return withServerNames(moment.trace.run.config.names, () =>
@@ -60,7 +60,7 @@ function groupPicture(moment: StageMoment, animation: StageAnimation | null, opt
   );
   const draw = () => pictureOf(moment, progressOf(moment, animation, before), options);
   if (lead >= 1) return draw();
-  // Time does not pass during an animation's lead, so its picture can be cached.
+  // Simulated time is frozen during an animation's lead-in, so the picture can be cached.
   const key = `lead to ${from.trace === moment.trace} ${idOf(moment, options)} ${animation.until} ${animation.settle} ${id}`;
   const picture = remember(moment.trace, key, draw);
   const notice = moment.view.notice ? options.texts.verdicts.notices[moment.view.notice] : '';
@@ -103,7 +103,7 @@ function progressOf(
   before?: StagePicture,
 ): SceneProgress {
   const since = from.trace === moment.trace ? Math.min(from.time, until ?? from.time) : (until ?? from.time);
-  // A claim fades in after the motion that it follows from. If the previous step made the same claim, it stays.
+  // The step's conclusion (`claim`) fades in after the animation, unless the previous step already showed it.
   const claim = moment.view.subject?.claim;
   const isClaimed = claim === undefined || claimKey(moment.view.subject) === claimKey(from.view.subject);
   const isOnward = from.trace === moment.trace && from.time === since && moment.view.subject !== undefined;
@@ -125,7 +125,7 @@ function pictureOf(moment: StageMoment, progress: SceneProgress, options: StageO
   const { layout, viewBox, columns, cuts, history, frame } = scene;
   const change = history.networkChange;
   const changed = change === undefined ? 1 : scene.effect(change.at);
-  // A new network cut fades in, while the servers glide to their new seats.
+  // A new partition line fades in while the servers move to their new positions.
   const marks =
     change === undefined || changed === 1
       ? withVeil(scene, marksOf(scene))
@@ -173,7 +173,7 @@ function marksOf(scene: StageScene): Mark[] {
   return [...givingWay(standing, [...standing, ...shown]), ...shown];
 }
 
-/** Cuts, clients, servers and logs. Between transitions, they change only while an effect is under way. */
+/** Draws partitions, clients, servers, and logs. Between simulator events, these change only while animating. */
 function bodyMarks(scene: StageScene): readonly Mark[] {
   const { frame, history, detail, id } = scene;
   const draw = () => [
@@ -196,7 +196,7 @@ function bodyMarks(scene: StageScene): readonly Mark[] {
     : draw();
 }
 
-/** A word in an empty slot would look like an entry, so the slot is dimmed. */
+/** Dims any empty log slot under a label, so that the label isn't mistaken for an entry. */
 function withoutSlotsUnder(marks: readonly Mark[], bodies: readonly Mark[]): readonly Mark[] {
   const words = marks.filter(({ type }) => type === 'text');
   if (words.length === 0) return bodies;
@@ -207,7 +207,7 @@ function withoutSlotsUnder(marks: readonly Mark[], bodies: readonly Mark[]): rea
   });
 }
 
-/** Fades the words under a message or an overwritten entry until that has gone: a half-covered word cannot be read. */
+/** Fades out labels while a message or an overwritten entry overlaps them, since partly covered text is unreadable. */
 function givingWay(standing: readonly Mark[], all: readonly Mark[]): readonly Mark[] {
   const covers = all.flatMap((mark) => {
     const box = mark.layer === LAYER.messages ? boxOfMark(mark) : null;
@@ -220,7 +220,7 @@ function givingWay(standing: readonly Mark[], all: readonly Mark[]): readonly Ma
   return standing.map((mark) => {
     const own = mark.type === 'text' ? boxOfMark(mark) : null;
     if (own === null) return mark;
-    // A beat's word hides other words, and gives way only to a message.
+    // An event's label hides other labels, and only a message can hide it.
     const isOnTop = mark.layer === LAYER.messages;
     const over = covers.filter(({ isMessage }) => !isOnTop || (isMessage && mark.key.startsWith('beat ')));
     const covered = Math.max(0, ...over.map(({ box, opacity }) => opacity * clamp(overlapDepth(own, box) / 3)));
@@ -228,7 +228,7 @@ function givingWay(standing: readonly Mark[], all: readonly Mark[]): readonly Ma
   });
 }
 
-/** How deep one message may reach into another before it hides a letter, in pixels. */
+/** How many pixels two messages can overlap before one covers the other's text. */
 const COVERED = 7;
 
 /** When messages overlap, only the top one keeps its label. */
@@ -237,7 +237,7 @@ function withoutCoveredWords(messages: readonly Mark[], { sign }: Sizes): readon
   return messages.map((mark, i) => {
     const own = boxes[i];
     const isCovered = own !== null && boxes.some((box, k) => k > i && box !== null && overlapDepth(own, box) > COVERED);
-    // A vote is barely larger than its check mark, so swapping them would only flicker.
+    // Don't shrink a covered vote response. It's already so small that the change would look like flicker.
     if (!isCovered || (mark.type === 'pill' && mark.ballot === 'vote' && mark.look !== 'ask')) return mark;
     if (mark.type === 'pill') return { ...mark, lines: [], width: 2 * sign, height: 2 * sign };
     return mark.type === 'entry' ? { ...mark, label: '' } : mark;

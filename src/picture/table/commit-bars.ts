@@ -12,7 +12,7 @@ function showsCommitBars(scene: StageScene): boolean {
   return scene.subject.commitIndex === true || (scene.shows('unaware') && !isTaken);
 }
 
-/** From the bottom of a cell to the middle of the bar; 0 without bars. */
+/** The distance from the bottom of a cell to the middle of the commit bar, or 0 if the bars are hidden. */
 export function dropOfBar(scene: StageScene): number {
   const { logs, sizes } = scene.layout;
   const { gap = sizes.line, hasTermsAbove = false } = logs?.table ?? {};

@@ -25,7 +25,7 @@ const FALLEN = { width: 0.82, height: 0.6, degrees: 6 };
 const MAX_WIDTH_AT_FULL_TILT = 70;
 /** A deleted entry shorter than this would be unreadable. */
 const MIN_HEIGHT = MIN_FONT + 4;
-/** Between a deleted entry and its row, or its word. */
+/** The gap between a deleted entry and its row or label, in pixels. */
 const MARGIN = 6;
 
 export function deletedMarks(scene: StageScene): Mark[] {
@@ -120,7 +120,7 @@ function marksOf(
     x,
     width: scene.columns.width(scene.columnOf(gone[i]) ?? 0) * FALLEN.width,
   }));
-  // After the entry that took its place, a bare "deleted" would seem to mean that one.
+  // If another entry replaced the deleted one, name what was deleted, or the label would seem to mean the new entry.
   const brief = lost === undefined && gone[0].index <= server.log.index ? `✕ ${labels}` : word;
   // Entries drawn above their row seem to have fallen out of the previous row, so the label names their server.
   const isAmbiguous = lost === undefined && outward < 0 && logs.table !== null && logs.table.rows[0] !== id;
@@ -130,7 +130,7 @@ function marksOf(
     : [wordAfterLog(scene, id, [named, brief])];
   const place = places.find(({ text }) => text !== '');
   const said = place ? [textMark({ ...words, text: place.text }, place.x, place.y, place.font)] : [];
-  // Left of the deleted entries, the word is next to an entry that stays, and could be taken for its label.
+  // A label left of the deleted entries could seem to describe a surviving entry, so add an arrow.
   const edge = fallen[0].x - fallen[0].width / 2;
   if (place && hasRoom && place.x < edge)
     said.push(
@@ -143,7 +143,10 @@ function marksOf(
 const senderAt = ({ history }: StageScene, id: ServerId, at: Microseconds) =>
   history.journeys.find(({ end, flight }) => end?.at === at && flight.packet.to === id)?.flight.packet.from;
 
-/** Above or below the row: away from the entries that take their place, if that side has room and no cut. */
+/**
+ * Positions deleted entries above or below their row. Prefers the side opposite the incoming entries, if it has room
+ * and no partition line.
+ */
 function placeBesideRow(
   scene: StageScene,
   id: ServerId,

@@ -1,4 +1,4 @@
-/** One entry as a mark: its hue, whether it is committed, and what it has room to say. */
+/** Draws one log entry, with its term's color, its commit status, and as much text as fits. */
 import type { Entry } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { isContradicted } from '../logs/committed-entries';
@@ -11,7 +11,7 @@ import type { StageScene } from '../stage/scene/stage-scene';
 
 const has = (log: Entry, { index, term }: Entry): boolean => entryAtIndex(log, index)?.term === term;
 
-/** Whether an entry is committed, from 0 to 1. Its holder may not know. */
+/** Goes from 0 to 1 as an entry's commit is animated, even if `holder` doesn't know that the entry is committed. */
 export function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry): number {
   const knows = (server: ServerView) => {
     if (server.stored !== null) return entryStorageStatus(server, entry).look === 'open' ? 0 : 1;
@@ -38,7 +38,7 @@ export function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry
   return wasCommitted ? 1 : Math.max(...scene.frame.servers.map(knows));
 }
 
-/** An entry of a server's log, without words. */
+/** Draws an entry in a server's log, without its text. */
 export function entryMark(
   scene: StageScene,
   holder: ServerView,
@@ -86,7 +86,7 @@ export function commandIn(wordings: readonly string[], { width, height }: Size, 
     : { label: fitText(wordings[0], room, MIN_FONT), font: MIN_FONT };
 }
 
-/** The text of an entry outside its row: its command if that fits, or its term if it has none. */
+/** The text for an entry drawn outside its row: its command, or its term if there's no command to show. */
 export function wordsOfEntry(scene: StageScene, holder: ServerView, entry: Entry, size: Size) {
   const { sizes, logs } = scene.layout;
   const isBare = !logs?.hasCommands || scene.labelOf(entry) === '';

@@ -12,7 +12,7 @@ import { remember } from '../stage/scene/remember';
 import type { StageInstant } from '../stage/scene/stage-instant';
 import { columnSpans, type Span } from './column-spans';
 
-/** A longer command ends in an ellipsis. In ems. */
+/** The maximum width of a command, in ems. Longer ones are truncated with an ellipsis. */
 const MAX_COMMAND = 11;
 /** In a log longer than this, older entries are about a pixel wide, so only a fixed number of them are sampled. */
 const MAX_UNSAMPLED = 80;
@@ -28,10 +28,10 @@ export const isCountable = ({ view: { entries = Infinity }, frame }: StageInstan
   entries < frame.firstIndex + MAX_COUNTABLE &&
   frame.servers.every(({ log }) => log.index < frame.firstIndex + MAX_COUNTABLE);
 
-/** Between two cells. */
+/** The gap between two cells of this width. */
 const gapOf = (width: number): number => clamp(width * 0.07, 2, 8);
 
-/** The columns that stay wide: those that the sentence names, the last, and where logs begin to differ. */
+/** The columns to keep wide: those that the caption mentions, the last ones, and those where logs diverge. */
 function keptColumns(scene: StageInstant, logs: readonly Log[], last: number): number[] {
   const named = (scene.view.subject?.cells ?? []).flatMap(({ servers: [id], from, to }) =>
     range(to, Math.max(from - 1, to - 12), -1).map((index) => scene.columnAt(logs[id - 1] ?? logs[0], index)),
@@ -111,7 +111,7 @@ function leftAmong(spans: readonly Span[], column: number): number {
   return Math.max(0, x + (width * (column - from)) / (to + 1 - from));
 }
 
-/** The snapshots that servers have lately made or installed. */
+/** The snapshots that servers recently created or installed. */
 export const snapshotsOf = ({ history }: StageInstant) =>
   history.decisions.flatMap(({ at, server, question, answer }) =>
     answer === 'yes' && (question.type === 'compact' || question.type === 'install') ? { at, server, ...question } : [],
@@ -119,7 +119,7 @@ export const snapshotsOf = ({ history }: StageInstant) =>
 
 /** While entries are added or deleted, the columns are a blend of those before and after. */
 export class LogColumns {
-  /** The first column of each piece that is drawn, ascending. The last is the empty one after the longest log. */
+  /** The first column of each cell or merged group, in order. Ends with the empty column after the longest log. */
   readonly shown: readonly number[];
   private readonly states: readonly { readonly spans: readonly Span[]; readonly weight: number }[];
   /** Caches `left`, since every row asks for the same columns. */

@@ -23,7 +23,7 @@ import { pointerMarks } from './pointer-marks';
 import { slotMarks } from './slot-marks';
 import { chipsInGap, gapBeside, heightInGap } from './table-ways';
 
-/** Narrower cells of the same look are drawn as one bar. */
+/** Adjacent cells narrower than this are merged into one bar if they look the same. */
 const MIN_CELL_WIDTH = 13;
 
 const isThin = (scene: StageScene, column: number): boolean =>
@@ -107,7 +107,7 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
   return pieces.flatMap(({ entry, mark, from, to }, i): Mark[] => {
     const { termText, termNumber } = heads[i];
     const box = { ...scene.slot(id, from, to), width: scene.columns.width(from, to), height: cellHeight };
-    // A run of entries names its term once: above its first entry, or else on a tab.
+    // Label the term only once for consecutive entries, either above the first entry or on a tab attached to it.
     const begins = termNumber !== '' && termNumber !== heads[i - 1]?.termNumber;
     const tab = begins && !table?.hasTermsAbove ? termNumber : undefined;
     const command =
@@ -189,7 +189,7 @@ function landing(scene: StageScene, id: number, entry: Entry, mark: EntryMark): 
   return { ...mark, x, y, width, height, font, layer: LAYER.signs };
 }
 
-/** A snapshot is smaller than the entries it replaces, and stands where the last of them was. */
+/** The bounds of a snapshot. It's narrower than the entries it replaces and sits where the last of them was. */
 export function boxOfSnapshot(
   scene: StageScene,
   { id, base, snapshotValues }: ServerView,
@@ -202,7 +202,7 @@ export function boxOfSnapshot(
   return { x: x - width / 2, y, width, height: cellHeight };
 }
 
-/** One gray block with the values. The entries that it replaces slide into it, and leave a thin line behind. */
+/** Draws a snapshot as a gray block of values. The entries it replaces slide into it, leaving a thin line. */
 function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout): Mark[] {
   const { cellHeight, table } = logs;
   const { id, base, log, snapshotValues = [] } = server;
@@ -275,7 +275,7 @@ function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout):
   return [line, ...replaced, block, ...(title === '' ? [] : [{ ...above, opacity: done }])];
 }
 
-/** Beside a ring, each row has a background and the name of its server. */
+/** Draws each log row's background and server name, for the table next to the ring. */
 function rowMarks(
   scene: StageScene,
   { id, role, status, term }: ServerView,
@@ -378,7 +378,7 @@ function mergedRanges(scene: StageScene): { from: number; to: number }[] {
   return ranges.filter(({ from, to }) => to > from);
 }
 
-/** An outline around the cells of a log up to `index`, as far as it has them. An empty slot has one, too. */
+/** Outlines a log's cells from `first` to `index`. Empty slots are included unless `key` is `named`. */
 export function outlineMarks(
   scene: StageScene,
   key: string,

@@ -1,4 +1,4 @@
-/** What points at a cell from below: nextIndex, matchIndex, commitIndex, a refusal, and a command that was skipped. */
+/** Draws the markers below log cells: nextIndex, matchIndex, commitIndex, rejections, and skipped commands. */
 import { entriesBetween, entryAt, type ServerId } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
@@ -55,7 +55,7 @@ const pointer = (
 });
 
 /**
- * Puts words right of some pointers or, at the edge of the table, left of them. Low rows have no line for the words.
+ * Draws a label right of the pointers, or left of them at the table's edge. Omits it if the rows are too close.
  *
  * @param wordings the longest first
  */
@@ -94,7 +94,7 @@ function refusalMarks(scene: StageScene): Mark[] {
   if (view.isQuestion || !(scene.shows('verdicts') || view.showsNext) || scene.detail !== 'all') return [];
   const height = layout.logs?.cellHeight ?? 0;
   return rejectedAppendCells({ decisions: scene.toldDecisions() }).flatMap(({ server, index, at }): Mark | [] => {
-    // In a squeezed column, nobody could tell which entry a cross means.
+    // Skip very narrow columns, where it would be unclear which entry the cross refers to.
     if (!scene.isSeated(server) || index < frame.firstIndex || scene.columns.width(index) < MIN_WIDTH_FOR_CROSS)
       return [];
     const { x, y } = scene.slot(server, index);
@@ -151,7 +151,7 @@ function progressMarks(scene: StageScene): Mark[] {
     const isWorded = view.onlyPointer !== undefined || (named.length > 0 ? named.includes(id) : id === followers[0]);
     const label = (name: string, text: string, at: Point) =>
       wordsBeside(scene, id, { key: `progress ${key} ${name}`, look: 'term', term }, [text], [at]);
-    // Each of two pointers gets its own label if both fit on the right.
+    // Label nextIndex and matchIndex separately if each label fits to the right of its pointer.
     const own =
       isWorded && marks.length === 2 && marks[0].x - marks[1].x > estimateTextWidth(short[0], layout.sizes.cause) + 24
         ? [...label(`${next} @both`, `nextIndex = ${next}`, marks[0]), ...label(`match ${match}`, short[0], marks[1])]
@@ -166,7 +166,7 @@ function progressMarks(scene: StageScene): Mark[] {
   });
 }
 
-/** A bar is labeled only in a step that is about commitIndex. */
+/** Labels a server's commit bar, but only in a step about commitIndex. */
 function commitMarks(scene: StageScene, server: ServerView): Mark[] {
   const { id, commitIndex, stored } = server;
   const [bar] = scene.subject.commitIndex && stored === null ? commitBarsOf(scene, server) : [];
@@ -175,7 +175,7 @@ function commitMarks(scene: StageScene, server: ServerView): Mark[] {
   const wordings = [`commitIndex = ${commitIndex}`];
   const x = bar.x + bar.width;
   const marks = wordsBeside(scene, id, words, wordings, [{ x, y: bar.y + scene.layout.sizes.note * 0.3 }]);
-  // To the left of the bar's end, the words go under the bar.
+  // If the label is left of the bar's end, move it below the bar.
   return marks.map((mark) => (mark.x < x ? { ...mark, y: bar.y + scene.layout.sizes.line * 0.7 } : mark));
 }
 

@@ -1,4 +1,6 @@
-/** The table of logs with the discs at its left. Messages pass left of the discs, and strips stand at the right. */
+/**
+ * The row layout, with each server to the left of its log. Messages travel on the left, and tallies go on the right.
+ */
 import type { ServerId } from '../../engine/cluster-model';
 import { clamp } from '../../engine/utils';
 import type { LabelPlace } from '../marks/label';
@@ -15,14 +17,14 @@ import {
 } from '../stage/layout/stage-layout';
 import { placeAtEnd, rowHeights, valuesBox, widthOfColumn } from './table-layout';
 
-/** On a narrower stage, clients stand below the rows. */
+/** On a stage narrower than this, clients are placed below the rows. */
 const WIDTH_FOR_CLIENTS = 600;
 const PHONE_WIDTH = 450;
-/** Between two rows. */
+/** The margin between rows, in pixels. */
 const MARGIN = 2;
-/** Longer logs of a story show their commands only if all have room. */
+/** If a lesson's logs are longer than this, commands are shown only if they all fit. */
 const MAX_ENTRIES_WITH_WORDS = 8;
-/** A disc is not made smaller than this for the sake of a caption below it. */
+/** The smallest radius that a server shrinks to in order to fit a caption below it. */
 const MIN_RADIUS_WITH_CAPTION = { usual: 19, cramped: 14.5 };
 /**
  * On a wide stage with short logs, captions go beside the discs if putting them below would shrink the discs past this
@@ -77,7 +79,7 @@ function rowsIn(room: number, needs: LayoutNeeds, sizes: Sizes) {
   return { ...row, lines, first: top + (room - top - bottom - row.pitch * (count - 1)) / 2 };
 }
 
-/** A state machine is as wide as an entry, and at least as wide as its word. */
+/** The width of a state machine's box: about that of a log entry, or wider if its value needs the space. */
 function widthOfMachine({ entries, strips, value }: LayoutNeeds, sizes: Sizes, room: number): number {
   const share = (room - sizes.arrow - strips * sizes.strip) / ((entries ?? MAX_ENTRIES_WITH_WORDS) + 1);
   return clamp(share, Math.min(value * sizes.note + sizes.line, room / 4), sizes.wideColumn * 0.8);
@@ -96,10 +98,10 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     rowsIn(room - borders.length * sizes.cut, needs, sizes);
   const yOf = (row: number) => first + row * pitch + sizes.cut * borders.filter((border) => border <= row).length;
 
-  // Beside two tallies on a phone, entries keep their words only if the margins shrink.
+  // On a phone with two tallies, shrink the margins so that the entries' text still fits.
   const isTight = needs.width < PHONE_WIDTH && entries !== null && needs.strips > 1;
   const lane = needs.hasLane || clients.length > 0 ? Math.min(sizes.lane, width * SHARE.lane) : font;
-  // From a disc to its log.
+  // The distance from a server's disc to its log.
   const indent = (isTight ? font / 2 : font) + (hasWordsBeside ? sizes.label : 0);
   const margin = entries !== null && needs.width >= BESIDE.width ? line : 0;
   const before = margin + (clients.length > 0 && !hasBand ? sizes.clientLabel : 0) + lane + 2 * r + indent;
@@ -118,7 +120,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   // Each entry needs room for its term.
   const leastForLogs = entries === 0 ? 0 : clamp((entries ?? 0) * MIN_FONT, width * SHARE.logs, width / 2);
   const after = Math.min(wanted, Math.max(0, width - leastForLogs - before - widthOfMachines - 2));
-  // If the width is short, captions and values share lines, and then the strips get narrower.
+  // When space is tight, captions and values share an area first, and then the tallies shrink.
   const words = Math.max(widthOfValues, Math.min(captions, after / 2), after - widthOfStrips);
   const strips = Math.max(0, after - words);
 
@@ -136,7 +138,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
         ? 0
         : Math.min(column, sizes.wideColumn * SHARE.spare, free - entries * column);
   const columns = entries === null ? free : entries * column + spare;
-  // Discs and entries are centred without regard to strips, so that they do not move when a strip appears.
+  // Ignore the tallies when centering the servers and logs, so that nothing moves when a tally appears.
   const left = clamp(
     (needs.width - columns - widthOfMachines + spare + 2 * r + indent) / 2,
     before,
@@ -177,7 +179,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const clientX = Math.max(sizes.clientLabel / 2, x - r - lane - sizes.clientLabel / 2);
   const rowOf = (id: ServerId) => yOf(seating.indexOf(id));
   const places = hasBand ? clientsBelow(needs, sizes, room) : clientsBeside(needs, sizes, clientX, room, rowOf);
-  // Above a row there is room for its indexes and for an entry that it has deleted.
+  // Leave room above a row for the index labels and a deleted entry.
   const reach = {
     up: Math.max(above, head + line / 2 + cellHeight * 0.8),
     down: Math.max(below, strips > 0 ? r + lines * line : 0),
@@ -241,7 +243,7 @@ function clientsBelow({ clients, width }: LayoutNeeds, { client, line }: Sizes, 
   });
 }
 
-/** The clients, evenly spaced, in the order of the servers that they ask. A single one is level with its server. */
+/** Spaces the clients evenly, ordered by the servers they contact. A lone client lines up with its server. */
 function clientsBeside(
   { clients }: LayoutNeeds,
   sizes: Sizes,

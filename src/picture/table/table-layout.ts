@@ -8,16 +8,16 @@ import { byServer, type LayoutNeeds, type LogsLayout } from '../stage/layout/sta
 /** The most values that a server shows. */
 export const MAX_VALUES = 3;
 
-/** The heights of a row, and where its term and the indexes stand. */
+/** The vertical spacing of the rows, their term labels, and the index labels. */
 export function rowHeights(pitch: number, cellHeight: number, { hasIndexes }: LayoutNeeds, { note, line }: Sizes) {
   const gap = pitch - cellHeight;
   const hasTermsAbove = hasIndexes && gap >= note + 5;
-  // From the middle of the first row.
+  // The distance from the middle of the first row to the index labels.
   const head = cellHeight / 2 + (hasTermsAbove ? line : 0) + line * (gap >= 3 * line ? 0.8 : 0.6);
   return { gap, hasTermsAbove, head, headroom: hasIndexes ? Math.max(0, head + line / 2 - pitch / 2) : 0 };
 }
 
-/** The room for the values at the end of a row. They share lines as the height of the row allows. */
+/** The size of the area for stored values at the end of a row. Values go side by side if there's no room to stack. */
 export function valuesBox({ value, values }: LayoutNeeds, { note, line }: Sizes, pitch: number, most: number) {
   const lines = clamp(Math.floor((pitch - 3) / line), 1, MAX_VALUES);
   const each = Math.min(value, 8) * note + note / 2;
@@ -28,13 +28,13 @@ export function valuesBox({ value, values }: LayoutNeeds, { note, line }: Sizes,
 export const placeAtEnd = (left: number, width: number, y: number, lines: number): LabelPlace | null =>
   width === 0 ? null : { left: left + 4, right: left + width, x: left, y, lines, grows: 'both' };
 
-/** A column of a story is wide enough for its longest command. */
+/** The width of a log column in a lesson, based on the longest command. */
 export const widthOfColumn = ({ command }: LayoutNeeds, sizes: Sizes, usual: number): number =>
   Math.max(usual, Math.min(command, 11) * sizes.note + 18);
 
 const widthOfNames = ({ word }: Sizes) => word * 2.6;
 
-/** The width that the table of a ring can use. */
+/** The width that the log table can use in the ring layout. */
 export const widthOfTable = (needs: LayoutNeeds, sizes: Sizes): number =>
   widthOfNames(sizes) +
   ((needs.entries ?? Infinity) + 1) * widthOfColumn(needs, sizes, sizes.column * 1.25) +

@@ -82,7 +82,8 @@ function finish(
   fate: 'arrived' | 'lost',
   done: (line: MessageLine) => void,
 ): void {
-  // A message that waited at its destination ended on arrival. One sent before the first transition starts here.
+  // If a message was queued at its destination, its line already ended on arrival. If it was sent before tracking
+  // began, create its line now.
   const known = tracker.flying.get(flight.key);
   if (known === undefined && at > flight.arrivesAt) return;
   tracker.flying.delete(flight.key);
@@ -170,17 +171,17 @@ function distanceTo({ x1, y1, x2, y2 }: LineSegment, { x, y }: { x: number; y: n
 
 // The overview of the whole run, and its event rate. Times are microseconds of virtual time.
 
-/** A period with a leader, the one of the highest term. Between bands there was none. */
+/** A period with a leader (the one with the highest term, if several). Gaps between bands had no leader. */
 interface TermBand extends TimeWindow {
   readonly term: number;
 }
 
-/** Windows with more transitions than this show no single messages. */
+/** Individual messages aren't drawn in a time window with more transitions than this. */
 export const MAX_MESSAGE_LINES = 8000;
 
 const FAULTS: ReadonlySet<KeyMomentType> = new Set(['crash', 'cut', 'pause', 'message']);
 
-/** The leaders by term, up to a time. Of two at once, the one with the higher term. */
+/** The leadership periods up to a given time. Where two leaders overlap, the one with the higher term is used. */
 export function leaderTermBands(trace: Trace, upTo: number): TermBand[] {
   const led = trace.spans
     .flatMap((spans) => spans.filter((span) => span.role === 'leader' && span.status === 'up' && span.from < upTo))

@@ -50,7 +50,7 @@ interface Played {
   readonly player: ChallengePlayer;
 }
 
-/** Opens the paused run; null until it is on stage. */
+/** Opens the challenge's run, paused. Returns null until the run is showing. */
 function usePlayed({ challenge, variant }: ChallengeProps): Played | null {
   const store = useAppStore();
   const posed = useMemo(
@@ -140,7 +140,7 @@ export interface InlineChallengeProps extends ChallengeProps {
   readonly review?: ChallengeReview;
   /** Replaces the default layout, for a challenge that fills its page. */
   readonly layOut?: (exercise: ExerciseView) => ReactNode;
-  /** Set in a class poll, to which the answer is sent. */
+  /** Set when the challenge is a class poll. The answer is sent to that poll. */
   readonly asked?: ChallengePoll & { readonly onAnswer: (answers: ChallengeAnswers) => void };
 }
 

@@ -26,7 +26,7 @@ interface ArticleStageProps extends Pick<StageProps, 'onSelect'> {
   readonly language: Language;
 }
 
-/** A still is drawn in both layouts so that CSS can pick one without any script. Only the visible layout moves. */
+/** Renders the static picture in both layouts so that CSS can pick one without JavaScript. Only that one animates. */
 export function ArticleStage({ still, moving, height, language, onSelect }: ArticleStageProps) {
   const texts = figureTextsIn(language).stage;
   const visible = useSyncExternalStore(onResize, currentForm, () => 'wide');

@@ -23,7 +23,7 @@ function startCluster({ words, errors }: FigureWords): FigurePlayer {
   return playerOf(stepsOfFigure(lesson.value));
 }
 
-/** The live cluster that opens the article. Its still is its first frame, so nothing moves when it starts. */
+/** The live cluster at the top of the article. Its first frame is prerendered, so nothing jumps when it starts. */
 export function ClusterFigure({ caption, language }: ArticleFigureProps) {
   const texts = figureTextsIn(language);
   const box = useRef<HTMLDivElement>(null);
@@ -48,7 +48,7 @@ function ClusterStage({ player, language }: { readonly player: FigurePlayer; rea
     (target: StageSelectionTarget | null) => target?.type === 'server' && player.crashOrRestart(target.id),
     [player],
   );
-  // The still's servers aren't buttons, because they would do nothing without JavaScript.
+  // In the static picture, servers aren't buttons, because they would do nothing without JavaScript.
   return (
     <ArticleStage
       still={still}

@@ -30,7 +30,7 @@ function heightOf({ run, picture }: TextStep): number {
   return stageHeightOf(run.config.servers, arrangement) + (arrangement === 'rows' ? 90 : 20);
 }
 
-/** How far each key moves the bar, in tenths of a step. */
+/** How far each key moves the slider, in tenths of a step. */
 const KEYS: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
   ArrowDown: -1,

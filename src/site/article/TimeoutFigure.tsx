@@ -15,7 +15,7 @@ export function TimeoutFigure({ caption, words: { timeouts: words } }: ArticleFi
   const { min, max, initial } = TIMEOUT_MS;
   const [longest, setLongest] = useState(initial);
   const splits = useMemo(() => SEEDS.filter((seed) => isVoteSplit(seed, TIMEOUT_MS.min, longest)), [longest]);
-  // A tie between two candidates shows both timeouts and requests.
+  // Start with a vote split between two candidates, which illustrates both timeouts and vote requests.
   const [shown, setShown] = useState(
     () =>
       splits.find((seed) => new Set(raceOf(seed, min, initial).map(({ votedFor }) => votedFor)).size === 2) ?? SEEDS[0],

@@ -7,7 +7,10 @@ export interface ArticleFigureProps {
   readonly words: typeof articleTexts;
 }
 
-/** A figure as the Markdown gives it. Two images make a switch, and the first one's title names the rule. */
+/**
+ * A Markdown image that specifies a figure. A pair of images adds an on/off switch for the rule named in the first
+ * image's title.
+ */
 export interface FigureImage {
   /** `TOUR#FIRST..LAST`, `TOUR#FIRST..LAST@REST`, or `experiment#NAME` */
   readonly source: string;

@@ -49,7 +49,7 @@ export async function loadScene({ source, caption }: FigureImage, language: Lang
     picture: step.picture && { ...step.picture, you: undefined },
   }));
   if (first < last) return { steps: shown, rest: rest - first, caption };
-  // A single step plays from the start of its scene.
+  // If there's only one step, add the start of its scene so that there's something to animate from.
   const [only] = shown;
   return { steps: [{ ...only, id: '0', time: only.scene.tableAt, about: undefined }, only], rest: 1, caption };
 }

@@ -1,4 +1,4 @@
-/** The article's inline script. It applies the reader's theme, follows the contents, and loads figures on demand. */
+/** The article's inline script. It applies the theme, tracks the current section, and loads figures on demand. */
 import { browserAnimationFrames } from '../../steps/animation-clock';
 import { browserStorage } from '../../store/browser-storage';
 import { loadSettings } from '../../store/settings-storage';

@@ -1,4 +1,4 @@
-/** A figure's steps on one axis. Position 2 is the still of step 2, and 2.5 is halfway through the animation to step 3. */
+/** Maps a figure's steps to a number line. Position 2 is step 2, and 2.5 is halfway through the animation to step 3. */
 import type { TextStep } from '../../steps/scenario-steps';
 import { planAnimation, sampleAnimation } from '../../steps/step-animation';
 import { stageAnimationOf, stillOfStep } from '../../steps/step-stage';

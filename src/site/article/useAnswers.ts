@@ -2,7 +2,7 @@ import { useEffect, useMemo, useReducer } from 'react';
 import { answerLogQuestions, type LogAnswers } from '../../engine/log-questions';
 import type { LogTable } from '../../engine/scenario-text';
 
-/** Enough for most tables, including the one in the figure's still. */
+/** How many states to search synchronously. This is enough for most tables, including the prerendered one. */
 const STATES_AT_ONCE = 10_000;
 
 /** The article has no workers, so a long search runs in slices and returns null meanwhile. */

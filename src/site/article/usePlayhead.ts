@@ -3,7 +3,10 @@ import { prefersReducedMotion } from '../../figure/useHostPage';
 import { type AnimationClock, browserAnimationFrames, createAnimationClock } from '../../steps/animation-clock';
 import { type Leg, positionAlong } from './timeline';
 
-/** A position that can be set or played. Under reduced motion, playing cuts from one whole number to the next. */
+/**
+ * Tracks a figure's playback position, with functions to seek and play. If the reader prefers reduced motion, playback
+ * jumps between whole-number positions instead of moving smoothly.
+ */
 export function usePlayhead(initial: number) {
   const [state, setState] = useState({ position: initial, isPlaying: false });
   const clock = useRef<AnimationClock>(null);

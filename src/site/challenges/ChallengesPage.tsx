@@ -24,11 +24,11 @@ import '../../activities/challenge/challenges.css';
 
 interface ChallengesPageProps {
   readonly place: ChallengeLink | null;
-  /** On the list: the variant in its links. */
+  /** The variant that the links in the challenge list should open. */
   readonly assignedVariant?: number | null;
 }
 
-/** A challenge, or the list of all. */
+/** Shows one challenge or the list of all challenges. */
 export function ChallengesPage({ place, assignedVariant = null }: ChallengesPageProps) {
   const layout = useMeasuredPageLayout();
   const id = place !== null && CHALLENGE_IDS.includes(place.challenge) ? place.challenge : '';
@@ -71,7 +71,7 @@ type ChallengesContent =
   | {
       readonly List: ComponentType<ChallengeListProps>;
       readonly Live: ComponentType<InlineChallengeProps>;
-      /** The question on top: the first challenge without an answer. */
+      /** The first unanswered challenge, which is shown at the top of the list. */
       readonly first: InlineChallengeProps;
     }
   | {

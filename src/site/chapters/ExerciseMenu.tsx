@@ -10,7 +10,7 @@ import { linkItem } from '../shell/site-menu';
 export interface ExerciseMenuProps {
   /** Exercise keys, as `KIND/ID`. */
   readonly exercises: readonly string[];
-  /** The step to which they lead back, as `STORY/STEP`. */
+  /** The step to return to after an exercise, as `STORY/STEP`. */
   readonly from: string;
 }
 

@@ -6,7 +6,7 @@ import { summaryAddress } from '../../store/route';
 /** How many preceding summary lines are shown as context for a rule. */
 const NEIGHBOURS = 3;
 
-/** Above the rule of a part: its place in the summary. */
+/** Shows where the rule that was just taught fits into the one-page summary of Raft. */
 export function PartRule({ line }: Required<Pick<CoursePart, 'line'>>) {
   const summary = useTexts(SUMMARY_TEXTS);
   const { pages } = useTexts();

@@ -1,4 +1,4 @@
-/** The page of a tour, a chapter or a typed lesson. */
+/** The page that shows a tour, a chapter, or a user-written lesson. */
 import { use, useCallback, useEffect, useLayoutEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { LAZY_COMPARISONS } from '../../activities/chapter/lazy-pictures';
 import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
@@ -187,7 +187,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   );
 }
 
-/** The chapter that tells more about a step: the one named last within the step's part. */
+/** The chapter that covers a step in more depth, which is the latest one referenced so far in this part. */
 const chapterOfPart = (steps: readonly Step[], index: number): string | undefined =>
   steps.slice(0, index + 1).findLast(({ chapter, part }) => chapter ?? part)?.chapter;
 

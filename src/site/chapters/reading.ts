@@ -8,9 +8,9 @@ import type { ChapterLink } from '../../store/route';
 export type Reading =
   /** A lesson outside the course, or a whole chapter. */
   | { readonly type: 'own' | 'chapter' }
-  /** A tour without its asides; or with them, for a link that names one. */
+  /** `course` is a tour without its optional steps. `whole-tour` includes them, for links that point to one. */
   | { readonly type: 'course' | 'whole-tour' }
-  /** Optional reading opened from the end of a part: its asides or its deeper chapter. */
+  /** Optional reading offered at the end of a course part: its extra steps, or a chapter that goes into more depth. */
   | { readonly type: 'asides' | 'deeper'; readonly part: CoursePart };
 
 export function readingOf({ id }: Pick<Story, 'id'>, { stepId, from }: ChapterLink): Reading {

@@ -50,7 +50,7 @@ interface ChoicesProps {
   readonly faults: readonly (keyof EmbedDraft)[];
   /** The embed's height in pixels. */
   readonly height: number;
-  /** The height that it needs, if the author's is too low. */
+  /** The height that the embed needs, if the author chose one that's too small. */
   readonly fitting: number | null;
   readonly onChange: (fields: Partial<EmbedDraft>) => void;
   /** Uses the run and instant shown in the preview. */

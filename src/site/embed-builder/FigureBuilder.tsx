@@ -32,7 +32,7 @@ type Source = (typeof SOURCES)[number];
 const PLAYS = { live: ['live'], part: ['steps', 'loop'], own: ['steps', 'loop', 'still', 'live'] } as const;
 
 const LIVE_CLUSTER = 'servers 5\nfigure live';
-/** The part about partitions is offered first, and stands in for a live cluster in an image. */
+/** The tour's section on partitions. It's offered first, and it replaces a live cluster when exporting an image. */
 const PARTITION = { tour: 'tour', stepId: 'two-leaders' };
 
 interface FigureDraft {

@@ -32,7 +32,7 @@ interface FigureCodeParts {
   /** The folder of `figure.js`; empty if it's next to the post. */
   readonly base: string;
   readonly language: string;
-  /** Whether it links to the sandbox. */
+  /** Whether the figure links to the sandbox. */
   readonly sandbox: boolean;
   /** The room to reserve while the script loads, in pixels. */
   readonly height: number;
@@ -55,7 +55,7 @@ ${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}
 `;
 }
 
-/** Typical sizes in a post, in pixels. They needn't be exact, because the picture makes up the difference. */
+/** Typical heights in a blog post, in pixels. They can be approximate because the picture resizes to fit. */
 const HEIGHTS = { liveControls: 180, buttons: 60, line: 26 };
 const CHARACTERS_PER_LINE = 45;
 

@@ -39,12 +39,12 @@ function Example({ example }: { readonly example: ExampleText }) {
   const errors = useTexts(SCENARIO_ERROR_TEXTS);
   const examples = useTexts(SCENARIO_EXAMPLES);
   const settled = useSettled(example.text, TYPING_PAUSE_MS);
-  // `undo` is set only after an edit by click, whose result is shown without delay.
+  // `undo` is set only after an edit made by clicking, which should show up right away.
   const isTyping = example.text.length > LONG_TEXT && example.undo === null;
   const text = useDeferredValue(isTyping ? settled : example.text);
   const { preview, isCurrent, error, fault } = usePreview(text);
   const { steps } = preview;
-  // The picture goes to the line in `cursor`, and the editor to the line in `goal`.
+  // `cursor` is the line that the picture should show, and `goal` is the line that the editor should jump to.
   const [cursor, setCursor] = useState(() => {
     const first = steps.find(({ id }) => id === example.stepId);
     return { line: first === undefined ? 0 : lineOfStep(first) };

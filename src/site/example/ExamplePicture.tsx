@@ -1,4 +1,4 @@
-/** The picture of an example: its steps, the table to click, and the three questions about what is on stage. */
+/** The scenario editor's preview, with its steps, an editable log table, and three questions about the logs shown. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { LogQuestions } from '../../activities/example/LogQuestions';
 import {
@@ -44,13 +44,13 @@ interface ExamplePictureProps {
   readonly preview: ScenarioPreview;
   /** Passing a new object moves the picture to this line's step, even if the line is the same. */
   readonly cursor: { readonly line: number };
-  /** Null while the text cannot be read. */
+  /** Called when the reader edits the log table. Null while the scenario text can't be parsed. */
   readonly onTable: ((table: LogTable, scene: number) => void) | null;
-  /** Appends the lines of a move. Null while the text has an error. */
+  /** Appends the scenario lines for a reader's action. Null while the text has an error. */
   readonly onLines: ((lines: readonly string[]) => void) | null;
-  /** The reader has gone to another step. */
+  /** Called when the reader moves to another step. */
   readonly onStep: (step: PreviewStep) => void;
-  /** Gets the line of a step. Null while the text has an error. */
+  /** Called with the line number of a step to skip. Null while the text has an error. */
   readonly onSkip: ((line: number) => void) | null;
   readonly onUndo: (() => void) | null;
   /** The problem in the current text, which may be newer than `preview`. */
@@ -126,7 +126,7 @@ function tellsLine({ steps, written, position }: StepPlayer<PreviewStep>, line: 
 interface StepsProps extends Pick<ExamplePictureProps, 'preview' | 'onTable' | 'onLines' | 'onSkip' | 'fault'> {
   readonly player: StepPlayer<PreviewStep>;
   readonly detour: Detour | null;
-  /** Goes back from the first step. */
+  /** Called when the reader goes back from the first step. */
   readonly onLeave: (() => void) | null;
   readonly onDetour: (detour: ScenarioPreview) => void;
 }
@@ -156,7 +156,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
   // While the text has an error, hide the answers, since they describe the last valid version.
   const isOutdated = onTable === null && detour === null;
   const impossible = isOutdated ? null : impossibilityIn(typedSearch);
-  /** What the reader has pointed at, or could not do, at a step. */
+  /** What the reader pointed at, or the error from a failed action, along with the step where it happened. */
   const [note, setNote] = useState<{ step: PreviewStep; subject?: StepSubject; error?: ScenarioError } | null>(null);
   const { subject: pointed, error } =
     note?.step === step && position.goal === null ? note : { subject: undefined, error: undefined };
@@ -181,7 +181,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
     { movesOf: board.itemsOf },
   );
   const takeOver = useTakeOver(steps[steps.length - 1]);
-  // Next skips a later scene's table, because the reader has no such step. Only the cursor leads there.
+  // Next skips a later scene's initial log table, which isn't a lesson step. The editor's cursor can still select it.
   const next = () => (steps[told + 1]?.isTable && sequel === null ? player.goTo(told + 2) : player.next());
   const back = () => (told > 1 && steps[told - 1].isTable ? player.goTo(told - 2) : player.back() || onLeave?.());
   useStepKeys(next, back);
@@ -322,7 +322,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
 function useTakeOver({ run, time }: PreviewStep): () => void {
   const sandboxOf = useSandboxContext();
   return async () => {
-    // A sandbox that is opened for the first time reads the address.
+    // The sandbox parses the URL when it first opens, so load the code for that now.
     await preloadForAddress(window.location.hash);
     const sandbox = sandboxOf();
     sandbox.replaceRun(run, time);

@@ -25,7 +25,7 @@ export interface ExperimentRunnerState {
   readonly status: Status;
   readonly done: number;
   readonly total: number;
-  /** Seconds; null: not known yet. */
+  /** The estimated time left in seconds, or null if it isn't known yet. */
   readonly remaining: number | null;
   /** The results were restored from an earlier visit. */
   readonly wasKept: boolean;
@@ -115,7 +115,7 @@ export function createExperimentRunner(
   };
 
   const start = (): void => {
-    // Trials after a gap are repeated: there are few, and the results are deterministic.
+    // Rerun everything after the first missing trial. That repeats only a few trials, and they're deterministic.
     results = results.map(contiguousTrialOutcomes);
     const shares = splitIntoTrialBatches(
       getState().experiment,

@@ -10,10 +10,10 @@ const VERSION = 1;
 const MAX_SAVED = 4;
 const CHARACTERS = 2_000_000;
 
-/** The results of one experiment, identified by its address; for each series the trials up to the first gap. */
+/** One experiment's results, identified by its URL. Each series is saved up to its first missing trial. */
 interface SavedResult {
   readonly address: string;
-  /** For each trial its value, or -1 for never, and its instant. */
+  /** Each trial's value and time. A value of -1 means that the measured event never happened. */
   readonly lines: readonly (readonly number[])[];
 }
 
@@ -61,7 +61,7 @@ export function loadExperimentResults(store: ResultStorage | null, experiment: E
   return results.some((outcomes) => outcomes.length > 0) ? results : null;
 }
 
-/** The outcomes up to the first gap. */
+/** The outcomes up to the first missing trial. */
 export function contiguousTrialOutcomes(outcomes: readonly (TrialOutcome | undefined)[]): TrialOutcome[] {
   const found: TrialOutcome[] = [];
   for (let trial = 0; outcomes[trial] !== undefined; trial++) found.push(outcomes[trial] as TrialOutcome);

@@ -68,7 +68,7 @@ interface TourProps {
   readonly id: string;
   readonly number: number;
   readonly progress: Progress;
-  /** Further tiles. */
+  /** Additional tiles to show. */
   readonly children: ReactNode;
 }
 

@@ -63,7 +63,7 @@ function undoRemoval({ id, before }: SavedSlide): void {
   const latest = shelf.refresh().find((saved) => saved.id === id);
   const restored = latest && restoreLectureStep(before.lecture, before.at, latest.lecture);
   if (restored) shelf.change(id, () => restored.lecture);
-  // If another tab has deleted or filled the lecture, the slide comes back in a copy.
+  // If another tab deleted the lecture or filled it to its limit, restore the slide in a new copy.
   present(restored ? { ...restored, id } : { ...before, id: shelf.add(before.lecture) });
 }
 

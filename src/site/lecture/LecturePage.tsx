@@ -52,7 +52,7 @@ type LoadState =
 
 /** Presents a chapter, a saved lecture, or a run with bookmarks. */
 export function LecturePage({ address }: { readonly address: string }) {
-  // The page's texts, not the protocol's: those change with the run, which must not reopen the lecture.
+  // Use the page's strings. The protocol's strings change with the run, which would reopen the lecture.
   const here = useTexts();
   const texts = here.protocolOverrides?.others ?? here;
   const store = useAppStore();
@@ -125,7 +125,7 @@ interface LoadedLecture {
   readonly start: () => LectureSession;
 }
 
-/** A change of language reloads the plan; the address has the current position. */
+/** Loads the lecture. This runs again when the language changes, so it reads the current position from the URL. */
 async function open(first: string, store: AppStore, texts: Texts): Promise<LoadedLecture | LoadError> {
   const [links] = await Promise.all([importLinkCodec(), loadSlideTexts(texts.language)]);
   const address = parseLectureAddress(isLecture(window.location.hash) ? window.location.hash : await named(first));
@@ -155,7 +155,7 @@ function lectureEnvironment(): LectureEnvironment {
       try {
         window.history.replaceState(state, '', address);
       } catch {
-        // Too many changes in a short time, or a sandboxed frame: the next change tries again.
+        // The browser blocks URL updates that are too frequent or in a sandboxed frame. The next change tries again.
       }
     },
     openChapter: (address, state) => {
@@ -261,7 +261,7 @@ interface LeaveLinkProps {
   readonly onUndo?: () => void;
 }
 
-/** Except on phones, visible only while the pointer moves or a control has the focus: the audience is not distracted. */
+/** To avoid distracting the audience, this shows only on pointer movement or focus. Phones always show it. */
 function LeaveLink({ address, onEdit, onUndo }: LeaveLinkProps) {
   const words = useTexts(LECTURE_TEXTS);
   const { plan } = useLectureSession();

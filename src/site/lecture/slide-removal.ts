@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 
 interface SlideRemoval {
-  /** The lecture without the slide, as in a link. Undo is offered while that version is being presented. */
+  /** The link-encoded lecture after the slide was removed. Undo is offered while that version is being presented. */
   readonly link: string;
   readonly undo: () => void;
 }

@@ -36,7 +36,7 @@ export interface ActivePanelProps {
   readonly onClose: () => void;
 }
 
-/** The open panel. Sheets leave the cluster usable; help and palette are modal. */
+/** Renders the open panel. Help and search are modal, while the other panels leave the cluster usable. */
 export function ActivePanel({ onClose }: ActivePanelProps) {
   const store = useAppStore();
   const { app } = useTexts();
@@ -53,7 +53,7 @@ export function ActivePanel({ onClose }: ActivePanelProps) {
   useEffect(() => {
     if (isIdle) store.showPanel(null);
   }, [isIdle, store]);
-  // The page's header has the search field.
+  // The search panel (`palette`) is rendered by the page's header instead.
   if (panel === null || panel === 'palette' || isIdle) return null;
   const title = panel === 'machine' ? panels.machine(server) : panel === 'why' ? app.regions.why : panels[panel];
   const frame = { title, closeLabel: app.close, onClose };

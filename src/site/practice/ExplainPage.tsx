@@ -1,4 +1,4 @@
-/** The written question of a part, on a page of its own. */
+/** A standalone page for the free-response question in one part of the course. */
 
 import { useNextStep } from '../../activities/progress/useNextStep';
 import { useWayOn } from '../../activities/progress/useWayOn';
@@ -10,7 +10,7 @@ import { PracticeFrame } from '../activity/PracticeFrame';
 import { WrittenQuestion } from './WrittenQuestion';
 
 interface ExplainPageProps {
-  /** As `TOUR/STEP`. */
+  /** The part of the course, as `TOUR/STEP`. */
   readonly part: string;
   /** Where the reader continues afterward. */
   readonly from: string | undefined;

@@ -56,7 +56,7 @@ async function loadCase(language: Language, exercise: CourseExercise, number: nu
   return { language, InlineChallenge, challenge };
 }
 
-/** Give it a `key`: the case is chosen when it mounts. */
+/** The variant is chosen on mount, so callers must change the `key` to get a new one. */
 export function PractisedExercise(props: ExerciseProps) {
   const { exercise, onResult, end } = props;
   if (exercise.kind !== 'written') return <PractisedCase {...props} />;

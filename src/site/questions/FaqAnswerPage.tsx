@@ -37,7 +37,7 @@ export function FaqAnswerPage({ found, safeWay, ...answered }: AnswerPageProps) 
   };
   const onTakeOver = () => {
     store.pause();
-    // Take over at the moment that the question is about, even if playback has moved past it.
+    // Open the sandbox at the moment that the question is about, even if playback has moved past it.
     const { run, time } = found.release();
     continueInSandbox({ run, time }, { question: answered.question.id }).catch(() => undefined);
   };

@@ -9,7 +9,7 @@ import { FaqList } from './FaqList';
 import { SteppedAnswerPage } from './lazy-stepped-answer';
 import { FAQ_PAGE_CACHE, faqPageKey, type LoadedFaq } from './load-faq-content';
 
-/** A question with its answer and the run that shows it, or the list of all. */
+/** Shows one question with its answer and an example run, or the list of all questions. */
 export function FaqPage({ id }: { readonly id: string | null }) {
   const known = faqPageKey(id);
   const { data: loaded, failed, retry } = useLocalizedResource(FAQ_PAGE_CACHE, known);

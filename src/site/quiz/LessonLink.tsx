@@ -5,7 +5,7 @@ import { CHAPTER_LIST_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { type ChapterLink, chapterAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';
 
-/** The step that teaches a challenge; beyond the core, the part or the chapter that offers it. */
+/** The step that teaches a core challenge. For any other challenge, the course part or chapter that offers it. */
 function lessonOf(challenge: string): ChapterLink | undefined {
   const part = COURSE.find(({ offered }) => offered?.includes(`challenge/${challenge}`));
   const chapter = part?.tour ?? CHAPTERS.findLast(({ challenges }) => challenges?.includes(challenge))?.id;

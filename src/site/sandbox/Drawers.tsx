@@ -21,7 +21,7 @@ const SIDE_TOOLS = { algorithm: Algorithm, diagram: Diagram, inspector: Inspecto
 
 type SideTool = keyof typeof SIDE_TOOLS;
 
-/** The open tools that stand beside the stage; on phones, below it. */
+/** The open tools that appear beside the stage, or below it on phones. */
 export function useSideTools(): SideTool[] {
   const { open } = useTools();
   const isNarrow = usePageLayout().form === 'narrow';

@@ -93,7 +93,7 @@ const TOOLS: readonly Tool[] = ['algorithm', ...DRAWERS, 'diagram'];
 /** Phones always have the scrubber, and show the inspector as a sheet. */
 const ON_PHONES: readonly Tool[] = ['algorithm', 'clients', 'diagram'];
 
-/** The tools, and how the stage is arranged. */
+/** The menu items for toggling tools and choosing the stage's layout. */
 export function useViewItems(): () => MenuItem[] {
   const { open, toggle, arrangement, arrange } = useTools();
   const hasRoles = useHasRoles();

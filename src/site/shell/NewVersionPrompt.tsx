@@ -45,7 +45,7 @@ export function NewVersionPrompt({ isPageUnknown }: { readonly isPageUnknown: bo
 
 type SwitchVersion = () => void;
 
-/** After the page has loaded and the browser is idle. */
+/** Resolves once the page has loaded and the browser is idle. */
 async function whenIdle(): Promise<void> {
   if (document.readyState !== 'complete') {
     await new Promise((done) => window.addEventListener('load', done, { once: true }));
@@ -87,7 +87,7 @@ function wasJustReloaded(): boolean {
   return navigation?.type === 'reload' && performance.now() - navigation.loadEventEnd < JUST_LOADED_MS;
 }
 
-/** Any later, switching versions could interrupt the reader. */
+/** How long after a page load we can still switch versions without interrupting the reader. */
 const JUST_LOADED_MS = 3000;
 
 /** Other tabs keep the old version, which stays cached for them. */

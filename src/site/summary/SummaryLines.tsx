@@ -15,7 +15,7 @@ interface SummaryLinesProps {
   readonly children?: ReactNode;
 }
 
-/** State, messages, rules and properties. */
+/** The summary's lists of Raft's state, messages, rules, and properties. */
 export function SummaryLines({ lit, onChoose, children }: SummaryLinesProps) {
   const words = useTexts(SUMMARY_TEXTS);
   return (Object.keys(SUMMARY_PARTS) as SummaryPartId[]).map((part) => (

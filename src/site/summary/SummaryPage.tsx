@@ -92,7 +92,7 @@ function Summary({ link }: SummaryPageProps) {
   );
 }
 
-/** Each word leads to the step that shows it. */
+/** The glossary, where each term links to the lesson step that illustrates it. */
 function Glossary() {
   const { language } = useTexts();
   const terms = Object.entries(useTexts(GLOSSARY_TEXTS));

@@ -10,7 +10,7 @@ const PARTS = createLazyCache(async (language) =>
   (await import('../../activities/chapter/tour-parts')).TOUR_PARTS.load(language),
 );
 
-/** The paper's section for each part of the course. Those come from the tours, which load once the list is in view. */
+/** Maps each part of the course to its section in the Raft paper. The data loads when the list scrolls into view. */
 export function SummaryParts() {
   const { language } = useTexts();
   const words = useTexts(SUMMARY_TEXTS);

@@ -63,7 +63,7 @@ interface HandoutPageProps {
   /** The address of the lecture with the same steps. */
   readonly lecture: string;
   readonly notes: boolean;
-  /** For a PDF of slides: a page a step. */
+  /** Prints one step per page, for a PDF of slides. */
   readonly slides: boolean;
 }
 
@@ -85,9 +85,9 @@ export function HandoutPage({ lecture, notes, slides }: HandoutPageProps) {
 interface HandoutProps extends HandoutContent, Omit<HandoutPageProps, 'lecture'> {
   readonly address: string;
   readonly solutions: boolean;
-  /** All steps, and not only the key steps. */
+  /** Includes every step instead of just the key steps. */
   readonly isWhole: boolean;
-  /** Twelve steps a page in place of six. */
+  /** Prints twelve steps per page instead of six. */
   readonly isSmall: boolean;
 }
 
@@ -98,7 +98,7 @@ function Handout(props: HandoutProps) {
     document.title = `${title} · Raftarium`;
   }, [title]);
   const all = useMemo(() => (solutions ? (plan?.steps ?? []) : withoutSolutions(plan?.steps ?? [])), [plan, solutions]);
-  // On paper, the page's heading is the title slide.
+  // A handout omits the title slide, since the page already has a heading.
   const steps = useMemo(
     () =>
       slides && plan
@@ -106,7 +106,7 @@ function Handout(props: HandoutProps) {
         : (isWhole ? all : keyStepsOf(all)).filter(({ id, heading }) => id !== 'title' || !heading),
     [all, isWhole, slides, plan, listing],
   );
-  // A user protocol has to run first, and the sandbox asks for consent to that.
+  // A user-written protocol must run before it can be drawn, so redirect to the sandbox, which asks for permission.
   const isKnown = steps.every(({ run, time }) => (protocolKitOf(run).knownUntil?.(run) ?? time) >= time);
   useEffect(() => {
     if (!isKnown && source?.type === 'own') window.location.replace(`#run=${source.run}`);
@@ -223,7 +223,7 @@ function classOf(step: SlideStep, before: SlideStep | undefined, isSmall: boolea
   return isSmall ? 'is-small' : undefined;
 }
 
-/** Replaces the address, so that Back leads to the page before this one. */
+/** Sets an option in the URL without adding a history entry, so that Back still leaves this page. */
 function setField(field: string, isSet: boolean): void {
   const bare = window.location.hash.replace(`&${field}`, '');
   window.location.replace(isSet ? `${bare}&${field}` : bare);

@@ -68,13 +68,13 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
   const tools = useLectureFileActions();
   const [undo, setUndo] = useState<{ readonly apply: (latest: Lecture) => Lecture | undefined } | null>(null);
   const [open, setOpen] = useState(-1);
-  /** New steps go here; null: to the end. */
+  /** The index at which to insert new steps, or null to append them. */
   const [place, setPlace] = useState<number | null>(null);
   const [dragged, setDragged] = useState<Drag | null>(null);
   const rows = useRef<HTMLOListElement>(null);
   const slides = useSteps(lecture.steps);
   const change = (change: (lecture: Lecture) => Lecture) => getSavedLectureStore().change(id, change);
-  /** Undo is offered only until the next edit, which going back to the earlier version would erase. */
+  /** Applies an edit and offers Undo until the next edit, since restoring the old version would erase that one too. */
   const changeWithUndo = (edit: (lecture: Lecture) => Lecture) =>
     change((before) => {
       const after = edit(before);
@@ -342,11 +342,11 @@ interface Drag {
 }
 
 interface MoveToProps {
-  /** From 0. */
+  /** The step's zero-based index. */
   readonly place: number;
   readonly count: number;
   readonly onMove: (to: number) => void;
-  /** Further buttons of the step. */
+  /** Additional buttons for the step. */
   readonly children: ReactNode;
 }
 
@@ -415,17 +415,17 @@ function useSteps(steps: readonly LectureStep[]): Slides | undefined {
 
 interface StepRowProps {
   readonly step: LectureStep;
-  /** From 0. */
+  /** The step's zero-based index. */
   readonly place: number;
   readonly count: number;
   readonly where: string;
   readonly slide: SlideStep | null | undefined;
-  /** The lecture from this step on. */
+  /** The URL that presents the lecture starting at this step. */
   readonly address: string;
   readonly isOpen: boolean;
   readonly onOpen: () => void;
   readonly onDrag: (isDragged: boolean) => void;
-  /** `isPointed`: by mouse or finger. */
+  /** `isPointed` is true if the step was moved by mouse or touch instead of the keyboard. */
   readonly onMove: (by: LectureStepMove['by'], isPointed: boolean) => void;
   readonly onMinutes: (minutes: number) => void;
   readonly onRemove: () => void;
@@ -458,7 +458,7 @@ function StepRow({
         draggable
         onDragStart={({ dataTransfer, currentTarget }) => {
           dataTransfer.effectAllowed = 'move';
-          // Firefox drags nothing without data.
+          // Firefox won't start a drag unless some data is set.
           dataTransfer.setData('text/plain', String(number));
           dataTransfer.setDragImage(currentTarget.parentElement as HTMLElement, 10, 20);
           onDrag(true);
@@ -540,7 +540,7 @@ interface WordsProps {
 function Words({ step, slide, onChange }: WordsProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const isText = step.type === 'text';
-  // The field starts with the step's sentence, but may be emptied for a new one.
+  // The field defaults to the step's caption. Track when it's cleared so that the default doesn't reappear.
   const [isEmptied, setEmptied] = useState(false);
   return (
     <>

@@ -17,7 +17,7 @@ const openEditor = (id: string) => {
   window.location.hash = `teach=${id}`;
 };
 
-/** The lectures and texts saved on this device, and how to begin one. */
+/** Lists the lectures and lessons saved on this device, with controls for creating a new one. */
 export function LectureList() {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const { app } = useTexts();
@@ -39,7 +39,7 @@ export function LectureList() {
     const found = await lectureStepsOfFile(await chosen.text().catch(() => ''));
     if (!found.ok) return tools.say(lectureFileErrorText(found.fault, texts));
     const [first] = found.steps;
-    // A lecture file has a name. A lesson's text is kept and edited like any that was typed here.
+    // Lecture files contain a name. Treat an unnamed scenario as a lesson, and open it in the scenario editor.
     if (found.name === null && first?.type === 'scenario') {
       saveText(first.text, null);
       window.location.assign(exampleAddress(first.text));

@@ -11,7 +11,7 @@ interface LectureOutletsProps {
   /** Makes Present the page's primary button. */
   readonly isMain?: boolean;
   readonly isEmbeddable?: boolean;
-  /** Called only when needed, because a text has to be compiled first. Null: it cannot be presented. */
+  /** Returns the lecture's URLs, or null if it can't be presented. Called lazily because it may compile a lesson. */
   readonly open: () => { readonly address: string; embedAddress?(): string } | null;
   /** Called when a button is pressed but `open` returns null. */
   readonly onInvalid?: () => void;
@@ -19,7 +19,7 @@ interface LectureOutletsProps {
   readonly file: { readonly text: string; readonly ending: 'lecture.json' | 'raft' };
   /** Returns the ID of the saved lecture to edit. */
   readonly edit?: () => string;
-  /** The buttons stand for the instructor's copy of a ready-made lecture. */
+  /** Whether the buttons act on the instructor's copy of a ready-made lecture. */
   readonly isCopy?: boolean;
   /** Further items for the menu. */
   readonly more?: readonly MenuItem[];

@@ -1,4 +1,4 @@
-/** A step of a lecture that is a scenario: its text, and its table to click. */
+/** Edits a lecture's scenario step, either as text or by clicking its log table. */
 import '../../activities/code-editor/code-editor.css';
 import { useState } from 'react';
 import { LazyScenarioEditor } from '../../activities/example/LazyScenarioEditor';

@@ -17,11 +17,11 @@ import { lectureOfParts } from './chosen-parts';
 
 interface SyllabusProps {
   readonly id: keyof typeof SYLLABI;
-  /** On a page of its own. */
+  /** Whether the syllabus is shown on its own page. */
   readonly alone?: boolean;
 }
 
-/** What to read, answer and try, in order, to copy into a page for students. */
+/** An ordered list of readings and exercises that an instructor can copy into a course page. */
 export function Syllabus({ id, alone = false }: SyllabusProps) {
   const { common } = useTexts();
   const texts = useTexts(TEACH_PAGE_TEXTS);

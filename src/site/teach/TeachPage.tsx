@@ -147,7 +147,7 @@ function Teach() {
   );
 }
 
-/** Its content loads when it's opened. */
+/** A collapsible section whose content loads when it's opened. */
 function Fold({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   const [wasOpened, setOpened] = useState(false);
   return (

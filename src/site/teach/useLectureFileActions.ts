@@ -1,4 +1,4 @@
-/** What one can do with a lecture beside editing it: copy its link, save it, download it. */
+/** Actions to save a lecture, download it, or copy its link. */
 
 import { useState } from 'react';
 import { type Lecture, lectureToJson, withoutSpeakerNotes } from '../../engine/share/lecture-file';
@@ -9,7 +9,7 @@ import { getSavedLectureStore, lectureAddress } from '../../presenting/saved-lec
 import { downloadBlobWithSafeName } from '../../ui/download';
 
 export interface LectureFileActions {
-  /** The status message of the latest action; empty: none. */
+  /** The latest action's status message, or an empty string. */
   readonly statusMessage: string;
   say(text: string): void;
   copyLink(lecture: Lecture, withNotes: boolean): void;

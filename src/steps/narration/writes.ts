@@ -122,7 +122,10 @@ export function lateWrite({ clients }: Frame, since: Microseconds): Situation | 
 export const holdersOf = ({ servers }: Frame, { index, term }: Entry): ServerView[] =>
   servers.filter(({ log }) => entryAtIndex(log, index)?.term === term);
 
-/** An entry that a majority had when the leader was elected without it, until it is gone from the logs (Figure 8). */
+/**
+ * Detects the situation in the paper's Figure 8, where a leader was elected without an entry that a majority stored. It
+ * lasts until the entry is gone from the logs.
+ */
 export function overwriting(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
   const leader = ableLeaderOf(frame);
   const reign = leader && trace.spans[leader.id - 1].findLast(({ from }) => from <= frame.time);
@@ -157,7 +160,7 @@ function isByHand(trace: Trace, { time }: Frame, client: number, serial: number)
 const leaderOfTerm = ({ spans }: Trace, term: number) =>
   spans.flat().find((one) => one.role === 'leader' && one.term === term)?.server;
 
-/** The entries that any server has overwritten since an instant, each with the term of the leader that made it do so. */
+/** The entries overwritten on any server since the given time, each with the term of the leader that overwrote it. */
 const overwrittenSince = (trace: Trace, since: Microseconds, time: Microseconds) =>
   transitionsBetween(trace, since, time).flatMap(({ before, after }) => {
     if (!before?.log || !after?.log || holds(after.log, before.log)) return [];
@@ -189,7 +192,7 @@ export function lostWrite(trace: Trace, frame: Frame, since: Microseconds): Situ
   return { type: 'lostWrite', writes, retried, by, remedy };
 }
 
-/** Sends a lost write to the leader. Undefined if there is none, or if its client is going to retry by itself. */
+/** The action that resends a lost write. Undefined if there's no working leader or the client will retry by itself. */
 function sendAgain(
   trace: Trace,
   frame: Frame,

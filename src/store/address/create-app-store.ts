@@ -25,7 +25,7 @@ function openAddress(core: StoreInternals): void {
   const { hash } = core.environment.location;
   if (hash !== '' && hash === core.address) return;
   const state = core.state.getState();
-  // A reader who is following the algorithm keeps it when they open a scenario.
+  // Keep the Algorithm pane open when the reader opens a scenario.
   const kept = state.view.sideView === 'algorithm' ? 'algorithm' : null;
   patchAppState(core, 'view', { sideView: sideViewOf(hash) ?? kept });
   if (hash === ALGORITHM_ADDRESS && state.session.revision > 0 && canShowAlgorithm(state)) {
@@ -80,7 +80,7 @@ function regainBranches(core: StoreInternals): void {
   if (left !== undefined) patchAppState(core, 'session', { branches: left.branches, current: left.current });
 }
 
-/** @param time null: the moment that the scenario is about */
+/** @param time the time to open at, or null for the scenario's key moment */
 function openScenario(
   core: StoreInternals,
   { id, run, climax, start }: ResolvedScenario,

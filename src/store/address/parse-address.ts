@@ -1,6 +1,6 @@
 /**
- * The address names the run and the instant: `#run=<text>&t=<milliseconds>`, and `&scenario=<id>` if the run is that of
- * a scenario. Reading never throws.
+ * Parses the URL hash, which holds a run and a time: `#run=<text>&t=<milliseconds>`, plus `&scenario=<id>` if the run
+ * comes from a scenario. Parsing never throws.
  */
 
 import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
@@ -24,7 +24,7 @@ type Address =
       readonly time: Microseconds;
       /** The Raft group that is shown, from 1. */
       readonly group: number;
-      /** The scenario that the address names for the run; null: none. */
+      /** The scenario ID in the URL, or null if there isn't one. */
       readonly scenario: string | null;
       readonly fault: AddressFault | null;
     }
@@ -39,7 +39,7 @@ type Address =
   | {
       readonly type: 'scenario';
       readonly id: string;
-      /** Null: the moment that the scenario is about. */
+      /** The time to open at, or null for the scenario's key moment. */
       readonly time: Microseconds | null;
       readonly fault: AddressFault | null;
     };
@@ -51,7 +51,7 @@ interface AddressFault {
   readonly error: RunLinkError | null;
 }
 
-/** Longer addresses are not read. */
+/** The maximum length of a URL hash that we parse. */
 const LENGTH_MAX = RUN_LIMITS.link + 1000;
 
 const SEEDS = 2 ** 32;

@@ -9,7 +9,7 @@ interface AddressOptions {
   readonly scenario?: string | null;
 }
 
-/** The address of an instant of a run, from `#` on. Scenarios of other protocols than Raft need only their name. */
+/** Builds the URL hash for a moment in a run. A non-Raft scenario is identified by its name alone. */
 export function serializeAddress(
   run: AnyRun,
   time: Microseconds,

@@ -1,6 +1,6 @@
 /**
- * Commands of a lecture, including the keys of a presenter remote. They are not in the registry of the page because
- * their keys differ, and load with the lecture or the help.
+ * Lecture commands, including the keys on a presenter's remote. They use different keys from the page's commands, so
+ * they're kept out of that registry and load with the lecture or the help panel.
  */
 
 import { minorityPartition } from '../../engine/trace/minority-partition';
@@ -54,7 +54,7 @@ export const SINGLE_CLUSTER_ONLY_COMMAND_IDS: ReadonlySet<string> = new Set([
 
 interface LectureEntry extends Pick<UiCommand<UiCommandId | LectureCommandId>, 'id' | 'keys' | 'enabled' | 'run'> {}
 
-/** A panel would cover the slide, so P makes the classic partition right away. */
+/** A panel would cover the slide, so the P key immediately cuts off a minority of the servers instead. */
 const PARTITION_NOW = defineActionCommand('network', {
   id: 'partition',
   keys: ['p'],

@@ -79,12 +79,12 @@ export interface UiCommand<Id extends string = string> {
   readonly acts: readonly AnyAction['type'][];
   /** The panel that the command opens. */
   readonly panel?: PanelId;
-  /** Where it works besides the sandbox. Commands on the cluster work in lectures without being listed here. */
+  /** Where the command works besides the sandbox. Commands that act on the cluster work in lectures by default. */
   readonly also?: readonly ('embed' | 'lecture')[];
   enabled(context: UiCommandContext): boolean;
   /** @param key the pressed key, if any */
   run(context: UiCommandContext, key?: string): void;
-  /** For toggles: 0 or 1, the direction that it would take now. */
+  /** For a toggle, the index of the label in `states` that describes what the command would do now. */
   state?(context: UiCommandContext): 0 | 1;
 }
 

@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react';
 import { browserAnimationFrames } from '..';
 
-/** Other keys are left to the browser. */
+/** The keys to buffer. The browser handles all others as usual. */
 const RECORDED = /^(?:.|Enter|Escape|Backspace|Arrow\w+|Page\w+|Home|End)$/u;
 
 export const isSearchShortcut = ({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): boolean =>
@@ -9,7 +9,7 @@ export const isSearchShortcut = ({ key, ctrlKey, metaKey, altKey, shiftKey }: Ke
 
 /** Shown while a component loads: records key presses and replays them once it is there. */
 export function KeyPressBuffer() {
-  // A layout effect: one fallback may follow another, and no key may slip through in between.
+  // Use a layout effect so that no key press is missed when one loading fallback replaces another.
   useLayoutEffect(() => {
     const release = bufferKeyPresses();
     return () => void release();
@@ -23,7 +23,7 @@ let loading = 0;
 let isReplaying = false;
 let replayed: KeyboardEvent | null = null;
 
-/** Holds all keys. The returned function, called once, replays them in order, with those that come meanwhile. */
+/** Starts buffering key presses. Call the returned function once to replay them, plus any typed during the replay. */
 export function bufferKeyPresses(): () => Promise<void> {
   loading += 1;
   document.addEventListener('keydown', hold, { capture: true });
@@ -67,7 +67,7 @@ const TEXT_FIELD = 'textarea, input:not([type=checkbox]):not([type=radio]):not([
 const isTyped = (event?: KeyboardEvent): boolean =>
   event?.key.length === 1 && !isSearchShortcut(event) && document.activeElement?.matches(TEXT_FIELD) === true;
 
-/** A component takes the focus and listens to keys in its effects. They run in a timer after the frame that shows it. */
+/** Waits for components to take focus and add key listeners. Their effects run on a timer after the next frame. */
 async function afterEffects(): Promise<void> {
   const timer = (delay = 0) => new Promise((done) => setTimeout(done, delay));
   await timer();

@@ -1,4 +1,4 @@
-/** The titles of places on this page, for links that lead there. */
+/** Looks up the titles to show for links within the site. */
 
 import { findPart } from '../../content/course';
 import { FAQ_TOPICS } from '../../content/faq';
@@ -46,7 +46,7 @@ type PlaceKind = 'story' | 'question' | 'scenario' | 'challenge' | 'lab' | 'summ
 
 export interface TitledLink {
   readonly kind: PlaceKind;
-  /** From `#` on. */
+  /** The URL hash, including the `#`. */
   readonly address: string;
   readonly title: string;
 }

@@ -20,7 +20,7 @@ export const REPLACED_CHAPTERS: Readonly<Record<string, PartKey | 'two-phase-com
   'where-raft-stands': 'two-phase-commit',
 };
 
-/** The reference's chapters by subject. Those after `deeper` are read one after the other. */
+/** The reference chapters, grouped by subject. The groups after `deeper` are meant to be read in order. */
 export const CHAPTER_SUBJECTS = {
   deeper: COURSE.flatMap(({ deeper }) => deeper?.[0] ?? []).filter((id) => !(id in REPLACED_CHAPTERS)),
   running: [

@@ -16,7 +16,7 @@ const COMMON_BLOCKS = ['anyMessage', 'afterEvent'];
 
 interface AlgorithmListingProps {
   readonly listing: readonly AnyLine[];
-  /** Null if no lines are to be lit. */
+  /** The step whose lines to highlight, or null for none. */
   readonly step: ListingStep | null;
   readonly isPlaying: boolean;
 }
@@ -50,7 +50,7 @@ export function AlgorithmListing({ listing, step, isPlaying }: AlgorithmListingP
     const details = `[data-line="${selected}"]`;
     for (const selector of paused === null ? [details] : [...lit, needed, details]) reveal(box.current, selector);
   }, [paused, selected, isNarrow]);
-  // A phone has no room for all the headings, so it keeps the lit one in view until the reader opens a handler.
+  // A phone can't fit all the headings, so keep the highlighted one in view until the reader opens a handler.
   const followed = isNarrow && isPlaying && selected === null && Object.keys(opened).length === 0 ? handler : null;
   useLayoutEffect(() => reveal(box.current, `[data-line="${followed}"]`), [followed]);
 

@@ -17,7 +17,7 @@ import { switchRules } from './algorithm-actions';
 import { LineSearch } from './LineSearch';
 import type { ListingRow } from './listing-rows';
 
-/** Why a line is there, and what the reader can do with it. */
+/** Explains why a line of pseudocode is needed, and shows the actions available for it. */
 export function LineDetails({
   row: { line, reason, section },
   step,

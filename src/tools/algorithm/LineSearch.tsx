@@ -14,7 +14,7 @@ export function LineSearch({ line, children }: { readonly line: AnyLine; readonl
   const isPlaying = useAppState(({ playback }) => playback.playing);
   const [isArmed, setArmed] = useState(false);
   const [result, setResult] = useState<LineSearchResult | null>(null);
-  // An action changes the future, so an armed line is searched for again in each new trace.
+  // A reader's action can change when the line next runs, so repeat a pending search whenever the trace changes.
   useEffect(() => {
     if (!isArmed || !isPlaying) return;
     const found = findStepRunning(trace, store.time(), 1, line.id);

@@ -17,7 +17,7 @@ export interface LineValues {
   readonly tookEffect: boolean;
 }
 
-/** Null if the line didn't run. A line in a loop shows the rounds in which its condition was true, if there are any. */
+/** The values to show for a line, or null if it didn't run. In a loop, prefers iterations where its condition held. */
 export function lineValues({ lines, transition }: ListingStep, id: string, words: Words): LineValues | null {
   const all = lines.filter((line) => line.id === id);
   if (all.length === 0) return null;
@@ -67,7 +67,7 @@ function requestsSent(visits: readonly ExecutedLine[], words: Words): string[] {
   return receivers.length === 0 ? [] : [words.to(receivers.join(' '))];
 }
 
-/** Beyond this many entries, their indexes are enough. */
+/** With more entries than this, show only their indexes and omit their commands. */
 const COMMANDS_SHOWN = 2;
 
 function logChange(from: Log | undefined, to: Log, words: Words): string {

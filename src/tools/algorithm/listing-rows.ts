@@ -7,7 +7,7 @@ import type { ListingTexts } from '../../i18n';
 export interface ListingRow {
   readonly line: AnyLine;
   readonly depth: number;
-  /** Lines keep their numbers whichever rules are off, so a line that a switch adds gets "+". */
+  /** The line number, or "+" for a line added by turning a rule off, so that other lines keep their numbers. */
   readonly number: string;
   /** Keywords are between asterisks. */
   readonly text: string;

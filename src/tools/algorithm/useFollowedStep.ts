@@ -4,7 +4,7 @@ import type { ListingStep } from '../../engine/listing/listing-step';
 import type { ServerId } from '../../engine/raft';
 import { useAppState, useAppStore } from '../../store';
 
-/** During playback, a handler stays lit for this many real milliseconds, so that the pane doesn't flicker. */
+/** How long a handler stays highlighted during playback, in real milliseconds, so that the pane doesn't flicker. */
 const HANDLER_STAYS_MS = 800;
 
 /** The last step of a server, or of any server if it's null. */

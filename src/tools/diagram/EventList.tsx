@@ -108,7 +108,7 @@ export function EventList({ driver, state }: EventListProps) {
                 title={text}
                 style={{ top: i * ROW, height: ROW }}
                 onClick={() => {
-                  // The row may leave the DOM on scrolling; the list remains.
+                  // Focus the list, because scrolling may remove the row from the DOM.
                   box.current?.focus({ preventScroll: true });
                   driver.choose(row);
                   driver.goTo(at);
@@ -124,7 +124,7 @@ export function EventList({ driver, state }: EventListProps) {
   );
 }
 
-/** Each link once, even if it was cut several times. */
+/** Lists each blocked network link once, even if it was blocked several times. */
 function uniqueLinks(barred: readonly BlockedLinkPeriod[]): BlockedLinkPeriod[] {
   const isFirst = (one: BlockedLinkPeriod, i: number) =>
     barred.findIndex(({ from, to }) => from === one.from && to === one.to) === i;

@@ -131,7 +131,7 @@ function Picture({ driver, state }: PictureProps) {
 
 // Pointer, wheel and pinch: dragging pans, the strip below seeks, a click seeks and selects.
 
-/** A pointer that moves less than this many pixels clicks. */
+/** A press counts as a click if the pointer moves less than this many pixels. */
 const CLICK_TOLERANCE_PX = 4;
 
 type OnHover = (point: Point | null, message: number) => void;

@@ -13,7 +13,7 @@ import { useCurrentClimaxTexts } from '../../views/useCurrentClimaxTexts';
 import type { ViolationSearchProps } from '../violation-search/ViolationSearch';
 import { RuleCost } from './RuleCost';
 
-/** Simulates many clusters, on workers. */
+/** Searches for a safety violation by simulating many clusters in web workers. */
 const PromiseSearch = lazyComponent<ViolationSearchProps>(
   async () => (await import('../violation-search/ViolationSearch')).ViolationSearch,
   () => null,
@@ -66,7 +66,7 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
     store.showSideView('algorithm');
     onClose();
   };
-  // User code has its own search, beside the editor.
+  // User-written protocols have their own violation search, next to the code editor.
   const search =
     code === undefined ? (
       <>

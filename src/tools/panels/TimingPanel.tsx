@@ -10,11 +10,11 @@ import { Button } from '../../ui';
 import { CrashButton } from '../../views/QuickActions';
 import { Slider } from './Slider';
 
-/** Latency, timeouts and heartbeats share one scale, so that a thumb can be dragged past another. */
+/** The latency, timeout, and heartbeat sliders share one scale, so that any value can be dragged past another. */
 const TIMES = [3, 6, 15, 30, 50, 75, 100, 125, 150, 175, 200, 225, 250, 300, 400, 600, 900, 1500, 3000].map(
   (milliseconds) => milliseconds * MILLISECOND,
 );
-/** In millionths. */
+/** The message loss rates, in parts per million. */
 const LOSSES = [...range(0, 50, 5), ...range(50, 101, 10)].map((percent) => percent * 10_000);
 /** Requests per second. A client waits for each reply, so higher values make little difference. */
 const LOADS = [0, 1, 2, 3, 5, 7, 10, 20];
@@ -48,7 +48,7 @@ export function TimingPanel() {
   const { timing, quality, interval, mode, leader } = useFrameSelector(settingsOf, shallowEqual);
   const hasTimers = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setTiming'));
   const sendsOnce = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'retryRequest'));
-  // A thumb that is dragged back to where it was changes nothing.
+  // Silently skip actions that would be rejected, as when a slider is dragged back to its original value.
   const act = (action: AnyAction) => store.refusal(action) === null && store.act(action);
   const mean = (quality.latency.min + quality.latency.max) / 2;
   const latencyOf = (value: number) => (value === mean ? quality.latency : latencyAround(value));

@@ -39,14 +39,14 @@ export function ScreenReaderText({ announces }: ScreenReaderProps) {
 /** In real milliseconds. */
 const UPDATE_INTERVAL = 1000;
 
-/** Changes at each instant while paused, and once a second while playing, whatever the speed is. */
+/** The current simulated time. It updates immediately while paused, but only once a second during playback. */
 function useTimeAtReadingPace(): number {
   const store = useAppStore();
   const pausedAt = useAppState(({ playback }) => (playback.playing ? null : playback.time));
   const [time, setTime] = useState(store.time);
   useEffect(() => {
     if (pausedAt !== null) return;
-    // Frames, unlike a timer, stop in a hidden tab.
+    // Use animation frames instead of a timer, so that updates stop in a hidden tab.
     let renderedAt = performance.now();
     return store.subscribeFrame(() => {
       if (performance.now() - renderedAt < UPDATE_INTERVAL) return;
@@ -69,7 +69,7 @@ function Description() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: `momentOf` reads the time and the run from the store.
   const latest = useMemo(() => ({ moment: momentOf(store, shown), broken }), [store, shown, broken, time, revision]);
   const isPagePainted = useDeferredValue(true, false);
-  // Describing computes the picture once more, so it waits until the reader's action has been painted.
+  // Building the description recomputes the picture, so wait until the result of the reader's action is painted.
   const painted = useSettled(isPagePainted ? latest : null, AFTER_PAINT_MS);
   const { describe } = useTexts().app.regions;
   return (

@@ -7,7 +7,7 @@ const Sentences = ({ sentences }: { readonly sentences: readonly string[] }) =>
 
 interface SpokenStageProps {
   readonly picture: SpokenPicture;
-  /** False: the picture shows no indexes, so the table names none. */
+  /** Whether the picture shows log indexes. If it doesn't, the table omits them too. */
   readonly hasIndexes: boolean;
 }
 

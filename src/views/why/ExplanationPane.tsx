@@ -12,13 +12,13 @@ import { PaperCitation } from './PaperCitation';
 import { useSituation } from './useSituation';
 
 export interface ExplanationPaneProps {
-  /** Only the sentence and, if there is room, its reference to the paper. */
+  /** Shows only the one-sentence explanation and, if there's room, its citation of the paper. */
   readonly brief?: boolean;
-  /** With `brief`: what follows the sentence, in place of that reference. */
+  /** In `brief` mode, content to show after the sentence instead of the citation. */
   readonly after?: ReactNode;
 }
 
-/** A recording's finding replaces the explanation at its instant. */
+/** Shows a problem found in an imported recording, replacing the usual explanation at that moment. */
 const LazyRecordingFinding = lazyComponent<{ readonly at: number }>(
   async () => (await import('./RecordingFindingPane')).RecordingFindingPane,
   ({ children }) => <section className="why why--brief why--wrong">{children}</section>,

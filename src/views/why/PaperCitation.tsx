@@ -2,7 +2,10 @@ import { createContext, type MouseEvent, type ReactNode, use } from 'react';
 import { canShowAlgorithm, useAppStore } from '../../store';
 import { summaryAddress } from '../../store/route';
 
-/** Where Figure 2 opens: on "Raft on one page," or in the Algorithm pane. Null where readers must not be led away, as in embeds and lectures. */
+/**
+ * Whether a citation of Figure 2 opens "Raft on one page" or the Algorithm pane. Null disables the link, as in embeds
+ * and lectures, where readers shouldn't be sent elsewhere.
+ */
 export const SummaryPlaceContext = createContext<'page' | 'pane' | null>(null);
 
 interface PaperCitationProps {

@@ -41,7 +41,7 @@ export async function mountLectureView(embed: EmbedModel, { again = false, along
     const [texts, words] = await Promise.all([loadTexts(language), EMBED_TEXTS.load(language)]);
     const kept = again ? readStoredLecture() : null;
     const environment = embedLectureEnvironment(embed, kept?.state, words.noWindow);
-    // Synced embeds know the current position better than the stored state.
+    // After a reload, wait for any synced embeds, whose position is more current than the stored one.
     if (again && embed.copies !== null) await new Promise((done) => setTimeout(done, JOIN_TIMEOUT_MS));
     const hasJoined = embed.copies?.hasJoined() === true;
     if (again && hasJoined && embed.copies?.lecture() === null) {
@@ -121,7 +121,7 @@ function show(embed: EmbedModel, session: LectureSession, within: (view: React.R
     const isHarmless = entry === undefined || (entry.acts.length === 0 && entry.panel === undefined && id !== 'undo');
     return isHarmless || isCommandPermitted(entry.id, allow);
   };
-  // Hidden but still counted as visible, so that its run keeps playing.
+  // With `visibility: hidden`, the embed still counts as on screen, so its simulation keeps playing.
   if (small !== null) small.style.visibility = 'hidden';
   document.body.append(place);
   page.render(within(<EmbeddedLecture session={session} allows={allows} onLeave={leave} />));
@@ -205,7 +205,7 @@ function syncOverlays(embed: EmbedModel, session: LectureSession, tellsPlace: bo
   const { sync: name, role } = embed.state().options;
   const wire = embed.copies === null || name === null ? null : openWindowChannel(`embed.${name}.hall`);
   if (wire === null) return () => undefined;
-  // Positions are shared only between equal lists of steps.
+  // Embeds sync their position only if they have the same list of steps.
   const plan = session.plan.steps.map(({ time }) => time).join();
   const hasPlace = tellsPlace && plan.length <= PLAN_MOST;
   const { show, ink, laser, timer } = LECTURE_SYNC_PARSERS;
@@ -252,7 +252,7 @@ function syncOverlays(embed: EmbedModel, session: LectureSession, tellsPlace: bo
   };
 }
 
-/** Accepts positions in the same list of steps. */
+/** Parses a position from another embed, ignoring it if that embed has a different list of steps. */
 const placeReader =
   (plan: string): SyncValueParser =>
   (value) => {

@@ -17,7 +17,7 @@ export const hasActionButtons = ({ controls, allow }: EmbedOptions): boolean =>
 
 const offerAt = (frame: Frame) => JSON.stringify([clusterActionsAt(frame), leaderOrCandidate(frame)]);
 
-/** Write, crash, and partition, as far as the author allows them. */
+/** The write, crash, and partition buttons. Only those that the embed's author allows are shown. */
 export function ActionButtons() {
   useFrameSelector(offerAt);
   const store = useAppStore();

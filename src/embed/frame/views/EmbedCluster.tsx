@@ -55,7 +55,7 @@ export function useEmbedView(): LiveStageProps['view'] {
   return player === null ? viewAt() : viewAt;
 }
 
-/** The cluster with the actions that the reader is allowed. */
+/** The cluster view, with the actions that the reader is allowed to take. */
 export function InteractiveEmbedCluster() {
   const store = useAppStore();
   const model = useEmbedModel();

@@ -21,13 +21,13 @@ import type { Count } from './strip-marks';
 /** How long a count stays visible after its last change. */
 const COUNT_STAYS = 45 * MILLISECOND;
 
-/** Whether a message is an answer that its receiver counts. */
+/** Whether a message is a response that counts toward its receiver's tally. */
 function isCountedReply(scene: StageScene, { flight: { packet }, origin }: Journey): boolean {
   if (origin === null || origin.isRoutine || origin.asker !== packet.to || !isServerToServerPacket(packet))
     return false;
   const { positive } = scene.kit.appearanceOf(packet);
   if (origin.question.type === 'vote') return positive !== null;
-  // The tally of a new configuration has no place for an answer about an earlier entry.
+  // While a configuration entry is uncommitted, don't count acknowledgments of earlier entries.
   const { configurationIndex = 0, commitIndex = 0 } = scene.frame.servers[packet.to - 1] ?? {};
   if (configurationIndex > commitIndex && copiedUpTo(scene, origin, packet.from) < configurationIndex) return false;
   return (
@@ -114,8 +114,8 @@ function lastCount(scene: StageScene, counts: readonly DecisionView[]): Counted 
 }
 
 /**
- * When a server next asked for votes, or became a follower. After that, its finished count would be mistaken for a new
- * one.
+ * The next time a server requested votes or became a follower. Its old tally must be hidden by then, or it would be
+ * mistaken for a new one.
  */
 function movedOnAt(scene: StageScene, server: ServerId, after: Microseconds): Microseconds {
   const asks = scene.history.journeys.flatMap(({ flight: { packet, sentAt } }) =>

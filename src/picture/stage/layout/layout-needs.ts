@@ -27,13 +27,13 @@ interface Cast {
   readonly areClientsDrawn: boolean;
 }
 
-/** On a narrower stage, or beside longer logs, the strips of two candidates or leaders share the room of one. */
+/** The minimum stage width and maximum log length at which two rival servers each get space for a tally. */
 const RIVALS = { width: 600, entries: 5 };
 
 /** With more servers than this, messages cross the middle of the ring, where a large tally would go. */
 export const MAX_SERVERS_AROUND_COUNT = 3;
 
-/** In more rows than this, the word "term" at every disc and run of entries would drown the numbers. */
+/** With more rows than this, repeating the word "term" in every label would make the numbers hard to see. */
 const MAX_ROWS_WITH_TERM_WORDS = 5;
 
 /** Whether terms are bare numbers, except at the leader and above the first entry. */
@@ -45,7 +45,7 @@ export const isTerse = ({ view, frame, subject, options }: StageInstant): boolea
 
 export function castOf(scene: StageInstant): Cast {
   const { view, frame } = scene;
-  // Spare servers are hidden in a story of one server, and until roles have been introduced.
+  // Hide servers that haven't joined the cluster if the lesson has only one voter or doesn't show roles yet.
   const isAlone = view.subject !== undefined && frame.servers[0].configuration.voters.length === 1;
   const inFocus = frame.servers.filter(({ id }) => view.focus?.servers.includes(id));
   const known = frame.servers.filter(
@@ -97,7 +97,7 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
   // If a story with up to three servers has a single value, it is drawn inside the discs.
   const isOneWord = values === 1 && !scene.shows('keys') && view.arrangement === 'ring' && servers.length <= 3;
 
-  // A story keeps the seats of the servers that it will add.
+  // Reserve positions for the servers that will be added later.
   const planned = trace.run.config.servers + actionsOfType(trace.run, 'addServer').length;
   const isWhole = servers.length === frame.servers.length && view.entries !== undefined;
   const joining = changes.flatMap(({ action }) => action.voters);
@@ -158,8 +158,8 @@ function bordersOfRows(scene: StageInstant, seating: readonly ServerId[], sides:
 }
 
 /**
- * The width of the widest stored value. Without keys, this includes the `holds` wording, except for a single value in
- * rows.
+ * The width of the widest stored value. If keys are hidden, this includes the phrase that `texts.holds` adds, unless
+ * the row layout shows just one value.
  */
 function widthOfValues(scene: StageInstant, labels: readonly string[], values: number, hasLoad: boolean): number {
   const { view, texts } = scene;
@@ -174,7 +174,7 @@ export const showsStrips = (scene: StageInstant): boolean =>
 const stripsOfClaim = (claim: StepClaim): number =>
   claim.type === 'lastEntries' ? 0 : claim.type === 'copies' ? 1 : claim.of.length;
 
-/** Whether the step counts the members of a joint configuration, whose second half needs a strip of its own. */
+/** Whether the step shows a tally for a joint configuration, which counts the old and new members separately. */
 function countsHalves({ subject: { claim }, frame }: StageInstant): boolean {
   if (claim?.type !== 'members') return false;
   const { configuration, log } = frame.servers[claim.of[0] - 1];
@@ -192,7 +192,7 @@ function captionsOf(scene: StageInstant, changesMembers: boolean): string[] {
   ];
   return [
     ...(scene.shows('roles') ? roles : []),
-    // In rows, the strips tell who has voted for whom.
+    // In the row layout, the tallies already show who voted for whom.
     ...((view.showsVotes || (view.arrangement === 'ring' && scene.shows('tallies'))) && scene.shows('terms')
       ? [texts.voted(9)]
       : []),

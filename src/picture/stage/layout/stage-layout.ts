@@ -8,14 +8,14 @@ import { type Box, boxAround } from '../../primitives/geometry';
 import type { RolesDiagram } from '../../roles/roles-diagram';
 import type { Arrangement } from '../stage-view';
 
-/** What needs room. Widths are in ems, and 0 for what is not shown. */
+/** Everything that the layout must make room for. Text widths are in ems, and are 0 for anything hidden. */
 export interface LayoutNeeds extends Size {
   readonly arrangement: Arrangement;
-  /** Clockwise, or from the top. It includes the servers that a story will add. */
+  /** The server order, clockwise or top to bottom. Includes servers that will be added later. */
   readonly seating: readonly ServerId[];
   /** The rows that have space for a partition line above them. */
   readonly borders: readonly number[];
-  /** For each client, the servers that it should stand near; empty if that does not matter. */
+  /** For each client, the servers to place it near. Empty if it can go anywhere. */
   readonly clients: readonly (readonly ServerId[])[];
   /** The length of the longest log: null if it isn't known in advance, and 0 if logs are hidden. */
   readonly entries: number | null;
@@ -26,13 +26,13 @@ export interface LayoutNeeds extends Size {
   readonly hasNote: boolean;
   /** Messages or partition lines cross the middle of the ring, so the note area must be tall enough for a tally. */
   readonly isCrowded?: boolean;
-  /** How many strips stand beside the rows at once. */
+  /** How many tallies can appear beside the rows at once. */
   readonly strips: number;
-  /** Only other steps of the scene draw those strips. */
+  /** True if the current step draws no tallies, though other steps may need the space. */
   readonly areStripsUnused?: boolean;
   /** The widest command. */
   readonly command: number;
-  /** The widest caption that says more than the disc does. */
+  /** The width of the widest server caption, ignoring captions that repeat what the server's disc shows. */
   readonly caption: number;
   /** The widest stored value, and how many there are. */
   readonly value: number;
@@ -42,17 +42,17 @@ export interface LayoutNeeds extends Size {
 }
 
 export interface Seat extends Point {
-  /** The radius of its server, where that is not the layout's. */
+  /** Overrides the layout's server radius for this server. */
   readonly r?: number;
   /** The server is moving to another role in the state diagram, so it's drawn above the others. */
   readonly isMoving?: boolean;
-  /** For its caption and, in a ring, its strip. */
+  /** Where to draw the server's caption and, in the ring layout, its tally. */
   readonly label: LabelPlace | null;
   /** The label leaves room for a crown, and moves closer to the disc when there isn't one. */
   readonly isOverCrown?: boolean;
   /** Null if the values are drawn in the disc or in the label. */
   readonly values: LabelPlace | null;
-  /** A point on the middle line of its log: the left end if `align` is 0, the centre if 0.5, the right end if 1. */
+  /** The log's vertically centered anchor point: its left end if `align` is 0, center if 0.5, and right end if 1. */
   readonly log: Point & {
     readonly align: number;
     /** For a log drawn next to its server, the side without a label: -1 above, 1 below. */
@@ -66,7 +66,7 @@ export interface LogsLayout {
   readonly width: number;
   readonly column: number;
   readonly spare: number;
-  /** False: each cell shows only its term. */
+  /** If false, each cell shows only its term. */
   readonly hasCommands: boolean;
   readonly cellHeight: number;
   /** Null if each log is drawn next to its server. */
@@ -74,7 +74,7 @@ export interface LogsLayout {
 }
 
 export interface TableLayout {
-  /** From the top. */
+  /** The servers in row order, from top to bottom. */
   readonly rows: readonly ServerId[];
   /** The free height between two rows. */
   readonly gap: number;
@@ -101,7 +101,7 @@ export interface StageLayout {
   /** The width of the message lane left of the rows. */
   readonly lane: number;
   readonly seating: readonly ServerId[];
-  /** Index 0 is S1. A server that is not in `seating` has none. */
+  /** Each server's position, with S1 at index 0. Servers that aren't in `seating` have no entry. */
   readonly seats: readonly Seat[];
   /** The free circle in the middle of a ring. */
   readonly hub: (Point & { readonly r: number }) | null;
@@ -110,7 +110,7 @@ export interface StageLayout {
   /** Where verdicts, claims, and notices appear. */
   readonly note: LabelPlace | null;
   readonly roles?: RolesDiagram;
-  /** The column of the state machines: where its arrows begin, and where its machines do. */
+  /** The x coordinates where the arrows to the state machines begin (`left`) and where the machines do (`start`). */
   readonly machines?: { readonly left: number; readonly start: number; readonly width: number };
   /** The bounding boxes of these servers and their marks, for a step that zooms in on them. */
   roomOf(servers: readonly ServerId[], shown: Readonly<Record<'clients' | 'counts' | 'labels', boolean>>): Box[];
@@ -147,7 +147,7 @@ export const roomOfClient = (client: ClientPlace, sizes: Sizes): Box[] => [
   boxOfLabel(client.label, sizes),
 ];
 
-/** A list whose index 0 is S1. */
+/** Builds an array indexed by server, with S1 at index 0. */
 export function byServer<Value>(
   seating: readonly ServerId[],
   valueAt: (place: number, id: ServerId) => Value,

@@ -53,7 +53,7 @@ export function clientMarks(scene: StageScene): Mark[] {
     const isRead = asked !== undefined && isReading(asked);
     const result =
       done === undefined ? '' : words.clientResult(done.status, isRead ? scene.wordOf(done.value ?? '∅') : null);
-    // A request that is sent only once gets no answer from a server that no longer leads.
+    // If a request won't be retried and its target is down or isn't a leader, show its outcome as unknown.
     const waits = ({ once, target }: (typeof pending)[number]) => {
       const { role, status } = frame.servers[target - 1];
       const isInVain = scene.view.expectsClient && once && (role !== 'leader' || status === 'crashed');
@@ -76,7 +76,7 @@ export function clientMarks(scene: StageScene): Mark[] {
     const right =
       missed && (scene.shows('keys') ? words.butIs : words.insteadOf)(scene.valueLabel(asked?.key ?? '', missed));
     const name = scene.clients.length > 1 ? `${words.client} ${id}` : asked === undefined ? words.client : '';
-    // In free play, a request that is still open may yet take effect.
+    // When the reader sends the requests, list the older pending ones too, since they may still take effect.
     const open = scene.view.expectsClient && pending.some((one) => one !== latest) ? pending : [];
     const outcome =
       tellsLoss && isAnswered && !isRead && isLost(frame, id, done)

@@ -46,7 +46,7 @@ export function messageMarks(scene: StageScene): Mark[] {
     const light = crowding > 0 ? left : left && left * scene.emphasis.message(journey);
     if (light === 0) return [];
     if (!isServerToServerPacket<AnyProtocolTypes>(packet)) return clientMessageMarks(scene, journey, packet, light);
-    // Entries for a crashed server would cover the ones that the step deletes.
+    // Hide entries sent to a crashed server if the step shows deleted entries, which they would cover.
     const isInVain = scene.view.subject && scene.frame.servers[packet.to - 1]?.status === 'crashed';
     if (isInVain && entriesCarried(scene, journey, packet) && scene.atEnd().hasDeletion()) return [];
     return scene.shows('messages') && scene.isSeated(packet.from) && scene.isSeated(packet.to)
@@ -112,7 +112,7 @@ function clientMessageMarks(
       { way: wayAlong(layout.wayOfClient(place, server, isRequest), part), parts: [part] },
       light,
     );
-  // From a client below the rows, the line runs between the discs and their logs, and the words hang on its right.
+  // For a client below the rows, route the message between the servers and their logs, with its label to the right.
   const x = Math.max(place.x, layout.seats[server - 1].log.x - layout.sizes.note / 2);
   const way = wayThroughTable(scene, isRequest ? null : server, isRequest ? server : null, x, !isRequest);
   return travel(scene, journey, { way, parts: [{ ...part, x: part.width / 2 - 3 }] }, light);
@@ -123,7 +123,7 @@ function serverMessageMarks(scene: StageScene, journey: Journey, message: Messag
   const { flight, end } = journey;
   const isSmall = crowdingOf(scene, journey) > 0;
   const draw = () => (isSmall ? smallParcel : parcelOf)(scene, journey, message);
-  // Without effects, a message's look changes only with a transition, and each transition makes new journeys.
+  // At reduced detail, cache the drawing. It changes only on a simulator transition, which creates a new `journey`.
   const parcel = scene.detail === 'all' ? draw() : remember(journey, `${scene.selects(flight.key)} ${scene.id}`, draw);
   const { mark, terms } = kit.appearanceOf(message);
   const term = 'term' in message ? Number(message.term) : 0;

@@ -59,7 +59,7 @@ export function pillMark(
   return { ...style, type: 'pill', key, layer, x: 0, y: 0, width, height, lines, font, opacity: 1 };
 }
 
-/** Whether a message shows its label. Of a broadcast, only one does. A lost message keeps its label. */
+/** Whether a message shows its label. Only one message in a broadcast does, but a lost message keeps its label. */
 const speaks = ({ emphasis }: StageScene, journey: Journey): boolean =>
   emphasis.message({ ...journey, end: undefined }) === 1 &&
   emphasis.hasWords(journey) &&
@@ -132,7 +132,7 @@ export function isChecked(scene: StageScene, journey: Journey, { index, term, en
   return entryAtIndex(log, index)?.term !== term || isWatched === true || isChosen;
 }
 
-/** Whether a vote request says how the candidate's log ends: it does if it is selected, or the step is about its voter. */
+/** Whether to show the candidate's last entry on a vote request: if it's selected or the step is about its receiver. */
 export function comparesLogs(scene: StageScene, journey: Journey, message: Message): boolean {
   const { subject, kit } = scene;
   if (kit.summarizeRequest?.(message)?.type !== 'vote' || !scene.shows('logs') || !scene.shows('indexes')) return false;
@@ -140,7 +140,10 @@ export function comparesLogs(scene: StageScene, journey: Journey, message: Messa
   return (isNamed || scene.selects(journey.flight.key)) && speaks(scene, journey) && !repeatsEarlier(scene, journey);
 }
 
-/** In rows, one envelope holds the check and the entries, over the columns that they are for. Positions are absolute. */
+/**
+ * Draws an AppendEntries request in the row layout. One box holds its consistency check and its entries, aligned with
+ * their log columns. Positions are absolute.
+ */
 export function partsInColumns(
   scene: StageScene,
   journey: Journey,
@@ -216,7 +219,7 @@ function linesOfMessage(scene: StageScene, words: readonly string[]): readonly s
   return line !== '' && estimateTextWidth(line, font) <= room ? [line] : words;
 }
 
-/** Side by side, around the origin. */
+/** Arranges the parts side by side, centered on the origin. */
 function inLine(parts: readonly (EntryMark | PillMark)[]): Mark[] {
   let left = -(sum(parts, ({ width }) => width + 2) - 2) / 2;
   return parts.map((part) => {
@@ -225,7 +228,7 @@ function inLine(parts: readonly (EntryMark | PillMark)[]): Mark[] {
   });
 }
 
-/** An entry on its way through a ring is small, but wide enough for its word. */
+/** Shrinks an in-flight entry for the ring layout, keeping it wide enough for its label. */
 function asChip(mark: EntryMark, word: string, sizes: Sizes): EntryMark {
   const { note: font, sign } = sizes;
   const size =
@@ -294,7 +297,7 @@ export function partsOfMessage(scene: StageScene, journey: Journey, message: Mes
   if (words.length === 0 || label?.cells === undefined) return [pill];
   const sender = scene.frame.servers[message.from - 1];
   const cells = label.cells.slice(-2).map(({ text, note, look }, i) => {
-    // Like its copy in the sender's log, it is solid once anybody has committed it.
+    // Draw the entry as solid once any server has committed it, to match its copy in the sender's log.
     const held = [sender.log, sender.log.previous].find(
       (one) => one?.previous && scene.labelOf(one) === text && entryStorageStatus(sender, one).note === note,
     );

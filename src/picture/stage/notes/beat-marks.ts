@@ -1,4 +1,4 @@
-/** Draws each beat's label next to what changed. Deletions are labeled in `deleted-marks.ts`. */
+/** Labels each state change (a "beat") next to what changed. Deletions are labeled in `deleted-marks.ts`. */
 import { min } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { clamp } from '../../../engine/utils';
@@ -11,12 +11,12 @@ import { outlineMarks } from '../../table/log-marks';
 import { type Beat, isDecisive, isInLog, SAME_BEAT, WORD_STAYS } from '../scene/beats';
 import type { StageScene } from '../scene/stage-scene';
 
-/** Between a word and its cell. */
+/** The gap between a label and its log cell, in pixels. */
 const MARGIN = 11;
 
 /**
- * A beat's label stays until its server changes state or a later beat replaces it. Only another election win replaces a
- * win.
+ * An event's label stays visible until its server changes state or a later event replaces it. The label for an election
+ * win can be replaced only by another win.
  */
 function opacityOf(scene: StageScene, beat: Beat): number {
   const { kind, server, at } = beat;
@@ -45,14 +45,14 @@ function opacityOf(scene: StageScene, beat: Beat): number {
 const wordOf = (scene: StageScene, { kind }: Beat): string =>
   scene.texts.verdicts.beats[kind === 'learned' && scene.shows('values') ? 'applied' : kind];
 
-/** Whether its server's label has room for its word. */
+/** Whether the event's text fits in its server's label area. */
 function fitsLabel(scene: StageScene, beat: Beat): boolean {
   const { seats, sizes } = scene.layout;
   const { label } = seats[beat.server - 1];
   return label !== null && estimateTextWidth(wordOf(scene, beat), sizes.note) <= label.right - label.left;
 }
 
-/** What has just happened to a server. It takes the place of its role. */
+/** The label for a server's latest event, shown in place of the server's role. */
 export function beatStatement(scene: StageScene, id: ServerId, rank: number): Statement | null {
   const beat = scene.beats.findLast((one) => one.server === id && !isInLog(one) && one.at <= scene.time);
   const opacity = beat === undefined ? 0 : opacityOf(scene, beat);
@@ -73,7 +73,10 @@ export function beatStatement(scene: StageScene, id: ServerId, rank: number): St
   };
 }
 
-/** The words at entries, and at servers whose label has no room. Red labels in the logs take precedence. */
+/**
+ * Draws the labels for log events, and for server events that don't fit next to their server. Log events aren't labeled
+ * if a red label already shows what went wrong (`isHarmMarked`).
+ */
 export function beatMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
   const { layout, texts } = scene;
   return scene.beats.flatMap((beat): readonly Mark[] => {
@@ -104,8 +107,9 @@ export function beatMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
 }
 
 /**
- * At the end of the log if that is where the entry is, or else on the free side of its cell. Null if neither has room.
- * A word in an empty slot would look like its content, so that is the last resort, and an arrow points to the entry.
+ * Positions an event's label after the log if it's about the last entry, and otherwise above or below the entry's cell.
+ * Returns null if there's no room. A label in an empty slot could be mistaken for an entry, so that position is a last
+ * resort and gets an arrow.
  */
 function placeOf(
   scene: StageScene,
@@ -135,7 +139,8 @@ function placeOf(
   const hasRoomAfter = start + 2 * half <= Math.min(right + half, end.limitOfRow(server));
   const inRow = isLast && hasRoomAfter && seat.log.align === 0 ? { x: start + half, y: after.y, hasArrow } : null;
   if (inRow && !hasArrow) return inRow;
-  // Only a decisive beat's label may cover the next row's terms.
+  // The gap between rows that the label needs, in lines. A decisive event's label may cover the next row's term
+  // numbers, so it needs less, unless it also fits at the end of its own row.
   const lines = inRow || (logs.table?.hasTermsAbove && !isDecisive({ kind })) ? 2.4 : 1.25;
   const hasPointers = scene.view.showsNext || scene.subject.commitIndex || scene.subject.serials;
   if (
@@ -147,7 +152,7 @@ function placeOf(
   const { x, y } = scene.slotOfIndex(server, index);
   const line = y + (seat.log.free ?? 1) * (logs.cellHeight / 2 + sizes.line * 0.8 + dropOfBar(scene));
   const isOnCut = isRows && scene.cuts.some(({ a }) => Math.abs(a.y - line) < sizes.line * 0.7);
-  // A word that is wider than its cell grows away from the server.
+  // If the label is wider than its cell, shift it away from the server.
   const away =
     seat.log.align === 1
       ? Math.min(x, seat.log.x - half - MARGIN)

@@ -1,4 +1,4 @@
-/** The line below the picture, with the marks that belong to what it says. */
+/** Draws the line of text below the picture, and the marks that illustrate it. */
 
 import { MILLISECOND, type Microseconds } from '../../../engine/sim';
 import type { DecisionView } from '../../../engine/trace/decision-evidence';
@@ -15,12 +15,12 @@ import type { StageScene } from '../scene/stage-scene';
 import { misappliedIn } from '../servers/machine-marks';
 import { disagreementMarks, stallMarks } from './harm-marks';
 
-/** A step that names no server shows only decisions that are at most this old: those of its last event. */
+/** If a step isn't about a specific server, it shows only decisions this recent, which belong to its last event. */
 const LAST_EVENT: Microseconds = MILLISECOND;
 
 /**
- * The decisions that get a verdict, oldest first. Each replaces the one before. Counts get none, since tallies show
- * them.
+ * The server decisions to explain below the picture, oldest first. Each explanation replaces the previous one.
+ * Decisions based on a count are left out, since the tallies show them.
  */
 function decisionsToTell(scene: StageScene): DecisionView[] {
   const { history, subject, progress, view } = scene;
@@ -83,7 +83,7 @@ export function endsWithNote(scene: StageScene): boolean {
   return view.isHarm === true || (hasVerdicts && (Boolean(options.broken) || verdictMarks(scene.atEnd()).length > 0));
 }
 
-/** Says that an animation has cut or healed the network, unless it has a more important change. */
+/** A note that the network was just partitioned or healed, unless the step has a more important event. */
 function networkNote(scene: StageScene): readonly Mark[] {
   const { view, history, frame, beats, texts, layout } = scene;
   const sides = sidesAmong(layout.seating, frame.network);
@@ -141,7 +141,7 @@ function violationMarks(scene: StageScene, { property, servers, index, election 
   ];
 }
 
-/** In a step, a line that says what happened is the subject, so it is larger if it has room. */
+/** Draws the note's title and reason. In a lesson step, a note that reports an event is enlarged if it fits. */
 function lineMarks({ layout: { sizes }, note, view }: StageScene, title: Words, reason = ''): Mark[] {
   const fits =
     note !== null && estimateTextWidth(`${title.text}  ${reason}`, sizes.cause) + sizes.note < note.right - note.left;

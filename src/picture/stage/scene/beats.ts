@@ -36,17 +36,17 @@ export interface Beat {
   readonly kind: BeatKind;
   readonly server: ServerId;
   readonly at: Microseconds;
-  /** The last entry that it concerns. */
+  /** The index of the last log entry affected. */
   readonly index?: LogIndex;
 }
 
-/** Changes that follow each other this closely are seen as one. */
+/** Changes this close together are treated as one event. */
 export const SAME_BEAT: Microseconds = 3 * MILLISECOND;
 
-/** How long the word of a beat stays if it leaves no trace in the picture, or while a run plays on. */
+/** How long an event's label stays visible outside of lesson steps. A rejection's label always has this limit. */
 export const WORD_STAYS: Microseconds = 60 * MILLISECOND;
 
-/** What the picture must show for a change to be seen. */
+/** For each kind of change, the parts of the picture that must be visible to show it. */
 const NEEDS: Readonly<Record<BeatKind, readonly StagePart[]>> = {
   leads: ['roles'],
   committed: ['logs', 'commit'],
@@ -62,7 +62,7 @@ const NEEDS: Readonly<Record<BeatKind, readonly StagePart[]>> = {
   timesOut: ['roles'],
 };
 
-/** The beats after one instant and up to another that a view shows, oldest first. */
+/** The state changes between two times that are visible in this view, oldest first. */
 export function beatsBetween(
   trace: Trace,
   after: Microseconds,
@@ -79,7 +79,7 @@ export function beatsBetween(
         : changesIn(trace, transition, servers[server - 1]).map((one) => ({ ...one, server, at }));
     });
   });
-  // The refusals that follow a win are late votes, or the usual repair of logs.
+  // Rejections after an election win are just late vote responses or routine log repair.
   const won = all.findLast(({ kind }) => kind === 'leads')?.at ?? Infinity;
   // A failed consistency check that the same step repairs matters only if the step is about backing up.
   const isRepaired = (server: ServerId, at: Microseconds) =>
@@ -91,7 +91,7 @@ export function beatsBetween(
       !(kind === 'timesOut' && won < Infinity) &&
       NEEDS[kind].every((part) => !without.includes(part)) &&
       focus?.servers.includes(server) !== false &&
-      // Without roles, a focus leaves no room for a server's label.
+      // A zoomed-in view that hides roles has no room for a label next to the server.
       (!focus || isInLog({ kind }) || !without.includes('roles')) &&
       !(isEmpty && without.includes('indexes')),
   );

@@ -1,4 +1,4 @@
-/** Decides, before anything is drawn, which messages a sentence is about, and which others are dimmed or left out. */
+/** Decides which messages to highlight for the current caption, and which to dim or hide. */
 import { greatest } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../../engine/sim';
@@ -15,7 +15,7 @@ const MAX_WORDED = 6;
 /** Each number is an opacity; 0 leaves a mark out. */
 export interface Emphasis {
   message(journey: Journey): number;
-  /** What remains visible of a message at the end of its step. */
+  /** A message's opacity as the step's animation comes to an end. */
   atRest(journey: Journey): number;
   /** Whether a message may have a label. Labels can be dropped when many messages are in flight. */
   hasWords(journey: Journey): boolean;
@@ -64,7 +64,7 @@ export function emphasisOf(scene: StageInstant): Emphasis {
     if (isAside || (named.length > 1 && message(journey) < 1 && isFutile(scene, journey) && !isNamed(to))) return false;
     return end === undefined ? flight.sentAt >= since || flight.arrivesAt === since : end.at >= since;
   };
-  // Messages are counted at the time when one was sent, so that its look does not change on the way.
+  // Count the messages in flight at send time, so that a message's appearance doesn't change as it travels.
   const underWayAt = (at: Microseconds) =>
     scene.history.journeys.filter(
       (one) => one.flight.sentAt <= at && at < (one.end?.at ?? Infinity) && !isRoutine(scene, one),
@@ -158,7 +158,7 @@ const isUncountedVote = (scene: StageInstant, { flight: { packet }, origin, end 
 export const isFutile = ({ frame }: StageInstant, { flight }: Journey): boolean =>
   flight.dropReason === 'cut' || frame.servers[flight.packet.to - 1]?.status === 'crashed';
 
-/** A heartbeat, a request that is on its way already, or an answer to one of those that says nothing new. */
+/** Whether a message adds nothing new: a heartbeat, a duplicate request, or an unremarkable response to either. */
 export function isRoutine(scene: StageInstant, journey: Journey): boolean {
   const { kit, frame } = scene;
   const { flight, origin } = journey;
@@ -180,14 +180,14 @@ export function isRoutine(scene: StageInstant, journey: Journey): boolean {
 const requestOf = ({ kit }: StageInstant, { packet }: Journey['flight']) =>
   isServerToServerPacket<AnyProtocolTypes>(packet) ? kit.summarizeRequest?.(packet) : undefined;
 
-/** Which entries a message carries, as a text; null for none. */
+/** A string key for the entries that a message carries, or null if it has none. */
 function entriesOf(scene: StageInstant, flight: Journey['flight']): string | null {
   const request = requestOf(scene, flight);
   const last = request?.type === 'append' ? request.entries.at(-1) : undefined;
   return last === undefined ? null : `${request?.index} ${last.index} ${last.term}`;
 }
 
-/** What a request asks for, as a text; null for heartbeats and answers. */
+/** A string key for comparing requests by content. Null for heartbeats and responses. */
 function contentOf(scene: StageInstant, flight: Journey['flight']): string | null {
   const { packet } = flight;
   if (requestOf(scene, flight)?.type !== 'vote') return entriesOf(scene, flight);

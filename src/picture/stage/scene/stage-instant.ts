@@ -1,4 +1,4 @@
-/** One instant of a run as a step shows it, before any layout: the cluster, its effects, and its words. */
+/** The cluster state, animation progress, and labels for one moment of a run, before layout. */
 import type { Entry, LogIndex, Operation, ServerId } from '../../../engine/cluster-model';
 import type { Violation } from '../../../engine/invariants/safety-property';
 import { MILLISECOND, type Microseconds } from '../../../engine/sim';
@@ -32,17 +32,17 @@ export interface StageOptions {
   readonly isSpoken?: boolean;
 }
 
-/** Entries that a server has lately deleted, and how visible they still are. */
+/** Entries that a server recently deleted, and their opacity as they fade out. */
 export interface Deletion {
   readonly at: Microseconds;
   readonly entries: readonly Entry[];
   readonly opacity: number;
 }
 
-/** In the step that deletes it, an entry stays for as long as the frame remembers it. */
+/** How long a deleted entry stays visible in a lesson step: slightly less than the time that frames keep events. */
 const DELETED_IN_STEP: Microseconds = EVENT_HIGHLIGHT_DURATION - 10 * MILLISECOND;
 
-/** The state diagram has no place for these. */
+/** The parts of the picture that the state diagram doesn't show. */
 const NOT_AMONG_ROLES: readonly StagePart[] = ['logs', 'values', 'messages', 'tallies', 'client'];
 
 let wordings = 0;
@@ -80,7 +80,7 @@ export class StageInstant {
     this.time = time;
     this.kit = trace.kit;
     const history = recentHistory(trace, time);
-    // A reader who takes over leaves the question behind, and sees the whole cluster.
+    // A question may hide the other servers' state, but not once the reader takes control of the cluster.
     this.isVeiled = view.isVeiled === true && view.subject !== undefined;
     this.history = this.isVeiled ? historyKnownTo(history, view.you) : history;
     this.frame = this.history.frame;
@@ -93,7 +93,7 @@ export class StageInstant {
     this.progress = progress;
   }
 
-  /** The same instant with all that the other steps of its scene show. */
+  /** This same moment, also showing everything that the scene's other steps show. Used to reserve layout space. */
   fullest(): StageInstant {
     const { trace, time, groups, view, subject } = this;
     const { room, without, you } = view;
@@ -108,7 +108,7 @@ export class StageInstant {
     return new StageInstant({ trace, time, groups, view: full }, this.progress, this.options, this.network);
   }
 
-  /** The term whose hue a mark has. A lesson that never shows terms has one hue. */
+  /** The term number to color a mark by. A lesson that never shows terms uses a single color. */
   hueOf(term: number): number {
     if (this.shows('terms')) return term;
     if (!this.view.keepsHues) return 1;
@@ -116,7 +116,7 @@ export class StageInstant {
   }
 
   /**
-   * When the "no" that a server said at this time becomes outdated: it says yes to the same kind of request, or the
+   * When a server's rejection at time `at` becomes outdated, because the server accepts the same kind of request or the
    * candidate asks again. Infinity if neither has happened.
    */
   endOfRefusal(server: ServerId, at: Microseconds): Microseconds {
@@ -145,12 +145,12 @@ export class StageInstant {
     return isAtOnce ? Number(Math.floor(at) <= this.time) : effectAt(at, this.time, this.progress);
   }
 
-  /** The opacity of a mark that appears at one instant and goes at another. */
+  /** The opacity of a mark that appears at `from` and disappears at `to`. */
   during(from: Microseconds, to: Microseconds): number {
     return Math.max(0, this.effect(from) - this.effect(to));
   }
 
-  /** The timers and disks of the servers, which move between transitions. */
+  /** The progress of each server's timers and disk writes, which keep advancing between simulator events. */
   clocks(): ServerClocks[] {
     return serverClocksAt(this.trace, this.frame, this.time);
   }
@@ -229,9 +229,7 @@ export class StageInstant {
     return length;
   }
 
-  /**
-   * The text above an entry, in a long and a short form: its term or, in a step about serial numbers, the command's.
-   */
+  /** The long and short labels above an entry: its term, or its serial number if the step is about those. */
   headOf(holder: ServerView, entry: Entry): { readonly termText: string; readonly termNumber: string } {
     const { command } = entry;
     if (this.subject.serials && !this.shows('keys') && command.type === 'client') {
@@ -256,7 +254,7 @@ export class StageInstant {
     return configurationEntryLabel(command.configuration, before, this.texts.verdicts.change);
   }
 
-  /** Its label, and a shorter one for a narrow cell if there is any. */
+  /** An entry's label, followed by a shorter version for narrow cells if there is one. */
   labelsOf(entry: Entry): string[] {
     const { command } = entry;
     const label = this.labelOf(entry);
@@ -270,7 +268,7 @@ export class StageInstant {
     return [label, ...(/ (#\d+)$/.exec(label)?.slice(1) ?? [])];
   }
 
-  /** @param serial the number that its client gave it */
+  /** @param serial the serial number that the client assigned to the request */
   requestLabel(operation: Operation, serial?: number): string {
     const number = this.subject.serials && serial ? ` #${serial}` : '';
     if (!this.shows('keys') && operation.type === 'put') return this.wordOf(operation.value) + number;

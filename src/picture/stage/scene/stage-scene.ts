@@ -1,4 +1,4 @@
-/** An instant with its layout: all that is needed to draw marks. */
+/** Combines one moment of a run with its layout, which is everything needed to draw it. */
 import { range } from 'd3';
 import type { LogIndex, ServerId } from '../../../engine/cluster-model';
 import type { ServerView } from '../../../engine/trace/frame-types';
@@ -22,7 +22,7 @@ import { remember } from './remember';
 import { StageInstant } from './stage-instant';
 
 export interface StagePicture {
-  /** From the back to the front. */
+  /** In drawing order, from back to front. */
   readonly marks: readonly Mark[];
   readonly layout: StageLayout;
   /** The part of the layout that fills the stage. */
@@ -36,20 +36,20 @@ export interface StagePicture {
 export class StageScene extends StageInstant {
   readonly layout: StageLayout;
   readonly viewBox: Box;
-  /** The line below the picture. */
+  /** The position of the line of text below the picture. */
   readonly note: LabelPlace | null;
-  /** The beats of the step's whole animation, including those still to come. */
+  /** The state changes to label during the step's animation, including those that haven't happened yet. */
   readonly beats: readonly Beat[];
   /** The servers and clients that are drawn. */
   readonly servers: readonly ServerView[];
   readonly clients: readonly number[];
   readonly cuts: readonly QuadraticCurve[];
-  /** Whether the run writes a single key, whose value stands inside its server. */
+  /** Whether the run writes only one key, whose value is drawn inside each server's disc. */
   readonly hasOneValue: boolean;
   /** The columns that the longest log fills; see `lengthOf`. */
   readonly longestLog: number;
   readonly columns: LogColumns;
-  /** The last column that is drawn even while it is empty. A story in rows shows all that its scene will fill. */
+  /** The last column to draw, even if empty. In the row layout, a lesson shows the slots that later steps will fill. */
   readonly lastSlot: number;
   /**
    * The width reserved for later entries. Until they exist, what is drawn at the end of the rows moves left by this
@@ -83,13 +83,13 @@ export class StageScene extends StageInstant {
     this.lastSlot = end === this ? fitting : end.lastSlot;
     const used = Math.max(this.lastSlot, ...servers.map((server) => this.reachOf(server)));
     const slack = layout.machines ? 0 : Math.max(0, width - spare - this.columns.left(used + 1));
-    // Room for the entries of an animation is made before it begins, so that nothing shifts when they come.
+    // Make room for new entries before the animation starts, so that nothing shifts when they appear.
     this.slack = end === this ? slack : Math.min(slack, end.slack);
     this.cuts = cuts;
     this.emphasis = emphasisOf(this);
   }
 
-  /** The columns that a log takes, with the entries that it has just deleted. */
+  /** The number of columns that a log occupies, including entries that were just deleted. */
   private reachOf(server: ServerView): number {
     const length = this.lengthOf(server);
     const deletion = this.deletionAt(server.id);
@@ -97,7 +97,7 @@ export class StageScene extends StageInstant {
     return length + Math.max(0, last - length) * (deletion?.opacity ?? 0);
   }
 
-  /** The still that a step's animation leads to. */
+  /** The scene as it will be when the step's animation ends. */
   atEnd(): StageScene {
     const { trace, view, groups, options, progress } = this;
     const { since, until, settle } = progress;
@@ -120,7 +120,7 @@ export class StageScene extends StageInstant {
     return this.servers.some((server) => server.id === id);
   }
 
-  /** The centre of some columns in a server's log. */
+  /** The center of a range of columns in a server's log. */
   slot(id: ServerId, from: number, to = from): Point {
     const { x, y, align } = this.layout.seats[id - 1].log;
     const start = align === 0 ? x : x - align * this.columns.left(this.lengthOf(this.frame.servers[id - 1]) + 1);
@@ -157,7 +157,7 @@ function arrange(instant: StageInstant) {
   const clients = cast.areClientsDrawn ? cast.clients : [];
   const isCutSeen = !instant.view.focus || sidesAmong(drawn, instant.network).length > 1;
   return {
-    // The frame includes the servers that a story will add, or it would jump when they come.
+    // Leave room in the view for servers that will be added later, so that it doesn't jump when they appear.
     ...(instant.view.focus && drawn.length < layout.seating.length
       ? framingOf(instant, layout, drawn, clients.length > 0)
       : framingOf(fullest, layout, layout.seating, room.areClientsDrawn && room.clients.length > 0)),

@@ -65,7 +65,10 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
   return [...captions, textMark(words, x - layout.r - 4, y, layout.sizes.note, 'end')];
 }
 
-/** "You" goes left of the disc if the label is at the row's far end, or if it would read as "says no You". */
+/**
+ * Whether to put the "You" label left of the server. It goes there if the caption isn't below the server, or if it
+ * would run together with an event label, as in "says no You".
+ */
 const isYouAtLeft = (scene: StageScene, id: ServerId): boolean =>
   scene.layout.arrangement === 'rows' &&
   (scene.layout.seats[id - 1].label?.grows !== 'down' || beatStatement(scene.atEnd(), id, 0) !== null);
@@ -132,9 +135,9 @@ function standingStatements(scene: StageScene, server: ServerView, hasBeat: bool
   const isPlain = kit.hasRoles && isShownByDisc && role === 'follower' && status === 'up';
   const text = isPlain && (scene.shows('logs') || special !== '') ? '' : serverStateText(state, texts);
   const place = layout.seats[id - 1].label;
-  // A role that the disc shows is not repeated at the far end of its row.
+  // Don't repeat the role at the far end of the row if the server's disc already shows it.
   const isAtDisc = place?.grows !== 'both';
-  // Under a small disc, two words would reach into the message lane and the log.
+  // Two labels under a small disc would overlap the messages and the log.
   const isTaken =
     layout.arrangement === 'rows' &&
     layout.r < 2 * layout.sizes.note &&

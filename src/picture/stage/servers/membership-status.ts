@@ -1,4 +1,4 @@
-/** Where a server stands in the configuration, and which votes it has. */
+/** Works out a server's membership status and the votes that it has received. */
 import type { ServerId } from '../../../engine/cluster-model';
 import { type VoteTallyRow, voteTalliesPerVoterSet } from '../../../engine/trace/decision-evidence';
 import type { Frame, ServerView } from '../../../engine/trace/frame-types';
@@ -66,7 +66,7 @@ const WINNING_VOTES_SHOWN_US = 20_000;
 /** A server's vote tally. For a leader in joint consensus, it counts the replicas of the joint configuration entry. */
 export function voteTallyRowsOf(view: ServerView, { servers, eventHighlights }: Frame): readonly VoteTallyRow[] | null {
   const { id, votes, configuration, status, role, term } = view;
-  // Other protocols than Raft have leaders without votes.
+  // In protocols other than Raft, a leader may have no votes to show.
   if (status === 'crashed' || votes === null) return null;
   if (role === 'leader') {
     if (configuration.next !== null) {

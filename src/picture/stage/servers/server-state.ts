@@ -18,7 +18,7 @@ export interface StageServerState {
   readonly membership: MembershipStatus;
   /** Which halves of the leader's joint configuration include this server. */
   readonly half: JointConfigurationHalf;
-  /** The votes that it collects, a row for each deciding configuration; null if none. */
+  /** The server's vote tally, with one row per configuration in which it needs a majority. Null if it has none. */
   readonly ballots: readonly VoteTallyRow[] | null;
   /** The target of its leadership transfer, or null. */
   readonly handsOverTo: ServerId | null;

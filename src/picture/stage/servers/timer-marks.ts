@@ -1,4 +1,4 @@
-/** What moves between transitions: election timers, leases, disks and the clock. */
+/** Draws the things that change continuously between events: election timers, leases, disk writes, and the clock. */
 import { max } from 'd3';
 import { MILLISECOND } from '../../../engine/sim';
 import type { ServerClocks } from '../../../engine/trace/frame-at';
@@ -10,7 +10,7 @@ import { polarPoint, TAU } from '../../primitives/geometry';
 import type { StageScene } from '../scene/stage-scene';
 import { gaugeOf } from './gauges';
 
-/** All rims shrink at the same instants, in steps of this many pixels, because each change repaints the stage. */
+/** All timer rings shrink together, this many pixels at a time, because each change repaints the stage. */
 const STEP = 2;
 
 export const hasElectionTimer = ({ server: { role, membership }, timer }: ServerClocks): boolean =>
@@ -29,7 +29,7 @@ export function timerMarks(scene: StageScene, clocks: readonly ServerClocks[]): 
     const { id, role, term } = server;
     const { x, y, r: radius = layout.r, isMoving } = layout.seats[id - 1];
     const width = rimWidth(radius);
-    // The rim of a tiny disc moves outward, so that it does not cover the name.
+    // On a very small server, move the timer ring outward so that it doesn't cover the name.
     const edge = Math.max(radius, MIN_RADIUS_FOR_NAME + width);
     const rim = (name: string, r: number, thickness: number, left: number): RimMark => ({
       type: 'rim',

@@ -12,7 +12,7 @@ import { stillOfStep } from '../../../steps/step-stage';
 /** A ring needs a desktop's width to put each log beside its server. */
 const SIZES = { ringWithLogs: { width: 1000, height: 520 }, other: { width: 640, height: 360 } };
 
-/** Too small to be read here. */
+/** The parts of the picture that would be too small to read in a thumbnail. */
 const LEFT_OUT: readonly StagePart[] = ['captions', 'indexes', 'clock', 'verdicts'];
 
 /** Returns a function that draws a part's thumbnail, without captions and emphasis. */

@@ -43,7 +43,7 @@ function BoundTerm({ term, text, before, after }: GlossaryMatch) {
 /** How the card was opened: one opened by hovering closes by itself. */
 type OpenTrigger = 'pointed' | 'pressed' | null;
 
-/** In milliseconds. */
+/** The hover delays for opening and closing a definition, in milliseconds. */
 const WAIT = { open: 350, close: 250 };
 
 function Term({ id, text }: { readonly id: GlossaryTermId; readonly text: string }) {
@@ -94,7 +94,7 @@ function Term({ id, text }: { readonly id: GlossaryTermId; readonly text: string
               onLeave={leave}
               onClose={() => setOpened(null)}
             />,
-            // A portal: the text is a live region, which is read aloud as a whole when it changes.
+            // Use a portal to stay out of the text's live region, which screen readers reread on any change.
             document.body,
           )}
     </>

@@ -25,7 +25,9 @@ export function SearchButton() {
   );
 }
 
-/** The search while it is open. Ctrl+K opens it on every page, and static pages link to it with `?search`. */
+/**
+ * Renders the search dialog when it's open. Ctrl+K opens it on any page, and static pages link to it with `?search`.
+ */
 export function Search({ page }: { readonly page: PageId }) {
   const store = useAppStore();
   const isOpen = useAppState((state) => state.view.panel === 'palette');

@@ -51,7 +51,7 @@ export function SearchDialog({ page, onClose, onLeave }: SearchDialogProps) {
   const list = useRef<HTMLDivElement>(null);
   const [query, setQuery] = useState('');
   const [at, setAt] = useState(0);
-  /** Enter was pressed before the texts had arrived. */
+  /** Whether Enter was pressed before the search data finished loading. */
   const [isEntered, setEntered] = useState(false);
   const { data: library, failed } = useLocalizedResource(LIBRARY);
   const isSandbox = page === 'play';
@@ -185,7 +185,7 @@ function Result({ document: { id, kind: type, title, text }, kind, context }: Re
   );
 }
 
-/** Without a query: all commands in the sandbox, and what people ask most elsewhere. */
+/** The search results. An empty query lists all commands in the sandbox, and common questions on other pages. */
 function resultsOf({ documents, index }: Library, query: string, isSandbox: boolean): readonly SearchDocument[] {
   if (query.trim() !== '') {
     const found = index.find(query, isSandbox);

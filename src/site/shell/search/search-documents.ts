@@ -56,7 +56,7 @@ export interface SearchDocument {
   readonly address: string | null;
   readonly title: string;
   readonly text: string;
-  /** What else people call it. */
+  /** Synonyms that people might search for. */
   readonly names: readonly string[];
   /** Set if it's about a protocol other than Raft. */
   readonly isOtherProtocol?: boolean;

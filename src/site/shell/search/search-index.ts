@@ -48,12 +48,12 @@ const BOOST_FOR_SENTENCE = {
 
 const BOOST_FOR_OTHER_PROTOCOL = 0.4;
 
-/** More than five words, counting two Chinese characters as one. */
+/** Whether the query has more than five words, counting two Chinese characters as one word. */
 const isSentence = (query: string) => (query.match(/\p{Script=Han}{1,2}|[\w'’-]+/gu)?.length ?? 0) > 5;
 
 const isLatin = (word: string) => /^[\p{L}\p{N}]+$/u.test(word) && !/\p{Script=Han}/u.test(word);
 
-/** Without spaces, hyphens and case: “No-Op” and “noop” are the same name. */
+/** Normalizes a name by ignoring spaces, hyphens, and case, so that “No-Op” matches “noop”. */
 const spelling = (name: string) =>
   name
     .normalize('NFKC')
@@ -82,9 +82,9 @@ function isNear(one: string, other: string, slips: number): boolean {
 
 export interface SearchIndex {
   /**
-   * Best first.
+   * Returns the matching documents, best match first.
    *
-   * @param commandsFirst a command of exactly this name comes before all else
+   * @param commandsFirst ranks a command first if its name matches the query exactly
    */
   find(query: string, commandsFirst?: boolean): readonly SearchDocument[];
 }
@@ -135,7 +135,7 @@ export function createSearchIndex(
       // A single word that merely appears in a paragraph says little about what the paragraph covers.
       const isPhrase = topic.includes(' ');
       const worth = new Map<string, number>();
-      // A real word is neither a typo nor half-typed: “leave” must not match “lease”.
+      // Don't treat a known word as a typo or a prefix. For example, “leave” must not match “lease”.
       const isWord = index.search(query, { combineWith: 'AND' }).length > 0;
       const completions = isWord && isLatin(wanted) ? [] : completionsOf(query);
       const boosts = {
@@ -187,11 +187,14 @@ const searchKeywords = (index: MiniSearch, query: string, isPhrase: boolean) =>
     prefix: (word, i, all) => isLatin(word) && (i === all.length - 1 || word.length > 4),
     fuzzy: (word) => (isLatin(word) && word.length > 3 ? 0.25 : false),
     weights: { fuzzy: 0.35, prefix: 0.5 },
-    // An answer that has many names must not rank lower for it.
+    // Reduce the length penalty (`b`) so that having many synonyms hurts a result's rank less.
     bm25: { k: 1.2, b: 0.4, d: 0.5 },
   });
 
-/** Almost any sentence mentions servers, terms, or the leader, so its rarer words decide. Only unknown words can be typos. */
+/**
+ * Searches for a full sentence. Rare words get more weight, since almost any sentence mentions servers, terms, or the
+ * leader. Only words that aren't in the index are treated as possible typos.
+ */
 function searchSentence(index: MiniSearch, query: string) {
   const tokenize = (words: string) => words.split(' ');
   const counts = new Map(wordsOf(query).map((word) => [word, index.search(word, { tokenize }).length]));
@@ -206,7 +209,7 @@ function searchSentence(index: MiniSearch, query: string) {
   });
 }
 
-/** What results have in common if they'd look like repeats, such as a part of the course and its section of the article. */
+/** A key for removing duplicate results, such as a course part and an article section with the same title. */
 export const subjectOf = ({ kind, id, title }: SearchDocument): string =>
   kind === 'command' || kind === 'term' ? `${kind}:${id}` : spelling(title.replace(/^\d+\. /, ''));
 

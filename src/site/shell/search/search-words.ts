@@ -12,8 +12,8 @@ const COMMON_HAN =
 const HAN = /\p{Script=Han}+/gu;
 
 /**
- * What people say for the project's own words, in both languages. Each counts as the first of its row, so that
- * "the master died" and "leader 挂了" find "the leader crashes".
+ * Groups of synonyms in both languages. Each word is treated as the first word in its row, so that "the master died"
+ * and "leader 挂了" both find "the leader crashes".
  */
 const SYNONYMS: readonly string[] = [
   'server node member machine peer replica instance pod host box 节点 服务器 机器 实例',
@@ -54,7 +54,7 @@ const SYNONYMS: readonly string[] = [
   'unavailable downtime outage',
 ];
 
-/** Without the endings of plurals and verbs: "crashes", "crashed" and "crashing" are one word. */
+/** Strips plural and verb endings, so that "crashes", "crashed", and "crashing" all match. */
 const stemOf = (word: string): string =>
   word.length < 4 || /\P{L}/u.test(word)
     ? word
@@ -73,7 +73,7 @@ const OWN_WORD = new Map(
 
 const HAN_SYNONYM = new RegExp([...OWN_WORD.keys()].filter((word) => /\p{Script=Han}/u.test(word)).join('|'), 'g');
 
-/** Latin words, and pairs of Chinese characters, because Chinese has no spaces. */
+/** Splits text into words. Chinese has no spaces, so it's split into pairs of characters. */
 export function wordsOf(text: string): string[] {
   const plain = text
     .normalize('NFKC')
@@ -82,7 +82,7 @@ export function wordsOf(text: string): string[] {
     .replace(/\btim(?:e[sd]?|ing) out\b/gi, 'timeout');
   const latin = plain
     .replace(HAN, ' ')
-    // `commitIndex` is found by each of its words, too.
+    // Also split camelCase names, so that "commit" and "index" both find `commitIndex`.
     .replace(/\b[a-z]+(?:[A-Z][a-z]+)+\b/g, (name) => `${name} ${name.replace(/[A-Z]/g, ' $&')}`)
     .toLowerCase()
     .split(/[^\p{L}\p{N}]+/u)
@@ -96,7 +96,7 @@ export function wordsOf(text: string): string[] {
 
 const ALL_SYNONYMS = SYNONYMS.flatMap((row) => row.split(' '));
 
-/** The synonyms that the query's last word could grow into. The index has only the first word of each row. */
+/** The synonyms that could complete the query's last word. The index stores only one word from each synonym group. */
 export function completionsOf(query: string): string[] {
   const typed = /[a-z]{3,}$|\p{Script=Han}{2}$/u.exec(query.toLowerCase())?.[0];
   return typed === undefined || OWN_WORD.has(stemOf(typed))
