@@ -191,8 +191,12 @@ test.each([3, 4, 5, 7, 9])('in a live cluster of %i, only the majority side of a
   const { leader, writeTargets } = clusterActionsAt(player.frame());
   expect(writeTargets).toEqual([old, leader]);
   for (const target of writeTargets) write(target);
-  run();
-  expect(says()).toBe(texts.bothSides(`S${leader}`, '“milk”', `S${old}`, '“tea”'));
+  const afterCommit = new Set<string>();
+  for (let i = 0; i < 150; i++) {
+    run(0.2);
+    if (player.frame().servers.some(({ values }) => values.get('x') === 'milk')) afterCommit.add(says());
+  }
+  expect([...afterCommit]).toEqual([texts.bothSides(`S${leader}`, '“milk”', `S${old}`, '“tea”')]);
   player.perform({ type: 'heal' });
   run();
   expect(leaders()).toEqual([leader]);

@@ -19,7 +19,9 @@ export function narrate({ trace, view }: StageMoment, frame: Frame, texts: Figur
   const situation = situationWithoutEventsAt(trace, frame, jumps);
   const inWords = view.without?.includes('keys') === true;
   const usual = () => situationSentence(texts.situations, inWords ? withWord(situation) : situation, true);
-  const contrast = situation.type === 'twoLeaders' ? contrastOfWrites(frame, texts, inWords) : null;
+  // The tally can show either leader's count, so a sentence about only one write could seem to contradict it.
+  const isOutcome = ['twoLeaders', 'committed', 'stuck'].includes(situation.type);
+  const contrast = isOutcome ? contrastOfWrites(frame, texts, inWords) : null;
   return { situation, says: contrast ?? withServerNames(trace.run.config.names, usual) };
 }
 
