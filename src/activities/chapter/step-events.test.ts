@@ -30,6 +30,10 @@ describe.each([...TOURS.map(({ id }) => id), ...LECTURE_EDITIONS, 'bugs'])('%s',
       ({ step }, i) =>
         step.sentence.text.length < MIN_CHARACTERS_PER_WORD * english[i].step.sentence.text.split(' ').length,
     );
-    expect(clipped.map(({ id, step }) => `${id}: ${step.sentence.text}`)).toEqual([]);
+    const advice = 'Shorten these English captions, or add what they say to the Chinese';
+    expect(
+      clipped.map(({ id, step }) => `${id}: ${step.sentence.text}`),
+      advice,
+    ).toEqual([]);
   });
 });

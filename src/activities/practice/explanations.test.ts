@@ -53,7 +53,10 @@ test.each(['en', 'zh-CN'])(
       for (const [turn, options] of Object.entries(cases)) {
         const [{ question }, { sentence }] = await originalOf(language, turn);
         const stated = ANSWERS[id].map((wording) => wording.test(sentence.text));
-        expect(stated, `${turn}: ${sentence.text}`).toEqual(options.map((i) => question?.options[i].correct));
+        const advice = `Say ${ANSWERS[id].join(' for Yes or ')} for No, or add your wording to ANSWERS`;
+        expect(stated, `${turn}: ${sentence.text}\n${advice}`).toEqual(
+          options.map((i) => question?.options[i].correct),
+        );
       }
   },
 );
