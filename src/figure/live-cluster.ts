@@ -33,7 +33,7 @@ export function liveStepOf({ run, time, scene, voice, picture }: TextStep): Text
   };
 }
 
-/** Columns start out wide enough for a word, and get narrower as the logs grow. */
+/** How many log columns to reserve at first. With so few, each is wide enough for a word until the logs grow. */
 const FIRST_COLUMNS = 3;
 
 export const liveViewOf = ({ picture }: TextStep): StageView => ({

@@ -108,7 +108,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly together?: {
     readonly runs: readonly SideBySideRun[];
     readonly each: Readonly<Record<string, string>>;
-    /** Clients may be waiting before the first step. */
+    /** When the chart of client wait times starts, which may be before the first step. */
     readonly from?: Microseconds;
   };
 }

@@ -1,5 +1,5 @@
 /**
- * Lecture commands, including the keys on a presenter's remote. They use different keys from the page's commands, so
+ * Lecture commands, including the keys on a presenter's remote. Their keys conflict with the page's commands, so
  * they're kept out of that registry and load with the lecture or the help panel.
  */
 
