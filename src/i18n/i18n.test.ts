@@ -132,3 +132,9 @@ test.each(LANGUAGES)('every lazy bundle finds its file and its export in %s', as
   expect(bundles.length).toBeGreaterThan(20);
   for (const { name, bundle } of bundles) expect(await bundle.load(language), name).toBeDefined();
 });
+
+test.each(LANGUAGES)('in %s, a button’s short label is part of its full name, for voice control', (language) => {
+  const { few } = createPageTexts(language).app;
+  for (const button of ['cut', 'heal', 'timing'] as const)
+    expect(few[button].toLowerCase()).toContain(few[`${button}Short`].toLowerCase());
+});
