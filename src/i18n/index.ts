@@ -33,7 +33,7 @@ export {
   nextLanguage,
   preferredLanguages,
 } from './language';
-export { createLazyCache, forgetLoadFailures, isLoadFailure, type LazyCache } from './lazy-cache';
+export { createLazyCache, forgetLoadFailures, isLoadFailure, type LazyCache, onLazyLoad } from './lazy-cache';
 export { loadTexts, STARTUP_TEXTS } from './load-texts';
 export { useScenarioClimaxTexts, useScenarioName } from './scenario-text-hooks';
 export { serverName } from './server-display-names';

@@ -19,6 +19,14 @@ const failures = new WeakSet<object>();
 /** Each forgets a failure that a cache still remembers. */
 const remembered = new Set<() => void>();
 
+const loadListeners = new Set<() => void>();
+
+/** Calls the listener whenever any cache finishes loading something. Returns a function that unsubscribes. */
+export function onLazyLoad(listener: () => void): () => void {
+  loadListeners.add(listener);
+  return () => loadListeners.delete(listener);
+}
+
 /** Whether this is why something could not be loaded. */
 export const isLoadFailure = (error: unknown): boolean => error instanceof Object && failures.has(error);
 
@@ -37,7 +45,10 @@ export function createLazyCache<Value>(fetch: (...of: string[]) => Promise<Value
     const asked = fetch(...of);
     all.set(key, asked);
     asked.then(
-      (value) => Object.assign(asked, { status: 'fulfilled', value }),
+      (value) => {
+        Object.assign(asked, { status: 'fulfilled', value });
+        for (const listener of loadListeners) listener();
+      },
       (reason) => {
         Object.assign(asked, { status: 'rejected', reason });
         if (reason instanceof Object) failures.add(reason);

@@ -1,5 +1,5 @@
 import { Component, type ReactNode, Suspense } from 'react';
-import { forgetLoadFailures, isLoadFailure, useTexts } from '../../i18n';
+import { forgetLoadFailures, isLoadFailure, onLazyLoad, useTexts } from '../../i18n';
 import { Button } from '../../ui';
 import { retryDownload } from './retry-download';
 
@@ -19,6 +19,17 @@ export class LoadBoundary extends Component<LoadBoundaryProps, LoadBoundaryState
 
   static getDerivedStateFromError(error: unknown) {
     return { caught: { error } };
+  }
+
+  private unsubscribe = () => {};
+
+  override componentDidMount() {
+    // React retries a suspended component only when it's idle, and on a slow device a running cluster keeps it busy.
+    this.unsubscribe = onLazyLoad(() => this.forceUpdate());
+  }
+
+  override componentWillUnmount() {
+    this.unsubscribe();
   }
 
   private readonly retry = () => {
