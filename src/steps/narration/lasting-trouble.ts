@@ -7,7 +7,7 @@ import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation, Trouble } from '../../i18n/situation-text-params';
 import { failureOf, isSlow, losesEverything, shortTimeoutOf, spansIn } from './election-causes';
 import { troublemaker, usualNetwork } from './election-trouble';
-import { readersActions } from './per-action';
+import { readersLastAction } from './per-action';
 import { newsSince, type RecentEvent, situationAt } from './situation';
 
 type Usual = Situation | RecentEvent;
@@ -94,15 +94,14 @@ function lostReplies(frame: Frame, usual: Usual): Trouble | null {
 function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Trouble | null {
   const { timing, network, time } = frame;
   const { latency, loss } = network.quality;
-  const actions = readersActions(trace, time);
-  const last = actions.at(-1);
+  const last = readersLastAction(trace, time);
   const hasJustActed = last !== undefined && !last.action.type.startsWith('set') && last.at >= newsSince(trace, frame);
   if (hasJustActed && usual.type !== 'tooSlow') return null;
   const leader = ableLeaderOf(frame);
   const [reign] = leader === undefined ? [] : spansIn(trace, frame, 'leader', leader.term);
   if (reign !== undefined && time - reign.from > 2 * (timing.electionMax + latency.max)) return null;
   const roundTrip = latency.min + latency.max;
-  const changedAt = actions.findLast(({ action }) => action.type !== 'clientRequest')?.at ?? 0;
+  const changedAt = readersLastAction(trace, time, 'clientRequest')?.at ?? 0;
   const since = Math.max(changedAt, time - 4 * (timing.electionMax + roundTrip));
   const able = frame.servers.filter((one) => reachesMajority(frame, one));
   const hasFailed = usual.type === 'tooSlow' || (usual.type === 'splitVote' && loss >= LOSS.crippling);

@@ -29,8 +29,15 @@ export function frameBeforeSpan(trace: Trace, span: ServerRolePeriod): Frame {
   return frame;
 }
 
-/** The actions up to an instant, without the settings that set the scene: those made at the start, or while timers stood still. */
-export function readersActions({ run }: Trace, time: Microseconds): ActionOfRun[] {
+/**
+ * The reader's last action up to an instant. Settings made at the start, or while timers stood still, only set the scene
+ * and don't count.
+ *
+ * @param except a type of action to skip
+ */
+export function readersLastAction({ run }: Trace, time: Microseconds, except?: ActionOfRun['action']['type']) {
   const setUpAt = Math.max(SET_UP, run.config.timerStops?.at(-1)?.to ?? 0);
-  return run.actions.filter(({ at, action }) => at <= time && (at > setUpAt || !action.type.startsWith('set')));
+  return run.actions.findLast(
+    ({ at, action: { type } }) => at <= time && type !== except && (at > setUpAt || !type.startsWith('set')),
+  );
 }

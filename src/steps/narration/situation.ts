@@ -12,7 +12,7 @@ import type { Situation } from '../../i18n/situation-text-params';
 import { entryAtIndex } from '../../picture/logs/log-lookup';
 import { disruption } from './election-causes';
 import { brokenLink, election, newCrown, troublemaker } from './election-trouble';
-import { type ActionOfRun, frameBefore, perAction, readersActions } from './per-action';
+import { type ActionOfRun, frameBefore, perAction, readersLastAction } from './per-action';
 import { readResult, readUnderWay } from './reads';
 import { holds, lateWrite, lostCommitAt, lostWrite, openRequest, overwriting, writeUnderWay } from './writes';
 
@@ -42,7 +42,7 @@ export const newsSince = ({ keyframes: [start] }: Trace, { time, timing }: Frame
  * @param jumps the reader does not watch the run play
  */
 export function situationAt(trace: Trace, frame: Frame, jumps = false): Situation | RecentEvent {
-  const action = readersActions(trace, frame.time).at(-1);
+  const action = readersLastAction(trace, frame.time);
   const now = situationAfter(action, trace, frame, jumps, recentEvent);
   if (action === undefined || action.at < newsSince(trace, frame) || now.type === 'event') return now;
   // A sentence that an action leaves as it was would look as if nothing had happened.
@@ -57,7 +57,7 @@ export function situationAt(trace: Trace, frame: Frame, jumps = false): Situatio
 
 /** The same for a page that doesn't load the texts of single events. */
 export const situationWithoutEventsAt = (trace: Trace, frame: Frame, jumps = false): Situation =>
-  situationAfter<never>(readersActions(trace, frame.time).at(-1), trace, frame, jumps, () => null);
+  situationAfter<never>(readersLastAction(trace, frame.time), trace, frame, jumps, () => null);
 
 const TOLD_BY_EFFECT: readonly string[] = [
   'expireTimer',
@@ -71,7 +71,7 @@ const HARMS: readonly Situation['type'][] = ['sharedTerm', 'lostCommit'];
 
 const saidBefore = perAction((trace, action) => {
   const frame = frameBefore(trace, action);
-  const situation = situationAfter(readersActions(trace, frame.time).at(-1), trace, frame, false, recentEvent);
+  const situation = situationAfter(readersLastAction(trace, frame.time), trace, frame, false, recentEvent);
   return situation.type === 'event' ? null : JSON.stringify(situation);
 });
 

@@ -2,6 +2,7 @@
 import { type Entry, entriesBetween, type Log, type Operation, type ServerId } from '../../engine/cluster-model';
 import { type Action, allMessagesInFlight, type Microseconds } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
+import { actionsOfType } from '../../engine/trace/actions-of-type';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { logIndexOfOperation } from '../../engine/trace/operation-index';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from '../../engine/trace/reach';
@@ -38,11 +39,12 @@ export function lostCommitAt(trace: Trace, frame: Frame): { readonly entry: Entr
 /** Actions that only advance an existing request. */
 const HELPING: readonly string[] = ['retryRequest', 'deliver'];
 
+const invocationOf = perAction((trace, { at }) => transitionAt(trace, at)?.events.find((one) => one.type === 'invoke'));
+
 /** The latest manually sent request. `write` is null for a read. */
 export function latestRequest(trace: Trace, { time, clients }: Frame) {
-  const past = trace.run.actions.filter(({ at }) => at <= time);
-  const request = past.findLast(({ action }) => action.type === 'clientRequest');
-  const asked = request && transitionAt(trace, request.at)?.events.find((event) => event.type === 'invoke');
+  const request = actionsOfType(trace.run, 'clientRequest').findLast(({ at }) => at <= time);
+  const asked = request && invocationOf(trace, request);
   if (request === undefined || asked === undefined) return null;
   const operation = asked.operation as Operation;
   const { pending, recent } = clients[asked.client - 1];
@@ -54,7 +56,8 @@ export function latestRequest(trace: Trace, { time, clients }: Frame) {
     write: isRead(operation) ? null : formatOperation(operation),
     open: pending.find(isIt),
     done: recent.find(isIt),
-    isLastAction: request === past.findLast(({ action }) => !HELPING.includes(action.type)),
+    isLastAction:
+      request === trace.run.actions.findLast(({ at, action }) => at <= time && !HELPING.includes(action.type)),
   };
 }
 
@@ -148,11 +151,9 @@ const wasOverwritten = (trace: Trace, entry: Entry, since: Microseconds, time: M
     ({ before, after }) => before?.log && after?.log && holds(before.log, entry) && !holds(after.log, entry),
   );
 
-const invocationOf = perAction((trace, { at }) => transitionAt(trace, at)?.events.find((one) => one.type === 'invoke'));
-
 function isByHand(trace: Trace, { time }: Frame, client: number, serial: number): boolean {
-  return trace.run.actions.some((one) => {
-    const asked = one.at <= time && one.action.type === 'clientRequest' ? invocationOf(trace, one) : undefined;
+  return actionsOfType(trace.run, 'clientRequest').some((one) => {
+    const asked = one.at <= time ? invocationOf(trace, one) : undefined;
     return asked?.client === client && asked.serial === serial;
   });
 }

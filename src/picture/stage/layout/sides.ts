@@ -1,7 +1,9 @@
 /** The sides of a cut network, and how they are seated. */
+
 import { greatest, groups } from 'd3';
 import type { Configuration, ServerId } from '../../../engine/cluster-model';
 import type { AnyRun } from '../../../engine/sim';
+import { actionsOfType } from '../../../engine/trace/actions-of-type';
 import type { Frame } from '../../../engine/trace/frame-types';
 import type { Arrangement } from '../stage-view';
 
@@ -39,10 +41,10 @@ export function seatingOf(ids: readonly ServerId[], sides: Sides, arrangement: A
  * The server that a client asks, and then the others on its side of a partition. That is taken from the client's first
  * request during the partition, or else from its last. Without a partition, it is the server that it asks most.
  */
-export function serversOfClient({ actions }: AnyRun, client: number): readonly ServerId[] {
-  const partitions = actions.flatMap(({ at, action }) => (action.type === 'partition' ? { at, ...action } : []));
-  const requests = actions.flatMap(({ at, action }) =>
-    action.type === 'clientRequest' && action.client === client && action.to !== null ? { at, to: action.to } : [],
+export function serversOfClient(run: AnyRun, client: number): readonly ServerId[] {
+  const partitions = actionsOfType(run, 'partition').map(({ at, action }) => ({ at, ...action }));
+  const requests = actionsOfType(run, 'clientRequest').flatMap(({ at, action }) =>
+    action.client === client && action.to !== null ? { at, to: action.to } : [],
   );
   const request = requests.find(({ at }) => at >= partitions[0]?.at) ?? requests.at(-1);
   if (request === undefined) return [];

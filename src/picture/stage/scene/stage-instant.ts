@@ -1,7 +1,9 @@
 /** The cluster state, animation progress, and labels for one moment of a run, before layout. */
+
 import type { Entry, LogIndex, Operation, ServerId } from '../../../engine/cluster-model';
 import type { Violation } from '../../../engine/invariants/safety-property';
 import { MILLISECOND, type Microseconds } from '../../../engine/sim';
+import { actionsOfType } from '../../../engine/trace/actions-of-type';
 import type { DecisionView } from '../../../engine/trace/decision-evidence';
 import { type ServerClocks, serverClocksAt } from '../../../engine/trace/frame-at';
 import { EVENT_HIGHLIGHT_DURATION, type Frame, type ServerView } from '../../../engine/trace/frame-types';
@@ -233,9 +235,7 @@ export class StageInstant {
   headOf(holder: ServerView, entry: Entry): { readonly termText: string; readonly termNumber: string } {
     const { command } = entry;
     if (this.subject.serials && !this.shows('keys') && command.type === 'client') {
-      const hasOthers = this.trace.run.actions.some(
-        ({ action }) => action.type === 'clientRequest' && action.client > 1,
-      );
+      const hasOthers = actionsOfType(this.trace.run, 'clientRequest').some(({ action }) => action.client > 1);
       const { client } = this.texts.verdicts;
       const textWith = (word: string) => `${hasOthers ? `${word}${command.client} ` : ''}#${command.serial}`;
       return { termText: textWith(`${client} `), termNumber: textWith([...client][0] ?? '') };
