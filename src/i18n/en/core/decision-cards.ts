@@ -208,7 +208,7 @@ export const decisionCardTexts = {
   index: (index: number): string => `index ${index}`,
   you: 'You',
   /** Shown while the stage fades from one cluster to another, which may be one that the reader has seen before. */
-  notices: { newExample: 'A change of scene', byTheRules: 'Again, with the rule on' },
+  notices: { newExample: 'A different example', byTheRules: 'Again, with the rule on' },
   /** Shown while the reader acts as a server or client: a note below the picture, and labels for hidden state. */
   veil: {
     note: (id?: number): string => `You see only what ${id === undefined ? 'the client' : server(id)} knows`,
