@@ -75,7 +75,7 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
                 {words.ask}
               </PageHeading>
               {code !== null ? <p role="status">{sent === null ? texts.badCode : texts.fromLink}</p> : null}
-              {source === sent ? <p>{texts.replacesDraft}</p> : null}
+              {sent !== null ? <p>{texts.replacesDraft}</p> : null}
               {shared === source ? <p role="status">{texts.shared}</p> : null}
             </>
           }

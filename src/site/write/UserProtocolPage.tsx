@@ -83,7 +83,7 @@ export function UserProtocolPage({ className, code }: UserProtocolPageProps) {
         {source === exampleProtocolSource(texts, 'copying') ? texts.ask : texts.askAny}
       </PageHeading>
       {code !== null && !isKnown ? <p role="status">{texts.fromLink}</p> : null}
-      {source === sent ? <p>{texts.replacesDraft}</p> : null}
+      {sent !== null ? <p>{texts.replacesDraft}</p> : null}
       {code !== null && sent === null ? <p role="status">{texts.unread}</p> : null}
       <div className="wrap">
         <Button variant="primary" onClick={isBusy ? stop : hunt}>
