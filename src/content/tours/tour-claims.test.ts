@@ -181,7 +181,8 @@ describe.each(Object.keys(CLAIMS))('%s', (id) => {
           right: prediction?.options.map(({ correct }) => correct),
         })),
       );
-    expect(stepsOf(chinese)).toEqual(stepsOf(english));
+    const advice = 'If `subject` differs, name the same servers in both captions, or give both steps an `about` line';
+    expect(stepsOf(chinese), advice).toEqual(stepsOf(english));
   });
 
   test('each step has a name and a short sentence', () => {
