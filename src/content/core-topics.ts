@@ -4,7 +4,7 @@ import { type ChapterStepRef, chapterStepRef as step } from './faq/faq-types';
 
 export interface CoreTopic {
   readonly id: 'elections' | 'logs' | 'safety' | 'clients' | 'growth';
-  /** The challenges that need no more than the tours, and no luck, each with the step that teaches it. */
+  /** The challenges that a reader can solve from the tours without guessing, each with the step that teaches it. */
   readonly challenges: Readonly<Record<string, ChapterStepRef>>;
 }
 

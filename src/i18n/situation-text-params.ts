@@ -134,7 +134,7 @@ export interface SituationText {
   readonly says: string;
   /** What follows from it by Raft's rules. */
   readonly more?: string;
-  /** The label of the button for its remedy. */
+  /** The label of the button that fixes the situation. */
   readonly button?: string;
 }
 

@@ -98,7 +98,7 @@ export class ApplyOrderMistakeDetector implements MistakeDetector {
   private readonly last = new Map<ServerId, LogIndex>();
   /** The next entry that a stopped process would have applied, and still may. */
   private readonly late = new Map<ServerId, LogIndex>();
-  /** The first entry that each server skipped; null once it applied more, because then a line may just be missing. */
+  /** The first entry that each server skipped. Null if it kept applying, since the recording may just lack a line. */
   private readonly skipped = new Map<ServerId, FoundMistake | null>();
   /** The last indexes of a server's snapshots, and of those sent to it. */
   private readonly bases = new Map<ServerId, Set<LogIndex>>();

@@ -51,7 +51,7 @@ export const READ_MODES = ['readIndex', 'lease', 'stale'] as const;
 
 export type ReadMode = (typeof READ_MODES)[number];
 
-/** Whether an entry with this command has only its term to show. */
+/** Whether the command's text is empty, so that its entry shows only a term. */
 export function isBlankCommand(command: Command): boolean {
   const shown = command.type === 'client' ? command.operation : command;
   return 'text' in shown && shown.text === '';

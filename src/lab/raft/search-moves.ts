@@ -243,7 +243,7 @@ type MoveKind =
   | 'transfer'
   | 'compact';
 
-/** A style of the guided search. */
+/** The settings for one round of the guided search. */
 export interface SearchRoundConfig {
   readonly kinds: readonly MoveKind[];
   readonly servers: number;
@@ -252,7 +252,7 @@ export interface SearchRoundConfig {
   readonly options: Partial<RaftOptions>;
   /** Also makes moves before the cluster is quiet. */
   readonly hurry: boolean;
-  /** Limits for moves: no election above this term, and no longer log. */
+  /** No move starts an election above term `termMost` or grows a log past `logMost` entries. */
   readonly termMost: number;
   readonly logMost: number;
   readonly anyMembers: boolean;

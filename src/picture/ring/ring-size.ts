@@ -32,7 +32,7 @@ const MAX_RADII = { ring: { x: 7, y: 5.5 }, pair: { x: 3, y: 1.5 } };
 const SPACING = { least: 2.4, shared: 9 };
 /** Below this height, the discs of five servers would touch if they had labels above and below. */
 const MIN_HEIGHT_FOR_LABELS = 150;
-/** A ring of at least this many lines has two for each label. */
+/** Labels get two lines when the ring's area is at least this many lines of text tall. */
 const MIN_LINES_FOR_TWO = 17;
 /** In a blog's column, full-width labels would leave a tiny ring, so they give way down to this width. */
 const MIN_WIDTH = { ring: 250, label: 78 };

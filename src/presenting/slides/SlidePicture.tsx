@@ -8,7 +8,7 @@ import { SlideWords } from '../SlideWords';
 import { TextSlide } from '../TextSlide';
 import { isLongCaption } from './reveal-deck';
 
-/** Pixels of a picture for each pixel of the layout, which is 640 × 360. */
+/** Slides are laid out at 640 × 360 and exported at this multiple of that size. */
 export const SLIDE_PIXEL_RATIO = 3;
 
 /** The width at which a picture is drawn before it is doubled, like the live cluster that covers it. */

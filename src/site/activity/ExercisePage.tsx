@@ -14,7 +14,7 @@ interface ExerciseHeaderProps extends Omit<ComponentProps<typeof HeaderFrame>, '
   readonly title: string;
   /** Where the exercise stands in its list, and the address of that list. */
   readonly list: { readonly label: string; readonly address: string; readonly onClick?: MouseEventHandler };
-  /** Its name in a lecture. */
+  /** Identifies the exercise when the reader adds it to a lecture. */
   readonly place: ChallengeVariant;
   readonly items: readonly MenuItem[];
 }

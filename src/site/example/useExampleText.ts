@@ -24,7 +24,7 @@ export interface ExampleText {
   readonly isUnreadable: boolean;
   /** The last change could not be saved. */
   readonly isUnsaved: boolean;
-  /** Another text. This one stays on the device. */
+  /** Opens another scenario. The current one stays saved on this device. */
   open(text: string): void;
   type(text: string): void;
   /** By a click, which `undo` takes back. Typing has the editor's own undo. */

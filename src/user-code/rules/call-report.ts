@@ -24,7 +24,7 @@ export interface UserFunctionArgumentField {
 
 /** A field that the function read, and that does not exist. */
 export interface UnknownFieldAccess {
-  /** What it was read from, as in `request`; null: from a number. */
+  /** The object that the field was read from, such as `request`. Null if it was read from a number. */
   readonly owner: string | null;
   readonly name: string;
   readonly line: number | null;

@@ -30,7 +30,7 @@ export function toEvidenceLines(
   return [head, ...tail];
 }
 
-/** The first lines of a long list, as many as a proof can hold. */
+/** Truncates a list to the number of log lines that a finding can quote. */
 export const limitEvidenceLines = <T>(lines: readonly T[]): readonly T[] => lines.slice(0, MAX_PROOF_LINES);
 
 export const logFilePositionOf = ({ file, line, at }: LogFilePosition): LogFilePosition => ({ file, line, at });

@@ -48,7 +48,7 @@ export type ReportFinding = LogFilePosition & {
         readonly mayHaveHadLeader: boolean;
         /** Whether its times come from several clocks. Not every wrong clock shows. */
         readonly comparesClocks: boolean;
-        /** Servers to which a connection broke at its beginning. */
+        /** The servers that a peer lost its connection to when the leaderless period began. */
         readonly disconnected: readonly string[];
       }
     | ({ readonly type: 'searched' } & FailedElections)

@@ -25,8 +25,9 @@ export const NARROW_CAPTION_HEIGHT_PX = 84;
 export const NARROW_EMBED_WIDTH = 520;
 /** What the cluster, four lines of text and the controls need at least, in pixels. */
 const MIN_MAIN_HEIGHT = 265;
-/** The least height of a view below them, and of the choice between several. */
+/** The minimum height of a view below the controls. */
 const MIN_VIEW_HEIGHT = 135;
+/** The height of the control that switches between views. */
 const CHOICE = 33;
 
 /** The views that get a pane of their own. The stage shows the logs, so they get one only if there is no stage. */
