@@ -20,16 +20,17 @@ export const firstThatFits = (texts: readonly string[], width: number, font: num
   texts.find((text) => text !== '' && estimateTextWidth(text, font) <= width) ?? '';
 
 /**
- * Wraps text after a colon or comma if possible, and otherwise at spaces or between Chinese characters. A number stays
- * on the same line as the word it belongs to.
+ * Where a line may break. A number stays with the word before it, and a Chinese character is never split off alone,
+ * because most terms have two or three characters.
  */
+const BREAK = /(?<=[ -])(?!\d|ms\b)|(?<!\p{sc=Han})(?=\p{sc=Han})|(?<=\p{sc=Han}{2})(?=\p{sc=Han}{2})/u;
+
+/** Wraps text after a colon or comma if possible, and otherwise at spaces or between Chinese characters. */
 export function wrapText(text: string, width: number, font: number): string[] {
   const fits = (line: string) => estimateTextWidth(line.trim(), font) <= width;
   const clauses = text.split(/(?<=[:,] |[：，])/);
   const lines = [''];
-  for (const piece of clauses.flatMap((clause) =>
-    fits(clause) ? clause : clause.split(/(?<=[ -])(?!\d|ms\b)|(?=\p{sc=Han})/u),
-  )) {
+  for (const piece of clauses.flatMap((clause) => (fits(clause) ? clause : clause.split(BREAK)))) {
     const last = lines.length - 1;
     if (lines[last] === '' || fits(lines[last] + piece)) lines[last] += piece;
     else lines.push(piece);

@@ -16,3 +16,9 @@ test('words that would be cut give way to their brief form', () => {
   expect(wordsIn(90, 1, count)).toEqual(['entry 127…']);
   expect(wordsIn(40, 2, 'Coordinator', '')).toEqual([]);
 });
+
+test('a Chinese label never leaves one character on a line', () => {
+  expect(wordsIn(60, 2, '客户端', '')).toEqual(['客户端']);
+  expect(wordsIn(40, 2, '客户端', '')).toEqual([]);
+  expect(wordsIn(50, 2, '等待回复')).toEqual(['等待', '回复']);
+});
