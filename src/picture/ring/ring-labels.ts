@@ -2,7 +2,7 @@
 import { clamp } from '../../engine/utils';
 import type { LabelPlace } from '../marks/label';
 import { crownHeight, MARGIN_OF_DISC, type Sizes } from '../marks/sizes';
-import type { Box, Point } from '../primitives/geometry';
+import { type Box, boxesOverlap, type Point } from '../primitives/geometry';
 import type { Seat } from '../stage/layout/stage-layout';
 import { hasLogBelow, type LogsAtServers } from './ring-logs';
 import { directionOf, pointOnRing, type Ring } from './ring-paths';
@@ -44,7 +44,7 @@ export function labelOfSeat(
     return { label: labelAtEnd(place, ring, around, sizes, around.cellHeight + MARGIN_OF_DISC + 2) };
   if (around.logs !== null) return { label: labelAtLog(place, ring, around, sizes) };
   if (Math.abs(direction.x) >= SIDEWAYS) return { label: labelAtSide(place, ring, around, sizes) };
-  return { label: labelAtEnd(place, ring, around, sizes), isOverCrown: direction.y < 0 };
+  return { label: labelBetweenSides(place, ring, around, sizes), isOverCrown: direction.y < 0 };
 }
 
 /** The limits of a line that begins beside something of radius `r`, and runs in a direction. */
@@ -105,6 +105,28 @@ function labelAtEnd(
   return direction.y < 0
     ? { left, right, x, y: y - ring.r - crownHeight(ring.r) - sizes.line / 2, lines, grows: 'up' }
     : { left, right, x, y: y + ring.r + skipped + sizes.line / 2 + 3, lines, grows: 'down' };
+}
+
+/** The area that a label takes when every line is full. */
+function fullBoxOf({ left, right, y, lines, grows }: LabelPlace, { line }: Sizes): Box {
+  const top = y - line / 2 - (grows === 'up' ? (lines - 1) * line : 0);
+  return { x: left, y: top, width: right - left, height: lines * line };
+}
+
+/** A label at the top or bottom, narrowed where the label of a neighbor at the side can grow into it. */
+function labelBetweenSides(place: number, ring: Ring, around: Surroundings, sizes: Sizes): LabelPlace | null {
+  const own = labelAtEnd(place, ring, around, sizes);
+  if (own === null) return null;
+  let { left, right } = own;
+  for (const neighbor of [place - 1, place + 1]) {
+    const { x } = directionOf(neighbor, ring.seating.length);
+    if (Math.abs(x) < SIDEWAYS) continue;
+    const side = labelAtSide(neighbor, ring, around, sizes);
+    if (!boxesOverlap(fullBoxOf(own, sizes), fullBoxOf(side, sizes))) continue;
+    if (x > 0) right = Math.min(right, side.left);
+    else left = Math.max(left, side.right);
+  }
+  return { ...own, left, right };
 }
 
 /** Above the log of an upper server, and below that of a lower one. */

@@ -103,6 +103,12 @@ test.each([
   expect(findCoveredMarks(pictureOf(text, {}, { arrangement: 'ring' }, { width, height: 380 }, 'en'))).toEqual([]);
 });
 
+test('in a ring of eight, the bottom server’s label stays clear of its neighbor’s', () => {
+  const text = 'servers 8\nS6: 1\nelect S6\nwrite x←1 at S6, until sent\nS5 times out, until sent';
+  const picture = pictureOf(text, {}, { arrangement: 'ring' }, { width: 738, height: 405 }, 'zh-CN');
+  expect(findCoveredMarks(picture)).toEqual([]);
+});
+
 test('in a ring of up to seven, the way of a client passes between the servers', () => {
   const counts = fc.record({ servers: fc.integer({ min: 3, max: 7 }), clients: fc.integer({ min: 1, max: 2 }) });
   fc.assert(
