@@ -26,7 +26,7 @@ export const figureTexts: typeof en = {
   restartAny: '重启',
   words: ['茶', '牛奶', '果酱', '蛋糕', '米饭', '鸡蛋', '饺子', '汤', '苹果', '花生', '玉米', '面条'],
   bothSides: (leader, committed, stranded, stuck) =>
-    `${leader} 能联系到多数节点，所以 ${committed} 已提交；${stranded} 联系不到，所以 ${stuck} 无法提交。`,
+    `${leader} 能联系上多数派，所以 ${committed} 已提交；${stranded} 联系不上多数派，所以 ${stuck} 无法提交。`,
   open: '在沙盒中打开',
   noStep: (step, last) => `没有第 ${step} 步。${last === 0 ? '这段文本没有分步。' : `最后一步是第 ${last} 步。`}`,
 };

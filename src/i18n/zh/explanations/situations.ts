@@ -88,7 +88,7 @@ const AWAY = { crashed: '宕机了', paused: '暂停了', unreachable: '联系�
 
 const WAYS_TO_READ = {
   log: '这次读和写入一样走了日志。',
-  confirmed: '多数派先确认过领导者。',
+  confirmed: '回答之前，多数派确认了领导者仍然在任。',
   lease: '领导者确知自己还在任。',
   unchecked: '它没有向多数派确认，这个值可能已经过时。',
 };
@@ -135,7 +135,7 @@ export const situationSentences: SituationTexts['sentences'] = {
   copying: ({ write, server: id }) => `${server(id)} 把 ${write} 追加到日志，再复制给跟随者。`,
   stuck: ({ write, server: id }) => `${server(id)} 联系不上多数派，所以 ${write} 一直无法提交。`,
   committed: ({ write, server: id, isByRules }) =>
-    isByRules ? `多数派已经存下 ${write}，所以它提交了。` : `${server(id)} 提交了 ${write}。`,
+    isByRules ? `${write} 已复制到多数派，因此已提交。` : `${server(id)} 提交了 ${write}。`,
   unanswered: ({ write, server: id, isDown }) =>
     `${write === null ? '读请求' : `${write} `}没有得到回复，因为 ${server(id)} ${isDown ? '宕机了' : '已不是领导者'}。`,
   lateWrite: ({ write, after }) => `${write} 比 ${after} 先发出，却后到，所以最后生效。`,
@@ -153,7 +153,9 @@ export const situationSentences: SituationTexts['sentences'] = {
     `${number(leaders.length)}个领导者：${servers(leaders.map(({ id }) => id))}。${able === null ? '谁都没有' : `只有 ${server(able)} 有`}多数派支持。`,
   leaderCutOff: ({ leader }) => `${server(leader)} 联系不上多数派，但还以为自己是领导者。`,
   tooFewUp: ({ down, all }) =>
-    down === all ? '节点全都停了，不过数据还在磁盘上。' : `${number(all)}个节点停了${number(down)}个，剩下的不够多数。`,
+    down === all
+      ? '节点全都停了，不过数据还在磁盘上。'
+      : `${number(all)}个节点停了${number(down)}个，剩下的凑不成多数派。`,
   noMajority: () => '谁都联系不上多数派。',
   removed: ({ server: id, deposed }) =>
     `${server(id)} 不知道自己已被移除，${deposed === undefined ? '它发起的选举不断干扰领导者' : `它发起的选举迫使 ${server(deposed)} 退位`}。`,
@@ -163,7 +165,7 @@ export const situationSentences: SituationTexts['sentences'] = {
     `${server(from)} ${isOneWay ? '到' : '和'} ${server(to)} ${isOneWay ? '' : '之间'}的链路断了${unled === null ? '' : `，${server(unled)} 收不到心跳`}。`,
   staleCandidate: ({ server: id, term, deposed }) =>
     `${server(id)} ${deposed === undefined ? '' : `迫使 ${server(deposed)} 退位，自己却`}因为日志落后，无法在任期 ${term} 当选。`,
-  splitVote: ({ term }) => `选票被瓜分了：任期 ${term} 谁也过不了半数。`,
+  splitVote: ({ term }) => `选票被瓜分了：任期 ${term} 没有候选人得票过半。`,
   lostWrite: ({ writes, retried, by }, isOwn) =>
     retried.length === 0
       ? `${isOwn ? '你写的 ' : ''}${fewWrites(writes)} 没提交就丢了。客户端对此却无从得知。`
@@ -176,7 +178,7 @@ export const situationSentences: SituationTexts['sentences'] = {
 };
 
 const details: SituationTexts['details'] = {
-  tooSlow: () => ({ more: 'Raft 依然安全，但超时必须远长于消息在路上的时间。', button: '恢复网速' }),
+  tooSlow: () => ({ more: 'Raft 依然安全，但超时必须远长于消息的往返时间，集群才能继续工作。', button: '恢复网速' }),
   termClimbs: () => ({ more: '收不到心跳就会超时，凑不齐多数又赢不了。' }),
   returning: () => ({ more: '领导者一听说更高的任期，就必须退位。' }),
   disrupted: () => ({ more: '有了 PreVote，被隔离的节点就不会增加任期。' }),
@@ -187,7 +189,7 @@ const details: SituationTexts['details'] = {
   stuck: () => ({ more: '虚线的条目还没有提交，以后的领导者可以覆盖它。' }),
   unanswered: () => ({ more: '客户端无从知道结果。重发时带着同一个序号，所以不会执行两次。', button: '再发一次' }),
   lateWrite: () => ({ more: '这两次写入是并发的，谁先谁后都正确，顺序由日志决定。' }),
-  overwriting: () => ({ more: '只有本任期的条目，才能靠数副本来提交。' }),
+  overwriting: () => ({ more: '领导者只能靠统计副本数，提交自己当前任期的条目。' }),
   staleRead: ({ server: id }) => ({ more: `${server(id)} 没问多数派，直接用自己的副本回答。` }),
   twoLeaders: ({ leaders, able }) => ({
     more: `${leaders.map(({ id, term }) => `${server(id)} 在任期 ${term}`).join('，')}。${able === null ? '谁都提交不了' : `只有 ${server(able)} 能提交`}新的写入。`,
@@ -203,7 +205,7 @@ const details: SituationTexts['details'] = {
   brokenLink: ({ unled }) => ({
     more: unled === null ? '领导者联系得上多数派就够了。' : `所以 ${server(unled)} 会超时。`,
   }),
-  staleCandidate: ({ ahead }) => ({ more: `所以 ${servers(ahead)} 不投给它。` }),
+  staleCandidate: ({ ahead }) => ({ more: `${servers(ahead)} 的日志比它新，不会投票给它。` }),
   splitVote: ({ candidates }) => ({ more: `${servers(candidates)} 同时参选。随机的超时会打破僵局。` }),
   lostWrite: ({ writes, retried, by }) =>
     retried.length === 0
