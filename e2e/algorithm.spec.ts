@@ -28,6 +28,18 @@ test('a line breaks when it is off, and shows what it deleted when it is on', as
   for (const lit of await page.locator('[data-lit]').all()) await expect(lit).toBeInViewport({ ratio: 0.9 });
 });
 
+test('a phone shows the picture, the algorithm, and the actions together', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#algorithm');
+  await expect(page.locator('.algorithm__line').first()).toBeAttached();
+  const crash = page.locator('[data-crash]');
+  const topOf = async (selector: string) => (await page.locator(selector).boundingBox())?.y ?? Number.NaN;
+  const gapBelow = async () =>
+    (await topOf('.page__foot')) - (await crash.evaluate((one) => one.getBoundingClientRect().bottom));
+  await expect.poll(gapBelow).toBeGreaterThanOrEqual(0);
+  await expect(page.locator('.sandbox > :first-child')).toBeInViewport({ ratio: 0.99 });
+});
+
 test('playback stops at a line, or says that it will not run soon', { tag: '@slow' }, async ({ page }) => {
   await presetSettings(page, { motion: 'full' });
   await openAt(page, quietRun(), 0);
