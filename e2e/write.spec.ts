@@ -14,6 +14,7 @@ async function write(page: Page, source: string): Promise<void> {
   await page.keyboard.insertText(source);
 }
 
+const run = (page: Page) => page.locator('.write__column').getByRole('button', { name: en.userFunction.play }).click();
 const find = (page: Page) => page.getByRole('button', { name: en.userFunction.hunt }).click();
 
 test('the first try elects two leaders, and its run stays open until the function is right', async ({ page }) => {
@@ -89,7 +90,7 @@ test('a frame that cannot be loaded is named as the cause', async ({ page, fault
   await page.goto('./#write=persist');
   await expect(outcome(page)).toContainText(en.userFunction.errors.unloaded(), { timeout: 30_000 });
   await page.unroute('**/own-code.html');
-  await page.getByRole('button', { name: en.userFunction.play }).click();
+  await run(page);
   await expect(outcome(page)).toContainText(en.userFunction.playing, { timeout: 30_000 });
   faults.length = 0;
 });
@@ -112,7 +113,7 @@ test('code from a link is shown, and waits for a click', async ({ page }) => {
   await expect(page.getByText(en.userFunction.replacesDraft)).toBeVisible();
   await expect(outcome(page)).toBeEmpty();
   await expect(serversInState(page, 'follower')).toHaveCount(5);
-  await page.getByRole('button', { name: en.userFunction.play }).click();
+  await run(page);
   await expect(outcome(page)).toContainText(en.userFunction.playing, { timeout: 30_000 });
 });
 
