@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { encodeRun } from '../src/engine/share/run-link';
 import { createRaftRun, defaultRunConfig, MILLISECOND, type Run } from '../src/engine/sim';
 import type { Drawer } from '../src/store/app-state';
-import { ANY, describeServer, en, matching, type ServerState, startingWith } from '../src/testing/wording';
+import { ANY, describeServer, en, exactly, matching, type ServerState, startingWith, zh } from '../src/testing/wording';
 import { test as base } from './shared-tab-fixture.ts';
 
 /**
@@ -180,13 +180,19 @@ export async function entriesOf(page: Page, id: number): Promise<string[]> {
   return (await logOf(page, id)).map((entry) => entry.split(', ')[0]);
 }
 
-/** Everything that identifies the state at the playhead: the address, and the description of the cluster with its logs. */
-export async function pageState(page: Page): Promise<string> {
-  const region = page.getByRole('region', { name: en.app.regions.describe });
+/** The cluster's description for screen readers, once it has caught up with the picture. */
+export async function descriptionOf(page: Page): Promise<string | null> {
+  const region = page.getByRole('region', { name: exactly(en.app.regions.describe, zh.app.regions.describe) });
   // The description loads after the first render.
   await expect(region).toHaveText(/\S/);
   await waitForDescription(page);
-  return `${page.url()}\n${await region.textContent()}`;
+  return region.textContent();
+}
+
+/** Everything that identifies the state at the playhead: the address, and the description of the cluster with its logs. */
+export async function pageState(page: Page): Promise<string> {
+  const description = await descriptionOf(page);
+  return `${page.url()}\n${description}`;
 }
 
 /** Steps through the key moments until the condition holds. */

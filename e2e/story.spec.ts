@@ -4,20 +4,11 @@ import { runnerImport } from 'vite';
 import { CHAPTERS, captionValuesAt, chapterTextsId, clusterAtStep, locateSteps } from '../src/content/chapters';
 import type { Language } from '../src/i18n';
 import { LISTED_CHAPTERS } from '../src/store/texts/listed-chapters';
-import {
-  ANY_TEXT,
-  describeServer,
-  en,
-  exactly,
-  inState,
-  matching,
-  startingWith,
-  titleOf,
-  zh,
-} from '../src/testing/wording';
+import { ANY_TEXT, describeServer, en, inState, matching, startingWith, titleOf, zh } from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
 import {
   chooseFromMenu,
+  descriptionOf,
   emulateReducedMotion,
   expect,
   goTo,
@@ -86,12 +77,6 @@ function layoutFaults(page: Page): Promise<string[]> {
 }
 
 const caption = (page: Page) => page.locator('.tour__sentence');
-/** The cluster's description for screen readers, which loads after the first render. */
-const words = async (page: Page) => {
-  const region = page.getByRole('region', { name: exactly(en.app.regions.describe, zh.app.regions.describe) });
-  await expect(region).not.toBeEmpty();
-  return region.textContent();
-};
 
 async function expectStep(page: Page, said: Said, index: number): Promise<void> {
   // For screen readers, the caption may be followed by a question.
@@ -142,18 +127,18 @@ test.describe('on a screen of 1280 × 720', () => {
     const said = await saidIn('leader-election', 'en');
     await openPage(page, '#story=leader-election&cue=vote');
     await expectStep(page, said[3], 3);
-    const before = await words(page);
+    const before = await descriptionOf(page);
     await page.keyboard.press('Space');
     await expectStep(page, said[4], 4);
-    const after = await words(page);
+    const after = await descriptionOf(page);
     await page.keyboard.press('Space');
     await page.keyboard.press('PageUp');
     await expectStep(page, said[4], 4);
-    expect(await words(page)).toBe(after);
+    expect(await descriptionOf(page)).toBe(after);
     await page.keyboard.press('ArrowLeft');
     await expectStep(page, said[3], 3);
     await waitForPaint(page);
-    expect(await words(page)).toBe(before);
+    expect(await descriptionOf(page)).toBe(before);
     // A press during a move finishes it, and a step can be played again.
     for (let i = 0; i < 3; i++) await pressNext(page, i);
     await expectStep(page, said[5], 5);
@@ -205,7 +190,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await expectStep(page, said[2], 2);
     const servers = () =>
       page.locator('[data-server] .hit').evaluateAll((all) => all.map((one) => one.ariaLabel?.split(', ', 3).join()));
-    const before = await words(page);
+    const before = await descriptionOf(page);
     const taken = await servers();
     expect(taken).toContain(describeServer(4, 'candidate', 1).replaceAll(', ', ','));
     const place = await serverLocator(page, 4).boundingBox();
@@ -233,10 +218,10 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.getByRole('link', { name: en.pages.backToStory }).click();
     await expectStep(page, said[2], 2);
     await waitForPaint(page);
-    expect(await words(page)).toBe(before);
+    expect(await descriptionOf(page)).toBe(before);
     await page.reload();
     await expectStep(page, said[2], 2);
-    expect(await words(page)).toBe(before);
+    expect(await descriptionOf(page)).toBe(before);
     await pressNext(page, 0);
     await expectStep(page, said[3], 3);
     // Taking over at a different step starts a new undo history.
