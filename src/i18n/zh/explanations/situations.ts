@@ -189,7 +189,7 @@ const details: SituationTexts['details'] = {
   stuck: () => ({ more: '虚线的条目还没有提交，以后的领导者可以覆盖它。' }),
   unanswered: () => ({ more: '客户端无从知道结果。重发时带着同一个序号，所以不会执行两次。', button: '再发一次' }),
   lateWrite: () => ({ more: '这两次写入是并发的，谁先谁后都正确，顺序由日志决定。' }),
-  overwriting: () => ({ more: '领导者只能靠统计副本数，提交自己当前任期的条目。' }),
+  overwriting: () => ({ more: '只有领导者当前任期的条目，才能靠统计副本数来提交。' }),
   staleRead: ({ server: id }) => ({ more: `${server(id)} 没问多数派，直接用自己的副本回答。` }),
   twoLeaders: ({ leaders, able }) => ({
     more: `${leaders.map(({ id, term }) => `${server(id)} 在任期 ${term}`).join('，')}。${able === null ? '谁都提交不了' : `只有 ${server(able)} 能提交`}新的写入。`,
