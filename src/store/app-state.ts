@@ -2,7 +2,7 @@
 
 import type { LogReport } from '../diagnose/logs';
 import type { RecordingParseError } from '../diagnose/recordings';
-import type { ServerId } from '../engine/cluster-model';
+import type { Operation, ServerId } from '../engine/cluster-model';
 import type { Violation } from '../engine/invariants/safety-property';
 import type { RunLinkError } from '../engine/share/link-errors';
 import type { AnyAction, AnyRun, Microseconds } from '../engine/sim';
@@ -100,6 +100,8 @@ export interface ViewState {
   readonly notice: Notice | null;
   /** The selected client, from 1. */
   readonly client: number;
+  /** The reader's requests that wait behind an earlier one until there's a leader. */
+  readonly queued: readonly QueuedRequest[];
   /** Progress of an export, from 0 to 1; null when there is none. */
   readonly saving: number | null;
   /** The recording being read, with its progress from 0 to 1; null when there is none. */
@@ -113,6 +115,13 @@ export interface ViewState {
   readonly comparedTo: number | null;
   /** Swaps the two panes, so that each branch stays in place after the user switches between them. */
   readonly comparedFirst: boolean;
+}
+
+export interface QueuedRequest {
+  readonly client: number;
+  readonly operation: Operation;
+  /** Null sends it to the leader. */
+  readonly chosen: ServerId | null;
 }
 
 /** The large views beside the stage. Only one is open at a time, and links include it. */
@@ -177,8 +186,9 @@ export type NoticeContent =
   /** `kept`: the branch that holds what was undone, or null. */
   | { readonly type: 'undone'; readonly at: Microseconds; readonly kept: string | null }
   | { readonly type: 'nothingToUndo' }
-  /** A request waits for a leader. */
-  | { readonly type: 'noLeader' }
+  | { readonly type: 'queued'; readonly count: number }
+  /** Explains how to partition the network or cut a link by dragging. */
+  | { readonly type: 'howToCut' }
   /** No key moment was found in that direction. A forward search covers ten simulated seconds. */
   | { readonly type: 'noMoment'; readonly direction: TimeDirection }
   /** Stepping by server events requires a selected server. */

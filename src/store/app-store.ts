@@ -33,7 +33,6 @@ import {
   showNotice,
   syncAddressBar,
 } from './store-internals';
-import { undoActionOrRewind } from './undo-or-rewind';
 
 /** These panels refer to the current moment in the run, so opening one pauses playback. */
 const ABOUT_THE_INSTANT: readonly PanelId[] = ['why', 'ask', 'addToLecture', 'share'];
@@ -95,7 +94,6 @@ const COMMANDS = {
 
   act: session.performAction,
   undo: session.undo,
-  goBack: undoActionOrRewind,
   setBookmarks,
   /** Opens another run, paused at an instant. The previous run is lost. */
   openRun: (core: StoreInternals, run: AnyRun, time: Microseconds, scenario?: string | null) =>
@@ -142,6 +140,7 @@ const COMMANDS = {
   },
   /** Selects the client that receives new operations. */
   chooseClient: (core: StoreInternals, client: number) => patchAppState(core, 'view', { client }),
+  setQueued: (core: StoreInternals, queued: ViewState['queued']) => patchAppState(core, 'view', { queued }),
   showSideView: (core: StoreInternals, sideView: ViewState['sideView']) => {
     patchAppState(core, 'view', { sideView });
     syncAddressBar(core);

@@ -149,18 +149,13 @@ export function refusalReasonAtPlayhead(
     : actionRefusalReason(trace.kit, clusterAt(trace, time), action, links);
 }
 
-/** Undoes the last action of the user, including its effect on branches. */
+/** Undoes the reader's last change, including its effect on branches, or else the last action of an opened link. */
 export function undo(core: StoreInternals): void {
-  if (!undoToRecord(core, core.past.at(-1))) showNotice(core, { type: 'nothingToUndo' });
-}
-
-/** Restores an undo record, or else removes the last action of an opened link. False if there is neither. */
-export function undoToRecord(core: StoreInternals, last: UndoRecord | undefined): boolean {
+  const last = core.past.at(-1);
   const recorded = lastRecorded(core);
   if (last !== undefined) restore(core, last);
   else if (recorded !== null) takeOut(core, recorded);
-  else return false;
-  return true;
+  else showNotice(core, { type: 'nothingToUndo' });
 }
 
 function restore(core: StoreInternals, last: UndoRecord): void {

@@ -115,6 +115,7 @@ export function createStoreInternals(
         panel: null,
         notice: null,
         client: 1,
+        queued: [],
         saving: null,
         reading: null,
         report: null,
@@ -198,11 +199,8 @@ export function syncAfterSeek(core: StoreInternals): void {
 export const hasRunningLeader = ({ servers }: Frame): boolean =>
   servers.some(({ status, role }) => status === 'up' && role === 'leader');
 
-/** Syncs the state with the playhead, and clears the "no leader" notice once there is a leader. */
 export function syncStateWithPlayhead(core: StoreInternals): void {
-  const { playhead, state, publisher } = core;
-  const { notice } = state.getState().view;
-  if (notice?.type === 'noLeader' && hasRunningLeader(publisher.frame())) patchAppState(core, 'view', { notice: null });
+  const { playhead, state } = core;
   const { time, live } = state.getState().playback;
   const isLive = playhead.time >= playhead.trace.horizon;
   if (time !== playhead.time || live !== isLive) patchAppState(core, 'playback', { time: playhead.time, live: isLive });

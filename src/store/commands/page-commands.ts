@@ -1,11 +1,11 @@
 /** Commands for playback, clients, the view and the run. */
+import type { Operation } from '../../engine/cluster-model';
 import { type Action, SECOND } from '../../engine/sim';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
-import { requestByHand, unusedNumber, valuesWrittenIn } from '../../steps/requests-by-hand';
+import { unusedNumber } from '../../steps/requests-by-hand';
 import { DEFAULT_SETTINGS, type TimeDirection, UI_SCALES, type UserSettings } from '../app-state';
-import { hasRunningLeader } from '../store-internals';
 import { commandTargetServer, defineActionCommand, definePanelCommand } from './cluster-commands';
-import { readByHand } from './send-by-hand';
+import { readByHand, sendByHand, valuesByHand } from './send-by-hand';
 import {
   availableEverywhere,
   availableInEmbeds,
@@ -71,13 +71,10 @@ export const playbackUiCommands = [
 ] as const;
 
 /** The next write of the selected client: x, y and z in turn, each with a new value. */
-export function nextWrite({ store }: Pick<UiCommandContext, 'store'>, server: number | null = null): Action | null {
-  const client = store.frame().clients[store.getState().view.client - 1];
-  if (client === undefined) return null;
-  const n = client.serial;
-  const { trace } = store.getState().session;
-  const operation = { type: 'put', key: 'xyz'[n % 3], value: unusedNumber(valuesWrittenIn(trace.run), n + 1) } as const;
-  return requestByHand(trace, store.frame(), client.id, operation, server);
+export function nextWrite({ store }: Pick<UiCommandContext, 'store'>): Operation {
+  const state = store.getState();
+  const sent = (store.frame().clients[state.view.client - 1]?.serial ?? 0) + state.view.queued.length;
+  return { type: 'put', key: 'xyz'[sent % 3], value: unusedNumber(valuesByHand(state), sent + 1) };
 }
 
 const write: UiCommand<'write'> = {
@@ -85,15 +82,8 @@ const write: UiCommand<'write'> = {
   group: 'client',
   keys: ['w'],
   acts: ['clientRequest'],
-  enabled: (context) => nextWrite(context) !== null,
-  run: (context) => {
-    const action = nextWrite(context);
-    if (action === null || !context.store.act(action).ok) return;
-    const { session, view } = context.store.getState();
-    const isWaiting = session.trace.kit.needsLeader && !hasRunningLeader(context.store.frame());
-    // An existing notice, such as that of a saved branch, takes precedence.
-    if (isWaiting && view.notice === null) context.store.notify({ type: 'noLeader' });
-  },
+  enabled: (context) => clientOf(context) !== null,
+  run: (context) => sendByHand(context.store, nextWrite(context)),
 };
 
 const clientOf = ({ store }: UiCommandContext) => store.frame().clients[store.getState().view.client - 1] ?? null;

@@ -154,22 +154,6 @@ test('the client writes one value after another', () => {
   expect(lastAction(context)).not.toEqual(first);
 });
 
-test('a request says what it waits for while nobody leads', () => {
-  const { context, store, page } = contextOf({ time: 0 });
-  const notice = () => store.getState().view.notice?.type;
-  store.play();
-  uiCommandById('write').run(context);
-  while (!store.frame().servers.some(({ role }) => role === 'leader')) {
-    expect(notice()).toBe('noLeader');
-    page.pass(50);
-  }
-  // The notice may go a few frames after the election.
-  for (let i = 0; i < 10; i++) page.pass(50);
-  expect(notice()).toBeUndefined();
-  uiCommandById('write').run(context);
-  expect(notice()).toBeUndefined();
-});
-
 test('time, view and run can be changed', () => {
   const { context, store, saved, fullScreens } = contextOf();
   uiCommandById('secondForward').run(context);

@@ -32,7 +32,8 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
   const [setup, setSetup] = useState<Choices>({
     voters: config.voters ?? 0,
     options: 'usual',
-    clients: config.clients.count,
+    // Several clients write by themselves, so keeping their number would keep the load.
+    clients: 1,
     reads: (config.clients as Partial<ClientConfig>).reads ?? 'log',
     groups: config.groups ?? 1,
   });

@@ -2,8 +2,9 @@ import { type FormEvent, useCallback, useState } from 'react';
 import type { Operation } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
 import { CLIENT_TEXTS, DIALOG_TEXTS, useTexts } from '../../i18n';
-import { requestByHand, useAppState, useAppStore, useFrameSelector } from '../../store';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { useUiCommand } from '../../store/commands/command-hooks';
+import { sendByHand } from '../../store/commands/send-by-hand';
 import { Button, SegmentedControl, SelectField, TextField } from '../../ui';
 import {
   draftToOperation,
@@ -19,7 +20,6 @@ export function NewOperationPanel() {
   const store = useAppStore();
   const texts = useTexts(CLIENT_TEXTS);
   const words = useTexts(DIALOG_TEXTS).compose;
-  const client = useAppState(({ view }) => view.client);
   const { operations } = useAppState(({ session }) => session.trace.kit);
   const targets = useRequestTargets();
   const [draft, setDraft] = useState<OperationDraft>({ kind: 'put', key: 'x', value: '1', expected: '', read: 'log' });
@@ -27,8 +27,7 @@ export function NewOperationPanel() {
   const operation = draftToOperation(draft);
   const send = (event: FormEvent) => {
     event.preventDefault();
-    if (operation === null) return;
-    store.act(requestByHand(store.getState().session.trace, store.frame(), client, operation, requestTargetOf(target)));
+    if (operation !== null) sendByHand(store, operation, requestTargetOf(target));
   };
   return (
     <div className="panel-stack">

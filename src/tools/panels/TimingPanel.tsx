@@ -7,7 +7,6 @@ import { formatMillisecondRange, formatPercent } from '../../i18n/format-numbers
 import { protocolSupportsAction, useAppState, useAppStore, useFrameSelector } from '../../store';
 import { shallowEqual } from '../../store/shallow-equal';
 import { Button } from '../../ui';
-import { CrashButton } from '../../views/QuickActions';
 import { Slider } from './Slider';
 
 /** The latency, timeout, and heartbeat sliders share one scale, so that any value can be dragged past another. */
@@ -44,6 +43,7 @@ const timeoutsOf = ([min, max]: readonly number[]) => ({
 export function TimingPanel() {
   const store = useAppStore();
   const texts = useTexts(DIALOG_TEXTS).app;
+  const { few } = useTexts().app;
   const words = texts.sliders;
   const { timing, quality, interval, mode, leader } = useFrameSelector(settingsOf, shallowEqual);
   const hasTimers = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setTiming'));
@@ -107,7 +107,8 @@ export function TimingPanel() {
       {interval > 0 && interval < FLIGHTS_PER_REQUEST * mean && <p className="quiet">{words.waitsForReplies}</p>}
       {isNarrow && leader !== undefined && (
         <p className="wrap apart">
-          {words.needsElection} <CrashButton id={leader} />
+          {words.needsElection}{' '}
+          <Button onClick={() => act({ type: 'crash', server: leader })}>{few.crash(leader)}</Button>
         </p>
       )}
       {inVain !== undefined && (

@@ -7,6 +7,7 @@ import { minorityPartition } from '../../../engine/trace/minority-partition';
 import { leaderOrCandidate } from '../../../engine/trace/reach';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { clusterActionsAt } from '../../../steps/cluster-actions';
+import { requestByHand } from '../../../steps/requests-by-hand';
 import { useAppState, useAppStore, useFrameSelector } from '../../../store';
 import { nextWrite } from '../../../store/commands/page-commands';
 import { Button } from '../../../ui';
@@ -30,9 +31,13 @@ export function ActionButtons() {
   const [lastCrashed, setLastCrashed] = useState<ServerId>(0);
   const frame = store.frame();
   const { leader, writeTargets, crashed, canHeal } = clusterActionsAt(frame);
-  const act = (action: AnyAction | null) => {
-    if (action !== null) store.act(action);
+  const act = (action: AnyAction) => {
+    store.act(action);
     if (!store.isHeld()) model.play();
+  };
+  const write = (target: ServerId | null) => {
+    const { session, view } = store.getState();
+    act(requestByHand(session.trace, store.frame(), view.client, nextWrite({ store }), target));
   };
   // After a crash, the same button restarts that server.
   const server = selected ?? (crashed.includes(lastCrashed) ? lastCrashed : (leader ?? leaderOrCandidate(frame)));
@@ -47,7 +52,7 @@ export function ActionButtons() {
         frame.clients.length > 0 &&
         writeTargets.map((target, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the first button keeps the focus when a second one appears.
-          <Button key={i} onClick={() => act(nextWrite({ store }, target))}>
+          <Button key={i} onClick={() => write(target)}>
             {target === null ? texts.write : texts.writeTo(nameOf(target))}
           </Button>
         ))}

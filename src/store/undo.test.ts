@@ -5,7 +5,6 @@ import { emptyRun } from '../engine/protocols/default-config';
 import { loadProtocol } from '../engine/protocols/kit-registry';
 import { BUILT_IN_PROTOCOL_IDS } from '../engine/protocols/protocol-registry';
 import { type Action, type AnyRun, createRaftRun } from '../engine/sim';
-import { keyMomentBefore } from '../engine/trace/find-transitions';
 import { linkCodec } from './address/link-codec';
 import { serializeAddress } from './address/serialize-address';
 import type { AppStore } from './app-store';
@@ -19,14 +18,13 @@ const runOf = (store: AppStore) => store.getState().session.run;
 async function paused(time: number): Promise<AppStore> {
   const { store } = createFakeEnvironment({ reduced: true });
   store.restoreBreakpoints();
-  // The code behind `goBack` is imported lazily.
   await vi.dynamicImportSettled();
   await Promise.resolve();
   store.openRun(run, time);
   return store;
 }
 
-test.each(BUILT_IN_PROTOCOL_IDS)('%s: one goes back in the run on stage, whatever stood there before', async (id) => {
+test.each(BUILT_IN_PROTOCOL_IDS)('%s: Undo takes back actions, and then the opening of the run', async (id) => {
   await loadProtocol(id);
   const other = emptyRun(id, 7, 5);
   const scripted = { ...other, actions: [{ at: 50 * MS, action: crash(1) }] } as AnyRun;
@@ -42,26 +40,22 @@ test.each(BUILT_IN_PROTOCOL_IDS)('%s: one goes back in the run on stage, whateve
     await open(store);
     const opened = runOf(store);
     store.act(crash(2));
-    store.goBack();
+    store.undo();
     expect([runOf(store), store.time()]).toEqual([opened, 90 * MS]);
-    store.goBack();
-    const mark = keyMomentBefore(store.getState().session.trace, 90 * MS);
-    expect([runOf(store), store.time()]).toEqual([opened, mark?.at ?? 0]);
-    // Undo still returns to the earlier run, and there one can go back, too.
     store.undo();
     expect(runOf(store)).toBe(left);
-    store.goBack();
-    expect(runOf(store)).toBe(run);
+    store.undo();
+    expect([runOf(store), store.getState().session.undoable]).toEqual([run, false]);
   }
 });
 
-test('in a scenario one goes back a step, to where the one who knows has told nobody', async () => {
+test('one key moment before a scenario’s climax, the one who knows has told nobody', async () => {
   await loadProtocol('two-phase-commit');
   const { run: known, climax } = nonRaftScenarioById('two-phase-commit', 'one-knows');
   const store = await paused(0);
   store.openRun(known, 0, 'known');
   store.playIntoClimax(climax);
-  store.goBack();
+  store.stepMark(-1);
   store.act(crash(2));
   expect(store.getState().session.branches).toMatchObject([{ run: known }]);
   expect(raftGroupClusterAt(runOf(store), 1, 2000 * MS).who('inDoubt')).toEqual([3, 4, 5]);
@@ -73,32 +67,18 @@ test('playing into the very start rests there, as the first slide of a deck asks
   expect([store.getState().playback.playing, store.time()]).toEqual([false, 0]);
 });
 
-test('going back takes out the last action that came with a run, not the run', async () => {
-  const store = await paused(100 * MS);
-  store.act(crash(3));
-  store.replaceRun({ ...run, actions: [{ at: 50 * MS, action: crash(1) }] }, 80 * MS);
-  store.goBack();
+test('Undo takes out the last action that came with a link', async () => {
+  const store = await paused(0);
+  store.openRun({ ...run, actions: [{ at: 50 * MS, action: crash(1) }] }, 80 * MS);
+  store.undo();
   expect([runOf(store), store.time()]).toEqual([run, 50 * MS - 1]);
-});
-
-test('who has changed to another branch does not go back to the one before', async () => {
-  const store = await paused(100 * MS);
-  store.act(crash(3));
-  store.seek(400 * MS);
-  store.seek(50 * MS);
-  store.act(crash(1));
-  const [{ id, run: first }] = store.getState().session.branches;
-  store.switchBranch(id);
-  expect(runOf(store)).toBe(first);
-  store.goBack();
-  expect([runOf(store), store.time()]).toEqual([first, 0]);
 });
 
 test('what came of an action is a branch after it is undone, if one has seen it', async () => {
   const store = await paused(100 * MS);
   const branches = () => store.getState().session.branches.map(({ name, run: { actions } }) => [name, actions]);
   store.act(crash(3));
-  store.goBack();
+  store.undo();
   expect(branches()).toEqual([]);
   store.act(crash(1));
   const first = runOf(store).actions;
@@ -106,15 +86,15 @@ test('what came of an action is a branch after it is undone, if one has seen it'
   store.act(crash(2));
   const whole = runOf(store).actions;
   store.seek(600 * MS);
-  store.goBack();
+  store.undo();
   expect(branches()).toEqual([['A', whole]]);
   // Branch A already has this action, so going back over it adds no branch.
-  store.goBack();
+  store.undo();
   expect(branches()).toEqual([['A', whole]]);
   expect(runOf(store).actions).toEqual([]);
   store.act(crash(4));
   store.seek(400 * MS);
-  store.goBack();
+  store.undo();
   expect(branches()).toEqual([
     ['A', whole],
     ['C', [{ at: first[0].at, action: crash(4) }]],
@@ -142,7 +122,7 @@ test('each attempt is a branch of its own, which can be told from the others', a
     store.act(crash(server));
     // Even an attempt of 5 ms is kept, since at a slow speed that is seconds of watching.
     store.seek(store.time() + 5 * MS);
-    store.goBack();
+    store.undo();
     const { branches, current } = store.getState().session;
     expect(new Set([...branches, current].map((branch) => branch?.id)).size).toBe(server + 1);
   }
@@ -153,7 +133,7 @@ test('who does the same again has one branch of it', async () => {
   for (const _ of [1, 2]) {
     store.act(crash(3));
     store.seek(300 * MS);
-    store.goBack();
+    store.undo();
     expect(store.getState().session.branches).toHaveLength(1);
   }
 });
@@ -181,26 +161,4 @@ test('branches stay when a run begins anew without a rule', async () => {
   const { branches } = store.getState().session;
   store.setDisabledRules(['randomWait']);
   expect(store.getState().session).toMatchObject({ branches, run: { config: { options: { off: ['randomWait'] } } } });
-});
-
-const bookmark = (at: number, notes = '') => ({ at: at * MS, name: 'Here', caption: '', notes });
-
-test('going back undoes the action at once, and keeps the bookmarks that were set since', async () => {
-  const store = await paused(100 * MS);
-  store.act(crash(1));
-  store.seek(200 * MS);
-  store.act(crash(3));
-  store.seek(400 * MS);
-  const written = [bookmark(50, 'before both'), bookmark(400, 'after both')];
-  store.setBookmarks([bookmark(400)]);
-  store.setBookmarks(written);
-  store.goBack();
-  const { branches } = store.getState().session;
-  expect([runOf(store).actions.length, runOf(store).bookmarks]).toEqual([1, [written[0]]]);
-  expect(branches.map((branch) => branch.run.bookmarks)).toEqual([written]);
-  expect(store.getState().view.notice).toMatchObject({ type: 'undone', kept: branches[0].name });
-  store.goBack();
-  expect(runOf(store)).toMatchObject({ actions: [], bookmarks: [written[0]] });
-  store.goBack();
-  expect([runOf(store).bookmarks, store.time()]).toEqual([[written[0]], 0]);
 });

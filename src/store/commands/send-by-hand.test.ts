@@ -1,0 +1,54 @@
+import { range } from 'd3';
+import { expect, test } from 'vitest';
+import { entriesBetween } from '../../engine/cluster-model';
+import { createRaftRun, MILLISECOND } from '../../engine/sim';
+import { leadersOf } from '../../engine/trace/reach';
+import { createFakeEnvironment } from '../fake-environment';
+import { uiCommandById } from './registry';
+import { sendByHand } from './send-by-hand';
+
+const put = (value: string) => ({ type: 'put', key: 'x', value }) as const;
+
+/** A cluster before its first election. */
+function leaderless(seed: number) {
+  const environment = createFakeEnvironment();
+  environment.store.openRun(createRaftRun(seed), MILLISECOND);
+  return environment;
+}
+
+test.each(range(1, 11))('writes reach a new leader in order, however they were sent (seed %i)', async (seed) => {
+  const { store, page } = leaderless(seed);
+  sendByHand(store, put('a'));
+  uiCommandById('write').run({ store });
+  sendByHand(store, put('b'), 2);
+  uiCommandById('write').run({ store });
+  sendByHand(store, put('c'));
+  expect(store.getState().view.notice).toMatchObject({ type: 'queued', count: 4 });
+  const sent = ['a', ...store.getState().view.queued.map(({ operation }) => 'value' in operation && operation.value)];
+  expect(new Set(sent).size).toBe(5);
+  store.play();
+  for (let i = 0; i < 600; i++) await Promise.resolve(page.pass(50));
+  const { log } = leadersOf(store.frame())[0];
+  const written = entriesBetween(log, 1, log.index).flatMap(({ command }) =>
+    command.type === 'client' && 'value' in command.operation ? command.operation.value : [],
+  );
+  // A follower redirects the write that was sent to it, so a later one may pass it.
+  expect(written.filter((value) => value !== 'b')).toEqual(sent.filter((value) => value !== 'b'));
+  expect(written.indexOf('b')).toBeGreaterThan(1);
+  expect(store.getState().view.queued).toEqual([]);
+});
+
+test('undoing the request at the head of the queue drops those behind it', () => {
+  const { store } = leaderless(1);
+  for (const value of ['a', 'b']) sendByHand(store, put(value));
+  expect(store.getState().view.queued).toHaveLength(1);
+  store.undo();
+  expect(store.getState().view.queued).toEqual([]);
+});
+
+test('a read of a server’s local copy doesn’t wait for a leader', () => {
+  const { store } = leaderless(1);
+  sendByHand(store, put('a'));
+  sendByHand(store, { type: 'read', key: 'x', mode: 'stale' }, 3);
+  expect(store.getState().session.run.actions).toHaveLength(2);
+});

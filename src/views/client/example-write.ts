@@ -1,0 +1,34 @@
+/** What the reader writes without typing anything. */
+import type { ServerId } from '../../engine/cluster-model';
+import { CLIENT_TEXTS, useTexts } from '../../i18n';
+import { type AppState, unusedNumber, useAppState, useAppStore } from '../../store';
+import { sendByHand, valuesByHand } from '../../store/commands/send-by-hand';
+import { parseOperation } from '../../store/texts/operation-text';
+
+/** Shuffled, so that example values look random. */
+const DIGITS = [...'8359271460'];
+
+/** Returns a function that picks a value that the run hasn't seen yet. It's a word if earlier values were words. */
+function useExampleIn(): (state: AppState) => string {
+  const { suggestions } = useTexts().pages.hero;
+  const { placeholder } = useTexts(CLIENT_TEXTS);
+  return (state) => {
+    const used = valuesByHand(state);
+    const isInWords = used.some((value) => /^\p{L}{2,}$/u.test(value));
+    const word = isInWords ? suggestions.find((one) => !used.includes(one)) : undefined;
+    return word ?? placeholder.replace(/\d/, DIGITS.find((digit) => !used.includes(digit)) ?? unusedNumber(used, 10));
+  };
+}
+
+/** The next example, as the reader would type it. */
+export const useExample = (): string => useAppState(useExampleIn());
+
+/** Returns a function that writes the next example, to a server or else to the leader. */
+export function useExampleWrite(): (to?: ServerId) => void {
+  const store = useAppStore();
+  const exampleIn = useExampleIn();
+  return (to) => {
+    const operation = parseOperation(exampleIn(store.getState()));
+    if (operation !== null) sendByHand(store, operation, to);
+  };
+}
