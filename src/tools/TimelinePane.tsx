@@ -81,6 +81,7 @@ export function TimelinePicture({ compact = false }: { readonly compact?: boolea
           onSeek={(time) => store.seek(time)}
           height={height}
           compact={compact}
+          hasLandmarks
           overlay={(axis, layout) => (
             <>
               <BookmarkFlags axis={axis} layout={layout} />

@@ -229,7 +229,8 @@ test('the scrubber is a slider with the time as its value, and keys move it', ()
   press('ArrowLeft');
   press('Home');
   press('PageUp');
-  expect(onSeek.mock.calls).toEqual([[887_000], [0], [1_225_000]]);
+  // The window is 1,234.8 ms long. An arrow moves by a hundredth of that, and Page Up by a quarter.
+  expect(onSeek.mock.calls).toEqual([[887_652], [0], [1_208_700]]);
 });
 
 test('a cell with room for one word drops the key of a long value, not its end', () => {

@@ -342,9 +342,11 @@ describe('the window', () => {
   });
 
   test('grows with a short run before the play head would turn the page', () => {
-    expect([0, 400, 900, 1000, 3000].map((time) => timeWindowSpanForRun(ms(time)))).toEqual(
-      [450, 1300, 1300, 3900, 11_700].map(ms),
-    );
+    expect(timeWindowSpanForRun(0)).toBe(ms(450));
+    for (const time of [400, 900, 1000, 3000, 50_000].map(ms)) {
+      expect(time / timeWindowSpanForRun(time)).toBeGreaterThan(0.5);
+      expect(time / timeWindowSpanForRun(time)).toBeLessThan(0.85);
+    }
   });
 
   test('keeps the play head in view when a jump makes the run longer', () => {

@@ -20,7 +20,9 @@ export type TimelineMarkerTextParams = {
     | 'rules'
     | 'decision'
     | 'refusal'
-    | 'commit';
+    | 'commit'
+    | 'link'
+    | 'action';
   readonly server: number | null;
   readonly term: number | null;
   /** Commits: the entries. */
@@ -67,6 +69,10 @@ const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextPa
       return `${somebody(id)} resumes`;
     case 'cut':
       return 'the network is partitioned';
+    case 'link':
+      return 'a link is cut';
+    case 'action':
+      return 'the cluster is changed by hand';
     case 'heal':
       return 'the network heals';
     case 'message':

@@ -35,6 +35,10 @@ const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextPa
       return `${somebody(id)} 恢复运行`;
     case 'cut':
       return '网络被切断';
+    case 'link':
+      return '一条链路被切断';
+    case 'action':
+      return '手动改变了集群';
     case 'heal':
       return '网络恢复';
     case 'message':

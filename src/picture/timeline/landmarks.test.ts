@@ -1,0 +1,77 @@
+import { pairs } from 'd3';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { type Action, createRaftRun, MILLISECOND, withRecordedAction } from '../../engine/sim';
+import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
+import { placeLandmarks } from './landmarks';
+
+const ms = (time: number) => time * MILLISECOND;
+const write: Action = { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: '1' }, to: null };
+
+function landmarksOf(actions: readonly (readonly [number, Action])[], from: number, to: number, width: number) {
+  const trace = createTrace(
+    actions.reduce((run, [at, action]) => withRecordedAction(run, ms(at), action), createRaftRun(3)),
+  );
+  extendTrace(trace, ms(to));
+  const placed = placeLandmarks(trace, { from: ms(from), to: ms(to), left: 20, right: 20 + width }, ms(to));
+  return {
+    actions: placed.filter(({ mark }) => mark.kind !== 'leader'),
+    leaders: placed.filter(({ mark }) => mark.kind === 'leader'),
+  };
+}
+
+const DEMO: readonly (readonly [number, Action])[] = [
+  [20, { type: 'expireTimer', server: 1 }],
+  [400, { type: 'partition', groups: [[1, 2]] }],
+  [900, write],
+  [950, write],
+  [1100, { type: 'heal' }],
+];
+
+test.each([
+  [0, 1500],
+  [0, 10_000],
+  [20_000, 30_000],
+])('a phone’s scrubber from %i to %i ms keeps the partition and both leaders within reach', (from, to) => {
+  const { actions, leaders } = landmarksOf(DEMO, from, to, 160);
+  expect(actions.map(({ mark, others }) => [mark.kind, mark.at, others])).toEqual([
+    ['action', ms(20), 0],
+    ['cut', ms(400), 0],
+    ['request', ms(900), 1],
+    ['heal', ms(1100), 0],
+  ]);
+  expect(leaders.map(({ mark }) => mark.term)).toEqual([1, 2]);
+});
+
+test('a cut link has one marker, and so has an action that is no key moment', () => {
+  const { actions } = landmarksOf(
+    [
+      [300, { type: 'cut', from: 1, to: 3 }],
+      [300.001, { type: 'cut', from: 3, to: 1 }],
+      [700, { type: 'setClients', interval: ms(100) }],
+    ],
+    0,
+    1000,
+    1000,
+  );
+  expect(actions.map(({ mark, x }) => [mark.kind, x])).toEqual([
+    ['link', 320],
+    ['action', 720],
+  ]);
+});
+
+test('markers stay in order, on the scrubber, and a finger apart', () => {
+  const times = fc.uniqueArray(fc.integer({ min: 1, max: 1500 }), { minLength: 1, maxLength: 30 });
+  fc.assert(
+    fc.property(times, fc.integer({ min: 60, max: 900 }), (all, width) => {
+      const crashes = all
+        .toSorted((a, b) => a - b)
+        .map((at, i) => [at, { type: i % 2 === 0 ? 'crash' : 'restart', server: 1 }] as const);
+      for (const row of Object.values(landmarksOf(crashes, 500, 1500, width))) {
+        expect(row.filter(({ x }) => x < 20 || x > 20 + width)).toEqual([]);
+        expect(pairs(row).filter(([a, b]) => a.mark.at >= b.mark.at || b.x - a.x < 23.99)).toEqual([]);
+      }
+    }),
+    { numRuns: 40 },
+  );
+});
