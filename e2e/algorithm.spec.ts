@@ -17,12 +17,12 @@ test('a line breaks when it is off, and shows what it deleted when it is on', as
   await page.getByRole('link', { name: en.algorithm.seeItBreak }).click();
   await expect(line(page, 'deleteConflict')).toContainText(en.algorithm.needed);
   await expect(line(page, 'deleteConflict')).not.toHaveAttribute('data-lit');
-  await expect(page.locator('.moment__broken')).toBeVisible();
+  await expect(page.locator('.slot__broken')).toBeVisible();
   expect(await accessibilityViolations(page, { within: '.algorithm' })).toEqual([]);
 
   await line(page, 'deleteConflict').getByRole('switch').click();
   await expect(line(page, 'deleteConflict')).toContainText(values.check('1 ≠ 2', values.true));
-  await expect(page.locator('.moment__broken')).toBeHidden();
+  await expect(page.locator('.slot__broken')).toBeHidden();
   await page.reload();
   await expect(line(page, 'deleteConflict')).toContainText(values.deleted('log[1] (x←1)'));
   for (const lit of await page.locator('[data-lit]').all()) await expect(lit).toBeInViewport({ ratio: 0.9 });

@@ -8,6 +8,7 @@ import {
   letSecondsPass,
   linkTo,
   openPage,
+  openSendForm,
   quietRun,
   serverIdOf,
   serverLocator,
@@ -31,7 +32,7 @@ test('by default one sees timers, a vote, a term, a heartbeat and an entry; a cr
   const first = await serverIdOf(serversInState(page, 'leader'));
   await expect(page.locator(`[data-server="${first}"]`)).toContainText(en.stage.chip(1));
   await seen('.stage-svg .pill.is-heartbeat');
-  await press(en.client.send);
+  await press(en.app.few.write);
   await expect(page.locator('[data-cell]', { hasText: 'x←8' })).toHaveCount(5);
 
   await press(en.app.few.crash(first));
@@ -46,19 +47,20 @@ test('by default one sees timers, a vote, a term, a heartbeat and an entry; a cr
   await expect(serversInState(page, 'leader')).toHaveCount(2);
 });
 
-test('the leader can be crashed at once, and everybody can go back', { tag: '@slow' }, async ({ page }) => {
+test('the leader can be crashed at once, and Undo brings it back', { tag: '@slow' }, async ({ page }) => {
   await openPage(page, '#seed=3');
   const leader = await serverIdOf(serversInState(page, 'leader').first());
   await page.getByRole('button', { name: en.app.few.crash(leader) }).click();
   await expect(serversInState(page, 'crashed')).toHaveCount(1);
   // The remaining servers elect a new leader.
   await expect(serversInState(page, 'leader')).toHaveCount(1);
-  await page.getByRole('button', { name: en.app.few.back }).click();
+  await page.getByRole('button', { name: en.commands.undo.label }).click();
   await expect(serversInState(page, 'crashed')).toHaveCount(0);
   expect(await serverIdOf(serversInState(page, 'leader'))).toBe(leader);
 
   await openPage(page, '#scenario=first-election');
   const task = page.getByText(en.scenarioClimax['first-election'].tries);
+  await page.getByRole('button', { name: en.app.few.task }).click();
   await expect(task).toBeVisible();
   await page.getByRole('button', { name: en.app.few.crash(4) }).click();
   await expect(page.locator('.why__sentence')).toContainText(
@@ -70,7 +72,7 @@ test('the leader can be crashed at once, and everybody can go back', { tag: '@sl
   await openPage(page, '#scenario=two-phase-commit/all-say-yes');
   await page.getByRole('button', { name: en.app.few.crash(1) }).click();
   await expect(page.getByRole('button', { name: en.app.few.restart(1) })).toBeVisible();
-  await expect(page.getByText(en.protocols.scenes['all-say-yes'].tryIt)).toBeHidden();
+  await expect(page.getByRole('button', { name: en.app.few.task })).toBeHidden();
 });
 
 test('choosing a message pauses, so that it can be dropped', async ({ page }) => {
@@ -157,6 +159,7 @@ for (const viewport of [
       const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
       const sentence = page.locator('.why__sentence');
       const write = async (to: number, operation: string) => {
+        await openSendForm(page);
         await page.getByLabel(en.client.target).selectOption(String(to));
         await page.getByRole('textbox', { name: en.client.operation }).fill(operation);
         await press(en.client.send);
@@ -217,13 +220,14 @@ for (const viewport of [
 
 test('a scenario’s question stays while the run plays again with the rule', { tag: '@slow' }, async ({ page }) => {
   await openPage(page, '#protocol=paxos&scenario=own-value');
-  const question = page.locator('.moment__tries');
+  const question = page.getByRole('button', { name: en.app.few.task });
+  await question.click();
   await page.getByRole('button', { name: en.commands.rules.label }).click({ timeout: 40_000 });
   await page.getByRole('checkbox', { name: en.protocols.switches.adoptValue.name }).check();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('region', { name: en.app.regions.why })).toContainText(
     matching(en.protocols.rules.prepare(facts({ s: 'S1' }))),
   );
-  await expect(question).toHaveText(en.protocols.scenes['own-value'].tryIt);
-  await expect(question).toBeVisible();
+  await question.click();
+  await expect(page.getByText(en.protocols.scenes['own-value'].tryIt)).toBeVisible();
 });

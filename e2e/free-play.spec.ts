@@ -9,6 +9,7 @@ import {
   letSecondsPass,
   openAt,
   openPage,
+  openSendForm,
   quietRun,
   serverLocator,
   test,
@@ -32,7 +33,7 @@ const write = (at: number, value: string, to: number): Timed => [
 const sentenceOf = (page: Page) => page.locator('.why__sentence');
 
 async function send(page: Page, operation: string): Promise<void> {
-  await page.getByLabel(en.client.operation).fill(operation);
+  await (await openSendForm(page)).getByLabel(en.client.operation).fill(operation);
   await page.getByRole('button', { name: en.client.send, exact: true }).click();
 }
 
@@ -48,23 +49,28 @@ test('a write that waits for a leader is shown, and goes before the next one', a
 test('writes that wait for a leader reach it in the order in which they were sent', async ({ page }) => {
   await openAt(page, runWith([200, { type: 'crash', server: 1 }]), 205);
   await page.locator('#stage').press('ArrowRight');
-  for (const value of [3, 4, 5]) await send(page, `x←${value}`);
-  await expect(page.getByText(en.client.held(['x←4', 'x←5']))).toBeVisible();
+  await send(page, 'x←3');
+  await page.getByRole('button', { name: en.app.few.write, exact: true }).click();
+  await send(page, 'x←5');
+  await expect(page.getByText(en.notices.queued({ count: 2 }))).toBeVisible();
   await page.getByRole('button', { name: en.app.transport.play, exact: true }).click();
-  await expect(serverLocator(page, 2)).toHaveAccessibleName(inOrder(en.stage.holds(['x = 5']), 'x←3', 'x←4', 'x←5'));
+  await expect(serverLocator(page, 2)).toHaveAccessibleName(inOrder(en.stage.holds(['x = 5']), 'x←3', 'x←8', 'x←5'));
 });
 
 test('the menus have at most 40 items', async ({ page }) => {
   await openAt(page, runWith(), 400);
   const buttons = await page.locator('[aria-haspopup="menu"]').all();
   let count = 0;
-  for (const opener of [...buttons, serverLocator(page, 2)]) {
+  const countItems = async (opener: Locator) => {
     await opener.click();
     await expect(page.getByRole('menu')).toBeVisible();
     await expect(page.locator('[role="menu"] [aria-haspopup="menu"]')).toHaveCount(0);
     count += await page.locator('[role^="menuitem"]').count();
     await page.keyboard.press('Escape');
-  }
+  };
+  for (const opener of buttons) await countItems(opener);
+  await serverLocator(page, 2).click();
+  await countItems(page.locator('.server-card [aria-haspopup="menu"]'));
   expect(count).toBeLessThanOrEqual(40);
 });
 
@@ -87,7 +93,7 @@ test('one drag narrows the timeouts, and is one action; then the votes split', a
     await expect(sentenceOf(page)).toContainText(inOrder('150 ms', '151 ms'));
   };
   await drag();
-  await page.getByRole('button', { name: en.app.few.back }).click();
+  await page.getByRole('button', { name: en.commands.undo.label }).click();
   await expect(longest).toHaveAttribute('aria-valuetext', /^150–300/);
   await drag();
   await page
@@ -126,12 +132,6 @@ test('the syntax hint stays below the narration', async ({ page }) => {
   expect(await sentenceOf(page).evaluate((one) => one.getBoundingClientRect().bottom)).toBeLessThanOrEqual(hint);
 });
 
-test('after a crash its button restarts that server, and offers no bystander', async ({ page }) => {
-  await openAt(page, runWith(), 200);
-  await page.getByRole('button', { name: en.app.few.crash(1) }).click();
-  await expect(page.locator('[data-crash]')).toHaveText(en.app.few.restart(1));
-});
-
 test('the client stops asking a server that no longer leads', async ({ page }) => {
   const run = runWith(
     write(100, '2', 1),
@@ -141,8 +141,10 @@ test('the client stops asking a server that no longer leads', async ({ page }) =
   );
   const automatic = page.getByLabel(en.client.target).locator('option').first();
   await openAt(page, run, 450);
+  await openSendForm(page);
   await expect(automatic).toHaveText(en.client.toLast(1));
   await openAt(page, run, 700);
+  await openSendForm(page);
   await expect(automatic).toContainText('S3');
 });
 
@@ -157,7 +159,7 @@ test('without the leader’s check, one press and a plain x? both read the old v
   );
   for (const read of [() => page.getByRole('button', { name: en.client.read }).click(), () => send(page, 'x?')]) {
     await openAt(page, run, 700);
-    await page.getByLabel(en.client.target).selectOption('1');
+    await (await openSendForm(page)).getByLabel(en.client.target).selectOption('1');
     await read();
     await expect(sentenceOf(page)).toContainText(
       narration('staleRead', { server: 1, key: 'x', value: '2', newer: '7' }),
@@ -198,7 +200,7 @@ test.describe('on a phone', () => {
     );
   });
 
-  test('the menu of a server and the sliders leave all servers in sight', async ({ page }) => {
+  test('the card of a server and the sliders leave all servers in sight', async ({ page }) => {
     const expectAbove = async (cover: Locator) => {
       const top = (await cover.boundingBox())?.y ?? 0;
       for (const server of await page.locator('[data-server]').all())
@@ -206,13 +208,13 @@ test.describe('on a phone', () => {
     };
     await openAt(page, runWith(), 400);
     await serverLocator(page, 2).tap();
-    await expectAbove(page.getByRole('menu'));
-    await page.getByRole('menuitem', { name: en.commands.crash.states![0] }).tap();
-    await page.getByRole('button', { name: en.app.few.timing }).tap();
+    await expectAbove(page.locator('.server-card'));
+    await page.getByRole('button', { name: en.commands.crash.states![0], exact: true }).tap();
+    await chooseFromMenu(page, en.app.few.more, en.commands.timing.label);
     await expectAbove(page.getByRole('dialog'));
     for (const slider of await page.getByRole('dialog').getByRole('slider').all())
       await expect(slider).toBeInViewport();
-    for (const name of [exactly(en.client.send), exactly(en.app.transport.play, en.app.transport.pause)])
+    for (const name of [exactly(en.app.few.write), exactly(en.app.transport.play, en.app.transport.pause)])
       await page.getByRole('button', { name }).tap({ trial: true });
   });
 
@@ -221,10 +223,10 @@ test.describe('on a phone', () => {
     await openAt(page, runWith([200, { type: 'crash', server: 3 }]), 400);
     await expect(page.getByRole('button', { name: en.app.few.restart(3) })).toBeVisible();
     const overflowing = await page
-      .locator('.few, .few__faults, .few .button')
+      .locator('.few, .few .button:visible')
       .evaluateAll((all) =>
         all
-          .filter((one) => one.scrollWidth > one.clientWidth || one.getBoundingClientRect().left < 16)
+          .filter((one) => one.scrollWidth > one.clientWidth || one.getBoundingClientRect().left < 12)
           .map((one) => one.textContent),
       );
     expect(overflowing).toEqual([]);

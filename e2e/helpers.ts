@@ -66,10 +66,18 @@ export async function chooseFromMenu(page: Page, menu: string | RegExp, ...path:
   for (const name of path) await items.filter({ has: page.getByText(name, { exact: true }) }).click();
 }
 
-/** Clicks a server, and chooses from its menu. */
+/** Clicks a server, and presses a button of its card or an item of its menu. */
 export async function actOnServer(page: Page, id: number, action: string): Promise<void> {
   await serverLocator(page, id).click();
-  await page.getByRole('menuitem', { name: action, exact: true }).click();
+  const name = { name: action, exact: true };
+  await page.locator('.server-card').getByRole('button', name).or(page.getByRole('menuitem', name)).click();
+}
+
+/** Opens the sandbox's form for a write or a read, unless it's open. */
+export async function openSendForm(page: Page): Promise<Locator> {
+  const toggle = page.locator('.few').getByRole('button', { name: en.commands.compose.label });
+  if ((await toggle.getAttribute('aria-expanded')) === 'false') await toggle.click();
+  return page.locator('.composer');
 }
 
 /** A run with this many servers, whose client does nothing by itself or writes about every `interval` milliseconds. */

@@ -17,6 +17,7 @@ import {
   logOf,
   openAt,
   openPage,
+  openSendForm,
   quietRun,
   runPaletteCommand,
   serverLocator,
@@ -166,7 +167,7 @@ test('options change the protocol: with PreVote a server asks before it starts a
 test('a client reads bypassing the log, crashes, and restarts', async ({ page }) => {
   await openAt(page, quietRun(3, 5), 900);
   const client = page.getByRole('region', { name: en.app.regions.client });
-  await page.locator('.composer').getByRole('textbox', { name: en.client.operation }).fill('x? ReadIndex');
+  await (await openSendForm(page)).getByRole('textbox', { name: en.client.operation }).fill('x? ReadIndex');
   await page.locator('.composer').getByRole('button', { name: en.client.send }).click();
   await letSecondsPass(page, 1);
   await expect(client.getByRole('listitem').last()).toContainText(

@@ -1,10 +1,12 @@
 import type { Page } from '@playwright/test';
 import { en, facts, matching, PARTITIONED } from '../src/testing/wording';
 import {
+  chooseFromMenu,
   entriesOf,
   expect,
   letSecondsPass,
   openAt,
+  openSendForm,
   quietRun,
   runPaletteCommand,
   serverIdOf,
@@ -20,7 +22,7 @@ test.use({ drawers: ['timeline', 'clients'] });
 
 /** Sends a request with the field below the actions. */
 async function ask(page: Page, id: number, operation: string): Promise<void> {
-  const client = page.locator('.composer');
+  const client = await openSendForm(page);
   await client.getByRole('combobox', { name: en.client.target }).selectOption(en.client.toServer(id));
   await client.getByRole('textbox', { name: en.client.operation }).fill(operation);
   await client.getByRole('button', { name: en.client.send }).click();
@@ -81,9 +83,8 @@ test('two sides, two leaders: only the majority answers, and healing overwrites 
 
 test('a line dragged across the picture cuts the network between the servers on both sides', async ({ page }) => {
   await openAt(page, quietRun(), 400);
-  await page.getByRole('button', { name: en.app.few.cut }).click();
-  await expect(page.getByText(en.app.hints.cut)).toBeVisible();
-  await page.getByRole('button', { name: en.app.few.heal }).click();
+  await chooseFromMenu(page, en.app.few.more, en.app.few.draw);
+  await expect(page.getByText(en.notices.howToCut())).toBeVisible();
   const middle = async (id: number) => {
     const box = await serverLocator(page, id).boundingBox();
     if (box === null) throw new Error(`S${id} has no place.`);

@@ -131,7 +131,7 @@ test('touch is enough to cut and heal the network, write, and crash the leader',
   await expect(words).not.toContainText(PARTITIONED);
 
   const leader = await serverIdOf(serversInState(page, 'leader'));
-  await tools.getByRole('button', { name: en.client.send }).tap();
+  await tools.getByRole('button', { name: en.app.few.write, exact: true }).tap();
   await toggleTool(page, en.app.tools.names.clients);
   await expect(page.getByRole('region', { name: en.app.regions.client }).getByRole('listitem')).toHaveCount(1);
   await tools.getByRole('button', { name: en.app.few.crash(leader) }).tap();

@@ -254,20 +254,21 @@ test('the button of a task follows the selection while playback rests', async ({
   await emulateReducedMotion(page);
   await openPage(page, '#protocol=two-phase-commit&scenario=slowest-disk');
   await page.getByRole('button', { name: /^S5,/ }).click();
-  await page.locator('.moment').getByRole('button', { name: en.commands.machine.label }).click();
+  await page.getByRole('button', { name: en.app.few.task }).click();
+  await page.locator('.slot').getByRole('button', { name: en.commands.machine.label }).click();
   await expect(page.getByRole('dialog', { name: en.panels.panels.machine(5) })).toBeVisible();
 });
 
 test('the page says that a promise is broken, also in the branch beside it', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#protocol=zab&scenario=nothing-cut&t=5000');
-  await expect(page.locator('.moment__broken')).toHaveText(
+  await expect(page.locator('.slot__broken')).toHaveAccessibleName(
     startingWith(
       `${en.safety.broke(en.protocols.promises.totalOrder.name, 1_022_000)} ${en.safety.rulesWereOff([ANY_TEXT])}`,
     ),
   );
   await openPage(page, '#protocol=paxos&scenario=late-proposer&t=400');
-  await expect(page.locator('.moment__broken')).toHaveCount(0);
+  await expect(page.locator('.slot__broken')).toHaveCount(0);
   await page.keyboard.press('Shift+Y');
   await page.getByLabel(en.playback.branches.rule, { exact: true }).selectOption('adoptValue');
   await page.getByRole('button', { name: en.playback.branches.show }).click();
@@ -282,7 +283,7 @@ test('the page says that a promise is broken, also in the branch beside it', asy
 test('the lecture of a run says which rule is off, and what has broken since', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#protocol=paxos&scenario=broken-promise&t=2000');
-  await expect(page.locator('.moment__broken')).toBeVisible();
+  await expect(page.locator('.slot__broken')).toBeVisible();
   await page.keyboard.press('s');
   await expect(page.locator('.slide__faults')).toContainText(
     inOrder(

@@ -1,7 +1,7 @@
 import { counterexampleScenarioFor } from '../src/content/scenarios';
 import { findViolations } from '../src/engine/invariants/safety-monitor';
 import { decodeRun } from '../src/engine/share/run-link';
-import { ANY, ANY_TEXT, en, facts, matching, startingWith } from '../src/testing/wording';
+import { ANY, ANY_TEXT, en, facts, inOrder, matching, startingWith } from '../src/testing/wording';
 import { accessibilityViolations } from './axe';
 import {
   displayedTime,
@@ -32,7 +32,9 @@ test('the shortest way to break a rule opens from the list, and stops at the vio
   await expect(page.locator('.head__off')).toHaveText(en.app.header.rulesOff(1));
   await expect(page.getByText(en.scenarioNames['break-quorumHalf']).first()).toBeVisible();
   await playAtRealSpeed(page);
-  await expect(page.locator('.moment__broken')).toContainText(en.safety.rulesWereOff([en.ruleNames.quorumHalf]));
+  await expect(page.locator('.slot__broken')).toHaveAccessibleName(
+    inOrder(en.safety.rulesWereOff([en.ruleNames.quorumHalf])),
+  );
   await expect.poll(() => timeInAddress(page)).toBe(broken.at / 1000);
   await expect(serversInState(page, 'leader')).toHaveCount(2);
 });

@@ -211,7 +211,7 @@ test.describe('on a screen of 1280 × 720', () => {
     // This chapter hides the logs, but they appear when the reader sends a write.
     const slots = page.locator('[data-cell]');
     await expect(slots).toHaveCount(0);
-    await page.getByRole('button', { name: en.client.send }).click();
+    await page.getByRole('button', { name: en.app.few.write, exact: true }).click();
     await expect(slots.first()).toBeVisible();
     await page.reload();
     await expect(serverLocator(page, 4)).toHaveAccessibleName(inState('crashed'));

@@ -6,6 +6,7 @@ import {
   expect,
   openAt,
   openPage,
+  openSendForm,
   quietRun,
   runPaletteCommand,
   serverLocator,
@@ -61,6 +62,7 @@ test('2.1.4, 2.2.2, 2.5.7, 4.1.3: keys can be turned off, motion stops, nothing 
 
   // 2.1.4: single-key shortcuts can be turned off, and never act in text fields.
   await expect(serverLocator(page, 4)).toHaveAccessibleName(inState('crashed'));
+  await openSendForm(page);
   await page.getByRole('textbox', { name: en.client.operation }).fill('');
   await page.getByRole('textbox', { name: en.client.operation }).press('c');
   await expect(serverLocator(page, 4)).toHaveAccessibleName(inState('crashed'));

@@ -1,8 +1,11 @@
+import { sum } from 'd3';
 import { expect, test } from 'vitest';
 import { compileLesson } from '../engine/scenario-text';
+import type { Action } from '../engine/sim';
 import { frameAt } from '../engine/trace/frame-at';
 import { minorityPartition } from '../engine/trace/minority-partition';
 import { figureTextsIn } from '../i18n/figure-texts';
+import { stagePicture } from '../picture/stage/stage-picture';
 import { clusterActionsAt } from '../steps/cluster-actions';
 import { stepsOfFigure } from './figure-content';
 import { FigurePlayer } from './figure-player';
@@ -201,6 +204,45 @@ test.each([3, 4, 5, 7, 9])('in a live cluster of %i, only the majority side of a
   run();
   expect(leaders()).toEqual([leader]);
   expect(player.frame().servers.map(({ values }) => values.get('x'))).toEqual(Array(servers).fill('milk'));
+});
+
+const IN_WORDS = `${LIVE}\nhide keys\nhide indexes\nelect S1\nwrite x←tea\nS1 sends heartbeats`;
+
+function marksOf(player: FigurePlayer, width: number) {
+  const { animation, ...moment } = player.picture();
+  return stagePicture(moment, animation, { size: { width, height: 330 }, texts: texts.stage }).marks;
+}
+
+test('a new leader of a live cluster counts the reader’s write, and no entry that was committed before', () => {
+  const counted = new Set<string>();
+  for (const delay of [0, 2, 8]) {
+    for (const fault of [(): Action => ({ type: 'crash', server: 1 }), minorityPartition]) {
+      const { player, run, write } = liveFigureOf(IN_WORDS);
+      player.perform(fault(player.frame()));
+      run(delay);
+      write(clusterActionsAt(player.frame()).writeTargets.at(-1) ?? null);
+      for (let i = 0; i < 120; i++) {
+        run(0.1);
+        if (i === 80) player.perform(fault === minorityPartition ? { type: 'heal' } : { type: 'restart', server: 1 });
+        for (const mark of marksOf(player, 700))
+          if (mark.type === 'text' && mark.key.startsWith('tally')) counted.add(/tea|milk/.exec(mark.text)?.[0] ?? '');
+      }
+    }
+  }
+  expect([...counted].sort()).toEqual(['', 'milk']);
+});
+
+test.each([358, 700])('at %i px, a live cluster shows each write as a word or in a count', (width) => {
+  const { player, run, write } = liveFigureOf(IN_WORDS);
+  for (let writes = 2; writes <= 30; writes++) {
+    write(null);
+    run(4);
+    const cells = marksOf(player, width).flatMap((mark) =>
+      mark.type === 'entry' && mark.cell?.[0] === '1' ? mark : [],
+    );
+    const shown = cells.map(({ label }) => Number(/\d+/.exec(label) ?? label !== ''));
+    expect(sum(shown)).toBe(writes);
+  }
 });
 
 test('a live cluster stops while hidden or paused, continues from there, and resets', () => {

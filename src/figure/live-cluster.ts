@@ -33,15 +33,7 @@ export function liveStepOf({ run, time, scene, voice, picture }: TextStep): Text
   };
 }
 
-/** How many log columns to reserve at first. With so few, each is wide enough for a word until the logs grow. */
-const FIRST_COLUMNS = 3;
-
-export const liveViewOf = ({ picture }: TextStep): StageView => ({
-  arrangement: 'ring',
-  ...picture,
-  isTelling: true,
-  entries: FIRST_COLUMNS,
-});
+export const liveViewOf = ({ picture }: TextStep): StageView => ({ arrangement: 'ring', ...picture, isTelling: true });
 
 /** Someone skimming a post won't wait as long for an election as someone who opened the sandbox. */
 const SPEEDUP = 1.5;

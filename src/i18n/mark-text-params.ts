@@ -19,6 +19,8 @@ interface FactsByType {
     readonly all: number;
     readonly state: 'plain' | 'known' | 'unaware' | 'minority' | 'uncounted';
   };
+  /** `original` is the index of the first copy, or null if indexes are hidden. */
+  retry: { readonly original: number | null; readonly isSkipped: boolean };
   entries: { readonly from: number; readonly to: number };
   snapshot: { readonly id: ServerId; readonly index: number };
   values: { readonly id: ServerId };

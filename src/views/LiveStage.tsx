@@ -14,7 +14,10 @@ import { useStagePlayhead } from './useStagePlayhead';
 
 export interface LiveStageProps<S extends Step = Step>
   extends Partial<
-    Pick<StageProps, 'onSelect' | 'onMenu' | 'onCut' | 'onDragCut' | 'onPoint' | 'overlay' | 'selection' | 'broken'>
+    Pick<
+      StageProps,
+      'onSelect' | 'onMenu' | 'onCut' | 'onDragCut' | 'onDragLink' | 'onPoint' | 'overlay' | 'selection' | 'broken'
+    >
   > {
   /** The stage shows its steps, and the animations between them. */
   readonly player?: StepPlayer<S> | null;

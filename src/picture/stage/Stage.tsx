@@ -33,6 +33,8 @@ export interface StageProps extends StageMoment, Omit<StageOptions, 'size'> {
   readonly onCut?: (groups: ServerId[][]) => void;
   /** Like `onCut`, but clicks keep their meaning. Only in a ring. */
   readonly onDragCut?: (groups: ServerId[][]) => void;
+  /** Gets the two servers of a drag that starts on one and ends on another. It needs `onDragCut`. */
+  readonly onDragLink?: (from: ServerId, to: ServerId) => void;
   /** Tells which mark the reader points at, taps or focuses. */
   readonly onPoint?: PointHandler;
   /** Drawn above all marks, in the coordinates of the layout, once its cluster has faded in. */
@@ -91,7 +93,7 @@ export function StageDrawing(props: StageDrawingProps) {
     onPoint,
     markUnder: (event) => props.markAt?.(marks, pointOnStage(svg.current!, viewBox, event)) ?? null,
   });
-  const cutting = usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDragCut });
+  const cutting = usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDragCut, onDragLink: props.onDragLink });
   const isSelected = (mark: Mark) =>
     selection?.type === 'server'
       ? mark.type === 'server' && mark.id === selection.id

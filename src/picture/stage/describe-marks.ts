@@ -56,12 +56,12 @@ function cellOf({ label, head = '', look, solid, isNeutral }: EntryMark, isUnawa
   return { label, head, state: look === 'snapshot' ? look : isNeutral ? null : state };
 }
 
-const marksOf = ({ view, ...moment }: StageMoment, options: SpokenOptions) =>
-  stagePicture({ ...moment, view: view.arrangement === 'ring' ? { ...view, arrangement: 'rows' } : view }, null, {
-    ...options,
-    size: SIZE,
-    isSpoken: true,
-  }).marks;
+/** A description has room for the verdicts that a narrated picture leaves out. */
+function marksOf({ view, ...moment }: StageMoment, options: SpokenOptions): readonly Mark[] {
+  const arrangement = view.arrangement === 'ring' ? 'rows' : view.arrangement;
+  const full = { ...moment, view: { ...view, arrangement, isNarrated: false } };
+  return stagePicture(full, null, { ...options, size: SIZE, isSpoken: true }).marks;
+}
 
 const discsOf = (marks: readonly Mark[]) => marks.filter((mark) => mark.type === 'server');
 

@@ -100,7 +100,8 @@ function spansBefore(scene: StageInstant, layout: StageLayout, instant: Microsec
       room: layout.logs?.width ?? 0,
       spare: layout.logs?.spare ?? 0,
       usual: layout.logs?.column ?? 0,
-      recent: scene.view.expectsClient ? RECENT_ENTRIES : 0,
+      // Without indexes, the older entries need room for their count.
+      recent: scene.view.expectsClient && scene.shows('indexes') ? RECENT_ENTRIES : 0,
       narrow: layout.sizes.note * 1.5,
     });
   });

@@ -26,8 +26,13 @@ import { chipsInGap, gapBeside, heightInGap } from './table-ways';
 /** Adjacent cells narrower than this are merged into one bar if they look the same. */
 const MIN_CELL_WIDTH = 13;
 
+/** Without indexes, nothing else would say how many entries the narrow cells stand for. */
+const countsOlderEntries = (scene: StageScene): boolean => !scene.shows('indexes') && !isCountable(scene);
+
 const isThin = (scene: StageScene, column: number): boolean =>
-  !isCountable(scene) && scene.columns.width(column) < MIN_CELL_WIDTH && !scene.columns.isWide(column);
+  !isCountable(scene) &&
+  (scene.columns.width(column) < MIN_CELL_WIDTH || countsOlderEntries(scene)) &&
+  !scene.columns.isWide(column);
 
 export function logMarks(scene: StageScene): Mark[] {
   const { logs } = scene.layout;
@@ -110,8 +115,10 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
     // Label the term only once for consecutive entries, either above the first entry or on a tab attached to it.
     const begins = termNumber !== '' && termNumber !== heads[i - 1]?.termNumber;
     const tab = begins && !table?.hasTermsAbove ? termNumber : undefined;
-    const command =
-      to > from || !hasCommands
+    const isCounted = countsOlderEntries(scene) && isThin(scene, from);
+    const command = isCounted
+      ? { label: firstThatFits(scene.texts.verdicts.older(to + 1 - from), box.width, sizes.note), font: sizes.note }
+      : to > from || !hasCommands
         ? null
         : commandIn(scene.labelsOf(entry), { ...box, width: box.width - tabWidth(tab) }, sizes);
     // Among cells with commands, a bare number would be read as a value. So a narrow cell has its term on a tab.

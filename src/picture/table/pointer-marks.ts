@@ -1,5 +1,5 @@
 /** Draws the markers below log cells: nextIndex, matchIndex, commitIndex, rejections, and skipped commands. */
-import { entriesBetween, entryAt, type ServerId } from '../../engine/cluster-model';
+import { entriesBetween, entryAt, isMember, type ServerId } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
 import { firstThatFits } from '../marks/fit-text';
@@ -122,11 +122,11 @@ function progressMarks(scene: StageScene): Mark[] {
     view.tracked !== undefined ||
     view.onlyPointer !== undefined ||
     (view.isQuestion && layout.arrangement === 'rows' && scene.shows('tallies') && view.subject === undefined);
-  const leader = isShown ? leaderWhoseIndexesAreShown(frame.servers, view.tracked?.leader ?? null) : null;
+  const leader = isShown ? leaderWhoseIndexesAreShown(frame.servers, view.tracked ?? null) : null;
   if (leader?.nextIndex == null) return [];
   const followers = scene.servers
     .map(({ id }) => id)
-    .filter((id) => id !== leader.id && (view.showsNext || view.tracked?.followers.includes(id) !== false));
+    .filter((id) => id !== leader.id && (view.tracked === undefined || isMember(leader.configuration, id)));
   const named = followers.filter((id) => subject.servers?.includes(id));
   const term = scene.hueOf(leader.term);
   const hasNext = view.onlyPointer !== 'matchIndex';

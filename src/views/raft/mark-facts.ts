@@ -9,6 +9,7 @@ import type { Trace } from '../../engine/trace/trace-types';
 import type { MarkFacts } from '../../i18n/mark-text-params';
 import { committedEntries, isContradicted } from '../../picture/logs/committed-entries';
 import { entryAtIndex } from '../../picture/logs/log-lookup';
+import { originalOf } from '../../picture/logs/retries';
 import { sidesAmong } from '../../picture/stage/layout/sides';
 import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
 import { holds } from '../../steps/narration/writes';
@@ -56,6 +57,13 @@ export function factsOfMark(
   const entry = entryAtIndex(server.log, mark.from);
   if (entry === null) return null;
   if (entry.command.type === 'noop') return { type: 'noop' };
+  const original = originalOf(entry);
+  if (original !== null)
+    return {
+      type: 'retry',
+      original: hides('indexes') ? null : original.index,
+      isSkipped: !frame.options.off.includes('noDedup'),
+    };
   const members = membersOf(configuration);
   const holders = members.filter((one) => one <= frame.servers.length && holds(frame.servers[one - 1].log, entry));
   const where = {

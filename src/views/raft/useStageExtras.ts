@@ -1,12 +1,11 @@
 import { useCallback } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
+import { leadersOf } from '../../engine/trace/reach';
 import type { StageView } from '../../picture/stage/stage-view';
 import { useAppState, useFrameSelector } from '../../store';
-import { trackedFollowers } from './tracked-followers';
+import { shallowEqual } from '../../store/shallow-equal';
 
 type Extras = Pick<StageView, 'tracked' | 'showsTimeLeft'>;
-
-const isSame = (a: Extras, b: Extras): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /** The marks that the sandbox draws only while they matter. */
 export function useStageExtras({ arrangement, without = [] }: Partial<StageView>): Extras {
@@ -17,12 +16,12 @@ export function useStageExtras({ arrangement, without = [] }: Partial<StageView>
     (frame: Frame): Extras => {
       const { electionMin, electionMax } = trace.keyframes[0].timing;
       return {
-        tracked: hasIndexes ? trackedFollowers(trace, frame, selected) : undefined,
+        tracked: hasIndexes ? leadersOf(frame).find(({ id }) => id === selected)?.id : undefined,
         // A full ring is always the longest timeout, so the rings alone don't show that it has changed.
         showsTimeLeft: frame.timing.electionMin !== electionMin || frame.timing.electionMax !== electionMax,
       };
     },
     [trace, selected, hasIndexes],
   );
-  return useFrameSelector(select, isSame);
+  return useFrameSelector(select, shallowEqual);
 }

@@ -349,6 +349,10 @@ export const decisionCardTexts = {
   clientResult: (status: 'ok' | 'fail' | 'unknown', value: string | null): string =>
     ({ ok: value === null ? '✓ done' : `reads ${value}`, fail: 'failed', unknown: 'no reply' })[status],
   noop: 'no-op',
+  /** A second copy of a client's command in one log: its label, and a shorter one. */
+  retry: (command: string): string[] => [`${command} retry`, 'retry'],
+  /** Older entries that have no room for their words, longest first. */
+  older: (count: number): string[] => [`${count} earlier`, `+${count}`],
   client: 'Client',
   clientRedirect: (id: number | null): string => (id === null ? 'no leader' : `ask ${server(id)}`),
 };

@@ -35,6 +35,12 @@ export const markTexts: MarkTexts = {
       uncounted: `${where}, but no leader has committed it yet.`,
     }[state];
   },
+  retry: ({ original, isSkipped }) =>
+    `The client sent ${original === null ? 'an earlier entry' : `entry ${original}`} again. ${
+      isSkipped
+        ? 'Both copies have the same serial number, so servers apply only the first.'
+        : 'Servers aren’t checking serial numbers, so they apply both copies.'
+    }`,
   entries: ({ from, to }) => `Entries ${from} to ${to} are collapsed to make room for newer ones.`,
   snapshot: ({ id, index }) => `${server(id)}’s snapshot stores the result of applying its log up to entry ${index}.`,
   values: ({ id }) => `This is ${server(id)}’s state after applying its committed entries in order.`,

@@ -92,7 +92,6 @@ export const clientTexts = {
   placeholder: 'x ← 8',
   read: 'Read',
   send: 'Send',
-  held: (operations: readonly string[]): string => `Queued: ${operations.join(', ')}`,
   badOperation: (onlyWrites: boolean): string =>
     onlyWrites
       ? 'This protocol supports only writes here. Type x ← 8 to set a value.'

@@ -117,7 +117,12 @@ export const noticeTexts = {
   undone: ({ at, kept }: { readonly at: number; readonly kept: string | null }): string =>
     `Undone. You’re back at ${formatInstant(at)}.${kept === null ? '' : ` Everything after that is saved as branch ${kept}.`}`,
   nothingToUndo: (): string => 'There is nothing to undo.',
-  noLeader: (): string => 'There’s no leader yet, so the client will keep retrying until there is one.',
+  queued: ({ count }: { readonly count: number }): string =>
+    `${count === 1 ? 'This request waits' : `${count} requests wait`} behind your earlier one until there’s a leader.`,
+  howToCut: (): string =>
+    'Drag a line across the ring to partition it. Drag from one server to another to cut only that link.',
+  /** The button that leads to a branch that was just saved. */
+  savedBranch: (name: string): string => `Branch ${name} saved`,
   noMoment: (facts: { readonly direction: -1 | 1 }): string =>
     facts.direction < 0
       ? 'There is no earlier key moment.'

@@ -309,6 +309,8 @@ export const decisionCardTexts: DecisionCardTexts = {
   clientResult: (status, value) =>
     ({ ok: value === null ? '✓ 完成' : `读到 ${value}`, fail: '失败', unknown: '没有答复' })[status],
   noop: '空',
+  retry: (command) => [`${command} 重试`, '重试'],
+  older: (count) => [`更早的 ${count} 条`, `+${count}`],
   client: '客户端',
   clientRedirect: (id) => (id === null ? '没有领导者' : `去找 ${server(id)}`),
 };

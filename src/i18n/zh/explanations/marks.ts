@@ -33,6 +33,10 @@ export const markTexts: MarkTexts = {
       uncounted: `${where}，但还没有领导者提交它。`,
     }[state];
   },
+  retry: ({ original, isSkipped }) =>
+    `客户端把${original === null ? '前面的一个条目' : `条目 ${original} `}重发了一次。${
+      isSkipped ? '两份的序列号相同，所以节点只执行第一份。' : '节点没有检查序列号，所以两份都会执行。'
+    }`,
   entries: ({ from, to }) => `这是条目 ${from} 至 ${to}，画得窄，好给新条目让位。`,
   snapshot: ({ id, index }) => `${server(id)} 的快照：日志执行到条目 ${index} 的结果。`,
   values: ({ id }) => `这是 ${server(id)} 按顺序执行条目后得到的值。`,

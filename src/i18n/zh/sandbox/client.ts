@@ -60,7 +60,6 @@ export const clientTexts: typeof en = {
   placeholder: 'x ← 8',
   read: '读取',
   send: '发送',
-  held: (operations) => `排队等待发送：${operations.join('、')}`,
   badOperation: (onlyWrites) =>
     onlyWrites
       ? 'x ← 8 赋值。在这里，这个协议只接受写入。'

@@ -155,8 +155,11 @@ function raftCount(
   // Entries before the latest configuration had other voters, so no tally is shown for them.
   const index = Math.max(countedIndex(scene, server, acks), server.configurationIndex);
   const entry = entryAtIndex(log, index);
-  const countsCopies =
-    scene.shows('logs') && !scene.view.showsNext && entry !== null && index > 0 && scene.columnOf(entry) !== null;
+  // Unless a step is about it, an entry that an earlier leader committed would pass for the reader's latest write.
+  const isSettled =
+    scene.view.subject === undefined && entry !== null && entry.term < term && commitmentOf(scene, server, entry) === 1;
+  const isDrawn = scene.shows('logs') && entry !== null && index > 0 && scene.columnOf(entry) !== null;
+  const countsCopies = isDrawn && !scene.view.showsNext && !isSettled;
   const won = roles.findLast(({ to }) => to === 'leader');
   const commits = counts.filter(({ question }) => question.type === 'commit');
   // Hides the votes once this leader has changed the configuration: they were cast by the old members.

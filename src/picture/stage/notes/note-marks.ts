@@ -46,13 +46,16 @@ function decisionsToTell(scene: StageScene): DecisionView[] {
   });
 }
 
+const showsVerdicts = (scene: StageScene): boolean =>
+  scene.shows('verdicts') && !scene.view.isQuestion && !scene.view.isNarrated;
+
 /**
  * Draws the line below the picture. A violation or stall takes priority, then claims and verdicts, then a notice.
  * `isHarmMarked` means that the picture already has a red label for what went wrong.
  */
 export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Mark[] {
   const { frame, options, view, texts, time } = scene;
-  const hasVerdicts = scene.shows('verdicts') && !view.isQuestion && scene.detail === 'all';
+  const hasVerdicts = showsVerdicts(scene) && scene.detail === 'all';
   const owesHarm = view.isHarm === true && !isHarmMarked && time === scene.progress.until;
   const tellsHarm = hasVerdicts || owesHarm || (options.isSpoken && !view.isQuestion);
   const reported = tellsHarm && options.broken ? violationLocationOf(options.broken, { ...frame, time }) : null;
@@ -79,8 +82,10 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
 /** Whether the step's final picture needs the note line, for a verdict or for what went wrong. */
 export function endsWithNote(scene: StageScene): boolean {
   const { view, options } = scene;
-  const hasVerdicts = scene.shows('verdicts') && !view.isQuestion;
-  return view.isHarm === true || (hasVerdicts && (Boolean(options.broken) || verdictMarks(scene.atEnd()).length > 0));
+  return (
+    view.isHarm === true ||
+    (showsVerdicts(scene) && (Boolean(options.broken) || verdictMarks(scene.atEnd()).length > 0))
+  );
 }
 
 /** A note that the network was just partitioned or healed, unless the step has a more important event. */

@@ -1,5 +1,5 @@
-/** Handles drawing on the stage: a line between servers, or a loop around some. */
-import { max, pairs, polygonContains } from 'd3';
+/** Handles drawing on the stage: a line between servers, a loop around some, or a drag from one to another. */
+import { least, max, pairs, polygonContains } from 'd3';
 import { type MouseEvent, type PointerEvent, type RefObject, useRef, useState } from 'react';
 import type { ServerId } from '../../../engine/cluster-model';
 import { type Box, distance, type Point, sideOfLine } from '../../primitives/geometry';
@@ -15,6 +15,7 @@ interface CuttingOptions {
   onCut?: (groups: ServerId[][]) => void;
   /** A press stays a click, unless it is dragged between servers. */
   onDragCut?: (groups: ServerId[][]) => void;
+  onDragLink?: (from: ServerId, to: ServerId) => void;
 }
 
 /** Shorter lines are accidental. */
@@ -41,6 +42,19 @@ export function passesBetween(line: readonly Point[], seats: readonly Point[]): 
   return pairs(line).some((step) => seats.some((one) => seats.some((other) => crosses(step, one, other))));
 }
 
+/** How far outside a disc a drag may start or end. Fingers usually miss the end by more. */
+const SLACK = { start: 6, end: 20 };
+
+/** The server at a point, or undefined. */
+export function serverNear(
+  { seating, seats, r }: Pick<StageLayout, 'seating' | 'seats' | 'r'>,
+  point: Point,
+  slack: number,
+): ServerId | undefined {
+  const nearest = least(seating, (id) => distance(seats[id - 1], point));
+  return nearest !== undefined && distance(seats[nearest - 1], point) <= r + slack ? nearest : undefined;
+}
+
 /** Where the pointer is, in the coordinates of the marks. */
 export function pointOnStage(svg: SVGSVGElement, viewBox: Box, { clientX, clientY }: MouseEvent): Point {
   const box = svg.getBoundingClientRect();
@@ -48,7 +62,7 @@ export function pointOnStage(svg: SVGSVGElement, viewBox: Box, { clientX, client
   return { x: viewBox.x + (clientX - box.left) * scale, y: viewBox.y + (clientY - box.top) * scale };
 }
 
-export function usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDragCut }: CuttingOptions) {
+export function usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDragCut, onDragLink }: CuttingOptions) {
   const [line, setLine] = useState<readonly Point[] | null>(null);
   /** Where a press began that may still become a drag. */
   const start = useRef<Point | null>(null);
@@ -59,8 +73,12 @@ export function usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDrag
     setLine(points);
   };
 
+  // A drag that starts on a server aims at a link, and never partitions the network.
+  const from = line === null || onCut ? undefined : serverNear(layout, line[0], SLACK.start);
+  const to = line === null || from === undefined ? undefined : serverNear(layout, line[line.length - 1], SLACK.end);
+
   return {
-    line,
+    line: line && from ? [layout.seats[from - 1], to ? layout.seats[to - 1] : line[line.length - 1]] : line,
     onPointerDown: (event: PointerEvent): boolean => {
       wasDragged.current = false;
       start.current = event.button === 0 && event.isPrimary && onDragCut && !onCut ? pointOf(event) : null;
@@ -83,6 +101,10 @@ export function usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDrag
       start.current = null;
       if (line === null) return false;
       setLine(null);
+      if (from !== undefined) {
+        if (to !== undefined && to !== from) onDragLink?.(from, to);
+        return true;
+      }
       const isBeyond = sideOfDrawnLine(line);
       if (isBeyond === null) return true;
       const half = (side: readonly ServerId[], beyond: boolean) =>

@@ -12,6 +12,7 @@ import type { StepSubject } from '../../../engine/trace/step-subject';
 import type { Trace } from '../../../engine/trace/trace-types';
 import { configurationEntryLabel, logCommandLabel } from '../../logs/entry-labels';
 import { configurationBefore, entryAtIndex, entryStorageStatus } from '../../logs/log-lookup';
+import { originalOf } from '../../logs/retries';
 import type { Size } from '../../primitives/geometry';
 import type { StageTexts } from '../stage-types';
 import type { StageMoment, StagePart, StageView } from '../stage-view';
@@ -264,6 +265,9 @@ export class StageInstant {
       const isJoint = command.configuration.next !== null || Boolean(before?.next);
       return isJoint ? [label] : [label, configurationEntryLabel(command.configuration, before)];
     }
+    // Lessons explain retries themselves. Elsewhere, the second copy would look like a second write.
+    if ((this.view.subject === undefined || this.view.isNarrated) && !this.view.isQuestion && originalOf(entry))
+      return this.texts.verdicts.retry(label);
     // In a narrow cell, a request's serial number is shown in place of its command.
     return [label, ...(/ (#\d+)$/.exec(label)?.slice(1) ?? [])];
   }

@@ -1,0 +1,70 @@
+/** The picture of a run that plays on, as the sandbox draws it. */
+import { range } from 'd3';
+import { expect, test } from 'vitest';
+import { compileScenario } from '../../engine/scenario-text';
+import { createRaftRun, defaultRunConfig, MILLISECOND } from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
+import { createTrace } from '../../engine/trace/trace-operations';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { describeMarks } from './describe-marks';
+import { stagePicture } from './stage-picture';
+import type { StageMoment, StageView } from './stage-view';
+
+const texts = loadAllTextsSync('en').stage;
+const view: StageView = { arrangement: 'ring', expectsClient: true, isNarrated: true };
+
+const marksOf = (moment: StageMoment) => stagePicture(moment, null, { size: { width: 390, height: 424 }, texts }).marks;
+
+function loaded(seed: number, loss = 0) {
+  const config = defaultRunConfig(5);
+  const clients = { ...config.clients, count: 2, interval: 60 * MILLISECOND };
+  return createTrace(createRaftRun(seed, { ...config, clients, network: { ...config.network, loss } }));
+}
+
+test('under load, every row of a phone shows the same key', () => {
+  const trace = loaded(3);
+  const keys = range(1500, 3000, 17).map((at) => {
+    const values = marksOf({ trace, time: at * MILLISECOND, view }).filter(({ key }) => key.startsWith('value '));
+    expect(values).toHaveLength(5);
+    return [...new Set(values.map(({ key }) => key.split(' ')[2]))].join();
+  });
+  expect([...new Set(keys)].sort()).toEqual(['x', 'y', 'z']);
+});
+
+test('the second copy of a write is marked as a retry, and no other entry is', () => {
+  let retries = 0;
+  for (const trace of [1, 2, 3].map((seed) => loaded(seed, 300_000))) {
+    for (const time of range(1000, 9000, 200).map((at) => at * MILLISECOND)) {
+      const { servers } = frameAt(trace, time);
+      for (const mark of marksOf({ trace, time, view })) {
+        if (mark.type !== 'entry' || mark.cell === undefined || mark.label === '') continue;
+        const [id, index] = mark.cell.split(' ').map(Number);
+        const requests: string[] = [];
+        for (let entry = servers[id - 1].log; entry.previous !== null; entry = entry.previous) {
+          const { command } = entry;
+          if (entry.index <= index)
+            requests.push(command.type === 'client' ? `${command.client} ${command.serial}` : `${entry.index}`);
+        }
+        const isRetry = requests.includes(requests[0], 1);
+        expect(mark.label.includes(texts.verdicts.retry('')[1])).toBe(isRetry);
+        retries += Number(isRetry);
+      }
+    }
+  }
+  expect(retries).toBeGreaterThan(0);
+});
+
+test('a verdict leaves the picture, but not its description', () => {
+  const compiled = compileScenario('S1: 1\nS2: 1 1\nS3: 1 1\nS1 times out');
+  if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
+  const trace = createTrace(compiled.value.run);
+  const verdictsIn = (moment: StageMoment) => marksOf(moment).filter(({ key }) => key.startsWith('verdict'));
+  const told = range(0, compiled.value.end, MILLISECOND)
+    .map((time) => ({ trace, time, view: { ...view, isNarrated: false } }))
+    .filter((moment) => verdictsIn(moment).length > 0);
+  expect(told).not.toEqual([]);
+  for (const moment of told) {
+    expect(verdictsIn({ ...moment, view })).toEqual([]);
+    expect(describeMarks({ ...moment, view }, { texts })).toEqual(describeMarks(moment, { texts }));
+  }
+});
