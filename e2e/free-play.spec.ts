@@ -157,7 +157,10 @@ test('without the leader’s check, one press and a plain x? both read the old v
     [260, { type: 'expireTimer', server: 3 }],
     write(400, '7', 3),
   );
-  for (const read of [() => page.getByRole('button', { name: en.client.read }).click(), () => send(page, 'x?')]) {
+  for (const read of [
+    () => page.getByRole('button', { name: en.client.read, exact: true }).click(),
+    () => send(page, 'x?'),
+  ]) {
     await openAt(page, run, 700);
     await (await openSendForm(page)).getByLabel(en.client.target).selectOption('1');
     await read();

@@ -12,6 +12,7 @@ import {
   zh,
 } from '../src/testing/wording';
 import {
+  actOnServer,
   displayedTime,
   expect,
   goTo,
@@ -62,17 +63,13 @@ test('a leader is elected, tapped, crashed, replaced and restarted by touch alon
   const id = await serverIdOf(leader);
   await serverLocator(page, id).tap();
   const actions = page.getByRole('group', { name: en.app.few.label });
-  for (const name of [
-    en.commands.crash.states![0],
-    en.commands.freeze.states![0],
-    en.commands.expireTimer.label,
-    en.commands.isolate.states![0],
-    en.commands.inspector.label,
-  ])
-    await expectLarge(page.getByRole('menuitem', { name, exact: true }));
-  await page.getByRole('menuitem', { name: en.commands.crash.states![0] }).tap();
+  const card = page.locator('.server-card');
+  await expect(card.getByRole('button')).toHaveCount(6);
+  for (const button of await card.getByRole('button').all()) await expectLarge(button);
+  await card.getByRole('button', { name: en.commands.crash.states![0] }).tap();
   await expect(serverLocator(page, id)).toHaveAccessibleName(inState('crashed'));
 
+  await card.getByRole('button', { name: en.app.close }).tap();
   await playback.getByRole('button', { name: matching(en.app.transport.speed) }).tap();
   await page.getByRole('menuitemradio', { name: '1/5', exact: true }).tap();
   await playback.getByRole('button', { name: en.app.transport.play }).tap();
@@ -86,15 +83,14 @@ test('a leader is elected, tapped, crashed, replaced and restarted by touch alon
 test('the most important controls are at least 44 pixels large and not covered', async ({ page }) => {
   await openAt(page, withWrites(quietRun(), 900), 400);
   const playback = page.getByRole('group', { name: en.app.transport.label });
-  for (const button of await playback.getByRole('button').all()) await expectLarge(button);
+  for (const button of await playback.locator('.button').all()) await expectLarge(button);
   await expectLarge(page.getByRole('button', { name: en.app.header.menu }));
   for (const id of [1, 2, 3, 4, 5]) await expectLarge(serverLocator(page, id));
 
-  // After an action in the past, a notice says that the old future is kept, and does not cover the controls.
-  await serverLocator(page, 1).tap();
+  // After an action in the past, a button says that the old future is kept, and does not cover the controls.
   const actions = page.getByRole('group', { name: en.app.few.label });
-  await page.getByRole('menuitem', { name: en.commands.crash.states![0] }).tap();
-  await expect(page.getByRole('button', { name: en.commands.undo.label })).toBeVisible();
+  await actOnServer(page, 1, en.commands.crash.states![0]);
+  await expect(page.locator('.slot').getByRole('status').getByRole('button')).toBeVisible();
   await actions.getByRole('button', { name: matching(en.app.few.restart(ANY)) }).tap();
   await expect(serverLocator(page, 1)).toHaveAccessibleName(inState('follower'));
 });
@@ -103,7 +99,7 @@ test('touch is enough to cut and heal the network, write, and crash the leader',
   await openAt(page, quietRun(), 400);
   const tools = page.getByRole('group', { name: en.app.few.label });
   const buttons = await tools.getByRole('button').all();
-  expect(buttons).toHaveLength(7);
+  expect(buttons).toHaveLength(6);
   for (const button of buttons) {
     await expectLarge(button);
     expect((await button.boundingBox())?.y).toBeGreaterThan(844 / 2);
@@ -184,7 +180,7 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
   await page.getByRole('button', { name: startingWith(en.app.few.crash(ANY)) }).tap();
   await goTo(page, '#protocol=zab');
   await expect(page.locator('.head__run')).toHaveText(startingWith(en.app.header.protocols.zab));
-  await expectAbove(page.locator('.notice'), page.locator('#root .stage-svg .server').first(), 'the way back');
+  await expect(page.locator('.slot').getByRole('button', { name: en.commands.undo.label })).toBeInViewport();
   await openPage(page, '#story=split-votes');
   await page.getByRole('button', { name: startingWith(en.pages.story.next) }).tap();
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '2');
@@ -287,18 +283,16 @@ test('two fingers zoom the timeline, and time stays where it is', async ({ page,
   expect(timeInAddress(page)).toBe(1500);
 });
 
-test('a long press opens the menu of a server', async ({ page, context }) => {
+test('a long press opens the card of a server, as a tap does', async ({ page, context }) => {
   await openAt(page, quietRun(), 400);
   const box = await serverLocator(page, 3).boundingBox();
   if (box === null) throw new Error('S3 has no place.');
   const point = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   const touch = await context.newCDPSession(page);
   await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [point] });
-  const menu = page.getByRole('menu', { name: 'S3' });
-  await expect(menu).toBeVisible();
+  await page.waitForTimeout(800);
   await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-  await expect(menu).toBeVisible();
-  await menu.getByRole('menuitem', { name: en.commands.isolate.states![0] }).tap();
+  await page.locator('.server-card').getByRole('button', { name: en.commands.isolate.states![0] }).tap();
   await expect(serverLocator(page, 3)).toHaveAccessibleName(matching(en.stage.isolated));
 });
 

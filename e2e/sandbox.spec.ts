@@ -45,8 +45,7 @@ function survey() {
     if (!parent?.checkVisibility({ visibilityProperty: true }) || parent.closest('.unseen') || !text?.trim()) continue;
     let opacity = 1;
     for (let one: Element | null = parent; one; one = one.parentElement) opacity *= +getComputedStyle(one).opacity;
-    // A message passes over other marks, and is opaque.
-    if (opacity < 0.3 || parent.closest('[data-message]')) continue;
+    if (opacity < 0.3) continue;
     const range = document.createRange();
     range.selectNode(walker.currentNode);
     for (const { x, y, width, height } of range.getClientRects())
@@ -160,7 +159,9 @@ test.describe('on a phone', () => {
       en.situationSentences.lostWrite(facts({ writes: ['x←8'], retried: [] }), true),
     );
     await page
-      .getByRole('button', { name: inOrder(en.tables.timeline.mark(facts({ kind: 'cut', at: 200_000, others: 0 }))) })
+      .getByRole('button', {
+        name: inOrder(en.tables.timeline.mark(facts({ kind: 'cut', at: 200_000, others: 0, said: undefined }))),
+      })
       .tap();
     await expect.poll(() => displayedTime(page)).toBe(200);
   });

@@ -40,7 +40,7 @@ test.each([
     ['request', ms(900), 1],
     ['heal', ms(1100), 0],
   ]);
-  expect(leaders.map(({ mark }) => mark.term)).toEqual([1, 2]);
+  expect(leaders.map(({ mark }) => mark.server)).toEqual([1, expect.toBeOneOf([3, 4, 5])]);
 });
 
 test('a cut link has one marker, and so has an action that is no key moment', () => {

@@ -4,6 +4,7 @@ import { entriesBetween } from '../../engine/cluster-model';
 import { createRaftRun, MILLISECOND } from '../../engine/sim';
 import { leadersOf } from '../../engine/trace/reach';
 import { createFakeEnvironment } from '../fake-environment';
+import { uiCommandContextOf } from './command-hooks';
 import { uiCommandById } from './registry';
 import { sendByHand } from './send-by-hand';
 
@@ -19,9 +20,9 @@ function leaderless(seed: number) {
 test.each(range(1, 11))('writes reach a new leader in order, however they were sent (seed %i)', async (seed) => {
   const { store, page } = leaderless(seed);
   sendByHand(store, put('a'));
-  uiCommandById('write').run({ store });
+  uiCommandById('write').run(uiCommandContextOf(store));
   sendByHand(store, put('b'), 2);
-  uiCommandById('write').run({ store });
+  uiCommandById('write').run(uiCommandContextOf(store));
   sendByHand(store, put('c'));
   expect(store.getState().view.notice).toMatchObject({ type: 'queued', count: 4 });
   const sent = ['a', ...store.getState().view.queued.map(({ operation }) => 'value' in operation && operation.value)];
