@@ -150,10 +150,15 @@ const VOTE: Line<RequestVoteResponse> = {
       act: (x) => {
         setForPeer(x, 'nextIndex', x.log.index + 1);
         setForPeer(x, 'matchIndex', 0);
+        setForPeer(x, 'sentIndex', 0);
       },
     },
     { id: 'becomeLeader', act: (x) => set(x, { role: 'leader' }) },
-    { id: 'appendNoop', act: (x) => set(x, { log: appendToLog(x.log, x.currentTerm, { type: 'noop' }) }) },
+    {
+      id: 'appendNoop',
+      isChoice: true,
+      act: (x) => set(x, { log: appendToLog(x.log, x.currentTerm, { type: 'noop' }) }),
+    },
   ],
 };
 
