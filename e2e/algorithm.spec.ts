@@ -1,43 +1,97 @@
 import type { Page } from '@playwright/test';
 import { SEARCH_SECONDS } from '../src/engine/listing/find-steps';
-import { en, matching } from '../src/testing/wording';
+import { ALGORITHM_START_ADDRESS } from '../src/store/route';
+import { en, matching, startingWith } from '../src/testing/wording';
 import { listingAsText } from '../src/tools/algorithm/listing-rows';
 import { accessibilityViolations } from './axe';
-import { expect, goTo, linkTo, openAt, presetSettings, quietRun, test } from './helpers';
+import { expect, goTo, linkTo, openAt, presetSettings, quietRun, serversInState, test } from './helpers';
 
 const line = (page: Page, id: string) => page.locator(`[data-line="${id}"]`);
 const expand = (page: Page, id: string) => line(page, id).getByRole('button').first().click();
-const { values } = en.algorithm;
+const litLine = (page: Page) => page.locator('.focus [aria-current="step"]');
+const button = (page: Page, name: string) => page.locator('.algorithm').getByRole('button', { name, exact: true });
+const { values, events } = en.algorithm;
+
+async function nextLights(page: Page, ...ids: string[]): Promise<void> {
+  for (const id of ids) {
+    const before = page.url();
+    await button(page, en.algorithm.next).click();
+    await expect(page).not.toHaveURL(before);
+    await expect(litLine(page)).toHaveAttribute('data-line', id);
+  }
+}
+
+const ELECTION = ['newTerm', 'grantVote', 'grantVote', 'becomeLeader'];
+const REPLICATION = ['appendMissing', 'appendMissing', 'commitOwnTerm', 'followCommit', 'followCommit'];
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('a line breaks when it is off, and shows what it deleted when it is on', async ({ page }) => {
-  await page.goto('./#algorithm');
-  await expand(page, 'deleteConflict');
-  await page.getByRole('link', { name: en.algorithm.seeItBreak }).click();
-  await expect(line(page, 'deleteConflict')).toContainText(en.algorithm.needed);
-  await expect(line(page, 'deleteConflict')).not.toHaveAttribute('data-lit');
-  await expect(page.locator('.slot__broken')).toBeVisible();
+test('from the home page, Next lights one line at a time, and then offers a write', async ({ page }) => {
+  await page.goto('./');
+  await page.getByRole('link', { name: startingWith(en.pages.cards.algorithmTitle) }).click();
+  await expect(page.getByText(en.algorithm.start)).toBeVisible();
+  await nextLights(page, 'newTerm', 'grantVote');
+  await expect(page.locator('.focus__event')).toContainText(`S2 ${events.request('RequestVote', 'S1')}`);
+  await expect(page.locator('.focus__variables [data-marked="true"]')).toHaveText([/0 → 1/, /none → S1/]);
   expect(await accessibilityViolations(page, { within: '.algorithm' })).toEqual([]);
-
-  await line(page, 'deleteConflict').getByRole('switch').click();
-  await expect(line(page, 'deleteConflict')).toContainText(values.check('1 ≠ 2', values.true));
-  await expect(page.locator('.slot__broken')).toBeHidden();
-  await page.reload();
-  await expect(line(page, 'deleteConflict')).toContainText(values.deleted('log[1] (x←1)'));
-  for (const lit of await page.locator('[data-lit]').all()) await expect(lit).toBeInViewport({ ratio: 0.9 });
+  await nextLights(page, ...ELECTION.slice(2), ...REPLICATION);
+  await button(page, en.algorithm.next).click();
+  await button(page, en.algorithm.sendWrite).click();
+  await expect(litLine(page)).toHaveAttribute('data-line', 'appendCommand');
 });
 
-test('a phone shows the picture, the algorithm, and the actions together', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 664 });
+test('a line has a switch and a story, which leads back to the same step', async ({ page }) => {
+  await page.goto(`./${ALGORITHM_START_ADDRESS}`);
+  await nextLights(page, ...ELECTION, ...REPLICATION.slice(0, 3));
+  await litLine(page).getByRole('switch').click();
+  await expect(litLine(page).locator('del')).toBeVisible();
+  await litLine(page).getByRole('link', { name: en.algorithm.seeItBreak }).click();
+  await expect(page.locator('.excerpt [data-off]')).toBeVisible();
+  await goTo(page, '#story=failure-commit-old-term&cue=figure-8');
+  await page.getByRole('button', { name: en.failures.replay }).click();
+  await expect(page.locator('.excerpt [data-off]')).toHaveCount(0);
+  await goTo(page, '#story=failure-commit-old-term&cue=checks-term-safe');
+  await page.getByText(en.tour.backToAlgorithm).click();
+  await expect(litLine(page)).toHaveAttribute('data-line', 'commitOwnTerm');
+  await expect(litLine(page).getByRole('switch')).not.toBeChecked();
+});
+
+for (const [width, height] of [
+  [390, 664],
+  [844, 390],
+]) {
+  test(`at ${width} × ${height}, the picture, the line, its reason, and Next are visible together`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto(`./${ALGORITHM_START_ADDRESS}`);
+    const places = new Set<string>();
+    for (const id of [...ELECTION, ...REPLICATION]) {
+      await nextLights(page, id);
+      for (const part of [page.locator('.stage'), litLine(page), button(page, en.algorithm.next)])
+        await expect(part).toBeInViewport({ ratio: 0.97 });
+      places.add(JSON.stringify(await page.locator('.focus__variables').boundingBox()));
+    }
+    expect(places.size).toBe(1);
+  });
+}
+
+test('#algorithm opens five servers, paused', async ({ page }) => {
+  await presetSettings(page, { motion: 'full' });
   await page.goto('./#algorithm');
-  await expect(page.locator('.algorithm__line').first()).toBeAttached();
-  const crash = page.locator('[data-crash]');
-  const topOf = async (selector: string) => (await page.locator(selector).boundingBox())?.y ?? Number.NaN;
-  const gapBelow = async () =>
-    (await topOf('.page__foot')) - (await crash.evaluate((one) => one.getBoundingClientRect().bottom));
-  await expect.poll(gapBelow).toBeGreaterThanOrEqual(0);
-  await expect(page.locator('.sandbox > :first-child')).toBeInViewport({ ratio: 0.99 });
+  await expect(serversInState(page, 'follower')).toHaveCount(5);
+  await expect(page.getByRole('button', { name: en.app.transport.play, exact: true })).toBeVisible();
+});
+
+test('Stop here lights its own line, which a reload keeps', async ({ page }) => {
+  await page.goto(`./${ALGORITHM_START_ADDRESS}`);
+  await nextLights(page, ...ELECTION, 'appendMissing');
+  await expand(page, 'acknowledge');
+  await button(page, en.algorithm.stopNext).click();
+  await expect(litLine(page)).toHaveAttribute('data-line', 'acknowledge');
+  await expect(page).toHaveURL(/line=acknowledge/);
+  await page.reload();
+  await expect(litLine(page)).toHaveAttribute('data-line', 'acknowledge');
 });
 
 test('playback stops at a line, or says that it will not run soon', { tag: '@slow' }, async ({ page }) => {
@@ -46,6 +100,7 @@ test('playback stops at a line, or says that it will not run soon', { tag: '@slo
   const [run] = page.url().split('&');
   await goTo(page, '#algorithm');
   await expect(page).toHaveURL(`${run}&t=0&view=algorithm`);
+  await button(page, en.algorithm.showAll).click();
   await expand(page, 'deleteConflict');
   await page.getByRole('button', { name: en.algorithm.stopNext }).click();
   await expect(page.getByText(en.algorithm.notSoon(SEARCH_SECONDS.forward, true))).toBeVisible();
@@ -68,7 +123,7 @@ test('a citation of Figure 2 opens the pane, which other protocols do not have',
   await page.goto(`./${linkTo(run, 2)}`);
   await page.getByRole('button', { name: en.app.few.why }).click();
   await page.getByRole('link', { name: matching(en.formatPaperCitation('Figure 2')) }).click();
-  await expect(line(page, 'newTerm')).toContainText('currentTerm 0 → 1');
+  await expect(litLine(page)).toHaveAttribute('data-line', 'newTerm');
   await goTo(page, '#protocol=paxos');
   await expect(page.locator('.algorithm')).toHaveCount(0);
 });

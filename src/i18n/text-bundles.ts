@@ -18,6 +18,7 @@ import type { algorithmTexts } from './en/sandbox/algorithm';
 import type { bookmarkTexts } from './en/sandbox/bookmarks';
 import type { clientTexts } from './en/sandbox/client';
 import type { dialogTexts } from './en/sandbox/dialogs';
+import type { failureTexts } from './en/sandbox/failures';
 import type { inspectorTexts } from './en/sandbox/inspector';
 import type { listingTexts } from './en/sandbox/listing';
 import type { noticeTextBundle } from './en/sandbox/notice-bundle';
@@ -194,6 +195,11 @@ export const PLAYBACK_TOOL_TEXTS = lazyTextBundle(
 
 export const READY_LECTURE_TEXTS = lazyTextBundle(
   import.meta.glob<typeof readyLectureTexts>('./*/teaching/ready-lecture.ts', { import: 'readyLectureTexts' }),
+);
+
+/** The stories of what goes wrong without a line of the pseudocode. */
+export const FAILURE_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof failureTexts>('./*/sandbox/failures.ts', { import: 'failureTexts' }),
 );
 
 /** The page for lecturers, and handouts. */

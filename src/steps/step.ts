@@ -1,6 +1,7 @@
 /** The lesson step format shared by pages, embeds, lectures, phones, slides, handouts, videos, and figures. */
 
 import type { Chapter, ChapterFigure, LocatedStep, SideBySideRun } from '../content/chapters';
+import type { RuleSwitch } from '../engine/raft';
 import type { Lesson, QuestionOption, Sentence, StepDetails } from '../engine/scenario-text';
 import type { AnyRun, Microseconds } from '../engine/sim';
 import type { StepSubject } from '../engine/trace/step-subject';
@@ -92,6 +93,8 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly tryAt?: string;
   /** What the sentence is about. */
   readonly about?: StepSubject;
+  /** The line of the pseudocode to show with the step, named by the rule that switches it off. */
+  readonly code?: { readonly rule: RuleSwitch; readonly isLit: boolean };
   /** How to draw the step. Defaults to the row layout with nothing hidden. */
   readonly picture?: StepPicture;
   /** The Raft group that is shown, from 1. */

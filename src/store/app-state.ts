@@ -10,6 +10,7 @@ import type { ActionRefusalReason } from '../engine/trace/action-refusal-reasons
 import type { Breakpoint, BreakpointHit } from '../engine/trace/breakpoints';
 import type { Trace } from '../engine/trace/trace-types';
 import type { Language, UnreadableFileCause } from '../i18n';
+import type { RunningServer } from '../picture/stage/stage-view';
 
 export interface AppState {
   readonly session: RunSession;
@@ -109,6 +110,10 @@ export interface ViewState {
   /** The open report on log files, or null. */
   readonly report: OpenedLogReport | null;
   readonly sideView: SideView | null;
+  /** The line that the Algorithm pane lights at one instant, in place of the line that it would choose. */
+  readonly line: { readonly id: string; readonly at: Microseconds } | null;
+  /** The server whose step the Algorithm pane shows, which the picture marks. */
+  readonly running: RunningServer | null;
   /** The current task for the reader, or null. While it is set, playback continues after each action. */
   readonly task: string | null;
   /** The branch shown side by side with the current one, or null. */

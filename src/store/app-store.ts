@@ -142,9 +142,16 @@ const COMMANDS = {
   chooseClient: (core: StoreInternals, client: number) => patchAppState(core, 'view', { client }),
   setQueued: (core: StoreInternals, queued: ViewState['queued']) => patchAppState(core, 'view', { queued }),
   showSideView: (core: StoreInternals, sideView: ViewState['sideView']) => {
+    // Nobody can read code at the speed at which it runs.
+    if (sideView === 'algorithm') playback.pause(core);
     patchAppState(core, 'view', { sideView });
     syncAddressBar(core);
   },
+  lightLine: (core: StoreInternals, line: ViewState['line']) => {
+    patchAppState(core, 'view', { line });
+    syncAddressBar(core);
+  },
+  markRunning: (core: StoreInternals, running: ViewState['running']) => patchAppState(core, 'view', { running }),
   /** Sets what the page tells the reader to do; null ends it. */
   setTask: (core: StoreInternals, task: string | null) => patchAppState(core, 'view', { task }),
   notify: (core: StoreInternals, content: NoticeContent) => showNotice(core, content),

@@ -240,6 +240,10 @@ export function challengeAddress({ challenge, variant, from }: ChallengeLink): s
 /** A quiz whose questions depend on what the reader has answered. */
 export const SELF_TEST_ADDRESS = '#quiz=core';
 export const ALGORITHM_ADDRESS = '#algorithm';
+/** The Algorithm pane beside a cluster of three, paused just before its first timeout. */
+export const ALGORITHM_START_ADDRESS = '#run=AQBAAP-4&t=200&view=algorithm';
+/** Where the story of a failure leads back to. The pane sets it when the reader leaves for one. */
+export const algorithmToReturnTo = { address: ALGORITHM_START_ADDRESS };
 export const TOUR_ADDRESS = '#story=tour';
 
 export const summaryAddress = (place = ''): string =>

@@ -120,6 +120,8 @@ export function createStoreInternals(
         reading: null,
         report: null,
         sideView: null,
+        line: null,
+        running: null,
         task: null,
         comparedTo: null,
         comparedFirst: false,
@@ -214,7 +216,8 @@ export function runAddressAt({ state, environment }: StoreInternals, time: Micro
   // named.
   const isNamed = scenario !== null && (run.protocol !== undefined || playback.climax !== null);
   const isWhole = isNamed && environment.findScenario(scenario)?.run === run;
-  return serializeAddress(run, time, links, { sideView: view.sideView, scenario: isWhole ? scenario : null });
+  const line = view.sideView === 'algorithm' && view.line?.at === time ? view.line.id : null;
+  return serializeAddress(run, time, links, { sideView: view.sideView, line, scenario: isWhole ? scenario : null });
 }
 
 /** Updates the address. When the browser refuses, only the address is out of date. */

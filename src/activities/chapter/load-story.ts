@@ -1,7 +1,7 @@
-/** Loads the steps of a story, which is a tour, a ready-made lecture, or a chapter. */
+/** Loads the steps of a story, which is a tour, a ready-made lecture, the story of a failure, or a chapter. */
 
 import { chapterTextsId, findChapter } from '../../content/chapters/catalogue';
-import { isReadyLecture, isTour } from '../../content/tours/catalogue';
+import { isFailureStory, isReadyLecture, isTour } from '../../content/tours/catalogue';
 import { CHAPTER_LIST_TEXTS, createLazyCache, type Language, loadTexts } from '../../i18n';
 import type { Story } from '../../steps/step';
 import { CHAPTER_CACHE } from './chapter-cache';
@@ -13,12 +13,13 @@ import { stepsOfChapter } from './chapter-steps';
  */
 export function storyKeyOf(id: string, stepId: string | null): string {
   const entry = findChapter(id, stepId);
-  return entry !== null ? chapterTextsId(entry) : isTour(id) || isReadyLecture(id) ? id : '';
+  return entry !== null ? chapterTextsId(entry) : isTour(id) || isReadyLecture(id) || isFailureStory(id) ? id : '';
 }
 
 export const STORY_CACHE = createLazyCache(async (language, key = ''): Promise<Story | null> => {
   if (isTour(key)) return (await import('./load-lesson')).loadTour(language, key);
   if (isReadyLecture(key)) return (await import('./assemble-lecture')).loadReadyLecture(language, key);
+  if (isFailureStory(key)) return (await import('./assemble-failure')).loadFailureStory(language, key);
   const [loaded, contents, texts] = await Promise.all([
     CHAPTER_CACHE.load(language, key),
     CHAPTER_LIST_TEXTS.load(language),

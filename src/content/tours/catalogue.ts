@@ -25,3 +25,9 @@ export const readyLectureOf = (edition: string | null): ReadyLectureId | undefin
   READY_LECTURES.find((id) => id === edition || shortEditionOf(id) === edition);
 
 export const isReadyLecture = (id: string | null): boolean => readyLectureOf(id) !== undefined;
+
+export const isFailureStory = (id: string | null): boolean => id?.startsWith('failure-') === true;
+
+/** The ID of the story that shows what goes wrong without a rule, such as `failure-vote-twice` for `voteTwice`. */
+export const failureStoryId = (rule: string): string =>
+  `failure-${rule.replace(/[A-Z]/g, (capital) => `-${capital.toLowerCase()}`)}`;

@@ -85,7 +85,7 @@ export interface Line<M = ListingEvent> {
   readonly id: string;
   /** The key of the line's text, if a rule switch has replaced the usual one. */
   readonly variant?: string;
-  /** The line is one of this implementation's choices, and Raft doesn't require it. */
+  /** The line is one of this implementation's choices, and Raft allows others. */
   readonly isChoice?: true;
   /** The rule switches that skipped, replaced, or added this line. */
   readonly changedBy?: readonly RuleSwitch[];

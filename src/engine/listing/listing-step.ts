@@ -59,10 +59,10 @@ function eventOf({ kind, flight, rules }: Transition, { durable }: ServerHost): 
   return flight.packet.type === 'ClientRequest' ? flight.packet.command : flight.packet;
 }
 
-/** Whether the step would have gone differently with this rule turned back on. */
-export function needsRule({ transition, before, after, extension }: ListingStep, rule: RuleSwitch): boolean {
+/** Whether the step would have gone differently with these rules turned back on. */
+export function needsRule({ transition, before, after, extension }: ListingStep, ...rules: RuleSwitch[]): boolean {
   const { noop, off } = before.server.options;
-  const restored = listingFor({ noop, off: off.filter((one) => one !== rule) });
+  const restored = listingFor({ noop, off: off.filter((one) => !rules.includes(one)) });
   return extension === null && listingStep(transition, before, after, restored).extension !== null;
 }
 

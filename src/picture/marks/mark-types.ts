@@ -93,8 +93,11 @@ export interface CommitBarMark extends MarkBase, Size {
 /** A message, drawn as a rounded label or, if it has no text, as a small symbol. */
 export interface PillMark extends MarkBase, Size {
   readonly type: 'pill';
-  /** `echo` is a response to a heartbeat. `plain` is a message between a client and a server. */
-  readonly look: 'heartbeat' | 'echo' | 'ask' | 'yes' | 'no' | 'snapshot' | 'plain';
+  /**
+   * `echo` is a response to a heartbeat. `plain` is a message between a client and a server. `handled` is the message
+   * that the Algorithm pane is about.
+   */
+  readonly look: 'heartbeat' | 'echo' | 'ask' | 'yes' | 'no' | 'snapshot' | 'plain' | 'handled';
   readonly lines: readonly string[];
   readonly font: number;
   /** Set on vote requests and responses. A pre-vote isn't binding, so it's dashed. */

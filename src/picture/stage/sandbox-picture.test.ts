@@ -68,3 +68,13 @@ test('a verdict leaves the picture, but not its description', () => {
     expect(describeMarks({ ...moment, view }, { texts })).toEqual(describeMarks(moment, { texts }));
   }
 });
+
+test('the running server is framed, and its message sits between it and the sender', () => {
+  const marks = marksOf({ trace: loaded(3), time: 0, view: { ...view, running: { server: 2, from: 5 } } });
+  const at = (key: string) => marks.find((mark) => mark.key === key)!;
+  const apart = (one: string, other: string) => Math.hypot(at(one).x - at(other).x, at(one).y - at(other).y);
+  expect(apart('running', 'server 2')).toBe(0);
+  expect(at('running message')).toMatchObject({ lines: ['m'] });
+  expect(apart('running message', 'server 2')).toBeLessThan(apart('running message', 'server 5'));
+  expect(apart('running message', 'server 5')).toBeLessThan(apart('server 2', 'server 5'));
+});

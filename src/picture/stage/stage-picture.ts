@@ -7,7 +7,7 @@ import { textMark } from '../marks/label';
 import { boxOfMark } from '../marks/mark-box';
 import { LAYER, type Mark } from '../marks/mark-types';
 import type { Sizes } from '../marks/sizes';
-import { boxAround, overlapDepth } from '../primitives/geometry';
+import { type Box, boxAround, overlapDepth } from '../primitives/geometry';
 import { roleMarks } from '../roles/role-marks';
 import { deletedMarks } from '../table/deleted-marks';
 import { logMarks } from '../table/log-marks';
@@ -24,6 +24,7 @@ import { networkMarks } from './network/network-marks';
 import { replyMarks } from './network/reply-marks';
 import { beatMarks } from './notes/beat-marks';
 import { endsWithNote, noteMarks } from './notes/note-marks';
+import { runningMarks } from './notes/running-marks';
 import { withVeil } from './notes/veil-marks';
 import { atRest, type SceneProgress } from './scene/effects';
 import { remember } from './scene/remember';
@@ -133,6 +134,9 @@ function pictureOf(moment: StageMoment, progress: SceneProgress, options: StageO
   return { marks: stacked(marks), layout, viewBox, columns, cuts, sides: partitionGroups(frame.network) };
 }
 
+/** The opacity of the messages in flight while the picture is about one that has arrived. */
+const OTHER_MESSAGES = 0.35;
+
 function marksOf(scene: StageScene): Mark[] {
   const clocks = scene.clocks().filter(({ server }) => scene.isSeated(server.id));
   const { roles } = scene.layout;
@@ -142,6 +146,7 @@ function marksOf(scene: StageScene): Mark[] {
       ...serverMarks(scene),
       ...timerMarks(scene, clocks),
       ...noteMarks(scene, false),
+      ...runningMarks(scene),
     ];
   const tallies = talliesOf(scene);
   const last = talliesAtEnd(scene);
@@ -169,7 +174,11 @@ function marksOf(scene: StageScene): Mark[] {
   ];
   const messages = messageMarks(scene);
   if (scene.options.isSpoken) return [...standing, ...messages];
-  const shown = withoutCoveredWords(messages, scene.layout.sizes);
+  const running = runningMarks(scene);
+  const others = running.length === 0 ? messages : faded(messages, OTHER_MESSAGES);
+  // A step is composed so that its messages stay readable. In the sandbox, they cross whatever is in their way.
+  const names = scene.view.isNarrated ? bodies.flatMap(boxOfServerName) : [];
+  const shown = withoutCoveredWords([...others, ...running], names, scene.layout.sizes);
   return [...givingWay(standing, [...standing, ...shown]), ...shown];
 }
 
@@ -231,12 +240,18 @@ function givingWay(standing: readonly Mark[], all: readonly Mark[]): readonly Ma
 /** How many pixels two messages can overlap before one covers the other's text. */
 const COVERED = 7;
 
-/** When messages overlap, only the top one keeps its label. */
-function withoutCoveredWords(messages: readonly Mark[], { sign }: Sizes): readonly Mark[] {
+const boxOfServerName = (mark: Mark): Box[] =>
+  mark.type === 'server' ? [boxAround(mark, 1.3 * mark.r, 1.6 * mark.r)] : [];
+
+/** When messages overlap, only the top one keeps its label. A message that passes over a server's name has none. */
+function withoutCoveredWords(messages: readonly Mark[], names: readonly Box[], { sign }: Sizes): readonly Mark[] {
   const boxes = messages.map((mark) => (mark.layer === LAYER.messages && mark.opacity > 0.25 ? boxOfMark(mark) : null));
   return messages.map((mark, i) => {
     const own = boxes[i];
-    const isCovered = own !== null && boxes.some((box, k) => k > i && box !== null && overlapDepth(own, box) > COVERED);
+    const isCovered =
+      own !== null &&
+      (boxes.some((box, k) => k > i && box !== null && overlapDepth(own, box) > COVERED) ||
+        (mark.flight !== undefined && names.some((name) => overlapDepth(own, name) > 2)));
     // Don't shrink a covered vote response. It's already so small that the change would look like flicker.
     if (!isCovered || (mark.type === 'pill' && mark.ballot === 'vote' && mark.look !== 'ask')) return mark;
     if (mark.type === 'pill') return { ...mark, lines: [], width: 2 * sign, height: 2 * sign };

@@ -10,7 +10,7 @@ import { ReaderControls, useAutoplay } from '../../activities/reader/ReaderContr
 import { runToTakeOver } from '../../activities/reader/take-over';
 import { findChapter, type SideBySideRun } from '../../content/chapters';
 import { partEndingAt } from '../../content/course';
-import { isReadyLecture, isTour } from '../../content/tours/catalogue';
+import { isFailureStory, isReadyLecture, isTour } from '../../content/tours/catalogue';
 import { type ChapterListTexts, type Language, TOUR_TEXTS, useTexts } from '../../i18n';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
 import { type Step, type Story, stepsWithWord, stepToTakeOver, toldStepIndex } from '../../steps/step';
@@ -34,10 +34,10 @@ import { PreloadSandboxContext } from '../shell/sandbox-preload';
 import { ChapterShortcuts } from './ChapterShortcuts';
 import { listenToSwipes, useChapterKeys } from './chapter-keys-and-swipes';
 import { ChapterPicture, ChapterTask, ChapterWords, knowsRoles, StepSource, TourWords } from './chapter-parts';
-import { ExerciseMenu, PartOffers, PartRule, usePreloadedEnding } from './lazy-ending';
+import { ExerciseMenu, FailureLine, PartOffers, PartRule, usePreloadedEnding } from './lazy-ending';
 import { type Reading, readingOf, stepsToRead } from './reading';
 import { StoryHeader } from './StoryHeader';
-import { wayAfterChapter, wayBackTo, waysAfterPart } from './story-end';
+import { wayAfterChapter, wayAfterLesson, wayBackTo, waysAfterPart } from './story-end';
 
 interface StoryReaderProps {
   readonly story: Story;
@@ -97,7 +97,9 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   const afterPart = endedPart && waysAfterPart(endedPart, words);
   const wayBack = link.from === `${story.id}/${step.id}` ? undefined : wayBackTo(link.from, words);
   const wayOn =
-    afterPart?.end ?? wayBack ?? (reading.type === 'own' ? undefined : wayAfterChapter(link.chapter, words));
+    afterPart?.end ??
+    wayBack ??
+    (reading.type === 'own' ? wayAfterLesson(story.id, words) : wayAfterChapter(link.chapter, words));
   const address = wayOn?.address;
   const leave = useCallback(() => {
     if (address === undefined) player.goTo(0);
@@ -139,7 +141,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   const mayTakeOver = !isChapter || (knowsRoles(step) && step.together === undefined);
   return (
     <div
-      className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour${endedPart?.line ? ' has-rule' : ''}`}
+      className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour${endedPart?.line ? ' has-rule' : ''}${step.code ? ' has-code' : ''}`}
     >
       <StoryHeader
         story={story}
@@ -158,7 +160,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
           picture={isChapter ? <ChapterPicture player={player} onOpen={takeOver} /> : undefined}
           Words={isChapter ? ChapterWords : step.voice?.isForeign ? undefined : TourWords}
           isApart={({ id }) => partEndingAt(`${story.id}/${id}`)?.line !== undefined}
-          above={endedPart?.line && <PartRule line={endedPart.line} />}
+          above={endedPart?.line ? <PartRule line={endedPart.line} /> : step.code && <FailureLine step={step} />}
         >
           {isChapter && isLost && index === 0 && <p role="status">{pages.story.noSuchStep}</p>}
           {isChapter && <ChapterTask step={step} />}
@@ -208,7 +210,7 @@ function usePositionInAddress({ steps }: Story, link: ChapterLink, player: StepP
   useEffect(() => {
     const { id: stepId, standsAt: cue = stepId } = player.steps[position.index];
     // Progress is not saved if the reader came by a link from a tour, only to look something up.
-    if (run === undefined && from === undefined && !isReadyLecture(chapter)) {
+    if (run === undefined && from === undefined && !isReadyLecture(chapter) && !isFailureStory(chapter)) {
       if (isTour(chapter)) saveTourStep(chapter, cue);
       saveReadingStep(chapter, { cue, step: steps.findIndex(({ id }) => id === cue) + 1 });
     }

@@ -1,6 +1,6 @@
-/** What only the end of a part or a chapter shows. It needs texts and code that no other step does. */
+/** What only the end of a part or a chapter shows, or only a failure's story. It needs texts and code that no other step does. */
 import { useEffect } from 'react';
-import { CHALLENGE_LIST_TEXTS, type Language, PUZZLE_TEXTS, SUMMARY_TEXTS, useTexts } from '../../i18n';
+import { CHALLENGE_LIST_TEXTS, type Language, LISTING_TEXTS, PUZZLE_TEXTS, SUMMARY_TEXTS, useTexts } from '../../i18n';
 import { lazyComponent } from '../../store/loading/lazy-component';
 
 const loadTitles = (language: Language) =>
@@ -8,6 +8,10 @@ const loadTitles = (language: Language) =>
 
 export const PartRule = lazyComponent(
   async (language) => (await Promise.all([import('./PartRule'), SUMMARY_TEXTS.load(language)]))[0].PartRule,
+);
+
+export const FailureLine = lazyComponent(
+  async (language) => (await Promise.all([import('./FailureLine'), LISTING_TEXTS.load(language)]))[0].FailureLine,
 );
 
 export const PartOffers = lazyComponent(

@@ -1,10 +1,11 @@
 /** Loads a story with its reader. */
 
 import { STORY_CACHE, storyKeyOf } from '../../activities/chapter/load-story';
-import { isTour } from '../../content/tours/catalogue';
+import { isFailureStory, isTour } from '../../content/tours/catalogue';
 import { CHAPTER_LIST_TEXTS, createLazyCache, STEP_QUESTION_TEXTS, TOUR_TEXTS } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
 import type { ChapterLink } from '../../store/route';
+import { FailureLine } from './lazy-ending';
 
 const OWN = 'run=';
 
@@ -23,6 +24,7 @@ export const CHAPTERS_PAGE_CACHE = createLazyCache(async (language, key = '') =>
     CHAPTER_LIST_TEXTS.load(language),
     TOUR_TEXTS.load(language),
     STEP_QUESTION_TEXTS.load(language),
+    isFailureStory(key) ? FailureLine.load(language) : null,
     // Before the first caption, which would be read aloud again if its words were marked later.
     isOwn || isTour(key) ? null : GLOSSARY_TEXTS.load(language).catch(() => undefined),
   ]);

@@ -1,6 +1,6 @@
 /** Which steps of a story a link shows. Embeds and lectures always have all of them. */
 import { type CoursePart, isAside, partEndingAt, partWithStep } from '../../content/course';
-import { isReadyLecture, isTour } from '../../content/tours/catalogue';
+import { isFailureStory, isReadyLecture, isTour } from '../../content/tours/catalogue';
 import { stepSaying, withOpenings, withRules } from '../../steps/parts';
 import { plainSentence, type Step, type Story } from '../../steps/step';
 import type { ChapterLink } from '../../store/route';
@@ -14,7 +14,7 @@ export type Reading =
   | { readonly type: 'asides' | 'deeper'; readonly part: CoursePart };
 
 export function readingOf({ id }: Pick<Story, 'id'>, { stepId, from }: ChapterLink): Reading {
-  if (id === null || isReadyLecture(id)) return { type: 'own' };
+  if (id === null || isReadyLecture(id) || isFailureStory(id)) return { type: 'own' };
   const part = partEndingAt(from);
   if (!isTour(id)) return part?.deeper?.[0] === id ? { type: 'deeper', part } : { type: 'chapter' };
   if (!isAside(id, stepId)) return { type: 'course' };

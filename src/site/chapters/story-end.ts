@@ -1,9 +1,10 @@
 /** Where the primary button leads at the end of a part or story. */
 
 import { type CoursePart, findPart, partEndingAt, placeAfter } from '../../content/course';
+import { isFailureStory } from '../../content/tours/catalogue';
 import type { ChapterListTexts, Texts } from '../../i18n';
 import type { tourTexts } from '../../i18n/en/site/tour';
-import { explainAddress, placeAddress, puzzleAddress, stepAddress } from '../../store/route';
+import { algorithmToReturnTo, explainAddress, placeAddress, puzzleAddress, stepAddress } from '../../store/route';
 import { CHAPTER_SUBJECTS, REPLACED_CHAPTERS } from '../../store/texts/listed-chapters';
 import { titleOfPart } from '../../store/texts/part-title';
 
@@ -52,3 +53,7 @@ export function wayAfterChapter(id: string, words: Words): WayOn {
   if (next === undefined) return { label: words.texts.backTo(words.pages.reference), address: '#reference' };
   return { label: words.texts.nextPart(titleAt(next, words) ?? ''), address: stepAddress(next) };
 }
+
+/** A failure's story leads back to the Algorithm pane. Other lessons start again. */
+export const wayAfterLesson = (id: string | null, { texts }: Words): WayOn | undefined =>
+  isFailureStory(id) ? { label: texts.backToAlgorithm, address: algorithmToReturnTo.address } : undefined;

@@ -1,4 +1,4 @@
-import { ALGORITHM_TEXTS, DIALOG_TEXTS, LISTING_TEXTS, useTexts } from '../../i18n';
+import { ALGORITHM_TEXTS, DIALOG_TEXTS, EXPLANATION_TEXTS, LISTING_TEXTS, useTexts } from '../../i18n';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { useFocusableScroll } from '../../ui';
 import { ClientPane } from '../../views/client/ClientPane';
@@ -12,7 +12,9 @@ const Diagram = lazyComponent<object>(
 );
 
 const Algorithm = lazyComponent<object>(async (language) => {
-  const texts = [ALGORITHM_TEXTS, LISTING_TEXTS, DIALOG_TEXTS].map((bundle) => bundle.load(language));
+  const texts = [ALGORITHM_TEXTS, LISTING_TEXTS, DIALOG_TEXTS, EXPLANATION_TEXTS].map((bundle) =>
+    bundle.load(language),
+  );
   return (await Promise.all([import('../../tools/algorithm/AlgorithmPane'), ...texts]))[0].AlgorithmPane;
 });
 

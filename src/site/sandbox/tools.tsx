@@ -76,9 +76,8 @@ export function DrawerBox({ tool, children }: { readonly tool: Tool; readonly ch
   const box = useRef<HTMLDivElement>(null);
   usePanelMotion(isNew ? box : NOTHING, tool === 'timeline' ? 'below' : 'side');
   useEffect(() => {
-    // A link that opens the diagram or the algorithm scrolls to it.
-    const isLinked = tool === 'diagram' || tool === 'algorithm';
-    if (isLinked || (isNew && tool !== 'timeline')) box.current?.scrollIntoView({ block: 'nearest' });
+    // A link that opens the diagram scrolls to it.
+    if (tool === 'diagram' || (isNew && tool !== 'timeline')) box.current?.scrollIntoView({ block: 'nearest' });
   }, [tool, isNew]);
   return (
     <div ref={box} className={`drawer drawer--${tool}`}>

@@ -31,6 +31,7 @@ function openAddress(core: StoreInternals): void {
   if (hash === ALGORITHM_ADDRESS && state.session.revision > 0 && canShowAlgorithm(state)) {
     // The reader's run stays open, and its link replaces the URL.
     core.address = hash;
+    pause(core);
     syncAddressBar(core);
     return;
   }
@@ -38,9 +39,15 @@ function openAddress(core: StoreInternals): void {
   switch (address.type) {
     case 'none':
       openNewCluster(core, 5, null, { protocol: DEFAULT_PROTOCOL });
+      if (hash === ALGORITHM_ADDRESS) {
+        pause(core);
+        patchAppState(core, 'view', { notice: null });
+      }
       return;
     case 'run': {
       const { run, time, group, scenario } = address;
+      const line = /&line=(\w+)/.exec(hash)?.[1];
+      patchAppState(core, 'view', { line: line === undefined ? null : { id: line, at: time } });
       const found = scenario === null ? null : core.environment.findScenario(scenario);
       if (found !== null && core.links?.encodeRun(found.run) === core.links?.encodeRun(run)) {
         openScenario(core, found, time, scenario);

@@ -6,6 +6,8 @@ import type { LinkCodec } from '../link-codec-type';
 
 interface AddressOptions {
   readonly sideView?: SideView | null;
+  /** The ID of the line that the Algorithm pane lights. */
+  readonly line?: string | null;
   readonly scenario?: string | null;
 }
 
@@ -14,9 +16,9 @@ export function serializeAddress(
   run: AnyRun,
   time: Microseconds,
   { encodeRun }: Pick<LinkCodec, 'encodeRun'>,
-  { sideView = null, scenario = null }: AddressOptions = {},
+  { sideView = null, line = null, scenario = null }: AddressOptions = {},
 ): string {
-  const view = sideView === null ? '' : `&view=${sideView}`;
+  const view = sideView === null ? '' : `&view=${sideView}${line === null ? '' : `&line=${line}`}`;
   if (run.protocol !== undefined && scenario !== null) {
     const at = `&t=${formatLinkTime(time)}${view}`;
     return `#protocol=${run.protocol}&scenario=${parseScenarioName(scenario).scenario}${at}`;

@@ -46,6 +46,7 @@ export { algorithmTexts as algorithm } from '../../i18n/en/sandbox/algorithm';
 export { bookmarkTexts as bookmark } from '../../i18n/en/sandbox/bookmarks';
 export { clientTexts as client } from '../../i18n/en/sandbox/client';
 export { dialogTexts as dialogs, violationSearchTexts as violationSearch } from '../../i18n/en/sandbox/dialogs';
+export { failureTexts as failures } from '../../i18n/en/sandbox/failures';
 export { inspectorTexts as inspector } from '../../i18n/en/sandbox/inspector';
 export { listingTexts as listing } from '../../i18n/en/sandbox/listing';
 export { breakpointTexts as breakpoint, noticeTextBundle as noticeBundle } from '../../i18n/en/sandbox/notice-bundle';

@@ -1,14 +1,14 @@
 import { flatten } from '../../engine/listing/interpreter';
-import { LINE_SWITCHES } from '../../engine/listing/line-switches';
 import { type ListingStep, needsRule } from '../../engine/listing/listing-step';
 import { ALGORITHM_TEXTS, useTexts } from '../../i18n';
-import { useAppStore } from '../../store';
+import { useAppState } from '../../store';
 import { Icon } from '../../ui';
-import { switchRules } from './algorithm-actions';
 import { LineDetails } from './LineDetails';
-import { Keywords } from './Listing';
+import { LineSwitch, rulesOffAt } from './LineSwitch';
+import { LineCode } from './Listing';
 import { lineValues } from './line-values';
 import type { ListingRow } from './listing-rows';
+import type { LineSelection } from './useSelectedLine';
 
 interface AlgorithmLineProps {
   readonly row: ListingRow;
@@ -19,23 +19,18 @@ interface AlgorithmLineProps {
   /** A heading expands to its lines, and any other line to its details. */
   readonly isExpanded: boolean;
   readonly onExpand: (isExpanded: boolean) => void;
+  readonly selection: LineSelection;
 }
 
-export function AlgorithmLine({ row, step, isHandler, isExpanded, onExpand }: AlgorithmLineProps) {
-  const store = useAppStore();
+export function AlgorithmLine({ row, step, isHandler, isExpanded, onExpand, selection }: AlgorithmLineProps) {
   const words = useTexts(ALGORITHM_TEXTS);
-  const { line, depth, number, text, replaced } = row;
+  const { line, depth, number } = row;
   const values = step && lineValues(step, line.id, words.values);
-  const switches = LINE_SWITCHES[line.id];
-  const off = switches?.filter((rule) => line.changedBy?.includes(rule)) ?? [];
-  const isNeeded = step !== null && off.some((rule) => needsRule(step, rule));
-  const flip = () => {
-    switchRules(store, off.length > 0 ? off : [switches[0]], off.length > 0, step);
-    onExpand(true);
-  };
-  const lit = isHandler || values?.tookEffect ? 'ran' : values ? 'checked' : undefined;
+  const off = rulesOffAt(row);
+  const isNeeded = step !== null && off.length > 0 && needsRule(step, ...off);
+  const isSought = useAppState(({ view }) => view.line?.id === line.id && view.line.at === step?.transition.at);
+  const lit = isHandler || isSought ? 'current' : values?.tookEffect ? 'ran' : values ? 'checked' : undefined;
   const hidesChange = depth === 0 && !isExpanded && flatten([line]).some((one) => one.line.changedBy?.length);
-  const code = <Keywords text={text} />;
   return (
     <li
       data-line={line.id}
@@ -52,14 +47,7 @@ export function AlgorithmLine({ row, step, isHandler, isExpanded, onExpand }: Al
       >
         <span className="listing__number">{number}</span>
         {depth === 0 && <Icon name="chevron" size={12} />}
-        <span className="listing__code" translate="no">
-          {replaced && (
-            <del>
-              <Keywords text={replaced} />
-            </del>
-          )}
-          {line.isOff ? <del>{code}</del> : line.changedBy ? <ins>{code}</ins> : code}
-        </span>
+        <LineCode row={row} />
         {hidesChange && <span className="algorithm__values algorithm__changed">{words.changed}</span>}
         {line.isOff && !line.changedBy?.length && <span className="algorithm__values">{words.noopOff}</span>}
         {values && (
@@ -72,17 +60,9 @@ export function AlgorithmLine({ row, step, isHandler, isExpanded, onExpand }: Al
           </span>
         )}
       </button>
-      {switches && (
-        <button
-          type="button"
-          role="switch"
-          aria-checked={off.length === 0}
-          aria-label={words.lineSwitch(number)}
-          onClick={flip}
-        />
-      )}
+      <LineSwitch row={row} step={step} onSwitch={() => onExpand(true)} />
       {isNeeded && <p className="algorithm__needed">{words.needed}</p>}
-      {isExpanded && depth > 0 && <LineDetails row={row} step={step} />}
+      {isExpanded && depth > 0 && <LineDetails row={row} step={step} selection={selection} />}
     </li>
   );
 }

@@ -7,6 +7,8 @@ import { usePageLayout } from '../../views/layout/layout-hooks';
 import { AlgorithmLine } from './AlgorithmLine';
 import { Notation } from './Listing';
 import { type ListingRow, listingBlocks } from './listing-rows';
+import { reveal } from './reveal';
+import type { LineSelection } from './useSelectedLine';
 
 /** The handlers that stay open during playback. Following the run would make the lines jump around. */
 const MAIN_HANDLERS = ['electionTimeout', 'requestVote', 'appendEntries'];
@@ -19,16 +21,17 @@ interface AlgorithmListingProps {
   /** The step whose lines to highlight, or null for none. */
   readonly step: ListingStep | null;
   readonly isPlaying: boolean;
+  readonly selection: LineSelection;
 }
 
 /** The pseudocode, with idle handlers folded. */
-export function AlgorithmListing({ listing, step, isPlaying }: AlgorithmListingProps) {
+export function AlgorithmListing({ listing, step, isPlaying, selection }: AlgorithmListingProps) {
   const texts = useTexts(LISTING_TEXTS);
   const words = useTexts(ALGORITHM_TEXTS);
   const isNarrow = usePageLayout().form === 'narrow';
   const blocks = useMemo(() => listingBlocks(texts, listing), [texts, listing]);
   const paused = isPlaying ? null : step;
-  const [selected, select] = useState<string | null>(null);
+  const { id: selected, select } = selection;
   // Manual folding resets at the next step, so that there's room for that step's lines.
   const [folding, setFolding] = useState({ paused, open: {} as Record<string, boolean> });
   const opened = folding.paused === paused ? folding.open : {};
@@ -68,6 +71,7 @@ export function AlgorithmListing({ listing, step, isPlaying }: AlgorithmListingP
               isHandler={id === handler}
               isExpanded={isOpen(rows)}
               onExpand={fold}
+              selection={selection}
             />
             {isOpen(rows) &&
               body.map((row) => (
@@ -77,6 +81,7 @@ export function AlgorithmListing({ listing, step, isPlaying }: AlgorithmListingP
                   step={paused}
                   isExpanded={row.line.id === selected}
                   onExpand={(open) => select(open ? row.line.id : null)}
+                  selection={selection}
                 />
               ))}
           </ol>
@@ -96,14 +101,3 @@ export function AlgorithmListing({ listing, step, isPlaying }: AlgorithmListingP
 
 const isEventful = (rows: readonly ListingRow[], { lines }: ListingStep): boolean =>
   rows.some(({ line }) => line.changedBy || lines.some(({ id, check }) => id === line.id && check?.holds));
-
-/** Scrolls the box until it shows all matches, or at least the first. `scrollIntoView` would move the page too. */
-function reveal(box: HTMLElement | null, selector: string): void {
-  const found = [...(box?.querySelectorAll<HTMLElement>(selector) ?? [])];
-  const last = found.at(-1);
-  if (box === null || last === undefined) return;
-  box.scrollTop = Math.min(
-    found[0].offsetTop,
-    Math.max(box.scrollTop, last.offsetTop + last.offsetHeight - box.clientHeight),
-  );
-}

@@ -1,30 +1,24 @@
 import { exerciseOf } from '../../content/listing-links';
 import { LINE_SWITCHES } from '../../engine/listing/line-switches';
 import type { ListingStep } from '../../engine/listing/listing-step';
-import type { RuleSwitch } from '../../engine/raft';
-import {
-  ALGORITHM_TEXTS,
-  createLazyCache,
-  DIALOG_TEXTS,
-  LISTING_TEXTS,
-  useLocalizedResource,
-  useTexts,
-} from '../../i18n';
+import { ALGORITHM_TEXTS, DIALOG_TEXTS, LISTING_TEXTS, useTexts } from '../../i18n';
 import { useAppStore } from '../../store';
 import { articleAddress, hasArticle } from '../../store/texts/article-address';
 import { Checkbox } from '../../ui';
 import { switchRules } from './algorithm-actions';
+import { FailureLink } from './FailureLink';
 import { LineSearch } from './LineSearch';
 import type { ListingRow } from './listing-rows';
+import type { LineSelection } from './useSelectedLine';
 
-/** Explains why a line of pseudocode is needed, and shows the actions available for it. */
-export function LineDetails({
-  row: { line, reason, section },
-  step,
-}: {
+interface LineDetailsProps {
   readonly row: ListingRow;
   readonly step: ListingStep | null;
-}) {
+  readonly selection: LineSelection;
+}
+
+/** Explains why a line of pseudocode is needed, and shows the actions available for it. */
+export function LineDetails({ row: { line, reason, section }, step, selection }: LineDetailsProps) {
   const store = useAppStore();
   const { language } = useTexts();
   const words = useTexts(ALGORITHM_TEXTS);
@@ -42,29 +36,15 @@ export function LineDetails({
           key={rule}
           label={switches[rule].name}
           checked={!off.includes(rule)}
-          onChange={(on) => switchRules(store, [rule], on, step)}
+          onChange={(on) => switchRules(store, [rule], on, step, line.id)}
         >
           {rules.breaks(switches[rule].breaks)} {own.includes(rule) && <FailureLink rule={rule} />}
         </Checkbox>
       ))}
-      <LineSearch line={line}>
+      <LineSearch line={line} selection={selection}>
         {hasArticle() && <a href={articleAddress(language, section)}>{words.article}</a>}
         {exercise && <a href={`#write=${exercise}`}>{words.write}</a>}
       </LineSearch>
     </div>
-  );
-}
-
-const FAILURE_ADDRESSES = createLazyCache(async (_, rule) =>
-  (await import('./failure-address')).failureAddress(rule as RuleSwitch),
-);
-
-function FailureLink({ rule }: { readonly rule: RuleSwitch }) {
-  const { seeItBreak } = useTexts(ALGORITHM_TEXTS);
-  const address = useLocalizedResource(FAILURE_ADDRESSES, rule).data;
-  return (
-    <a className="algorithm__break" href={address ?? undefined}>
-      {seeItBreak}
-    </a>
   );
 }

@@ -1,6 +1,6 @@
 import './listing.css';
 import type { ListingTexts } from '../../i18n';
-import { listingBlocks } from './listing-rows';
+import { type ListingRow, listingBlocks } from './listing-rows';
 
 interface ListingProps {
   readonly texts: ListingTexts;
@@ -39,6 +39,21 @@ export function Notation({ texts }: Pick<ListingProps, 'texts'>) {
         </li>
       ))}
     </ul>
+  );
+}
+
+/** A line's text. If a rule switch has changed it, the correct text is struck out. */
+export function LineCode({ row: { line, text, replaced } }: { readonly row: ListingRow }) {
+  const code = <Keywords text={text} />;
+  return (
+    <span className="listing__code" translate="no">
+      {replaced && (
+        <del>
+          <Keywords text={replaced} />
+        </del>
+      )}
+      {!line.changedBy?.length ? code : line.isOff ? <del>{code}</del> : <ins>{code}</ins>}
+    </span>
   );
 }
 

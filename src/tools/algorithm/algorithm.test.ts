@@ -1,13 +1,16 @@
 import { expect, test } from 'vitest';
 import { articleSectionsIn } from '../../activities/chapter/article-sections';
-import { lineFailureOf } from '../../content/scenarios/shortest/line-failures';
+import { loadFailureStory } from '../../activities/chapter/assemble-failure';
+import { decisiveLine } from '../../engine/listing/decisive-line';
 import { findStepRunning, latestStep } from '../../engine/listing/find-steps';
 import { CORE_SWITCHES, listingFor } from '../../engine/listing/variants';
+import type { Run } from '../../engine/sim';
 import { algorithmTexts } from '../../i18n/en/sandbox/algorithm';
 import { listingTexts } from '../../i18n/en/sandbox/listing';
 import { listingTexts as chinese } from '../../i18n/zh/sandbox/listing';
 import { createFakeEnvironment } from '../../store/fake-environment';
-import { goToAdjacentStep, switchRules } from './algorithm-actions';
+import { ALGORITHM_START_ADDRESS } from '../../store/route';
+import { goToAdjacentNews, goToAdjacentStep, switchRules } from './algorithm-actions';
 import { lineValues } from './line-values';
 import { listingBlocks } from './listing-rows';
 
@@ -29,12 +32,16 @@ test('the Chinese lines have the same variables and operators', () => {
   expect(Object.values(chinese.lines).map(code)).toEqual(Object.values(listingTexts.lines).map(code));
 });
 
+const failure = await loadFailureStory('en', 'failure-no-truncate');
+
 /** A store that's paused where S1 keeps a conflicting entry. */
 function atConflict() {
   const { store } = createFakeEnvironment();
-  const { run, at } = lineFailureOf('noTruncate');
-  store.openRun(run, at);
+  const { run, time } = failure!.steps.find(({ id }) => id === 'keeps-harm')!;
+  store.openRun(run as Run, time);
   const trace = () => store.getState().session.trace;
+  const { at } = latestStep(trace(), time, 1)!.transition;
+  store.seek(at);
   return { store, trace, at, step: () => latestStep(trace(), store.time(), null)! };
 }
 
@@ -42,37 +49,67 @@ test('switching a line replays the paused step, any number of times', () => {
   const { store, step } = atConflict();
   for (let round = 0; round < 3; round++) {
     expect(lineValues(step(), 'deleteConflict', words)).toBeNull();
-    switchRules(store, ['noTruncate'], true, step());
+    switchRules(store, ['noTruncate'], true, step(), 'deleteConflict');
     expect(lineValues(step(), 'deleteConflict', words)).toEqual({
       read: words.check('1 ≠ 2', words.true),
-      did: [words.deleted('log[1] (x←1)')],
+      did: [words.deleted('log[2] (x←jam)')],
       tookEffect: true,
     });
-    switchRules(store, ['noTruncate'], false, step());
-    expect(lineValues(step(), 'adoptTerm', words)?.did).toContain('currentTerm 1 → 2');
+    switchRules(store, ['noTruncate'], false, step(), 'deleteConflict');
+    expect(decisiveLine(step())).toEqual({ id: 'deleteConflict', kind: 'fault' });
   }
 });
 
 test('switching a line keeps an action that came after the step', () => {
   const { store, step } = atConflict();
   store.act({ type: 'crash', server: 3 });
-  switchRules(store, ['noTruncate'], true, step());
+  switchRules(store, ['noTruncate'], true, step(), 'deleteConflict');
   expect(store.frame().servers[2].status).toBe('crashed');
   expect(store.frame().options.off).toEqual([]);
 });
 
-test('Back and Next stay with one server and undo each other', () => {
-  const { store, step, at } = atConflict();
-  goToAdjacentStep(store, -1, 1);
-  expect(step().after.id).toBe(1);
-  expect(lineValues(step(), 'command', words)?.read).toBe('x←1');
-  goToAdjacentStep(store, 1, 1);
-  expect(store.time()).toBe(at);
+/** A store at the start of the run that our own links open. */
+function atStart() {
+  const { store } = createFakeEnvironment({ hash: ALGORITHM_START_ADDRESS });
+  const trace = () => store.getState().session.trace;
+  const lit = () => {
+    const step = latestStep(trace(), store.time(), null)!;
+    return `S${step.after.id} ${decisiveLine(step)?.id}`;
+  };
+  const walk = (direction: -1 | 1, server: number | null = null) => {
+    const lines = [];
+    while (goToAdjacentNews(store, direction, server) && store.time() > 0) lines.push(lit());
+    return lines;
+  };
+  return { store, trace, lit, walk };
+}
+
+test('our links open three servers, paused just before the first timeout', () => {
+  const { store, trace } = atStart();
+  expect(store.getState().playback.playing).toBe(false);
+  expect(store.frame().servers).toHaveLength(3);
+  expect(latestStep(trace(), store.time(), null)).toBeNull();
+  expect(latestStep(trace(), store.time() + 5000, null)?.transition.kind).toBe('electionTimeout');
+});
+
+test('Next walks through an election and stops when only heartbeats are left, and Back retraces it', () => {
+  const { walk } = atStart();
+  const election = ['S1 newTerm', 'S2 grantVote', 'S3 grantVote', 'S1 becomeLeader'];
+  const noop = ['S3 appendMissing', 'S2 appendMissing', 'S1 commitOwnTerm', 'S2 followCommit', 'S3 followCommit'];
+  expect(walk(1)).toEqual([...election, ...noop]);
+  expect(walk(-1)).toEqual([...election, ...noop].slice(0, -1).reverse());
+});
+
+test('Next can stay with one server', () => {
+  const { store, walk, lit } = atStart();
+  expect(walk(1, 2)).toEqual(['S2 grantVote', 'S2 appendMissing', 'S2 followCommit']);
+  goToAdjacentStep(store, 1, 2);
+  expect(lit()).toBe('S2 followLeader');
 });
 
 test('a search finds the nearest step in which a line takes effect', () => {
-  const { trace, at } = atConflict();
-  expect(findStepRunning(trace(), 0, 1, 'becomeLeader').step?.after.id).toBe(1);
-  expect(findStepRunning(trace(), at, -1, 'becomeLeader').step?.after.id).toBe(2);
+  const { trace } = atStart();
+  expect(findStepRunning(trace(), 0, 1, 'grantVote').step?.after.id).toBe(2);
+  expect(findStepRunning(trace(), 300_000, -1, 'grantVote').step?.after.id).toBe(3);
   expect(findStepRunning(trace(), 0, 1, 'upToDate').step).toBeUndefined();
 });

@@ -36,6 +36,14 @@ export function listingBlocks(texts: ListingTexts, listing = LISTING): ListingRo
   );
 }
 
+/** The rows of some lines, in the listing's order, with the heading of each one's block. */
+export function excerptRows(texts: ListingTexts, lines: readonly string[], listing = LISTING): ListingRow[] {
+  return listingBlocks(texts, listing).flatMap(([heading, ...body]) => {
+    const chosen = body.filter(({ line }) => lines.includes(line.id));
+    return chosen.length === 0 ? [] : [heading, ...chosen];
+  });
+}
+
 export const withoutMarkup = (text: string): string => text.replaceAll('*', '').replaceAll('\u00a0', ' ');
 
 export function listingAsText(texts: ListingTexts): string {

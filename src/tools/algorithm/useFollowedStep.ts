@@ -1,11 +1,15 @@
 import { useEffect, useMemo, useState } from 'react';
-import { latestStep } from '../../engine/listing/find-steps';
+import { adjacentNews, latestStep } from '../../engine/listing/find-steps';
 import type { ListingStep } from '../../engine/listing/listing-step';
 import type { ServerId } from '../../engine/raft';
+import { MILLISECOND } from '../../engine/sim';
 import { useAppState, useAppStore } from '../../store';
 
 /** How long a handler stays highlighted during playback, in real milliseconds, so that the pane doesn't flicker. */
 const HANDLER_STAYS_MS = 800;
+
+/** During playback, news stays in place of later bookkeeping for this much simulated time. */
+const NEWS_STAYS = 200 * MILLISECOND;
 
 /** The last step of a server, or of any server if it's null. */
 export function useFollowedStep(server: ServerId | null): ListingStep | null {
@@ -19,5 +23,8 @@ export function useFollowedStep(server: ServerId | null): ListingStep | null {
     return () => clearInterval(timer);
   }, [pausedAt]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: `pausedAt` and `samples` say when to read the time again.
-  return useMemo(() => latestStep(trace, store.time(), server), [store, trace, server, pausedAt, samples]);
+  return useMemo(() => {
+    const news = pausedAt === null ? adjacentNews(trace, store.time(), -1, server, NEWS_STAYS) : undefined;
+    return news ?? latestStep(trace, store.time(), server);
+  }, [store, trace, server, pausedAt, samples]);
 }

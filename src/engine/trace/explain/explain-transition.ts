@@ -55,8 +55,12 @@ const TOPICS_WITH_COUNTS: ReadonlySet<ExplanationTopic> = new Set([
   'refuseSecondChange',
 ]);
 
-export function explainTransition(trace: RaftTrace, transition: Transition): TransitionExplanation {
-  const topic = explanationTopicOf(transition);
+/** @param topic by default, the most important rule that fired */
+export function explainTransition(
+  trace: RaftTrace,
+  transition: Transition,
+  topic = explanationTopicOf(transition),
+): TransitionExplanation {
   // The cluster is valid only until the next call, and the steps below make more calls.
   const cluster = cloneRaftCluster(clusterAt(trace, transition.at));
   const seen = transitionFacts(transition, topic, cluster, trace.run);

@@ -46,6 +46,7 @@ export const tourTexts = {
   makeItYours: 'Edit a copy',
   chapter: (title: string) => `More on this: ${title}`,
   startAgain: 'Start over',
+  backToAlgorithm: 'Back to the algorithm',
   backTo: (title: string) => `Back to “${title}”`,
   partOf: (number: number, count: number) => `Part ${number} of ${count}`,
   takeBack: 'Try again',

@@ -37,6 +37,7 @@ export const tourTexts: typeof english = {
   makeItYours: '改成你自己的',
   chapter: (title) => `细讲：${title}`,
   startAgain: '从头再来',
+  backToAlgorithm: '回到算法',
   backTo: (title: string) => `回到“${title}”`,
   partOf: (number, count) => `第 ${number}/${count} 节`,
   takeBack: '再试一次',

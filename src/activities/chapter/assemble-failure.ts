@@ -1,0 +1,53 @@
+/** Assembles the story of what goes wrong without a line of the pseudocode, from the steps of lessons. */
+import { FAILURE_OUTLINES, type FailureOutline, type FailureRule } from '../../content/failure-stories';
+import { failureStoryId } from '../../content/tours/catalogue';
+import { parseSentence } from '../../engine/scenario-text/syntax/sentences';
+import { FAILURE_TEXTS, type Language } from '../../i18n';
+import { type Step, type Story, stepsWithWord } from '../../steps/step';
+import { loadTour } from './load-lesson';
+
+/** Null if there's no such story. */
+export async function loadFailureStory(language: Language, id: string): Promise<Story | null> {
+  const rule = (Object.keys(FAILURE_OUTLINES) as FailureRule[]).find((one) => failureStoryId(one) === id);
+  if (rule === undefined) return null;
+  const outline: FailureOutline = FAILURE_OUTLINES[rule];
+  const [texts, ...lessons] = await Promise.all([
+    FAILURE_TEXTS.load(language),
+    loadTour(language, outline.off[0]),
+    loadTour(language, outline.on[0]),
+  ]);
+  const { title, stop, captions = {} } = texts.stories[rule];
+
+  const stepsWith = (word: string): Step[] => {
+    const [off, on] = [outline.off, outline.on].map(([, first, last], i) => {
+      const all = stepsWithWord(lessons[i], word);
+      const [from, to] = [first, last].map((name) => all.findIndex((step) => step.id === name));
+      return all.slice(from, to + 1).map((step) => plainStep(step, captions[step.id], rule));
+    });
+    const told = off.flatMap((step): Step | Step[] => {
+      if (step.id === outline.stop) return [step, withLitLine({ ...step, id: 'line', sentence: parseSentence(stop) })];
+      if (step !== off.at(-1)) return step;
+      return { ...step, next: texts.replay, picture: step.picture && { ...step.picture, isHarm: true } };
+    });
+    const replayed = on.map((step) => (step.id === outline.prevents ? withLitLine(step) : step));
+    return [...told, ...replayed];
+  };
+  return {
+    id,
+    title,
+    steps: stepsWith(''),
+    lesson: lessons[0].lesson && { ...lessons[0].lesson, text: '', stepsWith },
+  };
+}
+
+/** A short story has no questions, parts, or invitations, and shows its line throughout. */
+function plainStep(
+  { id, run, time, sentence, about, picture, voice }: Step,
+  caption: string | undefined,
+  rule: FailureRule,
+): Step {
+  const said = caption === undefined ? sentence : parseSentence(caption);
+  return { id, run, time, sentence: said, about, picture, voice, code: { rule, isLit: false } };
+}
+
+const withLitLine = (step: Step): Step => ({ ...step, code: step.code && { ...step.code, isLit: true } });

@@ -1,0 +1,91 @@
+/** For each line of the pseudocode that can be switched off, the steps that show what goes wrong without it. */
+
+/** A lesson in `tours`, and the names of the first and last step to take from it. */
+type Passage = readonly [lesson: string, first: string, last: string];
+
+export interface FailureOutline {
+  /** With the line off, from the beginning to the damage. */
+  readonly off: Passage;
+  /** After this step of `off`, the story stops on the line. */
+  readonly stop: string;
+  /** The same run with the line on, and the step in which the line makes the difference. */
+  readonly on: Passage;
+  readonly prevents: string;
+}
+
+export const FAILURE_OUTLINES = {
+  countStaleReplies: {
+    off: ['bugs', 'stale-vote', 'stale-vote-harm'],
+    stop: 'stale-vote-again',
+    on: ['failures', 'checks-reply', 'checks-reply-safe'],
+    prevents: 'checks-reply-safe',
+  },
+  voteTwice: {
+    off: ['failures', 'vote-twice', 'vote-twice-harm'],
+    stop: 'vote-twice-asks',
+    on: ['failures', 'vote-once', 'vote-once-safe'],
+    prevents: 'vote-once-safe',
+  },
+  noElectionRestriction: {
+    off: ['failures', 'any-log', 'any-log-harm'],
+    stop: 'any-log-asks',
+    on: ['failures', 'checks-log', 'checks-log-safe'],
+    prevents: 'checks-log-denies',
+  },
+  lengthOnly: {
+    off: ['tour-2', 'longest', 'longest-harm'],
+    stop: 'longest-rule',
+    on: ['tour-2', 'longest-again', 'restriction'],
+    prevents: 'last-term',
+  },
+  lastTermOnly: {
+    off: ['failures', 'term-only', 'term-only-harm'],
+    stop: 'term-only-asks',
+    on: ['failures', 'checks-length', 'checks-length-safe'],
+    prevents: 'checks-length-denies',
+  },
+  termAndLength: {
+    off: ['bugs', 'log-comparison', 'log-comparison-harm'],
+    stop: 'log-comparison-denied',
+    on: ['bugs', 'log-comparison-rule', 'log-comparison-safe'],
+    prevents: 'log-comparison-safe',
+  },
+  noTruncate: {
+    off: ['failures', 'keeps', 'keeps-harm'],
+    stop: 'keeps-sent',
+    on: ['failures', 'deletes', 'deletes-safe'],
+    prevents: 'deletes-safe',
+  },
+  commitNoMin: {
+    off: ['bugs', 'commit-not-capped', 'commit-not-capped-harm'],
+    stop: 'commit-not-capped-backs-up',
+    on: ['bugs', 'commit-not-capped-rule', 'commit-not-capped-safe'],
+    prevents: 'commit-not-capped-stops',
+  },
+  commitOldTerm: {
+    off: ['tour-2', 'on-majority', 'figure-8'],
+    stop: 'returns',
+    on: ['failures', 'checks-term', 'checks-term-safe'],
+    prevents: 'checks-term-waits',
+  },
+  noPersistVote: {
+    off: ['tour-2', 'disk', 'two-leaders'],
+    stop: 'grants',
+    on: ['tour-2', 'voted-for', 'remembers'],
+    prevents: 'voted-for',
+  },
+  noPersistTerm: {
+    off: ['failures', 'forgets-term', 'forgets-term-harm'],
+    stop: 'forgets-term-votes',
+    on: ['failures', 'saves-term', 'saves-term-safe'],
+    prevents: 'saves-term',
+  },
+  ackBeforeFsync: {
+    off: ['tour-2', 'slow-disk', 'log-lost'],
+    stop: 'early-yes',
+    on: ['bugs', 'reply-before-disk-rule', 'reply-before-disk-safe'],
+    prevents: 'reply-before-disk-waits',
+  },
+} as const satisfies Record<string, FailureOutline>;
+
+export type FailureRule = keyof typeof FAILURE_OUTLINES;

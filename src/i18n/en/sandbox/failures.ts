@@ -1,0 +1,87 @@
+/** The stories behind "See it break." Most of their captions come from lessons, as `content/failure-stories.ts` lists. */
+interface FailureText {
+  readonly title: string;
+  /** The caption of the step that stops on the line. */
+  readonly stop: string;
+  /** Captions in place of those that make sense only in their own lesson, by the step's name. */
+  readonly captions?: Readonly<Record<string, string>>;
+}
+
+const stories = <Rule extends string>(all: Record<Rule, FailureText>) => all;
+
+export const failureTexts = {
+  replay: 'Replay with the line on',
+  stories: stories({
+    countStaleReplies: {
+      title: 'Counting an old vote',
+      stop: 'S2’s old vote is about to arrive. This line would make S1 ignore it, because it’s from term 1.',
+      captions: {
+        'stale-vote': 'Suppose servers act on replies from earlier terms. Messages from S2 to S1 are very slow.',
+      },
+    },
+    voteTwice: {
+      title: 'Voting twice',
+      stop: 'S2 has already voted for S1 in term 1, so this line would make it turn S3 down.',
+    },
+    noElectionRestriction: {
+      title: 'Voting for any log',
+      stop: 'S3’s log is behind S2’s, so this line would make S2 vote no.',
+    },
+    lengthOnly: {
+      title: 'Comparing only length',
+      stop: 'S1 is about to ask for votes. The correct line compares the last terms first, so S3 would vote no.',
+      captions: {
+        longest:
+          'Suppose voters simply prefer the longer log. S1’s is the longest, but its last two entries, from term 1, never committed.',
+        'longest-rule': 'S2 crashes, so the other two will hold an election.',
+      },
+    },
+    lastTermOnly: {
+      title: 'Comparing only terms',
+      stop: 'The correct line breaks that tie by length. S3’s log is shorter, so S2 would vote no.',
+    },
+    termAndLength: {
+      title: 'Requiring a longer log too',
+      stop: 'S3 will ask next. Its log ends in a later term, so the correct line would give it S1’s vote.',
+      captions: {
+        'log-comparison':
+          'Suppose voters also turn down every shorter log. S2 is down. S1’s log is longer, but S3’s ends in a later term.',
+        'log-comparison-rule': 'Here’s the same moment with the line back on. S3 has just denied S1 its vote.',
+      },
+    },
+    noTruncate: {
+      title: 'Keeping a conflicting entry',
+      stop: 'S1’s entry 2 is from a different term than the leader’s, so this line would delete it.',
+    },
+    commitNoMin: {
+      title: 'Committing an unchecked entry',
+      stop: 'The next request will check only entry 1. The correct line would keep S1 from committing any further.',
+      captions: {
+        'commit-not-capped-backs-up':
+          'S2 backs up to the start of the log to repair S1’s, and sends one entry at a time.',
+        'commit-not-capped-rule': 'Here’s the same moment with the line back on. S2 is about to send only entry 1.',
+      },
+    },
+    commitOldTerm: {
+      title: 'Committing an old entry',
+      stop: 'S1’s entry 2 is from term 1, and S1 is in term 3. The correct line wouldn’t commit it by counting replicas.',
+    },
+    noPersistVote: {
+      title: 'Forgetting a vote',
+      stop: 'S2’s vote is only in its memory. The correct line would have written it to disk before S2 replied.',
+      captions: { grants: 'S1 starts an election. It can reach only S2, which votes for it.' },
+    },
+    noPersistTerm: {
+      title: 'Forgetting the term',
+      stop: 'S2 is in term 2, but its disk doesn’t say so. The correct line would have written the term before S2 voted.',
+    },
+    ackBeforeFsync: {
+      title: 'Replying before the disk is done',
+      stop: 'This line would have held S2’s acknowledgment until the entry was on its disk.',
+      captions: {
+        'slow-disk': 'Disks are slow, so suppose followers acknowledge an entry first and write it to disk later.',
+        'reply-before-disk-rule': 'Here’s the same write with the line back on.',
+      },
+    },
+  }),
+};

@@ -1,0 +1,47 @@
+/** Frames the server whose code is shown, and keeps the message that it handles on its arrow. */
+import { LAYER, type Mark } from '../../marks/mark-types';
+import { distance, pointOnCurve, type QuadraticCurve } from '../../primitives/geometry';
+import { arrowHeadPath, curvePath } from '../../primitives/svg-paths';
+import type { StageScene } from '../scene/stage-scene';
+import type { RunningServer } from '../stage-view';
+
+function wayOf(scene: StageScene, { server, from, client = 0 }: RunningServer): QuadraticCurve | undefined {
+  const { layout, clients } = scene;
+  if (from !== undefined) return scene.isSeated(from) ? layout.wayBetween(from, server) : undefined;
+  const place = layout.clients[clients.indexOf(client)];
+  return place && layout.wayOfClient(place, server, true);
+}
+
+export function runningMarks(scene: StageScene): Mark[] {
+  const { layout, view } = scene;
+  const { running } = view;
+  if (running === undefined || !scene.isSeated(running.server)) return [];
+  const { x, y, r = layout.r } = layout.seats[running.server - 1];
+  // A square, because a circle would look like another timer.
+  const side = 2 * r + 6;
+  const shown = { layer: LAYER.ways, opacity: 1 };
+  const frame: Mark = {
+    ...shown,
+    type: 'box',
+    key: 'running',
+    look: 'named',
+    x,
+    y,
+    width: side,
+    height: side,
+    r: r / 3,
+  };
+  const way = layout.roles ? undefined : wayOf(scene, running);
+  if (way === undefined) return [frame];
+  const size = 2.6 * layout.sizes.sign;
+  const d = curvePath(way) + arrowHeadPath(way);
+  // The letter stays near the receiver, but leaves the arrowhead in sight.
+  const at = pointOnCurve(way, Math.max(0.45, 1 - (size + 14) / distance(way.a, way.b)));
+  const lines = [running.from === undefined ? 'c' : 'm'];
+  const letter = { lines, font: layout.sizes.word, width: size, height: size };
+  return [
+    frame,
+    { ...shown, type: 'path', key: 'running way', look: 'taken', x: 0, y: 0, d },
+    { ...at, ...letter, type: 'pill', key: 'running message', look: 'handled', layer: LAYER.messages, opacity: 1 },
+  ];
+}

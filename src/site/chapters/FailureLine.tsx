@@ -1,0 +1,15 @@
+import { LINE_SWITCHES } from '../../engine/listing/line-switches';
+import { listingFor } from '../../engine/listing/variants';
+import { LISTING_TEXTS, useTexts } from '../../i18n';
+import type { Step } from '../../steps/step';
+import { ListingExcerpt } from '../../tools/algorithm/ListingExcerpt';
+
+/** The line that a failure's story is about, as the step's servers run it. */
+export function FailureLine({ step: { code, run } }: { readonly step: Step }) {
+  const texts = useTexts(LISTING_TEXTS);
+  if (code === undefined) return null;
+  const { rule, isLit } = code;
+  const lines = Object.keys(LINE_SWITCHES).filter((id) => LINE_SWITCHES[id].includes(rule));
+  const listing = listingFor({ noop: true, off: run.config.options.off.includes(rule) ? [rule] : [] });
+  return <ListingExcerpt texts={texts} lines={lines} listing={listing} isLit={isLit} />;
+}

@@ -1,0 +1,19 @@
+import { failureStoryId } from '../../content/tours/catalogue';
+import type { RuleSwitch } from '../../engine/raft';
+import { ALGORITHM_TEXTS, useTexts } from '../../i18n';
+import { useAppStore } from '../../store';
+import { algorithmToReturnTo, stepAddress } from '../../store/route';
+
+/** Opens the story of what goes wrong without a rule. */
+export function FailureLink({ rule }: { readonly rule: RuleSwitch }) {
+  const store = useAppStore();
+  const { seeItBreak } = useTexts(ALGORITHM_TEXTS);
+  const remember = () => {
+    algorithmToReturnTo.address = store.address() ?? algorithmToReturnTo.address;
+  };
+  return (
+    <a className="algorithm__break" href={stepAddress(failureStoryId(rule))} onClick={remember}>
+      {seeItBreak}
+    </a>
+  );
+}

@@ -1,0 +1,40 @@
+import type { ServerId } from '../../engine/raft';
+import type { Frame } from '../../engine/trace/frame-types';
+import { ableLeaderOf } from '../../engine/trace/reach';
+import { ALGORITHM_TEXTS, serverName, useTexts } from '../../i18n';
+import { useAppStore, useFrameSelector } from '../../store';
+import { useUiCommand } from '../../store/commands/command-hooks';
+import { Button } from '../../ui';
+import { useExampleWrite } from '../../views/client/example-write';
+
+interface IdleOfferProps {
+  /** The followed server, or null for all. */
+  readonly server: ServerId | null;
+  readonly onActed: () => void;
+}
+
+const leaderOf = (frame: Frame) => ableLeaderOf(frame)?.id ?? null;
+
+/** Stands in for endless heartbeats, and offers something that makes the servers run other code. */
+export function IdleOffer({ server, onActed }: IdleOfferProps) {
+  const store = useAppStore();
+  const words = useTexts(ALGORITHM_TEXTS);
+  const leader = useFrameSelector(leaderOf);
+  const hasClient = useUiCommand('write', null).enabled;
+  const write = useExampleWrite();
+  const thenStep = (act: () => unknown) => () => {
+    act();
+    onActed();
+  };
+  return (
+    <>
+      <p>{words.idle(server === null ? null : serverName(server), leader !== null)}</p>
+      {leader !== null && (
+        <p className="algorithm__links">
+          {hasClient && <Button onClick={thenStep(() => write(leader))}>{words.sendWrite}</Button>}
+          <Button onClick={thenStep(() => store.act({ type: 'crash', server: leader }))}>{words.crashLeader}</Button>
+        </p>
+      )}
+    </>
+  );
+}
