@@ -4,7 +4,7 @@ import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
 import { puzzleStatusOf } from '../../activities/progress/solved-puzzles';
 import { PUZZLES, type PuzzleId } from '../../content/puzzles';
 import { createLazyCache, PROGRESS_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
-import { ALGORITHM_ADDRESS, puzzleAddress } from '../../store/route';
+import { ALGORITHM_START_ADDRESS, puzzleAddress } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { PictureCard } from '../shell/contents/PictureCard';
@@ -36,7 +36,7 @@ export function GamesPage() {
             {games.play}
           </PictureCard>
           <PictureCard
-            href={ALGORITHM_ADDRESS}
+            href={ALGORITHM_START_ADDRESS}
             pictures={PART_THUMBNAILS}
             id="tour-2/repair"
             heading="h2"

@@ -2,7 +2,7 @@
 import './reference.css';
 import { CHAPTER_LIST_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { useAppStore } from '../../store';
-import { ALGORITHM_ADDRESS, stepAddress, summaryAddress } from '../../store/route';
+import { ALGORITHM_START_ADDRESS, stepAddress, summaryAddress } from '../../store/route';
 import { articleAddress, hasArticle } from '../../store/texts/article-address';
 import { CHAPTER_SUBJECTS } from '../../store/texts/listed-chapters';
 import { Icon, UnstyledButton } from '../../ui';
@@ -18,19 +18,25 @@ interface Entry {
   readonly onClick?: () => void;
 }
 
+/** One subject with several ways in. */
+interface SharedEntry {
+  readonly title: string;
+  readonly links: readonly (readonly [href: string, label: string])[];
+}
+
 const FOR_IMPLEMENTERS = ['reads', 'snapshots', 'members'];
 
 export function ReferencePage() {
   const store = useAppStore();
-  const { language, app, pages } = useTexts();
-  const { subjects, notes, search, article, pseudocode, logs, debug } = useTexts(PROGRESS_TEXTS).reference;
+  const { language, pages } = useTexts();
+  const { subjects, notes, search, article, algorithm, logs, debug } = useTexts(PROGRESS_TEXTS).reference;
   const sandbox = useSandboxContext();
   const titles = useTexts(CHAPTER_LIST_TEXTS);
   usePageTitle(pages.titles.story(pages.reference));
   const chapters = (ids: readonly string[]) =>
     ids.map((id) => ({ href: stepAddress(id), title: titles[id].title, note: notes[id] }));
   const page = (id: 'questions' | 'lab' | 'write') => ({ href: `#${id}`, title: pages[id], note: notes[id] });
-  const lists: Record<keyof typeof subjects, readonly Entry[]> = {
+  const lists: Record<keyof typeof subjects, readonly (Entry | SharedEntry)[]> = {
     lookUp: [
       { href: summaryAddress(), title: pages.summary, note: notes.summary },
       page('questions'),
@@ -38,8 +44,13 @@ export function ReferencePage() {
       ...chapters(CHAPTER_SUBJECTS.deeper.filter((id) => !FOR_IMPLEMENTERS.includes(id))),
     ],
     implement: [
-      { href: summaryAddress('pseudocode'), title: pseudocode, note: notes.pseudocode },
-      { href: ALGORITHM_ADDRESS, title: app.tools.names.algorithm, note: notes.algorithm },
+      {
+        title: algorithm.title,
+        links: [
+          [summaryAddress('pseudocode'), algorithm.read],
+          [ALGORITHM_START_ADDRESS, algorithm.run],
+        ],
+      },
       page('write'),
       { href: '#question=debug-lab', title: debug, note: notes.debug },
       ...chapters(FOR_IMPLEMENTERS),
@@ -70,12 +81,8 @@ export function ReferencePage() {
             <section key={subject}>
               <h2 className="voice">{subjects[subject]}</h2>
               <ul className="links">
-                {lists[subject].map(({ href, title, note, onClick }) => (
-                  <li key={href}>
-                    <a href={href} onClick={onClick}>
-                      {title} {note && <span className="quiet">{note}</span>}
-                    </a>
-                  </li>
+                {lists[subject].map((entry) => (
+                  <li key={entry.title}>{'links' in entry ? <SharedLinks {...entry} /> : <EntryLink {...entry} />}</li>
                 ))}
               </ul>
             </section>
@@ -85,3 +92,20 @@ export function ReferencePage() {
     </PageShell>
   );
 }
+
+const EntryLink = ({ href, title, note, onClick }: Entry) => (
+  <a href={href} onClick={onClick}>
+    {title} {note && <span className="quiet">{note}</span>}
+  </a>
+);
+
+const SharedLinks = ({ title, links }: SharedEntry) => (
+  <div className="reference__shared">
+    <p>{title}</p>
+    {links.map(([href, label]) => (
+      <a key={href} href={href}>
+        {label}
+      </a>
+    ))}
+  </div>
+);

@@ -1,5 +1,5 @@
 import { LISTING_TEXTS, useTexts } from '../../i18n';
-import { ALGORITHM_ADDRESS } from '../../store/route';
+import { ALGORITHM_START_ADDRESS } from '../../store/route';
 import { articleAddress, hasArticle } from '../../store/texts/article-address';
 import { Listing } from '../../tools/algorithm/Listing';
 import { listingAsText } from '../../tools/algorithm/listing-rows';
@@ -14,7 +14,7 @@ export function Pseudocode() {
     <section id="line-pseudocode" className="summary-part">
       <h2>{texts.title}</h2>
       <div className="wrap">
-        <a className="button button--outline" href={ALGORITHM_ADDRESS}>
+        <a className="button button--outline" href={ALGORITHM_START_ADDRESS}>
           {texts.run}
         </a>
         <CopyText text={texts.copy} copied={texts.copied} content={() => listingAsText(texts)} onRefused={select} />

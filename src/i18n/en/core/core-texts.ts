@@ -50,6 +50,7 @@ export const pageTexts = {
   hero: homePageTexts,
 
   cards: {
+    algorithmTitle: 'Run the algorithm',
     algorithm: 'Watch Raft’s pseudocode run line by line, and switch a line off to see what breaks.',
     label: 'Explore',
     learn: 'Learn Raft step by step, from leader election to membership changes.',

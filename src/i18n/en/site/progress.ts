@@ -58,8 +58,6 @@ const cases: Readonly<Record<string, readonly [says: string, asks: string] | und
 const notes: Readonly<Record<string, string | undefined>> = {
   summary: 'The paper’s Figure 2, plus a glossary',
   article: 'One illustrated page to read, search, or print',
-  pseudocode: 'The whole algorithm, to print or copy',
-  algorithm: 'Watch the pseudocode run, line by line',
   logs: 'Open log files to see why the leader changed',
   debug: 'Find the message that broke a rule',
   questions: 'Short answers with live examples',
@@ -101,7 +99,7 @@ export const progressTexts = {
   reference: {
     search: 'Search for a question or term',
     article: 'The article: Raft, explained',
-    pseudocode: 'Pseudocode',
+    algorithm: { title: 'The algorithm in pseudocode', read: 'Read it', run: 'Run it line by line' },
     logs: 'Read your cluster’s logs',
     debug: 'Debug your Raft lab',
     subjects: {

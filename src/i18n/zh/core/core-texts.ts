@@ -51,6 +51,7 @@ const pages: typeof enPages = {
   hero: homePageTexts,
 
   cards: {
+    algorithmTitle: '运行算法',
     algorithm: '看 Raft 的伪代码逐行执行，再关掉某一行，看看会出什么问题。',
     label: '去哪里',
     learn: '一步一步学 Raft：从一个节点记一个词，到不停机更换成员。',

@@ -49,15 +49,13 @@ export const progressTexts: typeof en = {
   reference: {
     search: '搜一个问题或术语',
     article: '文章：图解 Raft',
-    pseudocode: '伪代码',
+    algorithm: { title: '算法的伪代码', read: '阅读全文', run: '逐行运行' },
     logs: '分析你的集群日志',
     debug: '调试你的 Raft 作业',
     subjects: { lookUp: '查阅知识点', implement: '实现 Raft', running: '运维集群', protocols: '对比其他协议' },
     notes: {
       summary: '论文的图 2，附术语表',
       article: '图文都在一页上，方便通读、搜索和打印',
-      pseudocode: '完整的算法，可打印或复制',
-      algorithm: '看伪代码逐行执行',
       logs: '打开日志文件，看看领导者为什么换了',
       debug: '找出违反规则的那条消息',
       questions: '简短的回答，都能播放',

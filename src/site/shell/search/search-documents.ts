@@ -27,7 +27,7 @@ import { languageFolder } from '../../../i18n/language';
 import { SEARCH_TEXTS } from '../../../i18n/search-text-loader';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../../picture/texts/protocol-text-adapter';
 import { UI_COMMAND_REGISTRY, type UiCommandId, type UiCommandTexts } from '../../../store';
-import { scenarioAddress, stepAddress, summaryAddress } from '../../../store/route';
+import { ALGORITHM_START_ADDRESS, scenarioAddress, stepAddress, summaryAddress } from '../../../store/route';
 import { articleAddress, hasArticle } from '../../../store/texts/article-address';
 import { CHAPTER_SUBJECTS, LISTED_CHAPTERS, listedAddressOf } from '../../../store/texts/listed-chapters';
 import { titleOfPart } from '../../../store/texts/part-title';
@@ -192,7 +192,7 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
       made('experiment', id, `#lab=${id}`, title, about, namesIn(search.experiments, id)),
     ),
     ...Object.entries(search.pages).map(([id, { title, text, also }]) =>
-      made('page', id, `#${id}`, title, text, also.split(', ')),
+      made('page', id, id === 'algorithm' ? ALGORITHM_START_ADDRESS : `#${id}`, title, text, also.split(', ')),
     ),
     ...UI_COMMAND_REGISTRY.filter(({ id }) => !HIDDEN.includes(id)).map(({ id, group }) => {
       const { label, states, also }: UiCommandTexts = texts.actions[id];
