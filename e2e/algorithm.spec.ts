@@ -94,6 +94,17 @@ test('Stop here lights its own line, which a reload keeps', async ({ page }) => 
   await expect(litLine(page)).toHaveAttribute('data-line', 'acknowledge');
 });
 
+test('the end of a part shows its rule as code, which runs in the pane', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#story=tour-2&cue=on-majority-closing');
+  for (const part of ['.tour__stage .stage-svg', '.tour__sentence', '.excerpt'])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  await page.getByRole('link', { name: en.listing.runLines }).click();
+  await expect(litLine(page)).toHaveAttribute('data-line', 'commitOwnTerm');
+  await page.goBack();
+  await expect(page.locator('.excerpt')).toBeVisible();
+});
+
 test('playback stops at a line, or says that it will not run soon', { tag: '@slow' }, async ({ page }) => {
   await presetSettings(page, { motion: 'full' });
   await openAt(page, quietRun(), 0);

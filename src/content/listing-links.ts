@@ -1,5 +1,6 @@
-/** Maps each line of the pseudocode to its article section and its exercise. */
+/** Connects the lines of the pseudocode to the article's sections, the exercises, and the course's rules. */
 import type { DecisionId } from '../engine/raft';
+import type { PartKey } from './course';
 
 /** The lines that each section of the article explains. A line that isn't listed goes with its block's heading. */
 const SECTIONS = {
@@ -43,6 +44,28 @@ const EXERCISES = {
   commitEntries: ['countReplicas', 'commitOwnTerm'],
   persist: ['save'],
 } satisfies Partial<Record<DecisionId | 'persist', readonly string[]>>;
+
+export interface RuleLines {
+  readonly lines: readonly string[];
+  /** The step of the part in which a reader can watch the rule at work, and the line to light there. */
+  readonly step: string;
+  readonly lit: string;
+}
+
+/** The lines that implement each part's rule. A part is missing if its rule is a property, or needs an extension. */
+export const RULE_LINES: Readonly<Partial<Record<PartKey, RuleLines>>> = {
+  'tour/raft': { lines: ['oneVote', 'majorityOfVotes', 'becomeLeader'], step: 'leader', lit: 'becomeLeader' },
+  'tour/ready': { lines: ['appendCommand', 'countReplicas', 'commitOwnTerm'], step: 'committed', lit: 'commitOwnTerm' },
+  'tour/what-if': { lines: ['newTerm', 'becomeCandidate', 'askForVotes'], step: 'tie', lit: 'newTerm' },
+  'tour/lacks': { lines: ['upToDate', 'grantVote'], step: 'refused', lit: 'upToDate' },
+  'tour/five': { lines: ['newerTerm', 'adoptTerm', 'stepDown'], step: 'steps-down', lit: 'stepDown' },
+  'tour-2/entries': { lines: ['applyLoop', 'apply'], step: 'leader-commit', lit: 'apply' },
+  'tour-2/append': { lines: ['consistencyCheck', 'acknowledge'], step: 'check', lit: 'consistencyCheck' },
+  'tour-2/repair': { lines: ['eachEntry', 'deleteConflict', 'appendMissing'], step: 'conflict', lit: 'deleteConflict' },
+  'tour-2/longest': { lines: ['upToDate', 'grantVote'], step: 'last-term', lit: 'upToDate' },
+  'tour-2/on-majority': { lines: ['countReplicas', 'commitOwnTerm'], step: 'own-term', lit: 'commitOwnTerm' },
+  'tour-2/disk': { lines: ['save', 'awaitDisk'], step: 'voted-for', lit: 'save' },
+};
 
 const keyOf = (table: Record<string, readonly string[]>, line: string) =>
   Object.keys(table).find((key) => table[key].includes(line));

@@ -3,6 +3,7 @@ import { listingFor } from '../../engine/listing/variants';
 import { LISTING_TEXTS, useTexts } from '../../i18n';
 import type { Step } from '../../steps/step';
 import { ListingExcerpt } from '../../tools/algorithm/ListingExcerpt';
+import { excerptRows } from '../../tools/algorithm/listing-rows';
 
 /** The line that a failure's story is about, as the step's servers run it. */
 export function FailureLine({ step: { code, run } }: { readonly step: Step }) {
@@ -11,5 +12,5 @@ export function FailureLine({ step: { code, run } }: { readonly step: Step }) {
   const { rule, isLit } = code;
   const lines = Object.keys(LINE_SWITCHES).filter((id) => LINE_SWITCHES[id].includes(rule));
   const listing = listingFor({ noop: true, off: run.config.options.off.includes(rule) ? [rule] : [] });
-  return <ListingExcerpt texts={texts} lines={lines} listing={listing} isLit={isLit} />;
+  return <ListingExcerpt rows={excerptRows(texts, lines, listing)} isLit={isLit} />;
 }

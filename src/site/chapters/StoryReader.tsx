@@ -34,7 +34,15 @@ import { PreloadSandboxContext } from '../shell/sandbox-preload';
 import { ChapterShortcuts } from './ChapterShortcuts';
 import { listenToSwipes, useChapterKeys } from './chapter-keys-and-swipes';
 import { ChapterPicture, ChapterTask, ChapterWords, knowsRoles, StepSource, TourWords } from './chapter-parts';
-import { ExerciseMenu, FailureLine, PartOffers, PartRule, usePreloadedEnding } from './lazy-ending';
+import {
+  ExerciseMenu,
+  endsWithCode,
+  FailureLine,
+  PartCode,
+  PartOffers,
+  PartRule,
+  usePreloadedEnding,
+} from './lazy-ending';
 import { type Reading, readingOf, stepsToRead } from './reading';
 import { StoryHeader } from './StoryHeader';
 import { wayAfterChapter, wayAfterLesson, wayBackTo, waysAfterPart } from './story-end';
@@ -119,7 +127,9 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   );
   const swipes = useCallback((element: HTMLElement) => listenToSwipes(element, keys), [keys]);
   useChapterKeys(keys);
-  usePreloadedEnding(player.steps.slice(index, index + 4).some(({ id }) => partEndingAt(`${story.id}/${id}`)));
+  usePreloadedEnding(
+    player.steps.slice(index, index + 4).flatMap(({ id }) => partEndingAt(`${story.id}/${id}`) ?? [])[0],
+  );
   useFirstChoice(player, (stepId, result) => isTour(story.id) && saveAttempt(`turn/${story.id}/${stepId}`, result));
   usePageTitle(pages.titles.story(story.title));
   const isChapter = story.lesson === undefined;
@@ -162,6 +172,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
           isApart={({ id }) => partEndingAt(`${story.id}/${id}`)?.line !== undefined}
           above={endedPart?.line ? <PartRule line={endedPart.line} /> : step.code && <FailureLine step={step} />}
         >
+          {endedPart && endsWithCode(endedPart) && <PartCode tour={story} part={endedPart.key} />}
           {isChapter && isLost && index === 0 && <p role="status">{pages.story.noSuchStep}</p>}
           {isChapter && <ChapterTask step={step} />}
           {isNarrow && source}

@@ -1,35 +1,32 @@
 import './listing.css';
-import type { ReactNode } from 'react';
-import type { AnyLine } from '../../engine/listing/interpreter';
-import type { ListingTexts } from '../../i18n';
 import { LineCode } from './Listing';
-import { excerptRows } from './listing-rows';
+import type { ListingRow } from './listing-rows';
 
 interface ListingExcerptProps {
-  readonly texts: ListingTexts;
-  /** The IDs of the lines. Each is shown under the heading of its handler. */
-  readonly lines: readonly string[];
-  /** By default, the listing with every rule on. */
-  readonly listing?: readonly AnyLine[];
+  readonly rows: readonly ListingRow[];
   /** The lines are what the caption is about. */
   readonly isLit?: boolean;
-  /** A link that follows the lines. */
-  readonly children?: ReactNode;
+  readonly link?: { readonly address: string; readonly label: string };
+  readonly target?: '_blank';
 }
 
 /** A few lines of the pseudocode, beside the words that they implement. */
-export function ListingExcerpt({ texts, lines, listing, isLit = false, children }: ListingExcerptProps) {
+export function ListingExcerpt({ rows, isLit = false, link, target }: ListingExcerptProps) {
   return (
     <div className={isLit ? 'excerpt is-lit' : 'excerpt'}>
       <ol>
-        {excerptRows(texts, lines, listing).map((row) => (
+        {rows.map((row) => (
           <li key={row.line.id} data-depth={row.depth} data-off={row.line.changedBy ? '' : undefined}>
             <span className="listing__number">{row.number}</span>
             <LineCode row={row} />
           </li>
         ))}
       </ol>
-      {children}
+      {link && (
+        <a href={link.address} target={target}>
+          {link.label}
+        </a>
+      )}
     </div>
   );
 }

@@ -127,6 +127,7 @@ function reasonOf(trace: Trace, step: ListingStep, id: string, isDecisive: boole
   if (rule !== undefined && (isDecisive || values?.tookEffect))
     return topicTextsOf(explanations, rule).why(explainTransition(trace as RaftTrace, transition, rule).facts);
   if (isDecisive) return words.reasons[id]?.(factsOfStep(step)) ?? words.nothingChanges(serverName(step.after.id));
+  if (id === 'apply') return words.applies(factsOfStep(step));
   // Any other line gets the reason that holds in every step.
   const general = (listing.reasons as Readonly<Record<string, string>>)[id];
   if (!values?.tookEffect) return words.conditionIsFalse;

@@ -131,6 +131,8 @@ export const algorithmTexts = {
   },
   reasons,
   faults,
+  applies: ({ me, committed: { from, to } }: StepFacts) =>
+    `${me} has just raised its commitIndex to ${to}, so it applies ${entries(from, to)} and nothing further.`,
   nothingChanges: (server: string) => `This message no longer matters, so ${server} ignores it.`,
   conditionIsFalse: 'The condition is false here, so this line does nothing.',
   ranWith: (values: readonly string[]) => `This line just ran${values.length === 0 ? '' : `: ${values.join('; ')}`}.`,

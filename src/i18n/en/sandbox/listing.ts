@@ -156,4 +156,5 @@ export const listingTexts = {
   copy: 'Copy as text',
   copied: 'Copied',
   run: 'Run it in the sandbox',
+  runLines: 'Run these lines',
 };

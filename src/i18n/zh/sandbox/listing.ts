@@ -150,4 +150,5 @@ export const listingTexts: typeof en = {
   copy: '复制为文本',
   copied: '已复制',
   run: '在沙盒中运行',
+  runLines: '运行这几行',
 };
