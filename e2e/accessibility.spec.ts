@@ -147,8 +147,10 @@ test('axe finds nothing with every mark on the page, in any menu and in any pane
     await page.keyboard.press('Escape');
   }
   await serverLocator(page, 4).click({ button: 'right' });
+  await page.locator('.server-card').getByRole('button', { name: en.app.few.more }).click();
   await expect(page.getByRole('menu')).toBeVisible();
-  await check(page, 'the menu of a server', { within: '[role="menu"]' });
+  await check(page, 'the card of a server', { within: '.server-card, [role="menu"]' });
+  await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
 
   const dialog = page.getByRole('dialog');
@@ -197,6 +199,7 @@ test.describe('on a phone', () => {
     await check(page, 'nothing selected');
     await serverLocator(page, 2).tap();
     await check(page, 'a server selected');
+    await page.locator('.server-card').getByRole('button', { name: en.app.few.more }).click();
     await page.getByRole('menuitem', { name: en.commands.inspector.label }).click();
     await expect(page.getByRole('dialog', { name: en.panels.panels.inspector })).toBeVisible();
     await check(page, 'the inspector');

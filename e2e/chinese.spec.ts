@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { ANY, en, exactly, matching, startingWith, zh } from '../src/testing/wording';
-import { expect, linkTo, openPage, quietRun, test, waitForPaint } from './helpers.ts';
+import { expect, linkTo, openAt, openPage, quietRun, test, waitForPaint } from './helpers.ts';
 
 test.use({ drawers: ['timeline', 'inspector', 'clients'] });
 
@@ -184,6 +184,9 @@ test.describe('a browser set to Chinese', () => {
         .getByRole('status')
         .filter({ hasText: zh.notices.badLink({ part: 'run', error: { code: 'damaged', detail: '' } }) }),
     ).toBeVisible();
+    expect(await foreignWords(page)).toEqual([]);
+    await openAt(page, { ...quietRun(), actions: [{ at: 1000, action: { type: 'expireTimer', server: 2 } }] }, 5);
+    await page.keyboard.press('Escape');
     await expect(page.locator('.why')).toContainText(
       matching(zh.situationSentences.election({ candidates: [ANY], term: ANY, isPreVote: false, cause: null }, false)),
     );

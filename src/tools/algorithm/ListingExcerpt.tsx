@@ -23,7 +23,7 @@ export function ListingExcerpt({ rows, isLit = false, link, target }: ListingExc
         ))}
       </ol>
       {link && (
-        <a href={link.address} target={target}>
+        <a className="excerpt__link" href={link.address} target={target}>
           {link.label}
         </a>
       )}

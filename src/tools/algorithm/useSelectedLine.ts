@@ -42,6 +42,10 @@ export function useSelectedLine(staysOpen: boolean): LineSelection {
     const onArrive = () => arrive.current(step, id);
     return store.playTo({ until: step.transition.at, hurries: true, waits: true, onArrive });
   }, [store, trace, isArmed, isPlaying, id]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only the reader's action resumes a search, not a pause.
+  useEffect(() => {
+    if (isArmed && id !== null && findStepRunning(trace, store.time(), 1, id).step !== undefined) search(1);
+  }, [trace]);
   const search = (direction: -1 | 1) => {
     if (id === null) return;
     const result = findStepRunning(trace, store.time(), direction, id);
