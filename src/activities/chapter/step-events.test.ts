@@ -12,7 +12,7 @@ import { loadTour } from './load-lesson';
 /** A faithful Chinese caption has about two characters for each English word. */
 const MIN_CHARACTERS_PER_WORD = 1.3;
 
-describe.each([...TOURS.map(({ id }) => id), ...LECTURE_EDITIONS, 'bugs', 'failures'])('%s', (story) => {
+describe.each([...TOURS.map(({ id }) => id), ...LECTURE_EDITIONS, 'bugs', 'failures', 'article'])('%s', (story) => {
   const stepsIn = async (language: string) =>
     playedStepsOf(
       (await (isReadyLecture(story) ? loadReadyLecture(language, story) : loadTour(language, story))).steps,

@@ -8,8 +8,8 @@ export const TOURS: readonly Tour[] = [{ id: 'tour' }, { id: 'tour-2' }, { id: '
 
 export const isTour = (id: string | null): boolean => TOURS.some((tour) => tour.id === id);
 
-/** Whether the ID names a lesson in this folder. Answers can show steps from these lessons. */
-export const isBuiltInLesson = (id: string): boolean => isTour(id) || id === 'bugs';
+/** Whether the ID names a lesson in this folder. Answers and the article can show steps from these lessons. */
+export const isBuiltInLesson = (id: string): boolean => isTour(id) || id === 'bugs' || id === 'article';
 
 /** Lessons that are assembled from the tours, following the outlines in `ready-lectures.ts`. */
 export const READY_LECTURES = ['45-minutes', 'second-lecture'] as const;
