@@ -84,6 +84,40 @@ test('under Save-Data, the engine loads on first use, and figures work without m
   expect(scripts).toHaveLength(1);
 });
 
+test('the contents follow the reader, and jumps, reloads, and printing cope with deferred sections', async ({
+  page,
+}) => {
+  const topOf = (id: string) => page.locator(`#${id}`).evaluate((one) => Math.round(one.getBoundingClientRect().top));
+  await page.goto('./book.html');
+  const last = page.locator('#beyond-raft');
+  await expect(last).toHaveCSS('content-visibility', 'auto');
+  const contents = page.getByRole('navigation', { name: words.contents });
+  const bar = contents.getByRole('button');
+  await bar.click();
+  await page.keyboard.press('Escape');
+  await expect(contents.getByRole('link')).toHaveCount(0);
+  await bar.click();
+  await contents.locator('[href="#client-retries"]').click();
+  await expect(bar).toContainText((await page.locator('#client-retries h2').textContent()) ?? '?');
+  await expect(bar).toBeInViewport();
+  await expect(contents.getByRole('link')).toHaveCount(0);
+  expect(await topOf('client-retries')).toBe((await bar.boundingBox())?.height);
+
+  const note = page.locator('#late-snapshots');
+  await expect(note).toBeHidden();
+  await page.emulateMedia({ media: 'print' });
+  await expect(note).toBeVisible();
+  await expect(last).toHaveCSS('content-visibility', 'visible');
+  await page.emulateMedia({ media: 'screen' });
+
+  await page.evaluate('scrollBy(0, 500)');
+  const top = await topOf('client-retries');
+  await page.reload();
+  await expect.poll(() => topOf('client-retries')).toBe(top);
+  await page.goto('./book.html#late-snapshots');
+  await expect(note).toBeInViewport();
+});
+
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false, colorScheme: 'dark' });
 
@@ -93,5 +127,8 @@ test.describe('without JavaScript', () => {
     await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
     await expect(figureOf(page, 'tour-3#retry..twice').locator('.article__stage:visible')).toHaveCount(2);
     await expect(page.getByRole('button')).toHaveCount(0);
+    await expect(page.locator('nav [href="#commit-rule"]')).toBeVisible();
+    await page.goto('./book.zh.html#client-sessions');
+    await expect(page.locator('#client-sessions')).toBeInViewport();
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { articleSectionsIn } from '../activities/chapter/article-sections';
+import { articleSectionsIn, notesOf } from '../activities/chapter/article-sections';
 import { COURSE } from '../content/course';
-import { SUMMARY_TEXTS } from '../i18n';
+import { ARTICLE_TEXTS, LISTING_TEXTS, SUMMARY_TEXTS } from '../i18n';
 import { parseRoute } from '../store/route';
 import { renderArticle, renderMarkdown } from './article-html';
 
@@ -19,7 +19,9 @@ describe.each(['en', 'zh-CN'])('the article in %s', async (language) => {
   test('has the published anchors, and every link leads somewhere', () => {
     const ids = captured(html, /<section id="(.*?)"/g);
     expect(ids).toEqual(['introduction', ...ANCHORS, 'beyond-raft']);
-    expect(ids).toEqual(expect.arrayContaining(captured(html, /href="#(.*?)"/g)));
+    const targets = captured(html, /<(?:section|h3|div) id="(.*?)"/g);
+    expect(new Set(targets).size).toBe(targets.length);
+    expect(targets).toEqual(expect.arrayContaining(captured(html, /href="#(.*?)"/g)));
     const routes = captured(html, /href="\.\/[\w.]*(#.*?)"/g).map(
       (hash) => parseRoute(hash.replaceAll('&amp;', '&'))?.page,
     );
@@ -30,6 +32,19 @@ describe.each(['en', 'zh-CN'])('the article in %s', async (language) => {
 
   test('shows which entries are safe without running a script', () => {
     expect(html).toContain('term-2" data-fate="safe"');
+  });
+
+  test('folds every note, with its anchor inside', () => {
+    const notes = captured(html, /<details class="article__note"><summary>.*?<\/summary><div id="(.*?)">\s*<p>/g);
+    expect(notes).toEqual(articleSectionsIn('en').flatMap((section) => notesOf(section).map(({ anchor }) => anchor)));
+    expect(html.match(/<details/g)).toHaveLength(notes.length);
+    expect(html.match(/<\/div><\/details>/g)).toHaveLength(notes.length);
+  });
+
+  test('leaves the listing’s reasons as text, and links a label after each', async () => {
+    const [{ reasons }, words] = await Promise.all([LISTING_TEXTS.load(language), ARTICLE_TEXTS.load(language)]);
+    expect(html).toContain(`<small>${reasons.commitOwnTerm} <a href="#commit-rule">${words.section(12)}</a></small>`);
+    expect(html).not.toContain('<small><a');
   });
 
   test('takes a rule box from each part', async () => {
@@ -57,11 +72,14 @@ test('a figure shows its last step, and says when a rule is off', async () => {
 
 test.each([
   ['![x](tour#ready..nowhere)', 'unknown step, “nowhere”'],
-  ['![x](tour#committed..ready)', 'ends before it starts'],
+  ['![x](tour#committed..ready)', 'must end after it starts'],
+  ['![x](tour#ready..ready)', 'must end after it starts'],
   ['![x](tour#ready..committed@five)', 'rests outside'],
   ['![x](tour#ready..committed "Rule")', 'must be one image, or two'],
   ['![x](tour-3#serial..once "Rule")\n![y](tour-3#retry..twice)', 'off first'],
-  ['![x](photo.png)', 'must name a tour'],
+  ['![x](article#bad-link-again..undisturbed "Rule")\n![y](article#bad-link..deposed)', 'off first'],
+  ['![x](article#bad-link..deposed "Rule")\n![y](article#weak-leader-again..replaced)', 'off first'],
+  ['![x](photo.png)', 'must name a lesson'],
   ['**任期（term）**的', 'Move the punctuation'],
 ])('%s fails the build', (markdown, reason) => expect(renderMarkdown(markdown, 'en')).rejects.toThrow(reason));
 

@@ -2,7 +2,7 @@
 import { Marked, type Token } from 'marked';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { type ArticleSection, articleSectionsIn } from '../activities/chapter/article-sections';
+import { type ArticleSection, articleSectionsIn, NOTE_START } from '../activities/chapter/article-sections';
 import { loadTour } from '../activities/chapter/load-lesson';
 import { exerciseAddress } from '../activities/progress/way-on';
 import { placeAfter, writtenKeyOf } from '../content/course';
@@ -24,15 +24,33 @@ const LISTING = '<!-- listing -->';
 const link = (href: string, text: string) => `<a href="${escapeHtml(href)}">${escapeHtml(text)}</a>`;
 const inSite = (language: Language, hash: string) => `./${homeOf(language)}${hash}`;
 
+/** The site makes each reason a link. On a long page that invites stray taps, so only a short label links here. */
+async function renderListing(language: Language): Promise<string> {
+  const [texts, words] = await Promise.all([LISTING_TEXTS.load(language), ARTICLE_TEXTS.load(language)]);
+  const sections = articleSectionsIn(languageFolder(language));
+  const labels = Object.fromEntries(
+    sections.map(({ anchor, title, part }) => [`#${anchor}`, part ? words.section(part.number) : title]),
+  );
+  const html = renderToStaticMarkup(createElement(Listing, { texts, linkTo: (anchor) => `#${anchor}` }));
+  return html.replace(/<a href="(#.+?)">(.+?)<\/a>/g, (_, href, reason) => `${reason} ${link(href, labels[href])}`);
+}
+
+/** Browsers unfold a `<details>` for a link to something inside it, so the note's anchor moves to its body. */
+const renderNote = (html: string, label: string) =>
+  html
+    .replace(
+      NOTE_START,
+      `<details class="article__note"><summary><b class="article__label">${escapeHtml(label)}</b> $2</summary><div id="$1">`,
+    )
+    .replace('</details>', '</div></details>');
+
 /** Rejects if a figure names a step that doesn't exist. */
 export async function renderMarkdown(markdown: string, language: Language): Promise<string> {
-  const { loadFailed } = await ARTICLE_TEXTS.load(language);
+  const { loadFailed, note } = await ARTICLE_TEXTS.load(language);
   const walkTokens = async (token: Token) => {
     if (token.type === 'link' && token.href.startsWith('./#')) token.href = inSite(language, token.href.slice(2));
-    if (token.type === 'html' && token.text.trim() === LISTING)
-      token.text = renderToStaticMarkup(
-        createElement(Listing, { texts: await LISTING_TEXTS.load(language), linkTo: (anchor) => `#${anchor}` }),
-      );
+    if (token.type === 'html')
+      token.text = token.text.trim() === LISTING ? await renderListing(language) : renderNote(token.text, note);
     // CommonMark doesn't treat `**` as bold if there's punctuation just inside it and a Chinese character just outside.
     if (token.type === 'text' && !token.tokens && token.text.includes('**'))
       throw new Error(`Move the punctuation outside the ** marks in “${token.text}”.`);
@@ -78,6 +96,14 @@ async function renderHeader(language: Language): Promise<string> {
 <div class="head__space"></div>${search}${translations.join('')}</header>`;
 }
 
+/** On a narrow screen, the page's script folds the list behind a button that names the current section. */
+function renderContents(sections: readonly ArticleSection[], label: string): string {
+  const icon = renderToStaticMarkup(createElement(Icon, { name: 'chevron' }));
+  return `<nav class="article__contents" aria-label="${escapeHtml(label)}">
+<button type="button" aria-expanded="false" aria-controls="contents"><span></span> <b>${escapeHtml(label)}</b>${icon}</button>
+<div id="contents"><p>${sections.map(({ anchor, title }) => link(`#${anchor}`, title)).join('\n')}</p></div></nav>`;
+}
+
 /** @param root the site's URL with a trailing slash, if the build knows it */
 export async function renderArticle(language: Language, root: string | null): Promise<string> {
   const { pageTitle: title, about, contents } = await ARTICLE_TEXTS.load(language);
@@ -88,7 +114,6 @@ export async function renderArticle(language: Language, root: string | null): Pr
       return `<section id="${section.anchor}"><${tag}>${escapeHtml(section.title)}</${tag}>\n${await renderSection(section, language)}</section>`;
     }),
   );
-  const entries = sections.slice(1).map((section) => link(`#${section.anchor}`, section.title));
   const picture = 'preview/c-leader-election.jpg';
   return `<!doctype html>
 <html lang="${language}">
@@ -109,7 +134,7 @@ ${hreflangLinks(root ?? './', articleAddress).join('\n')}
 ${await renderHeader(language)}
 <main>
 ${introduction}
-<nav class="article__contents" aria-label="${escapeHtml(contents)}">${entries.join('\n')}</nav>
+${renderContents(sections.slice(1), contents)}
 ${rest.join('\n')}
 </main>
 </body>

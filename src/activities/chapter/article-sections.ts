@@ -32,8 +32,19 @@ export function articleSectionsIn(folder: string): readonly ArticleSection[] {
   ];
 }
 
-/** A section's prose as plain text, without its figures, tables, and rule box. */
+/** The first line of a folded note for implementers. It captures the note's anchor and title. */
+export const NOTE_START = /<details id="(.+?)"><summary>(.+?)<\/summary>/;
+
+const NOTE = new RegExp(`${NOTE_START.source}(.*?)</details>`, 'gs');
+
+export const notesOf = ({ markdown }: ArticleSection): ArticleSection[] =>
+  [...markdown.matchAll(NOTE)].map(([, anchor, title, text]) => ({ anchor, title, markdown: text }));
+
+/** A section's prose as plain text, without its figures, tables, rule box, and folded notes. */
 export const paragraphsOf = ({ markdown }: ArticleSection): string[] =>
-  (markdown.match(/^[^!|<\n].*/gm) ?? []).map((line) =>
-    line.replace(/\[(.*?)\]\(.*?\)/g, '$1').replace(/\*|^#+ /g, ''),
-  );
+  (
+    markdown
+      .replace(NOTE, '')
+      .replace(/<\/?h3.*?>/g, '')
+      .match(/^[^!|<\n].*/gm) ?? []
+  ).map((line) => line.replace(/\[(.*?)\]\(.*?\)/g, '$1').replace(/\*|^#+ /g, ''));

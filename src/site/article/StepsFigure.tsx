@@ -40,7 +40,7 @@ const KEYS: Readonly<Record<string, number>> = {
   PageUp: 10,
 };
 
-/** A range of a tour's steps, which the reader can play, step through, or scrub. */
+/** A range of a lesson's steps, which the reader can play, step through, or scrub. */
 export function StepsFigure({ scenes, rule, language, words }: StepsFigureProps) {
   const texts = figureTextsIn(language);
   const timelines = useMemo(() => scenes.map(({ steps }) => timelineOf(steps)), [scenes]);
@@ -89,6 +89,7 @@ export function StepsFigure({ scenes, rule, language, words }: StepsFigureProps)
         </fieldset>
       )}
       {ruleOff && <p className={rule ? 'article__off article__fallback' : 'article__off'}>{ruleOff}</p>}
+      {rule && !ruleOff && <b className="article__fallback">{words.switched(rule, words.switchStates[chosen])}</b>}
       <ArticleStage key={chosen} {...stage} still={stills[index]} moving={pictureAt(position)} />
       <div className="article__controls">
         <Button aria-label={texts.back} aria-disabled={position === 0} onClick={() => seek(Math.max(0, index - 1))}>

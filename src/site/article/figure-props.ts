@@ -12,7 +12,7 @@ export interface ArticleFigureProps {
  * image's title.
  */
 export interface FigureImage {
-  /** `TOUR#FIRST..LAST`, `TOUR#FIRST..LAST@REST`, or `experiment#NAME` */
+  /** `LESSON#FIRST..LAST`, `LESSON#FIRST..LAST@REST`, or `experiment#NAME` */
   readonly source: string;
   readonly caption: string;
   readonly rule?: string;

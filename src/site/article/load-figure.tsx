@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { COMPILED_TOURS } from '../../activities/chapter/load-lesson';
-import { isTour } from '../../content/tours/catalogue';
+import { isBuiltInLesson } from '../../content/tours/catalogue';
 import { ANSWER_TEXTS, ARTICLE_TEXTS, EXAMPLE_TEXTS, type Language } from '../../i18n';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import { ClusterFigure } from './ClusterFigure';
@@ -24,22 +24,29 @@ export async function loadFigure(images: readonly FigureImage[], language: Langu
     return <LogsFigure {...props} answerWords={answers} editWords={table} />;
   }
   const scenes = await Promise.all(images.map((image) => loadScene(image, language)));
-  if (rule && scenes.map(({ steps, rest }) => steps[rest].run.config.options.off.length > 0).join() !== 'true,false')
-    throw new Error(`The figure ${source} must show a rule off first, and then on.`);
+  if (rule && !switchesOneOn(scenes)) throw new Error(`The figure ${source} must show a rule off first, and then on.`);
   return <StepsFigure {...props} scenes={scenes} rule={rule} />;
+}
+
+/** Whether the second scene turns on exactly one rule or extension, and leaves the other options alone. */
+function switchesOneOn(scenes: readonly Scene[]): boolean {
+  const [off, on] = scenes.map(({ steps }) => steps[0].run.config.options);
+  const changed = (Object.keys(on) as (keyof typeof on)[]).filter((name) => `${off[name]}` !== `${on[name]}`);
+  if (changed.length !== 1 || on.off.length > 0) return false;
+  return off.off.length === 1 || on[changed[0]] === true;
 }
 
 export async function loadScene({ source, caption }: FigureImage, language: Language): Promise<Scene> {
   const [, tour, from, to, restsOn = to] = /^(.+)#(.+)\.\.([^@]+)(?:@(.+))?$/.exec(source) ?? [];
-  if (!isTour(tour))
-    throw new Error(`The figure ${source} must name a tour and two steps, like tour#ready..committed.`);
+  if (!isBuiltInLesson(tour))
+    throw new Error(`The figure ${source} must name a lesson and two steps, like tour#ready..committed.`);
   const steps = stepsOfLesson(await COMPILED_TOURS.load(language, tour));
   const [first, last, rest] = [from, to, restsOn].map((name) => {
     const index = steps.findIndex(({ id }) => id === name);
     if (index < 0) throw new Error(`The figure ${source} names an unknown step, “${name}”.`);
     return index;
   });
-  if (first > last) throw new Error(`The figure ${source} ends before it starts.`);
+  if (first >= last) throw new Error(`The figure ${source} must end after it starts.`);
   if (rest < first || rest > last) throw new Error(`The figure ${source} rests outside its range.`);
   // A figure plays straight through, without asking the tour's questions.
   const shown = steps.slice(first, last + 1).map((step) => ({
@@ -48,8 +55,5 @@ export async function loadScene({ source, caption }: FigureImage, language: Lang
     hidesRules: false,
     picture: step.picture && { ...step.picture, you: undefined },
   }));
-  if (first < last) return { steps: shown, rest: rest - first, caption };
-  // If there's only one step, add the start of its scene so that there's something to animate from.
-  const [only] = shown;
-  return { steps: [{ ...only, id: '0', time: only.scene.tableAt, about: undefined }, only], rest: 1, caption };
+  return { steps: shown, rest: rest - first, caption };
 }

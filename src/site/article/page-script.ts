@@ -1,20 +1,17 @@
 /** The article's inline script. It applies the theme, tracks the current section, and loads figures on demand. */
-import { browserAnimationFrames } from '../../steps/animation-clock';
 import { browserStorage } from '../../store/browser-storage';
 import { loadSettings } from '../../store/settings-storage';
+import { followReader } from './contents';
+import { deferLayout } from './deferred-layout';
+import { unfoldNotesWhenNeeded } from './notes';
 
 const { theme } = loadSettings({ storage: browserStorage('localStorage') });
 if (theme !== 'auto') document.documentElement.dataset.theme = theme === 'light' ? 'light' : 'dark';
 document.documentElement.classList.add('has-script');
 
-// The first frame lays out only the introduction, so that a slow phone doesn't wait for the whole article.
-if (location.hash === '') {
-  const showAll = () => document.documentElement.classList.remove('is-opening');
-  document.documentElement.classList.add('is-opening');
-  browserAnimationFrames().requestFrame(() => setTimeout(showAll));
-  // The browser needs the full height before it can restore a scroll position.
-  document.addEventListener('DOMContentLoaded', showAll);
-}
+deferLayout();
+unfoldNotesWhenNeeded();
+document.addEventListener('DOMContentLoaded', followReader);
 
 let engine: Promise<unknown> | undefined;
 
@@ -74,20 +71,6 @@ window.addEventListener('load', () => {
     for (const { target, isIntersecting } of entries) if (isIntersecting) void hydrate(target as HTMLElement);
   });
   for (const figure of document.querySelectorAll('figure')) observer.observe(figure);
-});
-
-document.addEventListener('DOMContentLoaded', () => {
-  const otherLanguages = document.querySelectorAll<HTMLAnchorElement>('a[hreflang]');
-  const observer = new IntersectionObserver(
-    (entries) => {
-      for (const { target, isIntersecting } of entries) {
-        document.querySelector(`nav a[href="#${target.id}"]`)?.setAttribute('aria-current', String(isIntersecting));
-        if (isIntersecting) for (const link of otherLanguages) link.hash = target.id;
-      }
-    },
-    { rootMargin: '-30% 0px -70%' },
-  );
-  for (const section of document.querySelectorAll('section')) observer.observe(section);
 });
 
 // Someone who arrives here directly should be able to read the article offline, too.

@@ -9,6 +9,8 @@ export const articleTexts = {
   puzzle: 'Try the puzzle',
   exercise: 'Try the exercise',
   rule: 'The rule',
+  note: 'For implementers',
+  section: (number: number) => `Section ${number}`,
   position: 'Position in the animation',
   switchStates: ['Off', 'On'],
   switched: (rule: string, state: string) => `${rule}: ${state}`,

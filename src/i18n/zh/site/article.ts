@@ -9,6 +9,8 @@ export const articleTexts: typeof en = {
   puzzle: '去解谜题',
   exercise: '去做练习',
   rule: '规则',
+  note: '实现细节',
+  section: (number) => `第 ${number} 节`,
   position: '动画进度',
   switchStates: ['关', '开'],
   switched: (rule, state) => `${rule}：${state}`,

@@ -1,6 +1,6 @@
 /** Everything that the search finds, in one language. */
 
-import { articleSectionsIn, paragraphsOf } from '../../../activities/chapter/article-sections';
+import { articleSectionsIn, notesOf, paragraphsOf } from '../../../activities/chapter/article-sections';
 import { findChallenge, PROTOCOL_CHALLENGE_TOPICS } from '../../../content/challenges/catalogue';
 import { COURSE } from '../../../content/course';
 import { FAQ_TOPICS, findFaqQuestion } from '../../../content/faq';
@@ -124,6 +124,7 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
     text: string,
     also: readonly string[] = [],
   ) => ({ kind, id, address, title, text, names: also, isOtherProtocol: isOfOtherProtocol(kind, id, address) });
+  const sections = hasArticle() ? articleSectionsIn(languageFolder(language)) : [];
   return [
     ...Object.entries(terms)
       .filter(([id]) => !TERMS_WITH_QUESTION.includes(id))
@@ -141,7 +142,7 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
         namesIn(search.parts, part.key),
       ),
     ),
-    ...(hasArticle() ? articleSectionsIn(languageFolder(language)) : []).map((section) => ({
+    ...[...sections, ...sections.flatMap(notesOf)].map((section) => ({
       ...made('section', section.anchor, articleAddress(language, section.anchor), section.title, ''),
       paragraphs: paragraphsOf(section),
     })),

@@ -272,6 +272,14 @@ test('an article result links to its section and shows the paragraph that matche
   expect(excerptOf(found, '因果一致性')).toContain('因果一致性');
 });
 
+test('a folded note of the article is a result of its own, so that its link can unfold it', () => {
+  const [found] = indexes.en.find('expire the records of inactive clients');
+  expect(found.address).toBe('book.html#client-sessions');
+  expect(en.find(({ address }) => address === 'book.html#client-retries')?.paragraphs?.join()).not.toContain(
+    'inactive clients',
+  );
+});
+
 test.each([
   ['en', en],
   ['zh-CN', zh],
