@@ -88,7 +88,7 @@ test('menus, command list and dialogs open by key, close with Esc and restore th
   await serverLocator(page, 2).focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('menu', { name: 'S2' })).toBeVisible();
+  await expect(page.locator('.server-card').getByRole('button', { name: en.commands.crash.states![0] })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(serverLocator(page, 2)).toHaveAccessibleName(serverLabel(2, 'crashed'));
   await expect(serverLocator(page, 2)).toBeFocused();
@@ -161,8 +161,7 @@ test('a menu has the focus as soon as it opens', async ({ page }) => {
         }).observe(document.body, { childList: true, subtree: true });
       }),
   );
-  await serverLocator(page, 2).focus();
-  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: en.app.few.more, exact: true }).focus();
   await page.keyboard.press('Enter');
   expect(await first).toBe('menuitem');
 });
@@ -202,7 +201,7 @@ test('after a click, Space plays and does not click again', async ({ page }) => 
   await page.keyboard.press('Space');
   await expect(playback.getByRole('button', { name: en.app.transport.pause })).toBeVisible();
   await expect(page.getByRole('menu')).toBeHidden();
-  await page.getByRole('button', { name: en.app.few.crash(2) }).click();
+  await page.locator('.server-card').getByRole('button', { name: en.commands.crash.states![0] }).click();
   await expect(serverLocator(page, 2)).toHaveAccessibleName(serverLabel(2, 'crashed'));
   await page.keyboard.press('Space');
   await expect(playback.getByRole('button', { name: en.app.transport.play })).toBeVisible();

@@ -254,6 +254,7 @@ test('the button of a task follows the selection while playback rests', async ({
   await emulateReducedMotion(page);
   await openPage(page, '#protocol=two-phase-commit&scenario=slowest-disk');
   await page.getByRole('button', { name: /^S5,/ }).click();
+  await page.mouse.move(0, 0);
   await page.getByRole('button', { name: en.app.few.task }).click();
   await page.locator('.slot').getByRole('button', { name: en.commands.machine.label }).click();
   await expect(page.getByRole('dialog', { name: en.panels.panels.machine(5) })).toBeVisible();

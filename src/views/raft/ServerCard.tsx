@@ -53,13 +53,20 @@ export function ServerCard({ id }: { readonly id: ServerId }) {
       }),
     [store],
   );
+  const returnFocus = useCallback(
+    (card: HTMLElement) => () => {
+      if (card.querySelector(':focus-visible'))
+        document.querySelector<SVGElement>(`.stage [data-server="${id}"]`)?.focus();
+    },
+    [id],
+  );
   if (fields === null) return null;
   const { role, status, term, votedFor, commitIndex, followers, stateLabel } = fields;
   const itemsOf = (ids: readonly UiCommandId[]) =>
     commandMenuItems(ids, uiCommandContextOf(store, { type: 'server', id }), texts);
   const isDown = status === 'crashed';
   return (
-    <section className="server-card" aria-label={server(id)}>
+    <section ref={returnFocus} className="server-card" aria-label={server(id)}>
       <h2>
         <svg width="22" height="22" viewBox="-10 -9 20 20" aria-hidden="true">
           <ServerBadge look={role} status={status} term={term} y={3} />
