@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { articleSectionsIn, notesOf } from '../activities/chapter/article-sections';
 import { COURSE } from '../content/course';
+import { RULE_LINES } from '../content/listing-links';
 import { ARTICLE_TEXTS, LISTING_TEXTS, SUMMARY_TEXTS } from '../i18n';
 import { parseRoute } from '../store/route';
 import { renderArticle, renderMarkdown } from './article-html';
@@ -48,9 +49,17 @@ describe.each(['en', 'zh-CN'])('the article in %s', async (language) => {
   });
 
   test('takes a rule box from each part', async () => {
-    const rules = captured(html, /class="article__rule"><b>.*?<\/b> (.+?)<\/p>/g);
+    const rules = captured(html, /class="article__rule-label">.*?<\/b> (.+?)<\/p>/g);
     expect(rules).toHaveLength(COURSE.length);
     expect(rules).toContain((await SUMMARY_TEXTS.load(language)).lines['up-to-date'].says);
+  });
+
+  test('shows the lines that implement a rule in its box, with a link that runs them', async () => {
+    const { lines, runLines } = await LISTING_TEXTS.load(language);
+    const box = html.slice(html.indexOf('id="commit-rule"')).match(/class="article__rule">.*?<\/div>/)![0];
+    expect(box).toContain(lines.countReplicas);
+    expect(box).toMatch(new RegExp(`view=algorithm&amp;line=commitOwnTerm">${runLines}</a>`));
+    expect(html.match(/class="excerpt"/g)).toHaveLength(Object.keys(RULE_LINES).length);
   });
 });
 

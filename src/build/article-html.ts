@@ -4,6 +4,7 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { type ArticleSection, articleSectionsIn, NOTE_START } from '../activities/chapter/article-sections';
 import { loadTour } from '../activities/chapter/load-lesson';
+import { ruleCodeOf } from '../activities/chapter/rule-code';
 import { exerciseAddress } from '../activities/progress/way-on';
 import { placeAfter, writtenKeyOf } from '../content/course';
 import { escapeHtml } from '../engine/share/text-encoding';
@@ -12,6 +13,7 @@ import { languageFolder } from '../i18n/language';
 import { stepAddress } from '../store/route';
 import { articleAddress } from '../store/texts/article-address';
 import { Listing } from '../tools/algorithm/Listing';
+import { ListingExcerpt } from '../tools/algorithm/ListingExcerpt';
 import { Icon } from '../ui';
 import { siteSections } from '../views/layout/site-sections';
 import { renderStill } from './article-stills';
@@ -24,15 +26,14 @@ const LISTING = '<!-- listing -->';
 const link = (href: string, text: string) => `<a href="${escapeHtml(href)}">${escapeHtml(text)}</a>`;
 const inSite = (language: Language, hash: string) => `./${homeOf(language)}${hash}`;
 
-/** The site makes each reason a link. On a long page that invites stray taps, so only a short label links here. */
 async function renderListing(language: Language): Promise<string> {
   const [texts, words] = await Promise.all([LISTING_TEXTS.load(language), ARTICLE_TEXTS.load(language)]);
   const sections = articleSectionsIn(languageFolder(language));
   const labels = Object.fromEntries(
-    sections.map(({ anchor, title, part }) => [`#${anchor}`, part ? words.section(part.number) : title]),
+    sections.map(({ anchor, title, part }) => [anchor, part ? words.section(part.number) : title]),
   );
-  const html = renderToStaticMarkup(createElement(Listing, { texts, linkTo: (anchor) => `#${anchor}` }));
-  return html.replace(/<a href="(#.+?)">(.+?)<\/a>/g, (_, href, reason) => `${reason} ${link(href, labels[href])}`);
+  const linkTo = (anchor: string) => createElement('a', { href: `#${anchor}` }, labels[anchor]);
+  return renderToStaticMarkup(createElement(Listing, { texts, linkTo }));
 }
 
 /** Browsers unfold a `<details>` for a link to something inside it, so the note's anchor moves to its body. */
@@ -73,13 +74,18 @@ async function renderSection({ markdown, part }: ArticleSection, language: Langu
   if (part === undefined) return html;
   if (!html.includes(RULE_BOX)) throw new Error(`The section ${part.anchor} needs a ${RULE_BOX} line.`);
   const words = await ARTICLE_TEXTS.load(language);
-  const { steps } = await loadTour(language, part.tour);
-  const { rule = '', section = '' } = steps.find(({ id }) => id === part.steps[0])?.teaching ?? {};
+  const tour = await loadTour(language, part.tour);
+  const { rule = '', section = '' } = tour.steps.find(({ id }) => id === part.steps[0])?.teaching ?? {};
+  const code = ruleCodeOf(tour, part.key, await LISTING_TEXTS.load(language));
+  const excerpt =
+    code &&
+    createElement(ListingExcerpt, { ...code, link: { ...code.link, address: inSite(language, code.link.address) } });
+  const box = `<div class="article__rule"><p><b class="article__rule-label">${escapeHtml(words.rule)}</b> ${escapeHtml(rule)}</p>${renderToStaticMarkup(excerpt)}</div>`;
   const [exercise = writtenKeyOf(part)] = part.exercises;
   return `<p class="article__links"><span>${escapeHtml(words.inPaper(section))}</span>
 ${link(inSite(language, stepAddress(part.key)), words.stepThrough)}
 ${link(inSite(language, exerciseAddress(exercise, placeAfter(part))), exercise.startsWith('puzzle/') ? words.puzzle : words.exercise)}</p>
-${html.replace(RULE_BOX, () => `<p class="article__rule"><b>${escapeHtml(words.rule)}</b> ${escapeHtml(rule)}</p>`)}`;
+${html.replace(RULE_BOX, () => box)}`;
 }
 
 async function renderHeader(language: Language): Promise<string> {

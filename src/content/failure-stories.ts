@@ -81,10 +81,10 @@ export const FAILURE_OUTLINES = {
     prevents: 'saves-term',
   },
   ackBeforeFsync: {
-    off: ['tour-2', 'slow-disk', 'log-lost'],
-    stop: 'early-yes',
-    on: ['bugs', 'reply-before-disk-rule', 'reply-before-disk-safe'],
-    prevents: 'reply-before-disk-waits',
+    off: ['article', 'replies-first', 'write-lost'],
+    stop: 'early-reply',
+    on: ['article', 'flushes-first', 'write-kept'],
+    prevents: 'no-reply-yet',
   },
 } as const satisfies Record<string, FailureOutline>;
 

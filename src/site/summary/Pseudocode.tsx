@@ -19,7 +19,16 @@ export function Pseudocode() {
         </a>
         <CopyText text={texts.copy} copied={texts.copied} content={() => listingAsText(texts)} onRefused={select} />
       </div>
-      <Listing texts={texts} linkTo={hasArticle() ? (section) => articleAddress(language, section) : undefined} />
+      <Listing
+        texts={texts}
+        linkTo={(section) =>
+          hasArticle() && (
+            <a className="listing__why" href={articleAddress(language, section)}>
+              {texts.readWhy}
+            </a>
+          )
+        }
+      />
     </section>
   );
 }

@@ -22,7 +22,7 @@ export function LineDetails({ row: { line, reason, section }, step, selection }:
   const store = useAppStore();
   const { language } = useTexts();
   const words = useTexts(ALGORITHM_TEXTS);
-  const { choice } = useTexts(LISTING_TEXTS);
+  const { choice, readWhy } = useTexts(LISTING_TEXTS);
   const { switches, rules } = useTexts(DIALOG_TEXTS);
   const off = line.changedBy ?? [];
   const own = LINE_SWITCHES[line.id] ?? [];
@@ -42,7 +42,7 @@ export function LineDetails({ row: { line, reason, section }, step, selection }:
         </Checkbox>
       ))}
       <LineSearch line={line} selection={selection}>
-        {hasArticle() && <a href={articleAddress(language, section)}>{words.article}</a>}
+        {hasArticle() && <a href={articleAddress(language, section)}>{readWhy}</a>}
         {exercise && <a href={`#write=${exercise}`}>{words.write}</a>}
       </LineSearch>
     </div>

@@ -1,11 +1,12 @@
 import './listing.css';
+import type { ReactNode } from 'react';
 import type { ListingTexts } from '../../i18n';
 import { type ListingRow, listingBlocks } from './listing-rows';
 
 interface ListingProps {
   readonly texts: ListingTexts;
-  /** The URL of a section of the article. With it, each reason links to its section. */
-  readonly linkTo?: (section: string) => string;
+  /** A link to a section of the article, which follows each reason. A whole reason as a link would invite stray taps. */
+  readonly linkTo?: (section: string) => ReactNode;
 }
 
 /** The whole pseudocode with its reasons and notation, for reading and printing. */
@@ -19,7 +20,11 @@ export function Listing({ texts, linkTo }: ListingProps) {
               <span className="listing__number">{number}</span>
               <span className="listing__code">
                 <Keywords text={text} />
-                {reason && <small>{linkTo && section ? <a href={linkTo(section)}>{reason}</a> : reason}</small>}
+                {reason && (
+                  <small>
+                    {reason} {section && linkTo?.(section)}
+                  </small>
+                )}
               </span>
             </li>
           ))}

@@ -77,11 +77,7 @@ export const failureTexts = {
     },
     ackBeforeFsync: {
       title: 'Replying before the disk is done',
-      stop: 'This line would have held S2’s acknowledgment until the entry was on its disk.',
-      captions: {
-        'slow-disk': 'Disks are slow, so suppose followers acknowledge an entry first and write it to disk later.',
-        'reply-before-disk-rule': 'Here’s the same write with the line back on.',
-      },
+      stop: 'This line would have held that acknowledgment until the entry was on S2’s disk.',
     },
   }),
 };

@@ -156,5 +156,6 @@ export const listingTexts = {
   copy: 'Copy as text',
   copied: 'Copied',
   run: 'Run it in the sandbox',
+  readWhy: 'Read why',
   runLines: 'Run these lines',
 };

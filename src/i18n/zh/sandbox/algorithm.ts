@@ -143,7 +143,6 @@ export const algorithmTexts: typeof en = {
   skipped: (extension) => `涉及${extension}的步骤不在伪代码的范围内，没有计入。`,
   recipes: { deleteConflict: '要制造冲突，可以先切断网络，向旧领导者写入，等选出新领导者后再恢复网络。' },
   seeItBreak: '看它如何出错',
-  article: '阅读原理',
   write: '自己写这条规则',
   print: '打印或复制伪代码',
 };

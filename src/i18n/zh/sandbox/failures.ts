@@ -64,10 +64,6 @@ export const failureTexts: typeof en = {
     ackBeforeFsync: {
       title: '没写完盘就回复',
       stop: '有这一行的话，S2 要等条目写入磁盘，才会发出确认。',
-      captions: {
-        'slow-disk': '磁盘很慢，假设跟随者先回复确认，再慢慢写盘。',
-        'reply-before-disk-rule': '还是同一次写入，这次把这一行打开。',
-      },
     },
   },
 };

@@ -150,5 +150,6 @@ export const listingTexts: typeof en = {
   copy: '复制为文本',
   copied: '已复制',
   run: '在沙盒中运行',
+  readWhy: '阅读原理',
   runLines: '运行这几行',
 };
