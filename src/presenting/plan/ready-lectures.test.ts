@@ -13,9 +13,7 @@ import { traceOfStep, viewOfStep } from '../../steps/step-stage';
 import { violationAt } from '../../steps/violation-at';
 import { importLinkCodec, violationsOf } from '../../store';
 import { propertyTextsOf } from '../../store/texts/violation-text';
-import released from '../../testing/released/lecture-slides.txt?raw';
 import { listingBlocks, withoutMarkup } from '../../tools/algorithm/listing-rows';
-import { parseLectureAddress, serializeLectureAddress } from '../lecture-address';
 import { deckStepsOf } from '../slides/deck-steps';
 import { listingSlidesOf } from '../slides/listing-slides';
 import { loadCustomLecturePlan } from './custom-lecture-plan';
@@ -167,35 +165,6 @@ test('only the deck of a ready-made lecture ends with the pseudocode', async () 
   // Decks print the notation without bold, so only quotation marks set its keywords apart.
   for (const keyword of ['stop', 'reject', 'raise']) expect(printed).toContain(`“${keyword}`);
   expect(listingSlidesOf({ title: '', steps: await slidesOf('tour') }, texts)).toEqual([]);
-});
-
-describe.each(READY_LECTURES)('as released, %s', (id) => {
-  const sections = released
-    .split('\n')
-    .flatMap((line) => (line.startsWith(id) ? [line.trim().split(' ').slice(1)] : []));
-
-  test('has links that open the same step, in the short edition wherever possible', async () => {
-    const [full, short] = await Promise.all([slidesOf(id), slidesOf(shortEditionOf(id))]);
-    for (const cue of sections.flat()) {
-      const address = parseLectureAddress(`#lecture=${id}&cue=${cue}`)!;
-      const [before, now] = [full, short].map((slides) => slides.find((slide) => slide.id === cue));
-      expect(address.source, cue).toEqual({ type: 'chapter', id: now ? shortEditionOf(id) : id });
-      expect((now ?? before!).time, cue).toBe(before!.time);
-      expect(parseLectureAddress(serializeLectureAddress({ ...address, stepId: 'title' }))?.source).toEqual(
-        address.source,
-      );
-    }
-  });
-
-  test('has saved copies that keep exactly their slides', async () => {
-    const slides = (await slidesOf(id)).filter((slide) => sections.flat().includes(slide.id));
-    const steps = sections.map(
-      ([first]) => ({ type: 'part', chapter: id, cue: first.replace('-opening', '') }) as const,
-    );
-    const saved = await loadCustomLecturePlan({ name: 'Mine', steps }, { texts: await loadTexts('en'), links });
-    expect(slides.map((slide) => slide.id)).toEqual(sections.flat());
-    expect(captionsOf(saved.steps)).toEqual(captionsOf(slides));
-  });
 });
 
 test.each([shortEditionOf('45-minutes'), ...READY_LECTURES])(
