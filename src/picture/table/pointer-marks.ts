@@ -2,6 +2,7 @@
 import { entriesBetween, entryAt, isMember, type ServerId } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
+import { entryAtIndex } from '../logs/log-lookup';
 import { firstThatFits } from '../marks/fit-text';
 import { textMark, type Words } from '../marks/label';
 import { LAYER, type Mark } from '../marks/mark-types';
@@ -10,6 +11,7 @@ import { crossPath, POINTER_PATH } from '../primitives/svg-paths';
 import { rejectedAppendCells } from '../stage/scene/decision-to-show';
 import type { StageScene } from '../stage/scene/stage-scene';
 import { commitBarsOf, dropOfBar } from './commit-bars';
+import { hasCloseRows } from './table-ways';
 
 const MIN_WIDTH_FOR_CROSS = 13;
 
@@ -130,7 +132,8 @@ function progressMarks(scene: StageScene): Mark[] {
   const named = followers.filter((id) => subject.servers?.includes(id));
   const term = scene.hueOf(leader.term);
   const hasNext = view.onlyPointer !== 'matchIndex';
-  return followers.flatMap((id) => {
+  // Other followers' pointers would have no label, and could show a matchIndex before the lesson introduces it.
+  return (subject.nextIndex && named.length > 0 ? named : followers).flatMap((id) => {
     const next = leader.nextIndex?.[id] ?? 0;
     const match = view.onlyPointer === 'nextIndex' ? 0 : (leader.matchIndex?.[id] ?? 0);
     const key = `${id} in ${leader.term}`;
@@ -157,12 +160,12 @@ function progressMarks(scene: StageScene): Mark[] {
         ? [...label(`${next} @both`, `nextIndex = ${next}`, marks[0]), ...label(`match ${match}`, short[0], marks[1])]
         : [];
     if (own.length === 2 && own[0].x > marks[0].x) return [...marks, ...own];
-    return [
-      ...marks,
-      ...(isWorded
-        ? wordsBeside(scene, id, { key: `progress ${key} ${next} @${match}`, look: 'term', term }, wordings, marks)
-        : []),
-    ];
+    const words = { key: `progress ${key} ${next} @${match}`, look: 'term', term } as const;
+    // Between close rows, a long label on the left would touch the next row's term, so a short one on the right wins.
+    const right = scene.viewBox.x + scene.viewBox.width - marks[0].x - 12;
+    const brief =
+      subject.nextIndex && match === 0 && hasCloseRows(scene) && firstThatFits(wordings, right, layout.sizes.note);
+    return [...marks, ...(isWorded ? wordsBeside(scene, id, words, brief ? [brief] : wordings, marks) : [])];
   });
 }
 
@@ -171,6 +174,11 @@ function commitMarks(scene: StageScene, server: ServerView): Mark[] {
   const { id, commitIndex, stored } = server;
   const [bar] = scene.subject.commitIndex && stored === null ? commitBarsOf(scene, server) : [];
   if (bar === undefined) return [];
+  // Between close rows, the label would touch a term that starts below it, so only the step's own servers keep theirs.
+  const next = scene.servers[scene.servers.indexOf(server) + 1];
+  const [last, following] = [commitIndex, commitIndex + 1].map((index) => next && entryAtIndex(next.log, index)?.term);
+  const isAside = scene.subject.servers?.includes(id) === false;
+  if (isAside && hasCloseRows(scene) && following !== undefined && following !== last) return [];
   const words = { key: `commitIndex ${id} ${commitIndex} words`, look: 'strong' } as const;
   const wordings = [`commitIndex = ${commitIndex}`];
   const x = bar.x + bar.width;

@@ -14,6 +14,10 @@ function roomOfPointers({ layout: { logs, sizes }, view, subject }: StageScene):
   return view.showsNext || subject.commitIndex ? clamp(free, 0, sizes.line * 1.2) : 0;
 }
 
+/** Whether a gap between rows is too low to hold a pointer's label above a message or the next row's term. */
+export const hasCloseRows = ({ layout: { logs, sizes } }: StageScene): boolean =>
+  (logs?.table?.gap ?? 0) < 3 * sizes.line;
+
 /** The middle of the gap beside a row, on the side of another server; without one, below. */
 export function gapBeside(scene: StageScene, id: ServerId, other: ServerId | null): number {
   const { seats, logs, sizes } = scene.layout;

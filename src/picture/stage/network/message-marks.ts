@@ -8,10 +8,11 @@ import {
 } from '../../../engine/sim';
 import { boxOfMark } from '../../marks/mark-box';
 import { LAYER, type Mark } from '../../marks/mark-types';
-import type { Size } from '../../primitives/geometry';
+import { MIN_RADIUS_FOR_TERM } from '../../marks/sizes';
+import { distance, type QuadraticCurve, type Size } from '../../primitives/geometry';
 import { arrowHeadPath, curvePath } from '../../primitives/svg-paths';
 import { boxOfSnapshot, outlineMarks } from '../../table/log-marks';
-import { wayBetweenLogEnds, wayThroughTable } from '../../table/table-ways';
+import { hasCloseRows, wayBetweenLogEnds, wayThroughTable } from '../../table/table-ways';
 import type { LogCellPosition } from '../scene/decision-to-show';
 import type { Journey } from '../scene/recent-history';
 import { remember } from '../scene/remember';
@@ -25,6 +26,7 @@ import {
   isChecked,
   partsInColumns,
   partsOfMessage,
+  pillMark,
 } from './message-parts';
 import { type Parcel, staysOf, travel, wasRefused, wayAlong } from './travel';
 
@@ -37,7 +39,9 @@ export function messageMarks(scene: StageScene): Mark[] {
   if (scene.detail === 'states') return linkMarks(scene);
   return scene.history.journeys.flatMap((journey) => {
     const { end, flight } = journey;
-    const stays = end?.isLost || wasRefused(journey) ? staysOf(scene, journey) : 0;
+    // A rejected request doesn't linger where it would hide the label of nextIndex.
+    const lingers = wasRefused(journey) && !(scene.subject.nextIndex && hasCloseRows(scene));
+    const stays = end?.isLost || lingers ? staysOf(scene, journey) : 0;
     if (end !== undefined && scene.effect(end.at + stays) === 1) return [];
     const { packet } = flight;
     const crowding = isServerToServerPacket<AnyProtocolTypes>(packet) ? crowdingOf(scene, journey) : 0;
@@ -157,6 +161,14 @@ function comparedCells(scene: StageScene, journey: Journey, message: Message): L
   return scene.isVeiled ? [own] : [own, { server: from, index: request.index }];
 }
 
+/** How much of an arrow has to stay visible to show which way its message goes, in pixels. */
+const MIN_VISIBLE_ARROW = 12;
+
+function coversItsArrow({ a, b }: QuadraticCurve, { width, height }: Size): boolean {
+  const coveredShare = Math.min(width / Math.abs(b.x - a.x), height / Math.abs(b.y - a.y));
+  return distance(a, b) * (1 - coveredShare) < MIN_VISIBLE_ARROW;
+}
+
 function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel {
   const { layout, kit } = scene;
   const { from, to } = message;
@@ -184,7 +196,13 @@ function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel
   if (!isRows || width <= layout.lane * 0.8) {
     // A message that a partition will block goes in a straight line. Otherwise it would stop right next to its sender.
     const curve = layout.wayBetween(from, to, journey.flight.dropReason === 'cut' ? undefined : size);
-    return { way: wayAlong(curve, size), parts };
+    const [pill] = parts;
+    // In the smallest ring, a step's message gives up its label rather than hide its arrow.
+    const isSmallest = !isRows && layout.r <= MIN_RADIUS_FOR_TERM && scene.view.subject !== undefined;
+    if (!isSmallest || pill.type !== 'pill' || parts.length > 1 || !coversItsArrow(curve, size))
+      return { way: wayAlong(curve, size), parts };
+    const sign = pillMark(pill.key, pill, [], layout.sizes);
+    return { way: wayAlong(layout.wayBetween(from, to, sign), sign), parts: [sign] };
   }
   const isAnswer = kit.appearanceOf(message).positive !== null;
   // If two messages pass each other, the later one keeps to the right.
