@@ -246,7 +246,7 @@ export class LectureSession {
       id: environment.token(),
       role: this.address.role,
       wire,
-      readers: { ...STORE_SYNC_PARSERS, ...LECTURE_SYNC_PARSERS, chapter: readChapter },
+      readers: { ...STORE_SYNC_PARSERS, ...LECTURE_SYNC_PARSERS, chapter: readChapter, light: readLight },
       digest: () => hashStoreState(store),
       now: () => store.now(),
     });
@@ -254,6 +254,8 @@ export class LectureSession {
     // Shares overlays and timer with a window that joins a lecture in progress.
     const { show, timer, ink } = this.current;
     if (timer.since !== null) sync.offer({ show, timer, ink });
+    // The other window can't read this setting itself if the browser blocks storage.
+    if (store.getState().settings.lightSlides) sync.offer({ light: true });
     sync.subscribe((changed) => this.handleRemoteChange(sync, changed, hashStoreState(store)));
     this.following = syncStoreAcrossWindows(store, sync, environment.hidden);
   }
@@ -266,6 +268,7 @@ export class LectureSession {
     });
     if (changed.includes('place')) this.player.follow(sync.value('place') as StepPosition);
     if (changed.includes('show') || changed.includes('timer')) this.save();
+    if (changed.includes('light')) this.store.setSettings({ lightSlides: sync.value('light') === true });
     if (changed.includes('chapter')) this.turnTo(String(sync.value('chapter')));
   }
 
@@ -340,6 +343,11 @@ export class LectureSession {
     first: () => this.goTo(0),
     last: () => this.goTo(this.plan.steps.length - 1),
     black: () => this.setShow({ black: !this.current.show.black }),
+    light: () => {
+      const light = !this.store.getState().settings.lightSlides;
+      this.store.setSettings({ lightSlides: light });
+      this.sync?.set({ light });
+    },
     presenter: () => this.openOther(),
     focus: () => this.enlarge(),
     laser: () => this.take('laser'),
@@ -471,6 +479,8 @@ const END = 'end';
 
 const readChapter = (value: unknown) =>
   typeof value === 'string' && /^[a-z0-9-]{1,60}(\/end)?$/.test(value) ? value : undefined;
+
+const readLight = (value: unknown) => (typeof value === 'boolean' ? value : undefined);
 
 function othersOf(sync: WindowSync, digest: string): LectureState['others'] {
   const peers = [...sync.peers().values()];

@@ -240,6 +240,8 @@ export type TimeDirection = -1 | 1;
 
 export interface UserSettings {
   readonly theme: 'auto' | 'light' | 'dark' | 'projector';
+  /** Lectures have a white background instead of black, whatever the theme. */
+  readonly lightSlides: boolean;
   readonly language: 'auto' | Language;
   readonly motion: 'auto' | 'reduce' | 'full';
   /** Single-key shortcuts (WCAG 2.1.4). */
@@ -259,6 +261,7 @@ export const UI_SCALES = [0.75, 0.875, 1, 1.25, 1.5, 2, 2.5] as const;
 
 export const DEFAULT_SETTINGS: UserSettings = {
   theme: 'auto',
+  lightSlides: false,
   language: 'auto',
   motion: 'auto',
   shortcuts: true,

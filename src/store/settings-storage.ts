@@ -11,6 +11,7 @@ type Choice = Exclude<keyof UserSettings, 'drawers'>;
 
 const CHOICES: { readonly [Name in Choice]: readonly UserSettings[Name][] } = {
   theme: ['auto', 'light', 'dark', 'projector'],
+  lightSlides: [false, true],
   language: ['auto', ...LANGUAGES],
   motion: ['auto', 'reduce', 'full'],
   shortcuts: [true, false],
@@ -48,6 +49,7 @@ function readSettings(saved: unknown): UserSettings {
   const { drawers, allTools } = fields;
   return {
     theme: choose('theme'),
+    lightSlides: choose('lightSlides'),
     language: choose('language'),
     motion: choose('motion'),
     shortcuts: choose('shortcuts'),

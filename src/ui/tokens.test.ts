@@ -5,14 +5,15 @@ import { describe, expect, test } from 'vitest';
 type Rgb = readonly [number, number, number];
 type Tokens = ReadonlyMap<string, Rgb>;
 
-const THEMES = ['light', 'dark', 'projector'] as const;
+const THEMES = ['light', 'dark', 'projector', 'projector-light'] as const;
 const sheet = readFileSync(new URL('./tokens.css', import.meta.url), 'utf8');
 
-/** The colours of a theme. */
+/** The colours of a theme. Light slides override only some of the light theme's. */
 function tokensOf(theme: string): Tokens {
   const body = sheet.slice(sheet.indexOf(`[data-theme="${theme}"] {`)).split('\n}')[0];
   const found = [...body.matchAll(/--([\w-]+): #([0-9a-f]{6});/g)];
-  return new Map(found.map(([, name, hex]) => [name, rgbOf(hex)]));
+  const inherited = theme === 'projector-light' ? tokensOf('light') : [];
+  return new Map([...inherited, ...found.map(([, name, hex]) => [name, rgbOf(hex)] as const)]);
 }
 
 const rgbOf = (hex: string): Rgb =>

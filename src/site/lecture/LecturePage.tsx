@@ -22,7 +22,7 @@ import { usePhoneMirroring } from '../../presenting/phone-mirroring';
 import type { LecturePlan, SlideStep } from '../../presenting/plan/lecture-plan';
 import { loadLecturePlan } from '../../presenting/plan/load-plan';
 import { useLecturerState } from '../../presenting/sync/lecturer-client';
-import { type AppStore, importLinkCodec, SINGLE_CLUSTER_ONLY_COMMAND_IDS, useAppStore } from '../../store';
+import { type AppStore, importLinkCodec, SINGLE_CLUSTER_ONLY_COMMAND_IDS, useAppState, useAppStore } from '../../store';
 import { KeyPressBuffer } from '../../store/loading/KeyPressBuffer';
 import { LoadBoundary } from '../../store/loading/LoadBoundary';
 import { lazyComponent } from '../../store/loading/lazy-component';
@@ -264,13 +264,17 @@ interface LeaveLinkProps {
 /** To avoid distracting the audience, this shows only on pointer movement or focus. Phones always show it. */
 function LeaveLink({ address, onEdit, onUndo }: LeaveLinkProps) {
   const words = useTexts(LECTURE_TEXTS);
-  const { plan } = useLectureSession();
+  const { plan, controls } = useLectureSession();
   const { place } = useLectureState();
+  const isLight = useAppState(({ settings }) => settings.lightSlides);
   const leave = useLeaveProps(useLectureSession());
   const href = wayBack(address.source, plan, plan.steps[place.index]);
   return (
     <div className="lecture__ways">
       {onUndo && <UndoRemoval onUndo={onUndo} />}
+      <button type="button" className="lecture__leave" onClick={controls.light}>
+        {isLight ? words.darkSlides : words.lightSlides}
+      </button>
       {address.source.type !== 'own' && (
         <button type="button" className="lecture__leave" onClick={onEdit}>
           {words.edit}

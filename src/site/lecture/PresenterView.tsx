@@ -12,6 +12,7 @@ import { formatElapsed } from '../../presenting/overlay-state';
 import { countLectureSteps } from '../../presenting/plan/lecture-plan';
 import { plannedMinutesUntil } from '../../presenting/plan/timing';
 import { useWhatIf } from '../../presenting/what-if/useWhatIf';
+import { useAppState } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { Button, Icon, useSize } from '../../ui';
 
@@ -129,6 +130,7 @@ function Tools() {
   const words = useTexts(LECTURE_TEXTS);
   const { actions } = words;
   const allows = useLecturePermissions();
+  const isLight = useAppState(({ settings }) => settings.lightSlides);
   return (
     <fieldset className="wrap" aria-label={words.presenter.tools}>
       <Button icon={<Icon name="previous" />} onClick={controls.back}>
@@ -142,6 +144,9 @@ function Tools() {
       </Button>
       <Button aria-pressed={show.black} onClick={controls.black}>
         {actions.black.label}
+      </Button>
+      <Button aria-pressed={isLight} onClick={controls.light}>
+        {words.lightSlides}
       </Button>
       <Button aria-pressed={tool === 'laser'} onClick={controls.laser}>
         {actions.laser.label}

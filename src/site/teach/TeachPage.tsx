@@ -3,6 +3,7 @@ import './teach.css';
 import { type ReactNode, Suspense, useState } from 'react';
 import { SYLLABI } from '../../content/syllabi';
 import { CHALLENGE_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
+import { useAppState, useAppStore } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { Checkbox } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
@@ -73,6 +74,8 @@ const isSyllabus = (id: string | null): id is keyof typeof SYLLABI => id !== nul
 function Teach() {
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const [hasOptional, setOptional] = useState(false);
+  const store = useAppStore();
+  const isLight = useAppState(({ settings }) => settings.lightSlides);
   return (
     <main className="teach page-body">
       <PageHeading>{texts.title}</PageHeading>
@@ -88,7 +91,14 @@ function Teach() {
         </div>
         <ReadyLecture id="second-lecture" hasOptional={hasOptional} />
       </div>
-      <Checkbox label={texts.withOptional} checked={hasOptional} onChange={setOptional} />
+      <div>
+        <Checkbox label={texts.withOptional} checked={hasOptional} onChange={setOptional} />
+        <Checkbox
+          label={texts.lightSlides}
+          checked={isLight}
+          onChange={(lightSlides) => store.setSettings({ lightSlides })}
+        />
+      </div>
       <LectureList />
       <OfflineStatus />
       <div>

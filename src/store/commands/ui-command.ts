@@ -37,6 +37,8 @@ export interface LectureControls {
   last(): void;
   /** Blanks the screen, or shows it again. */
   black(): void;
+  /** Switches between black and light slides. */
+  light(): void;
   /** Opens the presenter window. */
   presenter(): void;
   /** Enlarges the selected server, or shows all of them again. */

@@ -65,7 +65,10 @@ export function usePageTitle(title: string | null): void {
  * @param zoom the scale of the page; 1 is normal
  */
 export function useDocumentSettings(language: Language, title: string | null, zoom: number): void {
-  const theme = useTheme();
+  const isProjectedPage = useContext(Override) === 'projector';
+  const isLight = useAppState((state) => state.settings.lightSlides) && isProjectedPage;
+  const usual = useTheme();
+  const theme = isLight ? 'projector-light' : usual;
   const reduced = useReducedMotion();
   useSpacedText();
   useLayoutEffect(() => {

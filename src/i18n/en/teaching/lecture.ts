@@ -52,6 +52,8 @@ export const lectureTexts = {
   damaged: 'This link is damaged, so the lecture can’t be opened.',
   leave: 'Exit',
   edit: 'Edit slide',
+  lightSlides: 'Light slides',
+  darkSlides: 'Dark slides',
   undoRemoval: 'Undo removal',
   picture: 'What the audience sees',
   line: 'Steps',

@@ -6,6 +6,7 @@ export const teachPageTexts = {
   parts: 'Build a lecture from parts of the course',
   partsAbout: 'Times are for teaching each part in class, which takes longer than reading it.',
   withOptional: 'Include optional slides (about 20 more minutes in the first lecture, and 5 in the second)',
+  lightSlides: 'Use light slides (for a bright room)',
   presentCopy: 'Present your copy',
   editOwnCopy: 'Edit your copy',
   presentOriginal: 'Present the original',

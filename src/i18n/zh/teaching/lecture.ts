@@ -50,6 +50,8 @@ export const lectureTexts: typeof en = {
   damaged: '无法读取这个链接中的集群。',
   leave: '离开',
   edit: '编辑本页',
+  lightSlides: '浅色幻灯片',
+  darkSlides: '深色幻灯片',
   undoRemoval: '撤销删除',
   picture: '听众看到的画面',
   line: '步骤',

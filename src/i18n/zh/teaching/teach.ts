@@ -8,6 +8,7 @@ export const teachPageTexts: typeof english = {
   parts: '挑选课程的小节，自己组一堂课',
   partsAbout: '这里列的是课堂讲授的时间，比自己阅读要长。',
   withOptional: '包含选讲页（第一讲约多 20 分钟，第二讲约多 5 分钟）',
+  lightSlides: '使用浅色幻灯片（适合明亮的教室）',
   presentCopy: '演示我的副本',
   editOwnCopy: '编辑我的副本',
   presentOriginal: '演示原版',
