@@ -408,6 +408,8 @@ function timeToAct({ playhead, state }: StoreInternals, { actions, bookmarks = [
   if (trace.run.actions.length < actions.length) while (actions.some(({ at }) => at === free)) free++;
   // The state at a bookmark must stay as it was when the bookmark was set.
   while (bookmarks.some(({ at }) => at === free)) free++;
+  // Rounding would keep an action that's due now, which belongs to the future that's being replaced.
+  if (actions.some(({ at }) => at === free)) return free;
   // No rounding if other groups may have events before the rounder time, or if the last action is very recent.
   if ((config.groups ?? 1) > 1 || free - (actions.findLast(({ at }) => at < free)?.at ?? -NEAR) < NEAR) return free;
   const last = Math.min(MAX_PLAYHEAD_TIME, free + Math.max(NEAR, state.getState().playback.rate * FRAME));
