@@ -1,7 +1,7 @@
 /** The editors keep an author's work and show how it was interpreted. */
 import type { Page } from '@playwright/test';
 import { stepReadingTexts } from '../src/i18n/en/scenario-text/step-reading';
-import { captionOf, en } from '../src/testing/wording';
+import { en, slideCaptionOf } from '../src/testing/wording';
 import { emulateReducedMotion, expect, test } from './helpers.ts';
 
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first().click();
@@ -25,7 +25,7 @@ test('slide edits survive a second tab, a reload, a stray click, and Undo', asyn
   await other.goto(page.url());
   await expect(caption(other)).toHaveText('First');
   await other.keyboard.press('PageDown');
-  await expect(caption(other)).toContainText(captionOf('tour-2/rival-refused'));
+  await expect(caption(other)).toContainText(slideCaptionOf('tour-2-rival-refused'));
   await reword(other, 'Second');
 
   await page.reload();

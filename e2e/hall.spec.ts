@@ -1,6 +1,6 @@
 /** A question that the class answers by phone. */
 import { expect } from '@playwright/test';
-import { captionOf, en, turnOf } from '../src/testing/wording';
+import { en, slideCaptionOf, turnOf } from '../src/testing/wording';
 import { test } from './class-fixture.ts';
 
 test('the class’s wrong answer is named, played once, and undone, and phones follow', async ({
@@ -34,11 +34,11 @@ test('the class’s wrong answer is named, played once, and undone, and phones f
   await expect(phone.locator('.class__sentence')).toContainText(turnOf('tour/lacks').harm);
   await expect(projector.getByText(en.classPoll.chose(turnOf('tour/lacks').wrong))).toBeVisible();
   await expect(projector.locator('.hall__bars .is-right')).toHaveCount(0);
-  await bothTell('PageDown', captionOf('tour/lacks'));
+  await bothTell('PageDown', slideCaptionOf('tour-lacks'));
   await expect(projector.getByText(en.classPoll.takenBack(turnOf('tour/lacks').wrong))).toBeVisible();
-  await bothTell('PageDown', captionOf('tour/refused'));
-  await bothTell('PageUp', captionOf('tour/lacks'));
-  await bothTell('PageDown', captionOf('tour/refused'));
+  await bothTell('PageDown', slideCaptionOf('tour-refused'));
+  await bothTell('PageUp', slideCaptionOf('tour-lacks'));
+  await bothTell('PageDown', slideCaptionOf('tour-refused'));
   await phone.close();
   await context.close();
 });

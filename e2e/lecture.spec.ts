@@ -15,6 +15,7 @@ import {
   matching,
   messageLabel,
   serverLabel,
+  slideCaptionOf,
   startingWith,
 } from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
@@ -165,15 +166,15 @@ test('the windows of lecturer and audience follow each other, even while one is 
   expect(await accessibilityViolations(page)).toEqual([]);
 
   await page.keyboard.press('PageDown');
-  await expect(caption(hall)).toContainText(en.readyLecture['45-minutes'].captions['tour-confirm']!);
-  await expect(step(hall)).toHaveText(startingWith(en.lecture.step(14, ANY)));
+  await expect(caption(hall)).toContainText(slideCaptionOf('tour-confirm'));
+  await expect(step(hall)).toHaveText(startingWith(en.lecture.step(15, ANY)));
   await expect(others).toHaveAttribute('data-others', 'same');
   expect(timeInAddress(hall)).toBe(timeInAddress(page));
 
   await hall.keyboard.press('PageUp');
-  await expect(step(page)).toHaveText(startingWith(en.lecture.step(13, ANY)));
+  await expect(step(page)).toHaveText(startingWith(en.lecture.step(14, ANY)));
   // Jumping to the slide ends the rewind, so the crash comes at a known moment.
-  await page.getByRole('navigation').getByRole('button', { name: /^13 / }).click();
+  await page.getByRole('navigation').getByRole('button', { name: /^14 / }).click();
   await expect(others).toHaveAttribute('data-others', 'same');
   await hall.keyboard.press('2');
   await hall.keyboard.press('c');

@@ -1,7 +1,8 @@
 /** Presenting, editing, and printing “Raft in 45 minutes”. */
 import type { Page } from '@playwright/test';
 import { lectureTexts } from '../src/i18n/en/teaching/lecture';
-import { ANY, captionOf, en, facts, lineOf, matching, serverLabel, titleOf } from '../src/testing/wording';
+import { readyLectureTexts } from '../src/i18n/en/teaching/ready-lecture';
+import { ANY, en, facts, lineOf, matching, serverLabel, slideCaptionOf, titleOf } from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
 import { chooseFromMenu, emulateReducedMotion, expect, test } from './helpers.ts';
 
@@ -9,6 +10,7 @@ import { chooseFromMenu, emulateReducedMotion, expect, test } from './helpers.ts
 test.use({ viewport: { width: 1280, height: 720 } });
 
 const { whatIf } = lectureTexts;
+const { script } = readyLectureTexts['45-minutes'];
 const caption = (page: Page) => page.locator('.slide__caption, .text-slide');
 const counter = (page: Page) => page.locator('.slide__step strong');
 const hint = (page: Page) => page.locator('.slide__hint');
@@ -76,7 +78,7 @@ test('after the leader crashes, Next plays the consequences and then returns to 
   await next(page, original);
   await expect(hint(page)).toHaveText(whatIf.returned);
   await expect(page.getByRole('button', { name: serverLabel(1, 'leader') })).toBeVisible();
-  await next(page, captionOf('tour/committed'));
+  await next(page, slideCaptionOf('tour-committed'));
   await expect(hint(page)).toHaveCount(0);
 });
 
@@ -101,12 +103,12 @@ test('a what-if shows the way back, and Esc closes a panel or a tool before it r
   for (const key of ['l', 'Escape', 'Shift+P', 'Escape']) await page.keyboard.press(key);
   await next(page, whatIf.says.replyArrives({ server: 1 }));
   await page.keyboard.press('Escape');
-  await expect(caption(page)).toHaveText(captionOf('tour/committed'));
+  await expect(caption(page)).toHaveText(slideCaptionOf('tour-committed'));
 });
 
 test('F2 during an animation edits the slide that is showing, and Ctrl+Z undoes its removal', async ({ page }) => {
   await openSlide(page, 'tour-2-with-it');
-  const shown = captionOf('tour-2/rival-refused');
+  const shown = slideCaptionOf('tour-2-rival-refused');
   await next(page, shown);
   await page.keyboard.press('F2');
   await expect(page.getByRole('textbox', { name: en.lectureEditor.caption })).toHaveValue(shown);
@@ -123,19 +125,58 @@ test('the presenter view keeps the current slide in sight, and explains only wha
   const [presenter] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
   await expect(presenter.locator('.presenter__why')).toBeVisible();
   await presenter.keyboard.press('PageDown');
-  await next(presenter, captionOf('figure-7/who'));
+  await next(presenter, slideCaptionOf('figure-7-who'));
   await expect(presenter.locator('.presenter__why')).toHaveCount(0);
   await presenter.setViewportSize({ width: 1366, height: 768 });
   await expect(presenter.locator('.presenter__steps [aria-current]')).toBeInViewport({ ratio: 0.9 });
 });
 
-test('the handout has about six pictures on a page', async ({ page }) => {
+test('the handout has about three rows of pictures on a page, and prints what the instructor says', async ({
+  page,
+}) => {
   await page.goto('./#handout=45-minutes');
   await expect(page.locator('.stage-svg').last()).toBeVisible();
+  await expect(page.locator('.handout')).toContainText(script['tour-term']!.join(' ').replaceAll('**', ''));
   const pages = (await page.pdf({ format: 'Letter' })).toString('latin1').split(/\/Type \/Page\b/).length - 1;
   await expect(page.locator('.handout > :last-child .listing')).toBeVisible();
-  // A section with an odd number of slides leaves one place empty, and the pseudocode has a page of its own.
-  expect((await page.locator('.stage-svg').count()) / (pages - 1)).toBeGreaterThan(5);
+  const tops = await page
+    .locator('.handout__picture')
+    .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().top));
+  // The summaries take the place of a row, and the pseudocode has a page of its own.
+  expect(new Set(tops).size / (pages - 1)).toBeGreaterThan(2.75);
+  expect(tops.length / new Set(tops).size).toBeGreaterThan(1.7);
+});
+
+test('light slides are remembered, reach the other window, and still black out', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openSlide(page, 'tour-leader');
+  const [black, white] = ['rgb(0, 0, 0)', 'rgb(255, 255, 255)'];
+  const slideIn = (window: Page) => window.locator('.slide');
+  await expect(slideIn(page)).toHaveCSS('background-color', black);
+  await click(page, en.lecture.lightSlides);
+  await page.reload();
+  await expect(slideIn(page)).toHaveCSS('background-color', white);
+  expect(await accessibilityViolations(page)).toEqual([]);
+  const [presenter] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
+  await expect(slideIn(presenter)).toHaveCSS('background-color', white);
+  await expect(presenter.getByText(en.lecture.presenter.inStep)).toBeVisible();
+  await page.keyboard.press('b');
+  await expect(page.locator('.lecture')).toHaveCSS('background-color', black);
+  await expect(page.locator('.slide__black')).toHaveCSS('background-color', black);
+  await click(presenter, en.lecture.lightSlides);
+  await expect(slideIn(page)).toHaveCSS('background-color', black);
+});
+
+test('F2 edits the note that the presenter sees', async ({ page }) => {
+  await openSlide(page, 'tour-term');
+  await page.keyboard.press('F2');
+  const notes = page.getByRole('textbox', { name: en.lectureEditor.notes });
+  expect(await notes.inputValue()).toContain(script['tour-term']![1]);
+  await notes.fill('Compare Lamport clocks.');
+  await click(page, en.lectureEditor.slide.save);
+  await expect(page).toHaveURL(/lecture=named/);
+  await page.goto(`${page.url()}&role=presenter`);
+  await expect(page.locator('.presenter__notes p')).toHaveText('Compare Lamport clocks.');
 });
 
 test('an instructor rewords, adds, and removes slides in one saved copy', async ({ page }) => {
@@ -156,7 +197,7 @@ test('an instructor rewords, adds, and removes slides in one saved copy', async 
   await expect(caption(page).getByRole('heading')).toHaveText('Remember');
   expect(await countSlides(page)).toBe(count + 1);
 
-  await next(page, captionOf('tour-2/rival-refused'));
+  await next(page, slideCaptionOf('tour-2-rival-refused'));
   await click(page, en.lecture.edit);
   await click(page, en.lectureEditor.slide.remove);
   await expect(caption(page)).toContainText(lineOf('tour-2/on-majority', 'rule'));

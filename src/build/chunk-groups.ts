@@ -88,6 +88,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'steps/parts',
       'store-playback',
       'SentenceText',
+      'attached-numbers',
       'StepQuestion',
       'LiveStage',
       'usePlayer',

@@ -1,194 +1,281 @@
 /** Outlines of the ready-made lectures. Their own text is in each language's `teaching/ready-lecture.ts`. */
-import { type ReadyLectureId, readyLectureOf, shortEditionOf } from './tours/catalogue';
+import type { LectureEdition } from './tours/catalogue';
 
-/** Saved lectures refer to a section by one of its slides, so never split a released section or remove its slides. */
-export interface LectureSection {
+export interface TourSection {
   readonly minutes: number;
   readonly tour: string;
   /**
-   * The tour parts that supply the section's rules and notes, by first step. The first part also supplies the title.
+   * The tour parts that supply the section's rules and notes, by first step. The first part also supplies the title,
+   * unless the section has a `title`.
    */
   readonly parts: readonly string[];
+  /** The key of the section's own title. */
+  readonly title?: 'roles' | 'consistency';
   /** The parts whose written question can be answered from these slides. By default, all of them. */
   readonly exercises?: readonly string[];
   /** Steps of the tour. `a+b` is one slide that plays both steps, and `a?` can be skipped if time is short. */
   readonly slides: string;
-  /** The slides in the short edition, which is the default. If omitted, it uses the `slides` that have no `?`. */
-  readonly short?: string;
-  /** The short edition skips the section's rule if the captions have just stated it. */
-  readonly isRuleOptional?: true;
+  readonly hasOpening?: true;
+  /** Leaves out the slide with the section's rule, because the captions have just stated it. */
+  readonly omitsRule?: true;
   /** For each line of the parts' speaker notes, the step that it's about. */
   readonly notes: string;
   /** A step that starts a new scene but continues the story. */
   readonly sequel?: string;
 }
 
-export const LECTURE_OUTLINES: Readonly<Record<ReadyLectureId, readonly LectureSection[]>> = {
-  '45-minutes': [
-    {
-      minutes: 2,
-      tour: 'tour',
-      parts: ['server'],
-      slides: 'copies survives misses disagree consensus users',
-      short: 'copies survives+misses disagree consensus+users',
-      notes: 'disagree consensus',
-      isRuleOptional: true,
-    },
-    {
-      minutes: 4,
-      tour: 'tour',
-      parts: ['raft'],
-      slides: 'raft+followers timer candidate term own-vote+asks? votes leader only-one heartbeats',
-      short: 'raft+followers timer+candidate term votes+leader only-one heartbeats',
-      notes: 'only-one term',
-      isRuleOptional: true,
-    },
-    {
-      minutes: 4,
-      tour: 'tour',
-      parts: ['ready'],
-      slides: 'ready request+log replicate+confirm committed value+answer lost+enough machines',
-      notes: 'answer enough',
-      isRuleOptional: true,
-    },
-    {
-      minutes: 6,
-      tour: 'tour',
-      parts: ['what-if', 'lacks'],
-      slides: 'what-if down+silence tie both-ask+split random+first lacks refused majority+never wins catches-up?',
-      short: 'what-if down+silence tie+both-ask+split random+first lacks refused majority+never wins',
-      notes: 'silence split lacks never',
-      isRuleOptional: true,
-    },
-    {
-      minutes: 4,
-      tour: 'tour',
-      parts: ['five'],
-      slides:
-        'five apart elect two-leaders milk+stuck other-side+commits heals+steps-down overwritten three-roles? roles?',
-      short: 'five apart+elect two-leaders milk+stuck other-side+commits heals+steps-down overwritten',
-      notes: 'two-leaders overwritten',
-      isRuleOptional: true,
-    },
-    {
-      minutes: 8,
-      tour: 'tour-2',
-      parts: ['append', 'repair'],
-      exercises: ['repair'],
-      slides:
-        'entries index+commit-index append-again append-entries prev-log check same-word chain log-matching repair next-index heartbeat-check+no-holes second-try steps-back conflict match-index only-conflict turn-delete? turn-delete-answer?',
-      short:
-        'append-again append-entries+prev-log check same-word+chain log-matching repair next-index+heartbeat-check+no-holes second-try steps-back+conflict match-index',
-      notes: 'log-matching check match-index second-try',
-      sequel: 'repair',
-    },
-    {
-      minutes: 3,
-      tour: 'tour-2',
-      parts: ['longest'],
-      slides: 'longest-again request-vote last-term length restriction turn-vote? turn-vote-answer?',
-      short: 'longest-again request-vote+last-term length+restriction',
-      notes: 'last-term restriction',
-    },
-    { minutes: 3, tour: 'figure-7', parts: ['who'], slides: 'who winners', notes: 'who' },
-    {
-      minutes: 8,
-      tour: 'tour-2',
-      parts: ['on-majority'],
-      slides:
-        'on-majority uncopied rival returns counted rival-returns rival-wins figure-8 not-committed own-term with-it rival-refused turn-count? turn-count-answer?',
-      notes: 'rival-wins own-term figure-8',
-    },
-    {
-      minutes: 3,
-      tour: 'tour-2',
-      parts: ['disk'],
-      exercises: [],
-      slides: 'disk-first',
-      notes: 'disk-first disk-first',
-      isRuleOptional: true,
-    },
-  ],
-  'second-lecture': [
-    {
-      minutes: 12,
-      tour: 'tour-2',
-      parts: ['completeness'],
-      slides:
-        'completeness late-copy first-without assumption overlap voter still-has fails winner later-terms passed-on no-first through-later leader-completeness',
-      notes: 'assumption voter',
-    },
-    {
-      minutes: 7,
-      tour: 'tour-2',
-      parts: ['disk'],
-      slides: 'disk votes forgets two-leaders voted-for remembers disk-first volatile restored',
-      notes: 'disk-first volatile',
-    },
-    {
-      minutes: 8,
-      tour: 'tour-3',
-      parts: ['no-answer'],
-      slides:
-        'no-answer waits answer-lost other-client retry twice serial same-serial once turn-retry? turn-retry-answer?',
-      notes: 'same-serial once',
-    },
-    {
-      minutes: 8,
-      tour: 'tour-3',
-      parts: ['read'],
-      slides: 'read deposed written stale read-again asks-first silent fresh lags read-own-term linearizable',
-      notes: 'read-own-term fresh',
-    },
-    {
-      minutes: 6,
-      tour: 'tour-3',
-      parts: ['timeouts'],
-      slides: 'timeouts broadcast room quick? world too-short no-leader longer price timing',
-      notes: 'no-leader room',
-      sequel: 'world',
-    },
-    {
-      minutes: 7,
-      tour: 'tour-3',
-      parts: ['grows'],
-      slides: 'grows outdated needs-log snapshot last-included each behind install installed',
-      notes: 'each last-included',
-    },
-    {
-      minutes: 12,
-      tour: 'tour-3',
-      parts: ['swap'],
-      slides:
-        'swap at-once in-force switched old-list two-majorities swap-again catch-up joint both joint-commits new-list turn-members? turn-members-answer?',
-      notes: 'two-majorities in-force',
-    },
-  ],
-};
-
-/** The sections of either edition of a lecture. */
-export function sectionsOfEdition(edition: string) {
-  const id = readyLectureOf(edition);
-  if (id === undefined) return [];
-  return LECTURE_OUTLINES[id].map((section) => ({
-    ...section,
-    slides: edition === id ? section.slides : (section.short ?? section.slides.replace(/ \S+\?/g, '')),
-    statesRule: edition === id || !section.isRuleOptional,
-  }));
+/** A single text slide. It's a section of its own, so that an edition can gain one without changing saved copies. */
+interface TextSection {
+  readonly minutes: number;
+  readonly text: string;
 }
 
-const slideIdsOf = (edition: string) =>
-  sectionsOfEdition(edition).flatMap((section, i) => {
-    const ids = slidesOfSection(section).map(({ id }) => id);
-    const start = i === 0 ? 'title' : ids[0];
-    return [...ids, `${start}-opening`, ...(section.statesRule ? [`${start}-closing`] : [])];
-  });
+/** Saved lectures refer to a section by one of its slides, so a released section must keep exactly its slides. */
+type LectureSection = TourSection | TextSection;
 
-export const isOnlyInFullEdition = (id: ReadyLectureId, slide: string): boolean =>
-  slideIdsOf(id).includes(slide) && !slideIdsOf(shortEditionOf(id)).includes(slide);
+const why = { tour: 'tour', parts: ['server'], notes: 'disagree consensus' };
+const election = { tour: 'tour', parts: ['raft'], notes: 'only-one term' };
+const replication = { tour: 'tour', parts: ['ready'], notes: 'answer enough' };
+const failure = { tour: 'tour', parts: ['what-if', 'lacks'], notes: 'silence split lacks never' };
+const partitions = { tour: 'tour', parts: ['five'], notes: 'elect overwritten' };
+const consistency = {
+  tour: 'tour-2',
+  parts: ['append', 'repair'],
+  title: 'consistency',
+  exercises: ['repair'],
+  hasOpening: true,
+  notes: 'log-matching check match-index second-try',
+  sequel: 'repair',
+} as const;
+const restriction = { tour: 'tour-2', parts: ['longest'], notes: 'last-term restriction' };
+const figure7 = { tour: 'figure-7', parts: ['who'], slides: 'who winners', omitsRule: true, notes: 'who' } as const;
+const commitRule = {
+  tour: 'tour-2',
+  parts: ['on-majority'],
+  slides:
+    'on-majority uncopied rival returns counted rival-returns rival-wins figure-8 not-committed own-term with-it rival-refused',
+  notes: 'rival-wins own-term figure-8',
+};
+const guarantees = { tour: 'tour', parts: ['kept'], notes: 'available waits' };
+const persistence = {
+  tour: 'tour-2',
+  parts: ['disk'],
+  exercises: [],
+  slides: 'disk-first',
+  notes: 'disk-first disk-first',
+};
 
-export const slidesOfSection = ({ tour, slides }: LectureSection) =>
+const SECOND_LECTURE: readonly TourSection[] = [
+  {
+    minutes: 12,
+    tour: 'tour-2',
+    parts: ['completeness'],
+    slides:
+      'completeness late-copy first-without assumption overlap voter still-has fails winner later-terms passed-on no-first through-later leader-completeness',
+    notes: 'assumption voter',
+  },
+  {
+    minutes: 7,
+    tour: 'tour-2',
+    parts: ['disk'],
+    hasOpening: true,
+    slides: 'disk votes forgets two-leaders voted-for remembers disk-first volatile restored',
+    notes: 'disk-first volatile',
+  },
+  {
+    minutes: 8,
+    tour: 'tour-3',
+    parts: ['no-answer'],
+    hasOpening: true,
+    slides:
+      'no-answer waits answer-lost other-client retry twice serial same-serial once turn-retry? turn-retry-answer?',
+    notes: 'same-serial once',
+  },
+  {
+    minutes: 8,
+    tour: 'tour-3',
+    parts: ['read'],
+    slides: 'read deposed written stale read-again asks-first silent fresh lags read-own-term linearizable',
+    notes: 'read-own-term fresh',
+  },
+  {
+    minutes: 6,
+    tour: 'tour-3',
+    parts: ['timeouts'],
+    slides: 'timeouts broadcast room quick? world too-short no-leader longer price timing',
+    notes: 'no-leader room',
+    sequel: 'world',
+  },
+  {
+    minutes: 7,
+    tour: 'tour-3',
+    parts: ['grows'],
+    slides: 'grows outdated needs-log snapshot last-included each behind install installed',
+    notes: 'each last-included',
+  },
+  {
+    minutes: 12,
+    tour: 'tour-3',
+    parts: ['swap'],
+    hasOpening: true,
+    slides:
+      'swap at-once in-force switched old-list two-majorities swap-again catch-up joint both joint-commits new-list turn-members? turn-members-answer?',
+    notes: 'two-majorities in-force',
+  },
+];
+
+export const LECTURE_OUTLINES: Readonly<Record<LectureEdition, readonly LectureSection[]>> = {
+  '45-minutes-core': [
+    { ...why, minutes: 2, slides: 'copies survives+misses+disagree consensus+users', omitsRule: true },
+    { minutes: 1, text: 'why-raft' },
+    { ...election, minutes: 5, slides: 'raft+followers timer+candidate term votes+leader only-one heartbeats' },
+    {
+      ...replication,
+      minutes: 3,
+      slides: 'ready request+log replicate+confirm committed value+answer lost+enough machines',
+      omitsRule: true,
+    },
+    {
+      ...failure,
+      minutes: 5,
+      slides: 'what-if down+silence tie+both-ask+split random+first lacks refused majority+never+wins',
+      omitsRule: true,
+    },
+    {
+      ...partitions,
+      minutes: 3,
+      slides: 'five apart+elect milk+stuck other-side+commits heals+steps-down overwritten',
+      omitsRule: true,
+    },
+    { minutes: 1, tour: 'tour', parts: [], title: 'roles', slides: 'three-roles+roles', omitsRule: true, notes: '' },
+    {
+      minutes: 3,
+      tour: 'tour-2',
+      parts: ['append'],
+      slides: 'append-again append-entries+prev-log check same-word+chain+log-matching',
+      notes: 'log-matching check',
+    },
+    {
+      minutes: 3,
+      tour: 'tour-2',
+      parts: ['repair'],
+      slides: 'repair next-index+heartbeat-check+no-holes second-try steps-back+conflict match-index',
+      notes: 'match-index second-try',
+      sequel: 'repair',
+    },
+    { ...restriction, minutes: 2, slides: 'longest-again request-vote+last-term length+restriction' },
+    { ...figure7, minutes: 3 },
+    { ...commitRule, minutes: 8 },
+    { ...guarantees, minutes: 2, slides: 'kept same+available waits', omitsRule: true },
+    { minutes: 1, text: 'figure-3' },
+    { ...persistence, minutes: 3, omitsRule: true },
+  ],
+  '45-minutes-short': [
+    { ...why, minutes: 2, slides: 'copies survives+misses disagree consensus+users', omitsRule: true },
+    {
+      ...election,
+      minutes: 4,
+      slides: 'raft+followers timer+candidate term votes+leader only-one heartbeats',
+      omitsRule: true,
+    },
+    {
+      ...replication,
+      minutes: 4,
+      slides: 'ready request+log replicate+confirm committed value+answer lost+enough machines',
+      omitsRule: true,
+    },
+    {
+      ...failure,
+      minutes: 6,
+      slides: 'what-if down+silence tie+both-ask+split random+first lacks refused majority+never wins',
+      hasOpening: true,
+      omitsRule: true,
+    },
+    {
+      ...partitions,
+      minutes: 4,
+      slides: 'five apart+elect two-leaders milk+stuck other-side+commits heals+steps-down overwritten',
+      omitsRule: true,
+    },
+    {
+      ...consistency,
+      minutes: 8,
+      slides:
+        'append-again append-entries+prev-log check same-word+chain log-matching repair next-index+heartbeat-check+no-holes second-try steps-back+conflict match-index',
+    },
+    { ...restriction, minutes: 3, slides: 'longest-again request-vote+last-term length+restriction' },
+    { ...figure7, minutes: 3 },
+    { ...commitRule, minutes: 8 },
+    { ...persistence, minutes: 3, omitsRule: true },
+  ],
+  '45-minutes': [
+    { ...why, minutes: 2, slides: 'copies survives misses disagree consensus users' },
+    { minutes: 1, text: 'why-raft' },
+    {
+      ...election,
+      minutes: 4,
+      slides: 'raft+followers timer candidate term own-vote+asks? votes leader only-one heartbeats',
+    },
+    {
+      ...replication,
+      minutes: 3,
+      slides: 'ready request+log replicate+confirm committed value+answer lost+enough machines',
+    },
+    {
+      ...failure,
+      minutes: 5,
+      slides: 'what-if down+silence tie both-ask+split random+first lacks refused majority+never wins catches-up?',
+      hasOpening: true,
+    },
+    {
+      ...partitions,
+      minutes: 4,
+      slides:
+        'five apart elect two-leaders milk+stuck other-side+commits heals+steps-down overwritten three-roles? roles',
+    },
+    {
+      ...consistency,
+      minutes: 8,
+      slides:
+        'entries index+commit-index append-again append-entries prev-log check same-word chain log-matching repair next-index heartbeat-check+no-holes second-try steps-back conflict match-index only-conflict turn-delete? turn-delete-answer?',
+    },
+    {
+      ...restriction,
+      minutes: 3,
+      slides: 'longest-again request-vote last-term length restriction turn-vote? turn-vote-answer?',
+    },
+    { ...figure7, minutes: 3 },
+    { ...commitRule, minutes: 7, slides: `${commitRule.slides} turn-count? turn-count-answer?` },
+    { ...guarantees, minutes: 2, slides: 'kept same available waits odds' },
+    { minutes: 1, text: 'figure-3' },
+    { ...persistence, minutes: 2 },
+  ],
+  'second-lecture-short': SECOND_LECTURE.map((section) => ({
+    ...section,
+    slides: section.slides.replace(/ \S+\?/g, ''),
+  })),
+  'second-lecture': SECOND_LECTURE,
+};
+
+export const tourSectionsOf = (edition: LectureEdition): readonly TourSection[] =>
+  LECTURE_OUTLINES[edition].filter((section) => 'tour' in section);
+
+export const slidesOfSection = ({ tour, slides }: TourSection) =>
   slides.split(' ').map((slide) => {
     const steps = slide.replace('?', '').split('+');
     return { id: `${tour}-${steps.at(-1)}`, steps, isOptional: slide.endsWith('?') };
+  });
+
+/** The IDs of a section's slides, without its opening and its rule. */
+export const slideIdsOf = (section: LectureSection): readonly string[] =>
+  'text' in section ? [section.text] : slidesOfSection(section).map(({ id }) => id);
+
+/** Whether the outline lists this slide. It doesn't list the title and the summaries, which every edition has. */
+export const editionHasSlide = (edition: LectureEdition, slide: string | null): boolean =>
+  LECTURE_OUTLINES[edition].some((section, i) => {
+    const ids = slideIdsOf(section);
+    const start = i === 0 ? 'title' : ids[0];
+    const frames =
+      'text' in section ? [] : [section.hasOpening && `${start}-opening`, !section.omitsRule && `${start}-closing`];
+    return [...ids, ...frames].some((id) => id === slide);
   });

@@ -62,12 +62,12 @@ export function around(boxes: readonly Box[], margin = MARGIN): Box {
   return { x, y, width: right - x, height: bottom - y };
 }
 
-/** Breaks at spaces, and before Chinese characters. */
+/** Breaks at spaces that no number follows, and before Chinese characters. */
 export function linesOf(sentence: string, width: number): string[] {
   const lines: string[] = [];
   for (const paragraph of sentence.match(/.+/g) ?? []) {
     lines.push('');
-    for (const word of paragraph.split(/(?<= )|(?=\p{sc=Han})/u)) {
+    for (const word of paragraph.split(/(?<= )(?!\d)|(?=\p{sc=Han})/u)) {
       if (estimateTextWidth((lines.at(-1) + word).trim(), SENTENCE.font) * WIDER > width) lines.push('');
       lines[lines.length - 1] += word;
     }

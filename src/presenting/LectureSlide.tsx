@@ -4,6 +4,7 @@ import { hiddenAfterTakeOver } from '../activities/reader/take-over';
 import { BOARD_TEXTS, EXAMPLE_TEXTS, type Language, LECTURE_TEXTS, useTexts } from '../i18n';
 import { polylinePath } from '../picture/primitives/polyline';
 import type { StageView } from '../picture/stage/stage-view';
+import { UnbrokenNumbers } from '../steps/SentenceText';
 import { showsStage } from '../steps/step';
 import { longestLogUntil, pictureOfRun, viewOfStep } from '../steps/step-stage';
 import { useAppState } from '../store';
@@ -185,9 +186,13 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
     >
       {(move !== null || isWhy) && <SlideTask task={task} />}
       {move !== null ? (
-        <p>{move}</p>
+        <p>
+          <UnbrokenNumbers text={move} />
+        </p>
       ) : whatIf?.caption ? (
-        <p>{whatIf.caption}</p>
+        <p>
+          <UnbrokenNumbers text={whatIf.caption} />
+        </p>
       ) : improvised && isAtTable ? (
         <WhatIfAnswers />
       ) : isWhy ? (

@@ -1,17 +1,22 @@
 import './text-slide.css';
-import { SentenceText } from '../steps/SentenceText';
-import type { SlideStep } from './plan/lecture-plan';
+import { SentenceText, UnbrokenNumbers } from '../steps/SentenceText';
+import { listItemsOf, type SlideStep } from './plan/lecture-plan';
 
 /** A slide without a cluster. Its font size comes from its container. */
 export function TextSlide({ step: { heading, sentence, isList, isCode } }: { readonly step: SlideStep }) {
-  const lines = sentence.text.split('\n');
   return (
     <div className={`text-slide${isCode ? ' text-slide--code' : ''}`}>
-      {heading ? <h2>{heading}</h2> : null}
+      {heading ? (
+        <h2>
+          <UnbrokenNumbers text={heading} />
+        </h2>
+      ) : null}
       {isList ? (
         <ul>
-          {lines.map((line) => (
-            <li key={line}>{line}</li>
+          {listItemsOf(sentence).map((line) => (
+            <li key={line.text}>
+              <SentenceText sentence={line} target="_blank" />
+            </li>
           ))}
         </ul>
       ) : sentence.text ? (

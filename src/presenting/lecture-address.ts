@@ -12,8 +12,8 @@
  * - `role`: which view this window shows
  * - `optional=1`: selects the full edition of a ready-made lecture
  */
-import { isOnlyInFullEdition } from '../content/ready-lectures';
-import { readyLectureOf, shortEditionOf } from '../content/tours/catalogue';
+import { editionHasSlide } from '../content/ready-lectures';
+import { defaultEditionOf, editionsOf, readyLectureOf } from '../content/tours/catalogue';
 import { formatLinkTime, parseLinkTime } from '../engine/share/link-time-format';
 import { RUN_LIMITS } from '../engine/share/run-limits';
 import type { Microseconds } from '../engine/sim';
@@ -64,16 +64,20 @@ export function parseLectureAddress(hash: string): LectureAddress | null {
   };
 }
 
-/** A ready-made lecture opens in its short edition, unless the link needs the optional slides. */
+/** A ready-made lecture opens in its default edition, unless the link names another one or needs one for its slide. */
 function storyOf(id: string | null, stepId: string | null, hasOptional: boolean): string | null {
   const lecture = readyLectureOf(id);
   if (lecture === undefined) return id;
-  return hasOptional || isOnlyInFullEdition(lecture, stepId ?? '') ? lecture : shortEditionOf(lecture);
+  if (hasOptional) return lecture;
+  const editions = editionsOf(lecture);
+  const asked = editions.find((edition) => edition === id && edition !== lecture) ?? defaultEditionOf(lecture);
+  return [asked, ...editions].find((edition) => editionHasSlide(edition, stepId)) ?? asked;
 }
 
 export function lectureFieldsOfStory(story: string): string {
   const lecture = readyLectureOf(story);
-  return `lecture=${lecture ?? story}${lecture === story ? '&optional=1' : ''}`;
+  if (story === lecture) return `lecture=${story}&optional=1`;
+  return `lecture=${lecture && story === defaultEditionOf(lecture) ? lecture : story}`;
 }
 
 function sourceOf(

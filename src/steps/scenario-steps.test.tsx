@@ -53,6 +53,14 @@ test('a sentence has four marks, and is otherwise text', () => {
   );
 });
 
+test('a number stays on the line of its noun, and the text is unchanged', () => {
+  const [{ sentence }] = stepsOf('servers 3\n> In term 1, **prevLogIndex** 2 waits 150 ms. 它在任期 3。');
+  const html = renderToStaticMarkup(<SentenceText sentence={sentence} />);
+  const unbroken = [...html.matchAll(/nowrap">(.*?)<\/span>/g)].map(([, piece]) => piece);
+  expect(unbroken).toEqual(['term 1', '<strong>prevLogIndex</strong> 2', 'waits 150 ms', '任期 3']);
+  expect(html.replace(/<.*?>/g, '')).toBe(sentence.text);
+});
+
 test('a step in which a leader sends heartbeats is about them', () => {
   const steps = stepsOf('servers 3\n> One.\nS1 times out\n> Entry 1 is old news.\nS1 sends heartbeats');
   expect(steps.map(({ about }) => about?.heartbeats)).toEqual([undefined, undefined, true]);

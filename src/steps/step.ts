@@ -79,6 +79,8 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly standsAt?: string;
   /** The step continues the story in a new run, so it isn't announced as a new example. */
   readonly isSequel?: boolean;
+  /** What the instructor says in addition to the sentence. Unlike other notes, it's meant for the audience. */
+  readonly speech?: string;
   /** Speaker notes for the instructor. */
   readonly notes?: string;
   readonly voice?: Voice;
@@ -116,6 +118,13 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   };
 }
 
+/** A text slide that lists the lines of its sentence. */
+export interface DeckList extends Pick<Step, 'id' | 'sentence' | 'speech'> {
+  readonly heading: string;
+  /** Makes the slide a section of its own, before the given step. Otherwise, it's a summary at the end. */
+  readonly section?: { readonly before: string; readonly minutes: number };
+}
+
 /** A tour, a chapter, or a user-written lesson, in one language. */
 export interface Story {
   /** Null for a user-written lesson. */
@@ -124,10 +133,10 @@ export interface Story {
   readonly steps: readonly Step[];
   /** A chapter's suggestion of what to try after taking over. */
   readonly tryIt?: string;
-  /** Custom title and summary slides that replace the generated ones, and the steps that an instructor can skip. */
+  /** Custom title and list slides that replace the generated ones, and the steps that an instructor can skip. */
   readonly deck?: {
     readonly subtitle: string;
-    readonly summaries: readonly { readonly id: string; readonly heading: string; readonly lines: readonly string[] }[];
+    readonly lists: readonly DeckList[];
     readonly optional: readonly string[];
   };
   /** Absent for chapters, which are defined in code instead of lesson text. */

@@ -1,44 +1,72 @@
 /** Assembles a ready-made lecture from the compiled tours, as a lesson in which the unused steps are skipped. */
-import { sectionsOfEdition, slidesOfSection } from '../../content/ready-lectures';
-import { readyLectureOf } from '../../content/tours/catalogue';
+import {
+  LECTURE_OUTLINES,
+  slideIdsOf,
+  slidesOfSection,
+  type TourSection,
+  tourSectionsOf,
+} from '../../content/ready-lectures';
+import { defaultEditionOf, type LectureEdition, readyLectureOf } from '../../content/tours/catalogue';
 import type { CompiledScenario, Lesson, ScenarioStep } from '../../engine/scenario-text';
 import { parseSentence } from '../../engine/scenario-text/syntax/sentences';
 import { CHAPTER_LIST_TEXTS, type Language, READY_LECTURE_TEXTS } from '../../i18n';
-import type { ReadyLectureText } from '../../i18n/en/teaching/ready-lecture';
+import type { ListSlideText, ReadyLectureText } from '../../i18n/en/teaching/ready-lecture';
 import { storyOfLesson } from '../../steps/lesson-story';
-import type { Step, Story } from '../../steps/step';
+import { wordingWith } from '../../steps/readers-word';
+import type { DeckList, Step, Story } from '../../steps/step';
 import { COMPILED_TOURS } from './load-lesson';
 
-export async function loadReadyLecture(language: Language, edition: string): Promise<Story> {
+export async function loadReadyLecture(language: Language, edition: LectureEdition): Promise<Story> {
   const id = readyLectureOf(edition);
   if (id === undefined) throw new Error(`There is no lecture ${edition}.`);
-  const sections = sectionsOfEdition(edition);
+  const sections = tourSectionsOf(edition);
   const [{ [id]: text }, contents, ...tours] = await Promise.all([
     READY_LECTURE_TEXTS.load(language),
     CHAPTER_LIST_TEXTS.load(language),
     ...sections.map(({ tour }) => COMPILED_TOURS.load(language, tour)),
   ]);
-  const captions = { ...text.captions, ...(edition !== id && text.shortCaptions) };
-  const scenes = sections.flatMap((section, i) => scenesOfSection(section, tours[i], { ...text, captions }));
+  const script = edition === defaultEditionOf(id) ? text.script : {};
+  const captionOf = (slide: string) =>
+    script[slide]?.[0] ?? (edition === id ? undefined : text.shortCaptions[slide]) ?? text.captions[slide];
+  const scenes = sections.flatMap((section, i) => scenesOfSection(section, tours[i], text, captionOf));
+  const assembled = { ...tours[0], title: contents[id].title, text: '', scenes };
   const optional = sections.flatMap(slidesOfSection).flatMap((slide) => (slide.isOptional ? slide.id : []));
   const sequels = sections.flatMap(({ tour, sequel }) => (sequel ? `${tour}-${sequel}` : []));
-  const withSequels = (steps: readonly Step[]) =>
-    steps.map((step) => (sequels.includes(step.id) ? { ...step, isSequel: true } : step));
-  const { steps, lesson, ...story } = storyOfLesson(
-    { ...tours[0], title: contents[id].title, text: '', scenes },
-    edition,
-  );
+  const completed = (steps: readonly Step[], word?: string) => {
+    const { inText } = wordingWith(assembled, word);
+    return steps.map((step): Step => {
+      const speech = script[step.id]?.[1];
+      return {
+        ...step,
+        ...(speech && { speech: inText(speech) }),
+        ...(sequels.includes(step.id) && { isSequel: true }),
+      };
+    });
+  };
+  const { steps, lesson, ...story } = storyOfLesson(assembled, edition);
   return {
     ...story,
-    steps: withSequels(steps),
-    lesson: lesson && { ...lesson, stepsWith: (word) => withSequels(lesson.stepsWith(word)) },
-    deck: { subtitle: text.subtitle, summaries: text.summaries, optional },
+    steps: completed(steps),
+    lesson: lesson && { ...lesson, stepsWith: (word) => completed(lesson.stepsWith(word), word) },
+    deck: { subtitle: text.subtitle, lists: listsOf(edition, text), optional },
   };
 }
 
-type Section = ReturnType<typeof sectionsOfEdition>[number];
+function listsOf(edition: LectureEdition, { textSections, summaries }: ReadyLectureText): DeckList[] {
+  const listOf = ({ lines, ...list }: ListSlideText) => ({ ...list, sentence: parseSentence(lines.join('\n')) });
+  const interludes = LECTURE_OUTLINES[edition].flatMap((section, i, all) => {
+    const list = 'text' in section && textSections.find(({ id }) => id === section.text);
+    return list ? { ...listOf(list), section: { minutes: section.minutes, before: slideIdsOf(all[i + 1])[0] } } : [];
+  });
+  return [...interludes, ...summaries.map(listOf)];
+}
 
-function scenesOfSection(section: Section, tour: Lesson, text: ReadyLectureText): CompiledScenario[] {
+function scenesOfSection(
+  section: TourSection,
+  tour: Lesson,
+  text: ReadyLectureText,
+  captionOf: (slide: string) => string | undefined,
+): CompiledScenario[] {
   const stepNamed = (name: string): ScenarioStep => {
     const step = tour.scenes.flatMap(({ steps }) => steps).find((one) => one.name === name);
     if (step === undefined) throw new Error(`A lecture uses the step ${section.tour}/${name}, which doesn’t exist.`);
@@ -46,14 +74,13 @@ function scenesOfSection(section: Section, tour: Lesson, text: ReadyLectureText)
   };
   const parts = section.parts.map(stepNamed);
   const examined = section.exercises?.map(stepNamed) ?? parts;
-  const key = `${section.tour}-${section.parts[0]}`;
   const notes = parts.flatMap(({ note }) => note?.split('\n') ?? []);
   const noted = section.notes.split(' ');
   const slides = new Map<ScenarioStep, ScenarioStep>();
   for (const [i, { id, steps }] of slidesOfSection(section).entries()) {
     const merged = steps.map(stepNamed);
     const last = merged[merged.length - 1];
-    const caption = text.captions[id];
+    const caption = captionOf(id);
     const startedPart = i === 0 ? parts[0] : last;
     const { exercise, marking, section: paper } = (examined.includes(startedPart) && startedPart.teaching) || {};
     const slide: ScenarioStep = {
@@ -68,13 +95,13 @@ function scenesOfSection(section: Section, tour: Lesson, text: ReadyLectureText)
       teaching: exercise === undefined ? undefined : { exercise, marking, section: paper },
     };
     const heading = i === 0 && {
-      part: text.sectionTitles[key] ?? parts[0].part,
+      part: section.title ? text.sectionTitles[section.title] : parts[0].part,
       teaching: {
         ...slide.teaching,
-        section: parts[0].teaching?.section,
+        section: parts.at(0)?.teaching?.section,
         minutes: section.minutes,
-        opening: text.openings[key],
-        rule: section.statesRule ? parts.map(({ teaching }) => teaching?.rule).join('\n\n') : undefined,
+        opening: section.hasOpening && text.openings[`${section.tour}-${section.parts[0]}`],
+        rule: section.omitsRule ? undefined : parts.map(({ teaching }) => teaching?.rule).join('\n\n'),
       },
     };
     slides.set(last, { ...slide, ...heading });

@@ -16,15 +16,27 @@ export const READY_LECTURES = ['45-minutes', 'second-lecture'] as const;
 
 export type ReadyLectureId = (typeof READY_LECTURES)[number];
 
-/** The short edition gets a suffix, because existing copies and embeds use the plain ID for the full lecture. */
-export const shortEditionOf = (id: ReadyLectureId): string => `${id}-short`;
+/**
+ * Each lecture's editions, from the default to the full one, which has the plain ID. Saved copies refer to an edition's
+ * sections, so a default with different slides needs a new ID, and the previous default stays here for its copies.
+ */
+const EDITIONS = {
+  '45-minutes': ['45-minutes-core', '45-minutes-short', '45-minutes'],
+  'second-lecture': ['second-lecture-short', 'second-lecture'],
+} as const satisfies Record<ReadyLectureId, readonly string[]>;
 
-export const LECTURE_EDITIONS = READY_LECTURES.flatMap((id) => [id, shortEditionOf(id)]);
+export type LectureEdition = (typeof EDITIONS)[ReadyLectureId][number];
+
+export const editionsOf = (id: ReadyLectureId): readonly LectureEdition[] => EDITIONS[id];
+
+export const defaultEditionOf = (id: ReadyLectureId): LectureEdition => EDITIONS[id][0];
+
+export const LECTURE_EDITIONS = READY_LECTURES.flatMap(editionsOf);
 
 export const readyLectureOf = (edition: string | null): ReadyLectureId | undefined =>
-  READY_LECTURES.find((id) => id === edition || shortEditionOf(id) === edition);
+  READY_LECTURES.find((id) => editionsOf(id).some((one) => one === edition));
 
-export const isReadyLecture = (id: string | null): boolean => readyLectureOf(id) !== undefined;
+export const isReadyLecture = (id: string | null): id is LectureEdition => readyLectureOf(id) !== undefined;
 
 export const isFailureStory = (id: string | null): boolean => id?.startsWith('failure-') === true;
 

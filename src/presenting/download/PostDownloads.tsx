@@ -5,7 +5,7 @@ import { useExportJob } from '../../tools/export/useExportJob';
 import { Button, SelectField, TextField } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { type PostFormat, postFile, secondsOfPost } from '../post/post-file';
-import { centralStepsOf, keyStepsOfPost, type PostPart } from '../post/post-steps';
+import { centralStepsOf, defaultPartOf, keyStepsOfPost, type PostPart } from '../post/post-steps';
 import { altTextOf } from '../post/post-stills';
 
 interface PostDownloadsProps {
@@ -19,7 +19,7 @@ type StepRange = readonly [first: number, last: number];
 export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
   const { stage } = useTexts();
   const texts = useTexts(DOWNLOAD_TEXTS);
-  const [part, setPart] = useState(() => parts.find(({ steps }) => steps.some(({ id }) => id === stepId)) ?? parts[0]);
+  const [part, setPart] = useState(() => defaultPartOf(parts, stepId));
   const [choice, setChoice] = useState<StepRange | 'central' | 'key'>('central');
   const range = typeof choice === 'string' ? null : choice;
   const hasCentral = centralStepsOf(part).length > 0;

@@ -11,7 +11,7 @@ import { VIDEO_FRAME_MS } from '../../tools/export/video-frame-times';
 import { Button, Checkbox } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { type StepStill, stillOfSlide } from '../PrintedStepPicture';
-import { type LecturePlan, type SlideStep, stepNeedsFullWidth } from '../plan/lecture-plan';
+import { type LecturePlan, type SlideStep, stepNeedsFullWidth, withSpeechInCaption } from '../plan/lecture-plan';
 import { pngOfElement } from '../slides/element-to-png';
 import { lectureVideoClipsOf } from '../slides/lecture-video-clips';
 import { listingSlidesOf } from '../slides/listing-slides';
@@ -54,6 +54,7 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
   const [withNotes, setWithNotes] = useState(hasOurNotes);
   const aboutNotes = withNotes ? texts.hasNotes : texts.hasNoNotes;
   const [isWhole, setWhole] = useState(false);
+  const hasMinorSteps = lecture.steps.some(({ isMinor }) => isMinor);
   const { running, start, cancel } = useExportJob<Download>();
   const isBusy = running !== null;
   const draw = async (parts: Omit<Shot, 'done'>, scale = SLIDE_PIXEL_RATIO) => {
@@ -94,12 +95,12 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
     const site = publicPageUrl();
     const chosen = deckStepsOf(steps, isWhole);
     const slides: DeckSlide[] = [];
-    for (const { step, among } of chosen) {
+    for (const { step, among, number } of chosen) {
       say(texts.making(slides.length + 1, chosen.length));
       const still = stillOfSlide(step, among);
       const png = step.heading === undefined ? await draw({ step, still, isBare: true }, BARE_SCALE) : null;
       const picture = png && { png, description: descriptionOf(step, still) };
-      slides.push({ step, picture, url: site && liveUrlOf(step, steps, site) });
+      slides.push({ step, number, picture, url: site && liveUrlOf(step, steps, site) });
     }
     const file = await powerPointOf(slides, {
       title,
@@ -111,7 +112,7 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
     say(`${texts.powerPointMade} ${aboutNotes}`);
   };
   const make = async (what: Download, progress: VideoJob['progress']) => {
-    if (what === 'film') return film(lecture, progress);
+    if (what === 'film') return film({ ...lecture, steps: lecture.steps.map(withSpeechInCaption) }, progress);
     const listing = listingSlidesOf(lecture, await LISTING_TEXTS.load(all.language));
     const plan = { ...lecture, steps: [...lecture.steps, ...listing] };
     if (what === 'powerpoint') return powerPoint(plan);
@@ -155,12 +156,12 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
       </div>
       <div className="download__choices">
         <Checkbox label={texts.speakerNotes} checked={withNotes} onChange={setWithNotes} />
-        {lecture.steps.some(({ isMinor }) => isMinor) && (
-          <Checkbox label={texts.allSteps} checked={isWhole} onChange={setWhole} />
-        )}
+        {hasMinorSteps && <Checkbox label={texts.allSteps} checked={isWhole} onChange={setWhole} />}
       </div>
       <p role="status">
-        {running?.kind === 'film' ? texts.filming(Math.round(running.part * 100)) : said || texts.slidesAbout}
+        {running?.kind === 'film'
+          ? texts.filming(Math.round(running.part * 100))
+          : said || texts.slidesAbout(isWhole || !hasMinorSteps)}
       </p>
       {shot === null ? null : (
         <div aria-hidden="true" inert>

@@ -172,7 +172,20 @@ export async function splitLecturePart(part: LecturePartStep, language: Language
 const numbered = (steps: readonly SlideStep[], id: string): readonly SlideStep[] =>
   steps.map((step, i) => ({ ...step, id: i === 0 ? id : `${id}-${step.id}` }));
 
-/** Applies the instructor's text to a slide. Their caption replaces the original, and their notes go first. */
+/**
+ * An instructor's notes replace those of a slide with a speech, and go before those of any other slide. They're private,
+ * so a handout prints the speech only as long as they still contain it.
+ */
+function withOwnNotes({ speech, notes }: SlideStep, own: string): Pick<SlideStep, 'notes' | 'speech'> {
+  if (speech !== undefined) return { notes: own, speech: own.includes(speech) ? speech : undefined };
+  const builtIn = notes
+    .split('\n')
+    .filter((line) => line === '' || !own.split('\n').includes(line))
+    .join('\n');
+  return { notes: builtIn === '' ? own : `${own}\n\n${builtIn}` };
+}
+
+/** Applies the instructor's text to a slide. Their caption replaces the original. */
 function withWords(slide: SlideStep, step: LectureStep, sentence: Sentence): SlideStep {
   const { caption = '', notes = '', minutes = step.type === 'scenario' ? slide.minutes : undefined } = step;
   // On a question slide, don't highlight the servers that the caption mentions.
@@ -182,7 +195,7 @@ function withWords(slide: SlideStep, step: LectureStep, sentence: Sentence): Sli
     ...slide,
     name,
     minutes,
-    notes: [notes, slide.notes].filter((text) => text !== '').join('\n\n'),
+    ...(notes !== '' && withOwnNotes(slide, notes)),
     // Keep a slide in the short deck if the instructor wrote a caption or notes for it.
     ...(caption + notes !== '' && { isMinor: false }),
     ...(caption !== '' && { sentence, about: { ...slide.about, ...named }, explains: false }),

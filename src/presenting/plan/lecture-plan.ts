@@ -1,6 +1,6 @@
 /** A lecture plan is an ordered list of steps. Each step is a moment in a simulation run, with a caption and notes. */
 
-import type { Sentence } from '../../engine/scenario-text';
+import type { Sentence, SentenceSpan } from '../../engine/scenario-text';
 import { type AnyRun, createRaftRun, defaultRunConfig, type Microseconds, SECOND } from '../../engine/sim';
 import { formatInstant } from '../../i18n';
 import { plainSentence, type Step, showsStage } from '../../steps/step';
@@ -76,6 +76,9 @@ export function answeredQuestionOf({ isQuestion, poll, asks, sentence }: SlideSt
 export const countLectureSteps = (steps: readonly SlideStep[]): number =>
   steps.filter(({ continues }) => !continues).length;
 
+export const slideNumberOf = (step: SlideStep, steps: readonly SlideStep[]): number =>
+  countLectureSteps(steps.slice(0, steps.indexOf(step) + 1));
+
 /**
  * Removes answers, along with the notes that could give them away. The slide after a prediction continues the story, so
  * it stays, without its answer.
@@ -107,9 +110,29 @@ export const keyStepsOf = (steps: readonly SlideStep[]): readonly SlideStep[] =>
 /** Whether the step's picture is too wide to have text beside it. */
 export const stepNeedsFullWidth = (step: SlideStep): boolean => !showsStage(step);
 
-/** A step's notes without the lines of the previous step, so that a handout prints them once. */
-export function withoutRepeatedNotes({ notes, source }: SlideStep, before: SlideStep | undefined): string {
-  const known = before?.notes.split('\n') ?? [];
+/** For a handout or a video, which have no speaker, the speech continues the caption. */
+export function withSpeechInCaption(step: SlideStep): SlideStep {
+  const { sentence, speech, isList } = step;
+  if (speech === undefined) return step;
+  // Chinese has no spaces between sentences.
+  const text = (isList ? '\n' : /[。？！]$/.test(sentence.text) ? '' : ' ') + speech;
+  return { ...step, speech: undefined, sentence: { text: sentence.text + text, spans: [...sentence.spans, { text }] } };
+}
+
+/** The lines of a sentence, for a slide that lists them. */
+export function listItemsOf({ spans }: Sentence): Sentence[] {
+  const lines: SentenceSpan[][] = [[]];
+  for (const span of spans) {
+    const [first, ...rest] = span.text.split('\n').map((text) => ({ ...span, text }));
+    lines[lines.length - 1].push(first);
+    lines.push(...rest.map((start) => [start]));
+  }
+  return lines.map((line) => ({ text: line.map(({ text }) => text).join(''), spans: line }));
+}
+
+/** A step's notes without its speech or the lines of the previous step, so that a handout prints each line once. */
+export function withoutRepeatedNotes({ notes, speech, source }: SlideStep, before: SlideStep | undefined): string {
+  const known = [speech, ...(before?.notes.split('\n') ?? [])];
   const lines = notes.split('\n').filter((line) => line === source?.text || !known.includes(line));
   return lines.join('\n');
 }

@@ -1,7 +1,7 @@
 /** What makes a part a unit in a lecture: its name on each slide, its key steps, its opening and its rule. */
 import { type Language, LECTURE_TEXTS } from '../../i18n';
 import { partsOf, withOpenings } from '../../steps/parts';
-import { plainSentence, type Story } from '../../steps/step';
+import { type DeckList, plainSentence, type Story } from '../../steps/step';
 import { type LecturePlan, type SlideStep, textSlideOf } from './lecture-plan';
 
 /**
@@ -25,10 +25,18 @@ const slide = (id: string, heading: string, text: string): SlideStep => ({
   sentence: plainSentence(text),
 });
 
-/** Adds a story's title slide to its first part and its summaries to its last, and marks the optional slides. */
+const listSlideOf = ({ id, heading, sentence, speech, section }: DeckList): SlideStep => ({
+  ...textSlideOf(id, heading),
+  sentence,
+  isList: true,
+  ...(speech && { speech, notes: speech }),
+  ...(section && { part: heading, minutes: section.minutes }),
+});
+
+/** Adds a story's title slide and its list slides, and marks the optional slides. */
 export async function withDeck(
   { title, steps }: LecturePlan,
-  { subtitle, summaries, optional }: NonNullable<Story['deck']>,
+  { subtitle, lists, optional }: NonNullable<Story['deck']>,
   language: Language,
 ): Promise<LecturePlan> {
   const { optionalNote } = await LECTURE_TEXTS.load(language);
@@ -40,10 +48,9 @@ export async function withDeck(
     }),
   );
   const cover = { ...slide('title', title, subtitle), part, minutes, teaching: { rule: first.teaching?.rule } };
-  const ending = summaries.map(
-    ({ id, heading, lines }): SlideStep => ({ ...slide(id, heading, lines.join('\n')), isList: true }),
-  );
-  return { title, steps: [cover, first, ...rest, ...ending], home: '#teach' };
+  const listsBefore = (id?: string) => lists.filter(({ section }) => section?.before === id).map(listSlideOf);
+  const body = rest.flatMap((step) => [...listsBefore(step.id), step]);
+  return { title, steps: [cover, first, ...body, ...listsBefore()], home: '#teach' };
 }
 
 /**

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { COMPILED_TOURS, loadTour } from '../../activities/chapter/load-lesson';
 import { loadStory } from '../../activities/chapter/load-story';
-import { LECTURE_OUTLINES, sectionsOfEdition, slidesOfSection } from '../../content/ready-lectures';
-import { LECTURE_EDITIONS, READY_LECTURES, shortEditionOf } from '../../content/tours/catalogue';
+import { slidesOfSection, tourSectionsOf } from '../../content/ready-lectures';
+import { defaultEditionOf, editionsOf, LECTURE_EDITIONS, READY_LECTURES } from '../../content/tours/catalogue';
 import { candidatesOf } from '../../engine/log-questions';
 import { LECTURE_LIMITS } from '../../engine/share/lecture-file';
 import { frameAt } from '../../engine/trace/frame-at';
@@ -14,10 +14,11 @@ import { violationAt } from '../../steps/violation-at';
 import { importLinkCodec, violationsOf } from '../../store';
 import { propertyTextsOf } from '../../store/texts/violation-text';
 import { listingBlocks, withoutMarkup } from '../../tools/algorithm/listing-rows';
+import { centralStepsOf, defaultPartOf, postPartsOf } from '../post/post-steps';
 import { deckStepsOf } from '../slides/deck-steps';
 import { listingSlidesOf } from '../slides/listing-slides';
 import { loadCustomLecturePlan } from './custom-lecture-plan';
-import { type SlideStep, textSlideOf } from './lecture-plan';
+import { type SlideStep, textSlideOf, withoutRepeatedNotes, withSpeechInCaption } from './lecture-plan';
 import { loadLecturePlan } from './load-plan';
 import { isolateSlide, isolateStorySlide, lectureOfStory } from './slide-edits';
 import { loadStoryPlan } from './story-plan';
@@ -38,7 +39,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
     const slides = await slidesOf(id, language);
     const ids = slides.map((slide) => slide.id);
     expect(ids).toEqual(expect.arrayContaining(Object.keys(captions)));
-    for (const section of LECTURE_OUTLINES[id]) {
+    for (const section of tourSectionsOf(id)) {
       const { steps } = await loadTour(language, section.tour);
       for (const slide of slidesOfSection(section)) {
         const at = steps.findIndex((step) => step.id === slide.steps.at(-1));
@@ -53,7 +54,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
     ['45-minutes', 38, 45],
     ['second-lecture', 52, 60],
   ] as const)('by default, %s takes under %i of its %i minutes', async (id, most, planned) => {
-    const slides = await slidesOf(shortEditionOf(id), language);
+    const slides = await slidesOf(defaultEditionOf(id), language);
     expect(estimatedMinutes(slides)).toBeLessThan(most);
     expect(estimatedMinutes(await slidesOf(id, language))).toBeGreaterThan(most);
     const targets = slides.map((_, i) => plannedMinutesUntil(slides, i + 1));
@@ -63,7 +64,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 
   test.each(LECTURE_EDITIONS)('%s puts each of its speaker notes on one slide', async (id) => {
     const slides = await slidesOf(id, language);
-    for (const { tour, parts } of sectionsOfEdition(id)) {
+    for (const { tour, parts } of tourSectionsOf(id)) {
       const { steps } = await loadTour(language, tour);
       for (const line of steps.flatMap((step) => (parts.includes(step.id) ? step.notes!.split('\n') : [])))
         expect(
@@ -74,7 +75,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
   });
 
   test('one of the four polls is Figure 7, and its answer names the servers that can win', async () => {
-    const polls = (await slidesOf(shortEditionOf('45-minutes'), language)).filter(({ isQuestion }) => isQuestion);
+    const polls = (await slidesOf(defaultEditionOf('45-minutes'), language)).filter(({ isQuestion }) => isQuestion);
     expect(polls).toHaveLength(4);
     const [{ choices, answer }] = polls.find(({ id }) => id === 'figure-7-who')!.poll!.parts;
     const [{ table }] = (await COMPILED_TOURS.load(language, 'figure-7')).scenes;
@@ -83,19 +84,35 @@ describe.each(LANGUAGES)('in %s', (language) => {
     );
   });
 
-  test('a safety property is introduced before a slide reports it broken', async () => {
-    const notices = await NOTICE_TEXTS.load(language);
-    const slides = (await Promise.all(READY_LECTURES.map((id) => slidesOf(id, language)))).flat();
-    const shown = deckStepsOf(slides, false).map(({ step }) => step);
-    const reports = shown.flatMap((slide, i) => {
-      if (slide.heading !== undefined || violationAt(traceOfStep(slide), slide.time) === null) return [];
-      const { name } = propertyTextsOf(violationsOf(traceOfStep(slide))[0].property, notices);
-      const isKnown = captionsOf(shown.slice(0, i)).join().toLowerCase().includes(name.toLowerCase());
-      return { id: slide.id, name, isKnown };
-    });
-    expect(reports.length).toBeGreaterThan(3);
-    expect(reports.filter(({ isKnown }) => !isKnown)).toEqual([]);
+  test('each default picture has one sentence on screen, and its speech in the notes', async () => {
+    const slides = (await slidesOf(defaultEditionOf('45-minutes'), language)).filter(
+      ({ heading }) => heading === undefined,
+    );
+    const { script } = (await READY_LECTURE_TEXTS.load(language))['45-minutes'];
+    expect(slides.map(({ id }) => id)).toEqual(Object.keys(script));
+    for (const { id, sentence, speech, notes } of slides) {
+      expect(sentence.text.match(/[.?。？]/g), id).toHaveLength(1);
+      expect(notes.split('\n')[0], id).toBe(speech);
+      expect(speech, id).not.toContain('{word}');
+    }
   });
+
+  test.each([[READY_LECTURES], [READY_LECTURES.map(defaultEditionOf)]])(
+    'in %j, a safety property is introduced before a slide reports it broken',
+    async (editions) => {
+      const notices = await NOTICE_TEXTS.load(language);
+      const slides = (await Promise.all(editions.map((id) => slidesOf(id, language)))).flat();
+      const shown = deckStepsOf(slides, false).map(({ step }) => step);
+      const reports = shown.flatMap((slide, i) => {
+        if (slide.heading !== undefined || violationAt(traceOfStep(slide), slide.time) === null) return [];
+        const { name } = propertyTextsOf(violationsOf(traceOfStep(slide))[0].property, notices);
+        const isKnown = captionsOf(shown.slice(0, i)).join().toLowerCase().includes(name.toLowerCase());
+        return { id: slide.id, name, isKnown };
+      });
+      expect(reports.length).toBeGreaterThan(3);
+      expect(reports.filter(({ isKnown }) => !isKnown)).toEqual([]);
+    },
+  );
 });
 
 test.each([
@@ -104,7 +121,7 @@ test.each([
 ])('%s plans %i minutes, ends each section with its rule, and exports every slide', async (id, minutes) => {
   const slides = await slidesOf(id);
   expect(plannedMinutesUntil(slides, slides.length)).toBe(minutes);
-  for (const { steps } of partsOf(slides).filter(({ id }) => id !== 'figure-7-who'))
+  for (const { steps } of partsOf(slides).filter(({ id, steps }) => id !== 'figure-7-who' && !steps[0].isList))
     expect(steps.findLast(({ isList }) => !isList)?.frames).toBe('rule');
   expect(deckStepsOf(slides, false).flatMap(({ step }) => (step.played === undefined ? step : []))).toEqual(slides);
 });
@@ -117,8 +134,50 @@ test('the first lecture uses the paper’s names, and its exercises include log 
   expect(slides.flatMap(({ teaching }) => teaching?.exercise ?? [])).toContain(repair.teaching?.exercise);
 });
 
-test('the default slides introduce the no-op, which the pseudocode uses', async () => {
-  expect(captionsOf(await slidesOf(shortEditionOf('45-minutes'))).join()).toContain('no-op');
+test('the default slides cover the paper’s sections 2 and 5, and the full edition has all of them too', async () => {
+  const slides = await slidesOf(defaultEditionOf('45-minutes'));
+  const shown = captionsOf(slides).join();
+  const properties = [
+    'Election Safety',
+    'Leader Append-Only',
+    'Log Matching',
+    'Leader Completeness',
+    'State Machine Safety',
+  ];
+  for (const words of ['Paxos', '2f + 1', 'commitIndex', 'matchIndex', 'votedFor', ...properties])
+    expect(shown).toContain(words);
+  for (const words of ['deterministic', 'round trip', 'no-op'])
+    expect(captionsOf(slides.map(withSpeechInCaption)).join()).toContain(words);
+  expect(slides.filter(({ picture }) => picture?.arrangement === 'roles')).toHaveLength(1);
+  const full = (await slidesOf('45-minutes')).map(({ id }) => id);
+  expect(slides.filter(({ id, frames }) => !frames && !full.includes(id))).toEqual([]);
+});
+
+test('no slide hides a server, since a visible commit could depend on it', async () => {
+  const slides = (await Promise.all(LECTURE_EDITIONS.map((id) => slidesOf(id)))).flat();
+  expect(slides.filter(({ picture }) => picture?.focus).map(({ id }) => id)).toEqual([]);
+});
+
+test('a deck numbers its slides like the lecture, although it adds the outcome of a wrong answer', async () => {
+  const slides = await slidesOf(defaultEditionOf('45-minutes'));
+  const numbers = slides.flatMap(({ id }, i) => (id === 'tour-lacks' ? [`${i + 1}`, `${i + 1}a`] : `${i + 1}`));
+  expect(deckStepsOf(slides, false).map(({ number }) => number)).toEqual(numbers);
+});
+
+test('a GIF shows an election by default', async () => {
+  const part = defaultPartOf(postPartsOf({ title: '', steps: await slidesOf(defaultEditionOf('45-minutes')) }));
+  expect(centralStepsOf(part).map(({ id }) => id)).toEqual(['tour-candidate', 'tour-leader']);
+});
+
+test('an instructor’s notes replace the speech, and a handout prints only what remains of it', async () => {
+  const step = { type: 'chapter', chapter: defaultEditionOf('45-minutes'), cue: 'tour-term' } as const;
+  const { sentence, speech, notes: builtIn } = (await slidesOf(step.chapter)).find(({ id }) => id === step.cue)!;
+  const steps = [step, { ...step, notes: `${builtIn}\nAsk Row 3.` }, { ...step, notes: 'Private' }];
+  const { steps: slides } = await loadCustomLecturePlan({ name: '', steps }, { texts: await loadTexts('en'), links });
+  expect(slides.map(({ notes }) => notes)).toEqual([builtIn, `${builtIn}\nAsk Row 3.`, 'Private']);
+  const printed = `${sentence.text} ${speech}`;
+  expect(captionsOf(slides.map(withSpeechInCaption))).toEqual([printed, printed, sentence.text]);
+  expect(withoutRepeatedNotes(slides[1], undefined)).not.toContain(speech);
 });
 
 test('the pictures in each section of the first lecture show its elections', async () => {
@@ -126,20 +185,22 @@ test('the pictures in each section of the first lecture show its elections', asy
     leadersOf(frameAt(traceOfStep(slide), slide.time))
       .map(({ name, term }) => `${name}@${term}`)
       .join('+') || 'none';
-  const stories = partsOf(await slidesOf('45-minutes')).map(({ steps }) =>
+  const sections = partsOf(await slidesOf('45-minutes')).filter(({ steps }) => !steps[0].isList);
+  const stories = sections.map(({ steps }) =>
     steps
       .filter(({ heading, isOptional }) => heading === undefined && !isOptional)
       .map(leadersIn)
       .filter((leaders, i, all) => leaders !== all[i - 1])
       .join(' '),
   );
-  expect(stories.slice(1, 5)).toEqual(['none S1@1', 'S1@1', 'S1@1 none S2@4', 'S2@1 S5@2+S2@1 S5@2']);
+  expect(stories.slice(1, 5)).toEqual(['none S1@1', 'S1@1', 'S1@1 none S2@4', 'S2@1 S5@2+S2@1 S5@2 S1@4']);
   expect(stories.slice(6, 9)).toEqual(['none S3@4', 'none', 'S1@1 none S1@3 none S3@4 S1@3 none']);
 });
 
 test('the estimate counts 130 words a minute, 15 seconds a slide, and 90 seconds a poll', () => {
   const slide = textSlideOf('1', 'word '.repeat(65));
   expect(estimatedMinutes([slide, { ...slide, isQuestion: true }])).toBe(3);
+  expect(estimatedMinutes([{ ...slide, speech: slide.heading }])).toBe(1.25);
 });
 
 test('the times that an instructor entered still end where they did', async () => {
@@ -153,9 +214,9 @@ test('the times that an instructor entered still end where they did', async () =
 });
 
 test('the repair continues the story of the consistency check', async () => {
-  const slides = await slidesOf(shortEditionOf('45-minutes'));
+  const slides = await slidesOf(defaultEditionOf('45-minutes'));
   const announced = slides.filter((slide) => !slide.heading && viewOfStep(slide, slides).notice === 'newExample');
-  expect(announced.map(({ id }) => id)).toEqual(['tour-followers', 'tour-five', 'tour-2-on-majority']);
+  expect(announced.map(({ id }) => id)).toEqual(['tour-five', 'tour-2-append-again', 'tour-2-on-majority']);
 });
 
 test('only the deck of a ready-made lecture ends with the pseudocode', async () => {
@@ -167,7 +228,7 @@ test('only the deck of a ready-made lecture ends with the pseudocode', async () 
   expect(listingSlidesOf({ title: '', steps: await slidesOf('tour') }, texts)).toEqual([]);
 });
 
-test.each([shortEditionOf('45-minutes'), ...READY_LECTURES])(
+test.each([...editionsOf('45-minutes'), 'second-lecture'])(
   'any slide of %s can be edited or removed on its own, in a copy too',
   async (id) => {
     const context = { texts: await loadTexts('en'), links };

@@ -1,6 +1,6 @@
 /** Links and saved copies refer to the ready-made lectures by edition and slide, so these must keep their meaning. */
 import { describe, expect, test } from 'vitest';
-import { readyLectureOf, shortEditionOf } from '../../content/tours/catalogue';
+import { defaultEditionOf, readyLectureOf } from '../../content/tours/catalogue';
 import { loadTexts } from '../../i18n';
 import { importLinkCodec } from '../../store';
 import releasedSlides from '../../testing/released/lecture-slides.txt?raw';
@@ -31,12 +31,12 @@ describe.each([...new Set(rows.map(([edition]) => edition))])('as released, %s',
   const lecture = readyLectureOf(edition)!;
 
   test('has links that open the same step, in the default edition wherever possible', async () => {
-    const [own, usual] = await Promise.all([slidesOf(edition), slidesOf(shortEditionOf(lecture))]);
+    const [own, usual] = await Promise.all([slidesOf(edition), slidesOf(defaultEditionOf(lecture))]);
     for (const cue of sections.flat()) {
       const address = parseLectureAddress(`#lecture=${lecture}&cue=${cue}`)!;
       const id = address.source.type === 'chapter' ? address.source.id : '';
       const [before, now] = [own, await slidesOf(id)].map((slides) => slides.find((slide) => slide.id === cue));
-      expect(id === shortEditionOf(lecture), cue).toBe(usual.some((slide) => slide.id === cue));
+      expect(id === defaultEditionOf(lecture), cue).toBe(usual.some((slide) => slide.id === cue));
       expect([now?.id, now?.time], cue).toEqual([cue, before!.time]);
       const reloaded = parseLectureAddress(serializeLectureAddress({ ...address, stepId: 'title' }));
       expect(reloaded?.source, cue).toEqual(address.source);

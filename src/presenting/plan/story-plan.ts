@@ -28,7 +28,7 @@ export async function planOfStory(story: Story, language: Language, word = store
     const sentence = isUnsaid && step.id === '0' ? plainSentence(words.start) : step.sentence;
     const section = step.teaching?.section;
     const source = step.source ?? (section === undefined ? undefined : { section, text: section });
-    const notes = [source?.text, step.notes, step.tryIt].filter(Boolean);
+    const notes = [step.speech, source?.text, step.notes, step.tryIt].filter(Boolean);
     return {
       ...step,
       sentence,

@@ -8,10 +8,10 @@ const MINUTES_PER_POLL = 1.5;
 /** Two Chinese characters take about as long to say as one English word. */
 const WORD = /\p{sc=Han}{1,2}|[a-z\d][^\s\p{sc=Han}]*/giu;
 
-/** The time it takes to read the slides aloud, look at each picture, and run the polls. */
+/** The time it takes to read the slides and their speech aloud, look at each picture, and run the polls. */
 export const estimatedMinutes = (slides: readonly SlideStep[]): number =>
-  slides.reduce((sum, { heading, sentence, asks, lines = [], isQuestion }) => {
-    const words = [heading, sentence.text, isQuestion ? asks?.text : '', ...lines].join(' ').match(WORD) ?? [];
+  slides.reduce((sum, { heading, sentence, speech, asks, lines = [], isQuestion }) => {
+    const words = [heading, sentence.text, speech, isQuestion ? asks?.text : '', ...lines].join(' ').match(WORD) ?? [];
     return sum + words.length / WORDS_PER_MINUTE + MINUTES_PER_SLIDE + (isQuestion ? MINUTES_PER_POLL : 0);
   }, 0);
 

@@ -27,6 +27,12 @@ export function postPartsOf({ title, steps: all }: LecturePlan): readonly PostPa
   });
 }
 
+/** The part with this step, or else the first that shows the servers' roles, since an introduction shows no Raft yet. */
+export const defaultPartOf = (parts: readonly PostPart[], stepId?: string | null): PostPart =>
+  parts.find(({ steps }) => steps.some(({ id }) => id === stepId)) ??
+  parts.find(({ steps }) => steps.some(({ picture }) => !picture?.without?.includes('roles'))) ??
+  parts[0];
+
 const orAll = <T>(all: readonly T[], isWanted: (one: T) => boolean) =>
   all.some(isWanted) ? all.filter(isWanted) : all;
 

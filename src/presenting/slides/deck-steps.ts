@@ -1,18 +1,22 @@
 /** The slides of a deck that cannot play. */
 import { stepsInTurn } from '../../steps/turns';
-import { keyStepsOf, type SlideStep } from '../plan/lecture-plan';
+import { keyStepsOf, type SlideStep, slideNumberOf } from '../plan/lecture-plan';
 import { readerAddressOf } from '../qr/step-address';
 
-/** A turn becomes its question, the harm of each wrong option, and its answer. `among`: the steps around a slide. */
+/**
+ * A turn becomes its question, the outcome of each wrong option, and its answer. `among` holds the steps around a slide.
+ * `number` is the slide's number in the lecture and the handout, which have no outcomes, so those get “24a” and so on.
+ */
 export function deckStepsOf(steps: readonly SlideStep[], isWhole: boolean) {
   const all = isWhole ? steps : keyStepsOf(steps);
   return all.flatMap((step, index) => {
     const wrong = index + 1 < all.length ? Object.keys(step.question?.turn?.detours ?? {}).map(Number) : [];
-    const harms = wrong.map((detour) => {
+    const number = String(slideNumberOf(step, steps));
+    const harms = wrong.map((detour, i) => {
       const among = stepsInTurn(all, { index, phase: 'first', tried: [detour], isMissed: true, detour });
-      return { step: among[index + 1], among };
+      return { step: among[index + 1], among, number: number + String.fromCharCode(97 + i) };
     });
-    return [{ step, among: all }, ...harms];
+    return [{ step, among: all, number }, ...harms];
   });
 }
 

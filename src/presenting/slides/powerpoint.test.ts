@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
+import { parseSentence } from '../../engine/scenario-text/syntax/sentences';
 import { storyOfLesson } from '../../steps/lesson-story';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { faultsOfDeck, partsOfDeck } from '../../testing/teaching/deck-faults';
 import { en } from '../../testing/wording';
+import { textSlideOf } from '../plan/lecture-plan';
 import { withOpeningsAndRules } from '../plan/part-slides';
 import { planOfStory } from '../plan/story-plan';
 import { deckStepsOf, liveUrlOf } from './deck-steps';
@@ -27,7 +29,7 @@ note A secret.`;
 async function filesOf(withNotes: boolean) {
   const { title, steps } = await planOfStory(storyOfLesson(lessonOrThrow(LESSON)), 'en', '');
   const picture = { png: new Uint8Array(8), description: 'S1, "candidate"' };
-  const slides = deckStepsOf(steps, false).map(({ step }) => ({ step, picture, url: null }));
+  const slides = deckStepsOf(steps, false).map(({ step, number }) => ({ step, number, picture, url: null }));
   return partsOfDeck(await powerPointOf(slides, { title, language: 'en', withNotes, linkLabel: '' }));
 }
 
@@ -40,6 +42,7 @@ test('a turn is its question, the harm and the answer, and all words stay text',
     [title, 'Do you vote for S1?', '✕ A. Yes', 'S1 wins.'],
     [title, 'Do you vote for S1?', en.stepQuestion.answerIs(['B. No']), 'You ', 'refuse', '.'],
   ]);
+  expect(slides.map((xml) => /<a:t>(\d.*?)<\/a:t>/.exec(xml)?.[1])).toEqual(['1', '1a', '2']);
   expect(slides[0]).toContain('descr="S1, &quot;candidate&quot;"');
   expect(files['ppt/notesSlides/notesSlide3.xml']).toContain('A secret.');
 });
@@ -50,6 +53,22 @@ test('a paragraph has its properties once, and every part that is named exists',
   const { 'ppt/slides/slide3.xml': slide, ...rest } = files;
   expect(faultsOfDeck(rest)).toContain('no ppt/slides/slide3.xml');
   expect(faultsOfDeck({ 'a.xml': slide.replace('</a:r>', '</a:r><a:pPr/>') })).toEqual(['late properties in a.xml']);
+});
+
+test('each line of a list is one bullet, even with bold words', async () => {
+  const step = {
+    ...textSlideOf('1', 'List'),
+    sentence: parseSentence('**One**: a\n**Two** and **three**'),
+    isList: true,
+  } as const;
+  const options = { title: '', language: 'en', withNotes: false, linkLabel: '' };
+  const files = partsOfDeck(await powerPointOf([{ step, number: '1', picture: null, url: null }], options));
+  const bullets = files['ppt/slides/slide1.xml'].split('<a:p>').filter((paragraph) => paragraph.includes('<a:buChar'));
+  expect(bullets.map((xml) => [...xml.matchAll(/<a:t>(.*?)<\/a:t>/g)].map(([, text]) => text).join(''))).toEqual([
+    'One: a',
+    'Two and three',
+  ]);
+  expect(faultsOfDeck(files)).toEqual([]);
 });
 
 test('without notes, no file holds them', async () => {

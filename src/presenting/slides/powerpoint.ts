@@ -1,11 +1,20 @@
 /** Exports a lecture as a PowerPoint file, with images for the diagrams and editable text for the rest. */
 import PptxGenJS from 'pptxgenjs';
 import type { Sentence } from '../../engine/scenario-text';
-import { answeredQuestionOf, printedSentenceOf, type SlideStep, stepNeedsFullWidth } from '../plan/lecture-plan';
+import { withNoBreakSpaces } from '../../steps/attached-numbers';
+import {
+  answeredQuestionOf,
+  listItemsOf,
+  printedSentenceOf,
+  type SlideStep,
+  stepNeedsFullWidth,
+} from '../plan/lecture-plan';
 import { withValidXml } from './valid-pptx';
 
 export interface DeckSlide {
   readonly step: SlideStep;
+  /** Printed as plain text, because PowerPoint's own count would differ from the handout's. */
+  readonly number: string;
   /** Null for a text slide. */
   readonly picture: { readonly png: Uint8Array; readonly description: string } | null;
   /** The public URL of the slide's interactive version, if there is one. */
@@ -34,11 +43,18 @@ const PART_NAME = { fontSize: 24, color: COLOURS.quiet, valign: 'bottom' } as co
 /** XML cannot hold control characters. */
 const printable = (text: string) => text.replace(/(?![\n\t])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '');
 
-/** pptxgenjs treats every line break as the end of a paragraph. */
-function paragraphOf({ spans }: Sentence, style: PptxGenJS.TextPropsOptions): PptxGenJS.TextProps[] {
+/** pptxgenjs treats every line break as the end of a paragraph, and every bullet as the start of one. */
+function paragraphOf({ spans }: Sentence, { bullet, ...style }: PptxGenJS.TextPropsOptions): PptxGenJS.TextProps[] {
   return spans.map(({ text, bold, italic }, i) => ({
-    text: printable(text),
-    options: { bold, italic, paraSpaceAfter: 10, ...style, breakLine: i === spans.length - 1 },
+    text: withNoBreakSpaces(printable(text)),
+    options: {
+      bold,
+      italic,
+      paraSpaceAfter: 10,
+      ...style,
+      ...(bullet && i === 0 && { bullet }),
+      breakLine: i === spans.length - 1,
+    },
   }));
 }
 
@@ -47,7 +63,7 @@ function wordsOf(step: SlideStep, lang: string): PptxGenJS.TextProps[] {
     paragraphOf({ text, spans: [{ text }] }, { lang, ...style });
   if (step.isList || step.isCode) {
     const style = { fontSize: step.isCode ? 16 : 22, ...(step.isList ? { bullet: true } : { paraSpaceAfter: 0 }) };
-    return step.sentence.text.split('\n').flatMap((line) => lineOf(line, style));
+    return listItemsOf(step.sentence).flatMap((line) => paragraphOf(line, { lang, ...style }));
   }
   const length = [step.sentence.text, step.asks?.text, step.lines].join().replace(/\p{sc=Han}/gu, '  ').length;
   const isLong = length > 220;
@@ -78,7 +94,6 @@ export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOp
       : [{ fontSize: 44, color: COLOURS.ink }, 'top' as const];
     deck.defineSlideMaster({
       title: name,
-      slideNumber: { x: 12.2, y: 7, fontSize: 12, color: COLOURS.quiet },
       objects: [
         {
           placeholder: {
@@ -95,7 +110,7 @@ export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOp
       ],
     });
   }
-  for (const { step, picture, url } of slides) {
+  for (const { step, number, picture, url } of slides) {
     const layout = picture === null ? 'words' : stepNeedsFullWidth(step) ? 'above' : 'beside';
     const lang = step.voice?.language ?? options.language;
     const slide = deck.addSlide({ masterName: layout });
@@ -110,6 +125,7 @@ export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOp
         altText: printable(picture.description),
         ...LAYOUTS[layout].picture,
       });
+    slide.addText(number, { x: 12.1, y: 6.95, w: 0.8, h: 0.35, fontSize: 12, color: COLOURS.quiet });
     if (options.withNotes && step.notes) slide.addNotes(printable(step.notes));
     if (url === null) continue;
     slide.addText([{ text: options.linkLabel, options: { hyperlink: { url }, lang } }], {

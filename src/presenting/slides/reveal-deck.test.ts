@@ -14,7 +14,7 @@ test('a slide has its words as text, the notes for the speaker, and the run at i
   const text = revealDeckHtml({ title: 'Raft </title>', steps: [step, { ...step, notes: '' }] }, 'zh-CN', true);
   expect(text).toContain('<html lang="zh-CN">');
   expect(text).toContain('<title>Raft &lt;/title&gt;</title>');
-  expect(text).toContain('<h2>Is 1 &lt; 2 &amp; &quot;so&quot;?</h2>');
+  expect(text).toContain('<h2>Is\u00a01 &lt; 2 &amp; &quot;so&quot;?</h2>');
   expect(text.match(/<aside class="notes">.*<\/aside>/g)).toEqual([
     '<aside class="notes">Ask &lt;b&gt;first&lt;/b&gt;.<br />Then wait.</aside>',
   ]);

@@ -7,6 +7,7 @@ import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
 import { escapeHtml } from '../../engine/share/text-encoding';
 import { runOfRaftGroup, withBookmarks } from '../../engine/sim';
 import type { Language } from '../../i18n';
+import { withNoBreakSpaces } from '../../steps/attached-numbers';
 import {
   answeredQuestionOf,
   type LecturePlan,
@@ -77,7 +78,7 @@ const htmlOf = ({ spans }: Sentence): string =>
   spans
     .map(({ text, bold, italic, code, href }) => {
       const tags = [code && 'code', italic && 'em', bold && 'strong'].filter((tag) => tag !== undefined);
-      const marked = tags.reduce((inner, tag) => `<${tag}>${inner}</${tag}>`, escapeHtml(text));
+      const marked = tags.reduce((inner, tag) => `<${tag}>${inner}</${tag}>`, escapeHtml(withNoBreakSpaces(text)));
       return href === undefined ? marked : `<a href="${escapeHtml(href)}">${marked}</a>`;
     })
     .join('');

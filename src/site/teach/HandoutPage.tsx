@@ -16,14 +16,15 @@ import {
 import { type LectureAddress, parseLectureAddress } from '../../presenting/lecture-address';
 import { PrintedStepPicture, type StepStill, stillOfSlide } from '../../presenting/PrintedStepPicture';
 import {
-  countLectureSteps,
   keyStepsOf,
   type LecturePlan,
   opensPart,
   type SlideStep,
+  slideNumberOf,
   stepNeedsFullWidth,
   withoutRepeatedNotes,
   withoutSolutions,
+  withSpeechInCaption,
 } from '../../presenting/plan/lecture-plan';
 import { loadLecturePlan } from '../../presenting/plan/load-plan';
 import { SlideWords } from '../../presenting/SlideWords';
@@ -136,8 +137,8 @@ function Handout(props: HandoutProps) {
         {...(isSmall ? { width: 216, height: 140 } : { width: 334, height: 208 })}
       />
       <SlideWords
-        step={step}
-        number={!step.continues && !step.heading && <b>{countLectureSteps(all.slice(0, all.indexOf(step) + 1))} </b>}
+        step={withSpeechInCaption(step)}
+        number={!step.continues && !step.heading && <b>{slideNumberOf(step, all)} </b>}
       />
       <small>{notes ? withoutRepeatedNotes(step, steps[i - 1]) : step.source?.text}</small>
     </li>
@@ -216,8 +217,8 @@ function Handout(props: HandoutProps) {
 const withoutReservedRoom = (still: StepStill): StepStill => ({ ...still, view: { ...still.view, room: undefined } });
 
 function classOf(step: SlideStep, before: SlideStep | undefined, isSmall: boolean): string | undefined {
-  if (opensPart(step)) return 'is-wide is-heading';
   if (step.isList) return `is-wide is-list${before?.heading === step.heading ? ' is-continued' : ''}`;
+  if (opensPart(step)) return 'is-wide is-heading';
   if (step.heading !== undefined && step.inPart) return 'is-wide is-rule';
   if (stepNeedsFullWidth(step)) return 'is-wide';
   return isSmall ? 'is-small' : undefined;

@@ -1,5 +1,5 @@
-import { sectionsOfEdition, slidesOfSection } from '../../content/ready-lectures';
-import { type ReadyLectureId, shortEditionOf } from '../../content/tours/catalogue';
+import { LECTURE_OUTLINES, slideIdsOf } from '../../content/ready-lectures';
+import { defaultEditionOf, type ReadyLectureId } from '../../content/tours/catalogue';
 import { lectureToJson } from '../../engine/share/lecture-file';
 import { CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { lectureFieldsOfStory } from '../../presenting/lecture-address';
@@ -21,14 +21,12 @@ export function ReadyLecture({ id, hasOptional, isMain }: ReadyLectureProps) {
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const { title, about } = useTexts(CHAPTER_LIST_TEXTS)[id];
   const { duplicate } = useLectureFileActions();
-  const edition = hasOptional ? id : shortEditionOf(id);
-  // A copy of the short edition has no optional slides to include.
-  const copy = latestCopyOf([id, edition], useStoreSelector(getSavedLectureStore()));
+  const edition = hasOptional ? id : defaultEditionOf(id);
+  const copy = latestCopyOf(id, useStoreSelector(getSavedLectureStore()), hasOptional);
   const original = {
     name: title,
-    steps: sectionsOfEdition(edition).map(
-      (section) =>
-        ({ type: 'part', chapter: edition, cue: slidesOfSection(section)[0].id, minutes: section.minutes }) as const,
+    steps: LECTURE_OUTLINES[edition].map(
+      (section) => ({ type: 'part', chapter: edition, cue: slideIdsOf(section)[0], minutes: section.minutes }) as const,
     ),
   };
   const address = `#${lectureFieldsOfStory(edition)}`;

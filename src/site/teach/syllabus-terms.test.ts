@@ -6,7 +6,7 @@ import { parseWorksheet } from '../../content/challenges/worksheet-items';
 import { GLOSSARY_TERMS } from '../../content/faq/glossary';
 import { findPuzzle } from '../../content/puzzles';
 import { SYLLABI, type SyllabusItem } from '../../content/syllabi';
-import { READY_LECTURES, shortEditionOf } from '../../content/tours/catalogue';
+import { defaultEditionOf, READY_LECTURES } from '../../content/tours/catalogue';
 import type { LectureStep } from '../../engine/share/lecture-file';
 import { loadTexts, PUZZLE_TEXTS } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
@@ -94,7 +94,7 @@ describe.each(['en', 'zh-CN'] as const)('in %s', async (language) => {
   test('the two ready lectures, one after the other', async () => {
     const core = (await loadStoryPlan('45-minutes', language))?.steps ?? [];
     const second = (await loadStoryPlan('second-lecture', language))?.steps ?? [];
-    const short = await Promise.all(READY_LECTURES.map((id) => loadStoryPlan(shortEditionOf(id), language)));
+    const short = await Promise.all(READY_LECTURES.map((id) => loadStoryPlan(defaultEditionOf(id), language)));
     expect(unexplainedIn(short.flatMap((plan) => plan!.steps))).toEqual([]);
     expect(unexplainedIn([...core, ...second])).toEqual([]);
     expect(unexplainedIn(core.filter(({ id }) => id !== 'tour-2-commit-index'))).toContainEqual(

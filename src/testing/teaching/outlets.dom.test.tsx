@@ -128,9 +128,13 @@ describe.each(['tour', ...sampleUnlessFull(['majorities', 'partition'], 1), 'own
     expect(slides).toHaveLength(page.length);
     for (const [i, slide] of slides.entries()) {
       const { sentence, question } = page[i];
-      // React escapes apostrophes, and the deck doesn't need to.
+      // React escapes apostrophes, and the deck doesn't need to. It attaches numbers with no-break spaces, not spans.
       for (const said of [sentence, question?.sentence ?? sentence])
-        expect(slide).toContain(renderToStaticMarkup(<SentenceText sentence={said} />).replaceAll('&#x27;', "'"));
+        expect(slide.replaceAll('\u00a0', ' ')).toContain(
+          renderToStaticMarkup(<SentenceText sentence={said} />)
+            .replaceAll('&#x27;', "'")
+            .replace(/<\/?span.*?>/g, ''),
+        );
       if (question) continue;
       const { steps, position } = await embedded(slide.split(/embed\.html.|"><img/)[1].replaceAll('&amp;', '&'));
       const step = steps[position().index];

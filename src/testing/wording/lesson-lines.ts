@@ -1,6 +1,7 @@
 /** Looks up the English wording of tours and puzzles. Compiling a tour instead would take about a second. */
 import { readFileSync } from 'node:fs';
 import { puzzleTexts } from '../../i18n/en/board/puzzles';
+import { readyLectureTexts } from '../../i18n/en/teaching/ready-lecture';
 
 const sourceOf = (key: string) => readFileSync(`src/content/tours/${key.split('/')[0]}.en.raft`, 'utf8');
 
@@ -25,6 +26,9 @@ export const lineOf = (key: string, keyword: string) => textAfter(keyword, secti
 
 /** A step's caption, as shown to a reader who typed `word`. */
 export const captionOf = (key: string, word?: string) => asShown(lineOf(key, '>'), word);
+
+/** The caption of a slide in the first lecture's default edition. */
+export const slideCaptionOf = (id: string) => asShown(readyLectureTexts['45-minutes'].script[id]![0]);
 
 /** The title of a tour, or of the part that contains a step. */
 export const titleOf = (key: string) =>

@@ -12,7 +12,8 @@ export const downloadTexts = {
   frames: 'Video frames',
   speakerNotes: 'Speaker notes',
   allSteps: 'Include every step in PowerPoint',
-  slidesAbout: 'The PowerPoint file has the key steps, with editable text. The reveal.js slides have live clusters.',
+  slidesAbout: (isWhole: boolean) =>
+    `The PowerPoint file has ${isWhole ? 'every slide' : 'the key steps'}, with editable text. The reveal.js slides have live clusters.`,
   making: (done: number, count: number) => `Drawing ${done} of ${count}…`,
   filming: (percent: number) => `Recording… ${percent}%`,
   powerPointMade: 'The PowerPoint file is in your downloads.',

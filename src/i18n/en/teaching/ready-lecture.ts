@@ -1,21 +1,264 @@
 type BySlide = Readonly<Record<string, string | undefined>>;
 
+export interface ListSlideText {
+  readonly id: string;
+  readonly heading: string;
+  readonly lines: readonly string[];
+  readonly speech?: string;
+}
+
 /** What a ready-made lecture adds to the text that it takes from the tours. */
 export interface ReadyLectureText {
   readonly subtitle: string;
+  /** For each slide of the default edition, its one sentence and what the instructor says in addition. */
+  readonly script: Readonly<Record<string, readonly [caption: string, speech: string] | undefined>>;
   /** Only for a slide that merges steps, or that comes right before or after a skipped step. */
   readonly captions: BySlide;
   /** The same, where the short edition merges or skips more. */
   readonly shortCaptions: BySlide;
-  /** By a section's first part. */
+  /** By a section's `title`. */
   readonly sectionTitles: BySlide;
   /** By a section's first part. An opening introduces the property that the section is about to break. */
   readonly openings: BySlide;
-  readonly summaries: readonly { readonly id: string; readonly heading: string; readonly lines: readonly string[] }[];
+  readonly textSections: readonly ListSlideText[];
+  readonly summaries: readonly ListSlideText[];
 }
 
 const first: ReadyLectureText = {
   subtitle: 'How servers agree even when some of them crash. Based on the 2014 paper by Ongaro and Ousterhout.',
+  script: {
+    'tour-copies': [
+      'To survive crashes, a service uses **replication** to keep copies of its data on several servers.',
+      'Our data is one word, “{word}”. Servers are also called nodes.',
+    ],
+    'tour-disagree': [
+      'S1 was down when a client wrote “milk”, so now the servers disagree.',
+      'What you read depends on which server you ask.',
+    ],
+    'tour-users': [
+      'Getting servers to agree despite crashes and lost messages is called **consensus**.',
+      'Raft solves it for systems like etcd and CockroachDB, assuming that servers never lie.',
+    ],
+    'tour-followers': [
+      'Every server starts out as a **follower**, waiting to hear from a **leader**.',
+      'Agreeing is easier when one server decides the order of all writes.',
+    ],
+    'tour-candidate': [
+      'A follower that hears nothing for a whole **election timeout** becomes a **candidate**.',
+      'Each ring is a timer, and S1’s runs out first.',
+    ],
+    'tour-term': [
+      'Each election starts a new **term**, shown as a color.',
+      'Terms are numbered, so they act as a logical clock that exposes outdated leaders.',
+    ],
+    'tour-leader': [
+      'S1 wins with **votes** from a **majority**, two out of three.',
+      'Each server gets one vote per term, and S1 votes for itself. A majority is also called a quorum.',
+    ],
+    'tour-only-one': [
+      'Any two majorities share a server, and that server votes only once per term.',
+      'That’s why a term can’t have two leaders.',
+    ],
+    'tour-heartbeats': [
+      'The leader sends regular **heartbeats** to prevent new elections.',
+      'Each one resets a follower’s timer when it arrives.',
+    ],
+    'tour-ready': ['Clients send every write to the leader.', 'A follower would redirect them.'],
+    'tour-log': [
+      'The leader appends your **command**, “store {word}”, to its **log** as a new **entry**.',
+      'The log puts all writes in one order. A dashed entry isn’t safe yet.',
+    ],
+    'tour-confirm': [
+      'The leader replicates the entry, and each follower appends and acknowledges it.',
+      'If a follower doesn’t answer, the leader keeps retrying. Duplicates do no harm.',
+    ],
+    'tour-committed': [
+      'The leader’s new entry is **committed** once a majority stores it.',
+      'From now on, it can’t be lost.',
+    ],
+    'tour-answer': [
+      'S1 **applies** the committed entry and only then replies to you.',
+      'Applying means running the command, which can’t be undone.',
+    ],
+    'tour-enough': [
+      'Your next write, “milk”, commits without reaching S3.',
+      'A majority is enough, so one slow server can’t stall the cluster.',
+    ],
+    'tour-machines': [
+      'Each server applies committed entries, in log order, to its **state machine**.',
+      'State machines are deterministic, so the same log gives the same state. The leader tells followers what’s committed.',
+    ],
+    'tour-what-if': [
+      'S3 is missing “milk”, but the next leader must have every committed entry (**Leader Completeness**).',
+      'What happens if S1 crashes now?',
+    ],
+    'tour-silence': [
+      'S1 crashes, the heartbeats stop, and the followers’ timers run down.',
+      'The timeout should be much longer than a round trip and much shorter than the time between crashes.',
+    ],
+    'tour-split': [
+      'Both followers time out at once and vote for themselves, causing a **split vote**.',
+      'Neither gets a majority, so term 2 has no leader.',
+    ],
+    'tour-first': [
+      'Servers pick a **random** timeout every time, so another tie is unlikely.',
+      'This time S3 gets a head start and begins term 3.',
+    ],
+    'tour-lacks': [
+      'You’re S2, and S3 wants your vote even though it’s missing “milk”.',
+      'Every follower will end up with the winner’s log.',
+    ],
+    'tour-refused': [
+      'You vote no, because S3’s log is behind yours.',
+      'As the leader, S3 would erase the committed “milk”.',
+    ],
+    'tour-wins': [
+      'Only a server that has “milk” can get a majority, and S2 wins term 4.',
+      'Every majority includes a server that has the committed entry and rejects candidates without it.',
+    ],
+    'tour-five': ['What if five servers all keep running, but the network splits in two?', 'S2 is their leader.'],
+    'tour-elect': [
+      'The larger side of the **partition** elects S5, so two servers think they’re the leader.',
+      'To that side, it looks as if S2 crashed.',
+    ],
+    'tour-stuck': [
+      'The old leader can’t commit “milk”, because two out of five isn’t a majority.',
+      'Unreachable servers still count toward the five.',
+    ],
+    'tour-commits': [
+      'Only S5’s side has a majority and can commit “{word}”, so there’s no **split brain**.',
+      'If both sides could commit, their data would diverge.',
+    ],
+    'tour-steps-down': [
+      'When the network heals, S2’s heartbeats are rejected with a higher term, so it steps down.',
+      'Every message carries its sender’s term.',
+    ],
+    'tour-overwritten': [
+      'The new leader’s “{word}” replaces the uncommitted “milk”.',
+      'That’s safe, because no client was told that “milk” succeeded.',
+    ],
+    'tour-roles': [
+      'A timeout starts an election, a majority wins it, and a higher term makes any server a follower.',
+      'A candidate also gives up when it hears from its term’s leader.',
+    ],
+    'tour-2-append-again': [
+      'After a leader change, logs can have different entries at the same position, or **index**.',
+      'S1 never replicated “jam” in term 1, and S2 put “cake” there in term 2.',
+    ],
+    'tour-2-prev-log': [
+      'The **AppendEntries** **RPC** for “milk” names the preceding entry: **prevLogIndex** 2, **prevLogTerm** 2.',
+      'RPC stands for remote procedure call.',
+    ],
+    'tour-2-check': [
+      'S1’s entry 2 is from term 1, so the **consistency check** fails and S1 rejects the request.',
+      'Otherwise, S1 would build on the wrong history.',
+    ],
+    'tour-2-log-matching': [
+      'If two logs have the same term at an index, they’re identical up to that index (**Log Matching**).',
+      'S3 passes the check and accepts “milk”. A leader writes each index only once, and every earlier entry passed this check too.',
+    ],
+    'tour-2-repair': [
+      'Suppose S2 commits “milk” with S3 and is then reelected in term 3.',
+      'It must repair S1’s log without knowing what’s in it.',
+    ],
+    'tour-2-no-holes': [
+      'S2 guesses that the next entry to send, **nextIndex**, is 4, but S1 has no entry 3 and rejects its heartbeat.',
+      'A heartbeat is an empty AppendEntries, so it’s checked too.',
+    ],
+    'tour-2-second-try': [
+      'S2 lowers nextIndex to 3, and S1 rejects this request too.',
+      'S1’s entry 2 is from a different term.',
+    ],
+    'tour-2-conflict': [
+      'Entry 1 matches, so S1 deletes “jam”, which **conflicts** with “cake”, and appends the leader’s entries.',
+      'A leader never overwrites its own log.',
+    ],
+    'tour-2-match-index': [
+      'S1 acknowledges entry 3, and the leader records that as S1’s **matchIndex**.',
+      'It now knows that their logs match up to there.',
+    ],
+    'tour-2-longest-again': [
+      'In this new example, S1 has the longest log, but S3 has the committed “{word}”.',
+      'The leader has crashed. Whose log is behind?',
+    ],
+    'tour-2-last-term': [
+      'S3 votes no, because S1’s **RequestVote** says that its log ends in an older term.',
+      'However long it is, that log may be missing committed entries.',
+    ],
+    'tour-2-restriction': [
+      'Under this **election restriction**, S3 wins with its more **up-to-date** log, and “{word}” replaces “jam”.',
+      'Length only breaks a tie.',
+    ],
+    'figure-7-who': [
+      'In the paper’s Figure 7, S1 has crashed, and a candidate needs four votes.',
+      'Each cell shows its entry’s term.',
+    ],
+    'figure-7-winners': [
+      'Even S2 can win, with its own vote and those of S3, S6, and S7.',
+      'S7’s log is long, but it ends in term 3.',
+    ],
+    'tour-2-on-majority': [
+      'Suppose a leader commits any entry that a majority stores, no matter how old.',
+      'A new leader can inherit uncommitted entries.',
+    ],
+    'tour-2-uncopied': ['S1 appends “{word}” in term 1 and crashes.', 'No follower has received it.'],
+    'tour-2-rival': [
+      'S3 wins term 2, appends “jam” at the same index, and also crashes.',
+      'Neither entry is committed.',
+    ],
+    'tour-2-returns': [
+      'S1 restarts with “{word}” and wins term 3 on its second try.',
+      'S2 had already voted in term 2.',
+    ],
+    'tour-2-counted': [
+      'S1 replicates “{word}” to S2 and treats it as committed.',
+      'Two of the three servers now store it.',
+    ],
+    'tour-2-rival-returns': [
+      '“{word}” is at risk once S1 crashes and S3 restarts, although S3 loses its first election.',
+      'S2 has already voted in term 3.',
+    ],
+    'tour-2-rival-wins': [
+      'S3 tries again and wins term 4 with S2’s vote.',
+      'S3’s log ends in term 2, and S2’s only in term 1.',
+    ],
+    'tour-2-figure-8': [
+      'S3 overwrites “{word}”, even though a majority stored it, as in the paper’s **Figure 8**.',
+      'So counting replicas isn’t enough.',
+    ],
+    'tour-2-not-committed': [
+      'Back in term 3, with Raft’s real rule, a majority stores “{word}” but S1’s **commitIndex** stays at 1.',
+      'That’s the highest index that it knows is committed.',
+    ],
+    'tour-2-own-term': [
+      'A leader counts replicas only for entries from its **current term**, and “{word}” is older.',
+      'It could still lose to a rival like “jam”.',
+    ],
+    'tour-2-with-it': [
+      'S1 commits “cake” in term 3, and that commits “{word}” too.',
+      'Any log with “cake” has “{word}”. To avoid waiting for a write, real leaders append an empty no-op entry.',
+    ],
+    'tour-2-rival-refused': [
+      'Now “{word}” is safe even if S1 crashes, because S3 loses every election.',
+      'A majority of the logs end in term 3, and S3’s ends in term 2.',
+    ],
+    'tour-kept': [
+      'Raft guarantees **safety**: committed entries are never lost, and all servers apply them in the same order.',
+      'That never depends on timing.',
+    ],
+    'tour-available': [
+      'A cluster of 2*f* + 1 servers stays **available** when *f* of them fail.',
+      'Five servers can lose two, so “jam” commits.',
+    ],
+    'tour-waits': [
+      'With three of the five servers down, “honey” has to wait.',
+      'Raft gives up availability to stay safe. A sixth server wouldn’t help, because it raises the majority to four.',
+    ],
+    'tour-2-disk-first': [
+      'Before it replies, a server **persists** its **currentTerm**, **votedFor**, and log to disk.',
+      'Otherwise, a crash could make it vote twice or forget an entry that it acknowledged.',
+    ],
+  },
   captions: {
     'tour-copies':
       'This service stores one word, “{word}”. To survive crashes, it uses **replication**: it keeps a copy on several servers, also called nodes.',
@@ -77,13 +320,15 @@ const first: ReadyLectureText = {
     'tour-2-log-matching':
       'Every earlier entry passed this check too. So if two logs have the same term at an index, they’re identical up to it. This is **Log Matching**.',
     'tour-2-repair':
-      'S2 could repair S1’s log right away. To see the whole process, suppose S2 has just been reelected in term 3 and knows nothing about its followers’ logs.',
+      'S2 could repair S1’s log right away. To see the whole process, suppose S2 commits “milk” with S3, is reelected in term 3, and knows nothing about its followers’ logs.',
     'tour-2-no-holes':
       'S2 guesses that the next entry S1 needs, its **nextIndex**, is 4. So its heartbeat runs the check on entry 3. S1 has no such entry and rejects it.',
     'tour-2-conflict':
       'S2 backs up again, and entry 1 matches. S1 deletes the uncommitted “jam”, which **conflicts** with “cake”, and appends the leader’s entries.',
     'tour-2-match-index':
-      'S1 acknowledges entry 3, so its **matchIndex** is 3. The leader uses these numbers to advance **commitIndex**, which marks the last committed entry.',
+      'S1 acknowledges entry 3. The leader now knows that their logs match up to there, and records that as S1’s **matchIndex**.',
+    'tour-2-not-committed':
+      'Go back to term 3, with Raft’s real rule. A majority stores “{word}”, but S1’s **commitIndex**, the last index that it knows is committed, stays at 1.',
     'tour-2-last-term':
       'S1’s **RequestVote** RPC says that its log ends in term 1. S3’s ends in term 2, so S1 may be missing committed entries. S3 votes no.',
     'tour-2-restriction':
@@ -91,7 +336,32 @@ const first: ReadyLectureText = {
     'tour-2-with-it':
       'S1 commits “cake” in term 3. Any log with “cake” also has “{word}”, so both are committed. To avoid waiting for a write, real leaders append an empty **no-op** entry.',
   },
-  sectionTitles: { 'tour-2-append': 'Log consistency and repair' },
+  sectionTitles: { roles: 'The three roles (Figure 4)', consistency: 'Log consistency and repair' },
+  textSections: [
+    {
+      id: 'why-raft',
+      heading: 'Why Raft?',
+      lines: [
+        'Paxos solves consensus too, but it’s hard to understand and to build on.',
+        'Raft offers the same guarantees and was designed to be understandable.',
+        'It separates **leader election**, **log replication**, and **safety**.',
+      ],
+      speech: 'It also limits how logs can differ.',
+    },
+    {
+      id: 'figure-3',
+      heading: 'Five safety properties (Figure 3)',
+      lines: [
+        '**Election Safety**: A term has at most one leader.',
+        '**Leader Append-Only**: A leader never overwrites or deletes its entries.',
+        '**Log Matching**: Logs with the same term at an index match up to there.',
+        '**Leader Completeness**: Leaders of later terms have every committed entry.',
+        '**State Machine Safety**: No two servers apply different entries at an index.',
+      ],
+      speech:
+        'The election restriction and the commit rule give us Leader Completeness, and State Machine Safety follows from it.',
+    },
+  ],
   openings: {
     'tour-what-if':
       'A committed entry has to outlive the leader that committed it. So Raft guarantees that every new leader has all the committed entries. This property is called Leader Completeness.',
@@ -127,9 +397,11 @@ const first: ReadyLectureText = {
 const second: ReadyLectureText = {
   subtitle:
     'Last time, we saw the election restriction and the commit rule. Today we’ll sketch a proof that they keep every committed entry safe, and then see what it takes to run Raft in a real system.',
+  script: {},
   captions: {},
   shortCaptions: {},
   sectionTitles: {},
+  textSections: [],
   openings: {
     'tour-2-disk':
       'Our proof sketch assumed that servers remember their entries. They also have to remember their votes, so that each term has at most one leader. That property is called Election Safety.',

@@ -14,7 +14,8 @@ export const downloadTexts: typeof english = {
   frames: '影片的逐帧图片',
   speakerNotes: '演讲者备注',
   allSteps: 'PowerPoint 包含全部步骤',
-  slidesAbout: 'PowerPoint 默认只有关键步骤，文字可以编辑。reveal.js 里的集群是活的。',
+  slidesAbout: (isWhole) =>
+    `PowerPoint ${isWhole ? '包含每一页' : '只包含关键步骤'}，文字可以编辑。reveal.js 里的集群是活的。`,
   making: (done, count) => `正在绘制第 ${done} 张，共 ${count} 张…`,
   filming: (percent) => `正在录制，${percent}%。`,
   powerPointMade: 'PowerPoint 文件已下载。',
