@@ -9,6 +9,7 @@ interface Params<E> {
   timeout: { server: number; term: number; isRetry: boolean };
   timeoutInMinority: { server: number; term: number };
   timeoutWhileBehind: { server: number; term: number };
+  timeoutWithoutVoters: { server: number; term: number; isCutOff: boolean };
   rival: { server: number; term: number };
   elected: { server: number; term: number };
   stepsDown: { server: number; term: number };
@@ -29,6 +30,7 @@ interface Params<E> {
   noLeader: object;
 
   survives: { entry: E; earlier: E | null };
+  unsafe: { entry: E };
   undecided: { entry: E };
   discarded: { entry: E };
 }

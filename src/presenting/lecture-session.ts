@@ -313,7 +313,7 @@ export class LectureSession {
     if (!this.isImprovised() || !showsStage(slide)) return false;
     const { session, playback } = store.getState();
     const from = store.time();
-    const next = takesMoves(session.trace) ? nextConsequence(session.run as Run, slide, from) : null;
+    const next = takesMoves(session.trace) ? nextConsequence(session.run as Run, slide, this.plan.steps, from) : null;
     if (next === null) {
       player.goTo(index, turn);
       return true;

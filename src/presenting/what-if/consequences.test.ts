@@ -9,6 +9,20 @@ test.each([
 ])('a candidate whose log %s', (_, own, others, expected) => {
   const [{ run }] = compileTour(`S1: ${own}\nS2: ${others}\nS3: ${others}\n> Go.\nS1 times out`).scenes;
   const timeout = run.actions.findLast(({ action }) => action.type === 'expireTimer')!;
-  const told = consequencesOf(run, timeout).flatMap(({ says }) => says);
+  const told = consequencesOf(run, timeout, { time: timeout.at, write: undefined }).flatMap(({ says }) => says);
   expect(told.find(({ type }) => type.startsWith('timeout'))).toMatchObject({ type: expected, server: 1 });
+});
+
+test.each([
+  ['a partition', 'cut S1 S2 | S3', true],
+  ['a crash', 'crash S3', false],
+])('a candidate that could win but for %s isn’t said to be behind', (_, trouble, isCutOff) => {
+  const [{ run }] = compileTour(`S1: 1 1\nS2: 1 1 1\nS3: 1\n> Go.\n${trouble}\nS1 times out`).scenes;
+  const timeout = run.actions.findLast(({ action }) => action.type === 'expireTimer')!;
+  const told = consequencesOf(run, timeout, { time: timeout.at, write: undefined }).flatMap(({ says }) => says);
+  expect(told.find(({ type }) => type.startsWith('timeout'))).toMatchObject({
+    type: 'timeoutWithoutVoters',
+    server: 1,
+    isCutOff,
+  });
 });

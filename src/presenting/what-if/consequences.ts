@@ -9,11 +9,18 @@ import type { RaftTrace } from '../../engine/trace/trace-types';
 import type { Consequence } from '../../i18n/what-if-params';
 import { committedEntries } from '../../picture/logs/committed-entries';
 import { entryAtIndex } from '../../picture/logs/log-lookup';
+import { writesIn } from './slide-write';
 
 export interface Moment {
   readonly at: Microseconds;
   /** Empty for an action that has no caption of its own. */
   readonly says: readonly Consequence<Entry>[];
+}
+
+/** The slide that was changed: its time, and the write that it's about. */
+interface ChangedSlide {
+  readonly time: Microseconds;
+  readonly write: Entry | undefined;
 }
 
 /** How far ahead to simulate, in election timeouts. This is long enough for several failed elections. */
@@ -22,7 +29,11 @@ const HORIZON = 8;
 const MAX_CHANGES = 12;
 
 /** The first moment is the action itself, and the last one is the outcome. */
-export function consequencesOf(run: Run, { at, action }: Run['actions'][number]): readonly Moment[] {
+export function consequencesOf(
+  run: Run,
+  { at, action }: Run['actions'][number],
+  slide: ChangedSlide,
+): readonly Moment[] {
   const trace = createTrace(run);
   const start = frameAt(trace, at);
   const timeout = Math.max(start.timing.electionMax, ...start.servers.map(({ timer }) => timer?.total ?? 0));
@@ -47,7 +58,7 @@ export function consequencesOf(run: Run, { at, action }: Run['actions'][number])
   return [
     { at, says: describeAction(action, frameAt(trace, at - 1), start) },
     ...changes,
-    { at: end, says: endingOf(trace, start, frameAt(trace, end)) },
+    { at: end, says: endingOf(trace, slide, frameAt(trace, end)) },
   ];
 }
 
@@ -122,6 +133,8 @@ function changeIn(trace: RaftTrace, transition: Transition, told: Moment['says']
   return { type: isSenderGone ? 'arrives' : 'replicates', servers: [server], entry: after.log };
 }
 
+const CANDIDACIES: readonly Consequence<Entry>['type'][] = ['timeout', 'timeoutWhileBehind', 'timeoutWithoutVoters'];
+
 function timeoutOf(trace: RaftTrace, frame: Frame, server: number, told: Moment['says']): Consequence<Entry> | null {
   const candidate = frame.servers[server - 1];
   const { term } = candidate;
@@ -130,10 +143,15 @@ function timeoutOf(trace: RaftTrace, frame: Frame, server: number, told: Moment[
   // Servers in a minority keep timing out, so report only the first timeout.
   if (!reachesMajority(frame, candidate))
     return told.some(({ type }) => type === 'timeoutInMinority') ? null : { type: 'timeoutInMinority', server, term };
-  const isBehind = !reachesMajority(frame, candidate, (voter) => isUp(voter) && !isAhead(voter.log, candidate.log));
-  if (isBehind && winnerOf(term)?.server !== server) return { type: 'timeoutWhileBehind', server, term };
+  const wouldVote = (voter: ServerView) => !isAhead(voter.log, candidate.log);
+  const wouldVoteNow = (voter: ServerView) => isUp(voter) && wouldVote(voter);
+  if (!reachesMajority(frame, candidate, wouldVoteNow) && winnerOf(term)?.server !== server) {
+    // Its log is the reason only if it would lose even with every server running and reachable.
+    if (!hasMajority(frame, candidate, wouldVote)) return { type: 'timeoutWhileBehind', server, term };
+    return { type: 'timeoutWithoutVoters', server, term, isCutOff: hasMajority(frame, candidate, wouldVoteNow) };
+  }
   const hadCandidate = (wanted: number) =>
-    told.some((one) => (one.type === 'timeout' || one.type === 'timeoutWhileBehind') && one.term === wanted);
+    told.some((one) => CANDIDACIES.includes(one.type) && 'term' in one && one.term === wanted);
   const isUndecided = !leadersOf(frame).some((leader) => leader.term === term);
   if (hadCandidate(term) && isUndecided) return { type: 'rival', server, term };
   const isRetry = hadCandidate(term - 1) && winnerOf(term - 1) === undefined;
@@ -148,56 +166,52 @@ function mergedWith(last: Consequence<Entry> | undefined, next: Consequence<Entr
 
 const isSameEntry = (one: Entry, other: Entry | null) => one.index === other?.index && one.term === other.term;
 
-const isWrite = ({ command }: Entry) => command.type === 'client' && command.operation.type !== 'get';
-
-function lastWriteIn(log: Entry | null): Entry | null {
-  let entry = log;
-  while (entry !== null && !isWrite(entry)) entry = entry.previous;
-  return entry;
-}
-
-const newestWriteIn = ({ servers }: Frame): Entry | undefined =>
-  servers.flatMap(({ log }) => lastWriteIn(log) ?? []).sort((a, b) => (isAhead(a, b) ? -1 : 1))[0];
-
-/** The state of the cluster, followed by what became of the slide's newest write and of any write since. */
-function endingOf(trace: RaftTrace, start: Frame, end: Frame): Moment['says'] {
+/** The state of the cluster, then what became of any write since the slide, and finally of the slide's own write. */
+function endingOf(trace: RaftTrace, slide: ChangedSlide, end: Frame): Moment['says'] {
   const outcome = outcomeOf(trace, end);
-  if (outcome[0].type === 'inherited' || outcome[0].type === 'lostCommit') return outcome;
-  const [before, after] = [start, end].map(newestWriteIn);
-  const fates = [before ?? [], after && (!before || isAhead(after, before)) ? after : []]
-    .flat()
-    .filter((entry) => !outcome.some((told) => 'entry' in told && isSameEntry(entry, told.entry)))
-    .map((entry) => {
-      const isIn = (log: Entry) => entry.index <= log.index && isSameEntry(entry, entryAtIndex(log, entry.index));
-      if (!end.servers.some(({ log }) => isIn(log))) return { type: 'discarded', entry } as const;
-      if (!committedEntries(trace, end).some(isIn)) return { type: 'undecided', entry } as const;
-      return { type: 'survives', entry, earlier: null } as const;
-    });
-  const [first, second] = fates;
-  const bothSurvive = first?.type === 'survives' && second?.type === 'survives';
-  return [...outcome, ...(bothSurvive ? [{ ...second, earlier: first.entry }] : fates)];
+  if (outcome.type === 'inherited') return [outcome];
+  const known = writesIn(frameAt(trace, slide.time));
+  const added = writesIn(end).find((write) => !known.some((one) => isSameEntry(one, write)));
+  const fates = [added, slide.write]
+    .filter((entry) => entry !== undefined)
+    .filter((entry) => !('entry' in outcome && isSameEntry(entry, outcome.entry)))
+    .map((entry) => fateOf(trace, end, entry));
+  const [newer, own] = fates;
+  const bothSurvive = newer?.type === 'survives' && own?.type === 'survives';
+  return [outcome, ...(bothSurvive ? [{ ...newer, earlier: own.entry }] : fates)];
 }
 
-function outcomeOf(trace: RaftTrace, frame: Frame): Moment['says'] {
+function fateOf(trace: RaftTrace, frame: Frame, entry: Entry): Consequence<Entry> {
+  const isIn = (log: Entry) => entry.index <= log.index && isSameEntry(entry, entryAtIndex(log, entry.index));
+  if (!frame.servers.some(({ log }) => isIn(log))) return { type: 'discarded', entry };
+  const followsRules = frame.options.off.length === 0;
+  if (!committedEntries(trace, frame).some(isIn)) {
+    const leader = ableLeaderOf(frame);
+    return leader && followsRules && !isIn(leader.log)
+      ? { type: 'leftover', server: leader.id, entry }
+      : { type: 'undecided', entry };
+  }
+  const canWin = (one: ServerView) =>
+    isMember(one.configuration, one.id) && hasMajority(frame, one, (voter) => !isAhead(voter.log, one.log));
+  const isUnsafe = !followsRules && frame.servers.some((one) => !isIn(one.log) && canWin(one));
+  return isUnsafe ? { type: 'unsafe', entry } : { type: 'survives', entry, earlier: null };
+}
+
+function outcomeOf(trace: RaftTrace, frame: Frame): Consequence<Entry> {
   const leader = ableLeaderOf(frame);
   if (leader === undefined) {
-    if (frame.servers.some((one) => reachesMajority(frame, one))) return [{ type: 'noLeader' }];
-    return [{ type: frame.servers.some((one) => hasMajority(frame, one, isUp)) ? 'noMajority' : 'tooFewUp' }];
+    if (frame.servers.some((one) => reachesMajority(frame, one))) return { type: 'noLeader' };
+    return { type: frame.servers.some((one) => hasMajority(frame, one, isUp)) ? 'noMajority' : 'tooFewUp' };
   }
   const { id: server, log, term } = leader;
   const lost = committedEntries(trace, frame).find((entry) => !stores(leader, entry));
-  if (lost !== undefined) return [{ type: 'lostCommit', server, entry: lost }];
+  if (lost !== undefined) return { type: 'lostCommit', server, entry: lost };
   const isUncommitted = log.index > committedLength(trace, frame, leader);
   if (isUncommitted && log.term < term && hasMajority(frame, leader, (one) => stores(one, log)))
-    return [{ type: 'inherited', server, entry: log, term: log.term }];
+    return { type: 'inherited', server, entry: log, term: log.term };
   const stranded = leadersOf(frame).find((one) => isUp(one) && !reachesMajority(frame, one));
+  if (stranded) return { type: 'twoLeaders', server, stranded: stranded.id };
   const members = frame.servers.filter(({ id }) => isMember(leader.configuration, id));
-  const [leftover] = members.flatMap((one) => firstMissing(leader, one.log) ?? []).filter(isWrite);
   const reached = members.filter((one) => isUp(one) && talksTo(frame, server, one.id)).length;
-  return [
-    stranded
-      ? { type: 'twoLeaders', server, stranded: stranded.id }
-      : { type: 'settled', server, reached, all: members.length },
-    ...(leftover && frame.options.off.length === 0 ? [{ type: 'leftover', server, entry: leftover } as const] : []),
-  ];
+  return { type: 'settled', server, reached, all: members.length };
 }

@@ -1,17 +1,13 @@
 import type { Entry } from '../../engine/cluster-model';
 import type { LectureTexts } from '../../i18n';
-import { logCommandLabel, withoutDefaultKey } from '../../picture/logs/entry-labels';
 import type { Step } from '../../steps/step';
 import type { Moment } from './consequences';
+import { quotedWrite } from './slide-write';
 
 /** Refers to entries the way the slide's picture labels them. */
-export function captionOfMoment({ says }: Moment, { picture }: Step, texts: LectureTexts['whatIf']): string {
-  const nameOf = ({ index, command }: Entry) => {
-    if (command.type !== 'client') return texts.entry(index);
-    const label = logCommandLabel(command, '');
-    const word = picture?.without?.includes('keys') ? withoutDefaultKey(label) : label;
-    return `“${picture?.words && Object.hasOwn(picture.words, word) ? picture.words[word] : word}”`;
-  };
+export function captionOfMoment({ says }: Moment, slide: Step, texts: LectureTexts['whatIf']): string {
+  const nameOf = (entry: Entry) =>
+    entry.command.type === 'client' ? quotedWrite(entry, slide) : texts.entry(entry.index);
   const sentences = says.map((one) => {
     const named = {
       ...one,

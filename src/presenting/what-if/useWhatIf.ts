@@ -1,7 +1,7 @@
 import type { Run } from '../../engine/sim';
 import { LECTURE_TEXTS, useTexts } from '../../i18n';
 import { useAppState } from '../../store';
-import { useLectureState, useToldSlideStep } from '../lecture-hooks';
+import { useLectureSession, useLectureState, useToldSlideStep } from '../lecture-hooks';
 import { captionOfMoment } from './moment-caption';
 import { momentsOf, takesMoves } from './what-if';
 
@@ -9,9 +9,10 @@ import { momentsOf, takesMoves } from './what-if';
 export function useWhatIf() {
   const texts = useTexts(LECTURE_TEXTS).whatIf;
   const slide = useToldSlideStep();
+  const { steps } = useLectureSession().plan;
   const { improvised } = useLectureState();
   const { run, trace } = useAppState(({ session }) => session);
-  const moments = improvised && takesMoves(trace) ? momentsOf(run as Run, slide) : [];
+  const moments = improvised && takesMoves(trace) ? momentsOf(run as Run, slide, steps) : [];
   const moment = useAppState(({ playback }) => moments.findLast(({ at }) => at <= playback.time));
   const isPast = useAppState(({ playback }) => playback.playing);
   if (!improvised) return null;

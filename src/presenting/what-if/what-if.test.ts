@@ -30,9 +30,9 @@ function playOut(slide: SlideStep, change: (frame: Frame) => Action) {
   const stops = [];
   while (next !== null && stops.length < 30) {
     const { run, until }: { run: Run; until: number } = next;
-    const moment = momentsOf(run, slide).findLast(({ at }) => at <= until)!;
+    const moment = momentsOf(run, slide, slides).findLast(({ at }) => at <= until)!;
     stops.push({ ...moment, run, caption: captionOfMoment(moment, slide, texts) });
-    next = nextConsequence(run, slide, until);
+    next = nextConsequence(run, slide, slides, until);
   }
   return stops;
 }
@@ -44,10 +44,10 @@ const typesOf = (stops: ReturnType<typeof playOut>) => stops.flatMap(({ says }) 
 test('an entry that reached a majority before the crash commits with the next write', () => {
   const stops = playFrom('tour-confirm', crashLeader);
   expect(typesOf(stops).join(' ')).toBe('crash timeout elected inherited appends replicates commits settled survives');
-  expect(stops[7].caption).toContain(texts.says.survives({ entry: '“cake”', earlier: '“tea”' }));
+  expect(stops[7].caption).toContain(texts.says.survives({ entry: '“rice”', earlier: '“tea”' }));
   const [leader] = leadersOf(frameAt(createTrace(stops[3].run), stops[3].at));
   expect([leader.log.index, leader.commitIndex]).toEqual([1, 0]);
-  expect(stops[6].caption).toBe(texts.says.commits({ server: leader.id, entry: '“cake”', earlier: '“tea”' }));
+  expect(stops[6].caption).toBe(texts.says.commits({ server: leader.id, entry: '“rice”', earlier: '“tea”' }));
 });
 
 test('an entry that the old leader committed is still acknowledged, and is never called uncommitted', () => {

@@ -11,6 +11,7 @@ import { usualTimes } from '../../steps/lesson-story';
 import { unusedNumber, valuesWrittenIn } from '../../steps/requests-by-hand';
 import type { Step } from '../../steps/step';
 import { consequencesOf, type Moment } from './consequences';
+import { writeOfSlide } from './slide-write';
 
 /** Moves and their consequences need a single simulated Raft group. */
 export const takesMoves = ({ kit, run, source }: Trace): boolean =>
@@ -31,23 +32,24 @@ const isSetting = ({ action }: Run['actions'][number]) => action.type.startsWith
 const known = new WeakMap<Run, readonly Moment[]>();
 
 /** The moments that follow the instructor's latest action. Empty if there is no such action. */
-export function momentsOf(run: Run, slide: Step): readonly Moment[] {
+export function momentsOf(run: Run, slide: Step, slides: readonly Step[]): readonly Moment[] {
   const own = ownActions(run, slide);
   const cause = own.findLast((one) => !isSetting(one)) ?? own.at(-1);
   if (cause === undefined) return [];
-  const moments = known.get(run) ?? consequencesOf(run, cause);
+  const moments =
+    known.get(run) ?? consequencesOf(run, cause, { time: slide.time, write: writeOfSlide(slide, slides) });
   known.set(run, moments);
   return moments;
 }
 
 /** What Next plays, or null once the outcome has been shown. */
-export function nextConsequence(run: Run, slide: Step, time: Microseconds) {
-  const outcome = momentsOf(run, slide).at(-1);
+export function nextConsequence(run: Run, slide: Step, slides: readonly Step[], time: Microseconds) {
+  const outcome = momentsOf(run, slide, slides).at(-1);
   if (outcome === undefined) return null;
   const actions = time < outcome.at ? unscriptedTiming(run, slide) : followUp(outcome, run, slide);
   const now = Math.max(Math.floor(time), run.actions.at(-1)?.at ?? 0);
   const next = actions.reduce<Run>((before, action, i) => withRecordedAction(before, now + 1 + i, action), run);
-  const until = momentsOf(next, slide).find(({ at }, i) => i > 0 && at > time)?.at;
+  const until = momentsOf(next, slide, slides).find(({ at }, i) => i > 0 && at > time)?.at;
   return until === undefined ? null : { run: next, until };
 }
 

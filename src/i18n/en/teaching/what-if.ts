@@ -22,6 +22,8 @@ const says: ConsequenceTexts = {
     `${name(server)} times out and starts term ${term}. It can’t reach a majority, so it won’t win no matter how often it tries.`,
   timeoutWhileBehind: ({ server, term }) =>
     `${name(server)} times out and starts term ${term}, but its log is behind, so it won’t get enough votes.`,
+  timeoutWithoutVoters: ({ server, term, isCutOff }) =>
+    `${name(server)} times out and starts term ${term}, but ${isCutOff ? 'the partition cuts it off from votes that it needs' : 'it needs a vote from a server that’s down'}.`,
   rival: ({ server, term }) => `${name(server)} times out too, and competes for votes in term ${term}.`,
   elected: ({ server, term }) => `${name(server)} gets a majority of the votes and becomes the leader in term ${term}.`,
   stepsDown: ({ server, term }) => `${name(server)} learns about term ${term} and steps down.`,
@@ -56,6 +58,8 @@ const says: ConsequenceTexts = {
     earlier === null
       ? `The write of ${entry} is committed, and it survived.`
       : `The write of ${earlier} survived, and ${entry} is committed too.`,
+  unsafe: ({ entry }) =>
+    `The write of ${entry} was committed, but with a rule turned off, the next leader may not have it.`,
   undecided: ({ entry }) => `The write of ${entry} hasn’t committed, so its client can’t count on it.`,
   discarded: ({ entry }) => `The write of ${entry} is gone from every log.`,
 };
@@ -64,8 +68,8 @@ export const whatIfTexts = {
   says,
   join: (sentences: readonly string[]) => sentences.join(' '),
   entry: (index: number) => `entry ${index}`,
-  /** Values for the write that commits an inherited entry. */
-  words: ['cake', 'rice', 'soup', 'pie'],
+  /** Values for the write that commits an inherited entry. No slide uses them, so they can't be mistaken for a later write. */
+  words: ['rice', 'soup', 'pie'],
   next: {
     consequence: 'Next: see what happens',
     write: 'Next: send another write',

@@ -20,6 +20,8 @@ export const whatIfTexts: typeof english = {
       `${name(server)} 超时，开始任期 ${term}。它连不上多数派，试多少次都选不上。`,
     timeoutWhileBehind: ({ server, term }) =>
       `${name(server)} 超时，开始任期 ${term}。可它的日志落后，拿不到足够的票。`,
+    timeoutWithoutVoters: ({ server, term, isCutOff }) =>
+      `${name(server)} 超时，开始任期 ${term}。可它还差的票${isCutOff ? '被分区隔在了另一边' : '在宕机的节点手里'}。`,
     rival: ({ server, term }) => `${name(server)} 也超时了，加入任期 ${term} 的竞选。`,
     elected: ({ server, term }) => `${name(server)} 得到多数票，成为任期 ${term} 的领导者。`,
     stepsDown: ({ server, term }) => `${name(server)} 得知已有任期 ${term}，于是退位。`,
@@ -48,12 +50,13 @@ export const whatIfTexts: typeof english = {
 
     survives: ({ entry, earlier }) =>
       earlier === null ? `写入的${entry}已经提交，没有丢。` : `写入的${earlier}保住了，${entry}也已提交。`,
+    unsafe: ({ entry }) => `写入的${entry}已经提交，可有一条规则关掉了，下一任领导者未必有它。`,
     undecided: ({ entry }) => `写入的${entry}尚未提交，客户端不能当它已经成功。`,
     discarded: ({ entry }) => `写入的${entry}已不在任何日志里。`,
   },
   join: (sentences) => sentences.join(''),
   entry: (index) => `条目 ${index}`,
-  words: ['蛋糕', '米饭', '汤', '饺子'],
+  words: ['米饭', '汤', '饺子'],
   next: { consequence: '下一步：看看会怎样', write: '下一步：再写入一次', lecture: '下一步：撤销改动，回到讲稿' },
   returned: '已回到讲稿，从刚才的地方继续',
 };
