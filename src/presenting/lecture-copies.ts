@@ -1,4 +1,5 @@
 /** Finds and names an instructor's copies of a lecture. */
+import { type ReadyLectureId, readyLectureOf } from '../content/tours/catalogue';
 import { LECTURE_LIMITS, type Lecture } from '../engine/share/lecture-file';
 import type { LectureEditorTexts } from '../i18n';
 import type { SavedLecture } from './saved-lectures';
@@ -6,12 +7,13 @@ import type { SavedLecture } from './saved-lectures';
 export const latestFirst = (all: readonly SavedLecture[]): readonly SavedLecture[] =>
   all.toSorted((a, b) => (b.changed ?? 0) - (a.changed ?? 0));
 
-/** A lecture counts as a copy if most of its steps come from these stories. */
-export const latestCopyOf = (stories: readonly string[], all: readonly SavedLecture[]): SavedLecture | undefined =>
-  latestFirst(all).find(
-    ({ lecture: { steps } }) =>
-      2 * steps.filter((step) => 'chapter' in step && stories.includes(step.chapter)).length > steps.length,
-  );
+/** The latest copy of any edition of a ready-made lecture. Only a copy of the full edition has its optional slides. */
+export const latestCopyOf = (
+  id: ReadyLectureId,
+  all: readonly SavedLecture[],
+  needsOptional = false,
+): SavedLecture | undefined =>
+  latestFirst(all).find(({ origin }) => (needsOptional ? origin : readyLectureOf(origin)) === id);
 
 /** A copy whose name differs from the original's and from every saved lecture's. */
 export function namedCopyOf(

@@ -1,5 +1,6 @@
 /** The lectures saved on this device, in localStorage if available. Never throws. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { isReadyLecture, readyLectureOf } from '../content/tours/catalogue';
 import {
   decodeLecture,
   encodeLecture,
@@ -19,13 +20,15 @@ export interface SavedLecture {
   readonly lecture: Lecture;
   /** When the lecture was last changed, in milliseconds since 1970. Older records don't have this. */
   readonly changed?: number;
+  /** The edition of a ready-made lecture that this is a copy of, or null. */
+  readonly origin: string | null;
 }
 
 interface SavedLectureStore extends Pick<StoreApi<readonly SavedLecture[]>, 'getState' | 'subscribe'> {
   /** Picks up what other tabs have saved. */
   refresh(): readonly SavedLecture[];
   /** Puts a new lecture first, and returns its id. */
-  add(lecture: Lecture): string;
+  add(lecture: Lecture, origin?: SavedLecture['origin']): string;
   change(id: string, change: (lecture: Lecture) => Lecture): void;
   /** Appends steps and moves the lecture to the top, making it the default next time. Returns false if it's full. */
   append(id: string, steps: readonly LectureStep[]): boolean;
@@ -36,7 +39,12 @@ interface SavedLectureStore extends Pick<StoreApi<readonly SavedLecture[]>, 'get
   isSaved(): boolean;
 }
 
-const changedNow = (id: string, lecture: Lecture): SavedLecture => ({ id, lecture, changed: Date.now() });
+const changedNow = ({ id, origin }: Pick<SavedLecture, 'id' | 'origin'>, lecture: Lecture): SavedLecture => ({
+  id,
+  lecture,
+  changed: Date.now(),
+  origin,
+});
 
 /** @param storage null if the browser blocks storage. Its methods may throw. */
 export function createSavedLectureStore(storage: Pick<Storage, 'getItem' | 'setItem'> | null): SavedLectureStore {
@@ -83,19 +91,19 @@ export function createSavedLectureStore(storage: Pick<Storage, 'getItem' | 'setI
     getState: store.getState,
     subscribe: store.subscribe,
     refresh,
-    add: (lecture) => {
+    add: (lecture, origin = null) => {
       const id = randomWindowId();
-      set((all) => [changedNow(id, lecture), ...all]);
+      set((all) => [changedNow({ id, origin }, lecture), ...all]);
       return id;
     },
     change: (id, change) =>
-      set((all) => all.map((kept) => (kept.id === id ? changedNow(id, change(kept.lecture)) : kept))),
+      set((all) => all.map((kept) => (kept.id === id ? changedNow(kept, change(kept.lecture)) : kept))),
     append: (id, steps) => {
       const found = refresh().find((kept) => kept.id === id);
       if (found === undefined || found.lecture.steps.length + steps.length > LECTURE_LIMITS.steps) return false;
       set((all) => {
         const { name, steps: before } = (all.find((kept) => kept.id === id) ?? found).lecture;
-        return [changedNow(id, { name, steps: [...before, ...steps] }), ...all.filter((kept) => kept.id !== id)];
+        return [changedNow(found, { name, steps: [...before, ...steps] }), ...all.filter((kept) => kept.id !== id)];
       });
       return true;
     },
@@ -123,7 +131,7 @@ interface StoredLectures {
 
 const writeShelf = ({ lectures, others }: StoredLectures): string =>
   JSON.stringify([
-    ...lectures.map(({ id, lecture, changed }) => ({ id, file: lectureToJson(lecture), changed })),
+    ...lectures.map(({ id, lecture, changed, origin }) => ({ id, file: lectureToJson(lecture), changed, origin })),
     ...others,
   ]);
 
@@ -143,8 +151,21 @@ function readShelf(text: string | null): StoredLectures {
 function readKept(item: unknown): SavedLecture | null {
   if (!isRecord(item) || typeof item.id !== 'string' || typeof item.file !== 'string') return null;
   const found = lectureFromJson(item.file);
+  if (!found.ok) return null;
   const changed = typeof item.changed === 'number' ? item.changed : undefined;
-  return found.ok ? { id: item.id, lecture: found.value, changed } : null;
+  const origin = typeof item.origin === 'string' || item.origin === null ? item.origin : guessOrigin(found.value);
+  return { id: item.id, lecture: found.value, changed, origin };
+}
+
+/** Older records have no origin. One counts as a copy if most of its steps come from the same ready-made lecture. */
+function guessOrigin({ steps }: Lecture): string | null {
+  const stories = steps.flatMap((step) => ('chapter' in step && isReadyLecture(step.chapter) ? step.chapter : []));
+  const isMost = (matches: (story: string) => boolean) => 2 * stories.filter(matches).length > steps.length;
+  return (
+    stories.find((story) => isMost((other) => other === story)) ??
+    stories.find((story) => isMost((other) => readyLectureOf(other) === readyLectureOf(story))) ??
+    null
+  );
 }
 
 /** Saves the lecture in a link, unless it's already saved, and returns its ID. Null if the link can't be parsed. */

@@ -303,7 +303,7 @@ describe('the lectures of this device', () => {
     const second = shelf.add({ name: 'Two', steps: EXAMPLE_LECTURE });
     shelf.remove(first);
     expect(createSavedLectureStore(storage).getState()).toEqual([
-      { id: second, changed: expect.any(Number), lecture: { name: 'Two', steps: EXAMPLE_LECTURE } },
+      { id: second, changed: expect.any(Number), origin: null, lecture: { name: 'Two', steps: EXAMPLE_LECTURE } },
     ]);
     shelf.restore();
     expect(
@@ -332,10 +332,12 @@ describe('the lectures of this device', () => {
     shelf.remove(shelf.add(empty));
     const id = shelf.add(empty);
     expect(JSON.parse(storage.getItem('raftarium.lectures') ?? '')).toEqual([
-      { id, changed: expect.any(Number), file: lectureToJson(empty) },
+      { id, changed: expect.any(Number), origin: null, file: lectureToJson(empty) },
       ...newer,
     ]);
-    expect(createSavedLectureStore(storage).getState()).toEqual([{ id, changed: expect.any(Number), lecture: empty }]);
+    expect(createSavedLectureStore(storage).getState()).toEqual([
+      { id, changed: expect.any(Number), origin: null, lecture: empty },
+    ]);
     // Another format altogether.
     storage.setItem('raftarium.lectures', '{"version":2}');
     shelf.add(empty);

@@ -1,4 +1,5 @@
 /** Finds the step of a saved lecture that stands for a slide, so that the slide can be edited on its own. */
+import { readyLectureOf } from '../../content/tours/catalogue';
 import type { Lecture, LectureStep } from '../../engine/share/lecture-file';
 import type { Language } from '../../i18n';
 import { placeInLaterVersion } from '../lecture-edits';
@@ -52,7 +53,11 @@ export async function isolateSlide(
   return offset < steps.length ? { lecture, at: at + offset } : null;
 }
 
-/** Finds the same slide in a later version of the lecture. Returns null if it's no longer there. */
+/** The editions of a ready-made lecture have the same ID for the same slide. */
+const inAnyEdition = (step: LectureStep): LectureStep =>
+  'chapter' in step ? { ...step, chapter: readyLectureOf(step.chapter) ?? step.chapter } : step;
+
+/** Finds the same slide in a later version of the lecture, or in a copy of another edition. Null if it isn't there. */
 export async function relocateSlide(
   seen: IsolatedSlide,
   latest: Lecture,
@@ -64,6 +69,14 @@ export async function relocateSlide(
     return parts.flatMap(({ steps, lecture }, at) => steps.map((step, i) => ({ step, lecture, at: at + i })));
   };
   const versions = await Promise.all([seen.lecture, latest].map(slidesOf));
-  const [before, later] = versions.map((slides) => slides.map(({ step }) => step));
-  return versions[1][placeInLaterVersion(before, before.indexOf(seen.lecture.steps[seen.at]), later)] ?? null;
+  const [before, later] = versions.map((slides) => slides.map(({ step }) => inAnyEdition(step)));
+  const at = versions[0].findIndex(({ step }) => step === seen.lecture.steps[seen.at]);
+  return versions[1][placeInLaterVersion(before, at, later)] ?? null;
 }
+
+/**
+ * The notes that an instructor edits. A slide's speech is there to be reworded, so their notes replace it. On other
+ * slides, their notes are added to the built-in ones.
+ */
+export const editableNotesOf = (step: LectureStep, slide: SlideStep | null | undefined): string =>
+  step.notes ?? (slide?.speech === undefined ? '' : slide.notes);

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { isReadyLecture } from '../../content/tours/catalogue';
+import { readyLectureOf } from '../../content/tours/catalogue';
 import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
 import {
   decodeLecture,
@@ -14,7 +14,13 @@ import { restoreLectureStep, withEditedLectureStep, withoutLectureSlide } from '
 import { useLectureSession } from '../../presenting/lecture-hooks';
 import type { LectureSession } from '../../presenting/lecture-session';
 import type { SlideStep } from '../../presenting/plan/lecture-plan';
-import { type IsolatedSlide, isolateSlide, isolateStorySlide, lectureOfStory } from '../../presenting/plan/slide-edits';
+import {
+  editableNotesOf,
+  type IsolatedSlide,
+  isolateSlide,
+  isolateStorySlide,
+  lectureOfStory,
+} from '../../presenting/plan/slide-edits';
 import { loadStoryPlan } from '../../presenting/plan/story-plan';
 import {
   getSavedLectureStore,
@@ -31,11 +37,13 @@ async function loadEditable({ source, plan }: LectureSession, { id }: SlideStep,
     const story = lectureOfStory(source.id, (await loadStoryPlan(source.id, language, id)) ?? plan);
     const all = getSavedLectureStore().refresh();
     const original = namedCopyOf(story, all, await LECTURE_EDITOR_TEXTS.load(language));
-    // An instructor who opens a ready-made lecture again keeps editing the same copy.
-    const copy = isReadyLecture(source.id) ? latestCopyOf([source.id], all) : undefined;
+    // An instructor who opens a ready-made lecture again keeps editing the same copy, even from another edition.
+    const ready = readyLectureOf(source.id);
+    const copy = ready && (latestCopyOf(ready, all, source.id === ready) ?? latestCopyOf(ready, all));
     if (copy) rememberPresented(encodeLecture(original), copy.id);
     return {
       original,
+      origin: ready ? source.id : null,
       name: (copy?.lecture ?? original).name,
       isolated: await isolateStorySlide(original, id, language),
     };
@@ -44,6 +52,7 @@ async function loadEditable({ source, plan }: LectureSession, { id }: SlideStep,
   if (!read?.ok) throw new Error('Only a story or a saved lecture has slides to edit.');
   return {
     original: read.value,
+    origin: null,
     name: read.value.name,
     isolated: await isolateSlide(read.value, plan.steps, id, language),
   };
@@ -58,13 +67,13 @@ function present({ id, lecture, at }: Pick<SavedSlide, 'id' | 'lecture' | 'at'>)
   else window.location.assign(lectureAddress(lecture, Math.min(at, lecture.steps.length - 1)));
 }
 
-function undoRemoval({ id, before }: SavedSlide): void {
+function undoRemoval({ id, origin, before }: SavedSlide): void {
   const shelf = getSavedLectureStore();
   const latest = shelf.refresh().find((saved) => saved.id === id);
   const restored = latest && restoreLectureStep(before.lecture, before.at, latest.lecture);
   if (restored) shelf.change(id, () => restored.lecture);
   // If another tab deleted the lecture or filled it to its limit, restore the slide in a new copy.
-  present(restored ? { ...restored, id } : { ...before, id: shelf.add(before.lecture) });
+  present(restored ? { ...restored, id } : { ...before, id: shelf.add(before.lecture, origin) });
 }
 
 /** Changes the current slide in the instructor's own copy of the lecture, and then presents that copy. */
@@ -78,6 +87,7 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
   const load = useCallback((language: Language) => loadEditable(session, slide, language), [session, slide]);
   const { data, failed } = useLocalizedResource(load);
   const [caption, setCaption] = useState(markdownOf(slide.sentence));
+  const [typedNotes, setNotes] = useState<string>();
   const [title, setTitle] = useState(slide.heading);
   const [added, setAdded] = useState('');
   const [addedTitle, setAddedTitle] = useState('');
@@ -89,33 +99,34 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
     if (data) fields.current?.querySelector('textarea')?.focus();
   }, [data]);
   if (data === undefined && !failed) return null;
-  const { original, isolated, name = '' } = data ?? {};
+  const { original, origin, isolated, name = '' } = data ?? {};
+  const shownNotes = isolated ? editableNotesOf(isolated.lecture.steps[isolated.at], slide) : '';
+  const notes = typedNotes ?? shownNotes;
+  const isRenoted = notes !== shownNotes;
   const isReworded = caption !== markdownOf(slide.sentence);
   const isRetitled = title !== slide.heading;
   const isAdding = (addedTitle + added).trim() !== '';
-  const isChanged = isReworded || isRetitled || isAdding;
-  const submit = async (edit: Pick<SlideEdit, 'apply' | 'replacesCaption'>, onSaved: (saved: SavedSlide) => void) => {
+  const isChanged = isReworded || isRenoted || isRetitled || isAdding;
+  const submit = async (edit: Pick<SlideEdit, 'apply' | 'replaces'>, onSaved: (saved: SavedSlide) => void) => {
     if (!original || !isolated || isSaving) return;
     setSaving(true);
     const accepted = problem?.type === 'failed' ? null : problem;
-    const result = await saveSlide({ ...edit, original, isolated, language, accepted }).catch(() => null);
+    const result = await saveSlide({ ...edit, original, origin, isolated, language, accepted }).catch(() => null);
     setSaving(false);
     if (result?.type !== 'saved') return setProblem(result ?? { type: 'failed' });
     onClose();
     onSaved(result);
   };
   const withTypedWords = ({ lecture: before, at }: IsolatedSlide): IsolatedSlide => {
-    const lecture =
-      isReworded || isRetitled
-        ? withEditedLectureStep(before, at, { ...(isReworded && { caption }), ...(isRetitled && { title }) })
-        : before;
+    const words = { ...(isReworded && { caption }), ...(isRenoted && { notes }), ...(isRetitled && { title }) };
+    const lecture = Object.keys(words).length > 0 ? withEditedLectureStep(before, at, words) : before;
     if (!isAdding) return { lecture, at };
     // A question has to be followed by its answer.
     const place = at + (slide.isQuestion && lecture.steps[at].type === 'chapter' ? 2 : 1);
     const text: LectureStep = { type: 'text', title: addedTitle, ...(added !== '' && { caption: added }) };
     return { lecture: { ...lecture, steps: lecture.steps.toSpliced(place, 0, text) }, at: place };
   };
-  const typed = { apply: withTypedWords, replacesCaption: isReworded };
+  const typed = { apply: withTypedWords, replaces: { caption: isReworded, notes: isRenoted } };
   const save = () => (isChanged ? submit(typed, present) : onClose());
   const remove = () =>
     submit({ apply: ({ lecture, at }) => ({ lecture: withoutLectureSlide(lecture, at), at }) }, (saved) => {
@@ -125,7 +136,7 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
   const editWhole = (whole: Lecture) =>
     isChanged
       ? submit(typed, ({ id }) => openEditor(id))
-      : openEditor(presentedLecture(encodeLecture(whole))?.id ?? getSavedLectureStore().add(whole));
+      : openEditor(presentedLecture(encodeLecture(whole))?.id ?? getSavedLectureStore().add(whole, origin));
   const field = { rows: 3, maxLength: LECTURE_LIMITS.caption };
   return (
     <Dialog title={texts.title} closeLabel={app.close} onClose={onClose}>
@@ -142,6 +153,14 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
                 />
               )}
               <TextField {...field} label={editor.caption} value={caption} onChange={setCaption} />
+              <TextField
+                rows={4}
+                maxLength={LECTURE_LIMITS.notes}
+                label={editor.notes}
+                hint={editor.notesHint}
+                value={notes}
+                onChange={setNotes}
+              />
               <TextField {...field} label={texts.addAfter} value={added} onChange={setAdded} />
               {isAdding && (
                 <TextField
@@ -159,7 +178,9 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
           {problem && (
             <p role="alert">
               {problem.type === 'reworded'
-                ? texts.reworded(problem.caption)
+                ? [problem.caption && texts.reworded(problem.caption), problem.notes && texts.renoted(problem.notes)]
+                    .join(' ')
+                    .trim()
                 : { full: editor.faults.full(LECTURE_LIMITS.steps), gone: texts.gone, failed: app.missing.text }[
                     problem.type
                   ]}

@@ -7,7 +7,7 @@ import {
   withoutLectureSlide,
 } from '../../presenting/lecture-edits';
 import { isolateStorySlide } from '../../presenting/plan/slide-edits';
-import { createSavedLectureStore, presentedLecture } from '../../presenting/saved-lectures';
+import { createSavedLectureStore, presentedLecture, rememberPresented } from '../../presenting/saved-lectures';
 import { type SlideProblem, saveSlide } from './save-slide';
 
 afterEach(() => {
@@ -34,7 +34,10 @@ function afterOtherTab(original: Lecture, theirs: Lecture, isolated = { lecture:
   createSavedLectureStore(localStorage).change(id, () => theirs);
   const apply = ({ lecture, at }: typeof isolated) => ({ lecture: reword(lecture, at, 'B'), at });
   return (accepted?: SlideProblem) =>
-    saveSlide({ original, isolated, language: 'en', apply, replacesCaption: true, accepted }, shelf);
+    saveSlide(
+      { original, isolated, language: 'en', apply, replaces: { caption: true, notes: false }, accepted },
+      shelf,
+    );
 }
 
 test.each([
@@ -54,7 +57,7 @@ test('a slide is found after another tab has split its part', async () => {
 });
 
 test.each([
-  [{ type: 'reworded', caption: 'X' }, reword(TEXTS, 1, 'X'), ['aBc']],
+  [{ type: 'reworded', caption: 'X', notes: '' }, reword(TEXTS, 1, 'X'), ['aBc']],
   [{ type: 'gone' }, withoutLectureSlide(TEXTS, 1), ['aBc', 'ac']],
 ] as const)('the conflict %j is reported before anything is saved', async (problem, theirs, expected) => {
   const save = afterOtherTab(TEXTS, theirs);
@@ -62,6 +65,33 @@ test.each([
   expect(stored()).toEqual([captionsOf(theirs)]);
   await save(problem);
   expect(stored()).toEqual(expected);
+});
+
+test('an edit of one edition goes into the copy of another, and reports the notes that it would overwrite', async () => {
+  const copyOf = (chapter: string): Lecture => ({
+    name: 'Mine',
+    steps: [{ type: 'part', chapter, cue: 'tour-ready' }],
+  });
+  const [isolated, old] = await Promise.all(
+    ['45-minutes-core', '45-minutes-short'].map(async (id) => (await isolateStorySlide(copyOf(id), 'tour-log', 'en'))!),
+  );
+  const withNotes =
+    (notes: string) =>
+    ({ lecture, at }: typeof old) => ({ lecture: withEditedLectureStep(lecture, at, { notes }), at });
+  const shelf = createSavedLectureStore(localStorage);
+  const original = copyOf('45-minutes-core');
+  rememberPresented(encodeLecture(original), shelf.add(withNotes('Old')(old).lecture, '45-minutes-short'));
+  const edit = {
+    original,
+    isolated,
+    language: 'en',
+    apply: withNotes('New'),
+    replaces: { caption: false, notes: true },
+  } as const;
+  const problem = { type: 'reworded', caption: '', notes: 'Old' } as const;
+  expect(await saveSlide(edit, shelf)).toEqual(problem);
+  await saveSlide({ ...edit, accepted: problem }, shelf);
+  expect(shelf.refresh()).toMatchObject([{ origin: '45-minutes-short', lecture: withNotes('New')(old).lecture }]);
 });
 
 test.each([0, 1, 2])('undoing the removal of slide %i restores its time and keeps later edits', (at) => {

@@ -5,7 +5,10 @@ import { isSame } from '../../presenting/lecture-edits';
 import { type IsolatedSlide, relocateSlide } from '../../presenting/plan/slide-edits';
 import { getSavedLectureStore, presentedLecture } from '../../presenting/saved-lectures';
 
-export type SlideProblem = { readonly type: 'full' | 'gone' } | { readonly type: 'reworded'; readonly caption: string };
+type SlideWords = Readonly<Record<'caption' | 'notes', string>>;
+
+/** `reworded` has the saved words that the edit would overwrite unseen. They're empty where there's no conflict. */
+export type SlideProblem = { readonly type: 'full' | 'gone' } | ({ readonly type: 'reworded' } & SlideWords);
 
 export interface SlideEdit {
   /** The lecture and the slide as this tab shows them. */
@@ -14,7 +17,9 @@ export interface SlideEdit {
   readonly language: Language;
   /** Returns the edited lecture and the step to show next. */
   readonly apply: (slide: IsolatedSlide) => IsolatedSlide;
-  readonly replacesCaption?: boolean;
+  readonly replaces?: Readonly<Record<keyof SlideWords, boolean>>;
+  /** The ready-made lecture's edition, in case the edit starts a new copy. */
+  readonly origin?: string | null;
   /** The conflict that the instructor has already been told about. */
   readonly accepted?: SlideProblem | null;
 }
@@ -22,10 +27,11 @@ export interface SlideEdit {
 export interface SavedSlide extends IsolatedSlide {
   readonly type: 'saved';
   readonly id: string;
+  readonly origin: string | null;
   readonly before: IsolatedSlide;
 }
 
-const captionOf = ({ lecture, at }: IsolatedSlide) => lecture.steps[at].caption ?? '';
+const wordsOf = ({ lecture, at }: IsolatedSlide, field: keyof SlideWords) => lecture.steps[at][field] ?? '';
 
 export async function saveSlide(edit: SlideEdit, shelf = getSavedLectureStore()): Promise<SavedSlide | SlideProblem> {
   const { original, isolated, accepted } = edit;
@@ -37,12 +43,20 @@ export async function saveSlide(edit: SlideEdit, shelf = getSavedLectureStore())
   if (!isSame(latest, presentedLecture(link, shelf)?.lecture ?? original)) return saveSlide(edit, shelf);
   if (found === null && accepted?.type !== 'gone') return { type: 'gone' };
   const before = found ?? isolated;
-  const knownCaption = accepted?.type === 'reworded' ? accepted.caption : captionOf(isolated);
-  if (edit.replacesCaption && !['', knownCaption].includes(captionOf(before)))
-    return { type: 'reworded', caption: captionOf(before) };
+  const unseen = (field: keyof SlideWords) => {
+    const words = wordsOf(before, field);
+    return edit.replaces?.[field] && words !== wordsOf(isolated, field) ? words : '';
+  };
+  const conflict = { type: 'reworded', caption: unseen('caption'), notes: unseen('notes') } as const;
+  const isNews = (field: keyof SlideWords) =>
+    conflict[field] !== '' && (accepted?.type !== 'reworded' || accepted[field] !== conflict[field]);
+  if (isNews('caption') || isNews('notes')) return conflict;
   const { lecture, at } = edit.apply(before);
   if (lecture.steps.length > LECTURE_LIMITS.steps) return { type: 'full' };
-  if (!saved || !found) return { type: 'saved', id: shelf.add(lecture), lecture, at, before };
+  if (!saved || !found) {
+    const origin = edit.origin ?? saved?.origin ?? null;
+    return { type: 'saved', id: shelf.add(lecture, origin), origin, lecture, at, before };
+  }
   shelf.change(saved.id, () => lecture);
-  return { type: 'saved', id: saved.id, lecture, at, before };
+  return { type: 'saved', id: saved.id, origin: saved.origin, lecture, at, before };
 }

@@ -46,6 +46,7 @@ import './lectures.css';
 import { STORY_CACHE } from '../../activities/chapter/load-story';
 import { isTour, readyLectureOf } from '../../content/tours/catalogue';
 import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
+import { editableNotesOf } from '../../presenting/plan/slide-edits';
 
 /** Edits a saved lecture: its steps in order, with times, captions and notes. */
 export function LectureEditor({ id }: { readonly id: string }) {
@@ -540,8 +541,9 @@ interface WordsProps {
 function Words({ step, slide, onChange }: WordsProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const isText = step.type === 'text';
-  // The field defaults to the step's caption. Track when it's cleared so that the default doesn't reappear.
+  // The fields default to the slide's own words. Track when they're cleared so that the default doesn't reappear.
   const [isEmptied, setEmptied] = useState(false);
+  const [areNotesEmptied, setNotesEmptied] = useState(false);
   return (
     <>
       {step.type === 'scenario' ? (
@@ -562,8 +564,11 @@ function Words({ step, slide, onChange }: WordsProps) {
           hint={texts.notesHint}
           rows={3}
           maxLength={LECTURE_LIMITS.notes}
-          value={step.notes ?? ''}
-          onChange={(text) => onChange({ notes: text })}
+          value={editableNotesOf(step, areNotesEmptied ? null : slide)}
+          onChange={(text) => {
+            setNotesEmptied(text === '');
+            onChange({ notes: text });
+          }}
         />
         {step.type === 'scenario' || step.type === 'part' ? null : (
           <TextField

@@ -137,7 +137,7 @@ interface RowProps {
   readonly onRemove: () => void;
 }
 
-function Row({ kept: { id, lecture, changed }, tools, onRemove }: RowProps) {
+function Row({ kept: { id, lecture, changed, origin }, tools, onRemove }: RowProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const { download } = useTexts(TEACH_PAGE_TEXTS);
   const [isDownloading, setDownloading] = useState(false);
@@ -158,7 +158,7 @@ function Row({ kept: { id, lecture, changed }, tools, onRemove }: RowProps) {
   const items = (): MenuItem[] => [
     // There is nothing to share yet in a lecture without steps.
     ...(steps.length === 0 ? [] : sharing()),
-    item('duplicate', texts.duplicate, () => tools.duplicate(lecture)),
+    item('duplicate', texts.duplicate, () => tools.duplicate(lecture, origin)),
     item('remove', texts.remove, onRemove),
   ];
   return (

@@ -44,7 +44,7 @@ export function ReadyLecture({ id, hasOptional, isMain }: ReadyLectureProps) {
           embedAddress: () => `#embed&story=${id}`,
         })}
         file={{ text: lectureToJson(copy?.lecture ?? original), ending: 'lecture.json' }}
-        edit={() => copy?.id ?? duplicate(original)}
+        edit={() => copy?.id ?? duplicate(original, edition)}
       />
       {copy && (
         <p className="quiet flow">

@@ -5,7 +5,7 @@ import { type Lecture, lectureToJson, withoutSpeakerNotes } from '../../engine/s
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { namedCopyOf } from '../../presenting/lecture-copies';
-import { getSavedLectureStore, lectureAddress } from '../../presenting/saved-lectures';
+import { getSavedLectureStore, lectureAddress, type SavedLecture } from '../../presenting/saved-lectures';
 import { downloadBlobWithSafeName } from '../../ui/download';
 
 export interface LectureFileActions {
@@ -15,7 +15,7 @@ export interface LectureFileActions {
   copyLink(lecture: Lecture, withNotes: boolean): void;
   save(lecture: Lecture): void;
   /** Returns the id of the copy. */
-  duplicate(lecture: Lecture): string;
+  duplicate(lecture: Lecture, origin: SavedLecture['origin']): string;
 }
 
 export function useLectureFileActions(): LectureFileActions {
@@ -45,6 +45,6 @@ export function useLectureFileActions(): LectureFileActions {
         lecture.name,
         'lecture.json',
       ),
-    duplicate: (lecture) => shelf.add(namedCopyOf(lecture, shelf.refresh(), texts)),
+    duplicate: (lecture, origin) => shelf.add(namedCopyOf(lecture, shelf.refresh(), texts), origin),
   };
 }

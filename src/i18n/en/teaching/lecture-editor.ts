@@ -108,7 +108,9 @@ S1 times out
       'This slide can’t be edited on its own, because it’s generated from other steps, a challenge, or a scenario.',
     reworded: (caption: string) =>
       `In your saved copy, this caption has been changed to “${caption}”. Save again to replace it with yours.`,
-    gone: 'This slide is no longer in your saved copy. If you try again, your version of the lecture will be saved as a separate copy.',
+    renoted: (notes: string) =>
+      `In your saved copy, this slide’s notes have been changed to “${notes}”. Save again to replace them.`,
+    gone: 'This slide isn’t in your saved copy. If you try again, your version of the lecture will be saved as a separate copy.',
     save: 'Save',
     remove: 'Remove slide',
     whole: 'Edit the whole lecture',
