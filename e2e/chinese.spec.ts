@@ -188,7 +188,7 @@ test.describe('a browser set to Chinese', () => {
     await openAt(page, { ...quietRun(), actions: [{ at: 1000, action: { type: 'expireTimer', server: 2 } }] }, 5);
     await page.keyboard.press('Escape');
     await expect(page.locator('.why')).toContainText(
-      matching(zh.situationSentences.election({ candidates: [ANY], term: ANY, isPreVote: false, cause: null }, false)),
+      matching(zh.situationSentences.election({ candidates: [ANY], term: ANY, isAfterTie: false }, false)),
     );
     await waitForPaint(page);
     expect(await foreignWords(page)).toEqual([]);

@@ -434,9 +434,7 @@ test('on phones all servers are in sight, also where an embed was pasted years a
   const heights: (string | null)[] = [];
   for (const [time, said] of Object.entries({
     110: narration('leaderless', { fallen: 1 }),
-    368: matching(
-      en.situationSentences.election({ candidates: [ANY], term: ANY, isPreVote: false, cause: 'split' }, false),
-    ),
+    368: matching(en.situationSentences.election({ candidates: [ANY], term: ANY, isAfterTie: true }, false)),
   })) {
     await page.goto(`${sites.build.url}embed.html?scenario=split-vote&t=${time}`);
     await expect(page.locator('.why__sentence')).toContainText(said);

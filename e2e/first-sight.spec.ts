@@ -64,7 +64,7 @@ test('the leader can be crashed at once, and Undo brings it back', { tag: '@slow
   await expect(task).toBeVisible();
   await page.getByRole('button', { name: en.app.few.crash(4) }).click();
   await expect(page.locator('.why__sentence')).toContainText(
-    matching(narration('leaderless', { fallen: 4 }), narration('election', { fallen: 4, candidates: [ANY] })),
+    matching(narration('leaderless', { fallen: 4 }), narration('stopped', { server: 4 })),
   );
   await expect(task).toBeHidden({ timeout: 30_000 });
 
@@ -192,7 +192,7 @@ for (const viewport of [
       await page.locator('#stage').focus();
       await letSecondsPass(page, 4);
       await expect(sentence).toContainText(
-        en.situationSentences.lostWrite(facts({ writes: ['x←2'], retried: [] }), true),
+        matching(en.situationSentences.lostWrite(facts({ writes: ['x←2'], retried: [], isMinority: true }), true)),
       );
       await expect(page.locator('.stage-svg')).toContainText(
         matching(`x←2 ${en.decisionCard.clientResult('unknown', null)}`),
@@ -207,7 +207,7 @@ for (const viewport of [
       await expect(sentence).toContainText(
         matching(
           narration('splitVote'),
-          en.situationSentences.election({ candidates: [ANY], term: ANY, isPreVote: false, cause: 'split' }, false),
+          en.situationSentences.election({ candidates: [ANY], term: ANY, isAfterTie: true }, false),
           narration('elected', { leader: facts({}), isAfterTie: true }),
         ),
       );

@@ -188,8 +188,11 @@ test('a calm cluster proposes an experiment, and says what it showed', async ({ 
   await page.getByRole('button', { name: en.proposal.cutLeader[0] }).click();
   await expect(page.getByText(en.proposal.cutLeader[1]('S1'))).toBeVisible();
   await letSecondsPass(page, 1);
-  await expect(page.getByRole('button', { name: en.proposal.fallBehind[0] })).toBeVisible();
   await expect(page.getByText(en.proposal.cutLeader[1]('S1'))).toBeVisible();
+  // The next experiment needs a healthy cluster.
+  await page.getByRole('button', { name: en.app.few.heal }).click();
+  await letSecondsPass(page, 1);
+  await expect(page.getByRole('button', { name: en.proposal.fallBehind[0] })).toBeVisible();
 });
 
 test.describe('on a phone', () => {

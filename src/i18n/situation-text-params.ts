@@ -1,5 +1,5 @@
 import type { MessageSymbol, ServerId, Term } from '../engine/cluster-model';
-import type { Action, Microseconds, RunConfig } from '../engine/sim';
+import type { Action, HostStatus, Microseconds, RunConfig } from '../engine/sim';
 
 interface Leader {
   readonly id: ServerId;
@@ -19,31 +19,26 @@ interface OfRead {
 }
 
 interface Deposing {
-  /** The last leader, if it has stepped down for this server's election. */
+  /** The last leader, if it has just stepped down. */
   readonly deposed?: ServerId;
 }
-
-/** What went wrong in the term before, or why a follower timed out although it had a leader. */
-export type ElectionCause = 'split' | 'lostVotes' | 'lostHeartbeats' | 'lateHeartbeats' | 'cutLink';
 
 /** What is going on in a cluster, by its type. */
 interface SituationFacts {
   /** `fallen`: the server that led last, if it is down. */
-  leaderless: { readonly fallen: ServerId | null; readonly isPaused: boolean };
+  leaderless: { readonly fallen: ServerId | null; readonly isPaused: boolean; readonly hadLeader: boolean };
   /** It reaches a majority, but they know of `term`. */
   outdatedLeader: { readonly leader: ServerId; readonly term: Term };
-  election: {
-    readonly candidates: readonly ServerId[];
-    readonly term: Term;
-    readonly isPreVote: boolean;
-    readonly cause: ElectionCause | null;
-    /** The last leader, if it has crashed since the election began. */
-    readonly fallen?: ServerId;
-  } & Deposing;
-  tooSlow: { readonly remedy?: Action };
+  preVote: { readonly candidates: readonly ServerId[] };
+  /** `isAfterTie`: the vote in the term before was split. */
+  election: { readonly candidates: readonly ServerId[]; readonly term: Term; readonly isAfterTie: boolean } & Deposing;
+  /** The replies have had time to arrive. */
+  awaitingVotes: { readonly candidates: readonly ServerId[]; readonly term: Term };
   elected: { readonly leader: Leader; readonly isAfterTie: boolean };
   deposed: { readonly server: ServerId; readonly term: Term };
   heartbeats: { readonly leader: ServerId };
+  /** The only voter. */
+  alone: { readonly leader: ServerId };
   /** Clients keep asking by themselves. */
   stream: { readonly leader: ServerId };
   /** Followers that are down or cut off, while the leader still has a majority. */
@@ -57,26 +52,27 @@ interface SituationFacts {
   /** Such a follower is back, and the leader has not heard its term yet. */
   returning: { readonly server: ServerId; readonly term: Term; readonly leader: ServerId };
   disrupted: { readonly server: ServerId; readonly leader: ServerId };
-  back: { readonly server: ServerId };
+  stopped: { readonly server: ServerId; readonly isPaused: boolean };
+  back: { readonly servers: readonly ServerId[] };
+  /** `servers`: the smallest side of the partition. */
+  cutOff: { readonly servers: readonly ServerId[]; readonly sides: number };
   healed: unknown;
-  snapshotTaken: { readonly server: ServerId; readonly index: number };
   snapshotSent: { readonly server: ServerId; readonly leader: ServerId };
   catchingUp: { readonly servers: readonly ServerId[]; readonly leader: ServerId };
-  caughtUp: { readonly servers: readonly ServerId[] };
+  caughtUp: { readonly servers: readonly ServerId[]; readonly index: number };
   /** The follower has lost entries that the leader still counts, up to `index`. */
   matchTooHigh: { readonly server: ServerId; readonly leader: ServerId; readonly index: number };
-  /** Here and in `unanswered`, `write` is null for a read. */
-  seeksLeader: { readonly write: string | null };
   sending: OfWrite;
   copying: OfWrite;
   stuck: OfWrite;
-  /** `isByRules`: no rule is off, so a majority has it. */
+  /** `isByRules`: no rule has been broken, and a majority has it. */
   committed: OfWrite & { readonly isByRules: boolean };
+  /** `write` is null for a read. There is a `remedy` if the client won't try another server by itself. */
   unanswered: {
     readonly write: string | null;
     readonly server: ServerId;
-    readonly isDown: boolean;
-    readonly remedy: Action;
+    readonly status: HostStatus;
+    readonly remedy?: Action;
   };
   /** It was sent before `after`, and comes after it in the log. */
   lateWrite: { readonly write: string; readonly after: string };
@@ -89,8 +85,8 @@ interface SituationFacts {
   /** Only with a rule off, or after a disk was wiped. */
   lostCommit: { readonly write: string | null; readonly index: number; readonly leader: ServerId };
   sharedTerm: { readonly servers: readonly ServerId[]; readonly term: Term };
-  /** Oldest first. `able`: the one that can commit. */
-  twoLeaders: { readonly leaders: readonly Leader[]; readonly able: ServerId | null };
+  /** Oldest first. `able`: the one that can commit. It takes a broken rule for several to be able. */
+  twoLeaders: { readonly leaders: readonly Leader[]; readonly able: ServerId | 'several' | null };
   leaderCutOff: { readonly leader: ServerId };
   tooFewUp: { readonly down: number; readonly all: number; readonly isPaused: boolean };
   noMajority: unknown;
@@ -108,14 +104,18 @@ interface SituationFacts {
     readonly isOneWay: boolean;
     readonly unled: ServerId | null;
   };
-  /** `ahead`: the voters whose logs are more up to date. */
-  staleCandidate: { readonly server: ServerId; readonly term: Term; readonly ahead: readonly ServerId[] } & Deposing;
-  splitVote: { readonly term: Term; readonly candidates: readonly ServerId[] };
-  /** `retried`: the writes that are back in a log because their client sent them again. */
+  staleCandidate: { readonly server: ServerId; readonly term: Term } & Deposing;
+  splitVote: { readonly term: Term };
+  /** `author` accepted the writes, and `by`, the leader in `term`, overwrote them. */
   lostWrite: {
     readonly writes: readonly string[];
+    /** The writes that are back in a log because their client sent them again. */
     readonly retried: readonly string[];
+    readonly author: ServerId;
     readonly by: ServerId;
+    readonly term: Term;
+    /** A majority is known never to have stored them. */
+    readonly isMinority: boolean;
     readonly remedy?: Action;
   };
   lostMessage: { readonly symbol: MessageSymbol; readonly from: ServerId; readonly to: ServerId };
@@ -127,13 +127,14 @@ interface SituationFacts {
 
 export type Situation = {
   [Type in keyof SituationFacts]: { readonly type: Type } & SituationFacts[Type];
-}[keyof SituationFacts];
+}[keyof SituationFacts] & {
+  /** The instant of the event that brought it about, which "Why?" explains. */
+  readonly decidedAt?: Microseconds | undefined;
+};
 
 export interface SituationText {
   /** It only describes what is visible, so it is also true with a rule off. */
   readonly says: string;
-  /** What follows from it by Raft's rules. */
-  readonly more?: string;
   /** The label of the button that fixes the situation. */
   readonly button?: string;
 }
@@ -187,6 +188,38 @@ export type TroubleTexts = { readonly [Cause in keyof TroubleFacts]: (facts: Tro
 
 export const troubleText = (texts: TroubleTexts, trouble: Trouble): SituationText =>
   texts[trouble.cause](trouble as never);
+
+/** "Why?" has no general reason for these. It explains the event that decided them, if there is one. */
+export const WITHOUT_REASON = [
+  'event',
+  'preVote',
+  'election',
+  'staleCandidate',
+  'elected',
+  'deposed',
+  'alone',
+  'stopped',
+  'back',
+  'cutOff',
+  'healed',
+  'snapshotSent',
+  'committed',
+  'read',
+  'staleRead',
+  'lostCommit',
+  'sharedTerm',
+] as const;
+
+type Facts = SituationFacts & TroubleFacts;
+
+/** They load with the panel that shows them. */
+export type ReasonTexts = {
+  readonly [Kind in Exclude<keyof Facts, (typeof WITHOUT_REASON)[number]>]: (facts: Facts[Kind]) => string;
+};
+
+/** @param situation any but those in `WITHOUT_REASON` */
+export const reasonText = (texts: ReasonTexts, situation: Situation | Trouble): string =>
+  texts[(situation.type === 'trouble' ? situation.cause : situation.type) as keyof ReasonTexts](situation as never);
 
 export type ProposalId =
   | 'cutLeader'

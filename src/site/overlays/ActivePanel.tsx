@@ -1,6 +1,6 @@
 import '../../views/layout/panels.css';
 import { type ReactNode, useEffect, useState } from 'react';
-import { DIALOG_TEXTS, useTexts } from '../../i18n';
+import { DIALOG_TEXTS, EXPLANATION_TEXTS, useTexts } from '../../i18n';
 import { StageLegend } from '../../picture/legend/StageLegend';
 import { TimelineLegend } from '../../picture/timeline/TimelineParts';
 import { LazyAddRunToLecture } from '../../presenting/lazy-lecture-components';
@@ -104,7 +104,7 @@ function Content({ panel, onClose }: ContentProps): ReactNode {
         </>
       );
     case 'why':
-      return <LazyExplanationPane />;
+      return <LazyAnswerPane />;
     case 'safety':
       return <SafetyPanel />;
     case 'ask':
@@ -158,6 +158,11 @@ function Content({ panel, onClose }: ContentProps): ReactNode {
       return <GoToTimePanel onClose={onClose} />;
   }
 }
+
+const LazyAnswerPane = lazyComponent<object>(
+  async (language) =>
+    (await Promise.all([import('../../views/why/AnswerPane'), EXPLANATION_TEXTS.load(language)]))[0].AnswerPane,
+);
 
 /** Lazy, because it imports the search that answers questions about logs. */
 const LazyAskPanel = lazyComponent<object>(async () => (await import('./AskPanel')).AskPanel);

@@ -4,34 +4,30 @@ import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
 import type { ProposalId } from '../../i18n/situation-text-params';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { Button } from '../../ui';
-import { PROPOSALS, rehearse } from '../../views/raft/proposals';
+import { isReadyForProposals, PROPOSALS, rehearse } from '../../views/raft/proposals';
 import { useSituation } from '../../views/why/useSituation';
 
 const IDS = Object.keys(PROPOSALS) as ProposalId[];
 
-/** Situations that last until the reader does something. */
-const CALM = ['heartbeats', 'away', 'termClimbs', 'twoLeaders', 'tooFewUp', 'noMajority', 'brokenLink'];
 /** In real milliseconds. */
 const CALM_FOR = 3000;
 
 /** What the reader has tried since the page was loaded. */
 const tried = new Set<ProposalId>();
 
-const hasUsualRules = ({ options, clients }: Frame): boolean =>
-  options.off.length === 0 && !options.preVote && !options.stickyLeader && !options.checkQuorum && clients.length > 0;
-
 export interface ProposalProps {
   /** Gets the sentence that says what it showed, and null once the reader acts again. */
   readonly onFinding: (finding: string | null) => void;
 }
 
-/** A button that proposes what to try next, once the cluster has been calm for a while. */
+/** A button that proposes what to try next, once the cluster has been healthy and calm for a while. */
 export function Proposal({ onFinding }: ProposalProps) {
   const store = useAppStore();
   const { common } = useTexts();
   const { proposals } = useTexts(EXPLANATION_TEXTS);
   const run = useAppState(({ session }) => session.run);
-  const type = useSituation()?.situation.type ?? '';
+  const situation = useSituation()?.situation;
+  const type = situation?.type === 'trouble' ? situation.cause : situation?.type;
   const [plan, setPlan] = useState<(ReturnType<typeof rehearse> & { readonly id: ProposalId }) | null>(null);
   const phase = useFrameSelector(
     useCallback(
@@ -50,7 +46,7 @@ export function Proposal({ onFinding }: ProposalProps) {
   useEffect(() => {
     if (phase === 'none') for (const id of IDS) if (PROPOSALS[id].shows === type) tried.add(id);
   }, [type, phase]);
-  const isCalm = useFrameSelector(hasUsualRules) && CALM.includes(type) && phase !== 'running';
+  const isCalm = useFrameSelector(isReadyForProposals) && type === 'heartbeats' && phase !== 'running';
   const [calmRun, setCalmRun] = useState<unknown>(null);
   useEffect(() => {
     if (!isCalm) return setCalmRun(null);

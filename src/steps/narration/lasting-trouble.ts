@@ -1,14 +1,13 @@
-/** When trouble persists, the sandbox names its cause instead of narrating one failed election after another. */
-import { isLinkCut, isServerToServerPacket } from '../../engine/sim';
+/** When trouble persists, the sandbox names the setting behind it instead of narrating one failed election after another. */
+import { type Action, defaultRunConfig, directedLinkIndex, isLinkCut, isServerToServerPacket } from '../../engine/sim';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority } from '../../engine/trace/reach';
 import { clusterAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation, Trouble } from '../../i18n/situation-text-params';
-import { failureOf, isSlow, losesEverything, shortTimeoutOf, spansIn } from './election-causes';
-import { troublemaker, usualNetwork } from './election-trouble';
+import { firstSpan, isSlow, shortTimeoutOf, troublemaker } from './elections';
 import { readersLastAction } from './per-action';
-import { newsSince, type RecentEvent, situationAt } from './situation';
+import { justDone, newsSince, type RecentEvent, situationAt } from './situation';
 
 type Usual = Situation | RecentEvent;
 
@@ -17,7 +16,8 @@ const SYMPTOMS: readonly Usual['type'][] = [
   'leaderless',
   'outdatedLeader',
   'election',
-  'tooSlow',
+  'preVote',
+  'awaitingVotes',
   'splitVote',
   'staleCandidate',
   'elected',
@@ -28,7 +28,6 @@ const SYMPTOMS: readonly Usual['type'][] = [
   'away',
   'brokenLink',
   'catchingUp',
-  'seeksLeader',
   'copying',
   'reading',
   'event',
@@ -37,21 +36,37 @@ const SYMPTOMS: readonly Usual['type'][] = [
 /** In millionths: the loss that explains repeated elections, and the loss that no leader survives for long. */
 const LOSS = { harmful: 200_000, crippling: 500_000 };
 
+const losesEverything = ({ network }: Frame): boolean =>
+  [network.quality, ...Object.values(network.links)].every((link) => link == null || link.loss === 1_000_000);
+
+/** Gives messages their usual speed back, unless the timeouts are too short for that, too. */
+function usualNetwork(frame: Frame): Action | undefined {
+  const { latency } = defaultRunConfig().network;
+  return isSlow(frame, latency) ? undefined : { type: 'setNetwork', quality: { ...frame.network.quality, latency } };
+}
+
 /** @param jumps the reader doesn't watch the run play */
 export function troubleOrSituationAt(trace: Trace, frame: Frame, jumps = false): Usual | Trouble {
+  const done = justDone(trace, frame);
+  if (done !== null) return done;
   const usual = situationAt(trace, frame, jumps);
   if (usual.type === 'event' && usual.transition.action !== null) return usual;
-  if (frame.options.off.length > 0) return usual;
-  const lasting = SYMPTOMS.includes(usual.type) ? (totalLoss(trace, frame) ?? unrest(trace, frame, usual)) : null;
+  const isSymptom = SYMPTOMS.includes(usual.type) || (usual.type === 'unanswered' && usual.remedy === undefined);
+  const lasting = isSymptom ? (totalLoss(trace, frame) ?? unrest(trace, frame, usual)) : null;
   return lasting ?? lostReplies(frame, usual) ?? shakyLeader(frame, usual) ?? usual;
 }
 
 /** Nobody has timed out yet, but it would be wrong to say that heartbeats keep resetting the timers. */
 function shakyLeader(frame: Frame, usual: Usual): Trouble | null {
-  const { latency, loss } = frame.network.quality;
-  const longestGap = frame.timing.heartbeat + latency.max - latency.min;
-  const isShaky = usual.type === 'heartbeats' && (loss >= LOSS.harmful || longestGap > shortTimeoutOf(frame));
-  return isShaky ? { type: 'trouble', cause: 'shakyLeader', leader: usual.leader } : null;
+  if (usual.type !== 'heartbeats') return null;
+  const { quality, links, holds } = frame.network;
+  const isShaky = ({ latency, loss }: typeof quality) =>
+    loss >= LOSS.harmful || frame.timing.heartbeat + latency.max - latency.min > shortTimeoutOf(frame);
+  const isAtRisk = frame.servers.some(({ id }) => {
+    const link = directedLinkIndex(usual.leader, id);
+    return id !== usual.leader && (holds[link] || isShaky(links[link] ?? quality));
+  });
+  return isAtRisk ? { type: 'trouble', cause: 'shakyLeader', leader: usual.leader } : null;
 }
 
 function totalLoss(trace: Trace, frame: Frame): Trouble | null {
@@ -71,7 +86,7 @@ function lostReplies(frame: Frame, usual: Usual): Trouble | null {
   const isHeard = (one: ServerView) => isUp(one) && hasMajority(frame, one, hears(one.id));
   const deafLeader = (leader: number): Trouble | null =>
     isHeard(frame.servers[leader - 1]) ? { type: 'trouble', cause: 'deafLeader', leader } : null;
-  if (losesEverything(frame)) return null;
+  if (losesEverything(frame) || frame.options.off.length > 0) return null;
   switch (usual.type) {
     case 'leaderCutOff':
       return deafLeader(usual.leader);
@@ -90,22 +105,21 @@ function lostReplies(frame: Frame, usual: Usual): Trouble | null {
   }
 }
 
-/** Why there is one election after another. */
+/** The setting that stands out while one election follows another. */
 function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Trouble | null {
   const { timing, network, time } = frame;
   const { latency, loss } = network.quality;
   const last = readersLastAction(trace, time);
   const hasJustActed = last !== undefined && !last.action.type.startsWith('set') && last.at >= newsSince(trace, frame);
-  if (hasJustActed && usual.type !== 'tooSlow') return null;
+  if (hasJustActed) return null;
   const leader = ableLeaderOf(frame);
-  const [reign] = leader === undefined ? [] : spansIn(trace, frame, 'leader', leader.term);
-  if (reign !== undefined && time - reign.from > 2 * (timing.electionMax + latency.max)) return null;
+  if (leader && time - (firstSpan(trace, leader, 'leader')?.from ?? 0) > 2 * (timing.electionMax + latency.max))
+    return null;
   const roundTrip = latency.min + latency.max;
   const changedAt = readersLastAction(trace, time, 'clientRequest')?.at ?? 0;
   const since = Math.max(changedAt, time - 4 * (timing.electionMax + roundTrip));
   const able = frame.servers.filter((one) => reachesMajority(frame, one));
-  const hasFailed = usual.type === 'tooSlow' || (usual.type === 'splitVote' && loss >= LOSS.crippling);
-  if (hasFailed || keepsElecting(trace, frame, able, since)) {
+  if (keepsElecting(trace, frame, able, since)) {
     if (loss >= LOSS.crippling) return { type: 'trouble', cause: 'heavyLoss', loss };
     if (leader === undefined && isSlow(frame))
       return { type: 'trouble', cause: 'slowMessages', roundTrip, timing, remedy: usualNetwork(frame) };
@@ -116,10 +130,7 @@ function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Trouble |
     if (culprit?.type === 'deaf' && culprit.remedy !== undefined) return culprit;
   }
   if (leader !== undefined || timing.electionMax - timing.electionMin > roundTrip) return null;
-  const term = Math.max(...able.map((one) => one.term));
-  const isTied =
-    spansIn(trace, frame, 'leader', term).length === 0 &&
-    (usual.type === 'splitVote' || failureOf(trace, frame, term - 1) === 'split');
+  const isTied = usual.type === 'splitVote' || (usual.type === 'election' && usual.isAfterTie);
   return isTied ? { type: 'trouble', cause: 'similarTimeouts', timing } : null;
 }
 

@@ -1,4 +1,5 @@
 import type { Microseconds } from '../../engine/sim';
+import { actionsOfType } from '../../engine/trace/actions-of-type';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame } from '../../engine/trace/frame-types';
 import type { ServerRolePeriod, Trace } from '../../engine/trace/trace-types';
@@ -41,3 +42,9 @@ export function readersLastAction({ run }: Trace, time: Microseconds, except?: A
     ({ at, action: { type } }) => at <= time && type !== except && (at > setUpAt || !type.startsWith('set')),
   );
 }
+
+/** Whether Raft's guarantees still hold. Turning a rule back on doesn't undo what happened while it was off. */
+export const followsRules = ({ run, keyframes: [start] }: Trace, { time, wiped }: Frame): boolean =>
+  wiped.length + start.options.off.length === 0 &&
+  actionsOfType(run, 'setOptions').every(({ at, action }) => at > time || action.options.off.length === 0) &&
+  actionsOfType(run, 'decide').every(({ at }) => at > time);

@@ -2,6 +2,7 @@
 import type { Microseconds } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { ableLeaderOf, isUp, reachesMajority } from '../../engine/trace/reach';
+import { transitionAt, transitionByNumber } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
 import { frameBefore } from './per-action';
@@ -13,32 +14,33 @@ export function readResult(trace: Trace, frame: Frame, since: Microseconds): Sit
   if (latest?.write !== null || !latest.isLastAction) return null;
   const { request, operation, done } = latest;
   if (done?.status !== 'ok' || done.finishedAt < since) return null;
-  const answer = { server: done.target, key: operation.key, value: done.value };
+  let answered = transitionByNumber(trace, transitionAt(trace, done.finishedAt)?.cause ?? 0);
+  if (answered?.kind === 'diskWrite') answered = transitionByNumber(trace, answered.cause);
+  const answer = { server: done.target, key: operation.key, value: done.value, decidedAt: answered?.at };
   const newest = frameBefore(trace, request).servers.reduce((a, b) => (b.lastApplied > a.lastApplied ? b : a));
   const newer = newest.values.get(operation.key);
   if (newest.lastApplied > done.index && newer !== undefined && newer !== done.value)
     return { type: 'staleRead', ...answer, newer };
-  return { type: 'read', ...answer, how: wayOfRead(frame, latest.operation) };
-}
-
-function wayOfRead({ options }: Frame, operation: { readonly type: string; readonly mode?: string }) {
-  if (operation.type === 'get') return 'log';
-  if (operation.mode === 'stale' || options.off.includes('readLocal')) return 'unchecked';
-  return operation.mode === 'lease' ? 'lease' : 'confirmed';
+  const fired = (rule: string) => answered?.rules.includes(rule as never);
+  if (operation.type === 'get') return { type: 'read', ...answer, how: 'log' };
+  const isConfirmed = fired('serveRead') || fired('followerRead');
+  return { type: 'read', ...answer, how: isConfirmed ? 'confirmed' : fired('readByLease') ? 'lease' : 'unchecked' };
 }
 
 export function readUnderWay(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
   const latest = latestRequest(trace, frame);
   if (latest?.write !== null || latest.open === undefined || !latest.isLastAction) return null;
-  const receiver = frame.servers[latest.open.target - 1];
-  const how = wayOfRead(frame, latest.operation);
-  if (!isUp(receiver)) return null;
-  const server = receiver.id;
-  if (how === 'unchecked' || how === 'lease') {
-    const isUnderWay = frame.time - latest.request.at <= 2 * frame.network.quality.latency.max;
-    if (isUnderWay) return { type: 'reading', server, isChecked: false };
-  }
-  if (receiver.role !== 'leader' || how === 'unchecked') return null;
-  if (receiver === ableLeaderOf(frame)) return { type: 'reading', server, isChecked: true };
-  return latest.request.at >= since && !reachesMajority(frame, receiver) ? { type: 'readWaits', server } : null;
+  const { operation, request, open } = latest;
+  const receiver = frame.servers[open.target - 1];
+  const { id: server, role } = receiver;
+  const mode = operation.type === 'read' ? operation.mode : 'log';
+  if (!isUp(receiver) || (role !== 'leader' && mode !== 'stale')) return null;
+  const isByRules = frame.options.off.length === 0;
+  const isChecked = isByRules && (mode === 'log' || mode === 'readIndex');
+  if (isChecked && receiver === ableLeaderOf(frame)) return { type: 'reading', server, isChecked };
+  if (request.at < since) return null;
+  const { hasLease, readsWaiting = 0 } = receiver.leaderActivity ?? {};
+  const lacksLease = isByRules && mode === 'lease' && !hasLease && readsWaiting > 0;
+  const waits = (isChecked || lacksLease) && !reachesMajority(frame, receiver);
+  return waits ? { type: 'readWaits', server } : { type: 'reading', server, isChecked: false };
 }

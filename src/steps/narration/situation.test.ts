@@ -16,8 +16,6 @@ import { runArbitrary } from '../../testing/arbitrary/arbitrary-actions';
 import { type ActionAt, ledTrace } from '../../testing/runs/led-trace';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { IS_FULL_TEST } from '../../testing/seeded-sample';
-import { isTrueOf } from './conditions';
-import { type HeldSentence, holdSentence } from './hold-sentence';
 import { situationAt } from './situation';
 
 const situationIn = (trace: Trace, milliseconds: number) =>
@@ -26,8 +24,7 @@ const situationIn = (trace: Trace, milliseconds: number) =>
 function said(trace: Trace, milliseconds: number, texts = en): string {
   const situation = situationAt(trace, frameAt(trace, milliseconds * MILLISECOND));
   if (situation.type === 'event') return explanationTopicOf(situation.transition);
-  const { says, more } = situationText(texts, situation, true);
-  return more === undefined ? says : `${says} ${more}`;
+  return situationText(texts, situation, true).says;
 }
 
 /** The types of the situations in a period, without consecutive repeats. */
@@ -68,8 +65,8 @@ test('an election, a write and a crash are told as they go on', () => {
 
 test('a restarted follower catches up', () => {
   const trace = ledTrace(crash(200, 3), write(300, 1), [600, { type: 'restart', server: 3 }]);
-  expect(typesOf(trace, 590, 1200)).toEqual(['away', 'catchingUp', 'caughtUp', 'heartbeats']);
-  expect(said(trace, 601)).toMatchInlineSnapshot(`"S3 is back and catching up. S1 sends the missing entries."`);
+  expect(typesOf(trace, 590, 1200)).toEqual(['away', 'back', 'catchingUp', 'caughtUp', 'heartbeats']);
+  expect(said(trace, 640)).toMatchInlineSnapshot(`"S3 is behind and catching up with S1’s log."`);
 });
 
 test('only a server that had crashed is back after a restart', () => {
@@ -81,16 +78,12 @@ test('only a server that had crashed is back after a restart', () => {
 
 test('a leader is cut off, then there are two, for as long as the cut lasts', () => {
   const trace = ledTrace(...CUT, [5000, { type: 'heal' }]);
-  expect(said(trace, 210)).toMatchInlineSnapshot(
-    `"S1 can’t reach a majority, but it still thinks it’s the leader. It can still accept new writes, but it can’t commit them."`,
-  );
+  expect(said(trace, 210)).toMatchInlineSnapshot(`"S1 can’t reach a majority, but it still thinks it’s the leader."`);
   expect(said(trace, 4999)).toBe(said(trace, 350));
   expect(said(trace, 350)).toMatchInlineSnapshot(
-    `"There are two leaders, S1 and S3. Only S3 has a majority behind it. S1 is the leader in term 1 and S3 is the leader in term 2. Only S3 can commit new writes."`,
+    `"There are two leaders, S1 and S3. Only S3 has a majority behind it."`,
   );
-  expect(said(trace, 350, zh)).toMatchInlineSnapshot(
-    `"两个领导者：S1 和 S3。只有 S3 有多数派支持。 S1 在任期 1，S3 在任期 2。只有 S3 能提交新的写入。"`,
-  );
+  expect(said(trace, 350, zh)).toMatchInlineSnapshot(`"两个领导者：S1 和 S3。只有 S3 有多数派支持。"`);
   expect(typesOf(trace, 4990, 5500)).toEqual(expect.arrayContaining(['deposed', 'heartbeats']));
 });
 
@@ -98,12 +91,10 @@ test('a write that was sent once stays lost, until the reader sends it again', (
   const demo: ActionAt[] = [...CUT, once(400, '2', 1), once(600, '7', 3), [800, { type: 'heal' }]];
   const valuesOf = (trace: Trace) => frameAt(trace, 6 * SECOND).servers.map(({ values }) => values.get('x'));
   const trace = ledTrace(...demo);
-  expect(said(trace, 450)).toMatchInlineSnapshot(
-    `"x←2 stays uncommitted because S1 can’t reach a majority. Uncommitted entries have a dashed outline. A later leader may overwrite them."`,
-  );
+  expect(said(trace, 450)).toMatchInlineSnapshot(`"x←2 stays uncommitted because S1 can’t reach a majority."`);
   expect(valuesOf(trace)).toEqual(Array(5).fill('7'));
   expect(said(trace, 1200)).toMatchInlineSnapshot(
-    `"Your write x←2 was lost before it committed, but the client has no way to know. S3 overwrote it. To the client, that looks the same as a slow reply."`,
+    `"Your write x←2 was lost. It never reached a majority, and S3 overwrote it."`,
   );
   const lost = situationAt(trace, frameAt(trace, 1200 * MILLISECOND));
   assert(lost.type === 'lostWrite' && lost.remedy !== undefined, 'it offers to send it again');
@@ -117,7 +108,7 @@ test('a write whose leader has crashed can be sent again, and is executed once',
   ];
   const steps: ActionAt[] = [add, crash(328, 1), [400, { type: 'expireTimer', server: 2 }]];
   const open = situationAt(ledTrace(...steps), frameAt(ledTrace(...steps), SECOND));
-  assert(open.type === 'unanswered', 'it says so');
+  assert(open.type === 'unanswered' && open.remedy !== undefined, 'it says so');
   const { servers, clients } = frameAt(ledTrace(...steps, [1000, open.remedy]), 2 * SECOND);
   expect([servers[1].values.get('x'), clients[0].recent[0].status]).toEqual(['1', 'ok']);
 });
@@ -132,7 +123,7 @@ test('with a rule off there is a sentence, and it names the harm', () => {
     [601, { type: 'expireTimer', server: 3 }],
   );
   expect(said(trace, 400)).toMatchInlineSnapshot(`"S1 has committed x←8."`);
-  expect(said(trace, 700)).toMatchInlineSnapshot(`"x←8 was committed, but S3 became the leader without it."`);
+  expect(said(trace, 700)).toMatchInlineSnapshot(`"Entry 2 (x←8) was committed, but the leader, S3, doesn’t have it."`);
 });
 
 test('too few servers are told from too few links', () => {
@@ -140,37 +131,37 @@ test('too few servers are told from too few links', () => {
     `"S1 is down. Without its heartbeats, the followers will time out."`,
   );
   expect(said(ledTrace(crash(200, 1), crash(201, 2), crash(202, 3)), 900)).toMatchInlineSnapshot(
-    `"Three of five servers are down. The rest aren’t a majority. New writes can’t commit, and no server can win a new election."`,
+    `"Three of five servers are down. The rest aren’t a majority."`,
   );
   expect(said(ledTrace(crash(200, 3), [201, { type: 'partition', groups: [[1, 2]] }]), 900)).toMatchInlineSnapshot(
-    `"No server can reach a majority. New writes can’t commit, and no server can win a new election."`,
+    `"No server can reach a majority."`,
   );
 });
 
 test('a split vote is named, also behind a cut, and so is its end', () => {
   expect(said(ledTrace([200, { type: 'alignTimers' }]), 260)).toMatchInlineSnapshot(
-    `"The vote is split, so no candidate gets a majority in term 2. S2, S3, S4, and S5 became candidates at about the same time. Random timeouts will break the tie."`,
+    `"The vote is split, so no candidate gets a majority in term 2."`,
   );
   const trace = ledTrace(CUT[0], [260, { type: 'alignTimers' }]);
   expect(typesOf(trace, 250, 1500).slice(0, 3)).toEqual(['leaderCutOff', 'splitVote', 'election']);
   const times = Array.from({ length: 100 }, (_, i) => 300 + 5 * i);
   expect(times.map((at) => situationIn(trace, at))).toContainEqual(
-    expect.objectContaining({ type: 'election', cause: 'split' }),
+    expect.objectContaining({ type: 'election', isAfterTie: true }),
   );
 });
 
 test('candidates in a minority are no split vote', () => {
   const trace = ledTrace([200, { type: 'partition', groups: [[4, 5]] }]);
-  expect(typesOf(trace, 200, 3000)).toEqual(['away', 'termClimbs']);
+  expect(typesOf(trace, 200, 3000)).toEqual(['cutOff', 'away', 'termClimbs']);
 });
 
 test('a write is lost once it is overwritten, and not before', () => {
   const trace = ledTrace(...CUT, write(400, 1), [9000, { type: 'heal' }], crash(12_000, 5));
   expect(said(trace, 8999)).toMatchInlineSnapshot(
-    `"There are two leaders, S1 and S3. Only S3 has a majority behind it. S1 is the leader in term 1 and S3 is the leader in term 2. Only S3 can commit new writes."`,
+    `"There are two leaders, S1 and S3. Only S3 has a majority behind it."`,
   );
   expect(said(trace, 9300)).toMatchInlineSnapshot(
-    `"Your write x←8 was lost before it committed, but the client has no way to know. S3 overwrote it. To the client, that looks the same as a slow reply."`,
+    `"Your write x←8 was lost. It never reached a majority, and S3 overwrote it."`,
   );
   expect(said(trace, 11_999)).toMatchInlineSnapshot(
     `"S3 is the leader. Its heartbeats (the dots) reset the followers’ timers."`,
@@ -180,16 +171,12 @@ test('a write is lost once it is overwritten, and not before', () => {
 
 test('a write that its client has sent again is explained when it reappears', () => {
   const trace = ledTrace(...CUT, write(400, 1), [500, { type: 'heal' }]);
-  expect(said(trace, 900)).toMatchInlineSnapshot(
-    `"S3 overwrote x←8, but the client got no reply and retried, so x←8 is back. The new leader appended the retry as a new entry in its own term."`,
-  );
+  expect(said(trace, 900)).toMatchInlineSnapshot(`"S3 overwrote x←8, but the client retried, so x←8 is back."`);
 });
 
 test('an automatic client’s retry is explained too', () => {
   const trace = ledTrace([60, { type: 'setClients', interval: 50 * MILLISECOND }], ...CUT, [1500, { type: 'heal' }]);
-  expect(said(trace, 1700)).toMatchInlineSnapshot(
-    `"S3 overwrote x←6, but the client got no reply and retried, so x←6 is back. The new leader appended the retry as a new entry in its own term."`,
-  );
+  expect(said(trace, 1700)).toMatchInlineSnapshot(`"S3 overwrote x←6, but the client retried, so x←6 is back."`);
 });
 
 test('a lost write stops being the subject once a steady load has moved on', () => {
@@ -204,7 +191,7 @@ test('a lost write stops being the subject once a steady load has moved on', () 
 test('every write that healing discards is mentioned, even past the end of the new leader’s log', () => {
   const trace = ledTrace(...CUT, once(400, '2', 1), once(450, '3', 1), [800, { type: 'heal' }]);
   expect(said(trace, 1000)).toMatchInlineSnapshot(
-    `"S3 overwrote x←2 and x←3 before they committed, but the client has no way to know. To the client, that looks the same as a slow reply."`,
+    `"x←2 and x←3 were lost. They never reached a majority, and S3 overwrote them."`,
   );
   expect(said(trace, 1000, zh)).toContain('x←2、x←3');
 });
@@ -212,9 +199,7 @@ test('every write that healing discards is mentioned, even past the end of the n
 test('a lost message is named with its sender and its receiver', () => {
   const { key } = frameAt(ledTrace(), 25 * MILLISECOND).messages[0];
   const trace = ledTrace([25, { type: 'drop', message: key }]);
-  expect(said(trace, 100)).toMatchInlineSnapshot(
-    `"S1’s vote request to S2 was lost. S1 needs a majority, not every vote."`,
-  );
+  expect(said(trace, 100)).toMatchInlineSnapshot(`"S1’s vote request to S2 was lost."`);
   expect(said(trace, 900)).toMatchInlineSnapshot(
     `"S1 is the leader. Its heartbeats (the dots) reset the followers’ timers."`,
   );
@@ -235,14 +220,12 @@ test.each([
   ['AQDQUqjHG_qB4H5H', 6000, { type: 'removed', server: 5 }],
   ['AQDQsPMx_DXMF5onNk5wgCLz', 4000, { type: 'deaf', server: 2, remedy: expect.anything() }],
   ['Af1Y4eeRFFgAAEgKKpIgI0kUBKt2gKV3ggEQAmBnkw', 3075, { type: 'staleCandidate', server: 1, term: 2 }],
-  ['AUBWUHSCjFG_FMf8AFBQ', 1771, { type: 'election', cause: 'split', candidates: [4, 5], term: 3 }],
+  ['AUBWUHSCjFG_FMf8AFBQ', 1771, { type: 'election', isAfterTie: true, candidates: [4, 5], term: 3 }],
   // Neither a waiting client, an earlier write nor a setting hides what has become of the leader.
   ['Acm04_1QUutoChfgAN3e', 325, { fallen: 1 }],
   ['AcN0Y__Qku3-LO93QE-MBRNv8YCOcs8Wn4Iat-CGq3u6APLl', 520, { type: 'election', term: 2 }],
-  ['AcN0Y__Q0u3-LO93QE-MBRNv8YCOcs8Wn4Iat-CGq3u6HWwXTHmfkmFQX1c', 1299, { type: 'tooSlow' }],
   ['AcjJi5oQM128WcyfAFCM', 205, { type: 'elected', leader: { id: 4, term: 1 } }],
   ['AcjJi5oQc128WcyfAZ-MBRc-8WskyTMnwAgX', 386, { type: 'election', term: 2 }],
-  ['AcjJi5oQs128WcyfAZ-MBRc-8WskyTMnwVwMGgIwOwg', 529, { fallen: 4 }],
 ])('the run %s has its cause at %i ms', (link, at, cause) => {
   const run = decodeRun(link);
   assert(run.ok, 'the link can be read');
@@ -263,30 +246,26 @@ test('a removed server is named with the leader that it deposed, and never with 
 
 test('an action that changes no situation is told itself', () => {
   const trace = ledTrace(...CUT, crash(600, 2));
-  expect(said(trace, 610)).toBe('crash');
+  expect(situationIn(trace, 610)).toMatchObject({ type: 'stopped', server: 2 });
   expect(said(trace, 800)).toMatchInlineSnapshot(
-    `"There are two leaders, S1 and S3. Only S3 has a majority behind it. S1 is the leader in term 1 and S3 is the leader in term 2. Only S3 can commit new writes."`,
+    `"There are two leaders, S1 and S3. Only S3 has a majority behind it."`,
   );
 });
 
 test('one broken link is named, with whom it leaves without heartbeats', () => {
   const cut = (at: number, from: number, to: number): ActionAt => [at, { type: 'cut', from, to }];
   const trace = ledTrace(cut(200, 3, 1), cut(300, 1, 3));
-  expect(said(trace, 250)).toMatchInlineSnapshot(
-    `"The link from S3 to S1 is broken. A leader only needs to reach a majority."`,
-  );
-  expect(said(trace, 310)).toMatchInlineSnapshot(
-    `"The link between S1 and S3 is broken. S3 gets no heartbeats. Without them, S3 times out."`,
-  );
+  expect(said(trace, 250)).toMatchInlineSnapshot(`"The link from S3 to S1 is broken."`);
+  expect(said(trace, 310)).toMatchInlineSnapshot(`"The link between S1 and S3 is broken. S3 gets no heartbeats."`);
 });
 
 test('slow messages and a healed cut are no split vote', () => {
   const quality = { ...defaultRunConfig().network, latency: { min: 300_000, max: 400_000 } };
   const slow = typesOf(ledTrace([200, { type: 'setNetwork', quality }]), 200, 2000);
-  expect(slow).toContain('tooSlow');
+  expect(slow).toContain('election');
   expect(slow).not.toContain('splitVote');
   const healed = typesOf(ledTrace([200, { type: 'isolate', server: 4 }], [1200, { type: 'heal' }]), 1190, 1400);
-  expect(healed.slice(0, 3)).toEqual(['termClimbs', 'returning', 'disrupted']);
+  expect(healed.slice(0, 4)).toEqual(['termClimbs', 'healed', 'returning', 'disrupted']);
 });
 
 test('a read gets its answer, and a stale one is named', () => {
@@ -296,7 +275,7 @@ test('a read gets its answer, and a stale one is named', () => {
   ];
   const steps = [once(100, '2', 1), ...CUT, once(400, '7', 3)];
   expect(said(ledTrace(...steps, read(1)), 760)).toMatchInlineSnapshot(
-    `"That’s a stale read. S1 answered x = 2, but 7 was already committed. S1 answered from its local copy without checking with a majority."`,
+    `"That’s a stale read. S1 answered x = 2, but x = 7 was already committed."`,
   );
   expect(said(ledTrace(...steps, read(3)), 760)).toMatchInlineSnapshot(
     `"S3 answered x = 7. It didn’t check, so the value could be stale."`,
@@ -316,39 +295,8 @@ test('an entry on a majority that was never committed is named when a leader wit
     'S1: 1 | 2, down / S2: 1 | 2 / S3: 1 | 2 / S4: 1 | / S5: 1 | 3\nelect S5',
   ).scenes;
   expect(said(createTrace(run), end / MILLISECOND)).toMatchInlineSnapshot(
-    `"Entry 2 reached a majority but was never committed, so S5 can overwrite it. Counting replicas commits an entry only during the term in which it was created."`,
+    `"Entry 2 reached a majority but was never committed, so S5 can overwrite it."`,
   );
-});
-
-/** The sentences that stay on screen after they've become false, when a run plays at 1/25 speed. */
-function falseSentences(trace: Trace, hold: typeof holdSentence): string[] {
-  const found = new Set<string>();
-  let held: HeldSentence | null = null;
-  for (let time = 0; time < 2 * SECOND; time += 7 * MILLISECOND) {
-    const frame = frameAt(trace, time);
-    const situation = situationAt(trace, frame);
-    const says = situation.type === 'event' ? 'An event.' : situationText(en, situation, true).says;
-    held = hold(held, { situation, says }, trace, frame, (25 * time) / MILLISECOND);
-    const shown = held.told?.situation;
-    if (shown && shown.type !== 'event' && shown.type !== 'trouble' && !isTrueOf(shown, frame))
-      found.add(`${held.told?.says} at ${time}`);
-  }
-  return [...found];
-}
-
-test('no sentence stands while it is false', () => {
-  const holds = fc.property(runArbitrary, (run) => {
-    expect(falseSentences(createTrace(run), holdSentence)).toEqual([]);
-  });
-  fc.assert(holds, { numRuns: IS_FULL_TEST ? 60 : 4 });
-});
-
-test('a sentence that is held for its reading time alone is caught', () => {
-  const blindly: typeof holdSentence = (held, present, trace, frame, now) =>
-    held !== null && now < held.until ? held : holdSentence(null, present, trace, frame, now);
-  const trace = ledTrace([200, { type: 'alignTimers' }]);
-  expect(falseSentences(trace, blindly)).not.toEqual([]);
-  expect(falseSentences(trace, holdSentence)).toEqual([]);
 });
 
 /** What a leader does: it wins a term or commits. `isNew`: the election or entry began after the sentence. */
@@ -391,7 +339,7 @@ function ruledOutBy(situation: Situation): ((feat: Feat) => boolean) | null {
       return ({ isNew, server, term }) =>
         isNew && server !== situation.able && situation.leaders.some((one) => one.id === server && one.term === term);
     case 'splitVote':
-      return ({ term, server }) => term === situation.term && situation.candidates.includes(server);
+      return ({ term }) => term === situation.term;
     case 'staleCandidate':
       return ({ term, server }) => term === situation.term && server === situation.server;
     default:

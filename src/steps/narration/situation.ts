@@ -1,20 +1,21 @@
 /** What is going on in a run of Raft. It is read from the cluster's state, so it is never about something that is over. */
-import { isMember, isQuorum, membersOf } from '../../engine/cluster-model';
-import { isServerToServerPacket, type Microseconds, type Transition } from '../../engine/sim';
+import { isMember, membersOf } from '../../engine/cluster-model';
+import type { Message } from '../../engine/raft';
+import type { Microseconds, Transition } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
 import { type ExplanationTopic, TOPIC_HOLD_DURATIONS } from '../../engine/trace/explain/topic-priorities';
 import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
 import type { Frame } from '../../engine/trace/frame-types';
-import { ableLeaderOf, isUp, leadersOf, reachesMajority, talksTo } from '../../engine/trace/reach';
+import { ableLeaderOf, isUp, leadersOf, talksTo } from '../../engine/trace/reach';
 import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
-import { entryAtIndex } from '../../picture/logs/log-lookup';
-import { disruption } from './election-causes';
-import { brokenLink, election, newCrown, troublemaker } from './election-trouble';
-import { type ActionOfRun, frameBefore, perAction, readersLastAction } from './per-action';
+import { actionTold } from './actions';
+import { disruption, election, newCrown, troublemaker } from './elections';
+import { type ActionOfRun, followsRules, frameBefore, readersLastAction } from './per-action';
 import { readResult, readUnderWay } from './reads';
-import { holds, lateWrite, lostCommitAt, lostWrite, openRequest, overwriting, writeUnderWay } from './writes';
+import { onlyBrokenLink, routine, withoutOneLeader } from './standing';
+import { commitOf, holds, lateWrite, lostCommitAt, lostWrite, openRequest, overwriting, writeUnderWay } from './writes';
 
 /** An event that no situation tells, such as a snapshot or a changed setting. */
 export interface RecentEvent {
@@ -22,9 +23,9 @@ export interface RecentEvent {
   readonly transition: Transition;
 }
 
-/**
- * For how many heartbeat intervals an event counts as recent. At automatic speed that is long enough to read about it.
- */
+/** For how many heartbeat intervals the reader's fault or repair comes before everything else. */
+const FIRST = 0.5;
+/** For how many an event counts as recent. At automatic speed that is long enough to read about it. */
 const NEWS = 1.5;
 /** For how many the outcome of an action is told, if nothing else goes on. */
 const AFTERMATH = 6;
@@ -35,94 +36,82 @@ const LONG_AFTERMATH = 64;
 export const newsSince = ({ keyframes: [start] }: Trace, { time, timing }: Frame, heartbeats = NEWS): Microseconds =>
   time - heartbeats * Math.min(timing.heartbeat, start.timing.heartbeat, timing.electionMin);
 
+const RETURNS: readonly string[] = ['restart', 'resume', 'rejoin', 'repair', 'heal', 'release'];
+const FAULTS: readonly string[] = [...RETURNS, 'crash', 'pause', 'partition', 'isolate', 'cut'];
+
+/** The fault or repair that the reader has only just caused. */
+function freshFault(trace: Trace, frame: Frame): ActionOfRun | undefined {
+  const last = readersLastAction(trace, frame.time);
+  return last && last.at >= newsSince(trace, frame, FIRST) && FAULTS.includes(last.action.type) ? last : undefined;
+}
+
+/** The sentence about such an action, which nothing else may push aside. */
+export function justDone(trace: Trace, frame: Frame): Situation | RecentEvent | null {
+  const action = freshFault(trace, frame);
+  const told = action ? actionTold(trace, frame, action) : null;
+  const transition = action && told === null ? transitionAt(trace as RaftTrace, action.at) : null;
+  return transition?.action && explanationTopicOf(transition) !== 'quiet' ? { type: 'event', transition } : told;
+}
+
 /**
- * The most important thing to say, in this order: a violation, the reader's last action, what is in progress, what that
- * action came to, and the steady state.
+ * The most important thing to say, in this order: the reader's fault or repair, a violation, what is in progress, what
+ * the last action came to, and the steady state.
  *
  * @param jumps the reader does not watch the run play
  */
-export function situationAt(trace: Trace, frame: Frame, jumps = false): Situation | RecentEvent {
-  const action = readersLastAction(trace, frame.time);
-  const now = situationAfter(action, trace, frame, jumps, recentEvent);
-  if (action === undefined || action.at < newsSince(trace, frame) || now.type === 'event') return now;
-  // A sentence that an action leaves as it was would look as if nothing had happened.
-  const isUnmoved =
-    !TOLD_BY_EFFECT.includes(action.action.type) &&
-    !HARMS.includes(now.type) &&
-    !hasNewRoles(trace, action.at, frame.time) &&
-    JSON.stringify(now) === saidBefore(trace, action);
-  const transition = isUnmoved ? transitionAt(trace as RaftTrace, action.at) : null;
-  return transition?.action ? { type: 'event', transition } : now;
-}
+export const situationAt = (trace: Trace, frame: Frame, jumps = false): Situation | RecentEvent =>
+  justDone(trace, frame) ?? situationWith(recentEvent, trace, frame, jumps);
 
 /** The same for a page that doesn't load the texts of single events. */
 export const situationWithoutEventsAt = (trace: Trace, frame: Frame, jumps = false): Situation =>
-  situationAfter<never>(readersLastAction(trace, frame.time), trace, frame, jumps, () => null);
+  situationWith<never>(() => null, trace, frame, jumps);
 
-const TOLD_BY_EFFECT: readonly string[] = [
-  'expireTimer',
-  'alignTimers',
-  'spreadTimers',
-  'clientRequest',
-  'drop',
-  'deliver',
-];
-const HARMS: readonly Situation['type'][] = ['sharedTerm', 'lostCommit'];
-
-const saidBefore = perAction((trace, action) => {
-  const frame = frameBefore(trace, action);
-  const situation = situationAfter(readersLastAction(trace, frame.time), trace, frame, false, recentEvent);
-  return situation.type === 'event' ? null : JSON.stringify(situation);
-});
-
-function situationAfter<Event extends RecentEvent>(
-  action: ActionOfRun | undefined,
+function situationWith<Event extends RecentEvent>(
+  findEvent: (...args: Parameters<typeof recentEvent>) => Event | null,
   trace: Trace,
   frame: Frame,
   jumps: boolean,
-  findEvent: (...args: Parameters<typeof recentEvent>) => Event | null,
 ): Situation | Event {
+  const action = readersLastAction(trace, frame.time);
   const ago = (heartbeats: number) => newsSince(trace, frame, heartbeats);
   const afterAction = (time: Microseconds) => Math.max(time, (action?.at ?? 0) - 1);
   const since = ago(NEWS);
-  const isByRules = frame.options.off.length === 0;
-  const isSafe = isByRules && frame.wiped.length === 0;
-  const state = stateOf(frame);
-  const isStalled = state?.type === 'tooFewUp' || state?.type === 'noMajority';
   const isNews = action !== undefined && action.at >= since;
-  const isJustCut = isNews && state?.type === 'leaderCutOff' && stateOf(frameBefore(trace, action)) === null;
+  const done = isNews ? actionTold(trace, frame, action) : null;
+  if (done !== null && freshFault(trace, frame)) return done;
+  const isSafe = followsRules(trace, frame);
+  const state = withoutOneLeader(trace, frame);
+  const isStalled = state?.type === 'tooFewUp' || state?.type === 'noMajority';
   const event = findEvent(trace, frame, afterAction(since), action);
   const harmed = isSafe ? null : harm(trace, frame);
   const isOldHarm = harmed?.type === 'lostCommit' && action && harm(trace, frameBefore(trace, action)) !== null;
   const outcome = (from: Microseconds) =>
-    (isSafe ? overwriting(trace, frame, from) : null) ??
-    (isByRules && harmed === null ? lostWrite(trace, frame, from) : null) ??
-    readResult(trace, frame, from) ??
-    lateWrite(frame, from);
+    (isSafe ? (overwriting(trace, frame, from) ?? lostWrite(trace, frame, from) ?? lateWrite(frame, from)) : null) ??
+    readResult(trace, frame, from);
   const aftermath = (heartbeats: number) =>
     outcome(afterAction(ago(heartbeats))) ?? (action && newMembers(trace, frame, action, ago(heartbeats)));
   const voting = election(trace, frame);
-  const trouble = isByRules && event === null ? troublemaker(trace, frame) : null;
+  const trouble = frame.options.off.length === 0 && event === null ? troublemaker(trace, frame) : null;
   const isTroubling = trouble !== null && 'server' in trouble && frame.servers[trouble.server - 1].role === 'candidate';
   // Its own elections are the trouble, and are not told as if they were ordinary ones.
   const isAlone = isTroubling && (voting === null || candidatesOf(voting).join() === String(trouble.server));
   const crown = state?.type === 'twoLeaders' ? null : newCrown(trace, frame, Math.max(since, action?.at ?? 0));
   const isAsking = isNews && ['clientRequest', 'retryRequest'].includes(action.action.type);
   const tellsRequest = isAsking || (voting === null && crown === null);
-  // A changed setting is told only until it has an effect.
-  const isSetting =
-    event?.transition.action?.type.startsWith('set') && !hasNewRoles(trace, event.transition.at, frame.time);
+  const beforeReturn = action && RETURNS.includes(action.action.type) ? frameBefore(trace, action) : null;
+  // Any other action is told only until it has an effect.
+  const isUnmoved = event?.transition.action && !hasNewRoles(trace, event.transition.at, frame.time);
   const usual = routine(trace, frame);
   const isLeaderDown = usual.type === 'leaderless' && usual.fallen !== null;
   return (
     (isOldHarm ? null : harmed) ??
     (voting === null ? outcome(afterAction(since)) : null) ??
-    (isNews ? (lostMessage(trace, action.at) ?? snapshotTaken(frame, action.action)) : null) ??
+    (done?.type === 'lostMessage' ? done : null) ??
     (tellsRequest ? (writeUnderWay(trace, frame, since) ?? readUnderWay(trace, frame, since)) : null) ??
-    (isSetting ? event : null) ??
-    (isStalled || isJustCut ? state : null) ??
+    (isUnmoved ? (aftermath(AFTERMATH) ?? event) : null) ??
+    (isStalled ? state : null) ??
     (isAlone ? trouble : null) ??
-    (trouble === null ? disruption(trace, frame) : null) ??
+    (beforeReturn && disruption(trace, frame, beforeReturn)) ??
     voting ??
     crown ??
     aftermath(AFTERMATH) ??
@@ -132,10 +121,10 @@ function situationAfter<Event extends RecentEvent>(
     trouble ??
     state ??
     matchTooHigh(frame) ??
-    (action && catchUp(trace, frame, action, since)) ??
-    (isNews ? mended(trace, frame, action) : null) ??
+    (beforeReturn && catchUp(trace, frame, beforeReturn, since)) ??
+    (done?.type === 'cutOff' || done?.type === 'stopped' ? null : done) ??
     (isLeaderDown && !isAsking ? null : openRequest(trace, frame)) ??
-    brokenLink(frame) ??
+    onlyBrokenLink(frame) ??
     (jumps ? aftermath(LONG_AFTERMATH) : null) ??
     usual
   );
@@ -150,6 +139,7 @@ const candidatesOf = (voting: Situation): readonly number[] =>
 /** The events of faults, elections and replication, which the situations tell in their own words. */
 const TOLD: readonly ExplanationTopic[] = [
   'crash',
+  'pause',
   'partition',
   'isolate',
   'cut',
@@ -188,7 +178,7 @@ const TOLD: readonly ExplanationTopic[] = [
   'failConsistencyCheck',
   'stepBack',
   'jumpBack',
-  'compact',
+  'addServer',
   'retryRequest',
   'sendSnapshot',
 ];
@@ -200,26 +190,6 @@ function recentEvent(trace: Trace, { time }: Frame, since: Microseconds, action?
     return TOPIC_HOLD_DURATIONS[topic] !== undefined && !TOLD.includes(topic);
   });
   return transition === undefined ? null : { type: 'event', transition };
-}
-
-/** Who is able to commit, if that is not simply the leader. */
-function stateOf(frame: Frame): Situation | null {
-  const { servers } = frame;
-  const leaders = leadersOf(frame);
-  if (!servers.some((server) => reachesMajority(frame, server))) {
-    const { configuration } = leaders[0] ?? servers.reduce((a, b) => (b.log.index > a.log.index ? b : a));
-    const members = membersOf(configuration);
-    const up = members.filter((id) => servers[id - 1]?.status === 'up');
-    if (isQuorum(configuration, up)) return { type: 'noMajority' };
-    const isPaused = members.some((id) => servers[id - 1]?.status === 'paused');
-    return { type: 'tooFewUp', down: members.length - up.length, all: members.length, isPaused };
-  }
-  if (leaders.length > 1) {
-    const oldestFirst = leaders.map(({ id, term }) => ({ id, term })).reverse();
-    return { type: 'twoLeaders', leaders: oldestFirst, able: ableLeaderOf(frame)?.id ?? null };
-  }
-  const [leader] = leaders;
-  return leader && isUp(leader) && !reachesMajority(frame, leader) ? { type: 'leaderCutOff', leader: leader.id } : null;
 }
 
 /** With a rule off, or after a lost disk: what Raft promises never to happen. */
@@ -237,7 +207,7 @@ function harm(trace: Trace, frame: Frame): Situation | null {
 /** A leader never lowers a matchIndex, so it does not repair a follower that has lost what it confirmed. */
 function matchTooHigh(frame: Frame): Situation | null {
   const leader = ableLeaderOf(frame);
-  if (leader === undefined) return null;
+  if (leader === undefined || frame.options.off.length > 0) return null;
   const matchOf = (id: number) => leader.matchIndex?.[id] ?? 0;
   const server = frame.wiped.find((id) => {
     const follower = frame.servers[id - 1];
@@ -246,22 +216,15 @@ function matchTooHigh(frame: Frame): Situation | null {
   return server === undefined ? null : { type: 'matchTooHigh', server, leader: leader.id, index: matchOf(server) };
 }
 
-const RETURNS: readonly string[] = ['restart', 'resume', 'rejoin', 'repair', 'heal', 'release'];
-
-/** Followers that have come back without the leader's newest committed entry, until they have had it for a moment. */
-function catchUp(trace: Trace, frame: Frame, action: ActionOfRun, since: Microseconds): Situation | null {
+/** Followers that have come back without the entries that the leader had by then, until just after they get them. */
+function catchUp(trace: Trace, frame: Frame, before: Frame, since: Microseconds): Situation | null {
   const leader = ableLeaderOf(frame);
-  if (leader === undefined || !RETURNS.includes(action.action.type)) return null;
-  const before = frameBefore(trace, action);
-  const goal = entryAtIndex(leader.log, Math.max(...before.servers.map(({ commitIndex }) => commitIndex)));
-  if (goal === null) return null;
+  const goal = leader && before.servers[leader.id - 1]?.log;
+  if (leader === undefined || goal === undefined || !holds(leader.log, goal)) return null;
   const back = before.servers
-    .filter(
-      (one) =>
-        one.membership === 'voter' && !(isUp(one) && talksTo(before, one.id, leader.id)) && !holds(one.log, goal),
-    )
+    .filter((one) => !(isUp(one) && talksTo(before, one.id, leader.id)) && !holds(one.log, goal))
     .map(({ id }) => frame.servers[id - 1])
-    .filter((one) => isUp(one) && talksTo(frame, one.id, leader.id));
+    .filter((one) => isUp(one) && talksTo(frame, one.id, leader.id) && isMember(leader.configuration, one.id));
   if (back.length === 0) return null;
   const behind = back.filter(({ log }) => !holds(log, goal)).map(({ id }) => id);
   if (behind.length > 0) return { type: 'catchingUp', servers: behind, leader: leader.id };
@@ -269,93 +232,34 @@ function catchUp(trace: Trace, frame: Frame, action: ActionOfRun, since: Microse
   const isNews = transitionsBetween(trace, since, frame.time).some(
     ({ server, before: old }) => server !== null && servers.includes(server) && old?.log && !holds(old.log, goal),
   );
-  return isNews ? { type: 'caughtUp', servers } : null;
+  return isNews ? { type: 'caughtUp', servers, index: goal.index } : null;
 }
 
-/** A cluster in which nothing special goes on. */
-function routine({ spans }: Trace, frame: Frame): Situation {
-  const leader = ableLeaderOf(frame);
-  if (leader === undefined) {
-    const outdated = leadersOf(frame).find(isUp);
-    const term = Math.max(...frame.servers.map((one) => one.term));
-    if (outdated !== undefined) return { type: 'outdatedLeader', leader: outdated.id, term };
-    const led = spans.flatMap((own) => own.findLast(({ role, from }) => role === 'leader' && from <= frame.time) ?? []);
-    const last = led.reduce((a, b) => (b.term > a.term ? b : a), led[0]);
-    const server = last && frame.servers[last.server - 1];
-    const fallen = server && !isUp(server) && server.term === last.term ? server.id : null;
-    return { type: 'leaderless', fallen, isPaused: server?.status === 'paused' };
-  }
-  const away = frame.servers.filter(
-    (one) => isMember(leader.configuration, one.id) && !(isUp(one) && talksTo(frame, one.id, leader.id)),
-  );
-  const climbing = away.filter((one) => isUp(one) && one.term > leader.term && !reachesMajority(frame, one));
-  if (climbing.length > 0) return { type: 'termClimbs', servers: climbing.map(({ id }) => id) };
-  const how = (['crashed', 'paused'] as const).find((one) => away.every(({ status }) => status === one));
-  if (away.length > 0)
-    return { type: 'away', servers: away.map(({ id }) => id), how: how ?? 'unreachable', leader: leader.id };
-  return { type: frame.clients.some(({ interval }) => interval > 0) ? 'stream' : 'heartbeats', leader: leader.id };
-}
-
-/** A restart or a repair that leaves nothing to catch up with. */
-function mended(trace: Trace, frame: Frame, recorded: ActionOfRun): Situation | null {
-  const { action } = recorded;
-  if (ableLeaderOf(frame) === undefined) return null;
-  if (action.type === 'heal') return { type: 'healed' };
-  if (action.type !== 'restart' || frame.wiped.includes(action.server)) return null;
-  // A restart does nothing to a server that is running or paused.
-  const wasCrashed = frameBefore(trace, recorded).servers[action.server - 1]?.status === 'crashed';
-  return wasCrashed ? { type: 'back', server: action.server } : null;
-}
-
-function snapshotTaken({ servers }: Frame, action: ActionOfRun['action']): Situation | null {
-  if (action.type !== 'compact' || action.server > servers.length) return null;
-  const { id, base } = servers[action.server - 1];
-  return base === 0 ? null : { type: 'snapshotTaken', server: id, index: base };
-}
-
+/** A snapshot on its way to a follower that needs it. */
 function snapshotSent(frame: Frame): Situation | null {
-  const leader = ableLeaderOf(frame)?.id;
-  const sent = frame.messages.find(
-    ({ mark, from, to }) =>
-      mark === 'snapshot' && from === leader && isUp(frame.servers[to - 1]) && talksTo(frame, from, to),
-  );
-  return sent === undefined ? null : { type: 'snapshotSent', server: sent.to, leader: sent.from };
+  const sent = frame.messages.find(({ message: any, from, to }) => {
+    const message = any as Message;
+    if (message.type !== 'InstallSnapshot' || from !== ableLeaderOf(frame)?.id) return false;
+    const follower = frame.servers[to - 1];
+    return isUp(follower) && talksTo(frame, from, to) && !holds(follower.log, message.snapshot.last);
+  });
+  return sent ? { type: 'snapshotSent', server: sent.to, leader: sent.from, decidedAt: sent.sentAt } : null;
 }
 
-function lostMessage(trace: Trace, at: Microseconds): Situation | null {
-  const transition = transitionAt(trace, at);
-  const lost = transition?.action?.type === 'drop' ? transition.events.find((event) => event.type === 'lose') : null;
-  if (lost == null || !isServerToServerPacket(lost.flight.packet)) return null;
-  const { packet } = lost.flight;
-  return { type: 'lostMessage', symbol: trace.kit.appearanceOf(packet).mark, from: packet.from, to: packet.to };
-}
-
-/** How far the last action has come, if it adds or removes one server. */
+/** How far the last action has come, if it made a leader start to add or remove one server. */
 function newMembers(trace: Trace, frame: Frame, recorded: ActionOfRun, since: Microseconds): Situation | null {
   const { at, action } = recorded;
-  if (action.type === 'addServer') return at < since ? null : { type: 'spare', server: frame.servers.length };
-  const before = frameBefore(trace, recorded);
-  if (action.type !== 'changeMembers' || action.joint || action.server > before.servers.length) return null;
-  const old = membersOf(before.servers[action.server - 1].configuration);
+  if (action.type === 'addServer') return at < since ? null : actionTold(trace, frame, recorded);
+  if (action.type !== 'changeMembers' || action.joint || action.server > frame.servers.length) return null;
+  const { role, configuration } = frameBefore(trace, recorded).servers[action.server - 1];
+  const old = membersOf(configuration);
   const joining = action.voters.find((id) => !old.includes(id));
   const server = joining ?? old.find((id) => !action.voters.includes(id));
-  if (server === undefined) return null;
-  const done = frame.servers.find(
-    ({ configuration, configurationIndex, commitIndex }) =>
-      configurationIndex <= commitIndex && String(membersOf(configuration)) === String(action.voters),
-  );
-  if (done !== undefined) {
-    const isNews = transitionsBetween(trace, Math.max(since, at), frame.time).some(
-      ({ before: old, after }) =>
-        after?.role === 'leader' &&
-        (old?.commitIndex ?? 0) < done.configurationIndex &&
-        done.configurationIndex <= (after.commitIndex ?? 0),
-    );
-    return isNews ? { type: joining === undefined ? 'left' : 'joined', server, members: action.voters.length } : null;
-  }
+  if (server === undefined || role !== 'leader') return null;
   const leader = frame.servers[action.server - 1];
-  const isUnderWay =
-    leader.role === 'leader' &&
-    (leader.leaderActivity?.catchUp != null || leader.configurationIndex > leader.commitIndex);
-  return joining !== undefined && isUnderWay ? { type: 'joining', server } : null;
+  if (isUp(leader) && leader.leaderActivity?.catchUp?.newcomers.includes(server)) return { type: 'joining', server };
+  if (String(membersOf(leader.configuration)) !== String(action.voters)) return null;
+  const decidedAt = commitOf(trace, leader.id, leader.configurationIndex, Math.max(since, at), frame.time);
+  if (decidedAt === undefined) return null;
+  return { type: joining === undefined ? 'left' : 'joined', server, members: action.voters.length, decidedAt };
 }

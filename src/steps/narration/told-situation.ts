@@ -1,9 +1,13 @@
-import type { Action } from '../../engine/sim';
+import type { Action, Microseconds } from '../../engine/sim';
 import type { Situation, SituationText, Trouble } from '../../i18n/situation-text-params';
 import type { RecentEvent } from './situation';
 
 export interface ToldSituation extends SituationText {
   readonly situation: Situation | RecentEvent | Trouble;
+  /** Whether "Why?" can give a general reason, from `ReasonTexts`. */
+  readonly hasReason?: boolean;
+  /** The instant of the event that answers "Why?". */
+  readonly decidedAt?: Microseconds | undefined;
   /** What its button does. */
   readonly remedy?: Action;
 }

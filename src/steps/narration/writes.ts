@@ -7,12 +7,12 @@ import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { logIndexOfOperation } from '../../engine/trace/operation-index';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from '../../engine/trace/reach';
 import { clusterAt, transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
-import type { Trace } from '../../engine/trace/trace-types';
+import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
 import { committedEntries, isContradicted } from '../../picture/logs/committed-entries';
 import { entryAtIndex, lastMatchingIndex } from '../../picture/logs/log-lookup';
 import { requestByHand } from '../requests-by-hand';
-import { frameBeforeSpan, perAction } from './per-action';
+import { followsRules, frameBeforeSpan, perAction } from './per-action';
 
 export const holds = (log: Log, { index, term }: Pick<Entry, 'index' | 'term'>): boolean =>
   index <= log.index && (entryAtIndex(log, index)?.term ?? term) === term;
@@ -53,6 +53,7 @@ export function latestRequest(trace: Trace, { time, clients }: Frame) {
     request,
     operation,
     client: asked.client,
+    serial: asked.serial,
     write: isRead(operation) ? null : formatOperation(operation),
     open: pending.find(isIt),
     done: recent.find(isIt),
@@ -63,28 +64,51 @@ export function latestRequest(trace: Trace, { time, clients }: Frame) {
 
 const isRead = ({ type }: Operation): boolean => type === 'get' || type === 'read';
 
+/** When a leader committed the entry at an index, if it did so in this period. */
+export const commitOf = (trace: Trace, leader: ServerId, index: number, since: Microseconds, time: Microseconds) =>
+  transitionsBetween(trace, since, time).find(
+    ({ server, before, after }) =>
+      server === leader &&
+      before?.role === 'leader' &&
+      (before.commitIndex ?? 0) < index &&
+      index <= (after?.commitIndex ?? 0),
+  )?.at;
+
 /** The reader's latest write, while it's in progress or has just finished. */
 export function writeUnderWay(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
   const latest = latestRequest(trace, frame);
   if (latest?.write == null) return null;
   const { request, client, write, open, done, isLastAction } = latest;
-  const isByRules = frame.options.off.length === 0 && frame.wiped.length === 0;
-  if (done?.status === 'ok' && done.finishedAt >= since && isLastAction)
-    return { type: 'committed', write, server: done.target, isByRules };
-  const receiver = open && frame.servers[open.target - 1];
-  if (open === undefined || receiver?.role !== 'leader' || !isUp(receiver)) return null;
-  const server = receiver.id;
-  const index = logIndexOfOperation(receiver.log, client, open.serial);
-  if (index === 0) {
-    const isFlying = allMessagesInFlight(clusterAt(trace, frame.time)).some(
-      ({ packet }) => packet.type === 'ClientRequest' && packet.from === client && packet.to === server,
+  const isDone = done?.status === 'ok' && done.finishedAt >= since && isLastAction;
+  const server = isDone ? done.target : open?.target;
+  if (server === undefined) return null;
+  const receiver = frame.servers[server - 1];
+  if (!isDone && (receiver.role !== 'leader' || !isUp(receiver))) return null;
+  const index = isDone ? done.index : logIndexOfOperation(receiver.log, client, latest.serial);
+  const entry = entryAtIndex(receiver.log, index);
+  const isOnMajority = entry !== null && hasMajority(frame, receiver, ({ log }) => holds(log, entry));
+  if (!isDone && (index === 0 || entry?.term !== receiver.term)) {
+    const isFlying = allMessagesInFlight(clusterAt(trace as RaftTrace, frame.time)).some(
+      ({ packet }) =>
+        packet.type === 'ClientRequest' &&
+        packet.from === client &&
+        packet.to === server &&
+        packet.command.serial === latest.serial,
     );
     return isFlying ? { type: 'sending', write, server } : null;
   }
-  if (index <= receiver.commitIndex) return { type: 'committed', write, server, isByRules };
+  const isByRules = followsRules(trace, frame);
+  if (isDone || index <= receiver.commitIndex) {
+    const decidedAt = commitOf(trace, server, index, request.at, frame.time);
+    return { type: 'committed', write, server, isByRules: isByRules && isOnMajority, decidedAt };
+  }
   if (receiver === ableLeaderOf(frame)) return { type: 'copying', write, server };
-  if (request.at + frame.network.quality.latency.max < since || !isLastAction) return null;
-  return { type: isByRules && !reachesMajority(frame, receiver) ? 'stuck' : 'copying', write, server };
+  const isNews = isLastAction && request.at + frame.network.quality.latency.max >= since;
+  const isRetried = frame.servers.some(
+    ({ log }) => logIndexOfOperation(log, client, latest.serial) > 0 && entry !== null && !holds(log, entry),
+  );
+  const isStuck = isByRules && !isOnMajority && !isRetried && !reachesMajority(frame, receiver);
+  return isNews && isStuck ? { type: 'stuck', write, server } : null;
 }
 
 /** The reader's latest request, while its client waits for a server that does not lead. */
@@ -93,20 +117,18 @@ export function openRequest(trace: Trace, frame: Frame): Situation | null {
   if (latest?.open === undefined) return null;
   const { client, write, open } = latest;
   // Under a steady load, the client has moved on to newer requests.
-  if (frame.clients[client - 1].serial > open.serial) return null;
+  if (frame.clients[client - 1].serial > open.serial || frame.clients[client - 1].crashed) return null;
+  const { id: server, role, status } = frame.servers[open.target - 1];
+  if (role === 'leader' && status === 'up') return null;
+  const waiting = { type: 'unanswered', write, server, status } as const;
+  if (!open.once && !(open.pinned && status !== 'up')) return waiting;
   const leader = ableLeaderOf(frame);
-  const receiver = frame.servers[open.target - 1];
-  if (receiver.role === 'leader' && isUp(receiver)) return null;
-  const isDown = !isUp(receiver);
-  if (!open.once && !(open.pinned && isDown)) return { type: 'seeksLeader', write };
-  if (leader === undefined) return null;
-  const remedy = { type: 'retryRequest', client, to: leader.id } as const;
-  return { type: 'unanswered', write, server: open.target, isDown, remedy };
+  return leader === undefined ? null : { ...waiting, remedy: { type: 'retryRequest', client, to: leader.id } };
 }
 
 /** Finds a write that was ordered in the log after a newer one to the same key, if either finished since `since`. */
-export function lateWrite({ clients }: Frame, since: Microseconds): Situation | null {
-  for (const { recent } of clients) {
+export function lateWrite({ clients, servers }: Frame, since: Microseconds): Situation | null {
+  for (const { id, recent } of clients) {
     const writes = recent
       .map((one) => ({ ...one, operation: one.operation as Operation }))
       .filter(({ status, operation }) => status === 'ok' && !isRead(operation))
@@ -115,7 +137,10 @@ export function lateWrite({ clients }: Frame, since: Microseconds): Situation | 
     const overtaker = writes.findLast(
       (one) => late && one.serial > late.serial && one.operation.key === late.operation.key,
     );
-    if (late !== undefined && overtaker !== undefined && Math.max(late.finishedAt, overtaker.finishedAt) >= since)
+    if (!late || !overtaker || Math.max(late.finishedAt, overtaker.finishedAt) < since) continue;
+    // A retry can put a second copy in the log, but only the first one takes effect.
+    const earlier = entryAtIndex(servers[overtaker.target - 1].log, overtaker.index);
+    if (earlier !== null && logIndexOfOperation(earlier, id, late.serial) === 0)
       return { type: 'lateWrite', write: formatOperation(late.operation), after: formatOperation(overtaker.operation) };
   }
   return null;
@@ -139,7 +164,7 @@ export function overwriting(trace: Trace, frame: Frame, since: Microseconds): Si
     .flatMap(({ log }) => [1, 2].flatMap((next) => entryAtIndex(log, lastMatchingIndex(own.log, log) + next) ?? []))
     .filter((one) => !holds(own.log, one) && hasMajority(then, own, (other) => holdersOf(then, one).includes(other)));
   const entry = doomed.find(({ command }) => command.type === 'client') ?? doomed[0];
-  if (entry === undefined) return null;
+  if (entry === undefined || committedEntries(trace, frame).some((last) => holds(last, entry))) return null;
   const isLeft = holdersOf(frame, entry).some((one) => isUp(one) && talksTo(frame, one.id, leader.id));
   if (!isLeft && !wasOverwritten(trace, entry, since, frame.time)) return null;
   const write = entry.command.type === 'client' ? formatOperation(entry.command.operation) : null;
@@ -161,12 +186,13 @@ function isByHand(trace: Trace, { time }: Frame, client: number, serial: number)
 const leaderOfTerm = ({ spans }: Trace, term: number) =>
   spans.flat().find((one) => one.role === 'leader' && one.term === term)?.server;
 
-/** The entries overwritten on any server since the given time, each with the term of the leader that overwrote it. */
+/** The entries overwritten on any server since the given time, with when and in which term that happened. */
 const overwrittenSince = (trace: Trace, since: Microseconds, time: Microseconds) =>
-  transitionsBetween(trace, since, time).flatMap(({ before, after }) => {
-    if (!before?.log || !after?.log || holds(after.log, before.log)) return [];
+  transitionsBetween(trace, since, time).flatMap(({ at, kind, before, after }) => {
+    // A crash also loses entries that weren't on disk yet, but nobody overwrote those.
+    if (kind !== 'deliver' || !before?.log || !after?.log || holds(after.log, before.log)) return [];
     const entries = entriesBetween(before.log, lastMatchingIndex(before.log, after.log) + 1, before.log.index);
-    return entries.map((entry) => ({ entry, term: after.currentTerm }));
+    return entries.map((entry) => ({ entry, term: after.currentTerm, at }));
   });
 
 /**
@@ -174,23 +200,30 @@ const overwrittenSince = (trace: Trace, since: Microseconds, time: Microseconds)
  * only if a retry has brought it back.
  */
 export function lostWrite(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
-  const copies = overwrittenSince(trace, since, frame.time).flatMap(({ entry, term }) => {
+  const copies = overwrittenSince(trace, since, frame.time).flatMap(({ entry, term, at }) => {
     const { command, index } = entry;
     const [author, by] = [entry.term, term].map((one) => leaderOfTerm(trace, one));
     if (command.type !== 'client' || isRead(command.operation) || author === undefined || by === undefined) return [];
     const rulesOut = (last: Entry) => !holds(last, entry) && (last.index >= index || last.term > entry.term);
     if (holds(frame.servers[author - 1].log, entry) || !committedEntries(trace, frame).some(rulesOut)) return [];
-    const { client, serial, operation } = command;
+    const { client, serial } = command;
     const isBack = frame.servers.some(({ log }) => indexOfRequest(log, client, serial, entry) > 0);
-    return isBack || isByHand(trace, frame, client, serial) ? { client, serial, operation, by, isBack } : [];
+    // A retry can be overwritten although the first copy survives.
+    if (!isBack && logIndexOfOperation(frame.servers[by - 1].log, client, serial) > 0) return [];
+    return isBack || isByHand(trace, frame, client, serial) ? { ...command, entry, author, by, term, at, isBack } : [];
   });
   const lost = [...new Map(copies.map((one) => [`${one.client} ${one.serial}`, one])).values()];
   if (lost.length === 0) return null;
-  const { client, serial, operation, by } = lost[lost.length - 1];
-  const writes = lost.map((one) => formatOperation(one.operation));
-  const retried = writes.filter((_, i) => lost[i].isBack);
+  const { client, serial, operation, entry, author, by, term, at: decidedAt } = lost[lost.length - 1];
+  const together = lost.filter((one) => one.by === by && one.entry.term === entry.term);
+  const writes = together.map((one) => formatOperation(one.operation));
+  const retried = writes.filter((_, i) => together[i].isBack);
   const remedy = retried.length === 0 ? sendAgain(trace, frame, client, serial, operation) : undefined;
-  return { type: 'lostWrite', writes, retried, by, remedy };
+  // The first leader after an entry's term has every entry that a majority stored. Later ones may not (Figure 8).
+  const isMinority = trace.spans.every((own) =>
+    own.every((one) => one.role !== 'leader' || one.from > frame.time || one.term <= entry.term || one.term === term),
+  );
+  return { type: 'lostWrite', writes, retried, author, by, term, isMinority, remedy, decidedAt };
 }
 
 /** The action that resends a lost write. Undefined if there's no working leader or the client will retry by itself. */

@@ -152,7 +152,8 @@ export function createFramePublisher(playhead: Playhead): FramePublisher {
       published.tick = now;
       unpainted = playing ? 2 : 0;
       settle();
-      if (isNews(now, playing)) {
+      // A seek can return to the last published instant after a render has read a later one.
+      if (isNews(now, playing) || (isLater && !playing)) {
         published.settled = now;
         for (const listener of onTransition) listener(settled.frame);
       }

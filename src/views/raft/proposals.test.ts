@@ -1,17 +1,117 @@
 import { expect, test } from 'vitest';
-import { createRaftRun, SECOND, withRecordedAction } from '../../engine/sim';
+import {
+  createRaftRun,
+  defaultRunConfig,
+  MILLISECOND as MS,
+  type Run,
+  SECOND,
+  withRecordedAction,
+} from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace, forkTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { ProposalId } from '../../i18n/situation-text-params';
-import { PROPOSALS, rehearse } from './proposals';
+import { isBacked, isWin, requestsIn, runs, sentIn, serverOf } from '../../testing/narration/facts';
+import { HARD_CASES } from '../../testing/narration/hard-cases';
+import { entriesOf, historyOf, leadersIn, type RunPast } from '../../testing/narration/history';
+import { READER_RUN_LENGTH, readerRun, seedsOfTest, THEME_NAMES } from '../../testing/narration/reader-runs';
+import { type ActionAt, ledTrace } from '../../testing/runs/led-trace';
+import { IS_FULL_TEST } from '../../testing/seeded-sample';
+import { isReadyForProposals, PROPOSALS, rehearse } from './proposals';
 
-test.each([1, 2])('one after the other, each proposal comes to its finding (seed %i)', (seed) => {
-  let trace: Trace = createTrace(createRaftRun(seed));
-  let time = SECOND;
-  for (const id of Object.keys(PROPOSALS) as ProposalId[]) {
-    const plan = rehearse(id, trace, time, (action) => forkTrace(trace, withRecordedAction(trace.run, time, action)));
-    expect(plan.server, id).not.toBeNull();
-    trace = forkTrace(trace, plan.run);
-    time = plan.end + 2 * SECOND;
+const IDS = Object.keys(PROPOSALS) as ProposalId[];
+
+const planOf = (id: ProposalId, trace: Trace, time: number) =>
+  rehearse(id, trace, time, (action) => forkTrace(trace, withRecordedAction(trace.run, time, action)));
+
+/** The actions that each label announces, and whether its finding is true. `past` begins with the experiment. */
+const PROMISES: Record<ProposalId, readonly [actions: RegExp, finding: (past: RunPast, server: number) => unknown]> = {
+  cutLeader: [
+    /^partition$/,
+    ({ now }, old) =>
+      leadersIn(now).some(({ id }) => id === old) && leadersIn(now).some(({ id }) => id !== old && isBacked(now, id)),
+  ],
+  fallBehind: [
+    /^crash clientRequest clientRequest restart$/,
+    ({ steps }, id) =>
+      steps.filter(({ server, events }) => server === id && events.some((one) => one.type === 'apply')).length > 0 &&
+      steps.reduce(
+        (sum, { server, before, after }) => sum + (server === id ? after!.log.index - before!.log.index : 0),
+        0,
+      ) === 2,
+  ],
+  readOld: [
+    /^clientRequest partition clientRequest clientRequest$/,
+    (past, id) => {
+      const [read, newer] = requestsIn(past).map(({ returned }) => returned);
+      return read?.step.flight?.packet.from === id && newer?.status === 'ok' && read.value !== newer.value;
+    },
+  ],
+  slowDown: [/^setNetwork setNetwork$/, ({ steps }) => !steps.some(isWin)],
+  cutLink: [/^cut cut heal$/, ({ steps }, id) => steps.find(({ kind }) => kind === 'electionTimeout')?.server === id],
+  crashMajority: [
+    /^(crash )+clientRequest( restart)+$/,
+    (past) => requestsIn(past)[0].returned!.step.at > past.steps.find(({ action }) => action?.type === 'restart')!.at,
+  ],
+  cutFollower: [
+    /^partition heal$/,
+    ({ steps }, id) =>
+      steps.flatMap(sentIn).some((one) => one.type === 'RequestVote' && one.from === id) && steps.some(isWin),
+  ],
+  crashAll: [
+    /^clientRequest( crash)+( restart)+$/,
+    (past, id) =>
+      past.worlds.some((world) => world.servers.every((one) => !runs(world, one.id))) &&
+      entriesOf(serverOf(past, id).log).some(requestsIn(past)[0].isIn) &&
+      requestsIn(past)[0].returned?.status === 'ok',
+  ],
+};
+
+function expectKept(id: ProposalId, trace: Trace, time: number) {
+  const { run, end, server } = planOf(id, trace, time);
+  const [announced, isTrue] = PROMISES[id];
+  const label = `${id} at ${time} with seed ${run.seed}`;
+  expect(run.actions.flatMap(({ at, action }) => (at < time ? [] : action.type)).join(' '), label).toMatch(announced);
+  const whole = historyOf(run as Run, end)(end);
+  expect(
+    server !== null && isTrue({ ...whole, steps: whole.steps.filter(({ at }) => at >= time) }, server),
+    label,
+  ).toBe(true);
+}
+
+test.each([3, 4, 5, 9])('with %i servers, each proposal does what it says and comes to its finding', (servers) => {
+  const trace = createTrace(createRaftRun(servers, defaultRunConfig(servers))) as Trace;
+  expect(isReadyForProposals(frameAt(trace, 2 * SECOND))).toBe(true);
+  for (const id of IDS) expectKept(id, trace, 2 * SECOND);
+});
+
+test('so it does without no-ops, and with a constant latency', () => {
+  const usual = defaultRunConfig(3);
+  const network = { ...usual.network, latency: { min: 16 * MS, max: 16 * MS } };
+  const trace = createTrace(
+    createRaftRun(1, { ...usual, network, options: { ...usual.options, noop: false } }),
+  ) as Trace;
+  expect(isReadyForProposals(frameAt(trace, 2 * SECOND))).toBe(true);
+  for (const id of IDS) expectKept(id, trace, 2 * SECOND);
+});
+
+test('so it does wherever it is offered in a messy run', () => {
+  for (const [i, theme] of THEME_NAMES.entries()) {
+    for (const seed of seedsOfTest(IS_FULL_TEST ? 16 : 1)) {
+      const trace = createTrace(readerRun(theme, seed)) as Trace;
+      const times = Array.from({ length: 12 }, (_, step) => READER_RUN_LENGTH - step * 250 * MS);
+      const time = times.find((one) => isReadyForProposals(frameAt(trace, one)));
+      if (time !== undefined) expectKept(IDS[(i + seed) % IDS.length], trace, time);
+    }
   }
+});
+
+test.each<[string, ActionAt[]]>([
+  ['there is no leader', HARD_CASES.nobodyToCutOff],
+  ['a follower is down', [[200, { type: 'crash', server: 2 }]]],
+  ['there are two leaders', [[200, { type: 'partition', groups: [[1]] }]]],
+  ['a link is cut', [[200, { type: 'cut', from: 2, to: 3 }]]],
+  ['a server isn’t a member', [[200, { type: 'addServer' }]]],
+])('nothing is proposed while %s', (_, actions) => {
+  expect(isReadyForProposals(frameAt(ledTrace(...actions), SECOND))).toBe(false);
 });

@@ -1,8 +1,8 @@
-/** Experiments that the sandbox suggests. Each is simulated first, and its finding is shown only if it holds. */
-import { isMember, type Operation, type ServerId } from '../../engine/cluster-model';
+/** Experiments that the sandbox suggests for a healthy cluster. Each is simulated first, and its finding is shown only if it holds. */
+import type { Operation, ServerId } from '../../engine/cluster-model';
 import {
   type Action,
-  defaultRunConfig,
+  type LinkQuality,
   MILLISECOND,
   type Microseconds,
   SECOND,
@@ -10,12 +10,11 @@ import {
 } from '../../engine/sim';
 import { createLookaheadTrace } from '../../engine/trace/find-transitions';
 import { frameAt } from '../../engine/trace/frame-at';
-import type { Frame } from '../../engine/trace/frame-types';
+import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, isUp, talksTo } from '../../engine/trace/reach';
 import { forkTrace, transitionAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
-import type { ProposalId, Situation } from '../../i18n/situation-text-params';
-import { isSlow } from '../../steps/narration/election-causes';
+import type { ProposalId, Situation, Trouble } from '../../i18n/situation-text-params';
 import { unusedNumber, valuesWrittenIn } from '../../steps/requests-by-hand';
 
 const STRIDE = 5 * MILLISECOND;
@@ -94,7 +93,7 @@ interface Cast {
 
 interface Proposal {
   /** The situation that this experiment demonstrates. A reader who has already seen it counts as having tried it. */
-  readonly shows: Situation['type'] | null;
+  readonly shows: Situation['type'] | Trouble['cause'] | null;
   /** Returns the server that the finding names. */
   play(run: Rehearsal, cast: Cast): ServerId;
 }
@@ -137,7 +136,7 @@ export const PROPOSALS: Readonly<Record<ProposalId, Proposal>> = {
     },
   },
   slowDown: {
-    shows: 'tooSlow',
+    shows: 'slowMessages',
     play(run, { leader, term }) {
       const { network, timing } = run.frame;
       const latency = { min: timing.electionMax, max: timing.electionMax + timing.heartbeat };
@@ -190,39 +189,46 @@ export const PROPOSALS: Readonly<Record<ProposalId, Proposal>> = {
       run.rest();
       run.act(...each('restart', [leader, ...followers]));
       const next = run.untilLeaderAfter(term);
-      run.until(({ servers }) => servers[next - 1].values.get('x') === written);
+      // Without a no-op, the new leader doesn't apply the write until it commits another.
+      run.until(({ servers, options }) => !options.noop || servers[next - 1].values.get('x') === written);
       return next;
     },
   },
 };
 
-/** Repairs any remaining failures so that the experiment starts from a healthy cluster. */
-function mend(run: Rehearsal): void {
-  const { servers, network } = run.frame;
-  if (servers.some((a) => servers.some((b) => !talksTo(run.frame, a.id, b.id)))) run.act({ type: 'heal' });
-  if (network.quality.loss > 0 || isSlow(run.frame))
-    run.act({ type: 'setNetwork', quality: defaultRunConfig().network });
-  for (const { id: server, status } of servers.filter((one) => !isUp(one)))
-    run.act({ type: status === 'paused' ? 'resume' : 'restart', server });
-  run.until((frame) => {
-    const leader = ableLeaderOf(frame);
-    const members = frame.servers.filter(({ id }) => leader && isMember(leader.configuration, id));
-    return (
-      leader !== undefined &&
-      members.every(({ term, commitIndex }) => term === leader.term && commitIndex === leader.log.index)
-    );
-  });
+/** The experiments are written for ordinary Raft, with at least three voters that all follow one leader. */
+export function isReadyForProposals(frame: Frame): boolean {
+  const { servers, network, timing, options, clients } = frame;
+  const leader = ableLeaderOf(frame);
+  const { electionMin, electionMax, heartbeat } = timing;
+  const isQuick = ({ loss, latency: { max } }: LinkQuality) =>
+    loss === 0 && 4 * max <= Math.min(electionMin, electionMax - electionMin) && heartbeat + max < electionMin;
+  const isHealthy = (one: ServerView) =>
+    isUp(one) &&
+    one.term === leader?.term &&
+    one.commitIndex === leader.log.index &&
+    one.membership === 'voter' &&
+    one.clockRate === 1_000_000 &&
+    servers.every(({ id }) => talksTo(frame, one.id, id));
+  return (
+    servers.length > 2 &&
+    servers.every(isHealthy) &&
+    leader?.configuration.voters.length === servers.length &&
+    clients[0]?.crashed === false &&
+    clients.every(({ interval }) => interval === 0) &&
+    !network.holds.includes(true) &&
+    [network.quality, ...Object.values(network.links)].every(isQuick) &&
+    6 * electionMax <= PATIENCE &&
+    !(options.off.length || options.priorities?.length || options.snapshotEvery) &&
+    !(options.preVote || options.stickyLeader || options.checkQuorum)
+  );
 }
 
 /** Returns the run with the proposal's actions and its end time. `server` is null if it didn't go as planned. */
 export function rehearse(id: ProposalId, trace: Trace, time: Microseconds, begin: Begin) {
   const run = new Rehearsal(trace, time, begin);
-  mend(run);
   const leader = ableLeaderOf(run.frame);
-  const followers = run.frame.servers.filter(
-    (one) => leader && one.id !== leader.id && isMember(leader.configuration, one.id),
-  );
-  const cast = leader && { leader: leader.id, term: leader.term, followers: followers.map((one) => one.id) };
-  const server = cast && followers.length > 1 ? PROPOSALS[id].play(run, cast) : null;
+  const followers = run.frame.servers.map((one) => one.id).filter((one) => one !== leader?.id);
+  const server = leader ? PROPOSALS[id].play(run, { leader: leader.id, term: leader.term, followers }) : null;
   return { run: run.trace.run, end: run.time, server: run.hasFailed ? null : server };
 }

@@ -9,12 +9,11 @@ import { useExplanation } from '../explain/useExplanation';
 import { useSelectedMessage } from '../useSelectedMessage';
 import { leaderAtStart } from './leader-at-start';
 import { PaperCitation } from './PaperCitation';
-import { useSituation } from './useSituation';
 
 export interface ExplanationPaneProps {
   /** Shows only the one-sentence explanation and, if there's room, its citation of the paper. */
   readonly brief?: boolean;
-  /** In `brief` mode, content to show after the sentence instead of the citation. */
+  /** In `brief` mode, content to show instead of the citation, after a sentence about an event or a message. */
   readonly after?: ReactNode;
 }
 
@@ -68,7 +67,7 @@ export function ExplanationPane({ brief = false, after }: ExplanationPaneProps) 
         <p className="why__sentence">
           {message !== null && <b>{words.before(question)}</b>}
           <span key={sentence}>{sentence}</span>
-          {after}
+          {(message ?? explanation) !== null && after}
         </p>
         {!after && section !== null && <p className="why__section">{section}</p>}
       </section>
@@ -76,22 +75,23 @@ export function ExplanationPane({ brief = false, after }: ExplanationPaneProps) 
   }
   return (
     <section className="why">
-      {message === null && <SituationDetails />}
-      <h2>{question}</h2>
-      <p className="why__sentence">{sentence}</p>
-      {explanation === null ? null : <CauseChain explanation={explanation} />}
+      <EventExplanation explanation={explanation ?? { question, why: sentence }} />
     </section>
   );
 }
 
-/** Explains the current situation and its consequences, above the latest event. */
-function SituationDetails() {
-  const situation = useSituation();
-  if (situation?.more === undefined) return null;
+/** A question with its answer and, for an event, the steps that led to it. */
+export function EventExplanation({
+  explanation,
+}: {
+  readonly explanation: NarratedEvent | Pick<NarratedEvent, 'question' | 'why'>;
+}) {
   return (
-    <p className="why__situation">
-      <b>{situation.says}</b> {situation.more}
-    </p>
+    <>
+      <h2>{explanation.question}</h2>
+      <p className="why__sentence">{explanation.why}</p>
+      {'steps' in explanation && <CauseChain explanation={explanation} />}
+    </>
   );
 }
 

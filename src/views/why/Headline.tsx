@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
 import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
 import { type HeldSentence, holdSentence } from '../../steps/narration/hold-sentence';
@@ -8,6 +8,7 @@ import { Button } from '../../ui';
 import { useSelectedMessage } from '../useSelectedMessage';
 import { ExplanationPane, useMessageTold } from './ExplanationPane';
 import { useMarkSentence } from './MarkSentence';
+import { hasAnswer } from './tell-situation';
 import { useSituation } from './useSituation';
 import { WhyButton } from './WhyButton';
 
@@ -27,26 +28,34 @@ export function Headline({ hasButtons = false, inWords = false, pointed = null }
   const { pane } = useTexts(EXPLANATION_TEXTS);
   const message = useMessageTold();
   const isLost = useSelectedMessage()?.lostIn != null;
-  const situation = useUntilRead(useSituation(inWords));
-  const why = hasButtons && <WhyButton />;
+  const [situation, showItsMoment] = useUntilRead(useSituation(inWords));
   const ofMark = useMarkSentence(message === null ? pointed : null);
   const told = ofMark === null ? situation : { says: ofMark };
-  if (told === null) return <ExplanationPane brief after={why} />;
+  if (told === null) return <ExplanationPane brief after={hasButtons && <WhyButton />} />;
   // Without the "Why?" button, the reason for a message is appended to the sentence.
   const ofMessage = message && (isLost ? message.why : pane.before(message.question) + (hasButtons ? '' : message.why));
   const { says, button, remedy }: Omit<ToldSituation, 'situation'> = ofMessage ? { says: ofMessage.trim() } : told;
+  const isAnswered = ofMessage ? !isLost && message.why !== '' : hasAnswer(told);
   return (
     <section className="why why--brief" aria-label={regions.why}>
       <p className="why__sentence">
         <span key={says}>{says}</span>
-        {why}
+        {hasButtons && isAnswered && (
+          <span onClickCapture={ofMessage ? undefined : showItsMoment}>
+            <WhyButton />
+          </span>
+        )}
         {hasButtons && remedy && <Button onClick={() => store.act(remedy)}>{button}</Button>}
       </p>
     </section>
   );
 }
 
-function useUntilRead(present: ToldSituation | null): ToldSituation | null {
+/**
+ * The sentence to show, and a function that pauses where that sentence last described the present. During playback it
+ * lags behind the run, so pausing alone would replace the sentence that the reader is asking about.
+ */
+function useUntilRead(present: ToldSituation | null): readonly [ToldSituation | null, () => void] {
   const store = useAppStore();
   const isPlaying = useAppState(({ playback }) => playback.playing);
   const trace = useAppState(({ session }) => session.trace);
@@ -60,5 +69,15 @@ function useUntilRead(present: ToldSituation | null): ToldSituation | null {
     const timer = setTimeout(() => setHeld(null), next.until - store.now());
     return () => clearTimeout(timer);
   }, [store, isWaiting, next]);
-  return next.told;
+  const moment = useRef(frame.time);
+  useEffect(() => {
+    if (!isWaiting) moment.current = frame.time;
+  });
+  const showItsMoment = () => {
+    if (!isPlaying) return;
+    const time = moment.current;
+    store.pause();
+    store.seek(time);
+  };
+  return [next.told, showItsMoment];
 }

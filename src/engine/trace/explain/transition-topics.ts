@@ -34,7 +34,10 @@ export function explanationTopicOf(transition: Transition): ExplanationTopic {
   if (kind === 'diskWrite' && rules.includes('overruled')) return 'overruled';
   if (kind === 'lose' || kind === 'wait' || kind === 'diskWrite') return kind;
   if (transition.client !== null) return topicOfClient(transition);
-  return mostImportant(rules) ?? topicWithoutRule(transition);
+  const topic = mostImportant(rules) ?? topicWithoutRule(transition);
+  if (topic !== 'truncateConflict' || truncatedEntriesOf(transition) !== null) return topic;
+  // With `overTruncate`, a follower can delete entries and append the same ones again.
+  return appendedIndexRange(transition) === null ? 'quiet' : 'appendEntries';
 }
 
 const RANK = /* @__PURE__ */ new Map(/* @__PURE__ */ EXPLANATION_TOPIC_PRIORITY.map((rule, rank) => [rule, rank]));

@@ -7,11 +7,11 @@ export const proposalTexts: ProposalTexts = {
     (s) => `The majority elected a new leader, and ${s} had no way to find out.`,
   ],
   fallBehind: [
-    'Try letting a follower fall behind',
+    'Try writing while a follower is down',
     (s) => `${s} missed two writes, and the leader sent it both afterward.`,
   ],
   readOld: [
-    'Try reading from the old leader',
+    'Try reading from a cut-off leader',
     (s) => `${s} returned a stale value. That’s why a leader has to check with a majority first.`,
   ],
   slowDown: [
@@ -23,7 +23,7 @@ export const proposalTexts: ProposalTexts = {
     (s) => `One broken link was enough to make ${s} time out and force an election.`,
   ],
   crashMajority: [
-    'Try crashing a majority',
+    'Try writing while most servers are down',
     () => 'Without a majority, the write had to wait. It committed once the servers were back.',
   ],
   cutFollower: [
@@ -31,7 +31,7 @@ export const proposalTexts: ProposalTexts = {
     (s) => `${s} kept increasing its term, then forced an unnecessary election when it came back.`,
   ],
   crashAll: [
-    'Try crashing all servers at once',
+    'Try crashing every server after a write',
     () => 'Every server crashed, but the committed write survived on disk.',
   ],
   puzzles: 'Try breaking Raft yourself in the puzzles',

@@ -4,6 +4,7 @@ import type { RuleSwitchTexts } from '../../build-rule-texts';
 import { formatDuration, formatNumber } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 import { scenarioDescriptions } from '../core/scenarios';
+import { reasonTexts } from '../explanations/reasons';
 import { toolPanelTexts } from './panels';
 import { ruleSwitchTexts } from './rule-switches';
 
@@ -100,6 +101,7 @@ const MEASURES = {
 
 export const dialogTexts = {
   app: toolPanelTexts,
+  reasons: reasonTexts,
   legend: legendTexts,
 
   rulesOff: (names: readonly string[]) => `Turned off in this run: ${names.map((name) => `“${name}”`).join(', ')}`,

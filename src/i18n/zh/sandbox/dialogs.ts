@@ -7,6 +7,7 @@ import { formatNumber } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 import { formatChineseDuration } from '../core/format-times';
 import { scenarioDescriptions } from '../core/scenarios';
+import { reasonTexts } from '../explanations/reasons';
 import { toolPanelTexts } from './panels';
 import { ruleSwitchTexts } from './rule-switches';
 
@@ -95,6 +96,7 @@ const MEASURES = {
 
 export const dialogTexts: typeof english = {
   app: toolPanelTexts,
+  reasons: reasonTexts,
   legend,
 
   rulesOff: (names) => `这里关闭了规则${names.map((name) => `“${name}”`).join('、')}`,

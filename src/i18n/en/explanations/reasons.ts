@@ -1,0 +1,114 @@
+/** What "Why?" says about each situation. These are Raft's rules, so they aren't shown while one is off. */
+import type { MessageSymbol } from '../../../engine/cluster-model';
+import type { ReasonTexts } from '../../situation-text-params';
+import { commonPhrases } from '../core/common-phrases';
+import { booleanOptionNames } from '../sandbox/option-names';
+import { fewWrites } from './situations';
+
+const { list, server } = commonPhrases;
+
+function afterLostMessage(symbol: MessageSymbol, from: string, to: string): string {
+  switch (symbol) {
+    case 'heartbeat':
+      return `${to} starts an election only if it times out before another one arrives.`;
+    case 'append':
+      return `A leader keeps resending them until ${to} acknowledges them.`;
+    case 'snapshot':
+      return `A leader keeps resending it until ${to} acknowledges it.`;
+    case 'vote':
+    case 'prevote':
+      return `${from} needs a majority, not every vote.`;
+    case 'granted':
+    case 'pregranted':
+      return `${to} counts only the votes that arrive.`;
+    case 'denied':
+    case 'predenied':
+      return 'A missing reply has the same effect as a no.';
+    case 'success':
+    case 'rejected':
+    case 'installed':
+      return 'A leader tries again by its next heartbeat at the latest.';
+    case 'handover':
+      return `Without it, ${to} doesn’t know to start an election.`;
+    case 'readindex':
+    case 'readable':
+      return 'The client has to retry.';
+  }
+}
+
+const NEEDS_MAJORITY =
+  'Every election and every commit needs a majority of the voters, counting those that are down or unreachable.';
+
+const STEPS_DOWN = 'A leader can learn about a newer term only from a message, and then it must step down.';
+
+const STRANDED = `${STEPS_DOWN} Until then, it can accept writes, but it can’t commit them without a majority.`;
+
+const CHECKS = 'A server’s values may be out of date if there’s a newer leader. Replies from a majority rule that out.';
+
+const REPAIRS = 'The leader backs up until a follower’s log matches its own, and then sends everything after that.';
+
+const COUNTS = 'A membership change is a log entry. Each server counts majorities by the latest one in its log.';
+
+export const reasonTexts: ReasonTexts = {
+  leaderless: () =>
+    'A follower starts an election if its timer runs out before it hears from a leader. Timeouts are random, so one server usually gets a head start.',
+  awaitingVotes: () =>
+    'A candidate counts only the votes that reach it. If they aren’t a majority when its timer runs out, it tries again in a new term.',
+  outdatedLeader: () => STEPS_DOWN,
+  heartbeats: () => 'A follower whose timer runs out starts an election, so the leader keeps resetting it.',
+  stream: () => 'Servers that apply the same writes in the same order end up with the same values.',
+  away: () => 'A leader needs only a majority of the voters to commit, so it doesn’t wait for the rest.',
+  termClimbs: () =>
+    'A server that gets no heartbeats times out and starts a new term. It can’t win without a majority, so it times out again.',
+  returning: () => `Every election starts a new term, even if nobody wins it. ${STEPS_DOWN}`,
+  disrupted: () => 'With PreVote, a server doesn’t increase its term while it’s cut off.',
+  catchingUp: () => REPAIRS,
+  caughtUp: () => REPAIRS,
+  matchTooHigh: ({ server: id }) =>
+    `${server(id)} lost its disk, but matchIndex never decreases. It stays behind until the next election or until it’s removed and added again.`,
+  sending: () => 'Only a leader accepts writes, so that one server decides their order.',
+  copying: () =>
+    'A write isn’t committed until a majority stores it, because only then is it sure to survive a change of leader.',
+  stuck: () =>
+    'An entry is committed only once a majority stores it. Until then, it has a dashed outline, and a later leader may overwrite it.',
+  unanswered: () =>
+    'A client can’t tell a lost request from a slow one, so all it can do is wait or retry. A retried write keeps its serial number, so it isn’t applied twice.',
+  lateWrite: () => 'The writes were concurrent, so either order is correct. The log determines which comes first.',
+  overwriting: () => 'Counting replicas commits an entry only during the term in which it was created.',
+  reading: () => CHECKS,
+  readWaits: () => CHECKS,
+  twoLeaders: ({ leaders }) => `${list(leaders.map(({ id, term }) => `${server(id)} won term ${term}`))}. ${STRANDED}`,
+  leaderCutOff: () => STRANDED,
+  tooFewUp: () => NEEDS_MAJORITY,
+  noMajority: () => NEEDS_MAJORITY,
+  removed: () =>
+    `The leader sends no heartbeats to a removed server, so it times out. The “${booleanOptionNames.stickyLeader}” option makes the others ignore it.`,
+  deaf: () =>
+    'Neither heartbeats nor votes reach it, but its own requests get through. With PreVote, they don’t disrupt the leader.',
+  brokenLink: () => 'Heartbeats come straight from the leader, and other servers don’t pass them on.',
+  splitVote: () =>
+    'Each server votes only once per term, and every candidate votes for itself. Random timeouts make another tie in the next term unlikely.',
+  lostWrite: ({ writes, retried, author, by, term }) => {
+    const it = writes.length === 1 ? 'it' : 'them';
+    const lost = `${server(author)} accepted ${fewWrites(writes)} but needed a majority to commit ${it}. ${server(by)} won term ${term} without ${it}, and followers replace any entries that conflict with the leader’s.`;
+    return `${lost} ${retried.length > 0 ? 'A retry goes into the log as a new entry.' : 'The client has no way to know, but it was never told that the write succeeded.'}`;
+  },
+  lostMessage: ({ symbol, from, to }) => afterLostMessage(symbol, server(from), server(to)),
+  spare: () => COUNTS,
+  joining: () => 'A voter with an empty log would raise the majority without helping to commit anything.',
+  joined: () => COUNTS,
+  left: () => COUNTS,
+  totalLoss: () => 'Committed entries are safe, but nothing new can commit until messages get through again.',
+  heavyLoss: () =>
+    'A follower can’t tell lost heartbeats from a crashed leader, and a vote counts only if both the request and the reply arrive.',
+  slowMessages: () =>
+    'Raft stays safe, but it needs timeouts that are much longer than a round trip to make steady progress.',
+  rareHeartbeats: () => 'The heartbeat interval should be well below the shortest election timeout.',
+  similarTimeouts: () => 'With a wider range, one server usually times out first and wins before the others start.',
+  shakyLeader: () => 'A follower can’t tell lost or late heartbeats from a crashed leader.',
+  deafLeader: () =>
+    'A leader counts only acknowledged replicas. Meanwhile, the followers that get its heartbeats see no reason to replace it.',
+  muteFollowers: () =>
+    'A follower that can receive but not send may store an entry, but the leader can’t count that replica.',
+  oneWayLinks: () => 'Both winning an election and committing a write take a round trip to a majority.',
+};

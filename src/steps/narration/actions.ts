@@ -1,0 +1,74 @@
+/** The sentence that answers the reader's action. */
+import type { ServerId } from '../../engine/cluster-model';
+import { isServerToServerPacket, type Microseconds } from '../../engine/sim';
+import type { Frame } from '../../engine/trace/frame-types';
+import { transitionAt } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
+import type { Situation } from '../../i18n/situation-text-params';
+import { type ActionOfRun, frameBefore } from './per-action';
+import { brokenLink, routine, withoutOneLeader } from './standing';
+
+/** One command can record several actions, such as restarting every server. */
+const AT_ONCE: Microseconds = 1000;
+
+const standingOf = (trace: Trace, frame: Frame) => withoutOneLeader(trace, frame) ?? routine(trace, frame);
+
+/** The servers that have had this status since the command. */
+const newlyIn = ({ spans }: Trace, { time }: Frame, at: Microseconds, was: string, is: string): ServerId[] =>
+  spans.flatMap((own) => {
+    const [before, after] = [at - AT_ONCE, time].map((end) => own.findLast(({ from }) => from <= Math.max(0, end)));
+    return before?.status === was && after?.status === is ? after.server : [];
+  });
+
+/**
+ * If the action has changed how the cluster stands, the sentence about that says more than the action's own. Null if
+ * no situation tells this kind of action.
+ */
+export function actionTold(trace: Trace, frame: Frame, recorded: ActionOfRun): Situation | null {
+  const { at, action } = recorded;
+  if ('server' in action && action.server > frame.servers.length) return null;
+  switch (action.type) {
+    case 'crash':
+    case 'pause': {
+      const { id, status } = frame.servers[action.server - 1];
+      const now = standingOf(trace, frame);
+      const isNamed =
+        now.type === 'tooFewUp' ||
+        (now.type === 'leaderless' && now.fallen === id) ||
+        (now.type === 'away' && now.how === status && now.servers.length <= 3 && now.servers.includes(id));
+      return isNamed ? now : { type: 'stopped', server: id, isPaused: status === 'paused' };
+    }
+    case 'restart': {
+      if (frameBefore(trace, recorded).servers[action.server - 1].status !== 'crashed') return null;
+      const servers = [...new Set([...newlyIn(trace, frame, at, 'crashed', 'up'), action.server])].sort();
+      return { type: 'back', servers, decidedAt: at };
+    }
+    case 'partition':
+    case 'isolate': {
+      const now = standingOf(trace, frame);
+      const isNew = now.type !== standingOf(trace, frameBefore(trace, recorded)).type;
+      if (isNew && now.type === 'leaderCutOff') return now;
+      if (action.type === 'isolate') return { type: 'cutOff', servers: [action.server], sides: 2 };
+      const { groups } = frame.network;
+      const sides = [...new Set(groups)]
+        .map((group) => frame.servers.map(({ id }) => id).filter((id) => groups[id - 1] === group))
+        .sort((a, b) => a.length - b.length);
+      return sides.length > 1 ? { type: 'cutOff', servers: sides[0], sides: sides.length } : null;
+    }
+    case 'cut':
+      return brokenLink(frame, action.from, action.to);
+    case 'heal':
+      return { type: 'healed' };
+    case 'addServer':
+      return frameBefore(trace, recorded).servers.length < frame.servers.length
+        ? { type: 'spare', server: frame.servers.length }
+        : null;
+    case 'drop': {
+      const packet = transitionAt(trace, at)?.events.find((event) => event.type === 'lose')?.flight.packet;
+      if (packet === undefined || !isServerToServerPacket(packet)) return null;
+      return { type: 'lostMessage', symbol: trace.kit.appearanceOf(packet).mark, from: packet.from, to: packet.to };
+    }
+    default:
+      return null;
+  }
+}

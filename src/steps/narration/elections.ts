@@ -1,0 +1,213 @@
+/** Elections, and the servers that keep starting them although a majority can talk. */
+import { isMember, type ServerId, type Term } from '../../engine/cluster-model';
+import type { RaftOptions } from '../../engine/raft';
+import { isUpToDate } from '../../engine/raft/log';
+import { type Action, isLinkCut, type Microseconds } from '../../engine/sim';
+import { actionsOfType } from '../../engine/trace/actions-of-type';
+import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import { ableLeaderOf, hasMajority, isUp, reachesMajority, talksTo } from '../../engine/trace/reach';
+import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
+import type { Situation } from '../../i18n/situation-text-params';
+import { frameBeforeSpan } from './per-action';
+
+/** A timeout that's short but not rare. In a very wide range, hardly any server draws the minimum. */
+export const shortTimeoutOf = ({ timing }: Frame) => Math.max(timing.electionMin, timing.electionMax / 4);
+
+/** Whether an average round trip takes longer than a short timeout. */
+export const isSlow = (frame: Frame, { min, max } = frame.network.quality.latency): boolean =>
+  min + max >= shortTimeoutOf(frame);
+
+/** The period in which each server was last the leader, newest term first. */
+export const lastReigns = ({ spans }: Trace, { time }: Frame) =>
+  spans
+    .flatMap((own) => own.findLast(({ role, from }) => role === 'leader' && from <= time) ?? [])
+    .sort((a, b) => b.term - a.term);
+
+/** When a server first took a role in a term. Pausing and resuming it start later periods. */
+export function firstSpan({ spans }: Trace, { id, term }: ServerView, role: ServerView['role']) {
+  const own = spans[id - 1];
+  const isIt = (at: number) => own[at]?.role === role && own[at].term === term;
+  let at = own.findLastIndex((_, i) => isIt(i));
+  while (isIt(at - 1)) at--;
+  return at > 0 ? own[at] : undefined;
+}
+
+/** The newest leader, if a message has just made it step down. `by` sent that message. */
+function lastDeposed(trace: Trace, frame: Frame) {
+  const [reign] = lastReigns(trace, frame);
+  const next = reign && trace.spans[reign.server - 1].findLast(({ from }) => from <= frame.time);
+  if (next === undefined || next.from !== reign.to || next.term <= reign.term) return undefined;
+  return {
+    leader: reign.server,
+    by: transitionAt(trace, next.from)?.flight?.packet.from,
+    at: next.from,
+    term: next.term,
+  };
+}
+
+/** A server that keeps deposing leaders, or tries to. */
+export const troublemaker = (trace: Trace, frame: Frame): Situation | null =>
+  removedServer(trace, frame) ?? deafServer(frame);
+
+const turnOn = ({ options }: Frame, option: 'preVote' | 'stickyLeader'): Action => ({
+  type: 'setOptions',
+  options: { ...options, [option]: true } as RaftOptions,
+});
+
+const protectsLeader = ({ options }: Frame): boolean => Boolean(options.preVote || options.stickyLeader);
+
+const isHeard = ({ servers, network }: Frame, { id }: ServerView): boolean =>
+  servers.some((other) => other.id !== id && isUp(other) && !isLinkCut(network, id, other.id));
+
+function removedServer(trace: Trace, frame: Frame): Situation | null {
+  const change = actionsOfType(trace.run, 'changeMembers').findLast(({ at }) => at <= frame.time);
+  if (change === undefined || protectsLeader(frame)) return null;
+  const newest = frame.servers.reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
+  if (newest.configurationIndex > newest.commitIndex) return null;
+  const removed = frame.servers.find(
+    (one) =>
+      isUp(one) &&
+      one.role !== 'leader' &&
+      isHeard(frame, one) &&
+      isMember(one.configuration, one.id) &&
+      one.configurationIndex < newest.configurationIndex &&
+      !isMember(newest.configuration, one.id) &&
+      trace.spans[one.id - 1].some(({ role, from }) => role === 'candidate' && from > change.at && from <= frame.time),
+  );
+  if (removed === undefined) return null;
+  const last = lastDeposed(trace, frame);
+  const deposed = last?.by === removed.id ? last.leader : undefined;
+  return { type: 'removed', server: removed.id, deposed, remedy: turnOn(frame, 'stickyLeader') };
+}
+
+function deafServer(frame: Frame): Situation | null {
+  const up = frame.servers.filter(isUp);
+  const deaf = up.find(
+    (one) =>
+      one.role.endsWith('candidate') &&
+      !reachesMajority(frame, one) &&
+      isHeard(frame, one) &&
+      up.every((other) => other === one || isLinkCut(frame.network, other.id, one.id)),
+  );
+  if (deaf === undefined) return null;
+  return { type: 'deaf', server: deaf.id, remedy: protectsLeader(frame) ? undefined : turnOn(frame, 'preVote') };
+}
+
+/** Whether the votes that a candidate has been given, and those it could get from `mayVote`, are a majority. */
+const canWinWith = (
+  { spans }: Trace,
+  frame: Frame,
+  candidate: ServerView,
+  mayVote = (_: ServerView) => true,
+): boolean =>
+  hasMajority(frame, candidate, (voter) => {
+    const vote = candidate.votes?.[voter.id - 1];
+    if (voter.id === candidate.id) return true;
+    if (candidate.role === 'candidate' && (vote === 'granted' || vote === 'granting')) return true;
+    if (hasVoted(voter, candidate.term)) return voter.votedFor === candidate.id;
+    // A voter that has moved on has forgotten its vote in this term, which may have gone to this candidate.
+    if (voter.term > candidate.term)
+      return spans[voter.id - 1].some(({ role, term }) => role === 'follower' && term === candidate.term);
+    return isUp(voter) && talksTo(frame, candidate.id, voter.id) && mayVote(voter);
+  });
+
+const hasVoted = (voter: ServerView, term: Term): boolean => voter.term === term && voter.votedFor !== null;
+
+/** Whether enough votes have been cast to elect one candidate, but they went to several and none of them can win. */
+function isSplit(trace: Trace, frame: Frame, term: Term): boolean {
+  const wasIn = (role: string, id: ServerId) =>
+    trace.spans[id - 1].some((one) => one.role === role && one.term === term && one.from <= frame.time);
+  const rivals = frame.servers.filter(({ id }) => wasIn('candidate', id));
+  return (
+    frame.options.off.length === 0 &&
+    // With slow messages, every server times out before a request arrives, and a tie is only the symptom.
+    !isSlow(frame) &&
+    rivals.length > 1 &&
+    rivals.some((one) => reachesMajority(frame, one, (voter) => isUp(voter) && hasVoted(voter, term))) &&
+    rivals.every((one) => !wasIn('leader', one.id) && !canWinWith(trace, frame, { ...one, term }))
+  );
+}
+
+/** Whether the vote in the term before was split when this server became a candidate. */
+function followsTie(trace: Trace, server: ServerView): boolean {
+  const candidacy = firstSpan(trace, server, 'candidate');
+  return candidacy !== undefined && isSplit(trace, frameBeforeSpan(trace, candidacy), server.term - 1);
+}
+
+/** When a candidate was first denied a vote for its log, if its log is all that keeps it from winning. */
+function refusalOfStaleLog(trace: Trace, frame: Frame, stale: ServerView, since: Microseconds) {
+  const { id, term, log } = stale;
+  const accepts = (voter: ServerView) => isUpToDate(log.term, log.index, voter.log);
+  if (frame.options.off.length > 0 || !canWinWith(trace, frame, stale) || canWinWith(trace, frame, stale, accepts))
+    return undefined;
+  return transitionsBetween(trace, since, frame.time).find(
+    ({ rules, flight, after }) =>
+      rules.includes('refuseStaleLog') && flight?.packet.from === id && after?.currentTerm === term,
+  )?.at;
+}
+
+/** The election in the newest term, if one of its candidates reaches a majority and there's no leader that new. */
+export function election(trace: Trace, frame: Frame): Situation | null {
+  if (!frame.servers.some(({ role }) => role.endsWith('candidate'))) return null;
+  const able = frame.servers.filter((one) => reachesMajority(frame, one));
+  const term = Math.max(...able.map((one) => one.term));
+  const asking = able.filter((one) => one.role.endsWith('candidate') && one.term === term);
+  if (asking.length === 0 || term <= (ableLeaderOf(frame)?.term ?? -1)) return null;
+  const isPreVote = asking.every((one) => one.role === 'precandidate');
+  const role = isPreVote ? 'precandidate' : 'candidate';
+  const standing = frame.servers.filter((one) => isUp(one) && one.role === role && one.term === term);
+  const candidates = standing.map(({ id }) => id);
+  const beganAt = ({ id }: ServerView) => trace.spans[id - 1].findLast(({ from }) => from <= frame.time)?.from ?? 0;
+  const [first] = asking.filter((one) => one.role === role).sort((a, b) => beganAt(a) - beganAt(b));
+  const decidedAt = firstSpan(trace, first, role)?.from ?? beganAt(first);
+  if (isPreVote) return { type: 'preVote', candidates, decidedAt: beganAt(first) };
+  if (isSplit(trace, frame, term)) return { type: 'splitVote', term };
+  const last = lastDeposed(trace, frame);
+  const deposed = last?.term === term ? last.leader : undefined;
+  const refusedAt = standing.length === 1 ? refusalOfStaleLog(trace, frame, first, decidedAt) : undefined;
+  if (refusedAt !== undefined) return { type: 'staleCandidate', server: first.id, term, deposed, decidedAt: refusedAt };
+  const isOver = (one: ServerView) =>
+    one.writing === null && frame.time - beganAt(one) > 3 * frame.network.quality.latency.max;
+  if (standing.every(isOver)) return { type: 'awaitingVotes', candidates, term };
+  return { type: 'election', candidates, term, deposed, isAfterTie: followsTie(trace, first), decidedAt };
+}
+
+/**
+ * A follower has come back with a higher term than the leader's. Told until the next election.
+ *
+ * @param before the cluster just before the reader's last action
+ */
+export function disruption(trace: Trace, frame: Frame, before: Frame): Situation | null {
+  const leader = ableLeaderOf(before);
+  if (leader === undefined) return null;
+  const isInTouch = (one: Frame, id: ServerId) => isUp(one.servers[id - 1]) && talksTo(one, id, leader.id);
+  const back = before.servers
+    .filter(({ id, term }) => term > leader.term && !isInTouch(before, id) && isInTouch(frame, id))
+    .map(({ id }) => id)
+    .filter((id) => isMember(leader.configuration, id));
+  if (back.length === 0) return null;
+  if (ableLeaderOf(frame)?.term === leader.term)
+    return { type: 'returning', server: back[0], term: frame.servers[back[0] - 1].term, leader: leader.id };
+  const last = lastDeposed(trace, frame);
+  const server = back.find((id) => id === last?.by);
+  if (server === undefined || last?.leader !== leader.id) return null;
+  const isSameReign = lastReigns(trace, frame)[0].term === leader.term;
+  return isSameReign ? { type: 'disrupted', server, leader: leader.id, decidedAt: last.at } : null;
+}
+
+/** The latest server to become the leader or to step down, if it did so since an instant. */
+export function newCrown(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
+  let latest: Situation | null = null;
+  for (const server of frame.servers.filter(isUp)) {
+    const { id, term } = server;
+    const spans = trace.spans[id - 1];
+    const at = spans.findLastIndex(({ from }) => from <= frame.time);
+    const [before, decidedAt] = [spans[at - 1], spans[at].from];
+    if (before?.status !== 'up' || decidedAt < (latest?.decidedAt ?? since)) continue;
+    if (before.role === 'leader' && term > before.term) latest = { type: 'deposed', server: id, term, decidedAt };
+    else if (before.role !== 'leader' && server === ableLeaderOf(frame))
+      latest = { type: 'elected', leader: { id, term }, isAfterTie: followsTie(trace, server), decidedAt };
+  }
+  return latest;
+}

@@ -1,0 +1,105 @@
+/** Checks every sentence against what happened in its run. The checks are in `src/testing/narration`. */
+import { describe, expect, test } from 'vitest';
+import { SCENARIOS } from '../../content/scenarios';
+import { MILLISECOND as MS, type Run, SECOND } from '../../engine/sim';
+import type { Situation } from '../../i18n/situation-text-params';
+import { falseClauses, KINDS_OF_SENTENCES } from '../../testing/narration/claims';
+import { HARD_CASES, RARE_RUNS } from '../../testing/narration/hard-cases';
+import { historyOf } from '../../testing/narration/history';
+import { judge, toldAt, type Verdict } from '../../testing/narration/read-along';
+import { READER_RUN_LENGTH, readerRun, seedsOfTest, THEME_NAMES } from '../../testing/narration/reader-runs';
+import { ledTrace } from '../../testing/runs/led-trace';
+import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
+import { holdSentence } from './hold-sentence';
+
+const falseOnes = (verdicts: readonly Verdict[]) => verdicts.filter(({ wrong }) => wrong.length > 0);
+
+test.each(sampleUnlessFull(THEME_NAMES, 4))('no sentence is false in random runs: %s', (theme) => {
+  const verdicts = seedsOfTest(IS_FULL_TEST ? 20 : 1).flatMap((seed) =>
+    judge(readerRun(theme, seed), READER_RUN_LENGTH).map((verdict) => ({ seed, ...verdict })),
+  );
+  if (IS_FULL_TEST) console.log(`${theme}: ${falseOnes(verdicts).length} of ${verdicts.length} sentences are false`);
+  expect(falseOnes(verdicts)).toEqual([]);
+});
+
+/** Between them, these show the sentences that the hand-written runs don't. */
+const CHOSEN = `two-leaders figure-8 add-first lease-read stale-read check-quorum prevote far-apart three-servers
+  break-voteTwice break-configJump break-noElectionRestriction break-snapshotRules slow-newcomer leader-crash`.split(
+  /\s+/,
+);
+
+test('every kind of sentence is checked, and is true, in the scenarios and the hand-written runs', () => {
+  const scenarios = SCENARIOS.filter(({ id, run }) => run.config.groups === 1 && (IS_FULL_TEST || CHOSEN.includes(id)));
+  const verdicts = [
+    ...scenarios.flatMap(({ run, until }) => judge(run, Math.min(until, 2 * SECOND))),
+    ...[...Object.values(HARD_CASES), ...RARE_RUNS].flatMap((actions) =>
+      judge(ledTrace(...actions).run as Run, 900 * MS),
+    ),
+  ];
+  expect(falseOnes(verdicts)).toEqual([]);
+  expect(KINDS_OF_SENTENCES.filter((kind) => verdicts.every((one) => one.kind !== kind))).toEqual([]);
+});
+
+type Case = keyof typeof HARD_CASES;
+
+test.each<[Case, number, object]>([
+  ['deniedForItsLog', 370, { type: 'election', candidates: [3], term: 3, isAfterTie: false }],
+  ['votersDown', 320, { type: 'election', candidates: [2], term: 3, isAfterTie: false }],
+  ['splitWithLoss', 340, { type: 'election', candidates: [4], term: 3, isAfterTie: true }],
+  ['retriedCopy', 400, { type: 'heartbeats' }],
+  ['deposedByAnother', 310, { type: 'staleCandidate', server: 5, deposed: 1 }],
+  ['twoComeBack', 310, { type: 'disrupted', server: 5, leader: 1 }],
+  ['acceptedMeanwhile', 590, { type: 'unanswered', server: 4, status: 'up' }],
+  ['newLeaderJustElected', 260, { type: 'election', candidates: [5], term: 3, isAfterTie: false }],
+  ['missesTheNext', 280, { type: 'caughtUp', servers: [5], index: 2 }],
+  ['waitsForItsTimer', 350, { type: 'unanswered', server: 1, status: 'crashed' }],
+  ['leaderRestarts', 235, { type: 'back', servers: [1] }],
+  ['leaderRestarts', 360, { type: 'leaderless', hadLeader: true }],
+])('%s gets no wrong cause at %i ms', (name, at, situation) => {
+  expect(toldAt(ledTrace(...HARD_CASES[name]), at * MS).situation).toMatchObject(situation);
+});
+
+describe('the checks can fail', () => {
+  const tie = (id: number, term: number): Situation => ({ type: 'election', candidates: [id], term, isAfterTie: true });
+
+  test.each<[Case, number, Situation, string]>([
+    ['deniedForItsLog', 370, tie(3, 3), 'there were several candidates'],
+    ['votersDown', 320, tie(2, 3), 'a majority voted'],
+    ['newLeaderJustElected', 260, tie(5, 3), 'nobody won'],
+    ['splitWithLoss', 300, { type: 'staleCandidate', server: 2, term: 2 }, 'a voter with a better log denied it'],
+    [
+      'retriedCopy',
+      400,
+      { type: 'lateWrite', write: 'x←1', after: 'x←2' },
+      'the one that was sent first comes later in the log',
+    ],
+    ['deposedByAnother', 310, { type: 'disrupted', server: 5, leader: 1 }, 'its message made the leader step down'],
+    ['twoComeBack', 310, { type: 'disrupted', server: 4, leader: 1 }, 'its message made the leader step down'],
+    ['acceptedMeanwhile', 590, { type: 'committed', write: 'x←1', server: 1, isByRules: true }, 'a majority stores it'],
+    ['missesTheNext', 280, { type: 'caughtUp', servers: [5], index: 3 }, 'they have the leader’s entry'],
+    [
+      'waitsForItsTimer',
+      350,
+      { type: 'unanswered', write: 'x←2', server: 2, status: 'up' },
+      'it last tried this server',
+    ],
+    [
+      'leaderRestarts',
+      235,
+      { type: 'leaderless', fallen: null, isPaused: false, hadLeader: false },
+      '“yet” means there never was one',
+    ],
+    ['nobodyToCutOff', 300, { type: 'leaderCutOff', leader: 1 }, 'it thinks it’s the leader'],
+  ])('in %s at %i ms', (name, at, situation, clause) => {
+    const past = historyOf(ledTrace(...HARD_CASES[name]).run as Run, at * MS)(at * MS);
+    expect(falseClauses({ situation, says: '' }, past)).toContain(clause);
+  });
+
+  test('on a sentence that is held for its reading time alone', () => {
+    const blindly: typeof holdSentence = (held, present, trace, frame, now) =>
+      held !== null && now < held.until ? held : holdSentence(null, present, trace, frame, now);
+    const run = ledTrace([200, { type: 'alignTimers' }]).run as Run;
+    expect(falseOnes(judge(run, SECOND, blindly))).not.toEqual([]);
+    expect(falseOnes(judge(run, SECOND))).toEqual([]);
+  });
+});

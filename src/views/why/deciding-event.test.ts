@@ -1,0 +1,136 @@
+/** "Why?" must explain the event that its sentence is about, not whatever happened last. */
+import { expect, test } from 'vitest';
+import { MILLISECOND as MS, type Run, type Transition } from '../../engine/sim';
+import { formatOperation } from '../../engine/sim/operation-text';
+import { createTrace } from '../../engine/trace/trace-operations';
+import type { RaftTrace } from '../../engine/trace/trace-types';
+import { reasonTexts } from '../../i18n/en/explanations/reasons';
+import { reasonText, type Situation } from '../../i18n/situation-text-params';
+import type { ToldSituation } from '../../steps/narration/told-situation';
+import { deletedIn, isWin, textOf } from '../../testing/narration/facts';
+import { entriesOf } from '../../testing/narration/history';
+import { narrator, readAlong, toldAt } from '../../testing/narration/read-along';
+import { READER_RUN_LENGTH, readerRun, seedsOfTest, THEME_NAMES } from '../../testing/narration/reader-runs';
+import { ledTrace } from '../../testing/runs/led-trace';
+import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
+import { decidingEvent } from './deciding-event';
+import { hasAnswer } from './tell-situation';
+
+const committedBy = ({ before, after }: Transition) =>
+  entriesOf(after!.log).filter(({ index }) => index > before!.commitIndex && index <= after!.commitIndex);
+
+/** Whether an event, explained by this rule, is what a sentence is about. */
+function isSubject(told: Situation, event: Transition, rule: string): boolean {
+  const { server, after, flight } = event;
+  switch (told.type) {
+    case 'heartbeats':
+    case 'stream':
+    case 'alone':
+      return isWin(event) && server === told.leader && rule === 'winElection';
+    case 'elected':
+      return (
+        isWin(event) && server === told.leader.id && after?.currentTerm === told.leader.term && rule === 'winElection'
+      );
+    case 'twoLeaders':
+      return isWin(event) && server === told.leaders.at(-1)?.id && rule === 'winElection';
+    case 'election':
+      return (
+        told.candidates.includes(server ?? 0) &&
+        after?.currentTerm === told.term &&
+        /beginElection|electAgain|electAtOnce/.test(rule)
+      );
+    case 'preVote':
+      return told.candidates.includes(server ?? 0) && rule === 'askPreVote';
+    case 'staleCandidate':
+      return flight?.packet.from === told.server && after?.currentTerm === told.term && rule === 'refuseStaleLog';
+    case 'deposed':
+      return server === told.server && rule === 'leaderStepsDown';
+    case 'disrupted':
+      return server === told.leader && flight?.packet.from === told.server && rule === 'leaderStepsDown';
+    case 'back':
+      return told.servers.includes(server ?? 0) && rule === 'restartFromDisk';
+    case 'snapshotSent':
+      return server === told.leader && rule === 'sendSnapshot';
+    case 'committed':
+      return (
+        server === told.server &&
+        committedBy(event).some(({ command }) => textOf(command) === told.write) &&
+        rule === 'commitByCounting'
+      );
+    case 'joined':
+    case 'left':
+      return committedBy(event).some(({ command }) => command.type === 'configuration') && rule === 'commitByCounting';
+    case 'lostWrite':
+      return (
+        deletedIn(event).some(({ command }) => told.writes.includes(textOf(command) ?? '')) &&
+        /truncateConflict|installSnapshot/.test(rule)
+      );
+    case 'read':
+    case 'staleRead': {
+      const isInLog = event.events.some(
+        (one) =>
+          one.type === 'apply' &&
+          one.entry.command.type === 'client' &&
+          formatOperation(one.entry.command.operation) === `${told.key}?`,
+      );
+      return server === told.server && (isInLog ? rule === 'commitByCounting' : /^read|Read$|Unchecked$/.test(rule));
+    }
+    default:
+      return false;
+  }
+}
+
+const reasonOf = ({ situation, hasReason }: ToldSituation) =>
+  hasReason && situation.type !== 'event' ? reasonText(reasonTexts, situation) : null;
+
+function isAnswered(trace: RaftTrace, told: ToldSituation, time: number): boolean {
+  const event = decidingEvent(trace, told);
+  const { situation } = told;
+  if (event === null) return hasAnswer(told) === (reasonOf(told) !== null);
+  const { rule = '', why, steps } = narrator.explain(trace, event);
+  if (event.at > time || why === '' || situation.type === 'trouble') return false;
+  return situation.type === 'event' ? `${steps.at(-1)?.text}.` === told.says : isSubject(situation, event, rule);
+}
+
+test.each(sampleUnlessFull(THEME_NAMES, 3))('each answer is about its sentence: %s', (theme) => {
+  for (const run of seedsOfTest(IS_FULL_TEST ? 10 : 1).map((seed) => readerRun(theme, seed))) {
+    const trace = createTrace(run);
+    let last = '';
+    for (const { time, paused } of readAlong(run, READER_RUN_LENGTH)) {
+      if (paused.says !== last)
+        expect(isAnswered(trace, paused, time), `${paused.says} at ${time} with seed ${run.seed}`).toBe(true);
+      last = paused.says;
+    }
+  }
+});
+
+const twoLeaders = () =>
+  createTrace(
+    ledTrace(
+      [200, { type: 'partition', groups: [[1]] }],
+      [260, { type: 'expireTimer', server: 3 }],
+      [400, { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: '2' }, to: 1, once: true }],
+      [800, { type: 'heal' }],
+    ).run as Run,
+  );
+
+test('a lost write is explained by its deletion', () => {
+  const trace = twoLeaders();
+  const told = toldAt(trace, 1100 * MS);
+  const { question, why } = narrator.explain(trace, decidingEvent(trace, told)!);
+  expect([told.says, reasonOf(told), question, why]).toMatchInlineSnapshot(`
+    [
+      "Your write x←2 was lost. It never reached a majority, and S3 overwrote it.",
+      "S1 accepted x←2 but needed a majority to commit it. S3 won term 2 without it, and followers replace any entries that conflict with the leader’s. The client has no way to know, but it was never told that the write succeeded.",
+      "Why did S1 delete entries?",
+      "Entry 2 on S1 conflicted with S3’s log. S3 is the leader in term 2, so its log wins.",
+    ]
+  `);
+});
+
+test('an answer about another event is caught', () => {
+  const trace = twoLeaders();
+  const told = toldAt(trace, 700 * MS);
+  expect(isAnswered(trace, told, 700 * MS)).toBe(true);
+  expect(isAnswered(trace, { ...told, decidedAt: narrator.headline(trace, 700 * MS)?.at }, 700 * MS)).toBe(false);
+});

@@ -1,0 +1,32 @@
+import type { RuleId } from '../../engine/raft';
+import type { Transition } from '../../engine/sim';
+import { transitionAt, transitionByNumber } from '../../engine/trace/trace-operations';
+import type { RaftTrace } from '../../engine/trace/trace-types';
+import type { ToldSituation } from '../../steps/narration/told-situation';
+
+/**
+ * One event can fire several rules. A leader may step down and delete entries at once, for example, and only the second
+ * explains a lost write.
+ */
+const RULES: { readonly [Type in ToldSituation['situation']['type']]?: readonly RuleId[] } = {
+  lostWrite: ['truncateConflict', 'installSnapshot'],
+  committed: ['commitByCounting'],
+  joined: ['commitByCounting'],
+  left: ['commitByCounting'],
+  staleCandidate: ['refuseStaleLog'],
+  snapshotSent: ['sendSnapshot'],
+  deposed: ['leaderStepsDown'],
+  disrupted: ['leaderStepsDown'],
+  read: ['serveRead', 'followerRead', 'commitByCounting'],
+  staleRead: ['serveRead', 'followerRead', 'commitByCounting'],
+};
+
+/** The event that brought a situation about, with only the rule that the sentence is about. Null if there's none. */
+export function decidingEvent(trace: RaftTrace, { situation, decidedAt }: ToldSituation): Transition | null {
+  if (situation.type === 'event') return decidedAt === undefined ? null : situation.transition;
+  const found = decidedAt === undefined ? null : transitionAt(trace, decidedAt);
+  // A message leaves only after its sender's disk write.
+  const event = found?.kind === 'diskWrite' ? transitionByNumber(trace, found.cause) : found;
+  const rule = RULES[situation.type]?.find((one) => event?.rules.includes(one));
+  return event && rule ? { ...event, rules: [rule] } : event;
+}

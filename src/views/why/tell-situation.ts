@@ -1,0 +1,74 @@
+/** Puts the situation into words, for the headline and for the answer to its "Why?". */
+import type { AnyTransition } from '../../engine/sim';
+import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
+import { frameAt } from '../../engine/trace/frame-at';
+import type { Frame } from '../../engine/trace/frame-types';
+import { transitionAt } from '../../engine/trace/trace-operations';
+import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
+import type { ExplanationTexts } from '../../i18n';
+import {
+  type Situation,
+  situationText,
+  type Trouble,
+  troubleText,
+  WITHOUT_REASON,
+} from '../../i18n/situation-text-params';
+import { troubleOrSituationAt } from '../../steps/narration/lasting-trouble';
+import type { RecentEvent } from '../../steps/narration/situation';
+import { type ToldSituation, withWord } from '../../steps/narration/told-situation';
+import type { Narrator } from '../explain/narrator-types';
+
+export interface Telling {
+  readonly texts: ExplanationTexts;
+  readonly narrator: Narrator;
+  /** The reader has acted in this run, rather than just watching a scenario. */
+  readonly isOwn: boolean;
+  /** The stage shows words without their key, and so does the sentence. */
+  readonly inWords?: boolean;
+  /** The reader doesn't watch the run play. */
+  readonly jumps?: boolean;
+  /** The reader steps through events, so each gets its own sentence unless it changes the situation. */
+  readonly isStepping?: boolean;
+}
+
+export function tellSituation(trace: Trace, frame: Frame, telling: Telling): ToldSituation {
+  const { texts, narrator, isOwn, inWords, jumps, isStepping } = telling;
+  const ofEvent = (situation: RecentEvent): ToldSituation => ({
+    situation,
+    says: texts.pane.sentence(narrator.step(trace, situation.transition)),
+    decidedAt: hasCause(situation.transition) ? situation.transition.at : undefined,
+  });
+  const tell = (one: Frame): ToldSituation => {
+    const situation = troubleOrSituationAt(trace, one, jumps);
+    if (situation.type === 'event') return ofEvent(situation);
+    const { says, button } =
+      situation.type === 'trouble'
+        ? troubleText(texts.troubles, situation)
+        : situationText(texts.situations, inWords ? withWord(situation) : situation, isOwn);
+    return {
+      situation,
+      says,
+      hasReason: one.options.off.length === 0 && hasReason(situation),
+      decidedAt: 'decidedAt' in situation ? situation.decidedAt : undefined,
+      button,
+      remedy: 'remedy' in situation ? situation.remedy : undefined,
+    };
+  };
+  const told = tell(frame);
+  const transition = isStepping ? transitionAt(trace as RaftTrace, frame.time) : null;
+  if (transition?.at !== frame.time || transition.action !== null) return told;
+  return tell(frameAt(trace, frame.time - 1)).says === told.says ? ofEvent({ type: 'event', transition }) : told;
+}
+
+/** A broken link needs explaining only if it keeps heartbeats away. */
+const hasReason = (situation: Situation | Trouble): boolean =>
+  situation.type === 'brokenLink' ? situation.unled !== null : !WITHOUT_REASON.some((type) => type === situation.type);
+
+/** The only cause of an action is that the reader chose it, unless it asks a server for something. */
+const hasCause = (transition: AnyTransition): boolean =>
+  transition.action === null
+    ? explanationTopicOf(transition as never) !== 'quiet'
+    : ['changeMembers', 'transfer', 'compact'].includes(transition.action.type);
+
+export const hasAnswer = (told: Omit<ToldSituation, 'situation'>): boolean =>
+  told.hasReason === true || told.decidedAt !== undefined;
