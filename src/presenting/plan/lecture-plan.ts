@@ -1,5 +1,6 @@
 /** A lecture plan is an ordered list of steps. Each step is a moment in a simulation run, with a caption and notes. */
 
+import type { RuleCode } from '../../activities/chapter/rule-code';
 import type { Sentence, SentenceSpan } from '../../engine/scenario-text';
 import { type AnyRun, createRaftRun, defaultRunConfig, type Microseconds, SECOND } from '../../engine/sim';
 import { formatInstant } from '../../i18n';
@@ -11,6 +12,10 @@ import type { ClassPollQuestion } from '../poll';
 export interface SlideStep extends Step {
   /** Marks the slide that introduces a part (`opening`) or the one that states its rule at the end (`rule`). */
   readonly frames?: 'opening' | 'rule';
+  /** On a rule slide, the `origin` of the part's last slide, which says whose rule it is. */
+  readonly follows?: SlideStep['origin'];
+  /** On a rule slide, the pseudocode of each of its rules. */
+  readonly ruleCode?: readonly RuleCode[];
   /** On a text slide, shows the lines of the sentence as a list. */
   readonly isList?: true;
   /** A text slide of the pseudocode, which is set in small type and keeps its indentation. */

@@ -62,6 +62,7 @@ export const withFrameSlides = (slides: readonly SlideStep[], ruleHeading: strin
   withOpenings(slides, ({ type, id, title, text, at }) => ({
     ...slide(id, type === 'opening' ? title : (ruleHeading ?? title), text),
     frames: type,
+    ...(type === 'rule' && { follows: at.origin }),
     inPart: at.inPart,
     isSummarized: at.isSummarized,
     notes: (type === 'opening' && at.inPart?.notes) || '',
@@ -84,10 +85,13 @@ export async function withOpeningsAndRules(
   const isForeign = groups.some(
     ({ slides, isWhole }) => isWhole && partsOf(slides).some(({ steps }) => steps[0].voice?.isForeign),
   );
-  const body = groups
+  const plain = groups
     .flatMap(({ slides, isWhole }) => (isWhole ? withFrameSlides(slides, isForeign ? null : words.rule) : slides))
     // A part that was split into steps still starts only once, at its opening.
     .map((one, i, all) => (all[i - 1]?.frames && all[i - 1].part === one.part ? { ...one, part: undefined } : one));
+  const body = plain.some(({ follows }) => follows?.story)
+    ? await (await import('./rule-slides')).withRuleCode(plain, language)
+    : plain;
   const titles = groups.flatMap(({ slides, isWhole }) =>
     slides.flatMap(({ part, frames }) => (isWhole || frames ? (part ?? []) : [])),
   );

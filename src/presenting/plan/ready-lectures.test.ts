@@ -244,3 +244,15 @@ test.each([...editionsOf('45-minutes'), 'second-lecture'])(
     }
   },
 );
+
+test('a rule slide shows its code, also in a copy, but not in the first tour', async () => {
+  const codeIn = (slides: readonly SlideStep[]) =>
+    slides.flatMap(({ ruleCode = [] }) => ruleCode.map(({ link }) => link.address.split('&line=')[1]));
+  const lit = ['becomeLeader', 'consistencyCheck', 'deleteConflict', 'upToDate', 'commitOwnTerm'];
+  const edition = defaultEditionOf('45-minutes');
+  const copy = lectureOfStory(edition, (await loadStoryPlan(edition, 'en', null))!);
+  expect(codeIn(await slidesOf(edition))).toEqual(lit);
+  expect(codeIn((await loadCustomLecturePlan(copy, { texts: await loadTexts('en'), links })).steps)).toEqual(lit);
+  expect(codeIn(await slidesOf('tour-2'))).toEqual(['apply', ...lit.slice(1), 'save']);
+  expect(codeIn(await slidesOf('tour'))).toEqual([]);
+});

@@ -23,8 +23,9 @@ export function deckStepsOf(steps: readonly SlideStep[], isWhole: boolean) {
 /** Office limits a link to about this many characters. */
 const LONGEST_URL = 2000;
 
-/** Where a slide plays in the reader. The opening and the rule of a part lead to its first step. */
+/** Where a slide plays in the reader. A part's opening leads to its first step, and so does a rule without code. */
 export function liveUrlOf(step: SlideStep, all: readonly SlideStep[], site: string): string | null {
+  if (step.ruleCode) return site + step.ruleCode[0].link.address;
   const shown = step.origin ? step : step.inPart && all.find(({ inPart, origin }) => origin && inPart === step.inPart);
   const address = shown ? readerAddressOf(shown, LONGEST_URL - site.length) : null;
   return address && site + address;

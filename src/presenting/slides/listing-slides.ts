@@ -1,7 +1,7 @@
 /** The pseudocode at the end of a ready-made lecture's handout and slide decks, for students to use in a lab. */
 import type { ListingTexts } from '../../i18n';
 import { plainSentence } from '../../steps/step';
-import { listingBlocks, withoutMarkup } from '../../tools/algorithm/listing-rows';
+import { indentedTextOf, listingBlocks, withoutMarkup } from '../../tools/algorithm/listing-rows';
 import { type LecturePlan, type SlideStep, textSlideOf } from '../plan/lecture-plan';
 
 const LINES_PER_SLIDE = 14;
@@ -19,7 +19,7 @@ export function listingSlidesOf(plan: LecturePlan, texts: ListingTexts): SlideSt
   if (!endsWithListing(plan)) return [];
   const pages: string[][] = [];
   for (const rows of listingBlocks(texts)) {
-    const lines = rows.map(({ depth, text }) => '      '.repeat(depth) + text);
+    const lines = rows.map(indentedTextOf);
     const page = pages.at(-1);
     if (page && page.length + lines.length <= LINES_PER_SLIDE) page.push(...lines);
     else pages.push(lines);

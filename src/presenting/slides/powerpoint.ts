@@ -2,6 +2,7 @@
 import PptxGenJS from 'pptxgenjs';
 import type { Sentence } from '../../engine/scenario-text';
 import { withNoBreakSpaces } from '../../steps/attached-numbers';
+import { indentedTextOf, withoutMarkup } from '../../tools/algorithm/listing-rows';
 import {
   answeredQuestionOf,
   listItemsOf,
@@ -66,7 +67,7 @@ function wordsOf(step: SlideStep, lang: string): PptxGenJS.TextProps[] {
     return listItemsOf(step.sentence).flatMap((line) => paragraphOf(line, { lang, ...style }));
   }
   const length = [step.sentence.text, step.asks?.text, step.lines].join().replace(/\p{sc=Han}/gu, '  ').length;
-  const isLong = length > 220;
+  const isLong = length > 220 || step.ruleCode !== undefined;
   const fontSize = step.heading === undefined ? (isLong || stepNeedsFullWidth(step) ? 20 : 26) : isLong ? 24 : 28;
   const sentence = paragraphOf(step.heading === undefined ? printedSentenceOf(step) : step.sentence, {
     lang,
@@ -79,7 +80,12 @@ function wordsOf(step: SlideStep, lang: string): PptxGenJS.TextProps[] {
     ...(question ? paragraphOf(question, { lang, fontSize: fontSize - 4, bold: true }) : []),
     ...(step.lines ?? []).flatMap((line) => lineOf(line, { fontSize: fontSize - 4, color })),
   ];
-  return answered ? [...poll, ...sentence] : [...sentence, ...poll];
+  const code = (step.ruleCode ?? []).flatMap(({ rows }, _, all) =>
+    rows.flatMap((row) =>
+      lineOf(withoutMarkup(indentedTextOf(row)), { fontSize: all.length > 1 ? 14 : 20, paraSpaceAfter: 0 }),
+    ),
+  );
+  return answered ? [...poll, ...sentence] : [...sentence, ...poll, ...code];
 }
 
 const dataUrlOf = (png: Uint8Array) =>

@@ -34,6 +34,7 @@ import { importLinkCodec } from '../../store';
 import { publicPageUrl } from '../../store/address/public-url';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { Listing } from '../../tools/algorithm/Listing';
+import { ListingExcerpt } from '../../tools/algorithm/ListingExcerpt';
 import { Button, Checkbox } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { NotesWarning } from './NotesWarning';
@@ -140,6 +141,9 @@ function Handout(props: HandoutProps) {
         step={withSpeechInCaption(step)}
         number={!step.continues && !step.heading && <b>{slideNumberOf(step, all)} </b>}
       />
+      {step.ruleCode?.map((code) => (
+        <ListingExcerpt key={code.link.address} {...code} />
+      ))}
       <small>{notes ? withoutRepeatedNotes(step, steps[i - 1]) : step.source?.text}</small>
     </li>
   );

@@ -46,6 +46,9 @@ export function excerptRows(texts: ListingTexts, lines: readonly string[], listi
 
 export const withoutMarkup = (text: string): string => text.replaceAll('*', '').replaceAll('\u00a0', ' ');
 
+/** For slides that are plain text, in a font whose spaces are narrow. */
+export const indentedTextOf = ({ depth, text }: ListingRow): string => '      '.repeat(depth) + text;
+
 export function listingAsText(texts: ListingTexts): string {
   const blocks = listingBlocks(texts).map((rows) =>
     rows.flatMap(({ depth, text, reason }) =>
