@@ -1,7 +1,7 @@
 import { findViolations } from '../src/engine/invariants/safety-monitor';
 import { SECOND } from '../src/engine/sim';
 import { doubleVoteRun } from '../src/testing/runs/double-vote-run';
-import { ANY, en, exactly, facts, matching, startingWith } from '../src/testing/wording';
+import { ANY, ANY_TEXT, en, facts, matching, startingWith } from '../src/testing/wording';
 import { accessibilityViolations } from './axe';
 import {
   displayedTime,
@@ -36,13 +36,13 @@ test('a violation stops playback; the panel proves it, and each step leads to it
 
   await playAtRealSpeed(page);
   await page.keyboard.press('k');
-  const notice = page.getByText(exactly(en.safety.properties.electionSafety.broken(facts({ term: 1 }), [ANY, ANY])));
-  await expect(notice).toBeVisible();
+  const violated = en.safety.properties.electionSafety.broken(facts({ term: 1 }), [ANY, ANY]);
+  await expect(page.locator('.slot .told')).toHaveText(matching(`${violated} ${en.safety.rulesWereOff([ANY_TEXT])}`));
   await expect(page.getByRole('button', { name: en.app.transport.play, exact: true })).toBeVisible();
   await expect.poll(() => timeInAddress(page)).toBe(broken.at / 1000);
   await expect(serversInState(page, 'leader')).toHaveCount(2);
 
-  await page.getByRole('button', { name: en.safety.open }).click();
+  await page.locator('.slot__broken').click();
   await expect(board.getByText(startingWith(en.safety.brokenAt(ANY)))).toHaveCount(1);
   await expect(
     board.getByText(en.safety.properties.electionSafety.checked!(facts({ elections: 2, leaders: 2 }))),

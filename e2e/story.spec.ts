@@ -197,6 +197,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.getByRole('button', { name: en.pages.story.takeOver }).click();
     await expect(page.getByRole('link', { name: en.pages.backToStory })).toBeVisible();
     await expect(page.getByRole('main')).toContainText(matching(en.leaderElectionChapter.steps.requests.tryIt));
+    await page.locator('.slot').getByRole('button', { name: en.app.close }).click();
     await expect(page.getByRole('region', { name: en.bookmark.told })).toHaveText(said[2].caption);
     // The sandbox's buttons take a little more room, so allow a small shift.
     const now = await serverLocator(page, 4).boundingBox();

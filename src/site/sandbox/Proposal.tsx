@@ -6,6 +6,7 @@ import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { Button } from '../../ui';
 import { isReadyForProposals, PROPOSALS, rehearse } from '../../views/raft/proposals';
 import { useSituation } from '../../views/why/useSituation';
+import { hasSeenHowToCut } from './how-to-cut';
 
 const IDS = Object.keys(PROPOSALS) as ProposalId[];
 
@@ -18,12 +19,14 @@ const tried = new Set<ProposalId>();
 export interface ProposalProps {
   /** Gets the sentence that says what it showed, and null once the reader acts again. */
   readonly onFinding: (finding: string | null) => void;
+  /** Explains how to draw a partition. Left out where the picture can't be drawn on. */
+  readonly onDraw?: () => void;
 }
 
 /** A button that proposes what to try next, once the cluster has been healthy and calm for a while. */
-export function Proposal({ onFinding }: ProposalProps) {
+export function Proposal({ onFinding, onDraw }: ProposalProps) {
   const store = useAppStore();
-  const { common } = useTexts();
+  const { app, common } = useTexts();
   const { proposals } = useTexts(EXPLANATION_TEXTS);
   const run = useAppState(({ session }) => session.run);
   const situation = useSituation()?.situation;
@@ -54,6 +57,7 @@ export function Proposal({ onFinding }: ProposalProps) {
     return () => clearTimeout(timer);
   }, [isCalm, run]);
   if (!isCalm || calmRun !== run || (run.config.groups ?? 1) > 1) return null;
+  if (onDraw && tried.has('cutLeader') && !hasSeenHowToCut()) return <Button onClick={onDraw}>{app.few.draw}</Button>;
   const id = IDS.find((one) => !tried.has(one));
   if (id === undefined)
     return (
