@@ -50,9 +50,6 @@ export function messageMarks(scene: StageScene): Mark[] {
     const light = crowding > 0 ? left : left && left * scene.emphasis.message(journey);
     if (light === 0) return [];
     if (!isServerToServerPacket<AnyProtocolTypes>(packet)) return clientMessageMarks(scene, journey, packet, light);
-    // Hide entries sent to a crashed server if the step shows deleted entries, which they would cover.
-    const isInVain = scene.view.subject && scene.frame.servers[packet.to - 1]?.status === 'crashed';
-    if (isInVain && entriesCarried(scene, journey, packet) && scene.atEnd().hasDeletion()) return [];
     return scene.shows('messages') && scene.isSeated(packet.from) && scene.isSeated(packet.to)
       ? serverMessageMarks(scene, journey, packet, light)
       : [];

@@ -12,6 +12,9 @@ export const ROUTINE = 0.45;
 /** With more messages in flight than this, their labels would overlap. */
 const MAX_WORDED = 6;
 
+/** An instant that can look ahead to the end of its step. */
+type AnimatedInstant = StageInstant & { atEnd(): StageInstant };
+
 /** Each number is an opacity; 0 leaves a mark out. */
 export interface Emphasis {
   message(journey: Journey): number;
@@ -25,7 +28,7 @@ export interface Emphasis {
   readonly counts: number;
 }
 
-export function emphasisOf(scene: StageInstant): Emphasis {
+export function emphasisOf(scene: AnimatedInstant): Emphasis {
   const { view, subject, frame, progress } = scene;
   const { servers: named = [], cells = [], claim, since } = subject;
   const namesAll = claim !== undefined || named.length + cells.length === 0;
@@ -107,13 +110,25 @@ export function emphasisOf(scene: StageInstant): Emphasis {
   return {
     message,
     speaksFor,
-    atRest: (journey) => (rest === 0 || isTold(journey) ? 1 : 1 - rest),
+    atRest: (journey) => (coversDeletion(scene, journey) ? 0 : rest === 0 || isTold(journey) ? 1 : 1 - rest),
     hasWords: ({ flight }) =>
       view.subject === undefined
         ? underWayAt(flight.sentAt) <= MAX_WORDED
         : scene.kit.hasRoles || flight.sentAt >= (since ?? 0) || underWayAt(flight.sentAt) <= MAX_WORDED,
     counts: claim === undefined ? 1 : 1 - progress.claimed,
   };
+}
+
+/** Whether a message carries entries to a crashed server, where they would cover the deletion that a step shows. */
+function coversDeletion(scene: AnimatedInstant, journey: Journey): boolean {
+  const { packet } = journey.flight;
+  if (scene.view.subject === undefined || !isServerToServerPacket<AnyProtocolTypes>(packet)) return false;
+  return (
+    scene.frame.servers[packet.to - 1]?.status === 'crashed' &&
+    scene.kit.summarizeRequest?.(packet)?.type === 'append' &&
+    !isRoutine(scene, journey) &&
+    scene.atEnd().hasDeletion()
+  );
 }
 
 /**
