@@ -12,7 +12,7 @@ import { messageSymbolNames } from './message-names';
 type Role = 'follower' | 'precandidate' | 'candidate' | 'leader';
 
 const server = serverName;
-const plural = (count: number, word: string): string => `${count} ${word}${count === 1 ? '' : 's'}`;
+const plural = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`;
 
 const roles: Record<Role, string> = {
   follower: 'Follower',
@@ -64,7 +64,7 @@ const stage = {
   groupKeys: (prefix: string): string => `keys ${prefix}…`,
   inGroup: (group: string, role: string): string => `${role.toLowerCase()} in group ${group}`,
   handsOver: (id: number): string => `→ ${server(id)}`,
-  waiting: (count: number): string => `${plural(count, 'message')} waiting`,
+  waiting: (count: number): string => `${plural(count, 'message', 'messages')} waiting`,
   isolated: 'isolated',
   /** The accessible name of a server: "S3, leader, term 4". */
   describe: (id: number, state: string, term: number | null, rest: readonly string[]): string =>
@@ -84,7 +84,7 @@ const stage = {
   /** The accessible name of a message: "Vote granted from S2 to S3, term 4". */
   describeMessage: ({ kind, term, entries, isDoomed, message: { from, to } }: MarkedMessage): string =>
     `${messageSymbolNames[kind]} from ${server(from)} to ${server(to)}, term ${term}` +
-    `${entries > 0 ? `, ${plural(entries, 'entry').replace('entrys', 'entries')}` : ''}${isDoomed ? ', will be lost' : ''}`,
+    `${entries > 0 ? `, ${plural(entries, 'entry', 'entries')}` : ''}${isDoomed ? ', will be lost' : ''}`,
 };
 
 export const startupTexts = {
