@@ -1,4 +1,4 @@
-/** Where the words of a server stand: outside the ring, on the side that faces away from its hub. */
+/** Places each server's label outside the ring, on the side that faces away from the hub. */
 import { clamp } from '../../engine/utils';
 import type { LabelPlace } from '../marks/label';
 import { crownHeight, MARGIN_OF_DISC, type Sizes } from '../marks/sizes';
@@ -7,27 +7,28 @@ import type { Seat } from '../stage/layout/stage-layout';
 import { hasLogBelow, type LogsAtServers } from './ring-logs';
 import { directionOf, pointOnRing, type Ring } from './ring-paths';
 
-/** A server has its label beside it, unless it is this near to the top or bottom of the ring. */
+/** A server's label goes beside it if its horizontal distance from the hub is at least this share of the radius. */
 export const SIDEWAYS = 0.6;
-/** A label at the side has at most this many lines, and needs this share of the usual width. */
-const AT_SIDE = { lines: 4, least: 0.8 };
+/** The limits of a label beside a server. `minWidthShare` is a share of the usual label width. */
+const SIDE_LABEL = { maxLines: 4, minWidthShare: 0.8 };
 /**
- * How far a label at the top or bottom reaches to each side: as a share of the usual width, and at most of the room.
- * Away from the hub it reaches further.
+ * How far a label at the top or bottom extends to each side: a multiple of the usual label width, capped at a share of
+ * the stage's width. On the side away from the hub, it extends `outwardFactor` times as far.
  */
-const AT_END = { reach: 1.1, share: 1 / 4.4, outward: 1.6 };
-/** The most that a label at a log measures, in radii of a disc. */
+const END_LABEL = { widthFactor: 1.1, maxStageShare: 1 / 4.4, outwardFactor: 1.6 };
+/** The maximum width of a label next to a log, as a multiple of a server's radius. */
 const MAX_WIDTH_AT_LOG = 6;
-/** Between the labels of the two lowest servers. */
+/** The gap between the labels of the two lowest servers. */
 const GUTTER = 8;
 
-/** What lies around the ring. */
+/** The space around the ring that labels can use. */
 interface Surroundings {
   readonly room: Box;
-  /** How far up labels at the sides may reach. */
+  /** The highest y coordinate that a side label can reach. */
   readonly top: number;
-  /** The width of a label at the side, and the lines of one at the top or bottom. */
+  /** The width of a side label. */
   readonly width: number;
+  /** The number of lines in a label at the top or bottom. */
   readonly lines: number;
   readonly logs: LogsAtServers | null;
   readonly cellHeight: number;
@@ -47,44 +48,56 @@ export function labelOfSeat(
   return { label: labelBetweenSides(place, ring, around, sizes), isOverCrown: direction.y < 0 };
 }
 
-/** The limits of a line that begins beside something of radius `r`, and runs in a direction. */
+/** The horizontal extent of a label that starts beside a circle of radius `r`. A positive `direction` means right. */
 export function beside({ x }: Point, direction: number, r: number, width: number) {
   const edge = x + Math.sign(direction) * (r + MARGIN_OF_DISC);
   return direction > 0 ? { left: edge, right: edge + width, x: edge } : { left: edge - width, right: edge, x: edge };
 }
 
 /**
- * Left or right of a server. It grows away from the ring's middle line, up to the next server. On a narrow stage it
- * moves above or below the disc, if there is enough room there.
+ * Places a label to the left or right of a server. Its lines grow away from the ring's horizontal axis, so upward for
+ * the upper servers, until they reach the next server or its label.
  */
 function labelAtSide(place: number, ring: Ring, around: Surroundings, sizes: Sizes): LabelPlace {
-  const { room, top, width } = around;
-  const { line, label } = sizes;
-  const count = ring.seating.length;
+  const { line } = sizes;
   const seat = pointOnRing(ring, place);
-  const direction = directionOf(place, count);
-  const away = direction.y < 0 ? -1 : 1;
-  const outward = place + away * Math.sign(direction.x);
-  const nextSideways = directionOf(outward, count).x * Math.sign(direction.x);
-  const hasNeighbour = count > 2 && nextSideways >= SIDEWAYS;
+  const direction = directionOf(place, ring.seating.length);
+  const growth = direction.y < 0 ? -1 : 1;
+  const { limit, isServer } = obstacleOfLabel(place, growth, ring, around, sizes);
+
+  // On a narrow stage, moving the label above or below the disc makes it wider by the disc's radius.
+  const extraWidth = ring.r + MARGIN_OF_DISC;
+  const missingWidth = sizes.label * SIDE_LABEL.minWidthShare - around.width;
+  const movedY = seat.y + growth * (ring.r + crownHeight(ring.r) + line / 2);
+  const hasRoomToMove = !isServer && (growth > 0 || movedY - line / 4 >= around.top);
+  const moves = hasRoomToMove && missingWidth > 0 && missingWidth <= extraWidth;
+
+  const [y, gained] = moves ? [movedY, extraWidth] : [seat.y, 0];
+  return {
+    ...beside(seat, direction.x, ring.r - gained, around.width + gained),
+    y,
+    lines: clamp(Math.floor((growth * (limit - y)) / line), 1, SIDE_LABEL.maxLines),
+    grows: growth < 0 ? 'up' : 'down',
+  };
+}
+
+/** The y coordinate that a side label can grow to, and whether another server on the same side is what stops it. */
+function obstacleOfLabel(place: number, growth: number, ring: Ring, around: Surroundings, sizes: Sizes) {
+  const count = ring.seating.length;
+  const side = Math.sign(directionOf(place, count).x);
+  const next = place + growth * side;
+  const nextOffset = directionOf(next, count).x * side;
+  if (count > 2 && nextOffset >= SIDEWAYS) return { limit: pointOnRing(ring, next).y, isServer: true };
   // With two servers at the bottom, their labels extend outward, underneath this one.
-  const below = away > 0 && nextSideways > 0 ? labelAtEnd(outward, ring, around, sizes) : null;
-  const edge = away < 0 ? top : room.y + room.height;
-  const end = hasNeighbour ? pointOnRing(ring, outward).y : (below?.y ?? edge + (away * line) / 2);
-  const lacking = label * AT_SIDE.least - width;
-  const movedY = seat.y + away * (ring.r + crownHeight(ring.r) + line / 2);
-  const isBelowClients = away > 0 || movedY - line / 4 >= top;
-  const isMoved = !hasNeighbour && isBelowClients && lacking > 0 && lacking <= ring.r + MARGIN_OF_DISC;
-  const y = isMoved ? movedY : seat.y;
-  const inset = isMoved ? ring.r + MARGIN_OF_DISC : 0;
-  const lines = clamp(Math.floor((away * (end - y)) / line), 1, AT_SIDE.lines);
-  return { ...beside(seat, direction.x, ring.r - inset, width + inset), y, lines, grows: away < 0 ? 'up' : 'down' };
+  const labelBelow = growth > 0 && nextOffset > 0 ? labelAtEnd(next, ring, around, sizes) : null;
+  const edge = growth < 0 ? around.top : around.room.y + around.room.height;
+  return { limit: labelBelow?.y ?? edge + (growth * sizes.line) / 2, isServer: false };
 }
 
 /**
- * Above the top server, or below a bottom one. Two at the bottom keep to their halves.
+ * Places a label above the top server or below a bottom one. Two bottom labels each stay in their half of the stage.
  *
- * @param skipped the height of what stands between the disc and its label
+ * @param skipped the height of the log between the server and its label, if there is one
  */
 function labelAtEnd(
   place: number,
@@ -96,8 +109,8 @@ function labelAtEnd(
   if (lines === 0) return null;
   const { x, y } = pointOnRing(ring, place);
   const direction = directionOf(place, ring.seating.length);
-  const reach = Math.min(sizes.label * AT_END.reach, room.width * AT_END.share);
-  const far = reach * AT_END.outward;
+  const reach = Math.min(sizes.label * END_LABEL.widthFactor, room.width * END_LABEL.maxStageShare);
+  const far = reach * END_LABEL.outwardFactor;
   let [left, right] = [x - reach, x + reach];
   if (direction.x > 0)
     [left, right] = [Math.max(left, ring.hub.x + GUTTER / 2), Math.min(room.x + room.width, x + far)];
@@ -129,7 +142,7 @@ function labelBetweenSides(place: number, ring: Ring, around: Surroundings, size
   return { ...own, left, right };
 }
 
-/** Above the log of an upper server, and below that of a lower one. */
+/** Places a label above the log of a server in the upper half, or below the log of one in the lower half. */
 function labelAtLog(place: number, ring: Ring, { room, cellHeight }: Surroundings, { line }: Sizes): LabelPlace {
   const seat = pointOnRing(ring, place);
   const direction = directionOf(place, ring.seating.length);

@@ -1,4 +1,4 @@
-/** Several Raft groups at once: a column for each group, and in it the same servers in the same rows. */
+/** Draws several Raft groups side by side, with a column for each group and a row for each machine. */
 import type { ServerId } from '../../engine/cluster-model';
 import { textMark } from '../marks/label';
 import { LAYER, type Mark } from '../marks/mark-types';
@@ -9,16 +9,16 @@ import type { StageAnimation, StageMoment, StageView } from './stage-view';
 
 type Draw = (moment: StageMoment, animation: StageAnimation | null, options: StageOptions) => StagePicture;
 
-const HEAD = 42;
+const HEADING_HEIGHT = 42;
 const GUTTER = 8;
 const MIN_WIDTH = 110;
 /** A narrower column has room only for the commands. */
 const MIN_WIDTH_FOR_VALUES = 200;
 
-/** α, β, γ …, because Latin letters may be the names of servers. */
+/** Groups are named α, β, γ, and so on, because servers may be named with Latin letters. */
 export const raftGroupLetter = (group: number): string => 'αβγδεζηθι'.charAt(group - 1);
 
-/** Where only one group is drawn, each server says which groups it leads. Empty if it leads none. */
+/** A server's label that lists the groups it leads, for when only one group is drawn. Empty if it leads none. */
 export function groupsLedBy({ groups, time, texts }: StageScene, id: ServerId): string {
   const led = (groups.length > 1 ? groups : []).flatMap((trace, i) => {
     const server = recentHistory(trace, time).frame.servers[id - 1];
@@ -27,89 +27,100 @@ export function groupsLedBy({ groups, time, texts }: StageScene, id: ServerId): 
   return led.length === 0 ? '' : texts.inGroup(led.join(' '), texts.role.leader);
 }
 
-/** Each group has keys of its own, as if they began with its letter. */
+/** The prefix shown on a group's keys, which makes it clear that each group stores different data. */
 export const keyPrefixOf = (group: number): string => `${'abcdefghi'.charAt(group - 1)}/`;
 
 export const hasGroupColumns = ({ groups = [], view }: StageMoment, { size, isSpoken }: StageOptions): boolean =>
   !isSpoken && view.arrangement === 'rows' && groups.length > 1 && size.width / groups.length >= MIN_WIDTH;
 
-/** The reader acts on the group of `moment.trace`; the others are there to be seen. */
+interface Column {
+  readonly group: number;
+  /** Whether this is the group that the reader acts on. The other columns are only for comparison. */
+  readonly isActive: boolean;
+  readonly left: number;
+  readonly width: number;
+}
+
+/** Draws each group with `draw` and joins the pictures. The active group is the one whose trace is `moment.trace`. */
 export function groupColumns(
   moment: StageMoment,
   animation: StageAnimation | null,
   options: StageOptions,
   draw: Draw,
 ): StagePicture {
-  const { groups = [], trace: own } = moment;
-  const { size, texts } = options;
+  const { groups = [], time, view } = moment;
+  const { selection, broken, size, ...shared } = options;
   const pitch = (size.width + GUTTER) / groups.length;
-  const room = { width: Math.floor(pitch - GUTTER), height: size.height - HEAD };
+  const width = Math.floor(pitch - GUTTER);
   const columns = groups.map((trace, i) => {
-    const isOwn = trace === own;
-    const viewOf = ({ subject, without = [], ...view }: StageView): StageView => ({
-      ...view,
-      entries: view.entries && Math.max(3, view.entries),
-      keyPrefix: keyPrefixOf(i + 1),
-      notice: undefined,
-      playedFrom: isOwn ? view.playedFrom : undefined,
-      subject: subject && (isOwn ? { ...subject, servers: [] } : { since: Infinity }),
-      without: [
-        ...without,
-        'client',
-        'verdicts',
-        // A step with several groups is about their leaders.
-        ...(isOwn && subject === undefined ? [] : (['tallies'] as const)),
-        ...(room.width < MIN_WIDTH_FOR_VALUES ? (['values', 'indexes', 'tallies'] as const) : []),
-      ],
-    });
-    const from = animation && {
-      ...animation,
-      from: { trace, time: animation.from.time, view: viewOf(animation.from.view) },
-    };
-    const { selection, broken, ...shared } = options;
-    const chosen = isOwn ? { selection, broken } : null;
-    const picture = draw({ trace, time: moment.time, view: viewOf(moment.view) }, from, {
+    const column: Column = { group: i + 1, isActive: trace === moment.trace, left: i * pitch, width };
+    const from = animation && { trace, time: animation.from.time, view: viewInColumn(animation.from.view, column) };
+    const picture = draw({ trace, time, view: viewInColumn(view, column) }, from && { ...animation, from }, {
       ...shared,
-      ...chosen,
-      size: room,
+      ...(column.isActive && { selection, broken }),
+      size: { width, height: size.height - HEADING_HEIGHT },
     });
-    const left = i * pitch;
-    const x = left + room.width / 2;
-    const marks: Mark[] = [
-      textMark(
-        { key: `group ${i}`, text: texts.group(raftGroupLetter(i + 1)), look: isOwn ? 'strong' : 'plain' },
-        x,
-        12,
-        16,
-      ),
-      textMark({ key: `keys ${i}`, text: texts.groupKeys(keyPrefixOf(i + 1)), look: 'quiet' }, x, 30, 13),
-      ...picture.marks.map(
-        (mark): Mark => ({ ...mark, key: `${i} ${mark.key}`, x: mark.x + left, y: mark.y + HEAD, isAside: !isOwn }),
-      ),
-    ];
-    return { ...picture, marks, left, isOwn };
+    return { ...column, picture };
   });
-  const { layout, left, ...picture } = columns.find(({ isOwn }) => isOwn) ?? columns[0];
-  const seats = layout.seats.map((seat) => ({ ...seat, x: seat.x + left, y: seat.y + HEAD }));
-  // A row is one machine, which crashes for all groups.
-  const machines = seats.map(
-    ({ y }, i): Mark => ({
-      type: 'box',
-      key: `machine ${i}`,
-      layer: LAYER.ground,
-      look: 'ground',
-      x: size.width / 2,
-      y,
-      r: 10,
-      width: size.width - 2,
-      height: 2 * layout.r + 8,
-      opacity: 1,
-    }),
-  );
+  const { picture, left } = columns.find(({ isActive }) => isActive) ?? columns[0];
+  const seats = picture.layout.seats.map((seat) => ({ ...seat, x: seat.x + left, y: seat.y + HEADING_HEIGHT }));
+  const layout = { ...picture.layout, size, seats };
+  const marks = [
+    ...machineMarks(layout),
+    ...columns.flatMap((column) => [...headingMarks(column, options), ...movedInto(column, column.picture.marks)]),
+  ];
+  return { ...picture, layout, marks: marks.sort((a, b) => a.layer - b.layer), viewBox: { x: 0, y: 0, ...size } };
+}
+
+/** Leaves out the parts of a view that don't fit in a column, or that only belong to the active group. */
+function viewInColumn({ subject, without = [], ...view }: StageView, { group, isActive, width }: Column): StageView {
   return {
-    ...picture,
-    marks: [...machines.flat(), ...columns.flatMap(({ marks }) => marks)].sort((a, b) => a.layer - b.layer),
-    layout: { ...layout, size, seats },
-    viewBox: { x: 0, y: 0, ...size },
+    ...view,
+    entries: view.entries && Math.max(3, view.entries),
+    keyPrefix: keyPrefixOf(group),
+    notice: undefined,
+    playedFrom: isActive ? view.playedFrom : undefined,
+    subject: subject && (isActive ? { ...subject, servers: [] } : { since: Infinity }),
+    without: [
+      ...without,
+      'client',
+      'verdicts',
+      // A lesson's step with several groups is about their leaders, so tallies would distract from it.
+      ...(isActive && subject === undefined ? [] : (['tallies'] as const)),
+      ...(width < MIN_WIDTH_FOR_VALUES ? (['values', 'indexes', 'tallies'] as const) : []),
+    ],
   };
 }
+
+function headingMarks({ group, isActive, left, width }: Column, { texts }: StageOptions): Mark[] {
+  const x = left + width / 2;
+  const name = texts.group(raftGroupLetter(group));
+  return [
+    textMark({ key: `group ${group - 1}`, text: name, look: isActive ? 'strong' : 'plain' }, x, 12, 16),
+    textMark({ key: `keys ${group - 1}`, text: texts.groupKeys(keyPrefixOf(group)), look: 'quiet' }, x, 30, 13),
+  ];
+}
+
+const movedInto = ({ group, isActive, left }: Column, marks: readonly Mark[]): Mark[] =>
+  marks.map((mark) => ({
+    ...mark,
+    key: `${group - 1} ${mark.key}`,
+    x: mark.x + left,
+    y: mark.y + HEADING_HEIGHT,
+    isAside: !isActive,
+  }));
+
+/** A band behind each row shows that the row is one machine, which crashes for all groups at once. */
+const machineMarks = ({ seats, size, r }: StagePicture['layout']): Mark[] =>
+  seats.map(({ y }, i) => ({
+    type: 'box',
+    key: `machine ${i}`,
+    layer: LAYER.ground,
+    look: 'ground',
+    x: size.width / 2,
+    y,
+    r: 10,
+    width: size.width - 2,
+    height: 2 * r + 8,
+    opacity: 1,
+  }));
