@@ -257,6 +257,16 @@ export const LECTURE_OUTLINES: Readonly<Record<LectureEdition, readonly LectureS
   'second-lecture': SECOND_LECTURE,
 };
 
+/** The slides whose speech adds a fact that the tours leave out. The full edition keeps that speech as a note. */
+export const SLIDES_WITH_BACKGROUND: readonly string[] = [
+  'tour-term',
+  'tour-confirm',
+  'tour-machines',
+  'tour-silence',
+  'tour-kept',
+  'tour-2-with-it',
+];
+
 export const tourSectionsOf = (edition: LectureEdition): readonly TourSection[] =>
   LECTURE_OUTLINES[edition].filter((section) => 'tour' in section);
 

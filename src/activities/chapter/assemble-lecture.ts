@@ -1,6 +1,7 @@
 /** Assembles a ready-made lecture from the compiled tours, as a lesson in which the unused steps are skipped. */
 import {
   LECTURE_OUTLINES,
+  SLIDES_WITH_BACKGROUND,
   slideIdsOf,
   slidesOfSection,
   type TourSection,
@@ -36,9 +37,11 @@ export async function loadReadyLecture(language: Language, edition: LectureEditi
     const { inText } = wordingWith(assembled, word);
     return steps.map((step): Step => {
       const speech = script[step.id]?.[1];
+      const background = edition === id && SLIDES_WITH_BACKGROUND.includes(step.id) && text.script[step.id]?.[1];
       return {
         ...step,
         ...(speech && { speech: inText(speech) }),
+        ...(background && { notes: [inText(background), step.notes].filter(Boolean).join('\n') }),
         ...(sequels.includes(step.id) && { isSequel: true }),
       };
     });

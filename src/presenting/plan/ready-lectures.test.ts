@@ -62,6 +62,14 @@ describe.each(LANGUAGES)('in %s', (language) => {
     expect(targets.at(-1)).toBe(planned);
   });
 
+  test('including the optional slides keeps what the default slides say about determinism', async () => {
+    const term = language === 'en' ? 'deterministic' : '确定性';
+    for (const edition of ['45-minutes-core', '45-minutes']) {
+      const slide = (await slidesOf(edition, language)).find(({ id }) => id === 'tour-machines');
+      expect(slide?.notes).toContain(term);
+    }
+  });
+
   test.each(LECTURE_EDITIONS)('%s puts each of its speaker notes on one slide', async (id) => {
     const slides = await slidesOf(id, language);
     for (const { tour, parts } of tourSectionsOf(id)) {

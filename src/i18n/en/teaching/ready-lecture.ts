@@ -37,7 +37,7 @@ const first: ReadyLectureText = {
     ],
     'tour-users': [
       'Getting servers to agree despite crashes and lost messages is called **consensus**.',
-      'Raft solves it for systems like etcd and CockroachDB, assuming that servers never lie.',
+      'Raft solves it for systems like etcd and CockroachDB.',
     ],
     'tour-followers': [
       'Every server starts out as a **follower**, waiting to hear from a **leader**.',
@@ -85,8 +85,8 @@ const first: ReadyLectureText = {
       'A majority is enough, so one slow server can’t stall the cluster.',
     ],
     'tour-machines': [
-      'Each server applies committed entries, in log order, to its **state machine**.',
-      'State machines are deterministic, so the same log gives the same state. The leader tells followers what’s committed.',
+      'In a **replicated state machine**, every server applies the same committed entries in the same order.',
+      'Commands are deterministic, so the same log gives the same state. The leader tells followers what’s committed.',
     ],
     'tour-what-if': [
       'S3 is missing “milk”, but the next leader must have every committed entry (**Leader Completeness**).',
@@ -252,7 +252,7 @@ const first: ReadyLectureText = {
     ],
     'tour-waits': [
       'With three of the five servers down, “honey” has to wait.',
-      'Raft gives up availability to stay safe. A sixth server wouldn’t help, because it raises the majority to four.',
+      'Raft gives up availability to stay safe.',
     ],
     'tour-2-disk-first': [
       'Before it replies, a server **persists** its **currentTerm**, **votedFor**, and log to disk.',
@@ -345,6 +345,7 @@ const first: ReadyLectureText = {
         'Paxos solves consensus too, but it’s hard to understand and to build on.',
         'Raft offers the same guarantees and was designed to be understandable.',
         'It separates **leader election**, **log replication**, and **safety**.',
+        'It tolerates crashes and lost or late messages, but not servers that lie.',
       ],
       speech: 'It also limits how logs can differ.',
     },

@@ -14,7 +14,7 @@ export const readyLectureTexts: typeof english = {
       ],
       'tour-users': [
         '节点会宕机，消息会丢失，却仍要达成一致，这就是**共识**（consensus）问题。',
-        'etcd 和 CockroachDB 都用 Raft 来解决它，前提是节点不会撒谎。',
+        'etcd 和 CockroachDB 都用 Raft 来解决它。',
       ],
       'tour-followers': [
         '起初每个节点都是**跟随者**（follower），等着**领导者**（leader）的消息。',
@@ -50,8 +50,8 @@ export const readyLectureTexts: typeof english = {
       'tour-answer': ['这时 S1 才**应用**（apply）条目，并告诉你写入成功。', '应用就是执行命令，执行了便无法撤销。'],
       'tour-enough': ['你接着写入“牛奶”，S3 没收到，它照样提交了。', '有多数派就够了，一个慢节点拖不住整个集群。'],
       'tour-machines': [
-        '每个节点按日志顺序，把已提交的条目应用到自己的**状态机**（state machine）。',
-        '状态机是确定性的，日志相同，状态就相同。跟随者从领导者的消息里得知哪些条目已提交。',
+        '所有节点按同样的顺序应用同样的已提交条目，这就是**复制状态机**（replicated state machine）。',
+        '命令是确定性的，日志相同，状态就相同。跟随者从领导者的消息里得知哪些条目已提交。',
       ],
       'tour-what-if': [
         'S3 还缺“牛奶”，可下一任领导者必须有全部已提交的条目，这叫**领导者完整性**（Leader Completeness）。',
@@ -187,7 +187,7 @@ export const readyLectureTexts: typeof english = {
       ],
       'tour-waits': [
         '五个节点坏了三个，“蜂蜜”就只能等着。',
-        'Raft 宁可不可用，也要保证安全。加到六个节点也没用，因为多数派会变成四个。',
+        'Raft 宁可不可用，也要保证安全。',
       ],
       'tour-2-disk-first': [
         '节点回复之前，先把 **currentTerm**、**votedFor** 和日志**持久化**（persist）到磁盘。',
@@ -270,6 +270,7 @@ export const readyLectureTexts: typeof english = {
           'Paxos 也能解决共识问题，但它难懂，也难以用来构建实际的系统。',
           'Raft 提供同样的保证，而设计目标就是容易理解。',
           '它把问题拆成**领导者选举**、**日志复制**和**安全性**三部分。',
+          '它能容忍节点宕机、消息丢失或迟到，但前提是节点不会撒谎。',
         ],
         speech: '它还限制了各份日志之间可能出现的差异。',
       },
