@@ -85,6 +85,7 @@ export function BoardHandles(props: BoardHandlesProps) {
       {running.map(({ id, server }) => {
         if (!hasWrites || server.role !== 'leader' || layout.logs === null) return null;
         const box = writeHandleBox({ layout, columns, marks }, id, server.log.index);
+        if (layout.machines && box.x + box.width > layout.machines.left) return null;
         const isGuided = guide?.type === 'write' && guide.server === id;
         return (
           <Handle
