@@ -30,7 +30,8 @@ interface Params<E> {
   noLeader: object;
 
   survives: { entry: E; earlier: E | null };
-  unsafe: { entry: E };
+  /** `isDoomed` means that no server that still has the entry can win an election. */
+  unsafe: { entry: E; isDoomed: boolean };
   undecided: { entry: E };
   discarded: { entry: E };
 }

@@ -104,8 +104,12 @@ describe.each(LANGUAGES)('in %s', async (language) => {
         ...leaders.flatMap(({ id }) => (has(id, word) ? [] : says.leftover({ server: id, entry }))),
       ];
     const threats = electable.filter(({ id }) => !has(id, word));
+    const isDoomed = threats.length === electable.length;
     if (threats.length > 0)
-      return threats.flatMap(({ id: server }) => [says.unsafe({ entry }), says.lostCommit({ server, entry })]);
+      return threats.flatMap(({ id: server }) => [
+        says.unsafe({ entry, isDoomed }),
+        says.lostCommit({ server, entry }),
+      ]);
     const added = words.filter((one) => committed.includes(one));
     return [
       says.survives({ entry, earlier: null }),

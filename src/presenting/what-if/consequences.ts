@@ -194,7 +194,8 @@ function fateOf(trace: RaftTrace, frame: Frame, entry: Entry): Consequence<Entry
   const canWin = (one: ServerView) =>
     isMember(one.configuration, one.id) && hasMajority(frame, one, (voter) => !isAhead(voter.log, one.log));
   const isUnsafe = !followsRules && frame.servers.some((one) => !isIn(one.log) && canWin(one));
-  return isUnsafe ? { type: 'unsafe', entry } : { type: 'survives', entry, earlier: null };
+  const isDoomed = !frame.servers.some((one) => isIn(one.log) && (canWin(one) || ableLeaderOf(frame)?.id === one.id));
+  return isUnsafe ? { type: 'unsafe', entry, isDoomed } : { type: 'survives', entry, earlier: null };
 }
 
 function outcomeOf(trace: RaftTrace, frame: Frame): Consequence<Entry> {
