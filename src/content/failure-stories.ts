@@ -57,10 +57,10 @@ export const FAILURE_OUTLINES = {
     prevents: 'deletes-safe',
   },
   commitNoMin: {
-    off: ['bugs', 'commit-not-capped', 'commit-not-capped-harm'],
-    stop: 'commit-not-capped-backs-up',
-    on: ['bugs', 'commit-not-capped-rule', 'commit-not-capped-safe'],
-    prevents: 'commit-not-capped-stops',
+    off: ['failures', 'unchecked', 'unchecked-harm'],
+    stop: 'unchecked-start',
+    on: ['failures', 'capped', 'capped-safe'],
+    prevents: 'capped-stops',
   },
   commitOldTerm: {
     off: ['tour-2', 'on-majority', 'figure-8'],

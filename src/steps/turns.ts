@@ -33,7 +33,7 @@ export function stepsInTurn<S extends Step>(steps: readonly S[], turn: TurnState
  * the outcome.
  */
 export const narratedStep = <S extends Step>(steps: readonly S[], { index, goal }: StepPosition): S =>
-  steps[goal === null || (goal > index && steps[goal].picture?.isHarm) ? index : goal];
+  steps[goal === null || (goal > index && steps[index].question && steps[goal].picture?.isHarm) ? index : goal];
 
 /** Every step that the turn at an index can show, with its position and the state of the turn in which it appears. */
 export function stepsBehindTurn(steps: readonly Step[], index: number) {

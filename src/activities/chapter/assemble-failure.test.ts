@@ -8,6 +8,7 @@ import type { Run } from '../../engine/sim';
 import { clusterAt, createTrace } from '../../engine/trace/trace-operations';
 import { FAILURE_TEXTS, LANGUAGES } from '../../i18n';
 import type { Step } from '../../steps/step';
+import { narratedStep } from '../../steps/turns';
 import { loadFailureStory } from './assemble-failure';
 
 const RULES = Object.keys(FAILURE_OUTLINES) as FailureRule[];
@@ -44,6 +45,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
       expect(isDamaged(stop)).toBe(false);
       expect(isDamaged(steps[harm])).toBe(true);
       expect(isDamaged(on.at(-1)!)).toBe(false);
+      expect(narratedStep(steps, { index: harm - 1, goal: harm })).toBe(steps[harm]);
 
       // The line is skipped in the step that the stop looks back on, or in the one that follows it.
       const at = off.indexOf(stop);

@@ -51,6 +51,10 @@ const ends = (n: number[]) => [n[0], n.at(-1)!];
 /** Each pattern covers one sentence or more. `n` has the numbers in the match, including those of servers. */
 const CLAIMS: readonly (readonly [RegExp, (seen: Seen, n: number[], text: string) => boolean])[] = [
   [/^S. didn’t win before its timer ran out, /, ({ old }) => old.role === 'candidate'],
+  [
+    /It begins its term with an empty “no-op” entry\./,
+    ({ now }) => now.log.command.type === 'noop' && now.log.term === now.currentTerm,
+  ],
   [/^S.’s election timer ran out, /, ({ old }) => old.role === 'follower'],
   [
     /so it starts term \d+, votes for itself, and asks the others for their votes\./,

@@ -103,7 +103,9 @@ export function litLineOf(trace: Trace, step: ListingStep, texts: Texts, sought?
   if (id === undefined) return null;
   const isFault = id === decisive?.id && decisive.kind === 'fault';
   const reason = isFault ? faultOf(step, id, texts.words) : reasonOf(trace, step, id, id === decisive?.id, texts);
-  return { id, isFault, reason };
+  // The no-op appears in the picture in the same step, so it can't go unmentioned.
+  const addsNoop = id === 'becomeLeader' && step.after.server.log.index > step.before.server.log.index;
+  return { id, isFault, reason: addsNoop ? texts.words.withNoop(reason) : reason };
 }
 
 function faultOf(step: ListingStep, id: string, { faults, needed }: AlgorithmTexts): string {

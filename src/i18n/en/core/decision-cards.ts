@@ -196,7 +196,8 @@ export const decisionCardTexts = {
   deletedBy: (server: string): string => `deleted by ${server}`,
   withReason: (decided: string, why: string): string => `${decided}: ${why}`,
   twoLeaders: (term: number): string => `Two leaders in term ${term}`,
-  votedForBoth: (ids: readonly number[]): string => `${servers(ids)} voted for both`,
+  votedForBoth: (ids: readonly number[]): string =>
+    `Both counted ${ids.length > 1 ? `votes from ${servers(ids)}` : `${servers(ids)}’s vote`}`,
   broken: (property: string): string => BROKEN[property] ?? 'A safety property is violated',
   brokenEntry: (ids: readonly number[], index: number): string =>
     `at index ${index} on ${ids.map(server).join(' and ')}`,

@@ -45,7 +45,7 @@ export const failureTexts = {
       stop: 'S3 will ask next. Its log ends in a later term, so the correct line would give it S1’s vote.',
       captions: {
         'log-comparison':
-          'Suppose voters also turn down every shorter log. S2 is down. S1’s log is longer, but S3’s ends in a later term.',
+          'Suppose voters also turn down every shorter log. Each entry shows its term. S1’s log is longer, but S3’s ends in a later term.',
         'log-comparison-rule': 'Here’s the same moment with the line back on. S3 has just denied S1 its vote.',
       },
     },
@@ -56,11 +56,6 @@ export const failureTexts = {
     commitNoMin: {
       title: 'Committing an unchecked entry',
       stop: 'The next request will check only entry 1. The correct line would keep S1 from committing any further.',
-      captions: {
-        'commit-not-capped-backs-up':
-          'S2 backs up to the start of the log to repair S1’s, and sends one entry at a time.',
-        'commit-not-capped-rule': 'Here’s the same moment with the line back on. S2 is about to send only entry 1.',
-      },
     },
     commitOldTerm: {
       title: 'Committing an old entry',

@@ -32,7 +32,8 @@ export const failureTexts: typeof en = {
       title: '还要求日志更长',
       stop: '接下来轮到 S3 请求投票。它的日志止于更高的任期，按正确的写法，S1 会投给它。',
       captions: {
-        'log-comparison': '假设只要候选人的日志更短，节点就拒绝投票。S2 已宕机。S1 的日志更长，S3 的却止于更高的任期。',
+        'log-comparison':
+          '假设只要候选人的日志更短，节点就拒绝投票。条目上的数字是任期。S1 的日志更长，S3 的却止于更高的任期。',
         'log-comparison-rule': '回到同一时刻，这次把这一行打开。S3 刚刚拒绝给 S1 投票。',
       },
     },
@@ -43,10 +44,6 @@ export const failureTexts: typeof en = {
     commitNoMin: {
       title: '提交没核对过的条目',
       stop: '下一个请求只核对条目 1。按正确的写法，S1 最多只提交到那里。',
-      captions: {
-        'commit-not-capped-backs-up': '为了修复 S1 的日志，S2 回退到日志开头，一次只发一个条目。',
-        'commit-not-capped-rule': '回到同一时刻，这次把这一行打开。S2 即将只发送条目 1。',
-      },
     },
     commitOldTerm: {
       title: '提交以前任期的条目',
