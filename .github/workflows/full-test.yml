@@ -103,9 +103,11 @@ jobs:
       - *dist
       - run: npx playwright install --with-deps chromium firefox webkit
       - run: npx playwright test --shard=${{ matrix.shard }}/${{ strategy.job-total }}
-      - if: failure()
+      # A test that passed on its retry leaves results too.
+      - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7
         with:
           name: test-results-${{ matrix.shard }}
           path: test-results
+          if-no-files-found: ignore
           retention-days: 7

@@ -1,7 +1,8 @@
-# Publishes the package to npm when you push a version tag, such as v1.2.3. It needs no token, but you have to add this
-# workflow as a trusted publisher in the package's settings on npm. Those settings exist only after the first release, so
-# publish that one by hand with `npm login` and `npm publish --access public`.
-name: Publish to npm
+# When you push a version tag, such as v1.2.3, this creates a GitHub release and publishes the package to npm.
+# npm needs no token, but you have to add this workflow as a trusted publisher in the package's settings on npm. Those
+# settings exist only after the first release, so publish that one by hand with `npm login` and
+# `npm publish --access public`.
+name: Release
 
 on:
   push:
@@ -23,6 +24,31 @@ jobs:
   test:
     needs: version
     uses: ./.github/workflows/full-test.yml
+
+  # Attaches the build that was just tested, so that nobody has to clone the repository to get one file.
+  release:
+    needs: test
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
+    steps:
+      - uses: actions/download-artifact@v8
+        with:
+          name: dist
+          path: raftarium
+      - run: zip --recurse-paths --quiet raftarium-site.zip raftarium
+      # The release already exists if it was drafted on GitHub's website, or if this job is being rerun.
+      - run: |
+          case "$GITHUB_REF_NAME" in *-*) prerelease=true ;; *) prerelease=false ;; esac
+          gh release view "$GITHUB_REF_NAME" > /dev/null 2>&1 ||
+            gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes --prerelease="$prerelease"
+      - run: >-
+          gh release upload "$GITHUB_REF_NAME" --clobber
+          raftarium/figure.js raftarium/raftarium.html raftarium/licences.txt raftarium-site.zip
 
   publish:
     needs: test

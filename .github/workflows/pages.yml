@@ -27,7 +27,7 @@ jobs:
           - { node: '20.19', npm: 11 }
           - { node: 26, npm: 12 }
     runs-on: ubuntu-24.04
-    timeout-minutes: 20
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
         with:
@@ -38,7 +38,17 @@ jobs:
           cache: npm
       - run: npm install --global npm@${{ matrix.npm }}
       - run: npm ci
+      # The runner's Chrome changes without notice, but Playwright's Chromium is pinned by the lock file.
+      - run: npx playwright install --with-deps chromium
       - run: npm test
+      # A test that passed on its retry leaves results too. If nothing failed, there's nothing to upload.
+      - if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: test-results-node-${{ matrix.node }}
+          path: test-results
+          if-no-files-found: ignore
+          retention-days: 7
 
   # Most instructors use Windows or macOS.
   check:
@@ -48,7 +58,7 @@ jobs:
       matrix:
         os: [windows-latest, macos-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 20
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
         with:
