@@ -1,5 +1,6 @@
 /** Without a network: the page as one file, and the hosted page after the first visit, including updates. */
-import { cpSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -11,6 +12,10 @@ import { newVersionTexts } from '../src/i18n/en/site/new-version.ts';
 import { ANY_TEXT, en, inState, matching, serverLabel, startingWith, titleOf, zh } from '../src/testing/wording';
 import { toggleTool } from './helpers.ts';
 
+const AT_ONCE = { delayMs: 0, intervalMs: 0 };
+/** A worker that keeps to this pace won't finish within a test. */
+const NEVER = { delayMs: 3_600_000, intervalMs: 3_600_000 };
+
 /** `site` is a copy of the build that a test can change, with a service worker that starts caching at once. */
 const test = base.extend<{ site: { folder: string; host: StaticHost } }>({
   site: async ({ browserName }, use) => {
@@ -18,7 +23,7 @@ const test = base.extend<{ site: { folder: string; host: StaticHost } }>({
     cpSync('dist', folder, { recursive: true });
     // Embeds are nearly half of the files, and these tests don't open any.
     rmSync(join(folder, 'embed'), { recursive: true });
-    await writeServiceWorker(folder, 0);
+    await writeServiceWorker(folder, AT_ONCE);
     const host = await hostOf(folder);
     await use({ folder, host });
     host.close();
@@ -111,6 +116,12 @@ test('one file contains the whole page: pictures, story, lab and all languages, 
 interface StaticHost {
   readonly url: string;
   reachable: boolean;
+  /** Edits pages and redirects `book.html` to `book`, as Netlify and Cloudflare Pages can. */
+  editsPages: boolean;
+  /** The error status to send instead of a file, by its path. */
+  readonly failures: Map<string, number>;
+  /** The paths that were requested, in order. */
+  readonly requests: string[];
   close(): void;
 }
 
@@ -124,17 +135,40 @@ const TYPES: Record<string, string> = {
   '.png': 'image/png',
 };
 
+/** Rewrites links, drops comments and optional quotes, and injects a script that differs in every response. */
+const edited = (page: string) =>
+  page
+    .replace(/(<a [^>]*href=")(?:\.\/)?([\w.-]+)\.html/g, '$1/raft/$2')
+    .replace(/<!-- [^<>]+ -->/g, '')
+    .replace(/<meta name="([\w-]+)" content="([\w-]+)" \/>/g, '<meta content=$2 name=$1>')
+    .replace(
+      /<\/body>(?!.*<\/body>)/s,
+      `<script type="application/json" id="beacon">"${randomUUID()}"</script></body>`,
+    );
+
 async function hostOf(folder: string): Promise<StaticHost> {
-  const host = { url: '', reachable: true, close: () => server.close() };
+  const host = {
+    url: '',
+    reachable: true,
+    editsPages: false,
+    failures: new Map<string, number>(),
+    requests: [] as string[],
+    close: () => server.close(),
+  };
   const server: Server = createServer((request, response) => {
     if (!host.reachable) return void request.socket.destroy();
-    const path = (request.url ?? '')
-      .split('?')[0]
-      .replace(/^\/raft\//, '')
-      .replace(/^$/, 'index.html');
+    const { pathname, search } = new URL(request.url ?? '', host.url);
+    if (host.editsPages && pathname.endsWith('.html'))
+      return void response.writeHead(308, { location: pathname.replace(/(?:index)?\.html$/, '') + search }).end();
+    const name = pathname.replace(/^\/raft\//, '') || 'index.html';
+    const path = host.editsPages && existsSync(join(folder, `${name}.html`)) ? `${name}.html` : name;
+    host.requests.push(path);
+    const failure = host.failures.get(path);
+    if (failure !== undefined) return void response.writeHead(failure).end();
     try {
       const bytes = readFileSync(join(folder, path));
-      response.writeHead(200, { 'content-type': TYPES[extname(path)] ?? 'application/octet-stream' }).end(bytes);
+      response.writeHead(200, { 'content-type': TYPES[extname(path)] ?? 'application/octet-stream' });
+      response.end(host.editsPages && path.endsWith('.html') ? edited(bytes.toString()) : bytes);
     } catch {
       response.writeHead(404).end();
     }
@@ -155,8 +189,8 @@ async function renew(folder: string): Promise<void> {
     writeFileSync(path, text.replace('</head>', '<meta name="newer" /></head>'));
   }
   for (const name of parts) renameSync(join(folder, 'assets', name), join(folder, 'assets', renamed(name)));
-  // An update must skip this delay, or it won't finish within the test.
-  await writeServiceWorker(folder, 3_600_000);
+  // An update must ignore the pace of a first visit.
+  await writeServiceWorker(folder, NEVER);
 }
 
 /** Which of the two builds the page uses, for its document and all loaded files. */
@@ -201,8 +235,8 @@ test.describe('with the service worker', () => {
 
   test('the Teach page says when the site is saved, and can try again', async ({ page, site: { folder, host } }) => {
     const { offline } = en.teach;
-    // The Teach page must skip this delay.
-    await writeServiceWorker(folder, 3_600_000);
+    // The Teach page must ignore the pace of a first visit.
+    await writeServiceWorker(folder, NEVER);
     renameSync(join(folder, 'book.js'), join(folder, 'missing'));
     await page.goto(`${host.url}#teach`);
     await expect(page.getByText(offline.failed)).toBeVisible();
@@ -212,6 +246,84 @@ test.describe('with the service worker', () => {
     host.reachable = false;
     await page.reload();
     await expect(page.getByText(offline.ready)).toBeVisible();
+  });
+
+  test('on a host that edits pages, the site works offline and a new build reaches a returning visitor', async ({
+    page,
+    site: { folder, host },
+  }) => {
+    host.editsPages = true;
+    await page.goto(`${host.url}#teach`);
+    await expect(page.getByText(en.teach.offline.ready)).toBeVisible();
+    await expect.poll(() => isKept(page)).toBe(true);
+    host.reachable = false;
+    await page.goto(`${host.url}book`);
+    await expect(page.locator('#leader-election')).toBeVisible();
+    await page.goto(host.url);
+    await expect(page.locator('#beacon')).toHaveCount(1);
+    await expectCodeToRun(page);
+
+    await page.goto('about:blank');
+    await renew(folder);
+    host.reachable = true;
+    await page.goto(`${host.url}#reference`);
+    await page.getByRole('button', { name: en.newVersion.reload }).click({ timeout: 60_000 });
+    await expect(page.locator('meta[name="newer"]')).toHaveCount(1);
+  });
+
+  test('the article reloads offline at the URL that a host redirected it to', async ({ page, site: { host } }) => {
+    host.editsPages = true;
+    await page.goto(`${host.url}book.zh.html`);
+    await expect.poll(() => isKept(page)).toBe(true);
+    await page.goto(`${host.url}book.html`);
+    await expect(page).toHaveURL(`${host.url}book`);
+    host.reachable = false;
+    await page.reload();
+    await page.locator('#leader-election figure button').first().click();
+    await expect(page.locator('#leader-election figure').first()).toHaveAttribute('data-state', 'ready');
+  });
+
+  test('a page from another build is rejected', async ({ page, site: { folder, host } }) => {
+    const stale = readFileSync(join(folder, 'book.html'), 'utf8');
+    writeFileSync(join(folder, 'book.html'), stale.replace('<title>', '<title>Newer '));
+    await writeServiceWorker(folder, AT_ONCE);
+    writeFileSync(join(folder, 'book.html'), stale);
+    await page.goto(`${host.url}#teach`);
+    await expect(page.getByText(en.teach.offline.failed)).toBeVisible();
+    expect(await cachesOf(page)).toBe(0);
+  });
+
+  for (const status of [429, 503])
+    test(`after a ${status} response, the download resumes where it stopped`, async ({ page, site }) => {
+      const { folder, host } = site;
+      const { offline } = en.teach;
+      // Only the Teach page starts the download, so there is exactly one attempt.
+      await writeServiceWorker(folder, NEVER);
+      host.failures.set('own-code.html', status);
+      await page.goto(`${host.url}#teach`);
+      await expect(page.getByText(offline.failed)).toBeVisible();
+      host.failures.clear();
+      host.requests.length = 0;
+      await page.getByRole('button', { name: offline.retry }).click();
+      await expect(page.getByText(offline.ready)).toBeVisible();
+      expect(host.requests).toContain('own-code.html');
+      expect(host.requests.length).toBeLessThan(20);
+    });
+
+  test('a first visit spaces out its downloads until the Teach page is opened', async ({ page, site }) => {
+    await writeServiceWorker(site.folder, { delayMs: 0, intervalMs: 1000 });
+    const saved = () =>
+      page.evaluate(async () => {
+        const [name] = await caches.keys();
+        return name === undefined ? 0 : (await (await caches.open(name)).keys()).length;
+      });
+    const start = Date.now();
+    await page.goto(`${site.host.url}#reference`);
+    await expect.poll(saved).toBeGreaterThan(2);
+    // A busy machine can only lower the count.
+    expect(await saved()).toBeLessThanOrEqual((Date.now() - start) / 1000);
+    await page.evaluate('location.hash = "#teach"');
+    await expect(page.getByText(en.teach.offline.ready)).toBeVisible();
   });
 
   for (const first of ['book.html', '#reference'])

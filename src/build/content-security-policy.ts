@@ -78,7 +78,7 @@ export const embedPageWithCsp = (source: string, scripts: readonly string[], she
   return insertAfter(/<meta charset="utf-8" \/>/, preload, page);
 };
 
-function insertAfter(place: RegExp, text: string, page: string): string {
+export function insertAfter(place: RegExp, text: string, page: string): string {
   if (!place.test(page)) throw new Error(`The page has no ${place.source}.`);
   return page.replace(place, (first) => `${first}\n    ${text}`);
 }

@@ -7,8 +7,8 @@
 /** Injected at build time: the build's ID, and its files, each with a prefix of its SHA-256 in hex. */
 declare const BUILD: string;
 declare const FILES: readonly (readonly [path: string, digest: string])[];
-/** How long a first visit waits before it starts caching, in milliseconds. */
-declare const DELAY: number;
+/** How long a first visit waits before its first download, and between the starts of the others. */
+declare const PACE: { readonly delayMs: number; readonly intervalMs: number };
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 const base = new URL('.', worker.location.href).href;
@@ -33,16 +33,27 @@ async function remembered(): Promise<Memory> {
   return kept === undefined ? { older: [], pages: [] } : kept.json();
 }
 
-let endDelay = () => {};
+let hurry = () => {};
+/** Resolves once someone is waiting for the download. */
 const hurried = new Promise<void>((resolve) => {
-  endDelay = resolve;
+  hurry = resolve;
 });
+
+let nextDownloadAt = performance.now() + PACE.delayMs;
+
+/** Spaces out the starts of downloads, so that a slow network's latency doesn't add to the pauses. */
+function waitForTurn(): Promise<void> {
+  const now = performance.now();
+  const start = Math.max(now, nextDownloadAt);
+  nextDownloadAt = start + PACE.intervalMs;
+  return Promise.race([wait(start - now), hurried]);
+}
 
 worker.addEventListener('install', (event) => event.waitUntil(install()));
 worker.addEventListener('activate', (event) => event.waitUntil(takeOver()));
 worker.addEventListener('message', (event) => {
   if (event.data === 'take over') event.waitUntil(worker.skipWaiting());
-  if (event.data === 'hurry') endDelay();
+  if (event.data === 'hurry') hurry();
   // A page sends this when it has loaded. The previous page in its window is closed by then.
   if (event.data === 'here') event.waitUntil(tidy());
 });
@@ -53,8 +64,9 @@ async function install(): Promise<void> {
   const cache = await caches.open(NAME);
   const isWhole = (await cache.match(MEMORY)) !== undefined;
   try {
-    // Wait on a first visit, to avoid slowing the page down. Updates start right away, since the cached site is stale.
-    if (worker.registration.active === null) await Promise.race([wait(DELAY), hurried]);
+    // An update runs at full speed, since the reader is on a stale version until it finishes.
+    if (worker.registration.active !== null) hurry();
+    await waitForTurn();
     const rest = FILES.values();
     await Promise.all(Array.from({ length: CONCURRENT_FETCHES }, () => keepEach(cache, rest)));
     await remember({ older, pages: [] });
@@ -76,22 +88,31 @@ async function keepEach(cache: Cache, files: Iterable<(typeof FILES)[number]>): 
     const address = addressOf(path);
     const known = await caches.match(address);
     if (known !== undefined && (await putIfSame(cache, address, known, digest))) continue;
+    await waitForTurn();
     await download(cache, address, digest);
   }
 }
 
-/** Rejects if the file belongs to a different build. */
+/** Rejects with `NotOfBuild` if the file is missing or belongs to a different build. */
 async function download(cache: Cache, address: string, digest: string): Promise<void> {
   const fetched = await fetch(address, { cache: 'no-cache' });
+  // A host that's overloaded or limiting requests may well have the file, so this counts as a network failure.
+  if (fetched.status === 429 || fetched.status >= 500) throw new Error(`${address} returned ${fetched.status}`);
   if (!fetched.ok || !(await putIfSame(cache, address, fetched, digest)))
     throw new NotOfBuild(`${address} is not of build ${BUILD}`);
 }
 
-async function putIfSame(cache: Cache, address: string, response: Response, digest: string): Promise<boolean> {
-  const bytes = await response.arrayBuffer();
+/** A host may edit a page, so a page is identified by the digest that the build stamped into it. */
+async function hasDigest(address: string, bytes: ArrayBuffer, digest: string): Promise<boolean> {
+  if (address.endsWith('.html')) return new TextDecoder().decode(bytes).includes(`raftarium-${digest}`);
   const found = new Uint8Array(await crypto.subtle.digest('SHA-256', bytes));
   const written = [...found].map((byte) => byte.toString(16).padStart(2, '0')).join('');
-  if (!written.startsWith(digest)) return false;
+  return written.startsWith(digest);
+}
+
+async function putIfSame(cache: Cache, address: string, response: Response, digest: string): Promise<boolean> {
+  const bytes = await response.arrayBuffer();
+  if (!(await hasDigest(address, bytes, digest))) return false;
   const headers = new Headers(response.headers);
   // These headers describe the transfer, not the decoded bytes.
   for (const name of ['content-encoding', 'content-length']) headers.delete(name);
@@ -118,13 +139,17 @@ async function tidy(): Promise<void> {
   await remember({ older: [], pages: [] });
 }
 
+const BUILD_URLS = new Set(FILES.map(([path]) => addressOf(path)));
+
 /** The URL that a file is cached under. It has no query string, because only the page's scripts read that. */
 function fileOf(address: string): string {
   const { origin, pathname } = new URL(address);
-  return `${origin}${pathname}` === base ? addressOf('index.html') : `${origin}${pathname}`;
+  const file = `${origin}${pathname}`;
+  if (file === base) return addressOf('index.html');
+  // Some hosts, such as Cloudflare Pages, redirect `book.html` to `book`.
+  return BUILD_URLS.has(`${file}.html`) ? `${file}.html` : file;
 }
 
-const BUILD_URLS = new Set(FILES.map(([path]) => addressOf(path)));
 /** Whether the name of the file contains a hash of its content. */
 const isPart = (file: string) => file.startsWith(addressOf('assets/')) || file.startsWith(addressOf('embed/'));
 

@@ -26,7 +26,8 @@ export const teachPageTexts = {
   keys: 'Keyboard shortcuts',
   offline: {
     saving: 'Saving the site for offline use…',
-    ready: 'Ready to use offline. This browser has saved the site, so you can teach without a network.',
+    ready:
+      'Ready to use offline. This browser has saved the site, so you can teach without a network. Safari can delete the saved copy after a week, so check this page again the day before class.',
     failed: 'This browser couldn’t save the site for offline use.',
     retry: 'Try again',
   },

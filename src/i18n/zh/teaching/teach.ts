@@ -28,7 +28,8 @@ export const teachPageTexts: typeof english = {
   keys: '讲课时的按键',
   offline: {
     saving: '正在保存网站，以便离线使用…',
-    ready: '可以离线使用了。网站已保存在这个浏览器中，教室没有网络也能上课。',
+    ready:
+      '可以离线使用了。网站已保存在这个浏览器中，教室没有网络也能上课。Safari 可能在一周后清除保存的内容，所以请在上课前一天再打开本页确认一次。',
     failed: '这个浏览器没能保存网站，暂时无法离线使用。',
     retry: '重试',
   },
