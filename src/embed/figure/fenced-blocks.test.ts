@@ -65,6 +65,16 @@ test.each([
   expect(textsIn(page)).toEqual(['servers 3\n\n> Go']);
 });
 
+test.each([
+  ['a <div> after the text', `${TEXT}\n<div class="btn">Copy</div>`],
+  ['a <div> before the text', `<div><span>Copy</span></div>${TEXT}`],
+  ['a link', `${TEXT}<a class="codeCopyLink">Copy</a>`],
+  ['a <div> among lines', `${eachLine((line) => `<div>${line}<br></div>`)}<div role="button">Copy</div>`],
+  ['a <div> in a wrapper of the code', `<div class="copyable"><div class="copy">Copy</div><code>${TEXT}</code></div>`],
+])('a copy button that is %s is not part of the scenario', (_, content) => {
+  expect(textsIn(pageOf(`<pre class="raft">${content}</pre>`))).toEqual(['servers 3\n\n> Go']);
+});
+
 test('"// raft" marks a block without a language, but only as its first line', () => {
   const lines = '<span class="line">// raft</span><br><span class="line">servers 3</span><br>';
   const hexo = `<figure class="highlight"><table><tr><td><pre>1<br>2</pre></td><td><pre>${lines}</pre></td></tr></table></figure>`;

@@ -30,6 +30,18 @@ const isLineNumbers = (node: Node) => /^[\d\s]*$/.test(node.textContent ?? '');
 
 const isElement = (node: Node): node is Element => node.nodeType === Node.ELEMENT_NODE;
 
+/** Copy buttons that aren't `<button>` elements. */
+const COPY_BUTTON = '[role="button"], [class*="copy" i], [class*="clipboard" i]';
+
+const hasOwnText = (parent: Node) =>
+  [...parent.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.textContent?.trim());
+
+/** Highlighters that use a `<div>` for a line use one for every line, so a `<div>` next to bare text isn't a line. */
+function isAddedByTheme(element: Element, source: Element): boolean {
+  if (element.matches(COPY_BUTTON) && element.querySelector('code') === null) return true;
+  return element.localName === 'div' && element.parentNode === source && hasOwnText(source);
+}
+
 /** The text as its author typed it. */
 function textOf(source: Element): string {
   let text = '';
@@ -42,7 +54,7 @@ function textOf(source: Element): string {
   };
   const read = (node: Node) => {
     if (node.nodeType === Node.TEXT_NODE) return write(node.textContent ?? '');
-    if (!isElement(node) || node.matches(NOT_SOURCE)) return;
+    if (!isElement(node) || node.matches(NOT_SOURCE) || isAddedByTheme(node, source)) return;
     if (node.localName === 'br') return write('\n');
     if (node.matches('td:not(:last-child)') && isLineNumbers(node)) return;
     const isLine = node.matches(LINE);
