@@ -558,7 +558,7 @@ test('a narrow embed offers the actions that its author allows', async ({ page, 
   await expect(actions).toHaveText([
     en.clusterAction.writeTo('S4'),
     matching(...['S1', 'S2', 'S5'].map(en.clusterAction.writeTo)),
-    en.clusterAction.crashLeader,
+    matching(...['S1', 'S2', 'S5'].map(en.clusterAction.crash)),
     en.clusterAction.heal,
   ]);
   for (const one of await actions.all()) await expect(one).toBeInViewport({ ratio: 1 });

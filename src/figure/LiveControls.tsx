@@ -22,7 +22,7 @@ export function LiveControls({ player, texts }: LiveControlsProps) {
   useSyncExternalStore(player.subscribe, transitions, transitions);
   const frame = player.frame();
   const { isLooping: isRunning } = player.state();
-  const { leader, writeTargets, crashed, canHeal } = clusterActionsAt(frame);
+  const { hasOneLeader, writeTargets, crashed, canHeal } = clusterActionsAt(frame);
   const toCrash = leaderOrCandidate(frame);
   const nameOf = (id: number) => frame.servers[id - 1].name;
   const { actions } = texts;
@@ -43,7 +43,7 @@ export function LiveControls({ player, texts }: LiveControlsProps) {
         </div>
         <div className="live__pair">
           <Button isOff={crashed.includes(toCrash)} onClick={() => player.perform({ type: 'crash', server: toCrash })}>
-            {leader === null ? actions.crash(nameOf(toCrash)) : actions.crashLeader}
+            {hasOneLeader ? actions.crashLeader : actions.crash(nameOf(toCrash))}
           </Button>
           <Button onClick={() => player.perform(canHeal ? { type: 'heal' } : minorityPartition(frame))}>
             {canHeal ? actions.heal : actions.partition}
@@ -55,7 +55,7 @@ export function LiveControls({ player, texts }: LiveControlsProps) {
           {crashed.length === 0 ? texts.restartAny : actions.restart(nameOf(crashed[0]))}
         </Button>
         <Button onClick={() => player.setLooping(!isRunning)}>{isRunning ? texts.pause : texts.play}</Button>
-        <Button onClick={() => player.reset()}>{texts.reset}</Button>
+        <Button onClick={() => player.reset()}>{texts.startOver}</Button>
       </div>
     </div>
   );

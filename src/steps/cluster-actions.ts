@@ -6,6 +6,8 @@ import { isUp, leadersOf, talksTo } from '../engine/trace/reach';
 export interface ClusterActions {
   /** The newest leader that is running. */
   readonly leader: ServerId | null;
+  /** Whether a button can say "the leader." With two leaders, it has to name the server. */
+  readonly hasOneLeader: boolean;
   /** Where a write can go: to either of two leaders, the older one first. Null lets the client find the leader. */
   readonly writeTargets: readonly (ServerId | null)[];
   readonly crashed: readonly ServerId[];
@@ -19,6 +21,7 @@ export function clusterActionsAt(frame: Frame): ClusterActions {
     .map(({ id }) => id);
   return {
     leader,
+    hasOneLeader: leader !== null && older === undefined,
     writeTargets: older === undefined ? [null] : [older, leader],
     crashed: servers.filter(({ status }) => status === 'crashed').map(({ id }) => id),
     canHeal: servers.some((one) => servers.some((other) => !talksTo(frame, one.id, other.id))),

@@ -30,7 +30,7 @@ export function ActionButtons() {
   const selected = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
   const [lastCrashed, setLastCrashed] = useState<ServerId>(0);
   const frame = store.frame();
-  const { leader, writeTargets, crashed, canHeal } = clusterActionsAt(frame);
+  const { leader, hasOneLeader, writeTargets, crashed, canHeal } = clusterActionsAt(frame);
   const act = (action: AnyAction) => {
     store.act(action);
     if (!store.isHeld()) model.play();
@@ -58,7 +58,7 @@ export function ActionButtons() {
         ))}
       {allow.includes('crash') && (
         <Button onClick={crashOrRestart}>
-          {server === leader && hasRoles ? texts.crashLeader : texts[verb](nameOf(server))}
+          {server === leader && hasOneLeader && hasRoles ? texts.crashLeader : texts[verb](nameOf(server))}
         </Button>
       )}
       {allow.includes('partition') && (

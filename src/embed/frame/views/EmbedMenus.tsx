@@ -2,7 +2,7 @@ import { FEATURED_SCENARIOS } from '../../../content/featured-scenarios';
 import { qualifiedScenarioName } from '../../../engine/protocols/scenario-name';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../../engine/share/embed-options';
 import type { Frame } from '../../../engine/trace/frame-types';
-import { leaderOrCandidate } from '../../../engine/trace/reach';
+import { leaderOrCandidate, leadersOf } from '../../../engine/trace/reach';
 import { EMBED_TEXTS, formatPlaybackRate, SCENARIO_TEXTS, useLocalizedResource, useTexts } from '../../../i18n';
 import {
   commandSuitsProtocol,
@@ -111,7 +111,7 @@ function Actions() {
     return {
       type: 'item',
       id: 'crash',
-      label: hasRoles ? words.actions.crashLeader : texts.app.few.crash(id),
+      label: hasRoles && leadersOf(store.frame()).length < 2 ? words.actions.crashLeader : texts.app.few.crash(id),
       disabled: status !== 'up' || (hasRoles && role !== 'leader'),
       onSelect: () => uiCommandById('crash').run(uiCommandContextOf(store, { type: 'server', id })),
     };

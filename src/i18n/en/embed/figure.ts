@@ -23,7 +23,9 @@ export const figureTexts = {
   resume: (server: string): string => `Resume ${server}`,
   timeOut: 'Time out',
   isolate: (server: string): string => `Isolate ${server}`,
-  restartAny: 'Restart',
+  restartAny: 'Restart server',
+  /** Resets a live cluster. “Reset” would look too much like the button that restarts a server. */
+  startOver: 'Start over',
   /** What readers write to a live cluster. */
   words: ['tea', 'milk', 'jam', 'cake', 'rice', 'egg', 'pie', 'soup', 'fig', 'nut', 'corn', 'kiwi'],
   bothSides: (leader: string, committed: string, stranded: string, stuck: string): string =>

@@ -23,7 +23,8 @@ export const figureTexts: typeof en = {
   resume: (server) => `恢复 ${server}`,
   timeOut: '超时',
   isolate: (server) => `隔离 ${server}`,
-  restartAny: '重启',
+  restartAny: '重启节点',
+  startOver: '从头再来',
   words: ['茶', '牛奶', '果酱', '蛋糕', '米饭', '鸡蛋', '饺子', '汤', '苹果', '花生', '玉米', '面条'],
   bothSides: (leader, committed, stranded, stuck) =>
     `${leader} 能联系上多数派，所以 ${committed} 已提交；${stranded} 联系不上多数派，所以 ${stuck} 无法提交。`,
