@@ -9,7 +9,7 @@ import { stagePicture } from '../picture/stage/stage-picture';
 import { clusterActionsAt } from '../steps/cluster-actions';
 import { stepsOfFigure } from './figure-content';
 import { FigurePlayer } from './figure-player';
-import { nextWrite } from './live-cluster';
+import { LIVE_CLUSTER, nextWrite } from './live-cluster';
 import { narrate } from './live-narration';
 
 const STEPS = 'servers 5\n>\nS1 times out\n>\nwrite x←1\n>\nS1 sends heartbeats';
@@ -204,6 +204,18 @@ test.each([3, 4, 5, 7, 9])('in a live cluster of %i, only the majority side of a
   run();
   expect(leaders()).toEqual([leader]);
   expect(player.frame().servers.map(({ values }) => values.get('x'))).toEqual(Array(servers).fill('milk'));
+});
+
+test('the suggested cluster starts with a leader, and a partition gets a second one in a single election', () => {
+  for (let seconds = 0; seconds < 12; seconds += 0.7) {
+    const { player, run, leaders } = liveFigureOf(LIVE_CLUSTER);
+    run(seconds);
+    expect([leaders(), clusterActionsAt(player.frame()).hasOneLeader]).toEqual([[1], true]);
+    player.perform(minorityPartition(player.frame()));
+    run(12);
+    expect(player.frame().servers.map(({ term }) => term)).toEqual([1, 1, 2, 2, 2]);
+    expect([leaders(), clusterActionsAt(player.frame()).hasOneLeader]).toEqual([[1, 4], false]);
+  }
 });
 
 const IN_WORDS = `${LIVE}\nhide keys\nhide indexes\nelect S1\nwrite x←tea\nS1 sends heartbeats`;

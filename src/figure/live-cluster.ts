@@ -10,6 +10,12 @@ import { requestByHand, valuesWrittenIn } from '../steps/requests-by-hand';
 import type { TextStep } from '../steps/scenario-steps';
 import { SILENCE } from '../steps/step';
 
+/**
+ * The scenario that the README and the Embed page offer. S4 is on the majority side of the first partition, and its
+ * short timeout lets it win there before a rival can split the vote.
+ */
+export const LIVE_CLUSTER = 'servers 5\nelect S1\ntimeout S4 120 ms\nfigure live';
+
 /** The cluster continues from the author's last step, with a client for each side of a partition. */
 export function liveStepOf({ run, time, scene, voice, picture }: TextStep): TextStep {
   const clients = { ...run.config.clients, count: Math.max(2, run.config.clients.count) };

@@ -6,12 +6,13 @@ import { latestText } from '../../activities/example/saved-texts';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson, parseScenario } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
+import { LIVE_CLUSTER } from '../../figure/live-cluster';
 import { ShadowFigure } from '../../figure/ShadowFigure';
 import { EMBED_BUILDER_TEXTS, FIGURE_TEXTS, languageSuffix, useLocalizedResource, useTexts } from '../../i18n';
 import { lastRunAddress } from '../../store/address/last-viewed-run';
 import { chapterLectureAddress, exampleAddress } from '../../store/route';
 import { Button, SegmentedControl, SelectField, TextField } from '../../ui';
-import { CopyButton } from './CopyButton';
+import { BLOG_TOOLS } from './blog-tools';
 import { DownloadButton } from './DownloadButton';
 import { FigureOptionFields } from './FigureOptionFields';
 import type { FilesPlace } from './FilesPlace';
@@ -23,6 +24,7 @@ import {
   withFigureLine,
 } from './figure-code';
 import { folderAddressOf } from './folder-address';
+import { InstallSteps } from './InstallSteps';
 import { OwnFigure } from './OwnFigure';
 import { useDraft } from './useDraft';
 
@@ -31,7 +33,6 @@ type Source = (typeof SOURCES)[number];
 
 const PLAYS = { live: ['live'], part: ['steps', 'loop'], own: ['steps', 'loop', 'still', 'live'] } as const;
 
-const LIVE_CLUSTER = 'servers 5\nfigure live';
 /** The tour's section on partitions. It's offered first, and it replaces a live cluster when exporting an image. */
 const PARTITION = { tour: 'tour', stepId: 'two-leaders' };
 
@@ -46,7 +47,7 @@ interface FigureDraft {
 const textOfPart = (part: TourPart) =>
   forAudience({ text: textOfParts(part.title, [part]) }).text.replace(/\n{3,}/g, '\n\n');
 
-/** A figure's preview, next to the two steps that put it in a post. */
+/** A figure's preview, next to the steps that put it in a post. */
 export function FigureBuilder({ given, place }: { readonly given: string | null; readonly place: FilesPlace }) {
   const { figure: texts, files, part: partLabel } = useTexts(EMBED_BUILDER_TEXTS);
   const figureTexts = useTexts(FIGURE_TEXTS);
@@ -85,7 +86,8 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
   const folder = folderAddressOf(place.typed);
   const isFolderWrong = folder === null && place.typed.trim() !== '';
   const height = useMemo(() => estimateFigureHeight(shown), [shown]);
-  const code = figureCode(kind, { text, base: folder ?? '', language, sandbox: options?.sandbox === true, height });
+  const sandbox = options?.sandbox === true;
+  const code = figureCode(kind, { text, base: folder ?? '', language, sandbox, height, notice: texts.notice });
   const chapter = source === 'own' ? 'own' : (part?.tour.id ?? PARTITION.tour);
   return (
     <section className="builder__main builder__main--figure">
@@ -135,31 +137,36 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
         )}
       </div>
       <div className="builder__column">
-        <TwoSteps kind={kind} folder={folder} code={code} />
+        <h2>{texts.tool}</h2>
+        <div className="builder__tools">
+          <SegmentedControl
+            label={texts.tool}
+            value={kind}
+            choices={FIGURE_CODE_KINDS.map((value, i) => ({ value, label: i === 0 ? texts.plainHtml : value }))}
+            onChange={(kind) => change({ kind })}
+          />
+        </div>
+        <InstallSteps kind={kind} base={folder} code={code} />
         <details>
           <summary>{texts.options}</summary>
           <div className="builder__column">
-            <div className="wrap">
-              <SegmentedControl
-                label={texts.code}
-                value={kind}
-                choices={FIGURE_CODE_KINDS.map((value) => ({ value, label: value }))}
-                onChange={(kind) => change({ kind })}
-              />
-            </div>
-            <TextField
-              label={texts.folder}
-              inputMode="url"
-              spellCheck={false}
-              placeholder="/js/"
-              value={place.typed}
-              aria-invalid={isFolderWrong}
-              onChange={place.type}
-            />
-            {isFolderWrong && (
-              <p className="builder__warning" role="status">
-                {files.wrong}
-              </p>
+            {(kind === 'React' || BLOG_TOOLS[kind].base !== undefined) && (
+              <>
+                <TextField
+                  label={texts.folder}
+                  inputMode="url"
+                  spellCheck={false}
+                  placeholder="/blog/"
+                  value={place.typed}
+                  aria-invalid={isFolderWrong}
+                  onChange={place.type}
+                />
+                {isFolderWrong && (
+                  <p className="builder__warning" role="status">
+                    {files.wrong}
+                  </p>
+                )}
+              </>
             )}
             {options && (
               <FigureOptionFields
@@ -189,32 +196,4 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
 function iframeBuilderAddress(part: TourPart | undefined, run: string | undefined): string {
   if (part) return `#embed&story=${part.tour.id}&cue=${part.id}&to=${part.steps[part.steps.length - 1].id}`;
   return `#embed&${run ? `run=${run}` : (lastRunAddress()?.slice(1) ?? 'servers=5')}`;
-}
-
-interface TwoStepsProps {
-  readonly kind: FigureCodeKind;
-  readonly folder: string | null;
-  readonly code: string;
-}
-
-function TwoSteps({ kind, folder, code }: TwoStepsProps) {
-  const { figure: texts, copy } = useTexts(EMBED_BUILDER_TEXTS);
-  return (
-    <>
-      <h2>{kind === 'React' ? texts.install : folder === null ? texts.upload : texts.uploadTo(folder)}</h2>
-      {kind === 'React' ? (
-        <p>{texts.reactHint}</p>
-      ) : (
-        <a className="button button--outline" href="figure.js" download>
-          {texts.download}
-        </a>
-      )}
-      <h2>{texts.paste}</h2>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard. */}
-      <pre translate="no" className="builder__figure-code" tabIndex={0}>
-        {code}
-      </pre>
-      <CopyButton text={code} label={copy} />
-    </>
-  );
 }

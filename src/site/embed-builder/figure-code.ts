@@ -9,6 +9,7 @@ import {
 import { normalize } from '../../engine/scenario-text/syntax/typography';
 import { forAudience } from '../../engine/share/for-audience';
 import { stageHeightOfSteps, stepsOfFigure, wordsOf } from '../../figure/figure-content';
+import { BLOG_TOOLS, type BlogTool, type BlogToolName } from './blog-tools';
 
 /** Replaces the text's `figure` line with these options, below the title. Omits the line if they're all defaults. */
 export function withFigureLine(text: string, { arrangement, play, sandbox, speed, without }: FigureOptions): string {
@@ -24,35 +25,46 @@ export function withFigureLine(text: string, { arrangement, play, sandbox, speed
   return lines.join('\n');
 }
 
-export const FIGURE_CODE_KINDS = ['HTML / Markdown', 'React'] as const;
-export type FigureCodeKind = (typeof FIGURE_CODE_KINDS)[number];
+export type FigureCodeKind = BlogToolName | 'React';
+export const FIGURE_CODE_KINDS = [...Object.keys(BLOG_TOOLS), 'React'] as readonly FigureCodeKind[];
 
 interface FigureCodeParts {
   readonly text: string;
-  /** The folder of `figure.js`; empty if it's next to the post. */
+  /** The URL of the folder of `figure.js`; empty for the tool's usual one. */
   readonly base: string;
   readonly language: string;
   /** Whether the figure links to the sandbox. */
   readonly sandbox: boolean;
   /** The room to reserve while the script loads, in pixels. */
   readonly height: number;
+  /** A comment for the top of the scenario, which is all that readers see if the script doesn't load. */
+  readonly notice?: string;
 }
 
+const templateLiteralOf = (text: string) => `{\`\n${text.replace(/[\\`$]/g, '\\$&')}\n\`}`;
+
 export function figureCode(kind: FigureCodeKind, parts: FigureCodeParts): string {
-  const { base, language, sandbox, height } = parts;
+  const { base, language, sandbox, height, notice } = parts;
   const text = forAudience({ text: parts.text }).text.trim();
   const lang = language === 'en' ? '' : ` lang="${language}"`;
   if (kind === 'React') {
     const props = `${lang}${sandbox && base !== '' ? ` base="${base}"` : ''}`;
-    return `import { Figure } from 'raftarium/react';\n\n<Figure${props}>{\`\n${text.replace(/[\\`$]/g, '\\$&')}\n\`}</Figure>\n`;
+    return `import { Figure } from 'raftarium/react';\n\n<Figure${props}>${templateLiteralOf(text)}</Figure>\n`;
   }
-  // Markdown leaves a `<pre>` alone, even with blank lines in it, but wraps a custom element in a paragraph.
-  return `<script src="${base}figure.js" defer></script>
+  const tool = BLOG_TOOLS[kind];
+  const block = blockOf(notice && !text.includes(notice) ? `// ${notice}\n${text}` : text, tool, lang, height);
+  return tool.loader ? `${tool.loader(base || (tool.base ?? ''))}\n\n${block}\n` : `${block}\n`;
+}
 
-<pre class="raft"${lang} style="height: ${height}px; overflow: auto">
-${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}
-</pre>
-`;
+/** Markdown leaves a `<pre>` alone, even with blank lines in it, but wraps a custom element in a paragraph. */
+function blockOf(text: string, { syntax }: BlogTool, lang: string, height: number): string {
+  if (syntax === 'mdx')
+    return `<pre className="raft"${lang} style={{ height: ${height}, overflow: 'auto' }}>${templateLiteralOf(text)}</pre>`;
+  const escaped = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+  const content = syntax === 'template' ? escaped.replaceAll('{', '&#123;') : escaped;
+  return `<pre class="raft"${lang}${syntax === 'vue' ? ' v-pre' : ''} style="height: ${height}px; overflow: auto">
+${content}
+</pre>`;
 }
 
 /** Typical heights in a blog post, in pixels. They can be approximate because the picture resizes to fit. */

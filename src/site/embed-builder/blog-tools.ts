@@ -1,0 +1,58 @@
+/** How each tool loads `figure.js`. The Embed page shows these steps, and a test keeps the guide's table the same. */
+
+export interface BlogTool {
+  /** The folder in the author's project where `figure.js` goes, or null if it goes next to the post. */
+  readonly folder: string | null;
+  /** A line that the tool's configuration needs. */
+  readonly setting?: { readonly file: string; readonly line: string };
+  /** The URL of the published folder, for a tool that can't work it out. The author can enter a different one. */
+  readonly base?: string;
+  /** What loads the script from a post, given that URL. */
+  readonly loader?: (base: string) => string;
+  /** MDX needs JSX instead of HTML, and a template language would interpret braces in the scenario. */
+  readonly syntax?: 'mdx' | 'template' | 'vue';
+}
+
+const scriptTag = (base: string) => `<script src="${base}figure.js" defer></script>`;
+
+const TOOLS = {
+  'HTML / Markdown': { folder: null, base: '', loader: scriptTag },
+  Jekyll: {
+    folder: 'assets/',
+    loader: () => `<script src="{{ '/assets/figure.js' | relative_url }}" defer></script>`,
+    syntax: 'template',
+  },
+  Hugo: {
+    folder: 'static/',
+    setting: { file: 'hugo.toml', line: 'markup.goldmark.renderer.unsafe = true' },
+    base: '/',
+    loader: scriptTag,
+  },
+  MkDocs: { folder: 'docs/', setting: { file: 'mkdocs.yml', line: 'extra_javascript: [figure.js]' } },
+  Docusaurus: { folder: 'src/', loader: () => "import '@site/src/figure.js';", syntax: 'mdx' },
+  VitePress: {
+    folder: null,
+    // Vue reports a mismatch if the figure appears before the page is hydrated.
+    loader: () =>
+      "<script setup>\nimport { onMounted } from 'vue';\nonMounted(() => import('./figure.js'));\n</script>",
+    syntax: 'vue',
+  },
+  Astro: { folder: 'public/', base: '/', loader: scriptTag },
+  Eleventy: {
+    folder: 'js/',
+    setting: { file: 'eleventy.config.js', line: "eleventyConfig.addPassthroughCopy('js/figure.js');" },
+    base: '/js/',
+    loader: scriptTag,
+    syntax: 'template',
+  },
+  Hexo: {
+    folder: 'source/',
+    setting: { file: '_config.yml', line: 'skip_render: figure.js' },
+    base: '/',
+    loader: scriptTag,
+    syntax: 'template',
+  },
+} as const satisfies Record<string, BlogTool>;
+
+export type BlogToolName = keyof typeof TOOLS;
+export const BLOG_TOOLS: Readonly<Record<BlogToolName, BlogTool>> = TOOLS;
