@@ -125,6 +125,11 @@ test('the snippets for figures work in Markdown, without delaying or moving the 
   await page.goto('#embed');
   const code = page.locator('.builder__figure-code');
   await expect(code).toHaveText(live);
+  await page.getByRole('radio', { name: 'MkDocs' }).check();
+  await expect(page.getByRole('heading', { name: builder.figure.saveIn('docs/') })).toBeVisible();
+  await expect(page.locator('.builder__text')).toHaveText('extra_javascript: [figure.js]');
+  await expect(code).toHaveText(live.slice(live.indexOf('<pre')));
+  await page.getByRole('radio', { name: builder.figure.plainHtml }).check();
   await page.getByRole('radio', { name: builder.figure.sources.own }).check();
   await page.locator('.builder__source').fill('servers 3\n\n> 1 < 2 & 3\nS1 times out\n\n> Two.\ncrash S1');
   await expect(page.getByRole('figure')).toContainText('Two.');
@@ -140,7 +145,8 @@ test('the snippets for figures work in Markdown, without delaying or moving the 
 test('a live figure can be crashed and partitioned before it has a leader', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   // A figure that's out of sight stays at its start.
-  await openPost(page, `<div style="height: 200vh"></div>\n\n${snippetsIn('README.md')[0]}`);
+  const leaderless = snippetsIn('README.md')[0].replace('elect S1\n', '');
+  await openPost(page, `<div style="height: 200vh"></div>\n\n${leaderless}`);
   for (const [name, opposite] of [
     [actions.partition, actions.heal],
     [actions.crash('S1'), actions.restart('S1')],
