@@ -1,4 +1,5 @@
 /** The three questions about logs, for the package and `raftarium ask`. */
+
 import { STEP_IDS } from './content/step-ids';
 import {
   answerLogQuestions,
@@ -23,6 +24,7 @@ import {
   printTable,
 } from './engine/scenario-text';
 import { linkFragmentOf, runFromText } from './engine/share/parse-run-text';
+import { jsonDamageOf } from './engine/share/text-damage';
 import { type Run, runOfRaftGroup } from './engine/sim';
 import { frameAt } from './engine/trace/frame-at';
 import type { Frame } from './engine/trace/frame-types';
@@ -65,7 +67,9 @@ type Texts = typeof ASK_TEXTS.en;
 export function ask(text: string, { language = 'en', step }: AskOptions = {}): AskReport {
   if (!Object.hasOwn(ASK_TEXTS, language)) throw new RangeError('language must be en or zh');
   const texts = ASK_TEXTS[language];
-  const isRun = !isScenarioText(text) && (/^\s*\{/.test(text) || (linkFragmentOf(text) ?? '').includes('='));
+  const isRun =
+    !isScenarioText(text) &&
+    (/^\s*\{/.test(text) || jsonDamageOf(text) !== null || (linkFragmentOf(text) ?? '').includes('='));
   if (!isRun) return askScenario(text, step, texts);
   if (step !== undefined) throw new RangeError('step is for the text of a scenario; a link has its own instant');
   return askRun(text, texts);
@@ -97,10 +101,10 @@ function askScenario(text: string, step: AskOptions['step'], texts: Texts): AskR
     const possible = { answer: 'no', why: texts.impossibleRow(texts.problem(parsed.error)) } as const;
     return { about: texts.about.table, notes: [], ...NO_ANSWERS, possible };
   }
-  if (!parsed.ok) throw new RangeError(texts.error(parsed.error));
   const compiled = compileLesson(text);
   if (!compiled.ok) {
     const error = texts.error(compiled.error);
+    if (!parsed.ok) throw new RangeError(error);
     const typed = typedTable(parsed.value.table, parsed.value.options);
     if (step !== undefined || typeof typed === 'string') throw new RangeError(error);
     return judge(typed, { about: texts.about.start, notes: [...parsed.value.notes.map(texts.note), error] }, texts);

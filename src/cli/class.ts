@@ -6,6 +6,7 @@ import { createClassRequestHandler, NEW_NAMES } from '../class-server/request-ha
 import { simulatePhones } from '../class-server/simulated-phones';
 import { beginsAsScenario, compileLesson } from '../engine/scenario-text';
 import { LECTURE_LIMITS, lectureFromJson, lectureToJson } from '../engine/share/lecture-file';
+import { runLinkErrorMessage } from '../engine/share/link-errors';
 import { errorResult, okResult, type Result } from '../engine/utils';
 import { scenarioErrorTexts } from '../i18n/en/scenario-text/scenario-errors';
 import { parseCommandLine, printHelpIfAsked, printUsageError, readIntegerFlag, readTextFile } from './arguments';
@@ -118,6 +119,7 @@ function readLecture([path, ...others]: readonly string[]): Result<string | unde
   if (lecture.ok) return lecture.value.steps.length > 0 ? text : errorResult(`${path} has no steps`);
   const { code, detail } = lecture.fault;
   if (code === 'newer') return errorResult(`${path} was made by a newer version of Raftarium`);
+  if (code === 'comment' || code === 'colorCodes') return errorResult(`${path}: ${runLinkErrorMessage(code)}`);
   if (code === 'invalid') return errorResult(`${path} cannot be read: ${detail}`);
   return errorResult(`${path} is not a lecture file; you can save one from the Teach page`);
 }

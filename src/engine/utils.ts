@@ -112,3 +112,12 @@ export function hashText(text: string): string {
 function hex(value: number): string {
   return (value >>> 0).toString(16).padStart(8, '0');
 }
+
+/** Undefined if the text isn't valid JSON. */
+export function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

@@ -2,7 +2,7 @@
 
 import { SAFETY_PROPERTY_IDS } from '../../engine/invariants/property-ids';
 import type { RecordingCaveat } from '../../engine/trace/trace-types';
-import { isRecord } from '../../engine/utils';
+import { isRecord, parseJson } from '../../engine/utils';
 import { parseRecordingHeader, type RecordingHeader } from './header-parser';
 import type { JsonObject } from './json-field-reader';
 import { RecordingLineParser } from './line-parser';
@@ -133,7 +133,7 @@ class TraceDecoder extends RecordingParserContext implements RecordingDecoder {
     // Ignores a byte order mark.
     const line = (reader.line === 1 ? text.replace(/^\uFEFF/, '') : text).trim();
     if (line === '') return;
-    const value = parse(line);
+    const value = parseJson(line);
     if (!isRecord(value)) reader.refuse(null, { type: this.header === null ? 'header' : 'json' }, line);
     else if (this.header === null) this.begin(value);
     else {
@@ -155,13 +155,5 @@ class TraceDecoder extends RecordingParserContext implements RecordingDecoder {
       this.initial[id - 1] = states.patch(id, state, `initial.${name}`, (t) => Math.round((t - header.t) * 1000));
     }
     this.initial = Array.from(names.nodes, (_, i) => this.initial[i] ?? null);
-  }
-}
-
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
   }
 }

@@ -1,7 +1,8 @@
 /**
  * Finds the runs in a file. A restarted program appends a run with its own header, and tests print lines in between.
  */
-import { isRecord } from '../../engine/utils';
+import { COLOR_CODES } from '../../engine/share/text-damage';
+import { isRecord, parseJson } from '../../engine/utils';
 import { createRecordingDecoder, type RecordingDecodeResult, type RecordingDecoder } from './decoder';
 import { MAX_RECORDING_BYTES, MAX_RECORDING_MEGABYTES } from './recording';
 
@@ -78,14 +79,11 @@ class Reader implements MultiRunRecordingReader {
 
 /** The part of a line that may belong to a trace, or null. Log collectors add prefixes. */
 function traceLine(raw: string): string | null {
-  const text = raw.trim();
+  const text = raw.replace(COLOR_CODES, '').trim();
   const begin = text.startsWith('{') ? 0 : text.indexOf('{"');
   if (begin < 0 || !text.endsWith('}')) return begin === 0 ? text : null;
   if (begin === 0 && text.includes('"kind"')) return text;
-  try {
-    const value: unknown = JSON.parse(text.slice(begin));
-    return isRecord(value) && 'kind' in value ? text.slice(begin) : null;
-  } catch {
-    return begin === 0 ? text : null;
-  }
+  const value = parseJson(text.slice(begin));
+  if (value === undefined) return begin === 0 ? text : null;
+  return isRecord(value) && 'kind' in value ? text.slice(begin) : null;
 }

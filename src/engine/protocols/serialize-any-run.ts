@@ -3,7 +3,7 @@
 import { runFromJson, runToJson } from '../share/run-json';
 import type { AnyRun, Microseconds, Run } from '../sim';
 import { createRaftTraceExporter } from '../trace/export/export-trace';
-import { isRecord, type Result } from '../utils';
+import { isRecord, parseJson, type Result } from '../utils';
 import { createProtocolTraceExporter } from './export-trace';
 import { protocolKitOf } from './kit-registry';
 import { validateNonRaftRun } from './validate-run';
@@ -20,14 +20,8 @@ const protocolInFile = (text: string): string | null =>
 
 /** Reads the JSON of any run. Load the protocol that it names first. Never throws. */
 export function parseAnyRun(text: string): Result<AnyRun> {
-  if (protocolInFile(text) === null) return runFromJson(text);
-  try {
-    const run: unknown = JSON.parse(text.trim());
-    if (isRecord(run)) return validateNonRaftRun({ ...run, version: 1 } as never);
-  } catch {
-    // Not JSON: `runFromJson` below reports the error.
-  }
-  return runFromJson(text);
+  const run = protocolInFile(text) === null ? null : parseJson(text.trim());
+  return isRecord(run) ? validateNonRaftRun({ ...run, version: 1 } as never) : runFromJson(text);
 }
 
 /** Writes the header, and returns a function that continues up to a time. */

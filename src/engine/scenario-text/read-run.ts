@@ -1,5 +1,7 @@
 /** Reads a run from whatever somebody gives: a link, JSON, or a scenario's text. */
+
 import { linkFragmentOf, type ParsedRunText, runFromText } from '../share/parse-run-text';
+import { COLOR_CODES, jsonDamageOf } from '../share/text-damage';
 import { errorResult, okResult, type Result } from '../utils';
 import { compileLesson } from './compile/compile-scenario';
 import { isInstruction } from './parse/parse-instruction';
@@ -14,23 +16,25 @@ export function isScenarioText(text: string): boolean {
   // A slash separates servers in a table, so a URL or a path would otherwise parse as one.
   if (/^(?:\w+:\/\/\S*|(?=[\d_.]*[a-z])[\w.]+(?::\d{4,})?\/[^\s:]*)$/i.test(head.trim())) return false;
   if (parseScenario(text).ok) return true;
+  if (jsonDamageOf(head) !== null) return false;
   if (/^\s*[{[]/.test(head) || /(?:^|[#&])(?:run|scenario|seed)=/.test(linkFragmentOf(text) ?? '')) return false;
   const isTelling = (line: string) =>
     /^(?:servers \d+|\d+ (?:servers|nodes))$|^\p{L}\d?: ?(?:leader|领导者|$)|^\|? ?\S{1,16}(?: ?[:|\t,] ?| )(?:t|term ?)?\d+(?:$|[\s,|]|:\D)/iu.test(
       line,
     ) || isInstruction(line);
-  return linesOf(head).some((line) => isTelling(inEnglish(normalize(line))));
+  return linesOf(head.replace(COLOR_CODES, '')).some((line) => isTelling(inEnglish(normalize(line))));
 }
 
 /** Stricter, for where a text may also be a log of some program: its first two statements must be those of a table. */
-export function beginsAsScenario(text: string): boolean {
+export function beginsAsScenario(given: string): boolean {
+  const text = given.replace(COLOR_CODES, '');
   const statements = linesOf(text.slice(0, SCENARIO_LIMITS.characters)).filter(
     (line) => !/^\s*(?:#|\/\/|$)/.test(line),
   );
   const head = parseScenario(statements.slice(0, 2).join('\n'));
   const isTable =
     head.ok ||
-    !['unknownLine', 'badCell', 'badHeader', 'notRow', 'strayNumber', 'unknownColumn', 'limit'].includes(
+    !['unknownLine', 'badCell', 'badName', 'badHeader', 'notRow', 'strayNumber', 'unknownColumn', 'limit'].includes(
       head.error.type,
     );
   return (

@@ -2,12 +2,15 @@
  * A named lecture: a list of steps from chapters, challenges, runs, scenarios and plain texts. Files are JSON of the
  * format `raftarium-lecture`; a link holds the same JSON, compressed. Both are validated strictly.
  */
+
 import { checkRunLink, linkWithoutSpeakerNotes } from '../protocols/run-link';
 import type { Microseconds } from '../sim';
+import { parseJson } from '../utils';
 import { compressText, decompressText } from './compress-text';
 import { forAudience } from './for-audience';
 import { parseRunLinkError } from './link-errors';
 import { RUN_LIMITS } from './run-limits';
+import { jsonDamageOf } from './text-damage';
 import { crc16, fromBase64Url, toBase64Url } from './text-encoding';
 import {
   fieldPath,
@@ -106,7 +109,7 @@ export const LECTURE_LIMITS = {
 
 /** What is wrong with a file or link. `detail` is for `invalid` and names the field. */
 export interface LectureFileError {
-  readonly code: 'notJson' | 'notALecture' | 'newer' | 'damaged' | 'tooLong' | 'invalid';
+  readonly code: 'notJson' | 'comment' | 'colorCodes' | 'notALecture' | 'newer' | 'damaged' | 'tooLong' | 'invalid';
   readonly detail: string;
 }
 
@@ -130,13 +133,9 @@ export function lectureToJson({ name, steps }: Lecture): string {
 /** Reads a file. Never throws. */
 export function lectureFromJson(json: string): LectureReading {
   if (json.length > RUN_LIMITS.json) return fault('tooLong');
-  let value: unknown;
-  try {
-    // Also removes a byte order mark.
-    value = JSON.parse(json.trim());
-  } catch {
-    return fault('notJson');
-  }
+  // Also removes a byte order mark.
+  const value = parseJson(json.trim());
+  if (value === undefined) return fault(jsonDamageOf(json) ?? 'notJson');
   if (!isObject(value) || value.format !== LECTURE_FORMAT) return fault('notALecture');
   if (typeof value.version === 'number' && value.version > VERSION) return fault('newer');
   const problem = file(value, ROOT_FIELD_NAME);

@@ -6,6 +6,8 @@ const SENTENCES = {
   damaged: 'This link is damaged: a part of it is missing or was changed.',
   newer: 'This run was made by a newer version of Raftarium.',
   notJson: 'This is not JSON.',
+  comment: 'This file has a comment, which JSON does not allow. Remove it.',
+  colorCodes: 'This file contains terminal color codes. Save it again with colors turned off.',
   neither: 'This is neither a run in JSON nor a link to one.',
   noRun: 'This link names no run.',
   noTime: 'The instant in this link is not a time.',

@@ -7,6 +7,7 @@ import { errorResult, okResult, type Result } from '../utils';
 import { runLinkErrorMessage } from './link-errors';
 import { parseLinkTime } from './link-time-format';
 import { RUN_LIMITS } from './run-limits';
+import { jsonDamageOf } from './text-damage';
 
 export interface ParsedRunText {
   readonly run: AnyRun;
@@ -51,7 +52,7 @@ function bareLink(text: string): string {
 export function runFromText(text: string): Result<ParsedRunText> {
   const fields = linkFragmentOf(text);
   if (fields !== null) return runFromFields(fields);
-  if (!/^\s*[{[]/.test(text))
+  if (!/^\s*[{[]/.test(text) && jsonDamageOf(text) === null)
     return errorResult(
       runLinkErrorMessage(text.length > RUN_LIMITS.json || isOverlongLink(text) ? 'tooLong' : 'neither'),
     );

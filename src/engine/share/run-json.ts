@@ -1,12 +1,13 @@
 /** Runs as JSON, for files and bug reports. */
 
 import type { Run } from '../sim';
-import { errorResult, type Result } from '../utils';
+import { errorResult, parseJson, type Result } from '../utils';
 import { runLinkErrorMessage } from './link-errors';
 import { LINK_V1_BASE_CONFIG } from './link-format-v1';
 import { RUN_LIMITS } from './run-limits';
+import { jsonDamageOf } from './text-damage';
 import { validateRunWithBookmarks } from './validate-bookmarks';
-import { isObject } from './validator-combinators';
+import { isObject, oneOfValidator } from './validator-combinators';
 
 /** The versions of Raft's files. Version 3 is for the other protocols. */
 const VERSIONS = { plain: 1, bookmarks: 2, scenario: 4, sentOnce: 5, wipeOrAskVote: 6, inMemory: 7, steadyLoad: 8 };
@@ -35,16 +36,14 @@ function versionOf({ text, bookmarks, config, actions }: Run): number {
  */
 export function runFromJson(text: string): Result<Run> {
   if (text.length > RUN_LIMITS.json) return errorResult(runLinkErrorMessage('tooLong'));
-  try {
-    // Also removes a byte order mark.
-    const value: unknown = JSON.parse(text.trim());
-    if (!isObject(value) || typeof value.version !== 'number') return validateRunWithBookmarks(complete(value));
-    const isKnown = Object.values(VERSIONS).includes(value.version);
-    if (!isKnown && value.version > VERSIONS.bookmarks) return errorResult(runLinkErrorMessage('newer'));
-    return validateRunWithBookmarks(complete(isKnown ? { ...value, version: 1 } : value));
-  } catch {
-    return errorResult(runLinkErrorMessage('notJson'));
-  }
+  // Also removes a byte order mark.
+  const value = parseJson(text.trim());
+  if (value === undefined) return errorResult(runLinkErrorMessage(jsonDamageOf(text) ?? 'notJson'));
+  if (!isObject(value) || value.version === undefined) return validateRunWithBookmarks(complete(value));
+  const problem = oneOfValidator(Object.values(VERSIONS))(value.version, 'version');
+  if (problem === null) return validateRunWithBookmarks(complete({ ...value, version: 1 }));
+  const isNewer = typeof value.version === 'number' && value.version > VERSIONS.bookmarks;
+  return errorResult(isNewer ? runLinkErrorMessage('newer') : problem);
 }
 
 function complete(run: unknown): unknown {

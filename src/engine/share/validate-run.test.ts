@@ -31,7 +31,7 @@ describe('an untrusted run', () => {
       [{ ...createRaftRun(1), seed: 2 ** 32 }, 'seed must be between 0 and 4294967295'],
       [{ ...createRaftRun(1), title: 'x' }, '"title" is not known here'],
       [withConfig({ servers: 10 }), 'config.servers must be between 2 and 9'],
-      [withConfig({ servers: '5' }), 'config.servers must be a whole number'],
+      [withConfig({ servers: '5' }), 'config.servers must be a number, so remove the quotes around "5"'],
       [withConfig({ disk: { min: 2, max: 1 } }), 'config.disk must have a min that is not above its max'],
       [withConfig({ disk: { min: 0, max: 600_000_001 } }), 'config.disk.max must be between 0 and 600000000'],
       [

@@ -8,10 +8,15 @@ export const ROOT_FIELD_NAME = 'the run';
 
 export const isObject = isRecord;
 
+const quotedNumberProblem = (value: unknown, name: string): string | null =>
+  typeof value === 'string' && /^-?\d[\d.]{0,20}$/.test(value)
+    ? `${name} must be a number, so remove the quotes around "${value}"`
+    : null;
+
 export const integerValidator =
   (low: number, high: number): Validator =>
   (value, name) => {
-    if (!Number.isSafeInteger(value)) return `${name} must be a whole number`;
+    if (!Number.isSafeInteger(value)) return quotedNumberProblem(value, name) ?? `${name} must be a whole number`;
     const number = value as number;
     return number >= low && number <= high ? null : `${name} must be between ${low} and ${high}`;
   };
@@ -28,8 +33,11 @@ export const textValidator =
 
 export const oneOfValidator =
   (values: readonly (string | number)[]): Validator =>
-  (value, name) =>
-    values.some((one) => one === value) ? null : `${name} must be one of ${someOf(values)}, not ${quote(value)}`;
+  (value, name) => {
+    if (values.some((one) => one === value)) return null;
+    const quoted = typeof values[0] === 'number' ? quotedNumberProblem(value, name) : null;
+    return quoted ?? `${name} must be one of ${someOf(values)}, not ${quote(value)}`;
+  };
 
 /** Lists as many values as fit in a sentence. */
 function someOf(values: readonly (string | number)[]): string {

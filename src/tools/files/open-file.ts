@@ -1,6 +1,7 @@
 /** Opens files and text that were chosen, dropped or pasted. */
 import { detectEncoding, FILE_SNIFF_LENGTH, looksLikeRecording, stripCodeFences } from '../../diagnose/recordings';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
+import { jsonDamageOf } from '../../engine/share/text-damage';
 import type { AppStore } from '../../store';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
 import { exampleAddress } from '../../store/route';
@@ -93,7 +94,7 @@ async function textOf(file: Blob): Promise<string> {
  */
 function mayBeLog(head: string): boolean {
   if (head.startsWith('PK') || head.startsWith('\u001f')) return true;
-  const isRun = /^\s*\{\s*"version"|^\s*\S*#\w+=|^\s*run=/.test(head);
+  const isRun = /^\s*\{\s*"version"|^\s*\S*#\w+=|^\s*run=/.test(head) || jsonDamageOf(head) !== null;
   // An export may be one long line.
   return !looksLikeRecording(head) && !isRun && /\S[^\r\n]*[\r\n]\s*\S|^\s*\[|^\s*\S[\s\S]{999}/.test(head);
 }

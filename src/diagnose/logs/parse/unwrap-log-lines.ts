@@ -2,6 +2,7 @@
  * Strips what log collectors, services and people wrap around a program's lines: prefixes, JSON objects, tables. To
  * support another export format, add a field name or a pattern to one of the lists below.
  */
+import { COLOR_CODES } from '../../../engine/share/text-damage';
 import { isRecord } from '../../../engine/utils';
 import { type LogTimestamp, parseTimestamp } from './timestamps';
 
@@ -70,12 +71,11 @@ const TIMESTAMP_PREFIXES: readonly RegExp[] = [
 
 /** Colour codes, unusual spaces and quotes. rsyslog writes control characters as #033. */
 const SPECIAL_CHARACTERS = /[\p{Cc}\u00a0\u2007\u202f\u200b\ufeff“”]|#033\[|\^\[\[/u;
-const COLOURS = /(?:\p{Cc}|#033|\^\[)\[[\d;]*[A-Za-z]/gu;
 
 const plain = (text: string): string =>
   SPECIAL_CHARACTERS.test(text)
     ? text
-        .replace(COLOURS, '')
+        .replace(COLOR_CODES, '')
         .replace(/[\u00a0\u2007\u202f]/g, ' ')
         .replace(/[“”]/g, '"')
         .replace(/[\0\u200b\ufeff\r]/g, '')

@@ -1,5 +1,6 @@
 /** Reads a whole text: its title, parts and words, and one scenario for each scene. */
 import { utf8Length } from '../../share/run-limits';
+import { COLOR_CODES } from '../../share/text-damage';
 import { closestSpelling } from '../../spelling-suggestions';
 import { strayPlaceholdersIn, visibleCommentsIn, wrappedSentenceAt, wrappedSentencesIn } from '../lesson-notes';
 import {
@@ -47,6 +48,8 @@ export function readLesson(text: string): Lesson<ParsedScenario> {
     return reader.finish();
   });
   if (!read.ok) {
+    const colored = lines.findIndex((line) => line.search(COLOR_CODES) >= 0);
+    if (colored >= 0) atLine(colored + 1, () => refuse({ type: 'colorCodes' }));
     const error = wrappedSentenceAt(lines, read.error) ?? read.error;
     return atLine(error.line, () => refuse(error));
   }

@@ -41,6 +41,8 @@ export const lectureEditorTexts = {
   undo: 'Undo',
   faults: {
     notJson: 'This file isn’t valid JSON, so it can’t be opened as a lecture or a run.',
+    comment: 'This file has a comment, which JSON doesn’t allow. Remove it and try again.',
+    colorCodes: 'This file contains terminal color codes. Save it again with colors turned off.',
     notALecture: 'This file isn’t a Raftarium lecture or run.',
     newer: 'This lecture was made by a newer version of Raftarium.',
     damaged: 'This link is damaged. Part of it is missing or has been changed.',

@@ -39,6 +39,8 @@ export const lectureEditorTexts: typeof english = {
   undo: '撤销',
   faults: {
     notJson: '这个文件不是 JSON，所以既不是课，也不是 Raftarium 的运行记录。',
+    comment: '这个文件里有注释，而 JSON 不允许注释。请删掉后再试。',
+    colorCodes: '这个文件含有终端的颜色代码。请关闭彩色输出后重新保存。',
     notALecture: '这个文件不是 Raftarium 的课，也不是运行记录。',
     newer: '这堂课是用更高版本的 Raftarium 做的。',
     damaged: '链接已损坏：缺了一部分，或者被改动过。',

@@ -1,0 +1,16 @@
+/** What terminals and hand edits do to a file, so that an error can name the cause. */
+
+/** Also matches the ways that syslog and `cat -v` spell the escape character. */
+export const COLOR_CODES = /(?:[^\P{Cc}\s]|#033|\^\[)\[[\d;]*[A-Za-z]/gu;
+
+const STRING_OR_COMMENT = /("[^"\\\n]*(?:\\.[^"\\\n]*)*"?)|(?:\/\/|#).*|\/\*[\s\S]*?(?:\*\/|$)/g;
+const MAX_SEARCHED_CHARS = 200_000;
+
+/** Null if the text has neither kind of damage, or isn't meant to be a saved run or lecture. */
+export function jsonDamageOf(text: string): 'colorCodes' | 'comment' | null {
+  const head = text.slice(0, MAX_SEARCHED_CHARS);
+  const plain = head.replace(COLOR_CODES, '');
+  const bare = plain.replace(STRING_OR_COMMENT, '$1');
+  if (bare === head || !/^\s*\{\s*"(?:version|format|seed|config|actions)"/.test(bare)) return null;
+  return plain === head ? 'comment' : 'colorCodes';
+}
