@@ -38,12 +38,20 @@ export type VoteObstacle =
     }
   | { readonly type: 'down' | 'paused' | 'cutOff' | 'notAsked'; readonly servers: readonly string[] };
 
+/** Why a server isn't taking part in the cluster. Each state is ended by a different line. */
+export interface Absence {
+  readonly type: 'down' | 'paused' | 'isolated' | 'cutOff' | 'removed';
+  readonly server: string;
+}
+
 /** Things that authors ask for but the scenario language can't express. */
 export type UnsayableTopic = 'backup' | 'corruption' | 'fullDisk' | 'learner' | 'groups' | 'load';
 
 export type ScenarioProblem =
   | { readonly type: 'unsayable'; readonly text: string; readonly topic: UnsayableTopic }
   | { readonly type: 'limit'; readonly limit: ScenarioLimit; readonly most: number }
+  /** With `isWrongLine`, the line tries to bring the server back, but from a different state. */
+  | (Absence & { readonly isWrongLine?: true })
   | { readonly type: 'serverCount'; readonly count: number }
   | {
       readonly type: 'unknownLine' | 'unknownRule' | 'unknownOption';
@@ -59,6 +67,7 @@ export type ScenarioProblem =
   | {
       readonly type:
         | 'badCell'
+        | 'badName'
         | 'badCommand'
         | 'badUntil'
         | 'badPair'
@@ -76,6 +85,7 @@ export type ScenarioProblem =
   | { readonly type: 'strayNumber'; readonly server: string; readonly text: string }
   | {
       readonly type:
+        | 'colorCodes'
         | 'lateSetup'
         | 'strayOption'
         | 'strayDetail'
@@ -105,17 +115,14 @@ export type ScenarioProblem =
         | 'termZero'
         | 'twoBars'
         | 'sumRow'
-        | 'down'
-        | 'paused'
         | 'running'
-        | 'onlyIsolated'
-        | 'onlyCutOff'
-        | 'onlyPaused'
         | 'notPaused'
         | 'notLeader'
         | 'leaderHasNoTimeout'
         | 'notCandidate'
         | 'notStanding'
+        | 'needsPreVotes'
+        | 'wonAlready'
         | 'notIsolated'
         | 'leadsAlready'
         | 'cannotHandOver'
@@ -146,12 +153,15 @@ export type ScenarioProblem =
       readonly what: 'answers' | 'hears' | 'leads' | 'timesOut' | 'sent' | 'clientHears';
       readonly server: string | null;
       readonly seconds: number | null;
+      readonly absence: Absence | null;
     }
+  /** `other` is the leader at the end of a wait for `server` to win or, with `heartbeats`, for a timeout. */
+  | { readonly type: 'otherWins' | 'otherStays' | 'heartbeats'; readonly server: string; readonly other: string }
   | { readonly type: 'timePassed'; readonly ms: number }
   | { readonly type: 'stillLeads'; readonly server: string; readonly term: Term }
   | { readonly type: 'cannotWin'; readonly server: string; readonly obstacles: readonly VoteObstacle[] }
   | {
-      readonly type: 'cutOff' | 'notCopied' | 'noMessage' | 'notSentYet' | 'notCut' | 'notHeld';
+      readonly type: 'notCopied' | 'noMessage' | 'notSentYet' | 'notCut' | 'notHeld';
       readonly server: string;
       readonly other: string;
     }

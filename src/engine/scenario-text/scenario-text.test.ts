@@ -280,7 +280,7 @@ describe('time', () => {
 
   test('impossible timing is rejected', () => {
     expect(errorOf('servers 3\ndelay 10 ms\ntimeout 150 ms\nwait until somebody leads')).toMatchInlineSnapshot(
-      `"Line 4: Every server fails to become the leader within 60 seconds. Check for crashes or partitions, or wait for a fixed time instead."`,
+      `"Line 4: Every server fails to become the leader within 60 seconds. Wait for a fixed time instead, as in “wait 1 s”."`,
     );
     expect(errorOf(`${RACE}wait 50 ms\nwait until 40 ms`)).toMatchInlineSnapshot(
       `"Line 7: The clock is already at 50 ms. Choose a later time."`,

@@ -34,7 +34,9 @@ const CASES: readonly (readonly [meant: string, typed: readonly string[], before
   ['cut S1 S2 | S3 S4 S5', ['split S1 and S2 | S3, S4 and S5']],
   ['elect S2', ['S2 becomes the leader', 'S2 成为领导者']],
   ['elect S2 in term 4', ['S2 wins term 4']],
-  ['S2 times out', ['S2 campaigns', 'S2 成为候选人']],
+  ['S2 times out', ['S2 campaigns', 'S2 成为候选人', 'timeout S2', 'time out S2', 'trigger timeout on S2', '超时 S2']],
+  ['S2 and S3 time out', ['timeout S2 and S3']],
+  ['S1 sends heartbeats', ['heartbeat S1']],
   ['S2 asks S3 for its vote', ['S2 requests a vote from S3'], 'S2 times out, only to nobody'],
   ['S1 sends heartbeats, only to S2 S3', ['S1 sends a heartbeat to S2 and S3']],
   ['copy S1 to S2 S3', ['S1 replicates to S2 and S3', 'replicate S1 to S2 and S3', 'S1 同步给 S2 和 S3']],
@@ -82,19 +84,93 @@ test.each([
 
 const adviceIn = (message: string) => [...message.matchAll(/“(.+?)”/g)].at(-1)?.[1] ?? '';
 
-test.each([
-  ['isolate S2', 'S2 comes back', 'rejoin S2'],
-  ['isolate S2', 'S2 恢复', 'rejoin S2'],
-  ['cut S2', 'S2 recovers', 'heal'],
-  ['pause S2', 'S2 comes back', 'resume S2'],
-])('after %j, the error for %j suggests %j', (before, line, meant) => {
-  for (const texts of [en, zh])
-    expect(outcomeOf(before, adviceIn(texts.problem(errorOf(before, line))))).toEqual(outcomeOf(before, meant));
+const ABSENCES = [
+  ['crash S2', 'restart S2'],
+  ['pause S2', 'resume S2'],
+  ['isolate S2', 'rejoin S2'],
+  ['cut S2', 'heal'],
+  ['cut between S1 and S2', 'heal'],
+  ['cut S2 to S3', 'heal'],
+  ['hold S3 to S2', 'heal'],
+  ['S1 sends heartbeats\nremove S2', 'add S2'],
+];
+const RETURNS = [
+  'S2 comes back',
+  'restart all',
+  'S2 恢复',
+  'S2 rejoins the cluster',
+  'add S2',
+  'repair S2 to S4',
+  'release S2 to S4',
+];
+
+test.each(ABSENCES)('after %j, every other way of bringing S2 back suggests %j', (before, meant) => {
+  const refused = RETURNS.filter((line) => !compileLesson([START, before, line].join('\n')).ok);
+  expect(refused.length).toBeGreaterThan(3);
+  for (const line of refused)
+    for (const texts of [en, zh])
+      expect(outcomeOf(before, adviceIn(texts.problem(errorOf(before, line)))), line).toEqual(outcomeOf(before, meant));
 });
+
+test.each([
+  ['', 'otherStays', 'S1'],
+  ['crash S1\ntimeout S3 100 ms', 'otherWins', 'S3'],
+])('after %j, a wait for S2 to lead says who leads instead', (before, type, other) => {
+  const error = errorOf(before, 'wait until S2 leads');
+  expect(error).toMatchObject({ type, other });
+  for (const texts of [en, zh]) expect(() => outcomeOf(before, /“(.+?)”/.exec(texts.problem(error))![1])).not.toThrow();
+});
+
+test.each(['wait until S2 times out', 'wait until somebody times out'])(
+  'the advice for %j makes S2 time out',
+  (line) => {
+    for (const texts of [en, zh])
+      expect(outcomeOf(adviceIn(texts.problem(errorOf(line))))).toEqual(outcomeOf('S2 times out'));
+  },
+);
+
+test.each([
+  ['crash S2', 'S2 reconnects', 'down'],
+  ['pause S2', 'S2 is back', 'paused'],
+  ['cut S2', 'S2 上线', 'cutOff'],
+  ['crash S1', 'add S1', 'down'],
+  ['cut S1', 'wait until S1 times out', 'leaderHasNoTimeout'],
+])('after %j, the error for %j comes from the server’s state', (before, line, type) =>
+  expect(errorOf(before, line)).toMatchObject({ type }),
+);
+
+test('a server that has won is told how to keep its election open', () => {
+  const line = 'S2 asks S3 for its vote';
+  const error = errorOf('S2 times out', line);
+  expect(error.type).toBe('wonAlready');
+  for (const texts of [en, zh]) expect(() => outcomeOf(adviceIn(texts.problem(error)), line)).not.toThrow();
+});
+
+test.each([
+  ['Follower (a): 1 1', 'badName', 'Follower (a)'],
+  ['Follower (a) 1 1', 'badName', 'Follower (a)'],
+  ['Follower (a)\t1\t1', 'badName', 'Follower (a)'],
+  ['跟随者（甲）：1 1', 'badName', '跟随者(甲)'],
+  ['Follower (a),1,1', 'badName', 'Follower (a)'],
+  ['Follower (2): 1 1', 'badName', 'Follower (2)'],
+  ['slow follower2: 1 1', 'badName', 'slow follower2'],
+  ['S3: 1 x', 'badCell', 'x'],
+  ['S3 1 x 2:y=3', 'badCell', 'x'],
+  ['S3\tx\t1', 'badCell', 'x'],
+  ['S3\t[x]', 'badCell', 'x]'],
+])('the row %j gets the error %s', (row, type, text) =>
+  expect(compileLesson(`S1: 1 1\nS2: 1\n${row}`)).toMatchObject({ error: { type, text, line: 3 } }),
+);
 
 test.each([
   ['S1 sends heartbeats\nwrite d=1, until sent', 'drop S1 to S3'],
   ['S2 times out, until sent', 'duplicate S3 to S2'],
+  ['', 'S2 asks S3 for its vote'],
+  ['S2 times out, only to nobody\nelect S3', 'S2 asks S3 for its vote'],
+  ['crash S1 S2 S3', 'wait until somebody leads'],
+  ['isolate S2', 'wait until S2 hears'],
+  ['pause S2', 'S1 sends heartbeats, until S2 answers'],
+  ['isolate S1', 'copy S1 to S2'],
 ])('after %j, the advice makes %j work', (before, line) => {
   for (const texts of [en, zh])
     expect(() => outcomeOf(before, adviceIn(texts.problem(errorOf(before, line))), line)).not.toThrow();

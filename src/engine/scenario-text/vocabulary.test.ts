@@ -201,7 +201,9 @@ test('an error names its cause', () => {
   expect(errorOf('release S1 to S2')).toMatchInlineSnapshot(
     `"Messages from S1 to S2 aren’t being held. Add “hold S1 to S2” before they’re sent."`,
   );
-  expect(errorOf('cut S1\nrejoin S1')).toMatchInlineSnapshot(`"S1 isn’t isolated. To end a partition, use “heal”."`);
+  expect(errorOf('cut S1\nrejoin S1')).toMatchInlineSnapshot(
+    `"S1 is running, but some of its messages can’t get through. To bring it back, write “heal”."`,
+  );
   expect(errorOf('transfer leadership to S1')).toMatchInlineSnapshot(
     `"S1 is already the leader. Choose a different server or remove this line."`,
   );

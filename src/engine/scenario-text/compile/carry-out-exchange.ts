@@ -1,5 +1,5 @@
 /** Carries out the lines that send messages, including their clauses for lost messages and for stopping early. */
-import { membersOf, type ServerId } from '../../cluster-model';
+import { isMember, membersOf, type ServerId } from '../../cluster-model';
 import { raftActionRefusalReason } from '../../protocols/raft/action-refusals';
 import { isMembershipChanging, isRuleDisabled } from '../../raft';
 import { type Action, isServerToServerPacket, type Microseconds, type Packet } from '../../sim';
@@ -103,6 +103,15 @@ export class ExchangeRunner {
       case 'goOn':
         return this.recorder.cluster.hosts.filter(({ server }) => server.role !== 'follower').map(({ id }) => id);
       default:
+        if (line.type === 'add' && this.servers.currentLeader() === null) {
+          const members = this.servers
+            .named()
+            .filter(({ id, server }) => line.servers.includes(id) && isMember(server.configuration, id));
+          this.servers.refuseReturn(
+            members.map(({ id }) => id),
+            { type: 'noLeader' },
+          );
+        }
         return [this.servers.leading('leader')];
     }
   }
@@ -126,8 +135,9 @@ export class ExchangeRunner {
         return this.recorder.fire(id, watch);
       case 'askVote': {
         const [to] = this.servers.ids(line.only ?? []);
-        const { role, peers } = this.servers.host(id).server;
-        if (role !== 'candidate') refuse({ type: 'notStanding', server: this.servers.name(id) });
+        const { role, peers, options } = this.servers.host(id).server;
+        const problem = role === 'leader' ? 'wonAlready' : options.preVote ? 'needsPreVotes' : 'notStanding';
+        if (role !== 'candidate') refuse({ type: problem, server: this.servers.name(id) });
         if (!peers.includes(to))
           refuse({ type: to === id ? 'namedTwice' : 'notMember', server: this.servers.name(to) });
         return recorder.act({ type: 'askVote', server: id, to }, watch) || recorder.settle(watch);
@@ -207,7 +217,11 @@ export class ExchangeRunner {
     const named = line.servers.map((ref) => (ref === 'leader' ? id : ref));
     const members = membersOf(this.servers.host(id).server.configuration);
     const wrong = this.servers.ids(named).find((one) => members.includes(one) === isAdding);
-    if (wrong !== undefined) refuse({ type: isAdding ? 'isMember' : 'notMember', server: this.servers.name(wrong) });
+    if (wrong !== undefined) {
+      const server = this.servers.name(wrong);
+      if (isAdding) this.servers.refuseReturn([wrong], { type: 'isMember', server });
+      refuse({ type: 'notMember', server });
+    }
     const voters = isAdding
       ? [...members, ...named].sort((a, b) => a - b)
       : members.filter((one) => !named.includes(one));

@@ -106,8 +106,8 @@ export class GoalRunner {
     const followers = this.servers.ids(to).filter((other) => other !== id);
     for (const other of followers) {
       this.servers.running(other);
-      if (this.servers.silenceOf(id, other))
-        refuse({ type: 'cutOff', server: this.servers.name(id), other: this.servers.name(other) });
+      const absence = this.servers.silenceOf(id, other) && this.servers.absenceAmong([other, id]);
+      if (absence) refuse(absence);
     }
     const hasEnough = (other: ServerId) => termAt(this.servers.host(other).server.log, last) === termAt(log, last);
     const watch: Watch = {

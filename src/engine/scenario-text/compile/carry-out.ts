@@ -149,6 +149,7 @@ export class InstructionRunner {
     if (this.ends.holds(until)) return;
     const { now, cluster } = recorder;
     const most = cluster.transitions + SCENARIO_LIMITS.events / 2;
+    const leaderBefore = this.servers.currentLeader();
     const happens = this.ends.endOf(null, until);
     let hasHappened = false;
     const ends = (transition: Transition) => {
@@ -156,13 +157,17 @@ export class InstructionRunner {
       return hasHappened || transition.seq > most;
     };
     recorder.runTimers(now + SCENARIO_LIMITS.wait * SECOND, { ends });
-    if (!hasHappened) this.ends.refuseUnreached(null, until, Math.max(1, Math.round((recorder.now - now) / SECOND)));
+    if (hasHappened) return;
+    this.ends.refuseOutlasted(until, leaderBefore);
+    this.ends.refuseUnreached(null, until, Math.max(1, Math.round((recorder.now - now) / SECOND)));
   }
 
-  /** The servers whose status can change in this way. If there are none, S1, so that the line fails with a reason. */
+  /** The servers whose status can change in this way. If there are none, one that makes the line fail with a reason. */
   private allThatCan(change: StatusChange): ServerId[] {
     const able = this.servers.named().filter(({ status }) => STATUS_BEFORE[change].includes(status));
-    return able.length > 0 ? able.map(({ id }) => id) : [1];
+    if (able.length > 0) return able.map(({ id }) => id);
+    const ids = this.servers.named().map(({ id }) => id);
+    return [ids.find((id) => this.servers.name(id) === this.servers.absenceAmong(ids)?.server) ?? 1];
   }
 
   private changeStatus(wanted: StatusChange, id: ServerId): void {
@@ -171,23 +176,14 @@ export class InstructionRunner {
     // Chinese has one word for "resume" and "restart".
     const type = wanted === 'resume' && status === 'crashed' ? 'restart' : wanted;
     if (type === 'crash' && status === 'crashed') refuse({ type: 'down', server });
-    if (type === 'restart' && status !== 'crashed') refuse({ type: this.absenceOf(id) ?? 'running', server });
-    if (type === 'resume' && status !== 'paused') refuse({ type: this.absenceOf(id) ?? 'notPaused', server });
+    if (type === 'restart' && status !== 'crashed') this.servers.refuseReturn([id], { type: 'running', server });
+    if (type === 'resume' && status !== 'paused') this.servers.refuseReturn([id], { type: 'notPaused', server });
     if (type === 'pause' || type === 'snapshot') this.servers.running(id);
     const action = { type: type === 'snapshot' ? 'compact' : type, server: id } as const;
     if (type === 'snapshot' && raftActionRefusalReason(this.recorder.cluster, { ...action, type: 'compact' })) {
       refuse({ type: 'nothingApplied', server });
     }
     this.recorder.act(action);
-  }
-
-  /** “S3 comes back” is read as a restart, but the author may mean the end of a different failure. */
-  private absenceOf(id: ServerId) {
-    const { network, hosts } = this.recorder.cluster;
-    if (this.servers.host(id).status === 'paused') return 'onlyPaused';
-    if (network.isolated[id - 1]) return 'onlyIsolated';
-    const unreachable = hosts.filter((other) => this.servers.silenceOf(id, other.id) === 'cutOff');
-    return 2 * unreachable.length >= hosts.length ? 'onlyCutOff' : null;
   }
 
   private cut(instruction: InstructionOf<'cut'>): void {
@@ -209,7 +205,7 @@ export class InstructionRunner {
   private changeIsolation({ type, servers }: InstructionOf<'isolate' | 'rejoin'>): void {
     for (const server of this.servers.ids(servers)) {
       if (type === 'rejoin' && !this.recorder.cluster.network.isolated[server - 1])
-        refuse({ type: 'notIsolated', server: this.servers.name(server) });
+        this.servers.refuseReturn([server], { type: 'notIsolated', server: this.servers.name(server) });
       this.recorder.act({ type, server });
     }
   }

@@ -2,7 +2,7 @@
 import { RUN_LIMITS } from '../../share/run-limits';
 import { type AnyRun, createRaftRun, defaultRunConfig, MILLISECOND, type Microseconds, type Run } from '../../sim';
 import { namesAfter, parseInstruction } from '../parse/parse-instruction';
-import { hasPuzzle, readLesson } from '../parse/parse-lesson';
+import { hasPuzzle, linesOf, readLesson } from '../parse/parse-lesson';
 import { atLine, attempt, type ScenarioResult, withinLimit } from '../scenario-errors';
 import type {
   CompiledScenario,
@@ -40,12 +40,21 @@ const EXACT: readonly Instruction['type'][] = [
 ];
 
 /** Compilation is deterministic, and each scene's run stores the lesson's full text. Never throws. */
-export const compileLesson = (text: string): ScenarioResult<Lesson> =>
-  attempt(() => lessonOf(text, COMPILER_VERSIONS[0]));
+export function compileLesson(text: string): ScenarioResult<Lesson> {
+  const compile = (source: string) => attempt(() => lessonOf(source, COMPILER_VERSIONS[0]));
+  const result = compile(text);
+  const { line = 0, hint = null } = result.ok || result.error.type !== 'unknownLine' ? {} : result.error;
+  if (hint === null || !/^(?:restart|resume|rejoin|add|加入) |重启$|重新联网$/.test(hint)) return result;
+  // The parser doesn't know what state a server is in, so try its suggestion for bringing one back.
+  const tried = compile([...linesOf(text).slice(0, line - 1), hint].join('\n'));
+  return !tried.ok && tried.error.line === line && 'isWrongLine' in tried.error ? tried : result;
+}
 
 /** The first scene of a text. Never throws. */
-export const compileScenario = (text: string): ScenarioResult<CompiledScenario> =>
-  attempt(() => lessonOf(text, COMPILER_VERSIONS[0]).scenes[0]);
+export function compileScenario(text: string): ScenarioResult<CompiledScenario> {
+  const lesson = compileLesson(text);
+  return lesson.ok ? { ok: true, value: lesson.value.scenes[0] } : lesson;
+}
 
 /** The lesson that a run was compiled from. Null if the run has no source text or has been changed since. */
 export function lessonOfRun(run: AnyRun): Lesson | null {

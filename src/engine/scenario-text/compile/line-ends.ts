@@ -71,14 +71,32 @@ export class LineEnds {
     }
   }
 
+  /** Refuses a wait for an election or a timeout if a working leader is the reason that it never came. */
+  refuseOutlasted(until: Until, leaderBefore: ServerId | null): void {
+    if (until.type !== 'leads' && until.type !== 'timesOut') return;
+    const { servers } = this;
+    const id = until.server === null ? null : servers.standing(until.server);
+    const leader = servers.currentLeader();
+    if (id !== null && servers.leads(id)) refuse({ type: 'leaderHasNoTimeout', server: servers.name(id) });
+    if (leader === null || (id === null ? until.type === 'leads' : servers.silenceOf(id, leader))) return;
+    const server = id ?? servers.named().find((host) => host.id !== leader && host.status === 'up')?.id;
+    const type = until.type === 'timesOut' ? 'heartbeats' : leader === leaderBefore ? 'otherStays' : 'otherWins';
+    if (server !== undefined) refuse({ type, server: servers.name(server), other: servers.name(leader) });
+  }
+
   refuseUnreached(id: ServerId | null, until: Until | null, seconds: number | null): void {
     if (until === null) return;
     if (until.type === 'commits') {
       const leader = id ?? this.servers.currentLeader() ?? refuse({ type: 'neverCommits', index: until.index });
       this.refuseUncommitted(leader, until.index);
     }
-    const server = 'server' in until && until.server !== null ? this.servers.name(this.servers.id(until.server)) : null;
-    refuse({ type: 'never', what: until.type, server, seconds });
+    const named = 'server' in until && until.server !== null ? this.servers.id(until.server) : null;
+    const own = named === null ? null : this.servers.absenceAmong([named]);
+    const others = this.servers.named().flatMap((host) => (host.id === named ? [] : host.id));
+    // Waiting for one server to hear something depends only on that server and the sender.
+    const suspects = named === null || until.type === 'leads' ? others : [id ?? this.servers.currentLeader() ?? named];
+    const server = named === null ? null : this.servers.name(named);
+    refuse({ type: 'never', what: until.type, server, seconds, absence: own ?? this.servers.absenceAmong(suspects) });
   }
 
   private refuseUncommitted(id: ServerId, index: LogIndex): never {

@@ -1,8 +1,9 @@
 /** Resolves the servers that a line names, when the line is carried out. Refuses one that cannot do what is asked. */
-import type { ServerId, Term } from '../../cluster-model';
+import { isMember, type ServerId, type Term } from '../../cluster-model';
 import { mayStartElection } from '../../raft';
 import { isLinkCut, type ServerHost } from '../../sim';
-import { refuse } from '../scenario-errors';
+import { directedLinkIndex } from '../../sim/cluster-state';
+import { type Absence, refuse, type ScenarioProblem } from '../scenario-errors';
 import type { ServerRef } from '../scenario-types';
 import type { RunRecorder } from './run-recorder';
 
@@ -27,10 +28,37 @@ export class ScenarioServers {
     return other !== id && isLinkCut(this.recorder.cluster.network, id, other) ? 'cutOff' : null;
   }
 
+  /** The first of these servers that needs bringing back. All advice on how to do that comes from here. */
+  absenceAmong(ids: readonly ServerId[]): Absence | null {
+    const { network, hosts } = this.recorder.cluster;
+    const isBroken = (from: ServerId, to: ServerId) =>
+      network.groups[from - 1] !== network.groups[to - 1] ||
+      network.cuts[directedLinkIndex(from, to)] ||
+      network.holds[directedLinkIndex(from, to)];
+    const states: Record<Absence['type'], (id: ServerId) => boolean> = {
+      down: (id) => this.host(id).status === 'crashed',
+      paused: (id) => this.host(id).status === 'paused',
+      isolated: (id) => network.isolated[id - 1],
+      cutOff: (id) => hosts.some((other) => isBroken(id, other.id) || isBroken(other.id, id)),
+      removed: (id) => !isMember(this.host(this.currentLeader() ?? id).server.configuration, id),
+    };
+    for (const type of Object.keys(states) as Absence['type'][]) {
+      const id = ids.find(states[type]);
+      if (id !== undefined) return { type, server: this.name(id) };
+    }
+    return null;
+  }
+
+  /** Refuses a line that would bring servers back from a state that they aren't in. */
+  refuseReturn(ids: readonly ServerId[], ifPresent: ScenarioProblem): never {
+    const absence = this.absenceAmong(ids);
+    return refuse(absence === null ? ifPresent : { ...absence, isWrongLine: true });
+  }
+
   running(ref: ServerRef): ServerId {
     const id = this.id(ref);
-    const { status } = this.host(id);
-    return status === 'up' ? id : refuse({ type: status === 'crashed' ? 'down' : 'paused', server: this.name(id) });
+    const absence = this.host(id).status === 'up' ? null : this.absenceAmong([id]);
+    return absence === null ? id : refuse(absence);
   }
 
   /** A server that may stand for election. */

@@ -41,6 +41,10 @@ export const REWORDINGS = Object.entries({
   'ONE (?:(?:becomes|is|is elected) (?:the )?(?:new )?leader|is elected|leads|wins(?: the election)?)': 'elect $1',
   'ONE (?:becomes (?:the )?leader (?:in|of|for)|wins) term (\\d+)': 'elect $1 in term $2',
   'ONE (?:becomes (?:a )?candidate|campaigns)': '$1 times out',
+  '(?:(?:trigger|force|fire|expire) (?:an? |the )?)?(?:election )?(?:time[ -]?out|timer) (?:(?:on|at|of|for) )?ONE':
+    '$1 times out',
+  'time[ -]?out MANY': '$1 time out',
+  '(?:send )?heartbeats? (?:from )?ONE': '$1 sends heartbeats',
   'ONE (?:requests a vote from|sends (?:a )?requestvote to) ONE': '$1 asks $2 for its vote',
   'ONE sends (?:a )?heartbeats? to MANY': '$1 sends heartbeats, only to $2',
   'ONE (?:sends (?:its log|entries|appendentries)|(?:replicates|copies)(?: its log)?) to MANY': 'copy $1 to $2',
@@ -64,6 +68,7 @@ export const REWORDINGS = Object.entries({
   'MANY ?卡住了?': '$1 暂停',
   'ONE ?(?:(?:成为|当选为?|被选为) ?(?:领导者|领导人|leader)|胜出)': '$1 当选',
   'ONE ?成为候选[人者]': '$1 超时',
+  '(?:触发)?(?:选举)?超时 ?MANY': '$1 超时',
   'ONE ?同步(?:日志)?给 ?MANY': '$1 复制给 $2',
   'MANY ?加入(?:集群)?': '加入 $1',
   'MANY ?(?:退出|离开)集群': '移除 $1',
@@ -128,7 +133,10 @@ export function suggestionFor(text: string): string | null {
 
 /** The syntax of the lines that start with the same keyword, with blanks for servers and numbers. */
 function formsLike(text: string): string[] {
-  const keywordOf = (line: string) => /^(?:slow disk|[a-z]{2,}\b|\p{sc=Han}{2,})/iu.exec(line)?.[0].toLowerCase();
+  const keywordOf = (line: string) =>
+    /^(?:slow disk|[a-z]{2,}\b|\p{sc=Han}{2,})/iu
+      .exec(line.replace(/^S1 times out$|^time out/i, 'timeout'))?.[0]
+      .toLowerCase();
   const keyword = keywordOf(
     text
       .replace(/^(?:split|partition|disconnect)\b|^.+ (?:partitioned|disconnected|cut off|isolated from)/i, 'cut')

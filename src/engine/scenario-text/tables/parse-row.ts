@@ -55,13 +55,23 @@ export interface RawRow {
 /** The name at the start of a row, and what follows it. */
 export function splitName(text: string): { readonly name: string | null; readonly rest: string } {
   if (NAMELESS.test(text)) return { name: null, rest: text };
-  const [head, role, bracketed, bare] = ROW_START.exec(text) ?? refuse({ type: 'badCell', text: excerpt(text) });
+  const [head, role, bracketed, bare] = ROW_START.exec(text) ?? refuseToken(text, 0, []);
   const name = bracketed ?? bare;
   const said = LEADER_OF_TERM.test(text) ? name : role;
   return { name, rest: `${said === undefined ? '' : `(${said})`}${text.slice(head.length)}` };
 }
 
-export function tokenize(text: string): Token[] {
+/** Everything in a row before its log, if a colon, a tab, or a closing parenthesis shows where that is. */
+const ROW_HEAD = /^[^:\t]+?(?=(?<! \d):|:\s|:$|\t|(?<=\)),? ?[\d[])/;
+
+function refuseToken(row: string, at: number, before: readonly Token[]): never {
+  const head = ROW_HEAD.exec(row)?.[0] ?? '';
+  if (at < head.length && countOf(before, 'cell') === 0) refuse({ type: 'badName', text: excerpt(head) });
+  return refuse({ type: 'badCell', text: excerpt(row.slice(at).split(/[\s,]/)[0]) });
+}
+
+/** @param text the end of `row`, after the name */
+export function tokenize(text: string, row: string): Token[] {
   const tokens: Token[] = [];
   for (let at = 0; at < text.length; ) {
     const start = at;
@@ -73,7 +83,7 @@ export function tokenize(text: string): Token[] {
       if (type !== 'space' && type !== 'label') tokens.push({ type, value: found[1] ?? found[0], command: found[2] });
       break;
     }
-    if (at === start) refuse({ type: 'badCell', text: excerpt(text.slice(at).split(/[\s,]/)[0]) });
+    if (at === start) refuseToken(row, row.length - text.length + at, tokens);
   }
   return tokens;
 }

@@ -248,7 +248,8 @@ function partsOf({ line, text }: SourceLine): Part[] {
 function rawRowOf(line: number, text: string): RawRow {
   const { name, rest } = splitName(text);
   withinLimit('name', name?.length ?? 0);
-  const tokens = tokenize(rest);
+  if (/^(?:follower|跟随者) ?\(\d+\) ?:/i.test(text)) refuse({ type: 'badName', text: excerpt(text.split(':')[0]) });
+  const tokens = tokenize(rest, text);
   const lists = rest.match(/[([] ?\d+[ ,]+\d[\d ,]*[)\]]/g) ?? [];
   if (lists.length > 1 && countOf(tokens, 'bar') === 0) refuse({ type: 'badPair', text: excerpt(lists[1]) });
   return { line, name, tokens };

@@ -6,7 +6,7 @@ import type {
   ScenarioProblem,
   VoteObstacle,
 } from '../../../engine/scenario-text';
-import type { UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
+import type { Absence, UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
 
 export const listOf = (items: readonly string[]): string =>
   items.length < 3 ? items.join(' and ') : `${items.slice(0, -1).join(', ')}, and ${items.at(-1)}`;
@@ -59,18 +59,32 @@ export function describeObstacle(obstacle: VoteObstacle): string {
   }
 }
 
-function describeNever({ what, server, seconds }: ScenarioProblem & { type: 'never' }): string {
+/** Each state, and the line that ends it. */
+const ABSENCES: Readonly<Record<Absence['type'], (server: string) => readonly [string, string]>> = {
+  down: (server) => ['is down', `restart ${server}`],
+  paused: (server) => ['is paused', `resume ${server}`],
+  isolated: (server) => ['is running, but it’s isolated', `rejoin ${server}`],
+  cutOff: () => ['is running, but some of its messages can’t get through', 'heal'],
+  removed: (server) => ['is running, but it isn’t a member of the cluster', `add ${server}`],
+};
+
+function describeAbsence({ type, server }: Absence, isWrongLine = false): string {
+  const [state, line] = ABSENCES[type](server);
+  return `${server} ${state}. ${isWrongLine ? `To bring it back, write “${line}”.` : `Add “${line}” before this line.`}`;
+}
+
+function describeNever({ what, server, seconds, absence }: ScenarioProblem & { type: 'never' }): string {
   const verb = { answers: 'answer', hears: 'receive anything', leads: 'become the leader', timesOut: 'time out' };
   if (what === 'sent') return 'This line doesn’t send any messages. Remove “until sent”.';
   if (what === 'clientHears')
     return 'The client never gets a response. Remove the “until” condition, or let the request reach a majority.';
   if (seconds !== null)
-    return `${server ? `${server} fails` : 'Every server fails'} to ${verb[what]} within ${seconds} seconds. Check for crashes or partitions, or wait for a fixed time instead.`;
+    return `${server ? `${server} fails` : 'Every server fails'} to ${verb[what]} within ${seconds} seconds. ${absence ? describeAbsence(absence) : 'Wait for a fixed time instead, as in “wait 1 s”.'}`;
   if (what === 'timesOut')
     return `Timers only run during a wait. Put “wait until ${server ?? 'somebody'} times out” on its own line.`;
   if (what === 'leads')
     return `${server ? `${server} doesn’t get` : 'No candidate gets'} a majority of the votes. Remove the “until” condition to see why.`;
-  return `No request reaches ${server ?? 'any server'}. Check for crashes or partitions, or remove the “until” condition.`;
+  return `No request reaches ${server ?? 'any server'}. ${absence ? describeAbsence(absence) : 'Remove the “until” condition.'}`;
 }
 
 const describeWrapped = (text: string) =>
@@ -111,7 +125,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'clientRunning':
       return 'The client is already running. Add “crash client” before this line.';
     case 'notIsolated':
-      return `${problem.server} isn’t isolated. To end a partition, use “heal”.`;
+      return `${problem.server} is already running and connected. Remove this line.`;
     case 'leadsAlready':
       return `${problem.server} is already the leader. Choose a different server or remove this line.`;
     case 'cannotHandOver':
@@ -123,7 +137,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'notSentYet':
       return `${problem.server} hasn’t received the request yet, so it has sent nothing to ${problem.other}. Add “go on until ${problem.server} hears” before this line.`;
     case 'notCut':
-      return `The link from ${problem.server} to ${problem.other} wasn’t cut individually. To end a partition, use “heal”.`;
+      return `The link from ${problem.server} to ${problem.other} isn’t cut. Remove this line.`;
     case 'notHeld':
       return `Messages from ${problem.server} to ${problem.other} aren’t being held. Add “hold ${problem.server} to ${problem.other}” before they’re sent.`;
     case 'unknownRule':
@@ -134,6 +148,10 @@ function describeProblem(problem: ScenarioProblem): string {
       return `There’s no server named “${problem.text}”. This cluster has ${listOf(problem.names)}.`;
     case 'badCell':
       return `“${problem.text}” isn’t a valid entry. Write the entry’s term, like 2, or its term and command, like 2:x←3.`;
+    case 'badName':
+      return `“${problem.text}” isn’t a valid server name. Use one word, like S2 or Alice. Parentheses after a name can hold only its role or term.`;
+    case 'colorCodes':
+      return 'This line contains terminal color codes. Remove them, or save the text again with colors turned off.';
     case 'badCommand':
       return `“${problem.text}” isn’t a valid command. Use the form key=value, or put free text in quotes.`;
     case 'badPair':
@@ -203,17 +221,13 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'twoBars':
       return `${problem.server}’s log has more than one commit marker. Use a single “|” after the last committed entry.`;
     case 'down':
-      return `${problem.server} is down. Add “restart ${problem.server}” before this line.`;
     case 'paused':
-      return `${problem.server} is paused. Add “resume ${problem.server}” before this line.`;
+    case 'isolated':
+    case 'cutOff':
+    case 'removed':
+      return describeAbsence(problem, problem.isWrongLine);
     case 'running':
       return `${problem.server} is already running. Add “crash ${problem.server}” before this line.`;
-    case 'onlyIsolated':
-      return `${problem.server} is running, but it’s isolated. To reconnect it, write “rejoin ${problem.server}”.`;
-    case 'onlyCutOff':
-      return `${problem.server} is running, but it’s cut off. To reconnect it, write “heal”.`;
-    case 'onlyPaused':
-      return `${problem.server} is paused rather than down. To let it continue, write “resume ${problem.server}”.`;
     case 'notPaused':
       return `${problem.server} isn’t paused. Pause it first or remove this line.`;
     case 'notLeader':
@@ -222,6 +236,11 @@ function describeProblem(problem: ScenarioProblem): string {
       return `${problem.server} is the leader, so it has no election timer. Let a follower time out instead.`;
     case 'never':
       return describeNever(problem);
+    case 'otherWins':
+    case 'otherStays':
+      return `${problem.other} ${problem.type === 'otherWins' ? 'wins the election' : 'remains the leader'}, so ${problem.server} never takes over. To accept any leader, write “wait until somebody leads”. To choose the winner, use an “elect” line instead.`;
+    case 'heartbeats':
+      return `${problem.other} is the leader, and its heartbeats keep resetting ${problem.server}’s election timer. To force a timeout, write “${problem.server} times out”.`;
     case 'timePassed':
       return `The clock is already at ${problem.ms} ms. Choose a later time.`;
     case 'shortTimer':
@@ -231,7 +250,11 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'nothingUnderWay':
       return 'No messages are in flight. To let timers run, write “wait 300 ms”.';
     case 'notStanding':
-      return `${problem.server} isn’t a candidate, so it can’t ask for a vote. Let it time out first.`;
+      return `${problem.server} is a follower at this point, and only a candidate can ask for a vote. To start an election that stays open, add “${problem.server} times out, only to nobody” before this line.`;
+    case 'needsPreVotes':
+      return `${problem.server} isn’t a candidate, and with pre-vote it can’t become one on its own. To ask for votes one at a time, turn pre-vote off.`;
+    case 'wonAlready':
+      return `${problem.server} has already won its election, so it needs no more votes. Remove this line, or keep the election open by starting it with “${problem.server} times out, only to nobody”.`;
     case 'notCandidate':
       return `${problem.server} can’t be a candidate in this state. A candidate has voted for itself, isn’t the leader, and is in a later term than its last entry.`;
     case 'notAdded':
@@ -260,8 +283,6 @@ function describeProblem(problem: ScenarioProblem): string {
       return `${problem.server} is still the leader of term ${problem.term}, and leaders don’t start elections. Crash and restart it first.`;
     case 'cannotWin':
       return [`${problem.server} can’t win.`, ...problem.obstacles.map(describeObstacle)].join(' ');
-    case 'cutOff':
-      return `${problem.server} can’t reach ${problem.other}. Add “heal” before this line.`;
     case 'notCopied':
       return `${problem.other} doesn’t accept the entries from ${problem.server}. Use “${problem.server} sends heartbeats” instead to see why.`;
     case 'deposed':

@@ -1,5 +1,5 @@
 import type { ReadingNote, ScenarioLimit, ScenarioProblem, VoteObstacle } from '../../../engine/scenario-text';
-import type { UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
+import type { Absence, UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
 import type { scenarioErrorTexts as english } from '../../en/scenario-text/scenario-errors';
 
 export const listOf = (items: readonly string[]): string => items.join('、');
@@ -51,14 +51,29 @@ export function describeObstacle(obstacle: VoteObstacle): string {
   }
 }
 
-function describeNever({ what, server, seconds }: ScenarioProblem & { type: 'never' }): string {
+const ABSENCES: Readonly<Record<Absence['type'], (server: string) => readonly [string, string]>> = {
+  down: (server) => ['已宕机', `${server} 重启`],
+  paused: (server) => ['已暂停', `${server} 恢复`],
+  isolated: (server) => ['仍在运行，只是断网了', `${server} 重新联网`],
+  cutOff: () => ['仍在运行，只是和部分节点之间的网络不通', '网络恢复'],
+  removed: (server) => ['仍在运行，但不是集群的成员', `加入 ${server}`],
+};
+
+function describeAbsence({ type, server }: Absence, isWrongLine = false): string {
+  const [state, line] = ABSENCES[type](server);
+  return `${server} ${state}。${isWrongLine ? '要让它回来，请写' : '请在这一行之前加上'}“${line}”。`;
+}
+
+function describeNever({ what, server, seconds, absence }: ScenarioProblem & { type: 'never' }): string {
+  const cause = absence ? describeAbsence(absence) : '';
   const verb = { answers: '回复', hears: '收到消息', leads: '当选', timesOut: '超时' };
   if (what === 'sent') return '没有消息发出。';
   if (what === 'clientHears') return '客户端等不到回复。';
-  if (seconds !== null) return `等了 ${seconds} 秒，${server ? `${server} 还是没有` : '还是没有节点'}${verb[what]}。`;
-  if (what === 'timesOut') return '这里定时器是停着的。请写“等到 S1 超时”。';
+  if (seconds !== null)
+    return `等了 ${seconds} 秒，${server ? `${server} 还是没有` : '还是没有节点'}${verb[what]}。${cause}`;
+  if (what === 'timesOut') return `这里定时器是停着的。请写“等到 ${server ?? 'S1'} 超时”。`;
   if (what === 'leads') return server ? `${server} 拿不到多数派的选票。` : '没有节点拿到多数派的选票。';
-  return server ? `请求到不了 ${server}，它不会${verb[what]}。` : '请求到不了任何节点。';
+  return server ? `请求到不了 ${server}，它不会${verb[what]}。${cause}` : `请求到不了任何节点。${cause}`;
 }
 
 const describeWrapped = (text: string) =>
@@ -99,7 +114,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'clientRunning':
       return '客户端没有宕机。';
     case 'notIsolated':
-      return `${problem.server} 没有断网。要结束分区，请写“网络恢复”。`;
+      return `${problem.server} 正在运行，网络也是通的。请删掉这一行。`;
     case 'leadsAlready':
       return `${problem.server} 已经是领导者了。`;
     case 'cannotHandOver':
@@ -111,7 +126,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'notSentYet':
       return `${problem.server} 还没收到请求，所以还没有给 ${problem.other} 发消息。请在这一行之前加上“继续，直到 ${problem.server} 收到”。`;
     case 'notCut':
-      return `${problem.server} 到 ${problem.other} 的链路没有被单独切断。要结束分区，请写“网络恢复”。`;
+      return `${problem.server} 到 ${problem.other} 的链路没有被切断。请删掉这一行。`;
     case 'notHeld':
       return `${problem.server} 发给 ${problem.other} 的消息没有被扣住。`;
     case 'unknownRule':
@@ -122,6 +137,10 @@ function describeProblem(problem: ScenarioProblem): string {
       return `没有叫“${problem.text}”的节点，只有 ${listOf(problem.names)}。`;
     case 'badCell':
       return `“${problem.text}”不是条目。条目写任期就行，如 2；带命令时写成 2:x←3。`;
+    case 'badName':
+      return `“${problem.text}”不能用作节点名。名字只能是一个词，如 S2 或 甲；名字后面的括号里只能写角色或任期。`;
+    case 'colorCodes':
+      return '这一行含有终端的颜色代码。请删掉它们，或者关闭彩色输出后重新保存。';
     case 'badCommand':
       return `“${problem.text}”不是命令。请写成 x←3，任意文字要加引号。`;
     case 'badPair':
@@ -191,17 +210,13 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'twoBars':
       return `${problem.server} 的日志里有两条竖线。已提交的部分到哪里，标一条就够了。`;
     case 'down':
-      return `${problem.server} 已宕机。`;
     case 'paused':
-      return `${problem.server} 已暂停。`;
+    case 'isolated':
+    case 'cutOff':
+    case 'removed':
+      return describeAbsence(problem, problem.isWrongLine);
     case 'running':
       return `${problem.server} 没有宕机。`;
-    case 'onlyIsolated':
-      return `${problem.server} 仍在运行，只是断网了。要恢复连接，请写“${problem.server} 重新联网”。`;
-    case 'onlyCutOff':
-      return `${problem.server} 仍在运行，只是被网络分区隔开了。要恢复连接，请写“网络恢复”。`;
-    case 'onlyPaused':
-      return `${problem.server} 只是暂停了，并没有宕机。要让它继续运行，请写“${problem.server} 恢复”。`;
     case 'notPaused':
       return `${problem.server} 没有暂停。`;
     case 'notLeader':
@@ -210,6 +225,11 @@ function describeProblem(problem: ScenarioProblem): string {
       return `${problem.server} 是领导者，领导者没有选举定时器。`;
     case 'never':
       return describeNever(problem);
+    case 'otherWins':
+    case 'otherStays':
+      return `${problem.other} ${problem.type === 'otherWins' ? '赢得了选举' : '一直是领导者'}，轮不到 ${problem.server}。如果谁当选都行，请写“等到有人当选”；要指定由谁胜出，请改用“当选”。`;
+    case 'heartbeats':
+      return `${problem.other} 是领导者，它的心跳不断重置 ${problem.server} 的选举定时器。要强制超时，请写“${problem.server} 超时”。`;
     case 'timePassed':
       return `这个时刻已经过去，现在是 ${problem.ms} 毫秒。`;
     case 'shortTimer':
@@ -219,7 +239,11 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'nothingUnderWay':
       return '路上没有消息了。想让定时器走起来，请写“等待 300 毫秒”。';
     case 'notStanding':
-      return `${problem.server} 不是候选人，不能拉票。先让它超时。`;
+      return `${problem.server} 此时是跟随者，而只有候选人才能拉票。要发起一场暂时不出结果的选举，请在这一行之前加上“${problem.server} 超时，谁也收不到”。`;
+    case 'needsPreVotes':
+      return `${problem.server} 不是候选人；启用 pre-vote 后，它也不能独自成为候选人。要逐个拉票，请关闭 pre-vote。`;
+    case 'wonAlready':
+      return `${problem.server} 已经当选，不需要再拉票。请删掉这一行；如果想让选举暂时不出结果，请改用“${problem.server} 超时，谁也收不到”来发起。`;
     case 'notCandidate':
       return `${problem.server} 不可能是候选人：候选人不是领导者，票投给了自己，任期也比自己最后一个条目的大。`;
     case 'notAdded':
@@ -248,8 +272,6 @@ function describeProblem(problem: ScenarioProblem): string {
       return `${problem.server} 还是任期 ${problem.term} 的领导者，不会发起选举。先让它宕机再重启。`;
     case 'cannotWin':
       return `${problem.server} 无法当选。${problem.obstacles.map(describeObstacle).join('')}`;
-    case 'cutOff':
-      return `${problem.other} 和 ${problem.server} 之间的网络不通。`;
     case 'notCopied':
       return `${problem.other} 没有收下 ${problem.server} 的条目。`;
     case 'deposed':
