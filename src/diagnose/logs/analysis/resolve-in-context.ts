@@ -3,7 +3,7 @@
  * its newest line first.
  */
 import { groupBy } from '../../../engine/utils';
-import { type LoggedEvent, UNKNOWN_LOG_WRITER } from './logged-event';
+import { isSameStep, type LoggedEvent, UNKNOWN_LOG_WRITER } from './logged-event';
 
 /** The program around Raft announces an election win within this time. */
 const MAX_ANNOUNCEMENT_DELAY_MS = 120_000;
@@ -19,11 +19,19 @@ export function resolveInContext(events: readonly LoggedEvent[]): LoggedEvent[] 
   const repeatsWin = ({ log, at }: LoggedEvent) =>
     wins.get(log)?.some((win) => at === null || Math.abs(at - (win.at ?? at)) <= MAX_ANNOUNCEMENT_DELAY_MS);
   const leaders = new Map<string, LoggedEvent>();
-  return events.flatMap((event, i): LoggedEvent | LoggedEvent[] => {
+  const candidacies = new Set(events.filter(({ kind }) => kind === 'probed' || kind === 'stood').map(candidacyOf));
+  return withReasonsFirst(events).flatMap((event, i, all): LoggedEvent | LoggedEvent[] => {
     const { kind, section, group, writer } = event;
+    // An excerpt may begin after the line in which a server became a candidate. Its requests prove that it did.
+    if ((kind === 'requestedPreVote' || kind === 'requestedVote') && event.term !== null) {
+      const start = { ...event, kind: kind === 'requestedVote' ? 'stood' : 'probed', other: null } as const;
+      if (candidacies.has(candidacyOf(start))) return event;
+      candidacies.add(candidacyOf(start));
+      return [start, event];
+    }
     if (kind === 'tookOffice') return repeatsWin(event) ? [] : { ...event, kind: 'led' };
     if (kind === 'banner') {
-      const previous = events[i - 1];
+      const previous = all[i - 1];
       const isBooting = previous?.section === section && (event.at ?? 0) - (previous.at ?? 0) <= MAX_BOOT_MS;
       return isBooting ? [] : { ...event, kind: 'began' };
     }
@@ -35,6 +43,25 @@ export function resolveInContext(events: readonly LoggedEvent[]): LoggedEvent[] 
     if (leader === null || writer === UNKNOWN_LOG_WRITER) return [];
     return { ...event, kind: 'lostLeader', server: leader, other: writer, isOwn: false, isDisconnect: true };
   });
+}
+
+const candidacyOf = ({ kind, group, server, term }: LoggedEvent): string => `${kind} ${group} ${server} ${term}`;
+
+/** A leader logs why it steps down before it logs its new role, but a log collector may swap simultaneous lines. */
+function withReasonsFirst(events: readonly LoggedEvent[]): LoggedEvent[] {
+  const sorted = [...events];
+  for (const [i, reason] of events.entries()) {
+    if (reason.kind !== 'lostQuorum' || reason.at === null) continue;
+    let first = i;
+    for (let j = i - 1; sorted[j]?.section === reason.section && isSameStep(sorted[j], reason); j--) {
+      const { kind, server, group, at } = sorted[j];
+      if (server !== reason.server || group !== reason.group) continue;
+      if (kind === 'led' || kind === 'lostQuorum' || at === null) break;
+      if (kind === 'follows') first = j;
+    }
+    if (first < i) sorted.splice(first, 0, ...sorted.splice(i, 1));
+  }
+  return sorted;
 }
 
 /**

@@ -70,7 +70,7 @@ export function splitIntoRaftGroups(
 const byPlace = (a: LoggedEvent, b: LoggedEvent): number => a.place - b.place;
 
 /** Starting or stopping a process affects every Raft group that it hosts. */
-const isOfProcess = ({ kind, group, term }: LoggedEvent): boolean =>
+export const isOfProcess = ({ kind, group, term }: LoggedEvent): boolean =>
   group === null && term === null && (kind === 'began' || kind === 'stopped');
 
 const SAYS_RAFT: ReadonlySet<string> = new Set([

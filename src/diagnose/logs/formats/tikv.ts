@@ -12,6 +12,7 @@ const REQUEST = 'at term $term…msg type…MsgRequestVote';
 const RESPONSE = 'received votes response"] [term=$term] [type=MsgRequestVoteResponse]…[from=$other] [vote=';
 const PRE_RESPONSE = 'received votes response"] [term=$term] [type=MsgRequestPreVoteResponse]…[from=$other] [vote=';
 const BROADCAST = 'broadcasting vote request"] [to="[$others]"]…[term=$term] [type=';
+const SENT = '] sent request to $other"] [msg=';
 const FROM_LEADER = '{MsgAppend|MsgHeartbeat|MsgSnapshot}';
 const newer = (type: string): string[] => [
   `higher term from $other"] ["msg type"=${type}] [message_term=$term] [term=$former]`,
@@ -41,8 +42,18 @@ export const tikvLogFormat: ServerLogFormat = {
     ['probed', '$me became pre-candidate at term $term'],
     ['stood', '$me became candidate at term $term'],
     ['led', '$me became leader at term $term'],
-    ['requestedVote', `${BROADCAST}MsgRequestVote]`, 'sent MsgRequestVote request to $other at term $term'],
-    ['requestedPreVote', `${BROADCAST}MsgRequestPreVote]`, 'sent MsgRequestPreVote request to $other at term $term'],
+    [
+      'requestedVote',
+      `${BROADCAST}MsgRequestVote]`,
+      'sent MsgRequestVote request to $other at term $term',
+      `${SENT}MsgRequestVote] [term=$term]`,
+    ],
+    [
+      'requestedPreVote',
+      `${BROADCAST}MsgRequestPreVote]`,
+      'sent MsgRequestPreVote request to $other at term $term',
+      `${SENT}MsgRequestPreVote] [term=$term]`,
+    ],
     ['voted', `${LOG} cast vote for $other …${REQUEST}`, `${LOG} cast MsgRequestVote for $other … at term $term`],
     ['grantedPreVote', 'cast vote for $other …MsgRequestPreVote', 'cast MsgRequestPreVote for $other '],
     [

@@ -16,6 +16,7 @@ import { type LogFilePosition, logFilePositionOf, toEvidenceLines } from './evid
 import { type ReportFinding, reportFindings } from './findings';
 import { buildRaftGroupReport, logTimeSpan, type RaftGroupReport, raftGroupSafetyVerdicts } from './group-report';
 import { type ReportedNotice, reportNotices } from './notices';
+import { unusedEvents } from './unused-events';
 
 export interface LogReport {
   readonly files: readonly ParsedLogFile[];
@@ -35,6 +36,8 @@ export interface LogReport {
   readonly unnamed: readonly string[];
   /** Servers that led a group of their own and deleted it, which the report leaves out. */
   readonly ledAlone: readonly string[];
+  /** What was recognized, but isn't part of any group or leadership in the report. */
+  readonly unused: readonly LoggedEvent[];
   /** Whether lines of several servers are mixed, and some do not tell which one wrote them. */
   readonly isMixed: boolean;
   /**
@@ -124,6 +127,7 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     ),
     unnamed,
     ledAlone: order.ledAlone.map((server) => servers.name(server)),
+    unused: unusedEvents(order.happenings, groups),
     isMixed,
     assumesOneWriter:
       (recognised.size === 1 || (files.length === 1 && noticers.length > 0)) &&

@@ -91,7 +91,7 @@ export type ReportFinding = LogFilePosition & {
 /** A finding before its group is known. */
 type Ungrouped<T = ReportFinding> = T extends unknown ? Omit<T, 'group'> : never;
 
-/** More changes of leader than this are not listed one by one. */
+/** More changes of leader than this appear only in the list of leaders. */
 const MAX_LISTED_ENDINGS = 200;
 
 export function reportFindings(groups: readonly RaftGroupReport[], sums: readonly TroubleSummary[]): ReportFinding[] {
@@ -110,8 +110,8 @@ export function reportFindings(groups: readonly RaftGroupReport[], sums: readonl
     ...clear(leaderlessFindings),
     ...clear(searchFindings),
     ...clear(failedElectionFindings),
-    ...clear(transferFindings).slice(0, MAX_LISTED_ENDINGS),
-    ...clear(removalFindings).slice(0, MAX_LISTED_ENDINGS),
+    ...clear(transferFindings),
+    ...clear(removalFindings),
     ...clear(endingFindings).slice(0, MAX_LISTED_ENDINGS),
     ...sums.map(({ kind, ...sum }): ReportFinding => ({ type: 'slow', group: null, trouble: kind, ...sum })),
   ];

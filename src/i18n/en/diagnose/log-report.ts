@@ -31,6 +31,9 @@ const { list } = commonPhrases;
 const count = (number: number, one: string, more: string): string =>
   `${formatNumber(number)} ${number === 1 ? one : more}`;
 
+const some = (items: readonly string[]): string =>
+  list(items.length > 10 ? [...items.slice(0, 9), `${formatNumber(items.length - 9)} more`] : items);
+
 const times = (number: number): string => (number === 1 ? 'once' : `${formatNumber(number)} times`);
 
 /** 3.4 s, 7 minutes, 5 hours, 3 days. */
@@ -320,9 +323,13 @@ function open(f: ReportCaveat): string {
         ? `The file contains ${f.count} consecutive runs, each with its own terms.`
         : `Terms start over, as if the cluster had been recreated or restored. The files are treated as ${f.count} runs, each with its own terms.`;
     case 'mixed':
-      return `Term ${f.term} was led by ${list(f.servers)}. A server may have lost its state or been restored from an older copy, or lines from several Raft groups may be mixed together, so this doesn’t prove that there’s a bug.`;
+      return `Term ${f.term} was led by ${list(f.servers)}. A server may have lost its state or been restored from an older copy, or lines from several Raft groups may be mixed together, so this doesn’t prove that there’s a bug. For the same reason, the report draws no conclusions about this group’s elections.`;
     case 'groups':
       return `The lines are treated as ${f.names.length} Raft groups, each with its own terms and leaders: ${f.names.join(', ')}.`;
+    case 'unusedGroups':
+      return `This report leaves out Raft ${f.names.length > 1 ? 'groups' : 'group'} ${some(f.names)}, where the lines show no leader or election.`;
+    case 'unusedLines':
+      return `This report doesn’t use ${f.lines.length > 1 ? 'lines' : 'line'} ${some(f.lines.map(String))}${f.file && ` of ${f.file}`}, which it recognized but couldn’t connect to a leader or an election.`;
     case 'silent':
       return `There is no log from ${list(f.servers)}, so anything seen only there is missing.`;
     case 'unnamed':

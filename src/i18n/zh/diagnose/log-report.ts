@@ -264,6 +264,9 @@ function refusal(file: string, f: UnreadableFileCause): string {
   }
 }
 
+const some = (items: readonly string[], unit: string): string =>
+  `${items.slice(0, 10).join('、')} ${items.length > 10 ? `等 ${formatNumber(items.length)} ${unit}` : ''}`;
+
 function open(f: ReportCaveat): string {
   switch (f.type) {
     case 'runs':
@@ -274,6 +277,10 @@ function open(f: ReportCaveat): string {
       return `${list(f.servers)} 都在任期 ${f.term} 当过领导者。可能有节点丢失了状态或从旧备份恢复，也可能混有几个 Raft 组的日志，因此不作判断。`;
     case 'groups':
       return `这里按 ${f.names.length} 个 Raft 组读取，任期和领导者各自独立：${list(f.names)}。`;
+    case 'unusedGroups':
+      return `Raft 组 ${some(f.names, '个组')}的日志里看不到领导者或选举，因此没有列入报告。`;
+    case 'unusedLines':
+      return `${f.file && `${f.file} 中`}有些行虽然能识别，却对应不上任何领导者或选举，因此报告没有用到，行号是 ${some(f.lines.map(String), '行').trim()}。`;
     case 'silent':
       return `没有 ${list(f.servers)} 的日志，只有它们知道的事情无从得知。`;
     case 'unnamed':
