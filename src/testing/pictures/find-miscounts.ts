@@ -43,7 +43,7 @@ export function findMiscounts(sentence: string, language: Language, marks: reado
       : [],
   );
   if (counts.length === 0) return [];
-  const { numbers, claims } = WORDS[language];
+  const { numbers, claims } = WORDS[language] ?? WORDS.en;
   return claims.flatMap(([pattern, isShown]) => {
     const claim = new RegExp(pattern.replaceAll('#', `(${numbers.join('|')})`), 'gi');
     return [...sentence.matchAll(claim)].flatMap(([said, ...words]) => {

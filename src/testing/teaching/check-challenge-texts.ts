@@ -11,11 +11,9 @@ import {
 } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 
-const ASK_MAX: Readonly<Record<Language, number>> = { en: 200, 'zh-CN': 90 };
-const WHY_MAX: Readonly<Record<Language, number>> = { en: 200, 'zh-CN': 90 };
-/** Three lines on a phone. */
-const FIRST_SENTENCE_MAX: Readonly<Record<Language, number>> = { en: 100, 'zh-CN': 48 };
-const SHORT_MAX: Readonly<Record<Language, number>> = { en: 70, 'zh-CN': 26 };
+/** In characters. The first sentence has three lines on a phone. */
+const limitsOf = (language: Language) =>
+  language === 'zh-CN' ? { long: 90, firstSentence: 48, short: 26 } : { long: 200, firstSentence: 100, short: 70 };
 
 /** Digits and server names. Texts must take these from the situation. */
 const BARE_FACT = /\d/;
@@ -35,11 +33,11 @@ function textsWithLimits(
     all.flatMap((one) => (one.type === 'word' ? [one.id] : [])),
   );
   const shared: Readonly<Record<string, unknown>> = challengeListTextsByLanguage.get(language)?.choices ?? {};
-  const short = SHORT_MAX[language] ?? SHORT_MAX.en;
+  const { long, short } = limitsOf(language);
   return [
-    ['ask', own.ask[ask], ASK_MAX[language] ?? ASK_MAX.en],
-    ['why', own.why[situation.outcome], WHY_MAX[language] ?? WHY_MAX.en],
-    ...(situation.rule === undefined ? [['rule', own.rule, WHY_MAX[language] ?? WHY_MAX.en] as const] : []),
+    ['ask', own.ask[ask], long],
+    ['why', own.why[situation.outcome], long],
+    ...(situation.rule === undefined ? [['rule', own.rule, long] as const] : []),
     ['change', own.change[situation.outcome] ?? own.change[ask] ?? own.change.ask, short],
     ...situation.parts.map(({ id }): [string, string | undefined, number] => [id, own.parts[id], short]),
     ...choices.map((id): [string, string | undefined, number] => {
@@ -63,7 +61,8 @@ export function checkChallengeTexts(
       const text = fillCaptionPlaceholders(template ?? '', situation.facts, loadAllTextsSync(language).common);
       expect(text, `${language}: ${id}/${name}`).not.toMatch(/[{}]/);
       expect(text.length, text).toBeLessThanOrEqual(most);
-      if (name === 'why') expect(firstSentenceOf(text).length, text).toBeLessThanOrEqual(FIRST_SENTENCE_MAX[language]);
+      if (name === 'why')
+        expect(firstSentenceOf(text).length, text).toBeLessThanOrEqual(limitsOf(language).firstSentence);
       expect((template ?? '').replace(/\{\w+\}/g, ''), `${language}: ${name}`).not.toMatch(BARE_FACT);
     }
   }
