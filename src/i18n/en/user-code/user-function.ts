@@ -1,4 +1,5 @@
 /** Functions of a server that readers write themselves. */
+import type { DecisionAnswer } from '../../../engine/raft/decision-functions';
 import { formatNumber } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 
@@ -7,7 +8,7 @@ const { server } = commonPhrases;
 /** An answer of the reader's function that Raft would not have given. */
 interface Answered {
   readonly server: number;
-  readonly decision: { readonly type: string; readonly answer: boolean | number | null };
+  readonly decision: DecisionAnswer;
   readonly about: number | null;
   readonly term: number;
   readonly voted: number | null;

@@ -1,0 +1,170 @@
+/**
+ * Other tests get their expected text by calling the catalogs, so they can't notice a function that says the opposite of
+ * what it should. These golden files show what each function says for which arguments.
+ */
+import { resolve } from 'node:path';
+import { API, type Checker, type Signature, type Type } from 'typescript/sync';
+import { expect, onTestFinished, test } from 'vitest';
+import type { DecisionSubject } from '../../engine/trace/decision-evidence';
+import { expectGolden } from '../golden';
+import { en, zh } from '.';
+import { type Choices, createSampler, EMPTY_LISTS, type Field, type Sample } from './sample-arguments';
+
+const ENTRIES = { from: 4, to: 5 };
+
+/** The fields of each kind of question, once for every wording that it has. */
+const QUESTIONS: Readonly<Record<DecisionSubject['type'], readonly object[]>> = {
+  stand: [false, true].map((isPreVote) => ({ term: 3, isPreVote })),
+  win: [{ term: 3, isPreVote: false }],
+  vote: [false, true].map((isPreVote) => ({ candidate: 2, isPreVote })),
+  append: [ENTRIES, { from: 4, to: 4 }, { from: 4, to: 3 }],
+  overwrite: [ENTRIES],
+  commit: [{ index: 4 }],
+  choose: [{ index: 4 }],
+  callView: [{ view: 3 }],
+  sendLog: [{ view: 3 }],
+  startView: [{ view: 3 }],
+  enterView: [{ view: 3 }],
+  compact: [ENTRIES],
+  install: [ENTRIES],
+  read: [{}],
+  changeMembers: [{}],
+  handOver: [{ heir: 3 }, { heir: null }],
+  adopt: [{ value: 'tea', own: 'milk' }],
+  abstain: [{}],
+  startEmpty: [{}],
+  stepBack: [{ follower: 3 }],
+  redirect: [{ leader: 3 }, { leader: null }],
+  stepDown: [{}],
+  promise: [{}],
+  accept: [{}],
+  propose: [{}],
+  prepare: [{}],
+  transaction: [{}],
+  lead: [{}],
+  recover: [{}],
+};
+
+test('every verdict reads like this, for every answer', () => {
+  const lines = Object.entries(QUESTIONS).flatMap(([type, variants]) =>
+    variants.flatMap((fields) => [
+      `${type} ${JSON.stringify(fields)}`,
+      ...(['yes', 'no', 'open'] as const).map((answer) => {
+        const question = { type, ...fields } as DecisionSubject;
+        const decision = { question, answer, server: 1, asker: 2, evidence: null, at: 0 };
+        return `  ${answer}: ${en.decisionCard.decided(decision)} | ${zh.decisionCard.decided(decision)}`;
+      }),
+    ]),
+  );
+  expectGolden('words/verdicts', lines.join('\n'));
+});
+
+type Catalog = Readonly<Record<string, unknown>>;
+type Say = (...values: readonly unknown[]) => unknown;
+
+const CATALOGS = import.meta.glob<Catalog>('../../i18n/{en,zh}/**/*.ts');
+
+/** Null if the arguments make no sense together, which their types can't always rule out. */
+function textOf(say: Say, { values }: Sample): string | null {
+  try {
+    const said = say(...values);
+    const text = typeof said === 'string' ? said.replaceAll('\n', '\\n') : JSON.stringify(said);
+    return /undefined|NaN|Infinity|\bS(?:0|-1|500000)\b|\[object/.test(text) ? null : text;
+  } catch {
+    return null;
+  }
+}
+
+const isEmpty = (value: unknown) => value === '' || (Array.isArray(value) && value.length === 0);
+
+const describeFields = (fields: readonly Field[]): string[] =>
+  fields
+    .filter(({ value }) => isEmpty(value) || !(value instanceof Object || `${value}`.startsWith('{')))
+    .map(({ path, value }) => `${path.replace(/^(?:\$\d|f|facts)\./, '')}=${isEmpty(value) ? 'empty' : value}`);
+
+/**
+ * Changes one field at a time, and follows each change that makes the function read a new field or say new words. Each
+ * branch lists only the fields that differ from the branch that it came from.
+ */
+function branchesOf(say: Say, translated: Say | undefined, sample: (choices: Choices) => Sample): string[][] {
+  const seen = new Set<string>();
+  const addsAny = (all: readonly string[]) => seen.size < all.reduce((set, one) => set.add(one), seen).size;
+  const branches: string[][] = [];
+  const printed = new Set<string>();
+  const withoutRepeats = (text: string) =>
+    text
+      .split(/(?<=\.) |(?<=。)/)
+      .map((sentence, _, all) => (printed.size < printed.add(sentence).size || all.length === 1 ? sentence : '…'))
+      .join(' ');
+  const queue: { choices: Choices; changed?: string; before?: readonly string[] }[] = [
+    { choices: {} },
+    { choices: EMPTY_LISTS },
+  ];
+  for (const { choices, changed, before } of queue) {
+    const drawn = sample(choices);
+    const texts = [textOf(say, drawn), translated ? textOf(translated, drawn) : null];
+    const words = texts[0]?.replace(/[-−]?\d[\d,.]*/g, '0').match(/[\p{L}\d’]+|[^\s,.]/gu) ?? [];
+    const pairs = [...words, ''].map((word, i) => `${words[i - 1]} ${word}`);
+    const hasNewWords = addsAny(words);
+    // An empty list or name puts different words next to each other without changing the wording.
+    const isOdd = choices === EMPTY_LISTS || drawn.fields.some(({ path, value }) => path === changed && isEmpty(value));
+    const isNew = texts[0] !== null && (isOdd ? hasNewWords : addsAny(pairs));
+    const fields = isNew ? describeFields(drawn.fields) : before;
+    const label = fields?.filter((field) => !before?.includes(field)).join(' ');
+    if (isNew)
+      branches.push([label || `${changed ?? 'any'}`, ...texts.flatMap((text) => (text ? withoutRepeats(text) : []))]);
+    if (!addsAny(drawn.fields.map(({ path, options }) => `${path}/${options}`)) && !isNew) continue;
+    for (const { path, options } of drawn.fields)
+      for (let option = 1; option < options; option++)
+        if (!(path in choices)) queue.push({ choices: { ...choices, [path]: option }, changed: path, before: fields });
+  }
+  return branches;
+}
+
+/** The functions in a catalog, each with the keys that lead to it. */
+const functionsIn = (value: unknown, keys: readonly string[] = []): (readonly [readonly string[], Say])[] =>
+  typeof value === 'function'
+    ? [[keys, value as Say]]
+    : Object.entries(typeof value === 'object' ? (value ?? {}) : {})
+        .sort(([a], [b]) => (a < b ? -1 : 1))
+        .flatMap(([key, child]) => functionsIn(child, [...keys, key]));
+
+function signatureAt(checker: Checker, type: Type, [key, ...keys]: readonly string[]): Signature {
+  if (key === undefined) return type.getCallSignatures()[0];
+  const field = checker.getTypeOfPropertyOfType(type, key) ?? type.getStringIndexType() ?? type.getNumberIndexType();
+  if (field === undefined) throw new Error(`The catalog’s type doesn’t declare ${key}.`);
+  return signatureAt(checker, field.getNonNullableType(), keys);
+}
+
+test('every catalog function with more than one wording reads like this', async () => {
+  const files = Object.keys(CATALOGS).filter((file) => file.includes('/en/'));
+  const pathOf = (file: string) => resolve(import.meta.dirname, file);
+  const api = new API();
+  onTestFinished(() => api.close());
+  const { options } = api.parseConfigFile(resolve('tsconfig.json'));
+  const [program] = api
+    .createSnapshot({ createPrograms: [{ rootFiles: files.map(pathOf), compilerOptions: options }] })
+    .getProjects();
+  const { checker } = program;
+  const sampler = createSampler(checker);
+  const printed = new Set<Say>();
+  const lines: string[] = [];
+  for (const file of files.sort()) {
+    const chinese = new Map(
+      functionsIn(await CATALOGS[file.replace('/en/', '/zh/')]?.()).map(([keys, say]) => [`${keys}`, say]),
+    );
+    for (const [keys, say] of functionsIn(await CATALOGS[file]())) {
+      if (printed.has(say)) continue;
+      printed.add(say);
+      const signature = signatureAt(
+        checker,
+        checker.getTypeOfSymbol(checker.getSymbolOfSourceFile(pathOf(file))!),
+        keys,
+      );
+      const branches = branchesOf(say, chinese.get(`${keys}`), (choices) => sampler(signature, choices));
+      expect(branches, `no arguments work for ${keys.join('.')}`).not.toEqual([]);
+      if (branches.length > 1) lines.push(`== ${keys.join('.')}`, ...branches.map((branch) => branch.join('\n  ')));
+    }
+  }
+  expectGolden('words/catalog-branches', lines.join('\n'));
+}, 300_000);
