@@ -11,7 +11,7 @@ import {
   lectureToJson,
 } from '../engine/share/lecture-file';
 import { isRecord } from '../engine/utils';
-import { browserStorage, loadFromStorage, onStorageChange, saveToStorage } from '../store/browser-storage';
+import { browserStorage, onStorageChange, type StorageArea, storedJson } from '../store/browser-storage';
 import { LECTURES_KEY as KEY } from '../store/stored-keys';
 import { randomWindowId } from './sync/window-id';
 
@@ -46,15 +46,10 @@ const changedNow = ({ id, origin }: Pick<SavedLecture, 'id' | 'origin'>, lecture
   origin,
 });
 
-/** @param storage null if the browser blocks storage. Its methods may throw. */
-export function createSavedLectureStore(storage: Pick<Storage, 'getItem' | 'setItem'> | null): SavedLectureStore {
-  const load = (): StoredLectures | null => {
-    try {
-      return storage && readShelf(storage.getItem(KEY));
-    } catch {
-      return null;
-    }
-  };
+const stored = storedJson(KEY, readShelf);
+
+export function createSavedLectureStore(storage: StorageArea): SavedLectureStore {
+  const load = () => storage && stored.load(storage);
   const first = load();
   let saved = first !== null;
   let removed: { readonly place: number; readonly kept: SavedLecture } | null = null;
@@ -77,14 +72,8 @@ export function createSavedLectureStore(storage: Pick<Storage, 'getItem' | 'setI
     // Another tab may have changed something.
     const there = load();
     const all = change(withUnsaved(there));
-    try {
-      if (there !== null) storage?.setItem(KEY, writeShelf({ ...there, lectures: all }));
-      saved = there !== null;
-      if (saved) lastStored = all;
-    } catch {
-      // Storage is full or blocked, so the changes are kept only in memory.
-      saved = false;
-    }
+    saved = there !== null && stored.update(() => writeShelf({ ...there, lectures: all }), storage);
+    if (saved) lastStored = all;
     store.setState(all, true);
   };
   return {
@@ -129,16 +118,15 @@ interface StoredLectures {
   readonly others: readonly unknown[];
 }
 
-const writeShelf = ({ lectures, others }: StoredLectures): string =>
-  JSON.stringify([
-    ...lectures.map(({ id, lecture, changed, origin }) => ({ id, file: lectureToJson(lecture), changed, origin })),
-    ...others,
-  ]);
+const writeShelf = ({ lectures, others }: StoredLectures): unknown[] => [
+  ...lectures.map(({ id, lecture, changed, origin }) => ({ id, file: lectureToJson(lecture), changed, origin })),
+  ...others,
+];
 
-/** Throws if the text isn't a JSON array. */
-function readShelf(text: string | null): StoredLectures {
-  const all: unknown = JSON.parse(text ?? '[]');
-  if (!Array.isArray(all)) throw new Error('not a list');
+/** Null if the stored data isn't a list. It's left alone then, because someone may still be able to recover it. */
+function readShelf(saved: unknown): StoredLectures | null {
+  const all = saved === null ? [] : saved;
+  if (!Array.isArray(all)) return null;
   const read = all.map((item: unknown) => readKept(item) ?? { other: item });
   const lectures = read.filter((one) => 'lecture' in one);
   return {
@@ -176,7 +164,7 @@ export function saveLectureFromLink(steps: string, shelf = getSavedLectureStore(
   return read.ok ? shelf.add(read.value) : null;
 }
 
-const PRESENTED_KEY = 'raftarium.presented';
+const presented = storedJson('raftarium.presented', (saved) => (isRecord(saved) ? saved : {}));
 
 /**
  * The latest version of the saved lecture that this tab is presenting. A link stops matching that lecture as soon as
@@ -184,16 +172,16 @@ const PRESENTED_KEY = 'raftarium.presented';
  */
 export function presentedLecture(link: string, shelf = getSavedLectureStore()): SavedLecture | undefined {
   const all = shelf.refresh();
-  const last = loadFromStorage(PRESENTED_KEY, 'sessionStorage');
+  const last = presented.load('sessionStorage');
   const found =
-    all.find(({ id }) => isRecord(last) && last.link === link && last.id === id) ??
+    all.find(({ id }) => last.link === link && last.id === id) ??
     all.find(({ lecture }) => encodeLecture(lecture) === link);
   if (found) rememberPresented(link, found.id);
   return found;
 }
 
 export const rememberPresented = (link: string, id: string): void =>
-  void saveToStorage('sessionStorage', PRESENTED_KEY, JSON.stringify({ link, id }));
+  void presented.update(() => ({ link, id }), 'sessionStorage');
 
 let shared: SavedLectureStore | null = null;
 

@@ -37,7 +37,6 @@ import {
 } from '../i18n';
 import { GLOSSARY_TEXTS } from '../i18n/faq-text-loaders';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../picture/texts/protocol-text-adapter';
-import { browserStorage } from '../store/browser-storage';
 import { loadAllScenarios, NON_RAFT_ADDRESS_PATTERN, preloadForAddress } from '../store/loading/preload-for-address';
 import { NOT_FOUND, type PageId, parseRoute, type Route } from '../store/route';
 import { loadSettings } from '../store/settings-storage';
@@ -145,7 +144,7 @@ export async function loadPageContent(route: Route, hash: string, language: Lang
 /** Starts all downloads for an address. The page reports those that fail. */
 export function prefetchAddress(hash: string): void {
   const route = parseRoute(hash) ?? NOT_FOUND;
-  const settings = loadSettings({ storage: browserStorage('localStorage') });
+  const settings = loadSettings();
   const language = negotiateLanguage(settings.language, preferredLanguages());
   void Promise.allSettled([
     PAGE_IMPORTS[route.page](language),

@@ -166,7 +166,7 @@ const COMMANDS = {
   adoptSettings: (core: StoreInternals, settings: UserSettings) => patchAppState(core, 'settings', settings),
   setSettings: (core: StoreInternals, settings: Partial<UserSettings>) => {
     patchAppState(core, 'settings', settings);
-    saveSettings(core.environment, settings);
+    saveSettings(settings, core.environment.storage);
   },
 };
 

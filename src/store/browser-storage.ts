@@ -1,3 +1,13 @@
+/** All access to the browser's storage goes through this file. Nothing here throws. */
+import { isRecord, parseJson } from '../engine/utils';
+
+/** One of the browser's storage areas, or a stand-in for one. Null means that there's no storage. */
+export type StorageArea =
+  | 'localStorage'
+  | 'sessionStorage'
+  | (Pick<Storage, 'getItem' | 'setItem'> & Partial<Pick<Storage, 'removeItem'>>)
+  | null;
+
 /** The browser's storage, or null where it is blocked: even reading the property may throw. */
 export function browserStorage(kind: 'localStorage' | 'sessionStorage'): Storage | null {
   try {
@@ -7,24 +17,53 @@ export function browserStorage(kind: 'localStorage' | 'sessionStorage'): Storage
   }
 }
 
-/** The JSON value in storage; null if there is none, or it cannot be read. */
-export function loadFromStorage(key: string, kind: 'localStorage' | 'sessionStorage' = 'localStorage'): unknown {
+const open = (area: StorageArea) => (typeof area === 'string' ? browserStorage(area) : area);
+
+export function loadText(key: string, area: StorageArea = 'localStorage'): string | null {
   try {
-    return JSON.parse(browserStorage(kind)?.getItem(key) ?? 'null');
+    return open(area)?.getItem(key) ?? null;
   } catch {
     return null;
   }
 }
 
-/** Saves a string, or removes the key if the value is null. Returns false if storage is full or blocked. */
-export function saveToStorage(kind: 'localStorage' | 'sessionStorage', key: string, text: string | null): boolean {
+/** Saves plain text, which has no version and no parts to merge. Null removes the key. Returns whether it worked. */
+export function storeText(key: string, text: string | null, area: StorageArea = 'localStorage'): boolean {
   try {
-    if (text === null) window[kind].removeItem(key);
-    else window[kind].setItem(key, text);
-    return true;
+    if (text === null) open(area)?.removeItem?.(key);
+    else open(area)?.setItem(key, text);
+    return open(area) !== null;
   } catch {
     return false;
   }
+}
+
+/**
+ * The JSON under one key, which other tabs and other versions of the site may also write.
+ *
+ * @param read picks out the valid parts. It gets null if nothing is stored, and undefined if the data is unreadable.
+ * @param version omitted if the format has no `version` field
+ */
+export function storedJson<Value>(key: string, read: (saved: unknown) => Value, version?: number) {
+  const current = (area?: StorageArea) => {
+    const saved = parseJson(loadText(key, area) ?? 'null');
+    const found = isRecord(saved) ? (saved.version ?? version) : version;
+    return { saved: found === version ? saved : undefined, isNewer: Number(found) > (version ?? 0) };
+  };
+  return {
+    load: (area?: StorageArea): Value => read(current(area).saved),
+    /**
+     * Applies a change to the latest stored value, unless a newer version saved it. Fields that `change` leaves out are
+     * kept, null removes the key, and undefined changes nothing. Returns whether the change was saved.
+     */
+    update(change: (value: Value) => object | null | undefined, area?: StorageArea): boolean {
+      const { saved, isNewer } = current(area);
+      const next = change(read(saved));
+      if (isNewer || next === undefined) return false;
+      const merged = isRecord(next) ? { version, ...(isRecord(saved) && saved), ...next } : next;
+      return storeText(key, merged && JSON.stringify(merged), area);
+    },
+  };
 }
 
 /** Calls the listener when another tab may have changed this key in localStorage. Returns a function that stops it. */

@@ -1,10 +1,10 @@
 import { type Breakpoint, parseBreakpoints } from '../engine/trace/breakpoints';
 import { isRecord } from '../engine/utils';
+import { storedJson } from './browser-storage';
 import { patchAppState, type StoreInternals } from './store-internals';
 
 /** The storage keys keep an older name for breakpoints, so that saved ones still load. */
-const KEY = 'raftarium.breaks';
-const VERSION = 1;
+const stored = storedJson('raftarium.breaks', (saved) => (isRecord(saved) ? parseBreakpoints(saved.breaks) : null), 1);
 
 const except = (rules: readonly Breakpoint[], others: readonly Breakpoint[]) =>
   rules.filter((rule) => !others.some((other) => JSON.stringify(other) === JSON.stringify(rule)));
@@ -16,25 +16,14 @@ export function setBreakpoints(core: StoreInternals, rules: readonly Breakpoint[
   patchAppState(core, 'playback', { breakpoints });
   const added = except(breakpoints, before);
   const removed = except(before, breakpoints);
-  const breaks = [...except(loadBreakpoints(core) ?? before, [...removed, ...added]), ...added];
-  try {
-    core.environment.storage?.setItem(KEY, JSON.stringify({ version: VERSION, breaks }));
-  } catch {
-    // Storage is full or blocked: the breakpoints last until the page is closed.
-  }
+  stored.update(
+    (saved) => ({ breaks: [...except(saved ?? before, [...removed, ...added]), ...added] }),
+    core.environment.storage,
+  );
 }
 
 /** Restores the saved breakpoints that are valid. */
 export function restoreBreakpoints(core: StoreInternals): void {
-  const breakpoints = loadBreakpoints(core);
+  const breakpoints = stored.load(core.environment.storage);
   if (breakpoints !== null) patchAppState(core, 'playback', { breakpoints });
-}
-
-function loadBreakpoints({ environment }: StoreInternals): readonly Breakpoint[] | null {
-  try {
-    const saved: unknown = JSON.parse(environment.storage?.getItem(KEY) ?? 'null');
-    return isRecord(saved) && saved.version === VERSION && 'breaks' in saved ? parseBreakpoints(saved.breaks) : null;
-  } catch {
-    return null;
-  }
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { loadSettings } from './settings-storage';
 
 const drawersOf = (saved: object) =>
-  loadSettings({ storage: { getItem: () => JSON.stringify({ version: 1, ...saved }), setItem() {} } }).drawers;
+  loadSettings({ getItem: () => JSON.stringify({ version: 1, ...saved }), setItem() {} }).drawers;
 
 test('whoever had all tools gets every drawer, until they choose for themselves', () => {
   expect(drawersOf({ allTools: true })).toEqual(['timeline', 'inspector', 'clients']);

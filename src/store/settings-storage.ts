@@ -1,11 +1,10 @@
 /** Loads and saves the settings in localStorage. Never throws. */
+import { isRecord } from '../engine/utils';
 import { LANGUAGES } from '../i18n';
 import { DEFAULT_SETTINGS, DRAWERS, UI_SCALES, type UserSettings } from './app-state';
-import type { StoreEnvironment } from './environment-types';
-import { isSavedByNewerVersion } from './storage-version';
+import { type StorageArea, storedJson } from './browser-storage';
 
-const KEY = 'raftarium.settings';
-const VERSION = 1;
+const stored = storedJson('raftarium.settings', readSettings, 1);
 
 type Choice = Exclude<keyof UserSettings, 'drawers'>;
 
@@ -20,29 +19,14 @@ const CHOICES: { readonly [Name in Choice]: readonly UserSettings[Name][] } = {
 };
 
 /** The saved settings; invalid or missing ones get their defaults. */
-export function loadSettings({ storage }: Pick<StoreEnvironment, 'storage'>): UserSettings {
-  try {
-    return readSettings(JSON.parse(storage?.getItem(KEY) ?? 'null'));
-  } catch {
-    return DEFAULT_SETTINGS;
-  }
-}
+export const loadSettings = stored.load;
 
 /** Saves only the settings that changed, because another tab may have changed the others. */
-export function saveSettings({ storage }: Pick<StoreEnvironment, 'storage'>, changed: Partial<UserSettings>): void {
-  try {
-    if (isSavedByNewerVersion(storage?.getItem(KEY) ?? null, VERSION)) return;
-    storage?.setItem(KEY, JSON.stringify({ version: VERSION, ...loadSettings({ storage }), ...changed }));
-  } catch {
-    // Storage is full or blocked: the settings last until the page is closed.
-  }
-}
+export const saveSettings = (changed: Partial<UserSettings>, storage: StorageArea): boolean =>
+  stored.update((settings) => ({ ...settings, ...changed }), storage);
 
-function readSettings(saved: unknown): UserSettings {
-  if (typeof saved !== 'object' || saved === null || !('version' in saved) || saved.version !== VERSION) {
-    return DEFAULT_SETTINGS;
-  }
-  const fields = saved as Record<string, unknown>;
+function readSettings(fields: unknown): UserSettings {
+  if (!isRecord(fields)) return DEFAULT_SETTINGS;
   const choose = <Name extends Choice>(name: Name): UserSettings[Name] =>
     CHOICES[name].find((choice) => choice === fields[name]) ?? DEFAULT_SETTINGS[name];
   // Saved settings may have a single `allTools` flag instead of `drawers`.

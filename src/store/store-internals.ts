@@ -126,7 +126,7 @@ export function createStoreInternals(
         comparedTo: null,
         comparedFirst: false,
       },
-      settings: loadSettings(environment),
+      settings: loadSettings(environment.storage),
     })),
     playhead,
     publisher: createFramePublisher(playhead),

@@ -1,19 +1,13 @@
 /** What a reader keeps in localStorage. A page can ask whether there is any, without the code that reads it. */
-import { browserStorage, saveToStorage } from './browser-storage';
+import { loadText, storeText } from './browser-storage';
 
 export const READING_KEY = 'raftarium.reading';
 export const PRACTICE_KEY = 'raftarium.practice';
 export const LECTURES_KEY = 'raftarium.lectures';
 /** In sessionStorage: the reader's own word, which the first page passes on to the tours. */
-export const TOUR_WORD_KEY = 'raftarium.tour-word';
+const TOUR_WORD_KEY = 'raftarium.tour-word';
 
-function hasStored(key: string): boolean {
-  try {
-    return (browserStorage('localStorage')?.getItem(key) ?? '[]') !== '[]';
-  } catch {
-    return false;
-  }
-}
+const hasStored = (key: string): boolean => (loadText(key) ?? '[]') !== '[]';
 
 export const hasReadChapters = (): boolean => hasStored(READING_KEY);
 
@@ -27,7 +21,6 @@ export const hasLecture = (): boolean => hasStored(LECTURES_KEY);
 export const MAX_WORD_LENGTH = 16;
 
 /** Empty: the usual one. */
-export const storedWord = (): string =>
-  (browserStorage('sessionStorage')?.getItem(TOUR_WORD_KEY) ?? '').slice(0, MAX_WORD_LENGTH);
+export const storedWord = (): string => (loadText(TOUR_WORD_KEY, 'sessionStorage') ?? '').slice(0, MAX_WORD_LENGTH);
 
-export const storeWord = (word: string): void => void saveToStorage('sessionStorage', TOUR_WORD_KEY, word);
+export const storeWord = (word: string): void => void storeText(TOUR_WORD_KEY, word, 'sessionStorage');

@@ -158,7 +158,7 @@ const CASES: Readonly<Record<string, () => void>> = {
     openStore().setSettings({ theme: 'dark' });
     first.setSettings({ sound: true });
     pages.storeOf(parseRoute('#learn')!);
-    expect(loadSettings({ storage: localStorage })).toMatchObject({ theme: 'dark', sound: true });
+    expect(loadSettings()).toMatchObject({ theme: 'dark', sound: true });
   },
   'saved-breakpoints.ts'() {
     const [first, second] = [openStore(), openStore()];
@@ -178,16 +178,47 @@ const CASES: Readonly<Record<string, () => void>> = {
 
 test.each(Object.entries(CASES))('%s keeps the work of both tabs', (_, check) => check());
 
-/** Each of these stores a single URL or key, so the latest value is the right one. */
+/** Plain text has no version, so the latest value is the right one. */
+const PLAIN_TEXTS = ['saved-texts.ts', 'draft-and-consent.ts'];
 const SINGLE_VALUES = ['FilesPlace.tsx', 'lecturer-client.ts', 'public-url.ts'];
 
-test('every file that writes to storage shared between tabs has a case', () => {
-  const writers = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter((path) => {
-    if (!/(?<!\.test)\.tsx?$/.test(path) || path.endsWith('browser-storage.ts')) return false;
-    const source = readFileSync(join('src', path), 'utf8');
-    // Each tab has its own sessionStorage, which is where branches are kept.
-    const isPerTab = source.includes('sessionStorage') && !source.includes('localStorage');
-    return /saveToStorage\(\s*'localStorage'/.test(source) || (source.includes('.setItem(') && !isPerTab);
+test.each(Object.keys(CASES).filter((name) => !PLAIN_TEXTS.includes(name)))(
+  '%s leaves alone what a newer version has saved',
+  (name) => {
+    CASES[name]();
+    const keys = Object.keys(localStorage);
+    const newer = JSON.stringify({ version: 99, data: 'in another format' });
+    for (const key of keys) localStorage.setItem(key, newer);
+    // The case fails at its end, because nothing that it wrote was saved.
+    expect(CASES[name]).toThrow();
+    expect(keys.map((key) => localStorage.getItem(key))).toEqual(keys.map(() => newer));
+  },
+);
+
+test('a draft of a rule that only a newer version has survives a save', () => {
+  localStorage.setItem('raftarium.written', '{"newRule":{"source":"theirs"}}');
+  saveVerdict(USER_FUNCTION_IDS[0], { source: 'ours', isRight: true });
+  expect(JSON.parse(localStorage.getItem('raftarium.written')!)).toEqual({
+    newRule: { source: 'theirs' },
+    [USER_FUNCTION_IDS[0]]: { source: 'ours', isRight: true },
   });
-  expect(writers.map((path) => basename(path)).sort()).toEqual([...Object.keys(CASES), ...SINGLE_VALUES].sort());
+});
+
+const filesWith = (isIn: (source: string) => boolean) =>
+  readdirSync('src', { recursive: true, encoding: 'utf8' })
+    .filter((path) => /(?<!\.test)\.tsx?$/.test(path) && isIn(readFileSync(join('src', path), 'utf8')))
+    .map((path) => basename(path))
+    .sort();
+
+test('only the helper writes to storage, and JSON goes through its version check', () => {
+  expect(filesWith((source) => /\.(?:set|remove)Item\b|storeText\([^;]*JSON\.stringify/.test(source))).toEqual([
+    'browser-storage.ts',
+  ]);
+});
+
+test('every file that writes to storage shared between tabs has a case', () => {
+  // Each tab has its own sessionStorage.
+  const isShared = (source: string) => !source.includes("'sessionStorage'") || source.includes("'localStorage'");
+  const writers = filesWith((source) => /\b(?:storedJson|storeText)\(/.test(source) && isShared(source));
+  expect(writers).toEqual([...Object.keys(CASES), ...SINGLE_VALUES, 'browser-storage.ts'].sort());
 });

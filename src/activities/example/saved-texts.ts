@@ -1,7 +1,7 @@
 /**
  * Lessons and examples written on this device. Each has its own storage key, so tabs don't overwrite each other's work.
  */
-import { browserStorage, saveToStorage } from '../../store/browser-storage';
+import { browserStorage, loadText, storeText } from '../../store/browser-storage';
 
 /** The storage key of the first text. The keys of later texts add a dot and an ID. */
 const FIRST_KEY = 'raftarium.example';
@@ -12,22 +12,20 @@ export interface SavedText {
   readonly text: string;
 }
 
-const read = (key: string) => browserStorage('localStorage')?.getItem(key) ?? null;
-
 /** Returns the saved lessons and examples, oldest first. */
 export function savedTexts(): readonly SavedText[] {
   const storage = browserStorage('localStorage');
   return Array.from({ length: storage?.length ?? 0 }, (_, i) => storage?.key(i) ?? '')
     .filter((key) => key === FIRST_KEY || key.startsWith(`${FIRST_KEY}.`))
     .sort()
-    .map((key) => ({ key, text: read(key) ?? '' }))
+    .map((key) => ({ key, text: loadText(key) ?? '' }))
     .filter(({ text }) => text.trim() !== '');
 }
 
 /** Returns the most recently edited lesson or example. */
 export function latestText(): SavedText | null {
   const all = savedTexts();
-  return all.find(({ key }) => key === read(LATEST_KEY)) ?? all.at(-1) ?? null;
+  return all.find(({ key }) => key === loadText(LATEST_KEY)) ?? all.at(-1) ?? null;
 }
 
 /**
@@ -35,27 +33,27 @@ export function latestText(): SavedText | null {
  * separately. Returns null if storage is full or blocked.
  */
 export function saveText(text: string, before: SavedText | null): SavedText | null {
-  const isUnchanged = before !== null && read(before.key) === before.text;
+  const isUnchanged = before !== null && loadText(before.key) === before.text;
   const key = isUnchanged ? before.key : (savedTexts().find((one) => one.text === text)?.key ?? freeKey());
-  if (!saveToStorage('localStorage', key, text)) return null;
-  saveToStorage('localStorage', LATEST_KEY, key);
+  if (!storeText(key, text)) return null;
+  storeText(LATEST_KEY, key);
   return { key, text };
 }
 
 function freeKey(): string {
   let id = Date.now();
-  while (read(`${FIRST_KEY}.${id}`) !== null) id++;
+  while (loadText(`${FIRST_KEY}.${id}`) !== null) id++;
   return `${FIRST_KEY}.${id}`;
 }
 
 /** Returns what Undo should restore, which includes any changes made in another tab. */
 export function removeText({ key, text }: SavedText): SavedText {
-  const latest = { key, text: read(key) ?? text };
-  saveToStorage('localStorage', key, null);
+  const latest = { key, text: loadText(key) ?? text };
+  storeText(key, null);
   return latest;
 }
 
-export const restoreText = ({ key, text }: SavedText): void => void saveToStorage('localStorage', key, text);
+export const restoreText = ({ key, text }: SavedText): void => void storeText(key, text);
 
 /** The text's heading, or its first few lines if it has none. */
 const titleOf = (text: string): string =>

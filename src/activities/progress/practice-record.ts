@@ -3,14 +3,13 @@ import { COURSE } from '../../content/course';
 import { exerciseKeysOf, type PracticeRule, ruleOfExercise } from '../../content/practice-rules';
 import { TOUR_OUTLINE } from '../../content/tour-outline';
 import { isRecord } from '../../engine/utils';
-import { loadFromStorage, saveToStorage } from '../../store/browser-storage';
-import { isSavedByNewerVersion } from '../../store/storage-version';
-import { PRACTICE_KEY as KEY } from '../../store/stored-keys';
+import { storedJson } from '../../store/browser-storage';
+import { PRACTICE_KEY } from '../../store/stored-keys';
 import { isLastChapterStep, loadReadingProgress, type ReadingProgress } from './reading-progress';
 import { type AttemptResult, type Attempts, RESULTS, withAttempt } from './schedule';
 
 /** A legacy key that holds a list of `TOUR/STEP`. It's read for the migration and never written. */
-const MISSED_TURNS_KEY = 'raftarium.missed-turns';
+const missedTurns = storedJson('raftarium.missed-turns', (saved) => (Array.isArray(saved) ? saved : []));
 export const PRACTICE_VERSION = 1;
 
 /** The reader's answer to a part's written question. */
@@ -32,16 +31,16 @@ export interface PracticeRecord {
   readonly practisedAt?: number;
 }
 
-export function loadPractice(): PracticeRecord {
-  const saved = loadFromStorage(KEY);
-  return isRecord(saved) ? practiceOf(saved) : migrated(loadReadingProgress(), loadFromStorage(MISSED_TURNS_KEY));
-}
+const stored = storedJson(
+  PRACTICE_KEY,
+  (saved) => (isRecord(saved) ? practiceOf(saved) : migrated(loadReadingProgress())),
+  PRACTICE_VERSION,
+);
+
+export const loadPractice = (): PracticeRecord => stored.load();
 
 /** Returns whether the change was saved. */
-export function changePractice(change: (record: PracticeRecord) => PracticeRecord): boolean {
-  if (isSavedByNewerVersion(JSON.stringify(loadFromStorage(KEY)), PRACTICE_VERSION)) return false;
-  return saveToStorage('localStorage', KEY, JSON.stringify({ version: PRACTICE_VERSION, ...change(loadPractice()) }));
-}
+export const changePractice = (change: (record: PracticeRecord) => PracticeRecord): boolean => stored.update(change);
 
 /**
  * The reader's practice history for a rule. Older saved data only tracks individual exercises, so this returns the
@@ -98,12 +97,12 @@ export const saveExplanation = (part: string, explanation: Omit<Explanation, 'at
   }));
 
 /** Builds a record from progress saved before practice existed. That progress has no dates, so all of it is due. */
-function migrated({ places }: ReadingProgress, missedTurns: unknown): PracticeRecord {
+function migrated({ places }: ReadingProgress): PracticeRecord {
   const read = TOUR_OUTLINE.filter(({ tour, steps }) => {
     const all = TOUR_OUTLINE.flatMap((part) => (part.tour === tour ? part.steps : []));
     return isLastChapterStep(tour, places[tour]) || all.indexOf(places[tour]?.cue) >= all.indexOf(steps.at(-1) ?? '');
   });
-  const missed = Array.isArray(missedTurns) ? missedTurns.filter((turn) => typeof turn === 'string') : [];
+  const missed = missedTurns.load().filter((turn) => typeof turn === 'string');
   return {
     read: Object.fromEntries(read.map(({ key }) => [key, 0])),
     attempts: Object.fromEntries(missed.map((turn) => [`turn/${turn}`, withAttempt(undefined, 'wrong', 0)])),

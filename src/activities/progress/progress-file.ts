@@ -1,10 +1,6 @@
 /** The reader's progress as a file, to keep it or to take it to another device. */
-import {
-  CHALLENGE_PROGRESS_FORMAT_VERSION,
-  parseChallengeProgress,
-  serializeChallengeProgress,
-} from '../../content/challenges/challenge-progress';
-import { isRecord } from '../../engine/utils';
+import { CHALLENGE_PROGRESS_FORMAT_VERSION, challengeProgressOf } from '../../content/challenges/challenge-progress';
+import { isRecord, parseJson } from '../../engine/utils';
 import { getChallengeProgressStore } from '../challenge/progress-store';
 import { changePractice, loadPractice, PRACTICE_VERSION, type PracticeRecord, practiceOf } from './practice-record';
 import { loadReadingProgress, readingProgressOf, saveReadingStep } from './reading-progress';
@@ -13,7 +9,8 @@ import { saveSolvedPuzzle, solvedPuzzles, solvedPuzzlesOf } from './solved-puzzl
 /** Challenge progress stays at the top level, as in older files. All other progress goes in additional fields. */
 export const progressFileText = (): string =>
   JSON.stringify({
-    ...JSON.parse(serializeChallengeProgress(getChallengeProgressStore().getState())),
+    version: CHALLENGE_PROGRESS_FORMAT_VERSION,
+    ...getChallengeProgressStore().getState(),
     reading: loadReadingProgress(),
     puzzles: solvedPuzzles(),
     practice: { version: PRACTICE_VERSION, ...loadPractice() },
@@ -23,7 +20,7 @@ export type OpeningResult = 'opened' | 'notProgress' | 'newer' | 'notSaved';
 
 /** Adds a file's progress to that on this device. */
 export function openProgressFile(text: string): OpeningResult {
-  const file = parsed(text);
+  const file = parseJson(text);
   if (!isRecord(file) || typeof file.version !== 'number' || !isRecord(file.answers)) return 'notProgress';
   const practice = isRecord(file.practice) ? file.practice : {};
   if (file.version > CHALLENGE_PROGRESS_FORMAT_VERSION || Number(practice.version) > PRACTICE_VERSION) return 'newer';
@@ -34,20 +31,12 @@ export function openProgressFile(text: string): OpeningResult {
   for (const [id, place] of Object.entries(places).sort(([a], [b]) => Number(a === last) - Number(b === last)))
     if (place.step > (here[id]?.step ?? 0)) saveReadingStep(id, place);
   for (const [id, moves] of Object.entries(solvedPuzzlesOf(file.puzzles))) saveSolvedPuzzle(id, moves);
-  const { answers, tasks } = parseChallengeProgress(JSON.stringify({ ...file, practice: undefined }));
+  const { answers, tasks } = challengeProgressOf(file);
   getChallengeProgressStore().change((own) => ({
     answers: { ...answers, ...own.answers },
     tasks: { ...tasks, ...own.tasks },
   }));
   return 'opened';
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }
 
 /** Joins two records. `choose` settles the keys that both have. */

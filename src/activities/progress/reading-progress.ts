@@ -1,7 +1,7 @@
 /** Where the reader stopped in each chapter, kept in localStorage if available. Never throws. */
 import { STEP_COUNTS } from '../../content/step-counts';
-import { browserStorage } from '../../store/browser-storage';
-import { READING_KEY as KEY } from '../../store/stored-keys';
+import { type StorageArea, storedJson } from '../../store/browser-storage';
+import { READING_KEY } from '../../store/stored-keys';
 
 export interface ReadingPosition {
   /** The id of the step. Saved progress has it under this name. */
@@ -18,13 +18,9 @@ export interface ReadingProgress {
 
 const NOTHING: ReadingProgress = { last: null, places: {} };
 
-export function loadReadingProgress(storage = browserStorage('localStorage')): ReadingProgress {
-  try {
-    return readingProgressOf(JSON.parse(storage?.getItem(KEY) ?? 'null'));
-  } catch {
-    return NOTHING;
-  }
-}
+const stored = storedJson(READING_KEY, readingProgressOf);
+
+export const loadReadingProgress = stored.load;
 
 /** The valid parts of what was saved. */
 export function readingProgressOf(saved: unknown): ReadingProgress {
@@ -66,16 +62,9 @@ export function isLastChapterStep(chapter: string, place: ReadingPosition | unde
 }
 
 /** Saves the current step. The first step is not worth resuming from, and a finished chapter stays finished. */
-export function saveReadingStep(
-  chapter: string,
-  place: ReadingPosition,
-  storage = browserStorage('localStorage'),
-): void {
-  const { places } = loadReadingProgress(storage);
-  if (place.step < 2 || isLastChapterStep(chapter, places[chapter])) return;
-  try {
-    storage?.setItem(KEY, JSON.stringify({ last: chapter, places: { ...places, [chapter]: place } }));
-  } catch {
-    // Storage is full or blocked: the list starts at the beginning.
-  }
+export function saveReadingStep(chapter: string, place: ReadingPosition, storage?: StorageArea): void {
+  stored.update(({ places }) => {
+    if (place.step < 2 || isLastChapterStep(chapter, places[chapter])) return undefined;
+    return { last: chapter, places: { ...places, [chapter]: place } };
+  }, storage);
 }

@@ -1,10 +1,10 @@
 /** The puzzles that the reader has solved, each with its best move count. Kept in localStorage if available. */
 
 import { isRecord } from '../../engine/utils';
-import { loadFromStorage, saveToStorage } from '../../store/browser-storage';
+import { storedJson } from '../../store/browser-storage';
 import { wonGames } from '../board/won-games';
 
-const KEY = 'raftarium.puzzles';
+const stored = storedJson('raftarium.puzzles', solvedPuzzlesOf);
 
 /** The valid parts of what was saved. */
 export function solvedPuzzlesOf(saved: unknown): Readonly<Record<string, number>> {
@@ -12,11 +12,10 @@ export function solvedPuzzlesOf(saved: unknown): Readonly<Record<string, number>
   return Object.fromEntries(entries.filter((entry): entry is [string, number] => typeof entry[1] === 'number'));
 }
 
-export const solvedPuzzles = (): Readonly<Record<string, number>> => solvedPuzzlesOf(loadFromStorage(KEY));
+export const solvedPuzzles = (): Readonly<Record<string, number>> => stored.load();
 
 export function saveSolvedPuzzle(id: string, moves: number): void {
-  const solved = solvedPuzzles();
-  saveToStorage('localStorage', KEY, JSON.stringify({ ...solved, [id]: Math.min(moves, solved[id] ?? moves) }));
+  stored.update((solved) => ({ [id]: Math.min(moves, solved[id] ?? moves) }));
 }
 
 /** A game that was won with moves from the hints is saved, but it doesn't count as solved. */

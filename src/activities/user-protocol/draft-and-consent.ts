@@ -1,29 +1,14 @@
 /** Saves the draft of the user's own protocol on the device, and tracks which code they've allowed to run. */
 import { createStore } from 'zustand/vanilla';
 import { compressUserCode, decompressUserCode } from '../../engine/share/compress-text';
-import { browserStorage, saveToStorage } from '../../store/browser-storage';
+import { loadText, storeText } from '../../store/browser-storage';
 import { useSavedDraft } from '../../store/useSavedDraft';
 import type { UserCodeError } from '../../user-code/rules';
 
 const KEY = 'raftarium.protocol';
 
-function loadProtocolDraft(): string | null {
-  try {
-    return browserStorage('localStorage')?.getItem(KEY) ?? null;
-  } catch {
-    return null;
-  }
-}
-
 export const useProtocolDraft = (start: string, linked: string | null) =>
-  useSavedDraft(
-    {
-      key: KEY,
-      load: () => loadProtocolDraft() ?? start,
-      save: (source) => saveToStorage('localStorage', KEY, source),
-    },
-    linked,
-  );
+  useSavedDraft({ key: KEY, load: () => loadText(KEY) ?? start, save: (source) => storeText(KEY, source) }, linked);
 
 /** An error in the user's code, or `lost` if the code didn't respond. */
 export type UserProtocolFault = UserCodeError | 'lost';
@@ -45,4 +30,4 @@ export function allowUserCode(source: string): string {
 }
 
 export const isUserCodeAllowed = (code: string, { allowed }: Pick<ConsentState, 'allowed'>): boolean =>
-  allowed.includes(code) || decompressUserCode(code) === loadProtocolDraft();
+  allowed.includes(code) || decompressUserCode(code) === loadText(KEY);

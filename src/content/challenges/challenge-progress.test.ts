@@ -1,11 +1,10 @@
 import { expect, it } from 'vitest';
 import {
+  challengeProgressOf,
   challengeScoreOf,
   EMPTY_CHALLENGE_PROGRESS,
-  parseChallengeProgress,
   progressWithAnswer,
   progressWithCompletedTask,
-  serializeChallengeProgress,
 } from './challenge-progress';
 
 const some = progressWithCompletedTask(
@@ -37,27 +36,13 @@ it('a score covers one challenge or all', () => {
 });
 
 it('saved progress is restored', () => {
-  expect(parseChallengeProgress(serializeChallengeProgress(some))).toEqual(some);
-  expect(parseChallengeProgress(serializeChallengeProgress(EMPTY_CHALLENGE_PROGRESS))).toEqual(
-    EMPTY_CHALLENGE_PROGRESS,
-  );
+  for (const progress of [some, EMPTY_CHALLENGE_PROGRESS])
+    expect(challengeProgressOf(JSON.parse(JSON.stringify(progress)))).toEqual(progress);
 });
 
 it('invalid parts are dropped, and nothing throws', () => {
-  for (const text of [
-    null,
-    '',
-    'x',
-    '[]',
-    '1',
-    'null',
-    '{}',
-    '{"version":2}',
-    '{"version":1,"answers":[]}',
-    'x'.repeat(500_000),
-  ]) {
-    expect(parseChallengeProgress(text)).toEqual(EMPTY_CHALLENGE_PROGRESS);
-  }
+  for (const saved of [undefined, null, 'x', [], 1, {}, { version: 1, answers: [] }])
+    expect(challengeProgressOf(saved)).toEqual(EMPTY_CHALLENGE_PROGRESS);
   const odd = {
     version: 1,
     answers: {
@@ -70,7 +55,7 @@ it('invalid parts are dropped, and nothing throws', () => {
     },
     tasks: { deposed: 'javascript:alert(1)', 'two-leaders': '#run=A' },
   };
-  expect(parseChallengeProgress(JSON.stringify(odd))).toEqual({
+  expect(challengeProgressOf(odd)).toEqual({
     answers: { 'twice.1': { right: true, confidence: 'fair', times: 1 } },
     tasks: { 'two-leaders': '#run=A' },
   });

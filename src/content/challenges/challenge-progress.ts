@@ -24,8 +24,6 @@ interface SavedAnswer {
 export const EMPTY_CHALLENGE_PROGRESS: ChallengeProgress = { answers: {}, tasks: {} };
 
 export const CHALLENGE_PROGRESS_FORMAT_VERSION = 1;
-/** Longer texts cannot come from this program. */
-const MAX_PROGRESS_CHARS = 400_000;
 const NAME = /^[a-z0-9-]{1,40}(\.\d{1,2})?$/;
 
 /** Adds an answer. */
@@ -73,21 +71,11 @@ export function challengeScoreOf({ answers }: ChallengeProgress, id: string | nu
   return { answered: own.length, right: right(own), certain: certain.length, certainRight: right(certain) };
 }
 
-export function serializeChallengeProgress(progress: ChallengeProgress): string {
-  return JSON.stringify({ version: CHALLENGE_PROGRESS_FORMAT_VERSION, ...progress });
-}
-
-/** Reads the valid parts of saved progress. Never throws. */
-export function parseChallengeProgress(text: string | null): ChallengeProgress {
-  if (text === null || text.length > MAX_PROGRESS_CHARS) return EMPTY_CHALLENGE_PROGRESS;
-  try {
-    const kept: unknown = JSON.parse(text);
-    if (!isRecord(kept) || kept.version !== CHALLENGE_PROGRESS_FORMAT_VERSION) return EMPTY_CHALLENGE_PROGRESS;
-    return { answers: pick(kept.answers, readAnswer), tasks: pick(kept.tasks, readLink) };
-  } catch {
-    return EMPTY_CHALLENGE_PROGRESS;
-  }
-}
+/** The valid parts of saved progress. */
+export const challengeProgressOf = (saved: unknown): ChallengeProgress =>
+  isRecord(saved)
+    ? { answers: pick(saved.answers, readAnswer), tasks: pick(saved.tasks, readLink) }
+    : EMPTY_CHALLENGE_PROGRESS;
 
 function pick<Value>(kept: unknown, read: (value: unknown) => Value | null): Record<string, Value> {
   const found: Record<string, Value> = {};

@@ -24,10 +24,8 @@ export {
   challengeScoreOf,
   EMPTY_CHALLENGE_PROGRESS,
   firstUnansweredVariant,
-  parseChallengeProgress,
   progressWithAnswer,
   progressWithCompletedTask,
-  serializeChallengeProgress,
 } from './challenge-progress';
 
 /** The tasks and the code that checks them. Rejects if loading fails. */

@@ -1,4 +1,5 @@
 /** Starts the embed: reads the options, loads the content, renders it, then accepts messages and plays. */
+import { loadText } from '../../store/browser-storage';
 import './embed.css';
 import '../../ui/globals';
 import { createRoot } from 'react-dom/client';
@@ -83,13 +84,7 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
 }
 
 /** Whether the page was reloaded during a lecture. */
-function wasInLecture(): boolean {
-  try {
-    return sessionStorage.getItem(window.location.href) !== null;
-  } catch {
-    return false;
-  }
-}
+const wasInLecture = (): boolean => loadText(window.location.href, 'sessionStorage') !== null;
 
 /** Error messages for the host, by what could not be opened. */
 const FAULTS: Readonly<Record<EmbedLoadErrorKind, string>> = {

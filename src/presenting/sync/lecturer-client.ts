@@ -1,6 +1,6 @@
 /** The lecturer's side of a class: what is asked, and how many have answered. Without a class it is never connected. */
 import { useSyncExternalStore } from 'react';
-import { browserStorage, saveToStorage } from '../../store/browser-storage';
+import { loadText, storeText } from '../../store/browser-storage';
 import type { PhoneDisplayState, ServerToLecturerMessage } from './class-messages';
 import type { EventStream } from './server-sent-events';
 import { subscribeToSharedEventStream } from './shared-event-stream';
@@ -17,7 +17,7 @@ let state: LecturerState | null = null;
 let connection: { readonly key: string; readonly stream: EventStream } | null = null;
 const listeners = new Set<() => void>();
 
-export const savedLecturerKey = (): string | null => browserStorage('localStorage')?.getItem(KEY) ?? null;
+export const savedLecturerKey = (): string | null => loadText(KEY);
 
 const addressOf = (key: string, what: string): string => new URL(`./class/${key}/${what}`, document.baseURI).href;
 
@@ -28,7 +28,7 @@ const set = (next: LecturerState | null) => {
 
 /** Remembers the lecturer's key, so that lectures in this browser ask the class. */
 export function saveLecturerKey(key: string): void {
-  saveToStorage('localStorage', KEY, key);
+  storeText(KEY, key);
   connect(key);
 }
 

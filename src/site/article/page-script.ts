@@ -1,11 +1,10 @@
 /** The article's inline script. It applies the theme, tracks the current section, and loads figures on demand. */
-import { browserStorage } from '../../store/browser-storage';
 import { loadSettings } from '../../store/settings-storage';
 import { followReader } from './contents';
 import { deferLayout } from './deferred-layout';
 import { unfoldNotesWhenNeeded } from './notes';
 
-const { theme } = loadSettings({ storage: browserStorage('localStorage') });
+const { theme } = loadSettings();
 if (theme !== 'auto') document.documentElement.dataset.theme = theme === 'light' ? 'light' : 'dark';
 document.documentElement.classList.add('has-script');
 

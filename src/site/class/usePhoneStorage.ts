@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useMemo } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { isPhoneName, type PollBallot } from '../../presenting/sync/class-messages';
-import { browserStorage, onStorageChange, saveToStorage } from '../../store/browser-storage';
+import { onStorageChange, storedJson } from '../../store/browser-storage';
 import { useStoreSelector } from '../../ui';
 
 const KEY = 'raftarium.phone';
@@ -18,13 +18,11 @@ interface PhoneMemory {
 
 type UpdatePhoneMemory = (change: (memory: PhoneMemory) => Partial<PhoneMemory>) => void;
 
+const stored = storedJson(KEY, (saved) => saved as PhoneMemory | null | undefined);
+
 function load(code: string): PhoneMemory | null {
-  try {
-    const stored = JSON.parse(browserStorage('localStorage')?.getItem(KEY) ?? 'null');
-    return stored?.code === code && isPhoneName(stored.name) ? stored : null;
-  } catch {
-    return null;
-  }
+  const memory = stored.load();
+  return memory?.code === code && isPhoneName(memory.name) ? memory : null;
 }
 
 function create(code: string): PhoneMemory {
@@ -32,7 +30,7 @@ function create(code: string): PhoneMemory {
   return { code, name: bytes.map((byte) => byte.toString(16).padStart(2, '0')).join(''), server: 0, answer: null };
 }
 
-const save = (memory: PhoneMemory) => saveToStorage('localStorage', KEY, JSON.stringify(memory));
+const save = (memory: PhoneMemory) => stored.update(() => memory);
 
 export function usePhoneStorage(code: string): readonly [PhoneMemory, UpdatePhoneMemory] {
   const store = useMemo(() => createStore(() => load(code) ?? create(code)), [code]);

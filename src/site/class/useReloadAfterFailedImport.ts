@@ -1,7 +1,7 @@
 /** Browsers remember a failed import until the page is reloaded. A phone has stored its answer, so it reloads itself. */
 
 import { useEffect } from 'react';
-import { browserStorage, saveToStorage } from '../../store/browser-storage';
+import { loadText, storeText } from '../../store/browser-storage';
 import { canReload } from '../../store/loading/retry-download';
 
 const KEY = 'raftarium.reloaded';
@@ -14,9 +14,9 @@ export function useReloadAfterFailedImport(): void {
   useEffect(() => {
     let timer: ReturnType<typeof setInterval> | undefined;
     const reload = async () => {
-      if (Date.now() - Number(browserStorage('sessionStorage')?.getItem(KEY)) < MIN_RELOAD_INTERVAL_MS) return;
+      if (Date.now() - Number(loadText(KEY, 'sessionStorage')) < MIN_RELOAD_INTERVAL_MS) return;
       if (!(await canReload()) || timer === undefined) return;
-      saveToStorage('sessionStorage', KEY, String(Date.now()));
+      storeText(KEY, String(Date.now()), 'sessionStorage');
       window.location.reload();
     };
     const onError = () => {

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { EMBED_FILES, EMBED_INDEX_PAGE } from '../../engine/share/embed-files';
 import { EMBED_BUILDER_TEXTS, useTexts } from '../../i18n';
 import { toPublicUrl } from '../../store/address/public-url';
-import { browserStorage, saveToStorage } from '../../store/browser-storage';
+import { loadText, storeText } from '../../store/browser-storage';
 import { Button, Icon, TextField } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { folderAddressOf } from './folder-address';
@@ -20,10 +20,10 @@ export interface FilesPlace {
 const siteFolder = (): string => new URL('.', window.location.href).href;
 
 export function useFilesPlace(): FilesPlace {
-  const [typed, setTyped] = useState(() => browserStorage('localStorage')?.getItem(KEY) ?? '');
+  const [typed, setTyped] = useState(() => loadText(KEY) ?? '');
   const type = (text: string) => {
     setTyped(text);
-    saveToStorage('localStorage', KEY, text || null);
+    storeText(KEY, text || null);
   };
   return { typed, base: folderAddressOf(typed) ?? siteFolder(), type };
 }

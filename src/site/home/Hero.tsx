@@ -9,9 +9,8 @@ import type { StageSelectionTarget } from '../../picture/stage/stage-types';
 import type { StageView } from '../../picture/stage/stage-view';
 import { type AppStore, unusedNumber, useAppState, useAppStore, useFrameSelector, valuesWrittenIn } from '../../store';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
-import { saveToStorage } from '../../store/browser-storage';
 import { TOUR_ADDRESS } from '../../store/route';
-import { hasProgress, TOUR_WORD_KEY } from '../../store/stored-keys';
+import { hasProgress, storeWord } from '../../store/stored-keys';
 import { Button, Icon, IconButton } from '../../ui';
 import { LiveStage, type LiveStageProps } from '../../views/LiveStage';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -75,7 +74,7 @@ function WordField({ onWord }: { readonly onWord: (word: string, key: number) =>
     }
     const keys = store.getState().session.run.actions.filter(({ action }) => action.type === 'clientRequest').length;
     onWord(said, keys + 1);
-    saveToStorage('sessionStorage', TOUR_WORD_KEY, said);
+    storeWord(said);
     setWord(null);
     // On phones the keyboard covers the cluster.
     if (matchMedia('(pointer: coarse)').matches) field.current?.blur();
@@ -91,7 +90,7 @@ function WordField({ onWord }: { readonly onWord: (word: string, key: number) =>
         autoComplete="off"
         onChange={({ target }) => {
           setWord(target.value);
-          saveToStorage('sessionStorage', TOUR_WORD_KEY, target.value);
+          storeWord(target.value);
         }}
         onFocus={({ target }) => target.select()}
       />

@@ -7,7 +7,7 @@ import {
   type TrialBatch,
   type TrialOutcome,
 } from '../../lab';
-import { browserStorage } from '../../store/browser-storage';
+import type { StorageArea } from '../../store/browser-storage';
 import type { RunningJob, WorkerPool } from '../../workers';
 import {
   clearExperimentResults,
@@ -52,13 +52,11 @@ export interface ExperimentRunner {
 const SHOW_MS = 150;
 const KEEP_MS = 3000;
 
-type ResultStorage = Parameters<typeof saveExperimentResults>[0];
-
 /** @param openPool creates the workers on first use */
 export function createExperimentRunner(
   first: Experiment,
   openPool: () => Promise<WorkerPool> = loadPool,
-  store: ResultStorage = browserStorage('localStorage'),
+  store: StorageArea = 'localStorage',
 ): ExperimentRunner {
   let pool: Promise<WorkerPool> | null = null;
   /** Increases when the current job is cancelled. */

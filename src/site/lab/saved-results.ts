@@ -1,11 +1,10 @@
 /** Saves the results of the latest experiments in the browser's storage, if available, within limits. */
+import { isRecord } from '../../engine/utils';
 import { type Experiment, experimentSeriesOf, type TrialOutcome } from '../../lab';
+import { type StorageArea, storedJson } from '../../store/browser-storage';
 import { labAddress } from './lab-address';
 
-type ResultStorage = Pick<Storage, 'getItem' | 'setItem'>;
-
-const KEY = 'raftarium.lab';
-const VERSION = 1;
+const stored = storedJson('raftarium.lab', readAll, 1);
 /** The maximum number of saved experiments, and of characters in total. */
 const MAX_SAVED = 4;
 const CHARACTERS = 2_000_000;
@@ -19,12 +18,12 @@ interface SavedResult {
 
 /** Saves the results of an experiment, dropping older ones if necessary. Never throws. */
 export function saveExperimentResults(
-  store: ResultStorage | null,
+  store: StorageArea,
   experiment: Experiment,
   results: readonly (readonly TrialOutcome[])[],
 ): void {
   const address = labAddress(experiment);
-  const saved = readAll(store).find((kept) => kept.address === address)?.lines ?? [];
+  const saved = stored.load(store).find((kept) => kept.address === address)?.lines ?? [];
   const lines = results.map((outcomes, i) => {
     const line = contiguousTrialOutcomes(outcomes).flatMap(({ value, at }) => [packed(value), at]);
     // Another tab may have run more trials. They're deterministic, so the longer series includes the shorter one.
@@ -33,27 +32,25 @@ export function saveExperimentResults(
   write(store, { address, lines });
 }
 
-export const clearExperimentResults = (store: ResultStorage | null, experiment: Experiment): void =>
+export const clearExperimentResults = (store: StorageArea, experiment: Experiment): void =>
   write(store, { address: labAddress(experiment), lines: [] });
 
-function write(store: ResultStorage | null, { address, lines }: SavedResult): void {
-  const all = [{ address, lines }, ...readAll(store).filter((kept) => kept.address !== address)].slice(0, MAX_SAVED);
+function write(store: StorageArea, { address, lines }: SavedResult): void {
+  const all = [{ address, lines }, ...stored.load(store).filter((kept) => kept.address !== address)].slice(
+    0,
+    MAX_SAVED,
+  );
   for (let count = all.length; count >= 1; count--) {
-    const text = JSON.stringify({ version: VERSION, kept: all.slice(0, count) });
-    if (text.length > CHARACTERS) continue;
-    try {
-      store?.setItem(KEY, text);
-      return;
-    } catch {
-      // Storage is full: retry with fewer experiments.
-    }
+    const kept = all.slice(0, count);
+    // If storage is full, the next round tries fewer experiments.
+    if (JSON.stringify(kept).length <= CHARACTERS && stored.update(() => ({ kept }), store)) return;
   }
 }
 
 /** The saved results of an experiment; null if there are none. */
-export function loadExperimentResults(store: ResultStorage | null, experiment: Experiment): TrialOutcome[][] | null {
+export function loadExperimentResults(store: StorageArea, experiment: Experiment): TrialOutcome[][] | null {
   const address = labAddress(experiment);
-  const kept = readAll(store).find((one) => one.address === address);
+  const kept = stored.load(store).find((one) => one.address === address);
   if (kept === undefined) return null;
   const results = experimentSeriesOf(experiment).map(({ index, trials }) =>
     unpacked(kept.lines[index] ?? []).slice(0, trials),
@@ -79,15 +76,8 @@ function unpacked(numbers: readonly number[]): TrialOutcome[] {
   return outcomes;
 }
 
-function readAll(store: ResultStorage | null): SavedResult[] {
-  try {
-    const read: unknown = JSON.parse(store?.getItem(KEY) ?? 'null');
-    if (typeof read !== 'object' || read === null || !('version' in read) || read.version !== VERSION) return [];
-    const list: unknown = 'kept' in read ? read.kept : [];
-    return Array.isArray(list) ? list.filter(isSavedResult) : [];
-  } catch {
-    return [];
-  }
+function readAll(saved: unknown): SavedResult[] {
+  return isRecord(saved) && Array.isArray(saved.kept) ? saved.kept.filter(isSavedResult) : [];
 }
 
 function isSavedResult(value: unknown): value is SavedResult {

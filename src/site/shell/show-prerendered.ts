@@ -3,7 +3,6 @@
  * and window, until React has rendered the page itself.
  */
 import { negotiateLanguage, preferredLanguages } from '../../i18n/language';
-import { browserStorage } from '../../store/browser-storage';
 import { type HtmlRootAttributes, prerenderedFileOf, showPrerendered } from '../../store/loading/prerendered';
 import { parseRoute } from '../../store/route';
 import { loadSettings } from '../../store/settings-storage';
@@ -22,7 +21,7 @@ bufferEarlyDrops();
 start().catch(() => undefined);
 
 async function start(): Promise<void> {
-  const { theme, scale, drawers, language: choice } = loadSettings({ storage: browserStorage('localStorage') });
+  const { theme, scale, drawers, language: choice } = loadSettings();
   const language = negotiateLanguage(choice, preferredLanguages());
   const route = parseRoute(window.location.hash);
   if (theme === 'projector' || scale !== 1) return;

@@ -1,6 +1,6 @@
 /** Restores the scroll position when going back. The browser cannot: all pages share one document. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
-import { browserStorage } from '../../store/browser-storage';
+import { storedJson } from '../../store/browser-storage';
 import type { Route } from '../../store/route';
 
 const KEY = 'raftarium.places';
@@ -55,24 +55,12 @@ function pageOf(route: Route): string {
   return route.page === 'lab' ? `lab ${new URLSearchParams(route.address.slice(1)).get('lab')}` : route.page;
 }
 
+const stored = storedJson(KEY, (saved) => (Array.isArray(saved) ? saved.filter(Array.isArray) : []));
+
 /** By history entry, in pixels. */
-const positions = readPositions();
+const positions = new Map(stored.load('sessionStorage') as [string, number][]);
 
-function readPositions(): Map<string, number> {
-  try {
-    return new Map(JSON.parse(browserStorage('sessionStorage')?.getItem(KEY) ?? '[]') as [string, number][]);
-  } catch {
-    return new Map();
-  }
-}
-
-function savePositions(): void {
-  try {
-    browserStorage('sessionStorage')?.setItem(KEY, JSON.stringify([...positions].slice(-50)));
-  } catch {
-    // Without storage, pages open at their top.
-  }
-}
+const savePositions = () => void stored.update(() => [...positions].slice(-50), 'sessionStorage');
 
 /** The id of the current history entry. `replaceState` calls elsewhere must preserve it. */
 export function currentHistoryEntry(): string {

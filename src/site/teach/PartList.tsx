@@ -3,7 +3,7 @@ import { byTour, minutesOf, TOUR_PARTS, type TourPart } from '../../activities/c
 import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
 import { PUZZLES } from '../../content/puzzles';
 import { PUZZLE_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
-import { browserStorage, saveToStorage } from '../../store/browser-storage';
+import { loadText, storeText } from '../../store/browser-storage';
 import { chapterAddress } from '../../store/route';
 import { Checkbox } from '../../ui';
 import { PUZZLE_MINUTES } from './chosen-parts';
@@ -16,14 +16,14 @@ const KEY = 'raftarium.ticked-parts';
 export function PartList() {
   const parts = useTexts(TOUR_PARTS);
   const texts = useTexts(TEACH_PAGE_TEXTS);
-  const [keys, setKeys] = useState(() => browserStorage('sessionStorage')?.getItem(KEY)?.split(' ') ?? []);
+  const [keys, setKeys] = useState(() => loadText(KEY, 'sessionStorage')?.split(' ') ?? []);
   const ticked = parts.filter(({ key }) => keys.includes(key));
   const puzzleTexts = useTexts(PUZZLE_TEXTS);
   const puzzles = PUZZLES.map(({ id }) => id).filter((id) => keys.includes(id));
   const tickKeys = (some: readonly string[], isOn: boolean) => {
     const next = [...keys.filter((key) => !some.includes(key)), ...(isOn ? some : [])];
     setKeys(next);
-    saveToStorage('sessionStorage', KEY, next.join(' '));
+    storeText(KEY, next.join(' '), 'sessionStorage');
   };
   const tick = (some: readonly TourPart[], isOn: boolean) =>
     tickKeys(

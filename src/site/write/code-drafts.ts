@@ -1,6 +1,7 @@
 /** Drafts of user code, saved on this device. */
 
-import { browserStorage, saveToStorage } from '../../store/browser-storage';
+import { isRecord } from '../../engine/utils';
+import { storedJson } from '../../store/browser-storage';
 import { useSavedDraft } from '../../store/useSavedDraft';
 import { USER_FUNCTION_IDS, type UserFunctionId } from '../../user-code/rules';
 
@@ -14,37 +15,29 @@ export interface CodeDraft {
 
 export type CodeDrafts = Partial<Record<UserFunctionId, CodeDraft>>;
 
-export function loadCodeDrafts(): CodeDrafts {
-  try {
-    const saved: unknown = JSON.parse(browserStorage('localStorage')?.getItem(KEY) ?? '{}');
-    if (typeof saved !== 'object' || saved === null) return {};
-    const drafts = saved as Record<string, Partial<CodeDraft> | undefined>;
-    return Object.fromEntries(
-      USER_FUNCTION_IDS.flatMap((id) => {
-        const source = drafts[id]?.source;
-        return typeof source === 'string' ? [[id, { source, isRight: drafts[id]?.isRight === true }]] : [];
-      }),
-    );
-  } catch {
-    return {};
-  }
-}
+const stored = storedJson(KEY, (saved): CodeDrafts => {
+  const drafts = (isRecord(saved) ? saved : {}) as Record<string, Partial<CodeDraft> | undefined>;
+  return Object.fromEntries(
+    USER_FUNCTION_IDS.flatMap((id) => {
+      const source = drafts[id]?.source;
+      return typeof source === 'string' ? [[id, { source, isRight: drafts[id]?.isRight === true }]] : [];
+    }),
+  );
+});
 
-function saveCodeDraft(id: UserFunctionId, draft: CodeDraft): void {
-  saveToStorage('localStorage', KEY, JSON.stringify({ ...loadCodeDrafts(), [id]: draft }));
-}
+export const loadCodeDrafts = (): CodeDrafts => stored.load();
 
 export const useCodeDraft = (id: UserFunctionId, start: string, linked: string | null) =>
   useSavedDraft(
     {
       key: KEY,
       load: () => loadCodeDrafts()[id]?.source ?? start,
-      save: (source) => saveCodeDraft(id, { source, isRight: false }),
+      save: (source) => stored.update(() => ({ [id]: { source, isRight: false } })),
     },
     linked,
   );
 
 /** Testing takes a while, so a verdict is dropped if the saved draft is no longer the code that was tested. */
 export function saveVerdict(id: UserFunctionId, tested: CodeDraft): void {
-  if ((loadCodeDrafts()[id] ?? tested).source === tested.source) saveCodeDraft(id, tested);
+  stored.update((drafts) => ((drafts[id] ?? tested).source === tested.source ? { [id]: tested } : undefined));
 }

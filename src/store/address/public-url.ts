@@ -1,5 +1,5 @@
 /** The public address of the page: other devices cannot open local files or localhost. */
-import { browserStorage, saveToStorage } from '../browser-storage';
+import { loadText, storeText } from '../browser-storage';
 
 const KEY = 'raftarium.public-page';
 
@@ -28,7 +28,7 @@ export function publicPageUrl(
   here = window.location.href,
   built: string = import.meta.env.RAFTARIUM_SITE ?? '',
 ): string | null {
-  const saved = browserStorage('localStorage')?.getItem(KEY) ?? '';
+  const saved = loadText(KEY) ?? '';
   return toPublicUrl(here) ?? toPublicUrl(saved) ?? toPublicUrl(built);
 }
 
@@ -37,6 +37,6 @@ export function setPublicPageUrl(typed: string): boolean {
   const text = typed.trim();
   const page = toPublicUrl(/^[a-z]+:\/\//i.test(text) ? text : `https://${text}`);
   if (page === null) return false;
-  saveToStorage('localStorage', KEY, page);
+  storeText(KEY, page);
   return true;
 }

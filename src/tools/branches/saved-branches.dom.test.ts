@@ -1,6 +1,7 @@
 import fc from 'fast-check';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
+import { parseJson } from '../../engine/utils';
 import { type AppStore, createAppStore, type SavedBranches } from '../../store';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { parseBranches, persistBranches, serializeBranches } from './saved-branches';
@@ -62,22 +63,26 @@ test('the page works without storage', () => {
 test('unreadable data is ignored and never throws', () => {
   const { session } = forked().getState();
   const run = encodeAnyRun(session.run);
-  const text = serializeBranches(run, session);
-  expect(parseBranches(text, run)).toEqual(keptOf(session));
-  expect(parseBranches(text.replace('"name":"A"', '"name":"<b>"'), run)).toEqual({
+  const text = JSON.stringify(serializeBranches(run, session));
+  expect(parseBranches(parseJson(text), run)).toEqual(keptOf(session));
+  expect(parseBranches(parseJson(text.replace('"name":"A"', '"name":"<b>"')), run)).toEqual({
     branches: [],
     current: session.current,
   });
-  expect(parseBranches(text.replace('"version":1', '"version":2'), run)).toBeNull();
+  const reopened = forked();
+  const restore = vi.spyOn(reopened, 'restoreBranches');
+  for (const version of [2, 1])
+    persistBranches(reopened, { getItem: () => JSON.stringify({ version, ...JSON.parse(text) }), setItem() {} })();
+  expect(restore).toHaveBeenCalledOnce();
   fc.assert(
     fc.property(fc.nat(text.length - 1), fc.string({ maxLength: 3 }), (at, put) => {
-      const read = parseBranches(text.slice(0, at) + put + text.slice(at + 1), run);
+      const read = parseBranches(parseJson(text.slice(0, at) + put + text.slice(at + 1)), run);
       expect(read?.branches.length ?? 0).toBeLessThanOrEqual(1);
     }),
   );
   fc.assert(
     fc.property(fc.jsonValue(), fc.jsonValue(), (branches, current) => {
-      parseBranches(JSON.stringify({ version: 1, run, branches, current }), run);
+      parseBranches({ run, branches, current }, run);
     }),
   );
 });

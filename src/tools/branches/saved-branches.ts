@@ -5,44 +5,29 @@ import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { isRecord } from '../../engine/utils';
 import type { AppStore, BranchName, RunBranch, SavedBranches } from '../../store';
-import { browserStorage } from '../../store/browser-storage';
+import { type StorageArea, storedJson } from '../../store/browser-storage';
 
-const KEY = 'raftarium.branches';
-const VERSION = 1;
+const stored = storedJson('raftarium.branches', (saved) => saved, 1);
 /** The same limit as in the store. */
 const MAX_BRANCHES = 50;
 /** The longest name and title, in characters. */
 const NAME = /^[A-Z]{1,4}$/;
 const TITLE = 60;
 
-type BrowserStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
-
 /**
  * Restores the branches saved with this run, and saves them whenever the page is hidden or left.
  *
- * @param storage null where it is blocked; methods may throw
  * @returns saves once more and stops
  */
-export function persistBranches(
-  store: AppStore,
-  storage: BrowserStorage | null = browserStorage('sessionStorage'),
-): () => void {
-  try {
-    const saved = parseBranches(storage?.getItem(KEY) ?? null, encodeAnyRun(store.getState().session.run));
-    if (saved !== null) store.restoreBranches(saved);
-  } catch {
-    // Storage is blocked: the branches last as long as the page.
-  }
+export function persistBranches(store: AppStore, storage: StorageArea = 'sessionStorage'): () => void {
+  const saved = parseBranches(stored.load(storage), encodeAnyRun(store.getState().session.run));
+  if (saved !== null) store.restoreBranches(saved);
   const save = () => {
     const { session } = store.getState();
     // No address leads back to a recording, so the branches saved before it stay.
     if (isImportedRecording(session.trace)) return;
-    try {
-      if (session.branches.length === 0) storage?.removeItem(KEY);
-      else storage?.setItem(KEY, serializeBranches(encodeAnyRun(session.run), session));
-    } catch {
-      // Storage is full or blocked.
-    }
+    const isEmpty = session.branches.length === 0;
+    stored.update(() => (isEmpty ? null : serializeBranches(encodeAnyRun(session.run), session)), storage);
   };
   // Phones may close a hidden page without further events.
   const leaving = ['pagehide', 'visibilitychange'];
@@ -54,21 +39,13 @@ export function persistBranches(
 }
 
 /** @param run the current run, encoded as in a link */
-export function serializeBranches(run: string, { branches, current }: SavedBranches): string {
-  const saved = branches.map((branch) => ({ ...branch, run: encodeAnyRun(branch.run) }));
-  return JSON.stringify({ version: VERSION, run, current, branches: saved });
+export function serializeBranches(run: string, { branches, current }: SavedBranches): object {
+  return { run, current, branches: branches.map((branch) => ({ ...branch, run: encodeAnyRun(branch.run) })) };
 }
 
 /** The valid branches saved with this run, or null. */
-export function parseBranches(text: string | null, run: string): SavedBranches | null {
-  if (text === null) return null;
-  let saved: unknown;
-  try {
-    saved = JSON.parse(text);
-  } catch {
-    return null;
-  }
-  if (!isRecord(saved) || saved.version !== VERSION || saved.run !== run || !Array.isArray(saved.branches)) return null;
+export function parseBranches(saved: unknown, run: string): SavedBranches | null {
+  if (!isRecord(saved) || saved.run !== run || !Array.isArray(saved.branches)) return null;
   const branches = saved.branches.slice(0, MAX_BRANCHES).flatMap((branch) => readBranch(branch) ?? []);
   return { branches, current: readName(saved.current) };
 }

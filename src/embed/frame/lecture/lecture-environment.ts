@@ -1,29 +1,21 @@
 /** What the lecture view needs from the frame and the host page: storage for reloads, windows, and the slide deck. */
 
+import { isRecord } from '../../../engine/utils';
 import { BROWSER_SERVICES, type LectureEnvironment } from '../../../presenting/lecture-session';
+import { storedJson } from '../../../store/browser-storage';
 import { navigateSlideDeck, type SlideDeckBridge } from '../../slides/navigate-deck';
 import type { EmbedModel } from '../embed-state-types';
 import { fullPageUrl } from '../full-page-url';
 
-const nameOfKept = () => window.location.href;
+const stored = () =>
+  storedJson(window.location.href, (saved) =>
+    isRecord(saved) && typeof saved.address === 'string' ? { state: saved.state, address: saved.address } : null,
+  );
 
 /** The stored state of the lecture, if storage is allowed. */
-export function readStoredLecture(): { readonly state: unknown; readonly address: string } | null {
-  try {
-    const kept = JSON.parse(sessionStorage.getItem(nameOfKept()) ?? 'null');
-    return typeof kept?.address === 'string' ? kept : null;
-  } catch {
-    return null;
-  }
-}
+export const readStoredLecture = () => stored().load('sessionStorage');
 
-export function clearStoredLecture(): void {
-  try {
-    sessionStorage.removeItem(nameOfKept());
-  } catch {
-    // Storage is blocked in a sandbox.
-  }
-}
+export const clearStoredLecture = (): void => void stored().update(() => null, 'sessionStorage');
 
 /** How long the note that there is no lecturer window stays, in milliseconds. */
 const NOTE_DURATION_MS = 8000;
@@ -55,11 +47,7 @@ export function embedLectureEnvironment(
     kept,
     replaceState: (state, address) => {
       last = address;
-      try {
-        sessionStorage.setItem(nameOfKept(), JSON.stringify({ state, address }));
-      } catch {
-        // Storage is blocked in a sandbox.
-      }
+      stored().update(() => ({ state, address }), 'sessionStorage');
     },
     openWindow: (address, name) => {
       // Without an origin, the opened window could not follow this frame.
