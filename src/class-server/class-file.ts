@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, join } from 'node:path';
-import { errorResult, isRecord, okResult, type Result } from '../engine/utils';
+import { errorResult, isRecord, okResult, parseJson, type Result } from '../engine/utils';
 import {
   type ActivePollQuestion,
   isPhoneName,
@@ -123,19 +123,15 @@ function parseLines(content: string): Line[] {
       .map((text) => text.trim())
       .filter((text) => text !== '')
       .map((text) => {
-        const value = parseJson(text);
+        const value = parseRecord(text);
         return { number: i + 1, text, header: parseHeader(value), event: parseEvent(value) };
       }),
   );
 }
 
-function parseJson(text: string): Record<string, unknown> {
-  try {
-    const value: unknown = JSON.parse(text);
-    return isRecord(value) ? value : {};
-  } catch {
-    return {};
-  }
+function parseRecord(text: string): Record<string, unknown> {
+  const value = parseJson(text);
+  return isRecord(value) ? value : {};
 }
 
 const parseHeader = ({ format, code, key, port }: Record<string, unknown>): Header | null =>
@@ -215,7 +211,7 @@ function recoverEvents(lines: readonly Line[]) {
  * The question for votes that do not name theirs: the one still readable in the damaged line, or the one closed next.
  */
 function questionAtGap(lines: readonly Line[], at: number): ActivePollQuestion | null {
-  const shown = parsePollQuestion(parseJson(/\{"id":[^}]*\}/.exec(lines[at].text)?.[0] ?? ''));
+  const shown = parsePollQuestion(parseRecord(/\{"id":[^}]*\}/.exec(lines[at].text)?.[0] ?? ''));
   if (shown !== null) return shown;
   const next = lines.find(({ event }, i) => i > at && event?.type === 'steer')?.event;
   const question = next?.type === 'steer' ? parsePhoneDisplayState(next.steering)?.question : null;

@@ -31,16 +31,12 @@ export interface PracticeRecord {
   readonly practisedAt?: number;
 }
 
-const stored = storedJson(
+/** `changePractice` returns whether the change was saved. */
+export const { load: loadPractice, update: changePractice } = storedJson(
   PRACTICE_KEY,
   (saved) => (isRecord(saved) ? practiceOf(saved) : migrated(loadReadingProgress())),
   PRACTICE_VERSION,
 );
-
-export const loadPractice = (): PracticeRecord => stored.load();
-
-/** Returns whether the change was saved. */
-export const changePractice = (change: (record: PracticeRecord) => PracticeRecord): boolean => stored.update(change);
 
 /**
  * The reader's practice history for a rule. Older saved data only tracks individual exercises, so this returns the

@@ -1,5 +1,6 @@
 /** Where the reader stopped in each chapter, kept in localStorage if available. Never throws. */
 import { STEP_COUNTS } from '../../content/step-counts';
+import { isRecord } from '../../engine/utils';
 import { type StorageArea, storedJson } from '../../store/browser-storage';
 import { READING_KEY } from '../../store/stored-keys';
 
@@ -24,16 +25,12 @@ export const loadReadingProgress = stored.load;
 
 /** The valid parts of what was saved. */
 export function readingProgressOf(saved: unknown): ReadingProgress {
-  if (typeof saved !== 'object' || saved === null || !('places' in saved) || !('last' in saved)) return NOTHING;
-  const { last, places } = saved;
-  if (typeof last !== 'string' || typeof places !== 'object' || places === null) return NOTHING;
-  return { last, places: Object.fromEntries(Object.entries(places).filter(([, place]) => isPlace(place))) };
+  if (!isRecord(saved) || typeof saved.last !== 'string' || !isRecord(saved.places)) return NOTHING;
+  return { last: saved.last, places: Object.fromEntries(Object.entries(saved.places).filter(hasPosition)) };
 }
 
-function isPlace(place: unknown): place is ReadingPosition {
-  if (typeof place !== 'object' || place === null || !('cue' in place) || !('step' in place)) return false;
-  return typeof place.cue === 'string' && typeof place.step === 'number';
-}
+const hasPosition = (entry: [string, unknown]): entry is [string, ReadingPosition] =>
+  isRecord(entry[1]) && typeof entry[1].cue === 'string' && typeof entry[1].step === 'number';
 
 /** The former last steps of chapters that have grown since, so that they still count as read. */
 const EARLIER_ENDS: Readonly<Record<string, string>> = {

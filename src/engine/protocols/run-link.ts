@@ -9,7 +9,7 @@ import { RUN_LIMITS } from '../share/run-limits';
 import { decodeRun as decodeRaftRun, encodeRun as encodeRaftRun } from '../share/run-link';
 import { crc16, fromBase64Url, fromUtf8, toBase64Url, toUtf8 } from '../share/text-encoding';
 import type { AnyRun, Run } from '../sim';
-import { errorResult, isRecord, okResult, type Result } from '../utils';
+import { errorResult, isRecord, okResult, parseJson, type Result } from '../utils';
 import type { NonRaftRunConfig } from './default-config';
 import { NON_RAFT_LINK_VERSIONS, protocolInLink } from './detect-protocol';
 import { defaultNonRaftRunConfig, type ProtocolId } from './protocol-definition';
@@ -43,7 +43,7 @@ function readOther(text: string): Result<RunFields> {
   if (!Object.values(NON_RAFT_LINK_VERSIONS).includes(bytes[0]) || protocol === undefined)
     return errorResult(runLinkErrorMessage('newer'));
   const json = fromUtf8(bytes.slice(2));
-  const fields = parse(json ?? '');
+  const fields = parseJson(json ?? '');
   if (!Array.isArray(fields) || protocol === 'raft') return errorResult(runLinkErrorMessage('damaged'));
   const [seed, servers, unusual, actions, bookmarks] = fields;
   if (!isRecord(unusual) || !Array.isArray(actions)) return errorResult(runLinkErrorMessage('damaged'));
@@ -56,14 +56,6 @@ function readOther(text: string): Result<RunFields> {
 function decodeOther(text: string): Result<AnyRun> {
   const fields = readOther(text);
   return fields.ok ? validateNonRaftRun(fields.value) : fields;
-}
-
-function parse(json: string): unknown {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return null;
-  }
 }
 
 /** The text of any run, in the shortest version that holds it. */

@@ -156,7 +156,7 @@ export type ScenarioProblem =
       readonly absence: Absence | null;
     }
   /** `other` is the leader at the end of a wait for `server` to win or, with `heartbeats`, for a timeout. */
-  | { readonly type: 'otherWins' | 'otherStays' | 'heartbeats'; readonly server: string; readonly other: string }
+  | { readonly type: 'otherWins' | 'heartbeats'; readonly server: string; readonly other: string }
   | { readonly type: 'timePassed'; readonly ms: number }
   | { readonly type: 'stillLeads'; readonly server: string; readonly term: Term }
   | { readonly type: 'cannotWin'; readonly server: string; readonly obstacles: readonly VoteObstacle[] }

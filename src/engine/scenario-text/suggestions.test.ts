@@ -94,15 +94,7 @@ const ABSENCES = [
   ['hold S3 to S2', 'heal'],
   ['S1 sends heartbeats\nremove S2', 'add S2'],
 ];
-const RETURNS = [
-  'S2 comes back',
-  'restart all',
-  'S2 恢复',
-  'S2 rejoins the cluster',
-  'add S2',
-  'repair S2 to S4',
-  'release S2 to S4',
-];
+const RETURNS = ['S2 comes back', 'restart all', 'S2 恢复', 'S2 rejoins the cluster', 'add S2', 'repair S2 to S4'];
 
 test.each(ABSENCES)('after %j, every other way of bringing S2 back suggests %j', (before, meant) => {
   const refused = RETURNS.filter((line) => !compileLesson([START, before, line].join('\n')).ok);
@@ -113,11 +105,11 @@ test.each(ABSENCES)('after %j, every other way of bringing S2 back suggests %j',
 });
 
 test.each([
-  ['', 'otherStays', 'S1'],
-  ['crash S1\ntimeout S3 100 ms', 'otherWins', 'S3'],
-])('after %j, a wait for S2 to lead says who leads instead', (before, type, other) => {
+  ['', 'S1'],
+  ['crash S1\ntimeout S3 100 ms', 'S3'],
+])('after %j, a wait for S2 to lead says who leads instead', (before, other) => {
   const error = errorOf(before, 'wait until S2 leads');
-  expect(error).toMatchObject({ type, other });
+  expect(error).toMatchObject({ type: 'otherWins', other });
   for (const texts of [en, zh]) expect(() => outcomeOf(before, /“(.+?)”/.exec(texts.problem(error))![1])).not.toThrow();
 });
 

@@ -158,13 +158,10 @@ export function decodeLecture(link: string): LectureReading {
   if (bytes === null || bytes.length === 0 || crc16(bytes) !== sum[0] * 256 + sum[1]) return fault('damaged');
   if (bytes[0] > VERSION) return fault('newer');
   const json = decompressText(bytes.slice(1), RUN_LIMITS.json);
-  if (json === null) return fault('damaged');
-  try {
-    const [name, steps] = JSON.parse(json);
-    return lectureFromJson(JSON.stringify({ format: LECTURE_FORMAT, version: bytes[0], name, steps }));
-  } catch {
-    return fault('damaged');
-  }
+  const fields = json === null ? null : parseJson(json);
+  if (!Array.isArray(fields)) return fault('damaged');
+  const [name, steps] = fields;
+  return lectureFromJson(JSON.stringify({ format: LECTURE_FORMAT, version: bytes[0], name, steps }));
 }
 
 /** The lecture as it may be given away. */

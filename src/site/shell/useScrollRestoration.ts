@@ -3,8 +3,6 @@ import { useEffect, useLayoutEffect, useRef } from 'react';
 import { storedJson } from '../../store/browser-storage';
 import type { Route } from '../../store/route';
 
-const KEY = 'raftarium.places';
-
 /** How long a page may take to reach its former height. */
 const RESTORE_TIMEOUT_MS = 3000;
 const SETTLED = 400;
@@ -55,7 +53,7 @@ function pageOf(route: Route): string {
   return route.page === 'lab' ? `lab ${new URLSearchParams(route.address.slice(1)).get('lab')}` : route.page;
 }
 
-const stored = storedJson(KEY, (saved) => (Array.isArray(saved) ? saved.filter(Array.isArray) : []));
+const stored = storedJson('raftarium.places', (saved) => (Array.isArray(saved) ? saved.filter(Array.isArray) : []));
 
 /** By history entry, in pixels. */
 const positions = new Map(stored.load('sessionStorage') as [string, number][]);

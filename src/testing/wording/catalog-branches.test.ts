@@ -69,7 +69,7 @@ function textOf(say: Say, { values }: Sample): string | null {
   try {
     const said = say(...values);
     const text = typeof said === 'string' ? said.replaceAll('\n', '\\n') : JSON.stringify(said);
-    return /undefined|NaN|Infinity|\bS(?:0|-1|500000)\b|\[object/.test(text) ? null : text;
+    return /^ |\bnull\b |undefined|NaN|Infinity|\bS(?:0|-1|500000)\b|\[object/.test(text) ? null : text;
   } catch {
     return null;
   }
@@ -82,6 +82,13 @@ const describeFields = (fields: readonly Field[]): string[] =>
     .filter(({ value }) => isEmpty(value) || !(value instanceof Object || `${value}`.startsWith('{')))
     .map(({ path, value }) => `${path.replace(/^(?:\$\d|f|facts)\./, '')}=${isEmpty(value) ? 'empty' : value}`);
 
+/** Walks a queue that grows on the way. When it runs dry, it continues once more with `last`. */
+function* withLast<Item>(queue: Item[], last: Item): Generator<Item> {
+  yield* queue;
+  queue.splice(0, queue.length, last);
+  yield* queue;
+}
+
 /**
  * Changes one field at a time, and follows each change that makes the function read a new field or say new words. Each
  * branch lists only the fields that differ from the branch that it came from.
@@ -91,19 +98,15 @@ function branchesOf(say: Say, translated: Say | undefined, sample: (choices: Cho
   const addsAny = (all: readonly string[]) => seen.size < all.reduce((set, one) => set.add(one), seen).size;
   const branches: string[][] = [];
   const printed = new Set<string>();
-  const withoutRepeats = (text: string) =>
-    text
-      .split(/(?<=\.) |(?<=。)/)
-      .map((sentence, _, all) => (printed.size < printed.add(sentence).size || all.length === 1 ? sentence : '…'))
-      .join(' ');
-  const queue: { choices: Choices; changed?: string; before?: readonly string[] }[] = [
-    { choices: {} },
-    { choices: EMPTY_LISTS },
-  ];
-  for (const { choices, changed, before } of queue) {
+  const withoutRepeats = (text: string) => {
+    const added = text.split(/(?<=\.) |(?<=。)/).filter((sentence) => printed.size < printed.add(sentence).size);
+    return added.length === 0 || text.startsWith(added[0]) ? text : `… ${added.join(' ')}`;
+  };
+  const queue: { choices: Choices; changed?: string; before?: readonly string[] }[] = [{ choices: {} }];
+  for (const { choices, changed, before } of withLast(queue, { choices: EMPTY_LISTS })) {
     const drawn = sample(choices);
     const texts = [textOf(say, drawn), translated ? textOf(translated, drawn) : null];
-    const words = texts[0]?.replace(/[-−]?\d[\d,.]*/g, '0').match(/[\p{L}\d’]+|[^\s,.]/gu) ?? [];
+    const words = texts[0]?.replace(/[-−]?\d[\d,.]*/g, '0').match(/[\p{L}\d’]+|[^\s,]/gu) ?? [];
     const pairs = [...words, ''].map((word, i) => `${words[i - 1]} ${word}`);
     const hasNewWords = addsAny(words);
     // An empty list or name puts different words next to each other without changing the wording.

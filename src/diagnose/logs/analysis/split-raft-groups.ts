@@ -41,7 +41,6 @@ export function splitIntoRaftGroups(
   }
   return [...found].flatMap(([key, all]) => {
     const [{ program, group: name }] = all;
-    if (!all.some(({ kind }) => SAYS_RAFT.has(kind))) return [];
     const voters = [...new Set([...(members.get(key) ?? [])].map((id) => servers.root(id)))];
     // hashicorp/raft names servers by ID or by address, so an ID with no known address may be a duplicate.
     const isComparable = (id: string) => program !== 'hashicorp' || servers.idsOf(id).some(isHostAndPort);
@@ -72,23 +71,6 @@ const byPlace = (a: LoggedEvent, b: LoggedEvent): number => a.place - b.place;
 /** Starting or stopping a process affects every Raft group that it hosts. */
 export const isOfProcess = ({ kind, group, term }: LoggedEvent): boolean =>
   group === null && term === null && (kind === 'began' || kind === 'stopped');
-
-const SAYS_RAFT: ReadonlySet<string> = new Set([
-  'stood',
-  'led',
-  'heard',
-  'rumoured',
-  'leads',
-  'lostLeader',
-  'voted',
-  'deniedVote',
-  'follows',
-  'probed',
-  'timedOut',
-  'began',
-  'lostData',
-  'removed',
-]);
 
 const FACTS_WITH_TERM: ReadonlySet<string> = new Set(['stood', 'led', 'heard', 'rumoured']);
 const tellsTerm = ({ kind, term }: LoggedEvent): boolean => FACTS_WITH_TERM.has(kind) && term !== null;

@@ -11,9 +11,12 @@ const THEIR_LOG = '[{logterm|log_term}: $theirTerm, index: $theirIndex]';
 const REQUEST = 'at term $term…msg type…MsgRequestVote';
 const RESPONSE = 'received votes response"] [term=$term] [type=MsgRequestVoteResponse]…[from=$other] [vote=';
 const PRE_RESPONSE = 'received votes response"] [term=$term] [type=MsgRequestPreVoteResponse]…[from=$other] [vote=';
-const BROADCAST = 'broadcasting vote request"] [to="[$others]"]…[term=$term] [type=';
-const SENT = '] sent request to $other"] [msg=';
 const FROM_LEADER = '{MsgAppend|MsgHeartbeat|MsgSnapshot}';
+const requests = (type: string): string[] => [
+  `broadcasting vote request"] [to="[$others]"]…[term=$term] [type=${type}]`,
+  `] sent request to $other"] [msg=${type}] [term=$term]`,
+  `sent ${type} request to $other at term $term`,
+];
 const newer = (type: string): string[] => [
   `higher term from $other"] ["msg type"=${type}] [message_term=$term] [term=$former]`,
   `higher term from $other"] ["msg type"=${type}] [message_term=$term]`,
@@ -42,18 +45,8 @@ export const tikvLogFormat: ServerLogFormat = {
     ['probed', '$me became pre-candidate at term $term'],
     ['stood', '$me became candidate at term $term'],
     ['led', '$me became leader at term $term'],
-    [
-      'requestedVote',
-      `${BROADCAST}MsgRequestVote]`,
-      'sent MsgRequestVote request to $other at term $term',
-      `${SENT}MsgRequestVote] [term=$term]`,
-    ],
-    [
-      'requestedPreVote',
-      `${BROADCAST}MsgRequestPreVote]`,
-      'sent MsgRequestPreVote request to $other at term $term',
-      `${SENT}MsgRequestPreVote] [term=$term]`,
-    ],
+    ['requestedVote', ...requests('MsgRequestVote')],
+    ['requestedPreVote', ...requests('MsgRequestPreVote')],
     ['voted', `${LOG} cast vote for $other …${REQUEST}`, `${LOG} cast MsgRequestVote for $other … at term $term`],
     ['grantedPreVote', 'cast vote for $other …MsgRequestPreVote', 'cast MsgRequestPreVote for $other '],
     [

@@ -3,7 +3,7 @@
  * support another export format, add a field name or a pattern to one of the lists below.
  */
 import { COLOR_CODES } from '../../../engine/share/text-damage';
-import { isRecord } from '../../../engine/utils';
+import { isRecord, parseJson } from '../../../engine/utils';
 import { type LogTimestamp, parseTimestamp } from './timestamps';
 
 export interface UnwrappedLogLine {
@@ -221,11 +221,7 @@ function cellsIn(row: string, between: RegExp): string[] {
 /** The JSON object in a line, which may be one of a list. */
 function objectIn(text: string): unknown {
   if (!/^[\s,[]*\{/.test(text)) return null;
-  try {
-    return JSON.parse(text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1));
-  } catch {
-    return null;
-  }
+  return parseJson(text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1)) ?? null;
 }
 
 const isText = (value: unknown): boolean =>

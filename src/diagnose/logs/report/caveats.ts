@@ -1,7 +1,6 @@
 /** Notes on what the files of a report leave open. */
 import { groupBy } from '../../../engine/utils';
 import { isMitLabRecording, type RecordingDecodeResult, type ServerStatePatch } from '../../recordings';
-import type { LoggedEvent } from '../analysis/logged-event';
 import type { ParsedLogFile } from '../parse/log-reader';
 import type { LogReport } from './build-report';
 import { detectFileKind, type UnsupportedFileKind } from './unsupported-files';
@@ -52,14 +51,11 @@ export function reportCaveats(report: LogReport): ReportCaveat[] {
     if (runs > 1) remarks.push({ type: 'runs', count: runs, isRecording: program === 'trace' });
   }
   if (groups.length > 1) remarks.push({ type: 'groups', names: groups.map(({ name, program }) => name ?? program) });
-  const reported = new Set(groups.map(({ name }) => name));
-  const isOfOtherGroup = ({ group }: LoggedEvent) => group !== null && !reported.has(group);
-  const names = [...new Set(report.unused.filter(isOfOtherGroup).map(({ group }) => group ?? ''))];
+  const reported = new Set([null, ...groups.map(({ name }) => name)]);
+  const names = [...new Set(report.unused.flatMap(({ group }) => (reported.has(group) ? [] : `${group}`)))];
   if (names.length > 0) remarks.push({ type: 'unusedGroups', names });
-  for (const [file, events] of groupBy(
-    report.unused.filter((one) => !isOfOtherGroup(one)),
-    ({ file }) => file,
-  ))
+  const strays = report.unused.filter(({ group }) => reported.has(group));
+  for (const [file, events] of groupBy(strays, ({ file }) => file))
     remarks.push({ type: 'unusedLines', file: files[file].name, lines: [...new Set(events.map(({ line }) => line))] });
   if (silent.length > 0) remarks.push({ type: 'silent', servers: silent });
   if (unnamed.length > 0) remarks.push({ type: 'unnamed', servers: unnamed });

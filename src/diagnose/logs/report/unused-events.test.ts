@@ -45,6 +45,11 @@ test.each(['MsgRequestPreVote', 'MsgRequestVote'])('a region that only sends %s 
   }
 });
 
+test('a region that only shows its leader stepping down is reported', () => {
+  const { groups } = read([ELECTED, tikv(6, 'stepped down to follower since quorum is not active', '')]);
+  expect(groups[1]).toMatchObject({ name: '6', leaderships: [{ server: '61', end: 'lostQuorum' }] });
+});
+
 test('regions without a leader or an election are named', () => {
   const follows = tikv(6, 'became follower at term 3', '[term=3]');
   const late = tikv(7, 'ignored a message with lower term from 72', '["msg type"=MsgRequestVoteResponse] [term=3]');

@@ -1,5 +1,5 @@
 /** Carries out the lines that send messages, including their clauses for lost messages and for stopping early. */
-import { isMember, membersOf, type ServerId } from '../../cluster-model';
+import { membersOf, type ServerId } from '../../cluster-model';
 import { raftActionRefusalReason } from '../../protocols/raft/action-refusals';
 import { isMembershipChanging, isRuleDisabled } from '../../raft';
 import { type Action, isServerToServerPacket, type Microseconds, type Packet } from '../../sim';
@@ -41,7 +41,9 @@ export class ExchangeRunner {
   }
 
   carryOut(line: Exchange): void {
-    const { recorder } = this;
+    const { recorder, servers } = this;
+    const [member] = line.type === 'add' ? line.servers.filter((ref) => ref !== 'leader').filter(servers.isMember) : [];
+    if (member) servers.refuseReturn([member], { type: 'isMember', server: servers.name(member) });
     const senders = this.sendersOf(line);
     const highest = line.type === 'add' ? Math.max(...line.servers.filter((ref) => ref !== 'leader')) : 0;
     while (recorder.cluster.hosts.length < highest) recorder.act({ type: 'addServer' });
@@ -103,15 +105,6 @@ export class ExchangeRunner {
       case 'goOn':
         return this.recorder.cluster.hosts.filter(({ server }) => server.role !== 'follower').map(({ id }) => id);
       default:
-        if (line.type === 'add' && this.servers.currentLeader() === null) {
-          const members = this.servers
-            .named()
-            .filter(({ id, server }) => line.servers.includes(id) && isMember(server.configuration, id));
-          this.servers.refuseReturn(
-            members.map(({ id }) => id),
-            { type: 'noLeader' },
-          );
-        }
         return [this.servers.leading('leader')];
     }
   }
@@ -217,11 +210,7 @@ export class ExchangeRunner {
     const named = line.servers.map((ref) => (ref === 'leader' ? id : ref));
     const members = membersOf(this.servers.host(id).server.configuration);
     const wrong = this.servers.ids(named).find((one) => members.includes(one) === isAdding);
-    if (wrong !== undefined) {
-      const server = this.servers.name(wrong);
-      if (isAdding) this.servers.refuseReturn([wrong], { type: 'isMember', server });
-      refuse({ type: 'notMember', server });
-    }
+    if (wrong !== undefined) refuse({ type: isAdding ? 'isMember' : 'notMember', server: this.servers.name(wrong) });
     const voters = isAdding
       ? [...members, ...named].sort((a, b) => a - b)
       : members.filter((one) => !named.includes(one));

@@ -149,7 +149,6 @@ export class InstructionRunner {
     if (this.ends.holds(until)) return;
     const { now, cluster } = recorder;
     const most = cluster.transitions + SCENARIO_LIMITS.events / 2;
-    const leaderBefore = this.servers.currentLeader();
     const happens = this.ends.endOf(null, until);
     let hasHappened = false;
     const ends = (transition: Transition) => {
@@ -157,9 +156,7 @@ export class InstructionRunner {
       return hasHappened || transition.seq > most;
     };
     recorder.runTimers(now + SCENARIO_LIMITS.wait * SECOND, { ends });
-    if (hasHappened) return;
-    this.ends.refuseOutlasted(until, leaderBefore);
-    this.ends.refuseUnreached(null, until, Math.max(1, Math.round((recorder.now - now) / SECOND)));
+    if (!hasHappened) this.ends.refuseUnreached(null, until, Math.max(1, Math.round((recorder.now - now) / SECOND)));
   }
 
   /** The servers whose status can change in this way. If there are none, one that makes the line fail with a reason. */

@@ -72,7 +72,7 @@ export class LineEnds {
   }
 
   /** Refuses a wait for an election or a timeout if a working leader is the reason that it never came. */
-  refuseOutlasted(until: Until, leaderBefore: ServerId | null): void {
+  private refuseOutlasted(until: Until): void {
     if (until.type !== 'leads' && until.type !== 'timesOut') return;
     const { servers } = this;
     const id = until.server === null ? null : servers.standing(until.server);
@@ -80,12 +80,13 @@ export class LineEnds {
     if (id !== null && servers.leads(id)) refuse({ type: 'leaderHasNoTimeout', server: servers.name(id) });
     if (leader === null || (id === null ? until.type === 'leads' : servers.silenceOf(id, leader))) return;
     const server = id ?? servers.named().find((host) => host.id !== leader && host.status === 'up')?.id;
-    const type = until.type === 'timesOut' ? 'heartbeats' : leader === leaderBefore ? 'otherStays' : 'otherWins';
+    const type = until.type === 'timesOut' ? 'heartbeats' : 'otherWins';
     if (server !== undefined) refuse({ type, server: servers.name(server), other: servers.name(leader) });
   }
 
   refuseUnreached(id: ServerId | null, until: Until | null, seconds: number | null): void {
     if (until === null) return;
+    if (seconds !== null) this.refuseOutlasted(until);
     if (until.type === 'commits') {
       const leader = id ?? this.servers.currentLeader() ?? refuse({ type: 'neverCommits', index: until.index });
       this.refuseUncommitted(leader, until.index);

@@ -40,7 +40,7 @@ export class ScenarioServers {
       paused: (id) => this.host(id).status === 'paused',
       isolated: (id) => network.isolated[id - 1],
       cutOff: (id) => hosts.some((other) => isBroken(id, other.id) || isBroken(other.id, id)),
-      removed: (id) => !isMember(this.host(this.currentLeader() ?? id).server.configuration, id),
+      removed: (id) => !this.isMember(id),
     };
     for (const type of Object.keys(states) as Absence['type'][]) {
       const id = ids.find(states[type]);
@@ -99,5 +99,7 @@ export class ScenarioServers {
   readonly host = (id: ServerId): ServerHost => this.recorder.cluster.hosts[id - 1];
   readonly name = (id: ServerId): string => this.names[id - 1] ?? `S${id}`;
   readonly leads = (id: ServerId): boolean => this.host(id).server.role === 'leader';
+  readonly isMember = (id: ServerId): boolean =>
+    this.host(id) !== undefined && isMember(this.host(this.currentLeader() ?? id).server.configuration, id);
   readonly termOf = (id: ServerId): Term => this.host(id).server.currentTerm;
 }

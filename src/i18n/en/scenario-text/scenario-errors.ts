@@ -220,12 +220,6 @@ function describeProblem(problem: ScenarioProblem): string {
       return `“${problem.server}” looks like a spreadsheet total. Remove this row, or rename it if it’s a server.`;
     case 'twoBars':
       return `${problem.server}’s log has more than one commit marker. Use a single “|” after the last committed entry.`;
-    case 'down':
-    case 'paused':
-    case 'isolated':
-    case 'cutOff':
-    case 'removed':
-      return describeAbsence(problem, problem.isWrongLine);
     case 'running':
       return `${problem.server} is already running. Add “crash ${problem.server}” before this line.`;
     case 'notPaused':
@@ -237,8 +231,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'never':
       return describeNever(problem);
     case 'otherWins':
-    case 'otherStays':
-      return `${problem.other} ${problem.type === 'otherWins' ? 'wins the election' : 'remains the leader'}, so ${problem.server} never takes over. To accept any leader, write “wait until somebody leads”. To choose the winner, use an “elect” line instead.`;
+      return `${problem.other} won the election and stays the leader, so ${problem.server} never takes over. To accept any leader, write “wait until somebody leads”. To choose the winner, use an “elect” line instead.`;
     case 'heartbeats':
       return `${problem.other} is the leader, and its heartbeats keep resetting ${problem.server}’s election timer. To force a timeout, write “${problem.server} times out”.`;
     case 'timePassed':
@@ -293,6 +286,8 @@ function describeProblem(problem: ScenarioProblem): string {
       return `${problem.server} can’t commit entry ${problem.index}, which is from term ${problem.term}, because a leader counts replicas only for entries from its current term. Write a new entry first.`;
     case 'neverCommits':
       return `Entry ${problem.index} never commits, because no leader replicates it to a majority. Let it reach more servers, or remove the “until” condition.`;
+    default:
+      return describeAbsence(problem, problem.isWrongLine);
   }
 }
 

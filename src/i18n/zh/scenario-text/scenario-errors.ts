@@ -209,12 +209,6 @@ function describeProblem(problem: ScenarioProblem): string {
       return `“${problem.server}”像是电子表格的合计行，不像节点。请删掉这一行，或者换个名字。`;
     case 'twoBars':
       return `${problem.server} 的日志里有两条竖线。已提交的部分到哪里，标一条就够了。`;
-    case 'down':
-    case 'paused':
-    case 'isolated':
-    case 'cutOff':
-    case 'removed':
-      return describeAbsence(problem, problem.isWrongLine);
     case 'running':
       return `${problem.server} 没有宕机。`;
     case 'notPaused':
@@ -226,8 +220,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'never':
       return describeNever(problem);
     case 'otherWins':
-    case 'otherStays':
-      return `${problem.other} ${problem.type === 'otherWins' ? '赢得了选举' : '一直是领导者'}，轮不到 ${problem.server}。如果谁当选都行，请写“等到有人当选”；要指定由谁胜出，请改用“当选”。`;
+      return `${problem.other} 赢得了选举，之后一直是领导者，轮不到 ${problem.server}。如果谁当选都行，请写“等到有人当选”；要指定由谁胜出，请改用“当选”。`;
     case 'heartbeats':
       return `${problem.other} 是领导者，它的心跳不断重置 ${problem.server} 的选举定时器。要强制超时，请写“${problem.server} 超时”。`;
     case 'timePassed':
@@ -282,6 +275,8 @@ function describeProblem(problem: ScenarioProblem): string {
       return `${problem.server} 不会提交条目 ${problem.index}：它来自任期 ${problem.term}，而领导者只为本任期的条目数副本。`;
     case 'neverCommits':
       return `条目 ${problem.index} 提交不了：没有领导者把它复制到多数派。`;
+    default:
+      return describeAbsence(problem, problem.isWrongLine);
   }
 }
 
