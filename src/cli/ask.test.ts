@@ -98,7 +98,7 @@ test.each(['2 1 / 1 / 1', 'A: 1 _ 2\nB: 1\nC: 1'])('%j is answered with no', asy
   ]);
 });
 
-test.each(['\x1b[2J', 'A\x1bc: 1:"\x9b2J"\nB: 1\nC: 1'])('ask passes no escape to the terminal', async (text) => {
+test.each(['\x1b]2J', 'A\x1bc: 1:"\x9b2J"\nB: 1\nC: 1'])('ask passes no escape to the terminal', async (text) => {
   const [, said] = await runOn(text, 'ask');
   expect([...said].filter((letter) => '\x1b\x9b'.includes(letter))).toEqual([]);
   expect(said).toContain('\ufffd');

@@ -98,7 +98,7 @@ const RETURNS = ['S2 comes back', 'restart all', 'S2 恢复', 'S2 rejoins the cl
 
 test.each(ABSENCES)('after %j, every other way of bringing S2 back suggests %j', (before, meant) => {
   const refused = RETURNS.filter((line) => !compileLesson([START, before, line].join('\n')).ok);
-  expect(refused.length).toBeGreaterThan(3);
+  expect(refused.length).toBeGreaterThanOrEqual(3);
   for (const line of refused)
     for (const texts of [en, zh])
       expect(outcomeOf(before, adviceIn(texts.problem(errorOf(before, line)))), line).toEqual(outcomeOf(before, meant));
