@@ -135,7 +135,7 @@ describe.each(LANGUAGES)('in %s', async (language) => {
       const [english] =
         Object.entries(SLIDES_ABOUT).find(([, ids]) => ids.split(' ').includes(id.replace('tour-', ''))) ?? [];
       expect(english === undefined).toBe(before.length === 0);
-      const word = english ? (language === 'en' ? english : CHINESE[english]) : sent[0];
+      const word = english ? (language === 'zh-CN' ? CHINESE[english] : english) : sent[0];
       if (word === undefined) return expect(named).toEqual([]);
       const conclusion = captionOfMoment({ ...moment, says: moment.says.slice(-1) }, slide, texts);
       expect(trueSentences(word, factsOf(run, time))).toContain(conclusion);
