@@ -33,7 +33,7 @@ const first: ReadyLectureText = {
     ],
     'tour-disagree': [
       'S1 was down when a client wrote “milk”, so now the servers disagree.',
-      'What you read depends on which server you ask.',
+      'Each server could answer differently.',
     ],
     'tour-users': [
       'Getting servers to agree despite crashes and lost messages is called **consensus**.',
@@ -191,7 +191,7 @@ const first: ReadyLectureText = {
     ],
     'figure-7-who': [
       'In the paper’s Figure 7, S1 has crashed, and a candidate needs four votes.',
-      'Each cell shows its entry’s term.',
+      'Each cell shows its entry’s term. Commits aren’t marked.',
     ],
     'figure-7-winners': [
       'Even S2 can win, with its own vote and those of S3, S6, and S7.',
@@ -212,7 +212,7 @@ const first: ReadyLectureText = {
     ],
     'tour-2-counted': [
       'S1 replicates “{word}” to S2 and treats it as committed.',
-      'Two of the three servers now store it.',
+      'That’s two out of three.',
     ],
     'tour-2-rival-returns': [
       '“{word}” is at risk once S1 crashes and S3 restarts, although S3 loses its first election.',
@@ -386,9 +386,9 @@ const first: ReadyLectureText = {
       heading: 'Summary: the rules (Figure 2)',
       lines: [
         'A server adopts any higher term it sees and rejects requests from lower ones.',
-        'A candidate wins when a majority votes for it in its current term.',
+        'A timeout starts an election, and votes from a majority win it.',
         'A server votes once per term, and never for a candidate whose log is behind.',
-        'A follower accepts new entries only if the preceding entry matches.',
+        'A follower accepts new entries only if the preceding entry matches, and deletes any that conflict.',
         'A leader commits an entry from its current term once a majority stores it.',
       ],
     },
