@@ -37,7 +37,7 @@ export function ClusterMenu({ isRowShort, onDraw }: ClusterMenuProps) {
   );
 }
 
-/** The message that was sent last and can still be lost; -1 if there is none. */
+/** The key of the most recently sent message that can still be dropped, or -1 if there's none. */
 const lastMessage = ({ messages }: Frame): number =>
   messages.findLast(({ phase, dropReason }) => phase === 'flying' && dropReason === null)?.key ?? -1;
 

@@ -10,7 +10,7 @@ interface CopyProps {
 
 type Source = () => string | Promise<string>;
 
-/** Copies a link to this page. `address` gives the part from `#` on. */
+/** A button that copies a link to this page. `address` returns the link's URL hash. */
 export function CopyLink({ address, ...rest }: CopyProps & { readonly address: Source }) {
   return <CopyText {...rest} icon="share" content={async () => `${location.href.split('#')[0]}${await address()}`} />;
 }

@@ -19,7 +19,7 @@ export function DisabledRulesNote({ className, step = {} }: DisabledRulesNotePro
   const off = useAppState(({ session }) => session.run.config.options.off);
   const isRaft = useAppState(({ session }) => session.trace.kit.hasRoles);
   const { stage } = useTexts();
-  // The rules of other protocols have their names in texts that load later.
+  // The names of other protocols' rules are in a catalog that loads on demand.
   const names = useRuleNames(isRaft ? [] : off);
   const words = useLocalizedResource(isRaft || off.length === 0 ? null : DIALOG_TEXTS).data;
   if (off.length === 0) return null;

@@ -19,19 +19,19 @@ export interface LiveStageProps<S extends Step = Step>
       'onSelect' | 'onMenu' | 'onCut' | 'onDragCut' | 'onDragLink' | 'onPoint' | 'overlay' | 'selection' | 'broken'
     >
   > {
-  /** The stage shows its steps, and the animations between them. */
+  /** With a player, the stage shows the current step and animates between steps. */
   readonly player?: StepPlayer<S> | null;
-  /** What differs from the view of the step, or from the usual view of the run. */
+  /** Overrides for the step's view, or for the run's default view if there's no step. */
   readonly view?: Partial<StageView> | ((step: S) => Partial<StageView>);
 }
 
-/** How long the stage takes from ring to rows when the reader asks for it, in real milliseconds. */
+/** How long the animation between the ring and the rows lasts, in real milliseconds. */
 const GLIDE_MS = 500;
 
 const isSameCluster = (one: AnyRun, other: AnyRun) =>
   one.seed === other.seed && one.config.servers === other.config.servers;
 
-/** The stage with the run that a page's store plays. */
+/** The stage, connected to the run in the page's store. */
 export function LiveStage<S extends Step>({ player, view: changes, ...handlers }: LiveStageProps<S>) {
   const store = useAppStore();
   const texts = useTexts().stage;
@@ -41,7 +41,8 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
   const broken = useLatestViolation();
   const { trace, time, motion: planned, detail } = useStagePlayhead(player);
   const told = useToldStep(player);
-  // Another window sends its step and its run apart. Nothing of a step is drawn on another cluster than its own.
+  // A synchronized window receives the step and the run in separate messages, so they can briefly describe different
+  // clusters. The step's marks are only drawn on the cluster that they belong to.
   const isOwnCluster = told !== undefined && isSameCluster((planned?.to ?? told).run, store.getState().session.run);
   const motion = isOwnCluster ? planned : null;
   const [restedAt, setRestedAt] = useState(time);
@@ -85,7 +86,7 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
   );
 }
 
-/** The way from the previous arrangement to this one; null once it is reached. */
+/** Animates the change from the previous arrangement to this one. Returns null when the animation is over. */
 function useGlide(arrangement: Arrangement, isWanted: boolean) {
   const { animate } = useAppStore();
   const [glide, setGlide] = useState({ from: arrangement, to: arrangement, lead: 1 });

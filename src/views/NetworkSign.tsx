@@ -4,7 +4,10 @@ import { useAppState, useFrameSelector } from '../store';
 
 const qualityOf = ({ network }: Frame) => network.quality;
 
-/** Says that messages get lost, or are slower than at the start. The picture alone would look like bad luck. */
+/**
+ * Says when the network is losing messages or is slower than it was at the start, which would otherwise look like bad
+ * luck.
+ */
 export function NetworkSign() {
   const { app, common } = useTexts();
   const { loss, latency } = useFrameSelector(qualityOf);

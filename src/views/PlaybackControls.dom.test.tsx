@@ -28,7 +28,7 @@ test('the clock keeps up on a slow device, is not written in every frame, and is
     store.setRate(1 / 20);
     store.play();
   });
-  // Three seconds at 25 frames a second. On so slow a device, the store updates most texts only once a second.
+  // Simulate three seconds at 25 frames per second. On a device that slow, most text updates only once a second.
   const shown = new Set<unknown>();
   for (let frame = 0; frame < 75; frame++) {
     await act(async () => page.pass(40));

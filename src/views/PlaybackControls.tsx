@@ -87,12 +87,12 @@ function SpeedMenu() {
   );
 }
 
-/** The minimum time between clock updates outside of ticks, in real milliseconds. */
+/** The minimum time between clock updates, not counting the store's ticks, in real milliseconds. */
 const CLOCK_INTERVAL = 100;
 
 /**
- * The current virtual time, updated outside React. Ticks alone are too rare: on a busy device they come once a second.
- * Updating it in every frame would lower the frame rate by a quarter.
+ * Shows the virtual time, updating it outside React. The store's ticks come only once a second on a busy device, which
+ * is too rare, but updating on every frame would lower the frame rate by a quarter.
  */
 function TimeReadout() {
   const store = useAppStore();

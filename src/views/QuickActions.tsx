@@ -13,7 +13,7 @@ import { useExampleWrite } from './client/example-write';
 import { OperationInput } from './client/OperationInput';
 import { onSingleClick } from './single-click';
 
-/** Every button keeps its place and its width. One that has nothing to do is disabled. */
+/** Every button keeps its place and its width, so a button that has nothing to do is disabled instead of removed. */
 export function QuickActions({ onDraw }: Pick<ClusterMenuProps, 'onDraw'>) {
   const { app, actions } = useTexts();
   const { few } = app;

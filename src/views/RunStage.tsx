@@ -8,13 +8,13 @@ import { useReducedMotion } from './layout/document-hooks';
 
 interface RunStageProps extends Pick<StageProps, 'view' | 'selection' | 'onSelect' | 'onPoint' | 'onMenu'> {
   readonly trace: Trace;
-  /** The instant to show; by default the play head's. */
+  /** The time to show. Defaults to the play head. */
   readonly at?: Microseconds;
   /** How much later everything happens in this run. */
   readonly shift?: Microseconds;
 }
 
-/** The stage with one of several runs that follow the same play head. */
+/** A stage for one of several runs that share a play head. */
 export function RunStage({ trace, at, shift = 0, view, ...handlers }: RunStageProps) {
   const store = useAppStore();
   const now = () => Math.max(0, (at ?? store.time()) + shift);

@@ -7,7 +7,7 @@ import { Menu, type Rect } from '../ui';
 export interface StageMenuState {
   readonly target: StageSelection;
   readonly anchor: Rect;
-  /** Opened by a click, it leaves the keys to the page. */
+  /** Whether the menu leaves keyboard shortcuts to the page, as it does when a click opened it. */
   readonly isPassive?: boolean;
 }
 

@@ -64,7 +64,7 @@ test('playing and pausing are announced, also where the browser drops every othe
   while (store.getState().playback.playing) await pass(10);
   expect(host.textContent).toMatchInlineSnapshot(`"Playing.x←tea: ok, committed at index 2 after 262 ms."`);
 
-  // Another page has its own paused store. Its start is announced too, although the words are the same as before.
+  // A second page has its own paused store. Starting it is announced too, although the text is the same as before.
   await act(() => store.play());
   await pass(50);
   const said = host.querySelector('span');

@@ -10,12 +10,12 @@ import { loadNarrator } from './explain/load-narrator';
 
 /** Steps within this many milliseconds, as with a held key, are announced as one. */
 const DEBOUNCE_MS = 200;
-/** How many recent operations are searched for those that the user requested. */
+/** How many of the most recent operations to search for ones that the user sent. */
 const OPERATIONS = 8;
 /** The outcomes of an operation that a screen reader announces. */
 const ANNOUNCED_OUTCOMES = ['ok', 'fail', 'read', 'unknown', 'unread', 'stuck', 'down', 'awaits'];
 
-/** Announces where steps lead, and the results of operations that the user requested. */
+/** Tells screen readers what happened after each step, and the results of the operations that the user sent. */
 export function StepAnnouncer() {
   const step = useStepWords();
   const answer = useAnswerWords();
@@ -31,14 +31,14 @@ export function StepAnnouncer() {
   );
 }
 
-/** Screen readers say the same words again only if they are a new element. */
+/** Wraps each announcement in a new element, because screen readers otherwise skip a text that repeats. */
 function useAnnouncement(): readonly [ReactNode, (text: string) => void] {
   const [{ text, count }, setAnnouncement] = useState({ text: '', count: 0 });
   const announce = useCallback((text: string) => setAnnouncement(({ count }) => ({ text, count: count + 1 })), []);
   return [<span key={count}>{text}</span>, announce];
 }
 
-/** What happens at the play head after a jump or while paused. */
+/** The announcement of what's happening at the play head, after a jump or while paused. */
 function useStepWords(): ReactNode {
   const store = useAppStore();
   const { tables, language } = useTexts();
@@ -51,7 +51,7 @@ function useStepWords(): ReactNode {
     if (playback.playing) return spoken.playing;
     const transition = transitionAt(session.trace, time);
     if (transition?.at === time) {
-      // The run may be of another protocol than when this was rendered.
+      // The run's protocol may have changed since this component rendered.
       const narrator = await loadNarrator(session.trace, language);
       const what = spoken.happened(time, transition.server ?? 0, narrator.step(session.trace, transition));
       return wasPlaying ? spoken.pausedWhen(what) : what;
@@ -81,7 +81,7 @@ function useStepWords(): ReactNode {
     const stop = store.subscribe((state) => {
       const { playback, session } = seen;
       seen = state;
-      // While playing, time passes without steps.
+      // During playback, individual events aren't announced.
       if (playback.playing && state.playback.playing) return;
       if (playback === state.playback && session.run === state.session.run) return;
       clearTimeout(timer);
@@ -96,8 +96,8 @@ function useStepWords(): ReactNode {
 }
 
 /**
- * The results of the latest manual operations, during playback or when it stops on one. While stepping, each event is
- * announced anyway.
+ * Announces the results of the user's latest operations, during playback or when playback stops on one. While the user
+ * steps through the run, each event is announced anyway.
  */
 function useAnswerWords(): ReactNode {
   const store = useAppStore();

@@ -7,7 +7,6 @@ import { RecentOperations } from './RecentOperations';
 
 const ROWS = 4;
 
-/** The latest operations of the clients. */
 export function ClientPane() {
   const texts = useTexts().app;
   const words = useTexts(CLIENT_TEXTS);

@@ -7,7 +7,7 @@ import { Button, SelectField } from '../../ui';
 import { useExample } from './example-write';
 import { AUTOMATIC_REQUEST_TARGET, requestTargetOf, useRequestTargets } from './request-targets';
 
-/** A text field for one operation, to a chosen server or the leader. */
+/** A form for sending one operation to a chosen server or to the leader. */
 export function OperationInput() {
   const store = useAppStore();
   const texts = useTexts(CLIENT_TEXTS);
@@ -16,7 +16,7 @@ export function OperationInput() {
   const targets = useRequestTargets();
   const example = useExample();
   const [chosen, setTarget] = useState(AUTOMATIC_REQUEST_TARGET);
-  // The next cluster may have fewer servers.
+  // The chosen server may not exist anymore, if the reader has switched to a smaller cluster.
   const target = Number(chosen) < targets.length ? chosen : AUTOMATIC_REQUEST_TARGET;
   const [text, setText] = useState('');
   const [faulty, setFaulty] = useState(false);
@@ -33,7 +33,7 @@ export function OperationInput() {
   const read = () => {
     setFaulty(false);
     const server = requestTargetOf(target);
-    // A follower would only send the client on to the leader.
+    // A follower would just redirect the client to the leader.
     const isFollower = server !== null && store.frame().servers[server - 1].role !== 'leader';
     readByHand(store, server, isFollower && operations.includes('read'));
   };

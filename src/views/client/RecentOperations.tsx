@@ -12,7 +12,7 @@ export interface RecentOperationsProps {
   readonly count: number;
 }
 
-/** The latest operations with their results, those of the user on top. */
+/** The latest operations and their results, with the user's own at the top. */
 export function RecentOperations({ count }: RecentOperationsProps) {
   const trace = useAppState((state) => state.session.trace);
   const select = useCallback((frame: Frame) => shownOperations(trace, frame, count), [trace, count]);

@@ -1,4 +1,4 @@
-/** What the reader writes without typing anything. */
+/** The example operations that the Write button sends when the reader hasn't typed anything. */
 import type { ServerId } from '../../engine/cluster-model';
 import { CLIENT_TEXTS, useTexts } from '../../i18n';
 import { type AppState, unusedNumber, useAppState, useAppStore } from '../../store';
@@ -23,7 +23,7 @@ function useExampleIn(): (state: AppState) => string {
 /** The next example, as the reader would type it. */
 export const useExample = (): string => useAppState(useExampleIn());
 
-/** Returns a function that writes the next example, to a server or else to the leader. */
+/** Returns a function that writes the next example to the given server, or to the leader by default. */
 export function useExampleWrite(): (to?: ServerId) => void {
   const store = useAppStore();
   const exampleIn = useExampleIn();

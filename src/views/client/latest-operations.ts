@@ -15,7 +15,7 @@ export interface OperationRow {
     | 'fail'
     | 'read'
     | 'unknown'
-    /** A read was given up. */
+    /** The client gave up on a read. */
     | 'unread'
     | 'waiting'
     | 'older'
@@ -36,7 +36,7 @@ export interface OperationRow {
   readonly attempts: number;
 }
 
-/** A row prepared for display: without an index in protocols whose clients learn none. */
+/** Removes the log index from a row if the protocol doesn't report indexes to clients. */
 export const operationRowForDisplay = (row: OperationRow, { hasIndexes }: ProtocolKit): OperationRow =>
   hasIndexes ? row : { ...row, index: 0 };
 

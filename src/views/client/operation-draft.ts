@@ -13,7 +13,7 @@ export interface OperationDraft {
   readonly kind: OperationKind;
   readonly key: string;
   readonly value: string;
-  /** The expected value of a compare-and-swap; empty: the key must not exist. */
+  /** The expected value of a compare-and-swap. An empty string means that the key must not exist. */
   readonly expected: string;
   readonly read: ReadModeChoice;
 }

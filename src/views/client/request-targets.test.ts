@@ -8,8 +8,8 @@ import { en } from '../../testing/wording';
 import { expectedReceiverText } from './request-targets';
 
 /**
- * The text that names a request's receiver, before and after this action on the first leader, which has answered a
- * write.
+ * The text that names a request's receiver, before and after `action` happens to the first leader. That leader has
+ * already answered one write.
  */
 function toldAfter(action: Action): string[] {
   const write: Action = {

@@ -18,7 +18,7 @@ interface Words {
   readonly toLeader: (id: ServerId) => string;
 }
 
-/** The server that it will try. The client's view may be stale, for example after a leader change. */
+/** Names the server that the client will try next. The client's idea of the leader may be stale after an election. */
 export function expectedReceiverText(frame: Frame, client: number, words: Words): string {
   const leader = defaultRequestReceiver(frame, client);
   if (leader !== null) return words.toLeader(leader);

@@ -7,7 +7,7 @@ import { clusterAt, transitionAt, transitionsBetween } from '../../engine/trace/
 import type { Trace } from '../../engine/trace/trace-types';
 import { finishedOperationRow, latestOperations, type OperationRow } from './latest-operations';
 
-/** The latest requests of the user on top, then those that clients made by themselves. */
+/** The user's latest requests, followed by the ones that clients sent automatically. */
 export function shownOperations(trace: Trace, frame: Frame, count: number): OperationRow[] {
   const own = userOperations(trace, frame, count);
   const keys = own.map(({ key }) => key);
@@ -17,7 +17,7 @@ export function shownOperations(trace: Trace, frame: Frame, count: number): Oper
   return [...kept, ...others.slice(others.length - Math.max(0, count - kept.length))];
 }
 
-/** The latest operations that the user requested: each began with a recorded action. */
+/** The user's latest operations, found through the run's `clientRequest` actions. */
 export function userOperations(trace: Trace, frame: Frame, count: number): OperationRow[] {
   const asked = trace.run.actions.flatMap(({ at, action }) =>
     action.type === 'clientRequest' && at <= frame.time ? [{ at, client: action.client }] : [],
@@ -64,7 +64,7 @@ function endOf(trace: Trace, frame: Frame, at: Microseconds, client: number, ser
   return null;
 }
 
-/** What became of an operation after its client gave up. */
+/** Works out whether an operation was committed or deleted after its client gave up. */
 function withFate(
   trace: Trace,
   { servers }: Frame,

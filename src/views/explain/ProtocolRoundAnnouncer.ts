@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { ANNOUNCE_INTERVAL_MS, useAppState, useAppStore } from '../../store';
 import { useExplanation } from './useExplanation';
 
-/** A sentence for each round. While paused, each step has its own announcement. */
+/** Announces each round to screen readers during playback. While paused, each step is announced separately. */
 export function ProtocolRoundAnnouncer() {
   const store = useAppStore();
   const playing = useAppState((state) => state.playback.playing);

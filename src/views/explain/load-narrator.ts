@@ -9,10 +9,10 @@ import { raftRuleNarrator } from '../raft/raft-rule-narrator';
 import type { Narrator } from './narrator-types';
 import { protocolRoundNarrator } from './protocol-round-narrator';
 
-/** Whether the decisions that differ from Raft's are those of the reader's function. */
+/** Whether any decision that differs from Raft's comes from the reader's code, as opposed to a disabled rule. */
 export const UserFunctionDecidesContext = createContext(false);
 
-/** For components below a Suspense. */
+/** Suspends until the narrator's texts have loaded, so call it inside a `Suspense` boundary. */
 export function useNarrator(): Narrator {
   const inRounds = useAppState(({ session }) => isNarratedInRounds(session.trace.kit));
   const words = useTexts<unknown>(inRounds ? PROTOCOL_TEXTS : EXPLANATION_TEXTS);

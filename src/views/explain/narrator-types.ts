@@ -4,15 +4,15 @@ import type { Trace } from '../../engine/trace/trace-types';
 import type { SelectedMessage } from '../useSelectedMessage';
 
 export interface Narrator {
-  /** The latest event worth narrating, of a server or of all; null if there is none. */
+  /** The latest event worth narrating on one server, or in the whole cluster by default. Null if there's none. */
   headline(trace: Trace, time: Microseconds, server?: ServerId): AnyTransition | null;
-  /** The same during playback, limited to events that stay long enough to be read. */
+  /** Like `headline`, but for playback, so it only returns events that stay on screen long enough to read. */
   news(trace: Trace, time: Microseconds): AnyTransition | null;
-  /** One event in a sentence without its full stop. */
+  /** Describes one event in a sentence, without the final period. */
   step(trace: Trace, transition: AnyTransition): string;
-  /** What a message says, without its full stop, and why it was sent or lost; empty if it is sent all the time. */
+  /** What a message says, without the final period, and why it was sent or lost. Routine messages get no reason. */
   message(trace: Trace, message: SelectedMessage): Pick<NarratedEvent, 'question' | 'why'>;
-  /** `passing`: the event is one of many similar ones during playback, as in `news`. */
+  /** Explains an event. Set `passing` if it's one of many similar events during playback, like those from `news`. */
   explain(trace: Trace, transition: AnyTransition, passing?: boolean): NarratedEvent;
 }
 
@@ -20,11 +20,11 @@ export interface Narrator {
 export interface NarratedEvent {
   readonly question: string;
   readonly why: string;
-  /** Where the paper says so; null if no rule applies. */
+  /** The section of the paper that states the rule, or null if no rule applies. */
   readonly section: string | null;
-  /** The id of Raft's rule that it cites. */
+  /** The ID of the Raft rule that the explanation cites. */
   readonly rule?: string;
-  /** What led to it, in order of time. The last one is the event itself. */
+  /** The events that led to this one, in order. The last step is the event itself. */
   readonly steps: readonly NarratedStep[];
 }
 

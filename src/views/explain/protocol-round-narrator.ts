@@ -19,7 +19,7 @@ import type { NarratedStep, Narrator } from './narrator-types';
 
 const narratorCache = new WeakMap<ProtocolTexts, Narrator>();
 
-/** The same object for the same texts. */
+/** Returns the narrator for these texts, cached so that its identity is stable. */
 export function protocolRoundNarrator(texts: ProtocolTexts): Narrator {
   const known = narratorCache.get(texts) ?? createNarrator(texts);
   narratorCache.set(texts, known);
@@ -36,7 +36,7 @@ function createNarrator(texts: ProtocolTexts): Narrator {
           (step) => isNotableTransition(texts, step) && step.server === server,
         );
       }
-      // A failed retry begins no round, but is still narrated when paused on it.
+      // A failed retry doesn't begin a round, but it's still narrated if the reader pauses on it.
       const here = transitionAt(trace, time);
       if (here?.kind.endsWith('Timeout') && isNotableTransition(texts, here)) return here;
       const latest = latestRoundEventAt(trace, time);
@@ -82,7 +82,7 @@ function interruptedWriteSentence(texts: ProtocolTexts, trace: Trace, { action, 
   return writeDoneAt > at && Number.isFinite(writeDoneAt) ? texts.crashWhileWriting(action.server) : null;
 }
 
-/** The transition in which the leader that took the request was elected; null if it led from the start. */
+/** The transition that elected the leader that received the request, or null if it was the leader from the start. */
 function electionOfLeader(trace: Trace, chain: readonly AnyTransition[]): AnyTransition | null {
   const taken = chain.find(({ flight, after }) => flight?.packet.type === 'ClientRequest' && after?.role === 'leader');
   const mark =
@@ -92,7 +92,7 @@ function electionOfLeader(trace: Trace, chain: readonly AnyTransition[]): AnyTra
 }
 
 const STEPS_MAX = 10;
-/** How many steps may be added that are not causes but explain what servers knew. */
+/** The maximum number of background steps, which aren't causes but explain what the servers knew. */
 const BACKGROUND_MAX = 5;
 /** The depth of the causal search: enough to reach the crash or request at its root. Most steps are skipped. */
 const LINKS_MAX = 200;

@@ -1,4 +1,4 @@
-/** The latest notable event and its explanation, updated while it plays. */
+/** Tracks the latest notable event and its explanation during playback. */
 import { useCallback, useMemo, useSyncExternalStore } from 'react';
 import type { AnyTransition, TransitionNumber } from '../../engine/sim';
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
@@ -7,13 +7,13 @@ import { type AppStore, useAppState, useAppStore } from '../../store';
 import { useNarrator } from './load-narrator';
 import type { NarratedEvent, Narrator } from './narrator-types';
 
-/** Up to this rate, in virtual per real time, each step of a request can be read. */
+/** The fastest playback rate (virtual time divided by real time) at which each step of a request can be read. */
 const READABLE = 1 / 60;
 
-/** At automatic speed no sentence is replaced sooner, unless the reader acts. In real milliseconds. */
+/** At automatic speed, a sentence stays for at least this many real milliseconds, unless the reader acts. */
 const LEAST_SHOWN = 1500;
 
-/** The latest notable event of a server, or of all; the same object until there is a newer one. */
+/** Explains the latest notable event on a server, or in the whole cluster. The result is stable until the next one. */
 export function useExplanation(server: number | null): NarratedEvent | null {
   const store = useAppStore();
   const narrator = useNarrator();
@@ -68,7 +68,7 @@ function explanationOf(
   };
 }
 
-/** If the server has no notable event, the latest one of the cluster. */
+/** The server's latest notable event, falling back to the cluster's. */
 function eventAt(narrator: Narrator, trace: Trace, time: number, server: number | null): AnyTransition | null {
   const own = server === null ? null : narrator.headline(trace, time, server);
   return own ?? narrator.headline(trace, time);

@@ -6,17 +6,17 @@ import { MessageInspector } from './MessageInspector';
 import { ServerInspector } from './ServerInspector';
 import './inspector.css';
 
-/** What a server's menu leaves out. */
+/** The commands that the inspector offers because a server's menu doesn't. */
 const NOT_IN_MENU: readonly UiCommandId[] = ['transfer', 'machine'];
 
-/** The full state of what was selected last, or else of the leader or a candidate. */
+/** Shows the full state of the last selected server or message, falling back to the leader or a candidate. */
 export function Inspector({ commands = NOT_IN_MENU }: { readonly commands?: readonly UiCommandId[] }) {
   const { inspector } = useTexts().app.regions;
   const words = useTexts(INSPECTOR_TEXTS).app.server;
   const selection = useAppState((state) => state.view.selection);
   const leader = useFrameSelector(useCallback(leaderOf, []));
   const config = useAppState(({ session }) => session.run.config);
-  // A selection ends with its action, but the reader wants to see what that did to the server.
+  // Acting on a server deselects it, so remember the server to show what the action did.
   const [last, setLast] = useState({ id: 0, config });
   if (selection?.type === 'server' && (selection.id !== last.id || config !== last.config))
     setLast({ id: selection.id, config });
@@ -37,7 +37,7 @@ export function Inspector({ commands = NOT_IN_MENU }: { readonly commands?: read
   );
 }
 
-/** The leader with the highest term, else such a candidate, else 0. */
+/** The ID of the leader with the highest term, falling back to the candidate with the highest term, and then to 0. */
 function leaderOf({ servers }: Frame): number {
   return newest(servers, 'leader') || newest(servers, 'candidate');
 }

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 
 interface InspectorFieldProps {
   readonly name: string;
-  /** Takes a whole row, and wraps. */
+  /** Whether the field takes up a whole row and wraps. */
   readonly isWide?: boolean;
   readonly children: ReactNode;
 }

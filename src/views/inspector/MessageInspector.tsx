@@ -16,7 +16,7 @@ const MAX_HALF_ROW_CHARS = 22;
 const isSameState = (a: InspectedMessage | null, b: InspectedMessage | null): boolean =>
   a === null || b === null ? a === b : shallowEqual(a, b);
 
-/** A message in flight: the fields of its RPC, its arrival time, and the actions on it. `id`: its flight key. */
+/** Shows a message's RPC fields, its arrival time, and the actions on it. `id` is the key of its flight. */
 export function MessageInspector({ id }: { readonly id: number }) {
   const texts = useTexts();
   const words = useTexts(INSPECTOR_TEXTS).app.message;

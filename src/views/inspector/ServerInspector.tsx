@@ -23,7 +23,7 @@ import { RaftServerStateFields } from '../raft/RaftServerStateFields';
 import { InspectorField } from './InspectorField';
 import { type InspectorServerState, inspectorServerStateOf, isSameInspectorServerState } from './server-state';
 
-/** A server: what it does, and all its state. */
+/** Shows what a server is doing, and all of its state. */
 export function ServerInspector({
   id,
   commands,
@@ -63,7 +63,7 @@ interface FieldsProps {
   readonly stateOf: NonNullable<ProtocolKit['stateOf']>;
 }
 
-/** A server's state. A user protocol has its own field names. */
+/** Lists a server's state fields. A user's protocol supplies its own field names. */
 function Fields({ id, stateOf }: FieldsProps) {
   const store = useAppStore();
   const words = useTexts(INSPECTOR_TEXTS).app.server;
@@ -84,7 +84,7 @@ function Fields({ id, stateOf }: FieldsProps) {
   );
 }
 
-/** Formats a field's value. Of a list of lists, only the first element of each is shown. */
+/** Formats a field's value. For a list of lists, it shows only the first element of each inner list. */
 function formatField(
   value: unknown,
   { none, storeEmpty }: { readonly none: string; readonly storeEmpty: string },
@@ -126,7 +126,7 @@ function CommandButton({ id, server }: { readonly id: UiCommandId; readonly serv
   const target = useMemo((): StageSelection => ({ type: 'server', id: server }), [server]);
   const { label, enabled, run } = useUiCommand(id, target);
   const act = () => {
-    // The server stays in view when it loses its leadership.
+    // Select the server so that the inspector keeps showing it after it stops being the leader.
     store.select(target);
     run();
   };
@@ -137,7 +137,7 @@ function CommandButton({ id, server }: { readonly id: UiCommandId; readonly serv
   ) : null;
 }
 
-/** What every server has, whatever its protocol. */
+/** Shows the clock and the message queues, which servers have in every protocol. */
 function ServerDetails({ state }: { readonly state: InspectorServerState }) {
   const words = useTexts(INSPECTOR_TEXTS).app.server;
   return (

@@ -6,10 +6,10 @@ import type { Frame, ServerView } from '../../engine/trace/frame-types';
 export interface UnpersistedState {
   readonly term: number | null;
   readonly vote: ServerId | null;
-  /** The first and last entry that are not on disk. */
+  /** The indexes of the first and last entries that aren't on disk. */
   readonly from: number;
   readonly to: number;
-  /** Deleted entries are still on disk. */
+  /** Whether the disk still has entries that were deleted from memory. */
   readonly shorter: boolean;
 }
 
@@ -18,11 +18,11 @@ export type InspectorServerState = Omit<ServerView, 'timer' | 'writing' | 'durab
   readonly lag: UnpersistedState | null;
   /** The term of the last entry in the snapshot; 0 without one. */
   readonly baseTerm: number;
-  /** The snapshot is on disk. */
+  /** Whether the snapshot is on disk. */
   readonly baseDurable: boolean;
-  /** Its priority in elections; null when all are equal. */
+  /** The server's election priority, or null if all servers have the same one. */
   readonly priority: number | null;
-  /** Leases require voters that reject candidates while they hear from a leader. */
+  /** Whether leases are safe, which requires that voters reject candidates while they hear from a leader. */
   readonly leases: boolean;
 };
 
@@ -42,7 +42,7 @@ export function inspectorServerStateOf(frame: Frame, id: ServerId): InspectorSer
   };
 }
 
-/** The lag is a new object in each frame, so compare its fields. */
+/** Compares field by field, because the unpersisted state is a new object in each frame. */
 export function isSameInspectorServerState(a: InspectorServerState | null, b: InspectorServerState | null): boolean {
   if (a === null || b === null) return a === b;
   return (Object.keys(a) as (keyof InspectorServerState)[]).every((key) => isSameField(a[key], b[key]));
@@ -54,7 +54,10 @@ function isSameField(a: unknown, b: unknown): boolean {
   return isPlain(a) && isPlain(b) && Object.entries(a).every(([key, one]) => isSameField(one, Reflect.get(b, key)));
 }
 
-/** Rebuilt for each frame, so compare its contents. Equal maps, logs and configurations are identical objects. */
+/**
+ * Whether a value is rebuilt for each frame, and so has to be compared by its contents. Maps, logs, and configurations
+ * keep their identity while they're unchanged.
+ */
 const isPlain = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && ('shorter' in value || 'hasLease' in value);
 

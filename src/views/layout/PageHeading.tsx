@@ -8,7 +8,7 @@ export const HasNavigatedProvider = HasNavigatedContext.Provider;
 /** The heading of a page. It takes the focus after a switch, because the link that had it is gone. */
 export function PageHeading({ className = 'title', ...props }: ComponentProps<'h1'>) {
   const ref = useRef<HTMLHeadingElement>(null);
-  // Later changes of the address do not switch pages.
+  // Read the flag only on mount, because later URL changes within this page shouldn't move the focus.
   const [isOpened] = useState(useContext(HasNavigatedContext));
   useEffect(() => {
     const { activeElement, body } = document;

@@ -5,7 +5,7 @@ import { useAppState } from '../../store';
 
 const Override = createContext<'projector' | 'light' | null>(null);
 
-/** Overrides the user's theme for everything below; lectures use the projector theme. Null: no override. */
+/** Overrides the user's theme for all descendants, as lectures do with the projector theme. Null means no override. */
 export const ThemeOverrideProvider = Override.Provider;
 
 /** The active theme; `auto` is resolved to the system's preference. */
@@ -52,7 +52,7 @@ function useSpacedText(): void {
   }, []);
 }
 
-/** Sets the document title; null: another component does. */
+/** Sets the document's title. Pass null if another component sets it. */
 export function usePageTitle(title: string | null): void {
   useEffect(() => {
     if (title !== null) document.title = title;
@@ -60,9 +60,9 @@ export function usePageTitle(title: string | null): void {
 }
 
 /**
- * Sets the title, unless null, and theme, language and font size on the root element.
+ * Sets the theme, language, and font size on the root element, and the document's title unless it's null.
  *
- * @param zoom the scale of the page; 1 is normal
+ * @param zoom the scale of the page, where 1 is normal
  */
 export function useDocumentSettings(language: Language, title: string | null, zoom: number): void {
   const isProjectedPage = useContext(Override) === 'projector';
@@ -82,7 +82,6 @@ export function useDocumentSettings(language: Language, title: string | null, zo
   }, [language, title, theme, zoom, reduced]);
 }
 
-/** Whether a media query matches. */
 function useMedia(query: string): boolean {
   const { subscribe, matches } = useMemo(() => {
     const list = window.matchMedia(query);

@@ -6,9 +6,9 @@ import { type PageLayout, pageLayoutFor } from './window-layout';
 
 export { layoutClassNames } from './window-layout';
 
-/** The projector theme scales the page as if the window had this width: 14 px become 25 at 1920. */
+/** The projector theme scales the page as if the window had this width, so 14 px text is 25 px in a 1920 px window. */
 const PROJECTOR_WIDTH = 1090;
-/** The `min-width` of pages. Scaled beyond it, their menu would lie outside the window. */
+/** The `min-width` of pages. If scaling left less room than this, the menu would be outside the window. */
 const LEAST_WIDTH = 300;
 
 function onResize(listener: () => void): () => void {
@@ -43,8 +43,8 @@ export function usePageLayout(): PageLayout {
 }
 
 /**
- * For a fixed footer: `--foot` has its height, so that it covers neither what is focused nor the end of the page. Only the
- * root and the footer's parent have it.
+ * Keeps a fixed footer's height in `--foot`, so that styles can stop the footer from covering the focused element or
+ * the end of the page. The variable is set only on the root and on the footer's parent.
  */
 export function useFooterHeightCssVariable() {
   const ref = useRef<HTMLElement>(null);

@@ -4,9 +4,9 @@ import type { PageId } from '../../store/route';
 type NavigationPageId = 'learn' | 'games' | 'reference' | 'teach' | 'embed';
 
 interface Section {
-  /** Its page is at `#` followed by this id. */
+  /** The section's page ID, which is also its URL hash. */
   readonly id: NavigationPageId;
-  /** The pages that it leads to, for which the header highlights this section too. */
+  /** The pages that belong to this section. The header highlights the section on those pages too. */
   readonly below?: readonly PageId[];
 }
 
@@ -24,5 +24,5 @@ export const siteSections = (): readonly Section[] => [
 export const sectionOfPage = (page: PageId): Section | undefined =>
   siteSections().find(({ id, below = [] }) => [id, ...below].includes(page));
 
-/** For menus, which name every page. */
+/** The sections as links, for menus. */
 export const availablePages = () => siteSections().map(({ id }) => ({ id, href: `#${id}` }));

@@ -1,4 +1,4 @@
-/** Which layout a window gets. Without React, because the page's first script needs it too. */
+/** Chooses a window's layout. This file avoids React, because the page's first script needs it too. */
 type Form = 'wide' | 'medium' | 'narrow';
 
 export interface PageLayout {
@@ -7,7 +7,10 @@ export interface PageLayout {
   /** The size of the window, in pixels of the scaled page. */
   readonly width: number;
   readonly height: number;
-  /** For lectures: stage, logs, explanation and timeline as large as possible; everything else in panels. */
+  /**
+   * Whether to use the lecture layout, which makes the stage, logs, explanation, and timeline as large as possible and
+   * moves everything else into panels.
+   */
   readonly lecture: boolean;
 }
 
@@ -16,17 +19,17 @@ const MEDIUM = 800;
 const TIGHT = 1400;
 const SHORT = 840;
 const TALL = 1150;
-/** Lower windows scroll, however wide they are, such as phones in landscape. */
+/** Windows shorter than this, such as phones in landscape, scroll however wide they are. */
 const FLAT = 480;
-/** Lower windows have no room for the stage of the medium layout, except in lectures. */
+/** Windows shorter than this have no room for the medium layout's stage, except in lectures. */
 const MEDIUM_HEIGHT = 640;
-/** Lower windows, such as those zoomed to 400 %, have room for a single row of buttons at the bottom. */
+/** Windows shorter than this, such as those zoomed to 400%, only have room for one row of buttons at the bottom. */
 const LOW = 400;
-/** Flat windows with at least this width have two columns, like those that are only too low for the medium layout. */
+/** A window shorter than `FLAT` gets two columns if it's at least this wide. */
 const FLAT_WIDTH = 640;
 /** From this width, the playback controls fit under one of two columns, so that the other can have the full height. */
 const SPLIT_WIDTH = 1000;
-/** The same in lectures, whose logs need a wider column. */
+/** Like `SPLIT_WIDTH`, but for lectures, whose logs need a wider column. */
 const LECTURE_SPLIT_WIDTH = 1080;
 
 /** The layout for a window of this size, in pixels of the scaled page. */

@@ -142,7 +142,7 @@ function Lag({ lag, writing }: { readonly lag: UnpersistedState; readonly writin
   return words.diskBehind(parts, writing);
 }
 
-/** The remaining time of the timer in milliseconds; null if it is not running. */
+/** Shows the time left on a server's election or heartbeat timer. */
 function Timer({ id, role }: { readonly id: ServerId; readonly role: InspectorServerState['role'] }) {
   const words = useTexts(INSPECTOR_TEXTS).app.server;
   const select = useCallback(

@@ -1,4 +1,4 @@
-/** What is true, right now, of the mark that the reader points at. */
+/** Gathers the current facts about the mark that the reader is pointing at. */
 import { isQuorum, membersOf, type Operation } from '../../engine/cluster-model';
 import { MILLISECOND } from '../../engine/sim';
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
@@ -15,7 +15,7 @@ import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
 import { holds } from '../../steps/narration/writes';
 import { formatOperation, withoutWordKey } from '../../store/texts/operation-text';
 
-/** Null if the mark has gone, or is a message. It says nothing of the parts that the picture leaves out. */
+/** Returns null for a message or a mark that's gone. The facts leave out any parts that the picture hides. */
 export function factsOfMark(
   trace: Trace,
   frame: Frame,

@@ -24,7 +24,9 @@ const IDS = Object.keys(PROPOSALS) as ProposalId[];
 const planOf = (id: ProposalId, trace: Trace, time: number) =>
   rehearse(id, trace, time, (action) => forkTrace(trace, withRecordedAction(trace.run, time, action)));
 
-/** The actions that each label announces, and whether its finding is true. `past` begins with the experiment. */
+/**
+ * For each proposal, the actions that its label promises and a check of its finding. `past` starts with the experiment.
+ */
 const PROMISES: Record<ProposalId, readonly [actions: RegExp, finding: (past: RunPast, server: number) => unknown]> = {
   cutLeader: [
     /^partition$/,

@@ -23,7 +23,7 @@ const PATIENCE = 3 * SECOND;
 /** Performs the first action where the reader can undo it, and returns the trace with it. */
 type Begin = (action: Action) => Trace;
 
-/** Plays actions ahead of the play head. */
+/** Runs an experiment's actions on a copy of the trace, ahead of the play head. */
 class Rehearsal {
   trace: Trace;
   time: Microseconds;
@@ -63,7 +63,7 @@ class Rehearsal {
     }
   }
 
-  /** Leaves time to read the sentence. */
+  /** Waits long enough for the reader to read the sentence. */
   rest(): void {
     this.time += this.frame.timing.heartbeat;
   }

@@ -36,7 +36,7 @@ function lastIndexIn(message: Message): LogIndex {
 
 const narratorCache = new WeakMap<ExplanationTexts, Narrator>();
 
-/** The same object for the same texts. */
+/** Returns the narrator for these texts, cached so that its identity is stable. */
 export function raftRuleNarrator(why: ExplanationTexts): Narrator {
   const known = narratorCache.get(why) ?? createNarrator(why);
   narratorCache.set(why, known);

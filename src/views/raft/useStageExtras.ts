@@ -7,7 +7,7 @@ import { shallowEqual } from '../../store/shallow-equal';
 
 type Extras = Pick<StageView, 'tracked' | 'showsTimeLeft'>;
 
-/** The marks that the sandbox draws only while they matter. */
+/** The extra marks that the sandbox draws only while they matter: a selected leader's indexes, and the time left. */
 export function useStageExtras({ arrangement, without = [] }: Partial<StageView>): Extras {
   const trace = useAppState(({ session }) => session.trace);
   const selected = useAppState(({ view: { selection } }) => (selection?.type === 'server' ? selection.id : null));

@@ -58,7 +58,7 @@ export function ClientHistory({ violations }: { readonly violations: readonly Vi
   );
 }
 
-/** The time shown before the play head; longer if needed to show a contradiction. */
+/** The span of time to show before the play head, extended if necessary to include a violation's evidence. */
 function windowOf(now: Microseconds, span: Microseconds, violation: Violation<string> | null): TimeWindow {
   const first = violation?.proof[0].at ?? now;
   const from = first > now - 8 * span ? Math.min(now - span, first - span / 10) : now - span;
@@ -85,11 +85,9 @@ function namedIntervals(
   });
 }
 
-// The operations of clients in a part of the run
-
 /**
- * The operations between two instants as known at the second one, in order of invocation, each with the point at which
- * it took effect.
+ * The operations between `from` and `upTo`, as known at `upTo`, in order of invocation. Each has the point at which it
+ * took effect.
  */
 function operationsWithin(trace: RaftTrace, from: Microseconds, upTo: Microseconds): readonly LinearizedOperation[] {
   const found = new Map<string, LinearizedOperation>();
@@ -106,7 +104,7 @@ function operationsWithin(trace: RaftTrace, from: Microseconds, upTo: Microsecon
   return [...found.values()].sort((a, b) => a.invoked.seq - b.invoked.seq);
 }
 
-/** For a protocol that does not check its clients: what they were waiting for at an instant. */
+/** Builds a history from the clients' pending operations, for protocols whose monitor doesn't keep one. */
 function historyFrom(trace: RaftTrace, time: Microseconds): ClientHistoryChecker {
   const history = createClientHistoryChecker();
   for (const { id: client, pending } of clusterAt(trace, time).clients) {
@@ -117,7 +115,7 @@ function historyFrom(trace: RaftTrace, time: Microseconds): ClientHistoryChecker
   return history;
 }
 
-/** The operations that begin or end in a transition, without a point. */
+/** The operations that begin or end in a transition. They have no linearization point. */
 function operationsIn(
   { at, seq, events }: Transition,
   known: ReadonlyMap<string, LinearizedOperation>,
