@@ -9,7 +9,7 @@ import './inspector.css';
 /** The commands that the inspector offers because a server's menu doesn't. */
 const NOT_IN_MENU: readonly UiCommandId[] = ['transfer', 'machine'];
 
-/** Shows the full state of the last selected server or message, falling back to the leader or a candidate. */
+/** Shows the selected message or the most recently selected server, falling back to the leader or a candidate. */
 export function Inspector({ commands = NOT_IN_MENU }: { readonly commands?: readonly UiCommandId[] }) {
   const { inspector } = useTexts().app.regions;
   const words = useTexts(INSPECTOR_TEXTS).app.server;

@@ -25,7 +25,8 @@ const planOf = (id: ProposalId, trace: Trace, time: number) =>
   rehearse(id, trace, time, (action) => forkTrace(trace, withRecordedAction(trace.run, time, action)));
 
 /**
- * For each proposal, the actions that its label promises and a check of its finding. `past` starts with the experiment.
+ * For each proposal, the actions that its label promises, and a check that the experiment had the promised result.
+ * `past` contains only the steps since the experiment began.
  */
 const PROMISES: Record<ProposalId, readonly [actions: RegExp, finding: (past: RunPast, server: number) => unknown]> = {
   cutLeader: [

@@ -7,7 +7,10 @@ import { shallowEqual } from '../../store/shallow-equal';
 
 type Extras = Pick<StageView, 'tracked' | 'showsTimeLeft'>;
 
-/** The extra marks that the sandbox draws only while they matter: a selected leader's indexes, and the time left. */
+/**
+ * The extra marks that the sandbox draws only while they matter: a selected leader's nextIndex and matchIndex, and the
+ * time left on each timer once the election timeout has been changed.
+ */
 export function useStageExtras({ arrangement, without = [] }: Partial<StageView>): Extras {
   const trace = useAppState(({ session }) => session.trace);
   const selected = useAppState(({ view: { selection } }) => (selection?.type === 'server' ? selection.id : null));

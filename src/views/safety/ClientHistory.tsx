@@ -86,8 +86,8 @@ function namedIntervals(
 }
 
 /**
- * The operations between `from` and `upTo`, as known at `upTo`, in order of invocation. Each has the point at which it
- * took effect.
+ * The operations between `from` and `upTo`, as known at `upTo`, in order of invocation. Those that are known to have
+ * taken effect include their linearization point.
  */
 function operationsWithin(trace: RaftTrace, from: Microseconds, upTo: Microseconds): readonly LinearizedOperation[] {
   const found = new Map<string, LinearizedOperation>();
