@@ -9,7 +9,7 @@ import { scenarioClimaxTexts as englishMoments } from '../i18n/en/core/scenarios
 import { nonRaftProtocolTexts as english } from '../i18n/en/protocols/protocols';
 import { actionRefusalReason } from '../store/action-refusal';
 
-/** What a task asks for first. */
+/** The first action that a task's text asks for. */
 function firstOf(task: string): AnyAction | null {
   const [, verb, id] = /^(Crash|Restart|Select(?=.* vote)|Make(?= S\d time out)|Heal)(?: S(\d))?/.exec(task) ?? [];
   const server = Number(id);

@@ -2,19 +2,19 @@ import { useScenarioClimaxTexts } from '../i18n';
 import { isClimaxTaskPending, useAppState } from '../store';
 
 interface MomentWords {
-  /** What the picture shows; null once playback has moved on. */
+  /** Describes what the picture shows. Null once playback has moved on. */
   readonly sees: string | null;
-  /** What to do, until that has been answered. */
+  /** Suggests what the reader should try next. */
   readonly tries: string;
-  /** The reader has begun to do it. */
+  /** Whether the reader has started to follow the suggestion. */
   readonly isTried: boolean;
 }
 
-/** The texts about a scenario's moment, while they still apply. */
+/** The texts about a scenario's climax, or null if they no longer apply. */
 export function useCurrentClimaxTexts(): MomentWords | null {
   const words = useScenarioClimaxTexts(useAppState((state) => state.session.scenario));
   const shown = useAppState(({ playback: { climax, time }, session: { run } }) => {
-    // The caption shows only at the moment itself, until the task is done.
+    // The texts are shown only while the climax's task is pending.
     if (climax === null || !isClimaxTaskPending(climax, time)) return 'nothing';
     // A bookmark has its own caption.
     if (run.bookmarks?.some(({ at, caption }) => caption !== '' && (at === climax.at || at === time))) return 'nothing';

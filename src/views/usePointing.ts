@@ -3,13 +3,19 @@ import type { PointedMark } from '../picture/stage/pointer/pointed-mark';
 import type { PointHandler } from '../picture/stage/pointer/useStageEvents';
 import { useAppState, useAppStore } from '../store';
 
-/** In real milliseconds: how long the pointer must rest, and how long it is ignored after the subject has changed. */
+/**
+ * `DWELL` is how long the pointer must rest on a mark, and `QUIET` is how long hovering is ignored after the subject
+ * changes. Both are in real milliseconds.
+ */
 const DWELL = 200;
 const QUIET = 1000;
-/** A pointer that was merely left somewhere must not hide what happens. */
+/**
+ * During playback, pointing expires after this many milliseconds, so that an idle pointer doesn't hide what's
+ * happening.
+ */
 const LONGEST = 5000;
 
-/** The mark that the reader points at. It is forgotten when `subject` changes, such as the run or the step. */
+/** Tracks the mark that the reader is pointing at. It resets when `subject`, such as the run or the step, changes. */
 export function usePointing(subject: unknown): readonly [PointedMark | null, PointHandler] {
   const store = useAppStore();
   const isPlaying = useAppState(({ playback }) => playback.playing);

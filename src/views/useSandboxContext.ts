@@ -1,7 +1,7 @@
 import { createContext, useContext } from 'react';
 import type { AppStore } from '../store';
 
-/** The store of the sandbox, for commands that are chosen on other pages. */
+/** Provides the sandbox's store, for commands that the reader runs from other pages. */
 const SandboxContext = createContext<() => AppStore>(() => {
   throw new Error('There is no sandbox here.');
 });

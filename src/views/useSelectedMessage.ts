@@ -4,11 +4,11 @@ import type { Frame, MessageView } from '../engine/trace/frame-types';
 import { useAppState, useFrameSelector } from '../store';
 
 export interface SelectedMessage extends Pick<MessageView, 'key' | 'message' | 'sentAt'> {
-  /** The transition that lost it; null while it is on its way. */
+  /** The transition in which the message was lost, or null while it's in flight. */
   readonly lostIn: TransitionNumber | null;
 }
 
-/** The selected message, as long as one can see it; else null. */
+/** The selected message, or null if none is selected or it's no longer visible. */
 export function useSelectedMessage(): SelectedMessage | null {
   const key = useAppState(({ view: { selection } }) => (selection?.type === 'message' ? selection.key : 0));
   return useFrameSelector(

@@ -11,7 +11,7 @@ interface Playhead<S extends Step> extends StepProgress<S> {
   readonly detail: Detail;
 }
 
-/** At speeds at which no messages move, the shortest time between two redraws of the stage, in real milliseconds. */
+/** The minimum time between redraws of the stage when playback is too fast to show messages, in real milliseconds. */
 const READING_INTERVAL = 200;
 
 /**
@@ -22,7 +22,7 @@ export function useStagePlayhead<S extends Step>(player: StepPlayer<S> | null | 
   const { subscribe, read } = useMemo(() => {
     let shown: Playhead<S> | undefined;
     let seen = store.time();
-    /** Real milliseconds since `shown`. */
+    /** The real milliseconds since `shown` was last updated. */
     let waited = 0;
     const read = (): Playhead<S> => {
       const { trace } = store.getState().session;

@@ -97,7 +97,7 @@ function operationsWithin(trace: RaftTrace, from: Microseconds, upTo: Microsecon
   for (const operation of history.open()) if (operation.status === 'pending') place(operation);
   for (const transition of transitionsBetween(trace, from, upTo)) {
     addClientEventsToHistory(history, transition);
-    // Keys with a broken history are no longer checked, but their operations are still shown.
+    // The checker stops tracking a key once its history isn't linearizable, but that key's operations are still shown.
     for (const operation of operationsIn(transition, found)) place(operation);
   }
   history.open().forEach(place);

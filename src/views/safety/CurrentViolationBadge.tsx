@@ -2,7 +2,9 @@ import { useAppState, useLatestViolation, violationsOf } from '../../store';
 import { LoadBoundary } from '../../store/loading/LoadBoundary';
 import { ViolationBadge } from './ViolationBadge';
 
-/** Shows the current run's violation, if any. `brief`: only the first, from which others may follow. */
+/**
+ * Shows the run's latest violation, if any. With `brief`, it shows only the first, which may have caused the others.
+ */
 export function CurrentViolationBadge({ brief = false }: { readonly brief?: boolean }) {
   const violation = useLatestViolation();
   const first = useAppState(({ session }) => violationsOf(session.trace)[0]);

@@ -5,11 +5,14 @@ import './violation-badge.css';
 
 export interface ViolationBadgeProps {
   readonly violation: Violation<string>;
-  /** The run's first violation, if it is a different one: later ones may be only its consequence. */
+  /** The run's first violation. It's shown too, because later violations may just be its consequences. */
   readonly first?: Violation<string> | undefined;
 }
 
-/** Stays in a corner of the stage after a violation: notices disappear, and the cluster may look healthy again. */
+/**
+ * A badge that stays in a corner of the stage after a violation, because notices disappear and the cluster may look
+ * healthy again.
+ */
 export function ViolationBadge({ violation, first = violation }: ViolationBadgeProps) {
   const notes = useTexts(NOTICE_TEXTS);
   return (

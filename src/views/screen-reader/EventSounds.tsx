@@ -40,7 +40,7 @@ const LOUDNESS = 0.07;
 /** The interval between two tones, in seconds. */
 const TONE_GAP_S = 0.09;
 
-/** Null if the browser has no Web Audio. */
+/** Opens the audio output, or returns null if the browser doesn't support Web Audio. */
 function openSpeaker(): Speaker | null {
   if (typeof AudioContext === 'undefined') return null;
   const context = new AudioContext();

@@ -17,7 +17,7 @@ const SpokenRounds = lazyComponent(
 );
 
 export interface ScreenReaderProps {
-  /** Announces events in addition to the description. */
+  /** Whether to announce events as well as describe the cluster. */
   readonly announces: boolean;
 }
 
@@ -36,7 +36,7 @@ export function ScreenReaderText({ announces }: ScreenReaderProps) {
   );
 }
 
-/** In real milliseconds. */
+/** How often the description updates during playback, in real milliseconds. */
 const UPDATE_INTERVAL = 1000;
 
 /** The current simulated time. It updates immediately while paused, but only once a second during playback. */
@@ -57,7 +57,10 @@ function useTimeAtReadingPace(): number {
   return pausedAt ?? time;
 }
 
-/** A timer is used because playback would keep interrupting a deferred render. */
+/**
+ * How long to wait for the page to paint. This uses a timer, because playback would keep interrupting a deferred
+ * render.
+ */
 const AFTER_PAINT_MS = 50;
 
 function Description() {

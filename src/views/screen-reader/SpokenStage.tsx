@@ -11,7 +11,7 @@ interface SpokenStageProps {
   readonly hasIndexes: boolean;
 }
 
-/** The picture for screen readers: its subject first, then the servers, their logs as a table, and the rest. */
+/** Presents the picture to screen readers: first its subject, then the servers, a table of their logs, and the rest. */
 export function SpokenStage({ picture: { subject, servers, logs, indexes, rest }, hasIndexes }: SpokenStageProps) {
   const { verdicts } = useTexts().stage;
   const words = useTexts(SCREEN_READER_TEXTS).logs;

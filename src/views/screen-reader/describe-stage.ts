@@ -4,7 +4,9 @@ import { ruleOffNoteOf } from '../../steps/step-stage';
 import { type AppStore, latestViolationAt } from '../../store';
 import { momentOf } from './shown-view';
 
-/** What a store shows, as plain text. It names the rules that are off, as the page does beside its picture. */
+/**
+ * Describes a store's stage as plain text, including any rules that are off, which the page lists beside the picture.
+ */
 export function describeStage(store: AppStore, texts: StageTexts): string[] {
   const moment = momentOf(store);
   const lines = describeInLines(moment, { texts, broken: latestViolationAt(moment.trace, moment.time) });

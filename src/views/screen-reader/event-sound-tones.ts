@@ -11,20 +11,23 @@ export interface EventSoundTone {
 /** What has already been played. */
 interface SoundCursor {
   readonly seq: number;
-  /** The commit index already played: each entry plays once, however many servers learn of it. */
+  /**
+   * The highest commit index that has been played. Each entry plays once, however many servers learn that it's
+   * committed.
+   */
   readonly commit: number;
 }
 
-/** A fifth up for a new leader, a step down for one that steps down; commits are high and short. */
+/** The tones for each new role, in hertz. A leader gets a rising fifth, and a follower gets the lowest tone. */
 const ROLES = { candidate: [392], precandidate: [349], leader: [523, 784], follower: [330] } as const;
 const COMMIT = 988;
 const DOWN = 165;
 const UP = 247;
 
-/** More simultaneous tones could not be told apart. */
+/** The most tones to play at once. A listener couldn't tell any more apart. */
 const MAX_TONES = 4;
 
-/** The state when sound starts at this frame, so that the past stays silent. */
+/** The state for turning sound on at this frame. Earlier events count as played, so they stay silent. */
 export function initialToneState({ eventHighlights, servers }: Frame): SoundCursor {
   return {
     seq: Math.max(0, ...eventHighlights.map(({ seq }) => seq)),

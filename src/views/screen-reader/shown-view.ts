@@ -1,11 +1,11 @@
-/** What the stage of a page shows, so that the cluster in words says the same. */
+/** Shares the view that a page's stage is showing, so that the description for screen readers matches it. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { StageMoment, StageView } from '../../picture/stage/stage-view';
 import { type AppStore, useAppStore } from '../../store';
 import { useBrowserLayoutEffect } from '../../ui/useBrowserLayoutEffect';
 import { useStoreSelector } from '../../ui/useStoreSelector';
 
-/** A view names servers and entries, so it is never handed on without its trace. */
+/** A view refers to particular servers and entries, so it's always shared together with its trace. */
 interface Shown extends Partial<Pick<StageMoment, 'trace'>> {
   readonly view?: Omit<StageView, 'wording'>;
 }
@@ -20,7 +20,7 @@ function stageOf(store: AppStore): StoreApi<Shown> {
 
 export function useShareView({ trace, view }: Pick<StageMoment, 'trace' | 'view'>): void {
   const shared = stageOf(useAppStore());
-  // A stage makes its view anew for each frame.
+  // The stage builds a new view object for each frame, so compare views by their JSON.
   const text = JSON.stringify(view);
   useBrowserLayoutEffect(() => {
     shared.setState({ trace, view: JSON.parse(text) }, true);
@@ -30,7 +30,7 @@ export function useShareView({ trace, view }: Pick<StageMoment, 'trace' | 'view'
 
 export const useShownView = (): Shown => useStoreSelector(stageOf(useAppStore()));
 
-/** What is on stage now. Until the stage has drawn a new trace, that has the plain view. */
+/** What's on the stage now. A new trace gets a default view until the stage has drawn it. */
 export function momentOf(store: AppStore, shown: Shown = stageOf(store).getState()): StageMoment {
   const { trace } = store.getState().session;
   const view = shown.trace === trace ? shown.view : undefined;

@@ -11,7 +11,7 @@ import { EventExplanation, ExplanationPane } from './ExplanationPane';
 import { hasAnswer } from './tell-situation';
 import { useSituation } from './useSituation';
 
-/** What "Why?" opens: the sentence that it stood beside, the reason for it, and the event that decided it. */
+/** The pane that "Why?" opens. It shows the sentence that the button followed, its reason, and the deciding event. */
 export function AnswerPane() {
   const { reasons } = useTexts(DIALOG_TEXTS);
   const narrator = useNarrator();

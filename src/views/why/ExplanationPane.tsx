@@ -23,7 +23,7 @@ const LazyRecordingFinding = lazyComponent<{ readonly at: number }>(
   ({ children }) => <section className="why why--brief why--wrong">{children}</section>,
 );
 
-/** The current time if a recording has a mistake or violation at exactly that time, or else null. */
+/** The current time if a recording has a mistake or violation at exactly that time, and null otherwise. */
 function useWrongInstant(): number | null {
   const store = useAppStore();
   const snapshot = useMemo(
@@ -38,7 +38,7 @@ function useWrongInstant(): number | null {
   return useThrottledSnapshot(snapshot);
 }
 
-/** What the selected message says, and why it was sent; null if there is none. */
+/** What the selected message says and why it was sent, or null if no message is selected. */
 export function useMessageTold(): Pick<NarratedEvent, 'question' | 'why'> | null {
   const trace = useAppState(({ session }) => session.trace);
   const narrator = useNarrator();
@@ -104,7 +104,7 @@ function Citation({ section, rule, steps }: NarratedEvent) {
   );
 }
 
-/** The reference to the paper, and the chain of causes with links to their instants. */
+/** The citation of the paper, and the chain of causes, each with a link to the time it happened. */
 function CauseChain({ explanation }: { readonly explanation: NarratedEvent }) {
   const store = useAppStore();
   const words = useTexts(EXPLANATION_TEXTS).pane;

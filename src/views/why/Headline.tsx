@@ -13,15 +13,15 @@ import { useSituation } from './useSituation';
 import { WhyButton } from './WhyButton';
 
 export interface HeadlineProps {
-  /** "Why?" opens the long explanation, and a remedy has its button. */
+  /** Whether to show the "Why?" button, and a button for the suggested fix if there is one. */
   readonly hasButtons?: boolean;
-  /** The stage shows words without their key, and so does the sentence. */
+  /** Whether the sentence omits the key from writes ("tea" instead of "x←tea"), to match the stage. */
   readonly inWords?: boolean;
-  /** It is explained in place of the situation. */
+  /** The mark that the reader is pointing at, which is explained instead of the situation. */
   readonly pointed?: PointedMark | null;
 }
 
-/** The one sentence about what is on stage. */
+/** Shows one sentence about what's happening on the stage. */
 export function Headline({ hasButtons = false, inWords = false, pointed = null }: HeadlineProps) {
   const store = useAppStore();
   const { regions } = useTexts().app;

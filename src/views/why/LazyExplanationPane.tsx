@@ -28,14 +28,14 @@ const Box: LazyPlaceholder<ExplanationPaneProps> = ({ brief = false, children })
   );
 };
 
-/** Explains the latest event in one sentence, with the steps that led to it. */
+/** Loads `ExplanationPane` and its texts on demand. */
 export const LazyExplanationPane = lazyComponent<ExplanationPaneProps>(
   async (language) =>
     (await Promise.all([import('./ExplanationPane'), EXPLANATION_TEXTS.load(language)]))[0].ExplanationPane,
   Box,
 );
 
-/** The one sentence about what is on stage. */
+/** Loads `Headline` and its texts on demand. */
 export const LazyHeadline = lazyComponent<HeadlineProps>(
   async (language) => (await Promise.all([import('./Headline'), EXPLANATION_TEXTS.load(language)]))[0].Headline,
   ({ children }) => <Box brief>{children}</Box>,

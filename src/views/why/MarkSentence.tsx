@@ -7,7 +7,7 @@ import { useAppState, useFrameSelector } from '../../store';
 import { useNarrator } from '../explain/load-narrator';
 import { factsOfMark } from '../raft/mark-facts';
 
-/** The sentence about a mark; null if there is no such mark any more. */
+/** The sentence that explains a mark, or null if the mark is gone. */
 export function useMarkSentence(mark: PointedMark | null, without?: readonly StagePart[]): string | null {
   const { marks, pane } = useTexts(EXPLANATION_TEXTS);
   const narrator = useNarrator();
@@ -29,7 +29,7 @@ export function useMarkSentence(mark: PointedMark | null, without?: readonly Sta
 export interface MarkSentenceProps {
   readonly mark: PointedMark;
   readonly without?: readonly StagePart[];
-  /** What stands there otherwise. */
+  /** What to show when there's no mark to explain. */
   readonly usual: ReactNode;
 }
 

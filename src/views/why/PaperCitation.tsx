@@ -9,13 +9,13 @@ import { summaryAddress } from '../../store/route';
 export const SummaryPlaceContext = createContext<'page' | 'pane' | null>(null);
 
 interface PaperCitationProps {
-  /** Such as "Figure 2, State; §5.2". */
+  /** The part of the paper that's cited, such as "Figure 2, State; §5.2". */
   readonly section: string;
-  /** The id of the rule that is cited, if it is known. */
+  /** The ID of the cited rule, if it's known. */
   readonly rule?: string;
   /** When the rule ran, so that the pane can show that step. */
   readonly at?: number;
-  /** The citation in words. */
+  /** The citation's visible text. */
   readonly children: ReactNode;
 }
 

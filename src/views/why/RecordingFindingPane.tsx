@@ -2,7 +2,7 @@ import { NOTICE_TEXTS, RECORDING_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useAppStore } from '../../store';
 import { type RecordingFinding, recordingFindings } from './findings';
 
-/** The finding at this instant of a recording, in the place of the explanation. */
+/** Shows what went wrong at this time in a recording, instead of the usual explanation. */
 export function RecordingFindingPane({ at }: { readonly at: number }) {
   const texts = useTexts(NOTICE_TEXTS);
   const words = useTexts(RECORDING_TEXTS);
@@ -19,7 +19,7 @@ export function RecordingFindingPane({ at }: { readonly at: number }) {
   );
 }
 
-/** Leads to the same mistake in a real library or a simulated cluster, or to the proof that a property is broken. */
+/** Links to the same mistake in a real library or a simulated cluster, or to the proof of a safety violation. */
 export function RecordingFindingLinks({ example, bug }: Pick<RecordingFinding, 'example' | 'bug'>) {
   const store = useAppStore();
   const { safety } = useTexts(NOTICE_TEXTS);

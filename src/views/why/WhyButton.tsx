@@ -1,7 +1,7 @@
 import { useTexts } from '../../i18n';
 import { useAppStore } from '../../store';
 
-/** Follows a sentence, and opens the long explanation. */
+/** The "Why?" button that follows a sentence and opens the full explanation. */
 export function WhyButton() {
   const store = useAppStore();
   const { few } = useTexts().app;

@@ -16,7 +16,7 @@ const RULES: Partial<Record<ImplementationMistake['type'], RuleSwitch>> = {
   confirmedMore: 'matchWholeLog',
 };
 
-/** The address of the answer about a real bug of this kind; null if there is none. */
+/** The URL hash of the FAQ answer about a real bug of this kind, or null if there's none. */
 export function bugOfMistake(mistake: ImplementationMistake): string | null {
   if (mistake.type === 'votedTwice') return bugAddressOf(mistake.isRestarted ? 'noPersistVote' : null);
   if (mistake.type === 'tooFewVotes') return bugAddressOf(mistake.oldTerm === null ? null : 'countStaleReplies');

@@ -19,7 +19,7 @@ import { hasAnswer } from './tell-situation';
 const committedBy = ({ before, after }: Transition) =>
   entriesOf(after!.log).filter(({ index }) => index > before!.commitIndex && index <= after!.commitIndex);
 
-/** Whether an event, explained by this rule, is what a sentence is about. */
+/** Whether a situation's sentence is about this event, as explained by this rule. */
 function isSubject(told: Situation, event: Transition, rule: string): boolean {
   const { server, after, flight } = event;
   switch (told.type) {

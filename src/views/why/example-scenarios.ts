@@ -1,8 +1,8 @@
-/** For each finding, the scenario that shows how such a thing comes about. */
+/** Maps each finding to a scenario that shows how it can happen. */
 import type { ImplementationMistake } from '../../diagnose/causes';
 import type { ReportFinding } from '../../diagnose/logs';
 
-/** The id of a scenario, or null if the finding names no cause. */
+/** The ID of a scenario that illustrates the finding, or null if none does. */
 export function exampleScenarioFor(finding: ReportFinding): string | null {
   switch (finding.type) {
     case 'mistake':
@@ -106,7 +106,7 @@ export const SCENARIO_BY_MISTAKE: Readonly<
   neverGoesBack: 'lagging-follower',
 };
 
-/** The same mistake in a simulated cluster, or how it should be. */
+/** The ID of a scenario that shows either the same mistake or the correct behavior. */
 export function exampleScenarioForMistake(mistake: ImplementationMistake): string {
   switch (mistake.type) {
     case 'votedTwice':

@@ -1,4 +1,4 @@
-/** What went wrong in a recording, in the words and the order of `explain`. */
+/** Lists what went wrong in a recording, with the same wording and order as the `explain` command. */
 import type { Microseconds } from '../../engine/sim';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { NoticeTexts, RecordingTexts } from '../../i18n';
@@ -10,9 +10,9 @@ import { exampleScenarioForMistake } from './example-scenarios';
 export interface RecordingFinding {
   readonly at: Microseconds;
   readonly text: string;
-  /** The scenario in which the same happens; null for a violation, which has a proof. */
+  /** The ID of a scenario that illustrates the mistake. Null for a violation, which has a proof instead. */
   readonly example: string | null;
-  /** The address of a real bug of this kind. */
+  /** The URL hash of the FAQ answer about a real bug of this kind. */
   readonly bug?: string | null;
 }
 

@@ -1,4 +1,4 @@
-/** Puts the situation into words, for the headline and for the answer to its "Why?". */
+/** Describes the cluster's situation, for the headline and for the answer to its "Why?" button. */
 import type { AnyTransition } from '../../engine/sim';
 import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
 import { frameAt } from '../../engine/trace/frame-at';
@@ -21,13 +21,15 @@ import type { Narrator } from '../explain/narrator-types';
 export interface Telling {
   readonly texts: ExplanationTexts;
   readonly narrator: Narrator;
-  /** The reader has acted in this run, rather than just watching a scenario. */
+  /** Whether the reader has acted in this run, as opposed to just watching a scenario. */
   readonly isOwn: boolean;
-  /** The stage shows words without their key, and so does the sentence. */
+  /** Whether the sentence omits the key from writes ("tea" instead of "x←tea"), to match the stage. */
   readonly inWords?: boolean;
-  /** The reader doesn't watch the run play. */
+  /** Whether reduced motion is on, in which case the reader doesn't watch the run play. */
   readonly jumps?: boolean;
-  /** The reader steps through events, so each gets its own sentence unless it changes the situation. */
+  /**
+   * Whether the reader is stepping through events. If so, each gets its own sentence unless it changes the situation.
+   */
   readonly isStepping?: boolean;
 }
 
@@ -60,11 +62,14 @@ export function tellSituation(trace: Trace, frame: Frame, telling: Telling): Tol
   return tell(frameAt(trace, frame.time - 1)).says === told.says ? ofEvent({ type: 'event', transition }) : told;
 }
 
-/** A broken link needs explaining only if it keeps heartbeats away. */
+/** Whether a situation has a reason to show. A broken link has one only if it blocks heartbeats. */
 const hasReason = (situation: Situation | Trouble): boolean =>
   situation.type === 'brokenLink' ? situation.unled !== null : !WITHOUT_REASON.some((type) => type === situation.type);
 
-/** The only cause of an action is that the reader chose it, unless it asks a server for something. */
+/**
+ * Whether an event has a cause worth explaining. Most actions have none, except those that ask a server to do
+ * something.
+ */
 const hasCause = (transition: AnyTransition): boolean =>
   transition.action === null
     ? explanationTopicOf(transition as never) !== 'quiet'

@@ -8,9 +8,9 @@ import { useNarrator } from '../explain/load-narrator';
 import { tellSituation } from './tell-situation';
 
 /**
- * What is going on, in words. Null for recordings and other protocols, which are told event by event.
+ * Describes what's going on. Returns null for recordings and other protocols, which are narrated event by event.
  *
- * @param inWords the stage shows words without their key, and so does the sentence
+ * @param inWords whether the sentence omits the key from writes, to match the stage
  */
 export function useSituation(inWords = false): ToldSituation | null {
   const store = useAppStore();
