@@ -1,6 +1,6 @@
 /**
- * Marks for links that are cut or held one way. They are next to the lanes of both ends, because most links have no
- * space of their own between two lanes.
+ * Marks links that are cut or held in one direction. The marks sit beside the lanes of both servers, because most pairs
+ * of servers don't have adjacent lanes to draw between.
  */
 import type { ServerId } from '../../engine/cluster-model';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -13,17 +13,20 @@ export interface BlockedLinkPeriod {
   readonly from: ServerId;
   readonly to: ServerId;
   readonly since: number;
-  /** Infinity if it has not ended. */
+  /** Infinity if the link is still blocked. */
   readonly until: number;
 }
 
-/** The blocked links between a server and those on one side of its lane, during a time without changes. */
+/**
+ * Marks the blocked links between a server and the servers on one side of its lane, for a period in which they don't
+ * change.
+ */
 export interface BlockedLinkLaneMarker {
   readonly lane: ServerId;
   readonly side: 'above' | 'below';
   readonly from: number;
   readonly to: number;
-  /** Whether messages are lost on at least one of them; otherwise they only wait. */
+  /** Whether at least one of the links loses messages. If not, the links only hold them. */
   readonly isCut: boolean;
   /** Names the links, such as "→S4 ×" or "S1→ ‖"; empty if there is no room. */
   readonly text: string;
@@ -31,7 +34,7 @@ export interface BlockedLinkLaneMarker {
 
 type Actions = Trace['run']['actions'];
 
-/** Cached for the whole run, because each frame needs parts of it. */
+/** The blocked links of a whole run, cached because every frame needs some of them. */
 interface GateCache {
   readonly all: readonly BlockedLinkPeriod[];
   readonly sides: readonly LaneSide[];
@@ -58,7 +61,7 @@ function knownOf({ actions }: Trace['run']): GateCache {
   return made;
 }
 
-/** All periods in which a directed link was blocked that overlap a window, by start time. */
+/** The blocked-link periods that overlap a time window, ordered by start time. */
 export function blockedLinkPeriods(run: Trace['run'], { from, to }: TimeWindow): readonly BlockedLinkPeriod[] {
   return knownOf(run).all.filter(({ since, until }) => since <= to && until > from);
 }
@@ -86,9 +89,9 @@ function allBarred(actions: Actions): BlockedLinkPeriod[] {
 }
 
 /**
- * The marks in a window, for the first `servers` lanes.
+ * The markers in a time window, for the first `servers` lanes.
  *
- * @param least shorter periods get no text, and adjacent ones are merged
+ * @param least periods shorter than this get no text, and are merged if they're adjacent
  */
 export function blockedLinkLaneMarkers(
   run: Trace['run'],

@@ -1,10 +1,13 @@
-/** Folds quiet parts of a run on the time axis. Times are microseconds, lengths pixels. */
+/** Folds (collapses) the quiet parts of a run on the time axis. Times are in microseconds, and lengths in pixels. */
 import { bisect } from 'd3';
 import type { EventTable } from '../../engine/trace/event-table';
 import { clamp } from '../../engine/utils';
 import type { TimeAxis, TimeScale, TimeWindow } from '../timeline/time-axis';
 
-/** The visible part: the time at the left edge, and the visible duration without folds. */
+/**
+ * The visible part of the axis. `from` is the time at the left edge, and `span` is the duration that would fit without
+ * folds.
+ */
 export interface TimeViewport {
   readonly from: number;
   readonly span: number;
@@ -12,7 +15,7 @@ export interface TimeViewport {
 
 /** The width of a fold, in pixels. */
 export const AXIS_FOLD_WIDTH_PX = 40;
-/** Shorter quiet parts are not folded. */
+/** Quiet periods shorter than this aren't folded. */
 const MIN_FOLD_US = 200_000;
 /** Time left visible before and after each event. */
 const EVENT_MARGIN_US = 25_000;
@@ -20,8 +23,9 @@ const SPAN_MIN = 1_000;
 const SPAN_MAX = 11 * 24 * 3600 * 1_000_000;
 
 /**
- * The periods of the event table with nothing but heartbeats, in order.
- * @param toEnd include the last period, which may not be over
+ * The periods in which nothing but heartbeats happened, in order.
+ *
+ * @param toEnd whether to include the last period, which may not be over yet
  */
 export function heartbeatOnlyPeriods({ events, since, until }: EventTable, toEnd = true): TimeWindow[] {
   const { at, notable, count } = events;
@@ -37,12 +41,12 @@ export function heartbeatOnlyPeriods({ events, since, until }: EventTable, toEnd
   return found;
 }
 
-/** The folds worth making at this scale: a period shorter than the mark of a fold is not folded. */
+/** The quiet periods worth folding at this scale, which are those that are clearly wider than a fold would be. */
 export function axisFoldsAtScale(quiet: readonly TimeWindow[], perPixel: number): readonly TimeWindow[] {
   return quiet.filter(({ from, to }) => to - from > 1.5 * AXIS_FOLD_WIDTH_PX * perPixel);
 }
 
-/** Converts between real time and time on the folded axis, where a fold is as long as its mark. */
+/** Converts between virtual time and time on the folded axis, where every fold is `AXIS_FOLD_WIDTH_PX` wide. */
 function shownTime(quiet: readonly TimeWindow[], perPixel: number): TimeScale {
   const folds = axisFoldsAtScale(quiet, perPixel);
   const times = [0];
@@ -57,7 +61,7 @@ function shownTime(quiet: readonly TimeWindow[], perPixel: number): TimeScale {
   return Object.assign(interpolatePiecewise(times, shown), { invert: interpolatePiecewise(shown, times) });
 }
 
-/** Piecewise linear interpolation from `from` to `to`. Both ascend. */
+/** Piecewise linear interpolation from `from` to `to`. Both arrays must be in ascending order. */
 function interpolatePiecewise(from: readonly number[], to: readonly number[]): (value: number) => number {
   return (value) => {
     const i = bisect(from, value, 1, from.length - 1);
@@ -66,7 +70,7 @@ function interpolatePiecewise(from: readonly number[], to: readonly number[]): (
   };
 }
 
-/** Maps the view to pixels. `quiet` lists the parts to fold; if empty, the axis is linear. */
+/** Maps the viewport to pixels. `quiet` lists the periods to fold, and if it's empty, the axis is linear. */
 export function foldedTimeAxis(
   view: TimeViewport,
   quiet: readonly TimeWindow[],
@@ -83,7 +87,7 @@ export function foldedTimeAxis(
   return { from, to: warp.invert(right), left, right, warp };
 }
 
-/** Moves the view by pixels to the right, between the start and the horizon. */
+/** Pans the viewport right by `pixels`, keeping it between the start of the run and `horizon`. */
 export function panViewport(
   view: TimeViewport,
   quiet: readonly TimeWindow[],
@@ -114,7 +118,7 @@ export function zoomViewport(
   return { from: Math.max(0, shown.invert(shown(time) - (x / width) * span)), span };
 }
 
-/** A view of a time range with a small margin. */
+/** A viewport that shows a time range with a small margin. */
 export function viewportOfRange(stretch: TimeWindow, quiet: readonly TimeWindow[], width: number): TimeViewport {
   // The folds depend on the scale and the scale on the folds, so this takes a few iterations.
   let span = Math.max(SPAN_MIN, stretch.to - stretch.from);

@@ -6,7 +6,7 @@ import { pageFontSources } from './worker-fonts';
 /** The worker replies after drawing. Only its reply to the next display list proves that this one is on screen. */
 const REPLIES_UNTIL_VISIBLE = 2;
 
-/** The parts of Worker that are used. */
+/** The parts of the `Worker` interface that this file uses. */
 export interface DisplayListWorkerHandle {
   postMessage(message: DisplayListWorkerRequest, transfer?: Transferable[]): void;
   onmessage: ((event: MessageEvent<DisplayListWorkerResponse>) => void) | null;
@@ -18,13 +18,13 @@ export interface DisplayListWorkerHandle {
 export class DisplayListCanvas {
   private readonly host: HTMLElement;
   private thread: DisplayListWorkerHandle | null;
-  /** The page's own canvas; null once the worker's canvas has replaced it. */
+  /** The canvas that the main thread draws on, or null once the worker's canvas has replaced it. */
   private near: HTMLCanvasElement | null = null;
   private far: HTMLCanvasElement | null = null;
   private missing = REPLIES_UNTIL_VISIBLE;
   private latest: DisplayList | null = null;
   private id = 0;
-  /** Callbacks, by the display list that they wait for. */
+  /** The callbacks that are waiting for a display list to become visible, each with that list's ID. */
   private waiting: { readonly id: number; readonly seen: () => void }[] = [];
 
   /** @param open starts the worker; returns null if that is not possible */
@@ -53,7 +53,7 @@ export class DisplayListCanvas {
     }
   }
 
-  /** Stops the worker. The picture stays. */
+  /** Stops the worker, leaving the last picture on screen. */
   end(): void {
     this.thread?.terminate();
     this.thread = null;
@@ -69,7 +69,7 @@ export class DisplayListCanvas {
 
   private handOver(): void {
     this.far = document.createElement('canvas');
-    // Hidden until it replaces the page's canvas: two copies of half-transparent lines would look darker.
+    // Hide this canvas until it replaces the main thread's, because two copies of a translucent line would look darker.
     this.far.style.visibility = 'hidden';
     const canvas = this.far.transferControlToOffscreen();
     this.host.prepend(this.far);

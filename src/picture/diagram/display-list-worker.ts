@@ -1,4 +1,4 @@
-/** The worker that draws display lists. Of those that arrive while it is drawing, it keeps only the latest. */
+/** The worker that draws display lists. If several arrive while it's drawing, it keeps only the latest. */
 
 import { type DisplayList, drawDisplayList } from './display-list';
 import { type FontSource, loadWorkerFonts } from './worker-fonts';
@@ -8,7 +8,7 @@ export type DisplayListWorkerRequest =
   | { readonly type: 'canvas'; readonly canvas: OffscreenCanvas }
   | { readonly type: 'sketch'; readonly id: number; readonly sketch: DisplayList };
 
-/** `ready` once it can draw, then the number of each display list drawn. */
+/** The worker sends `ready` once it can draw, and then the ID of each display list that it has drawn. */
 export type DisplayListWorkerResponse = 'ready' | number;
 
 const scope = self as unknown as DedicatedWorkerGlobalScope;

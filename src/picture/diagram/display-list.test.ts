@@ -18,7 +18,7 @@ beforeEach(() => {
 });
 
 const term = { fill: 'fill', line: 'line', ink: 'ink' };
-/** A palette that returns the name of a colour as its value. */
+/** A palette in which each color's value is its name. */
 const palette = new Proxy(
   { heartbeatAlpha: 0.68, font: 'Sans', terms: [term], noTerm: term } as unknown as CanvasPalette,
   {
@@ -78,7 +78,7 @@ test.each([null, everyOther])('a sketch is drawn as if there were no sketch', (l
   const pen = new DisplayListRecorder();
   draw(pen, scene, lit);
   const replayed = new FakeCanvas();
-  // A worker gets a copy.
+  // Clone the display list, as sending it to a worker would.
   drawDisplayList(replayed as unknown as OffscreenCanvas, structuredClone(pen.sketch(2400, 1280)));
   expect(direct.log.length).toBeGreaterThan(2000);
   expect([replayed.width, replayed.height]).toEqual([2400, 1280]);
@@ -137,7 +137,7 @@ test('the page draws until the worker has drawn twice, then only the worker does
   expect(canvases.at(-1)?.width).toBe(200);
   say(2);
   expect(canvases.map(({ isFar }) => isFar)).toEqual([true]);
-  // A callback runs when its sketch becomes visible, and never if the sketch is skipped.
+  // A callback runs when its display list becomes visible, and never runs if that list is skipped.
   const seen: number[] = [];
   for (const width of [300, 400, 500]) sheet.show(sketchOf(width), () => seen.push(width));
   expect(sent.at(-1)).toEqual({ type: 'sketch', id: 6, sketch: sketchOf(500) });

@@ -39,7 +39,7 @@ export interface DisplayList {
   /** In device pixels. */
   readonly width: number;
   readonly height: number;
-  /** The code of each call, then its arguments. Texts are indexes into `words`. */
+  /** Each call's opcode, followed by its arguments. A string argument is stored as an index into `words`. */
   readonly codes: Float64Array<ArrayBuffer>;
   readonly words: readonly string[];
 }
@@ -74,14 +74,16 @@ const OPCODES = {
   textBaseline: 26,
 } as const;
 
-/** Records all calls. Only `globalAlpha` can be read. */
+/**
+ * A drawing context that records calls instead of drawing. `globalAlpha` is the only property that can be read back.
+ */
 export class DisplayListRecorder implements DrawingContext {
   private readonly codes: number[] = [];
   private readonly places = new Map<string, number>();
   private alpha = 1;
   private readonly alphas: number[] = [];
 
-  /** @param width, height device pixels */
+  /** Returns the recorded calls as a display list. The size is in device pixels. */
   sketch(width: number, height: number): DisplayList {
     return { width, height, codes: Float64Array.from(this.codes), words: [...this.places.keys()] };
   }
@@ -188,7 +190,6 @@ export function drawDisplayList(canvas: AnyCanvas, sketch: DisplayList): void {
   directDrawingSurface(canvas)(sketch, (pen) => replay(pen, sketch));
 }
 
-/** Repeats the recorded calls. */
 function replay(pen: DrawingContext, { codes, words }: DisplayList): void {
   let i = 0;
   const next = () => codes[i++];

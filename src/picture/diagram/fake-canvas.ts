@@ -43,7 +43,7 @@ export class FakeCanvas {
     return this.pen as never;
   }
 
-  /** The calls since the last time this was called. */
+  /** Returns the calls recorded so far, and clears the log. */
   takeCalls(): string[] {
     return this.log.splice(0);
   }

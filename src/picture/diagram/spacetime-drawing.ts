@@ -1,6 +1,6 @@
 /**
- * Draws the space-time diagram on a canvas. Lengths are CSS pixels. Lines are stroked one by one: one path of a thousand
- * crossing lines takes 20 to 140 ms, a thousand short strokes 4 to 8.
+ * Draws the space-time diagram on a canvas. Lengths are in CSS pixels. Lines are stroked one at a time, because a
+ * single path of a thousand crossing lines takes 20 to 140 ms, while a thousand separate strokes take 4 to 8 ms.
  */
 import type { EventSymbol } from '../../engine/trace/event-table-columns';
 import { estimateTextWidth, type Point } from '../primitives/geometry';
@@ -23,7 +23,7 @@ import type { DrawingContext } from './display-list';
 import { DENSITY_BIN_WIDTH_PX, type SpacetimeLine } from './spacetime-lines';
 import type { SpacetimeLane, SpacetimeScene } from './spacetime-scene';
 
-/** The highlighted parts. The rest is dimmed. */
+/** Says which parts of the diagram are highlighted. The rest is dimmed. */
 export interface SpacetimeHighlights {
   /** Whether a message is highlighted, by its index in the event table. */
   line(message: number): boolean;
@@ -38,18 +38,18 @@ export interface SpacetimeDrawOptions {
   readonly ratio: number;
   /** The position of the selected event. */
   readonly chosen: Point | null;
-  /** Emphasised messages: those of the selected event, and the one under the pointer. */
+  /** The messages to emphasize, which are the selected event's and the one under the pointer. */
   readonly strong: ReadonlySet<number>;
   readonly lit: SpacetimeHighlights | null;
-  /** The duration of a folded part, in words. */
+  /** Formats the duration of a fold. */
   readonly foldText: (length: number) => string;
-  /** The label of a tick: digits, with the unit at the first one. */
+  /** Formats a tick's label. Only the first tick shows the unit. */
   readonly tickText: (text: string, unit: TimeTickLayout['unit'], isFirst: boolean) => string;
 }
 
 /** The opacity of everything that is not highlighted. */
 const DIMMED_OPACITY = 0.16;
-/** Lines of at least this length can show the sign of their message, unless there are too many. */
+/** A line must be at least this long to show its message's symbol. If there are too many lines, none shows a symbol. */
 const MIN_LINE_LENGTH_FOR_SIGN = 58;
 const MAX_LINES_WITH_SIGNS = 160;
 
@@ -78,7 +78,7 @@ export function drawSpacetime(pen: DrawingContext, scene: SpacetimeScene, option
   pen.restore();
 }
 
-/** @param lit true: only the highlighted parts; false: only the rest; null: everything */
+/** @param lit true to draw only the highlighted parts, false to draw only the rest, or null to draw everything */
 function drawAll(pen: DrawingContext, scene: SpacetimeScene, options: SpacetimeDrawOptions, lit: boolean | null): void {
   const chosen = (line: SpacetimeLine) => lit === null || options.lit?.line(line.message) === lit;
   drawLines(pen, scene, options, lit === null ? scene.lines : scene.lines.filter(chosen));
@@ -174,7 +174,7 @@ function stroke(pen: DrawingContext, x1: number, y1: number, x2: number, y2: num
   pen.stroke();
 }
 
-/** The background: message density where messages are left out, and partitions. */
+/** Draws the background, which shows partitions and the density of the messages that aren't drawn as lines. */
 function drawGround(pen: DrawingContext, scene: SpacetimeScene, { palette }: SpacetimeDrawOptions): void {
   const { axis, layout, density, rails } = scene;
   const [top, bottom] = [layout.lanes[0], layout.lanes[layout.servers - 1]];
@@ -226,7 +226,7 @@ function drawLines(
     pen.strokeStyle = style.color;
     pen.lineWidth = style.width;
     pen.setLineDash(style.dash as number[]);
-    // One by one: a single path of many crossing lines is far slower.
+    // Stroke each line separately, because a single path of many crossing lines is far slower.
     for (const { at } of members) stroke(pen, at.x1, at.y1, at.x2, at.y2);
     pen.setLineDash([]);
     for (const { line, at } of members) drawEnd(pen, options.palette, line, at, bold, style.color);
@@ -248,7 +248,7 @@ function styleOf(
   };
 }
 
-/** Requests end in an arrow, lost messages in a cross, lost heartbeats in a short bar. */
+/** Ends a request with an arrowhead and a lost message with a cross. Heartbeats get neither. */
 function drawEnd(
   pen: DrawingContext,
   palette: CanvasPalette,
@@ -270,7 +270,7 @@ function drawEnd(
 function drawSignOn(pen: DrawingContext, palette: CanvasPalette, line: SpacetimeLine, at: LineSegment): void {
   const [dx, dy] = [at.x2 - at.x1, at.y2 - at.y1];
   if (Math.hypot(dx, dy) < MIN_LINE_LENGTH_FOR_SIGN || Math.abs(dx) < 14) return;
-  // Not in the middle of the line, where lines of other messages cross.
+  // Keep the symbol away from the middle of the line, where other messages' lines cross it.
   const t = line.fate === 'arrived' || line.fate === 'waiting' ? (line.response ? 0.36 : 0.42) : 0.6;
   pen.save();
   pen.translate(at.x1 + dx * t, at.y1 + dy * t);
@@ -281,7 +281,7 @@ function drawSignOn(pen: DrawingContext, palette: CanvasPalette, line: Spacetime
 const cellsPath = (count: number): string =>
   Array.from({ length: count }, (_, i) => `M${(i - count / 2) * 8} -5.5h8v11h-8Z`).join('');
 
-/** A message as the stage draws it without words: a dot, a question, an answer, its entries or a snapshot. */
+/** Draws a message as the stage does without text: as a dot, a question mark, an answer, its entries, or a snapshot. */
 function drawSign(pen: DrawingContext, palette: CanvasPalette, line: SpacetimeLine): void {
   const { kind, positive, entries, term } = line;
   const { ink, surface, track, soft } = palette;
@@ -296,7 +296,7 @@ function drawSign(pen: DrawingContext, palette: CanvasPalette, line: SpacetimeLi
   else if (positive) sign(checkPath(3.1), hue.deep, hue.line, hue.onDeep);
   else if (kind === 'snapshot') drawShape(pen, 'M-9 -5.5h18v11h-18Z', track, soft, 1.2);
   else if (kind === 'client') drawShape(pen, cellsPath(1), surface, ink, 1.2);
-  // The table of events does not know the terms of the entries, so they have no hue.
+  // The event table doesn't record the entries' terms, so the cells aren't filled with a term's color.
   else if (entries > 0) drawShape(pen, cellsPath(Math.min(3, entries)), surface, hue.line, 1.4);
   else sign(`${questionPath(6.5)}v1`, hue.fill, hue.line, hue.ink);
 }
@@ -319,12 +319,15 @@ function drawLabels(
   pen.globalAlpha = 1;
 }
 
-/** The distance from the lane: beyond the badges if possible, and less than half way to the next lane. */
+/**
+ * How far a blocked link's stripe is from its lane. This clears the badges, but is reduced if the lanes are close
+ * together.
+ */
 const GATE_OFFSET_PX = 17;
 
 /**
- * A stripe beside the lane, on the side of the servers with blocked links: dashed where messages are lost, dotted where
- * they wait.
+ * Draws a stripe beside a lane, on the side that faces the servers whose links are blocked. It's dashed where messages
+ * are lost, and dotted where they're held.
  */
 function drawGates(
   pen: DrawingContext,
@@ -350,7 +353,7 @@ function drawGates(
   }
 }
 
-/** Names the links, if there is room. */
+/** Labels a stripe with the names of its links, if there's room. */
 function drawGateText(
   pen: DrawingContext,
   palette: CanvasPalette,
@@ -367,7 +370,7 @@ function drawGateText(
   drawText(pen, palette, text, at.x + width / 2, at.y, color);
 }
 
-/** A gap through all lanes, labelled with the duration that is left out. */
+/** Draws each fold as a gap through all the lanes, labeled with the duration that it skips. */
 function drawFolds(
   pen: DrawingContext,
   { folds, layout, axis }: SpacetimeScene,
@@ -403,7 +406,7 @@ function drawTicks(
     stroke(pen, Math.round(x) + 0.5, 6, Math.round(x) + 0.5, layout.scrubber - 8);
     drawText(pen, palette, options.tickText(text, ticks.unit, i === 0), x, layout.ticks, palette.soft, 400);
   });
-  // The future is blank.
+  // Beyond the known part of the run, the lanes are plain lines.
   const end = Math.min(axis.right, Math.max(axis.left, timeToX(axis, known)));
   for (const { y } of lanes) stroke(pen, end, y, axis.right, y);
 }

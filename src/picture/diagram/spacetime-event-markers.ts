@@ -1,4 +1,4 @@
-/** The key moments of a window, and the events on the lanes. */
+/** Finds the key moments in a time window, and the events to mark on the lanes. */
 import type { EventTable } from '../../engine/trace/event-table';
 import { EVENT_SYMBOLS, type EventSymbol, lowerBound } from '../../engine/trace/event-table-columns';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -25,7 +25,7 @@ const THINNING_THRESHOLD = 400;
 /** With more events than this in a window, none are drawn. */
 const DOTS_MAX = 500;
 
-/** The key moments of the window with their positions. Of those that would overlap, the most important one stays. */
+/** The window's key moments and their positions. Where several would overlap, only the most important one is kept. */
 export function spacetimeKeyMomentMarkers(
   trace: Trace,
   eventTable: EventTable,
@@ -42,7 +42,7 @@ export function spacetimeKeyMomentMarkers(
     else others.push(mark);
   }
   return [...columns].flatMap(([column, marks]) => {
-    // Treats the column as one position: keeps the most important moment and counts the others.
+    // Treat the column as one position, keeping the most important moment and counting the others.
     const [best] = placeTimelineMarkers(marks, { ...axis, left: axis.left, right: axis.left + 1, warp: undefined });
     return best === undefined
       ? []
@@ -66,7 +66,7 @@ function commitsWithin({ events }: EventTable, axis: TimeAxis): TimelineMarker[]
   return found;
 }
 
-/** The events on the lanes, without unimportant ones. Empty if there would be too many. */
+/** The dots for the notable events on the lanes, or none at all if there would be too many. */
 export function laneEventDots({ events }: EventTable, axis: TimeAxis, layout: SpacetimeLayout): LaneEventDot[] {
   const { at, notable: telling, place, symbol: sign, count } = events;
   const end = lowerBound(at, count, axis.to + 1);

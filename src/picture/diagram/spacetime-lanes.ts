@@ -1,4 +1,4 @@
-/** Lanes for long time windows: periods too short to be seen are replaced by more important ones. */
+/** Simplifies lanes for long time windows, replacing periods that are too short to see with more important ones. */
 
 import type { ServerRolePeriod } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
@@ -23,13 +23,13 @@ const PRIORITY: Record<LaneRole, number> = {
   follower: 0,
 };
 
-/** Shorter parts are merged with their neighbours. */
+/** Segments narrower than this are merged with their neighbors. */
 const MIN_SEGMENT_PX = 0.75;
 /** With more changes than this on a lane, only some of them are considered for a label. */
 const MAX_LABEL_CANDIDATES = 300;
 const LABEL_GAP = 14;
 
-/** The parts of a lane up to an instant. `spans` are those of one server that overlap the window. */
+/** A lane's segments up to the time `upTo`. `spans` are one server's role periods that overlap the window. */
 export function laneSegments(spans: readonly ServerRolePeriod[], axis: TimeAxis, upTo: number): LaneSegment[] {
   const runs: { authority: LaneRole; term: number; x1: number; x2: number }[] = [];
   for (const span of spans) {
@@ -49,10 +49,10 @@ export function laneSegments(spans: readonly ServerRolePeriod[], axis: TimeAxis,
   return runs;
 }
 
-/** A shorter period as follower gets no label. */
+/** A period as a follower gets no label if it's narrower than this. */
 const MIN_FOLLOWER_LABEL_PX = 18;
 
-/** The periods whose labels are worth trying. */
+/** The role periods that are candidates for a label. */
 export function rolePeriodsWorthLabelling(
   all: readonly ServerRolePeriod[],
   axis: TimeAxis,
@@ -92,12 +92,12 @@ type LaneLayoutKey =
   | 'scrubber'
   | 'ticks';
 
-/** The lanes of servers come first, then those of clients. */
+/** The layout of the lanes. The servers' lanes come first, followed by the clients'. */
 export interface SpacetimeLayout extends Pick<TimelineLayout, LaneLayoutKey> {
   readonly servers: number;
   /** The numbers of the clients that have a lane. */
   readonly clients: readonly number[];
-  /** The vertical centre of the row of key moments. */
+  /** The vertical center of the row of key moments. */
   readonly marks: number;
 }
 
@@ -142,7 +142,7 @@ export function spacetimeLayout(
   };
 }
 
-/** The lane of a server (by id) or a client (by negative number), from 1; 0 if it has none. */
+/** The lane number, counting from 1, or 0 if there's no lane. `place` is a server's ID or a client's negated number. */
 export function laneOfServerOrClient({ servers, clients }: SpacetimeLayout, place: number): number {
   if (place > 0) return place <= servers ? place : 0;
   const i = clients.indexOf(-place);

@@ -21,7 +21,7 @@ export interface SpacetimeLine extends MessageLineEnds {
   /** The index of the message in the event table. */
   readonly message: number;
   readonly kind: FlightKind;
-  /** That of its sender; 0 for what passes between a client and a server. */
+  /** The sender's term, or 0 for a message between a client and a server. */
   readonly term: number;
   readonly response: boolean;
   /** Whether a response grants the vote or reports success; null for requests. */
@@ -32,7 +32,9 @@ export interface SpacetimeLine extends MessageLineEnds {
 
 export interface VisibleMessageLines {
   readonly lines: readonly SpacetimeLine[];
-  /** Messages in the window that do not fit: heartbeats with their responses, and others. */
+  /**
+   * How many messages in the window aren't drawn. Heartbeats and their responses are counted separately from the rest.
+   */
   readonly hiddenHeartbeats: number;
   readonly hiddenOthers: number;
   /**
@@ -42,14 +44,14 @@ export interface VisibleMessageLines {
 }
 
 export const DENSITY_BIN_WIDTH_PX = 4;
-/** About as many lines as can be distinguished, and drawn within a frame. */
+/** Roughly the most lines that a reader can tell apart and that can be drawn within one frame. */
 const MAX_LINES = 1000;
 /** In a crowded window, lines between the same lanes that start within this many pixels become one. */
 const MERGE_DISTANCE_PX = 12;
 
-/** Ranks from the most to the least important messages. */
+/** The number of importance ranks for messages. Rank 0 is the most important. */
 const RANKS = 5;
-/** The scale from which on messages of each rank are shown, in pixels per millisecond. */
+/** The minimum scale at which each rank's messages are shown, in pixels per millisecond. */
 const MIN_SCALE_BY_RANK: readonly number[] = [0, 0, 0.06, 0.22, 1];
 
 const isLost = (fate: number): boolean => fate > FATE_WAITING;
@@ -63,7 +65,7 @@ interface LineOptions {
   readonly perMillisecond: number;
   /** The folds in the window, in order. Heartbeats in them are neither drawn nor counted. */
   readonly folds: readonly TimeWindow[];
-  /** Shows all messages, however crowded the window is. */
+  /** Whether to show every message, however crowded the window is. */
   readonly everything?: boolean;
 }
 
@@ -120,7 +122,7 @@ function folded(folds: readonly TimeWindow[]): (messages: EventTable['messages']
   };
 }
 
-/** The ranks to draw completely, and the last rank to draw a sample of. */
+/** How many ranks to draw completely (`whole`), and how many to draw at least a sample of (`sampled`). */
 function admit(counts: ArrayLike<number>, perMillisecond: number): { whole: number; sampled: number } {
   let whole = 0;
   let sum = 0;
@@ -139,7 +141,7 @@ function isFirst(taken: Set<number>, axis: TimeAxis, { from, to, start }: Spacet
   return true;
 }
 
-/** The messages in transit during the window, by sending time. */
+/** The messages in flight during the window, in the order they were sent. */
 interface Candidates {
   readonly count: number;
   at(i: number): number;
@@ -154,7 +156,7 @@ function candidates(eventTable: EventTable, { from, to }: TimeAxis): Candidates 
   const overlaps = (m: number) => messages.start[m] <= to && Math.min(messages.end[m], until) >= from;
   const earlier = new Set<number>();
   for (const m of [...long, ...eventTable.underWay()]) if (m < start && overlaps(m)) earlier.add(m);
-  // Only messages near the edges may lie outside of the window, so the others need no check.
+  // A message that was sent inside the window always overlaps it, so only earlier ones need to be checked.
   const inside = sentFrom(eventTable, from);
   for (let m = start; m < Math.min(inside, end); m++) if (overlaps(m)) earlier.add(m);
   const before = [...earlier].sort((a, b) => a - b);
@@ -163,7 +165,7 @@ function candidates(eventTable: EventTable, { from, to }: TimeAxis): Candidates 
   return { count, at: (i) => (i < before.length ? before[i] : first + i - before.length) };
 }
 
-/** The first message sent at or after an instant. */
+/** The index of the first message sent at or after `time`. */
 function sentFrom({ events, messages }: EventTable, time: number): number {
   const row = lowerBound(events.at, events.count, time);
   return row < events.count ? events.sent[row] : messages.count;
@@ -189,7 +191,7 @@ function lineOf(
   const fate = messages.fate[m];
   const [start, arrives] = [messages.start[m], messages.arrives[m]];
   const isOver = fate !== FATE_FLYING && !isLost(fate);
-  // A message lost after its arrival, while it was waiting, has travelled the whole way.
+  // A message that was lost while waiting at its receiver has traveled the whole way.
   const gone = fate === FATE_FLYING ? until : messages.end[m];
   const reach = isOver ? 1 : clamp((gone - start) / Math.max(1, arrives - start), 0, 1);
   return {

@@ -1,4 +1,6 @@
-/** The geometry of the space-time diagram for a window. Times are microseconds, lengths CSS pixels. */
+/**
+ * Computes the space-time diagram's geometry for a time window. Times are in microseconds, and lengths in CSS pixels.
+ */
 import type { EventTable } from '../../engine/trace/event-table';
 import type { Trace } from '../../engine/trace/trace-types';
 import { type TimeAxis, type TimeWindow, timeToX } from '../timeline/time-axis';
@@ -42,14 +44,14 @@ export interface SpacetimeScene extends VisibleMessageLines {
   readonly layout: SpacetimeLayout;
   readonly lanes: readonly SpacetimeLane[];
   readonly rails: readonly LanePartitionLine[];
-  /** Links that are cut or held one way, and their marks next to the lanes. */
+  /** The links that are cut or held in one direction. `gates` are their markers beside the lanes. */
   readonly barred: readonly BlockedLinkPeriod[];
   readonly gates: readonly BlockedLinkLaneMarker[];
   readonly folds: readonly FoldMark[];
   readonly dots: readonly LaneEventDot[];
   readonly marks: readonly PlacedTimelineMarker[];
   readonly ticks: TimeTickLayout;
-  /** How far the run is known. */
+  /** The time up to which the run is known. */
   readonly known: number;
 }
 
@@ -60,11 +62,11 @@ export interface SpacetimeSceneOptions {
   readonly layout: SpacetimeLayout;
   /** The periods to fold. */
   readonly quiet: readonly TimeWindow[];
-  /** Shows all messages, however crowded the window is. */
+  /** Whether to show every message, however crowded the window is. */
   readonly everything?: boolean;
 }
 
-/** Shorter periods of blocked links are drawn together. */
+/** Blocked-link periods narrower than this are merged. */
 const MIN_GATE_WIDTH_PX = 6;
 
 export function spacetimeScene(wish: SpacetimeSceneOptions): SpacetimeScene {
@@ -108,7 +110,7 @@ function laneOf(
   };
 }
 
-/** Ticks at round times that suit each part between folds, never too close together. */
+/** Chooses ticks at round times for each stretch between folds, leaving out any that would be too close together. */
 function ticksOf(axis: TimeAxis, folds: readonly TimeWindow[]): TimeTickLayout {
   if (folds.length === 0) return timeAxisTicks(axis);
   const starts = [axis.from, ...folds.map(({ to }) => to)];

@@ -1,4 +1,7 @@
-/** The space-time diagram: every message once, with its fate, and golden pictures of well-known runs. */
+/**
+ * Checks that the space-time diagram shows every message once with the right fate, and compares well-known runs to
+ * snapshots.
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../content/scenarios';
@@ -253,7 +256,7 @@ describe('golden pictures', () => {
 
 const n = (value: number) => String(Math.round(value * 10) / 10);
 
-/** A picture as text: what is drawn where, in pixels. */
+/** Renders a scene as text that lists what's drawn where, in pixels. */
 function print({
   axis,
   layout,

@@ -1,4 +1,4 @@
-/** A font with the address of its file. */
+/** A font and the URL of its file. */
 export interface FontSource {
   readonly family: string;
   readonly source: string;
@@ -20,7 +20,7 @@ export function pageFontSources(page: Document): FontSource[] {
   );
 }
 
-/** Style sheets from other origins, such as extensions, cannot be read. */
+/** A style sheet's rules, or none if it comes from another origin, such as an extension, and can't be read. */
 function rulesOf(sheet: CSSStyleSheet): CSSRule[] {
   try {
     return [...sheet.cssRules];

@@ -1,16 +1,19 @@
-/** Pointer and wheel events on an element, in its own pixels. */
+/** Reports pointer and wheel events on an element, in the element's coordinates. */
 import { elementScale } from '../../ui/css-zoom-rect-patch';
 import type { Point } from '../primitives/geometry';
 import { preventTouchScroll } from './prevent-touch-scroll';
 
-/** Handlers of a picture. Pointers are identified by their ids. */
+/** A picture's event handlers. Each pointer is identified by its ID. */
 interface PointerEvents {
   down(id: number, at: Point, isFinger: boolean): void;
   /** Called for pressed pointers only. */
   move(id: number, at: Point): void;
-  /** @param isPress false if the browser cancelled the pointer */
+  /** @param isPress false if the browser canceled the pointer */
   up(id: number, isPress: boolean): void;
-  /** The position of an unpressed mouse; null if it is outside, or over an element with its own events. */
+  /**
+   * Reports the mouse's position while no button is pressed. Null means it's outside, or over a child that handles its
+   * own events.
+   */
   hover(at: Point | null): void;
   /**
    * @param unit pixels per wheel step
@@ -19,14 +22,14 @@ interface PointerEvents {
   wheel(event: WheelEvent, unit: number, x: number): boolean;
 }
 
-/** How many pixels of the wheel zoom by a factor of two. */
+/** How many pixels of wheel movement zoom by a factor of two. */
 const WHEEL_PX_PER_DOUBLING = 240;
 const WHEEL_LINE = 20;
 
 /** The zoom factor for a wheel movement in pixels. */
 export const wheelZoomFactor = (pixels: number): number => 2 ** (pixels / WHEEL_PX_PER_DOUBLING);
 
-/** The zoom factor when the distance of two fingers changes. */
+/** The zoom factor for a change in the distance between two fingers. */
 export const pinchZoomFactor = (before: number, after: number): number =>
   Math.max(12, Math.abs(before)) / Math.max(12, Math.abs(after));
 

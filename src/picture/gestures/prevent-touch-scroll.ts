@@ -1,9 +1,9 @@
 /**
- * Prevents the browser's default for touch moves that belong to the element. Otherwise Chromium ignores the next tap
- * for half a second, as if it stopped a scroll. Also works as a React `ref`.
+ * Prevents the browser's default handling of touch moves on the element. Otherwise, Chromium ignores the next tap for
+ * half a second, as if that tap were stopping a scroll. This also works as a React `ref`.
  *
- * @param sideways only for horizontal moves; others scroll the page
- * @returns a function that stops it
+ * @param sideways whether to prevent only horizontal moves, so that vertical ones still scroll the page
+ * @returns a function that removes the listeners
  */
 export function preventTouchScroll(element: HTMLElement | null, sideways = false): (() => void) | undefined {
   if (element === null) return undefined;

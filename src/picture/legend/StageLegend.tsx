@@ -13,7 +13,7 @@ type LegendTexts = StageTexts & Pick<DialogTexts, 'legend'>;
 
 interface StageLegendProps {
   readonly texts: LegendTexts;
-  /** The messages of another protocol than Raft. */
+  /** Example messages for a protocol other than Raft. */
   readonly examples?: readonly LegendMessageExample[];
 }
 
@@ -50,7 +50,7 @@ function Group({ title, children }: { title: string; children: ReactNode }) {
 
 const WIDTH = 124;
 
-/** One mark and its description. The origin is the centre of its picture. */
+/** One mark and its description. The origin is at the center of the mark's picture. */
 function Item({ text, height, children }: { text: string; height: number; children: ReactNode }) {
   if (text === '') return null;
   return (

@@ -20,12 +20,15 @@ type ServerFacts = Pick<
 interface LogRowProps extends ServerFacts {
   layout: LogTableLayout;
   columns: readonly LogColumn[];
-  /** Set if the server is in no configuration, or not yet. */
+  /** Set if the server isn't a voting member. */
   apart: 'learner' | 'spare' | null;
   firstVoters: readonly ServerId[];
-  /** The last index that is committed, which the server may not know yet. */
+  /** The highest committed index, which this server may not know yet. */
   committedUpTo: number;
-  /** Set only while a rule is off, when a commitIndex can be wrong. */
+  /**
+   * Whether leaders committed a different entry at this index. Set only while a rule is off, when a commitIndex can be
+   * wrong.
+   */
   isContradicted?: (entry: Entry) => boolean;
   /** The last index on disk. */
   durable: number;
@@ -36,7 +39,7 @@ interface LogRowProps extends ServerFacts {
   onSelect?: (id: ServerId) => void;
 }
 
-/** One server's log. Its properties are plain, so that it renders again only if one of them changes. */
+/** One server's log. Its props can be compared shallowly, so it re-renders only when one of them changes. */
 export const LogRow = memo(function LogRow(props: LogRowProps) {
   const { layout, columns, id, log, base, selected } = props;
   const texts = useTexts().tables.log;
@@ -46,7 +49,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const snapshot = covered === 0 ? null : entryAtIndex(log, base);
   const first = snapshot === null ? 0 : covered;
   const cells = columns.map((column, i) => {
-    // Keyed by position: on scrolling, updating a cell is faster than creating one.
+    // Key the cells by position, because updating a cell during a scroll is faster than creating one.
     const key = layout.pitch * i;
     const [entry, state] = [entries[i], states[i]];
     if (column.type === 'gap')
@@ -84,20 +87,20 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   );
 });
 
-/** If a log ends among the entries without columns, it says where. */
+/**
+ * The text for a gap (a run of entries without columns). If the log ends inside the gap, the text gives its last index.
+ */
 const gapText = ({ from, to }: { from: number; to: number }, { index }: Log): string =>
   index < from ? '' : index < to ? `…${index}` : '⋯';
 
-/** Only the mouse can select the server here, because the stage offers the same to the keyboard. */
+/** The row's header. Only a pointer can select the server here, because keyboard users can select it on the stage. */
 function ServerName({ id, role, status, term, apart, log, commitIndex, match, next, onSelect }: LogRowProps) {
   const { common, tables } = useTexts();
   const name = tables.log.row(id, status === 'up' ? (apart ?? role) : status, log.index, commitIndex);
   const isLed = match !== undefined && next !== undefined;
   return (
     <th scope="row" aria-label={isLed ? common.parts([name, tables.log.progress(match, next)]) : name}>
-      {/*
-       * Some screen readers need a text here. It is constant, because one that followed the log would cause layouts.
-       */}
+      {/* Some screen readers need text here. It's constant, because changing it with the log would force a layout. */}
       <span className="unseen">{common.server(id)}</span>
       <button type="button" tabIndex={-1} className="log-server" onClick={() => onSelect?.(id)} aria-hidden="true">
         <svg aria-hidden="true" width="16" height="16" viewBox="-8 -9 16 16">
@@ -111,7 +114,7 @@ function ServerName({ id, role, status, term, apart, log, commitIndex, match, ne
 
 interface LogCellProps extends StoredStateView {
   entry: Entry;
-  /** Of entries with the same term, only the first names it. */
+  /** Whether this entry starts a run of entries with the same term. Only the first in a run shows the term. */
   beginsRun: boolean;
   /** Whether the entry is committed, even if this server does not know that. */
   isCommitted: boolean;
@@ -120,10 +123,15 @@ interface LogCellProps extends StoredStateView {
   firstVoters: readonly ServerId[];
 }
 
-/** The note of an entry if it is a number. Words are too wide for cells, whose look tells the same. */
+/**
+ * The text on an entry's tab, which is its note if that has a number. A word wouldn't fit, and the cell's style says
+ * the same.
+ */
 export const tabOf = (note: string): string => (/\d/.test(note) ? note : '');
 
-/** An entry: its command if there is room, and else its term. Memoised, because there are many. */
+/**
+ * One entry, showing its command if there's room and its term otherwise. It's memoized, because there are many cells.
+ */
 const LogCell = memo(function LogCell(props: LogCellProps) {
   const { entry, note, look, beginsRun, isCommitted, durable, layout, firstVoters } = props;
   const texts = useTexts().tables.log;
@@ -135,7 +143,7 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
   const short = withoutDefaultKey(whole);
   const tab = layout.hasCommands && beginsRun ? tabOf(note) : '';
   const room = layout.cellWidth - tabWidth(tab) - 2;
-  // Words are always shown without their key, so that short and long ones look alike.
+  // When the value is a word, always omit the default key, so that short and long words look alike.
   const wordings = layout.hasCommands ? [/←\p{L}{2}/u.test(whole) ? short : whole, short] : [];
   const least = layout.hasCommands ? short : texts.narrowCell(note, short);
   const label = firstThatFits(wordings, room, layout.font) || fitText(least, room, MIN_FONT);

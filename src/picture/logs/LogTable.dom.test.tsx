@@ -42,7 +42,6 @@ function show(element: React.ReactNode, language: 'en' | 'zh-CN' = 'en'): HTMLEl
 
 afterEach(() => end());
 
-/** A run at an instant. */
 function at(run: Trace['run'], time: number) {
   const trace = createTrace(run);
   return { trace, frame: frameAt(trace, time) };

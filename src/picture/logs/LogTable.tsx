@@ -39,9 +39,9 @@ export interface LogTableProps extends Pick<LogTableScene, 'decision' | 'differi
   /** The selected server. If it's a leader, the triangles show its nextIndex and matchIndex. */
   selected: ServerId | null;
   onSelect?: (id: ServerId) => void;
-  /** In CSS pixels. */
+  /** The table's width, in CSS pixels. */
   width: number;
-  /** In CSS pixels, including the title. 9 servers need 210. */
+  /** The table's height including its title, in CSS pixels. Nine servers need 210. */
   height: number;
   /** The name of the table, if there are several. */
   of?: string;

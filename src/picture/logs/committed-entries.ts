@@ -42,7 +42,7 @@ export function committedEntries(trace: Trace, { time, servers }: Pick<Frame, 't
     .slice(0, EARLIER_LEADERS)
     .map((span) => {
       if (!committedInSpan.has(span)) {
-        // A leader that removes itself commits in the very instant in which it steps down.
+        // A leader that removes itself commits at the same moment that it steps down.
         const [before, after] = [span.to - 1, span.to].map((at) => frameAt(trace, at).servers[span.server - 1]);
         committedInSpan.set(
           span,

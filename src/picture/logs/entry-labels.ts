@@ -1,7 +1,7 @@
 /** Short labels for log entries. */
 import type { Command, Configuration, ServerId } from '../../engine/cluster-model';
 
-/** How a change of members is written. */
+/** The wording for membership changes. */
 export interface ChangeWords {
   add(ids: readonly ServerId[]): string;
   remove(ids: readonly ServerId[]): string;
@@ -11,7 +11,7 @@ export interface ChangeWords {
   newOnly(ids: readonly ServerId[]): string;
 }
 
-/** Where words have no room. */
+/** Symbols for places that have no room for words. */
 const SIGNS: ChangeWords = {
   add: (ids) => `+S${ids.join(',')}`,
   remove: (ids) => `−S${ids.join(',')}`,
@@ -20,7 +20,9 @@ const SIGNS: ChangeWords = {
   newOnly: (ids) => `S${ids.join(',')}`,
 };
 
-/** What a configuration entry changes; if it both adds and removes, its voters. */
+/**
+ * Describes what a configuration entry changes. If it both adds and removes servers, the label lists the new voters.
+ */
 export function configurationEntryLabel(
   { voters, next }: Configuration,
   before: Configuration | null,
@@ -34,7 +36,7 @@ export function configurationEntryLabel(
   return come.length > 0 ? words.add(come) : words.remove(gone);
 }
 
-/** A value without a key is written to x. So x may be left out, and no other key. */
+/** Removes the key from a write to x, the default key. Any other key has to stay in the label. */
 export const withoutDefaultKey = (label: string): string => label.replace(/^x[←=]/, '');
 
 /**

@@ -1,4 +1,4 @@
-/** What pictures look up in a log. */
+/** Log lookups for the pictures. */
 import type { Configuration, Entry, Log, LogIndex, ServerId } from '../../engine/cluster-model';
 import type { ServerView, StoredStateView } from '../../engine/trace/frame-types';
 
@@ -8,7 +8,10 @@ export function entryAtIndex(log: Log, index: LogIndex): Entry | null {
   return entry?.index === index ? entry : null;
 }
 
-/** The status of an entry on a server: from `stored` if the protocol sets it, else from term and commitIndex. */
+/**
+ * An entry's status on a server. It comes from `stored` if the protocol sets that, and otherwise from the term and
+ * commitIndex.
+ */
 export function entryStorageStatus(
   { stored, commitIndex }: Pick<ServerView, 'stored' | 'commitIndex'>,
   entry: Entry,
@@ -35,7 +38,7 @@ export function knownCommitRanges(server: ServerView, first: LogIndex): { from: 
 const MAX_LOOKBACK_ENTRIES = 4000;
 
 /**
- * The configuration before an entry: the previous one, or that of the initial voters. Null if it is too far back.
+ * The configuration in effect before an entry, which defaults to the initial voters. Null if it's too far back to find.
  */
 export function configurationBefore(entry: Entry, firstVoters: readonly ServerId[]): Configuration | null {
   let one = entry.previous;
@@ -62,7 +65,7 @@ export function lastMatchingIndex(one: Log, other: Log): LogIndex {
   return low;
 }
 
-/** Follows the log's skip links. Servers of some protocols store only part of what was written. */
+/** The last entry at or before `index`, found through the log's skip links. In some protocols, a log can have gaps. */
 export function lastUpTo(log: Entry | null, index: LogIndex): Entry | null {
   let entry = log;
   while (entry !== null && entry.index > index) {

@@ -12,10 +12,10 @@ export type LogColumn =
   | { readonly type: 'gap'; readonly from: LogIndex; readonly to: LogIndex };
 
 export interface LogTableLayout {
-  /** Without room for commands, cells show only their terms. */
+  /** Whether cells have room for commands. If not, they show only their terms. */
   readonly hasCommands: boolean;
   readonly font: number;
-  /** The width of a column between the names and the entries. */
+  /** The width of the extra column between the server names and the entries, or 0 if there's none. */
   readonly aside: number;
   /** The left edge of the first column, and the distance between columns. */
   readonly left: number;
@@ -28,28 +28,28 @@ export interface LogTableLayout {
 }
 
 export const CELL_GAP = 4;
-/** The distance between columns: for commands, and for terms alone. */
+/** The distance between columns when cells show commands, and when they show only terms. */
 const PITCH = { commands: { least: 46, usual: 58 }, terms: { least: 20, usual: 40 } };
 /** The extra width for entry numbers such as 1.1. */
 const LONG_NUMBER_PX = 10;
-/** Commands are shown only if so many columns fit. */
+/** Commands are shown only if at least this many columns fit. */
 const MIN_COLUMNS = 6;
 /** The space above the first row, for the column numbers. */
 const HEADER_HEIGHT_PX = 22;
-/** What a row needs before its first cell, besides the name of its server. */
+/** The space that a row needs before its first cell, in addition to the server's name. */
 const BADGE_ROOM_PX = 34;
 
 interface LogTableNeeds {
   readonly width: number;
-  /** Of rows and column numbers; 9 servers need 210. */
+  /** The height available for the rows and the column numbers. */
   readonly height: number;
   readonly servers: number;
-  /** Entries have numbers such as 1.1. */
+  /** Whether entries have long numbers, such as 1.1. */
   readonly hasLongNumbers?: boolean;
-  /** The head of a column for what servers have promised, which belongs to no entry. */
+  /** The heading of an extra column that shows what each server has promised. */
   readonly promiseHeading?: string;
   readonly nameWidth?: number;
-  /** A cell may be as wide as the longest command, while the columns that are in use still fit. */
+  /** The width that the longest command needs. Cells widen up to this, as long as the `used` columns still fit. */
   readonly widest?: number;
   readonly used?: number;
 }
@@ -61,7 +61,7 @@ export function logTableLayout(needs: LogTableNeeds): LogTableLayout {
   const aside = promiseHeading === '' ? 0 : Math.ceil(estimateTextWidth(promiseHeading, 12)) + 12;
   const left = Math.max(52, Math.min(width / 3, BADGE_ROOM_PX + nameWidth)) + aside;
   const space = width - left - 2 + CELL_GAP;
-  // The column of promises counts towards the minimum, or phones would have to drop the commands for it.
+  // Count the column of promises toward the minimum. Otherwise, phones would have to drop the commands to fit it.
   const fewest = MIN_COLUMNS - Math.ceil(aside / PITCH.commands.least);
   const hasCommands = space / fewest >= PITCH.commands.least;
   const { least, usual } = hasCommands ? PITCH.commands : PITCH.terms;
@@ -81,7 +81,7 @@ interface LogExtent {
   readonly last: LogIndex;
   /** How many columns fit, at least 3. */
   readonly room: number;
-  /** The first index to show; null follows the end. */
+  /** The first index to show, or null to follow the end of the logs. */
   readonly start: LogIndex | null;
   /** An index to keep visible while following the end, even if another log is much longer; 0 for none. */
   readonly keep: LogIndex;
@@ -95,8 +95,8 @@ interface LogExtent {
 }
 
 /**
- * The columns to show, at most `room`: entries and gaps that together cover every index from 1 to the end once. When
- * following the end, the last column is the empty slot after the longest log.
+ * Chooses at most `room` columns of entries and gaps, which together cover every index from `floor` to the end once.
+ * When the table follows the end of the logs, the last column is the empty slot after the longest log.
  */
 export function logColumns({ last, room, start, keep, focus, floor = 1 }: LogExtent): LogColumn[] {
   if (last + 2 - floor <= room) return entries(floor, floor + room - 1);
@@ -128,7 +128,7 @@ function scrolledColumns(start: LogIndex, end: LogIndex, room: number, floor: Lo
   return [...head, ...entries(start, stop), gap(stop + 1, end)];
 }
 
-/** The end of the logs, and separately the part where a log differs. */
+/** Columns in two parts: the place where a log differs, and the end of the logs. */
 function split(focus: { from: LogIndex; to: LogIndex }, end: LogIndex, room: number, floor: LogIndex): LogColumn[] {
   const from = Math.max(floor, focus.from - 1);
   const head = from > floor ? [gap(floor, from - 1)] : [];
@@ -162,13 +162,17 @@ export function columnEntries(log: Log, columns: readonly LogColumn[]): (Entry |
   return found;
 }
 
-/** The first index to show: after the shortest snapshot, or the first of the run. */
+/**
+ * The first index to show, which is the last index of the shortest snapshot, or the run's first index if that's higher.
+ */
 export function firstShownIndex({ servers, firstIndex }: Pick<Frame, 'servers' | 'firstIndex'>): LogIndex {
   const bases = servers.filter(({ log }) => log.index > 0).map(({ base }) => base);
   return bases.length === 0 ? firstIndex : Math.max(firstIndex, Math.min(...bases));
 }
 
-/** The first difference between a log and the leader's, or the longest log if there is no leader. */
+/**
+ * The entries of the log that diverges earliest from the leader's log, or from the longest log if there's no leader.
+ */
 export function firstDivergingIndex(servers: readonly ServerView[]): { from: LogIndex; to: LogIndex } | null {
   const reference =
     leaderWhoseIndexesAreShown(servers, null)?.log ??
@@ -186,7 +190,7 @@ export function longestLogIndex(frame: Frame): LogIndex {
   return frame.servers.reduce((most, { log }) => Math.max(most, log.index), 0);
 }
 
-/** The centre of the column, or of the gap, that contains an index; null beyond the end. */
+/** The center of the column or gap that contains an index, or null if the index isn't in the table. */
 export function logIndexCenterX(layout: LogTableLayout, columns: readonly LogColumn[], index: LogIndex): number | null {
   if (index < (columns[0]?.type === 'entry' ? columns[0].index : 1)) {
     return columns[0]?.type === 'entry' && columns[0].index === index + 1 ? layout.left - 8 : null;
@@ -197,5 +201,5 @@ export function logIndexCenterX(layout: LogTableLayout, columns: readonly LogCol
   return at < 0 ? null : layout.left + at * layout.pitch + layout.cellWidth / 2;
 }
 
-/** The top of the cells of a row, from 0. */
+/** The top edge of a row's cells. Rows are numbered from 0. */
 export const logRowY = (layout: LogTableLayout, row: number): number => HEADER_HEIGHT_PX + row * layout.rowPitch;

@@ -1,4 +1,4 @@
-/** The marks that lie over the cells of the log table. */
+/** The marks drawn over the log table's cells. */
 import type { LogIndex, ServerId } from '../../engine/cluster-model';
 import type { DecisionView } from '../../engine/trace/decision-evidence';
 import { EVENT_HIGHLIGHT_DURATION, type Frame, type ServerView } from '../../engine/trace/frame-types';
@@ -17,15 +17,15 @@ export interface LogTableScene {
   readonly frame: Frame;
   readonly layout: LogTableLayout;
   readonly columns: readonly LogColumn[];
-  /** Whose nextIndex and matchIndex are shown. */
+  /** The leader whose nextIndex and matchIndex are shown. */
   readonly leader: ServerView | null;
-  /** The last entries of all that is committed. */
+  /** The last entry of each committed prefix. */
   readonly committed: readonly ServerView['log'][];
-  /** All entries look alike, and there are no bars. */
+  /** Whether to hide what's committed, so that all entries look alike and there are no commit bars. */
   readonly hidesCommits?: boolean;
-  /** The decision whose evidence is marked; null if there is none. Undefined while it plays. */
+  /** The decision whose evidence is marked, or null if there's none. Undefined during playback. */
   readonly decision?: DecisionView | null;
-  /** For each server the first and last index to mark as different from another table. */
+  /** For each server, the first and last index to mark as different from another table. */
   readonly differingRanges?: readonly (readonly [number, number] | null)[];
 }
 
@@ -58,7 +58,7 @@ export const logTableMarks = (scene: LogTableScene): Mark[] => [
 export const durableIndex = ({ log, durable }: ServerView): LogIndex =>
   durable.log === log ? log.index : lastMatchingIndex(log, durable.log);
 
-/** The centres of the cells from one index to another, as far as they have columns. */
+/** The centers of a server's cells between two indexes, leaving out entries that have no column. */
 function cellsOf({ layout, columns }: LogTableScene, id: ServerId, from: LogIndex, to = from) {
   const y = logRowY(layout, id - 1) + layout.cellHeight / 2;
   return columns.flatMap((column, i) =>
@@ -113,7 +113,7 @@ function pointers({ layout, columns, leader }: LogTableScene, id: ServerId): Mar
   return [...pointer('filled-pointer', match, -apart), ...pointer('pointer', next, apart)];
 }
 
-/** An empty disk on the corner of each entry that a crash would lose. */
+/** Puts an empty disk icon on the corner of each entry that a crash would lose. */
 function unsaved(scene: LogTableScene, server: ServerView): Mark[] {
   const { cellWidth, cellHeight } = scene.layout;
   return cellsOf(scene, server.id, durableIndex(server) + 1, server.log.index).map(({ index, x, y }) => ({
@@ -127,7 +127,7 @@ function unsaved(scene: LogTableScene, server: ServerView): Mark[] {
   }));
 }
 
-/** While paused, older deletions are hidden: they do not belong to the step that is shown. */
+/** While paused, deletions older than this are hidden, because they don't belong to the current step. */
 const MAX_DELETION_AGE_US = 40_000;
 
 /** The entries that a server deleted last, each on the lower corner of its cell. They fade only during playback. */
@@ -162,7 +162,9 @@ function deleted(scene: LogTableScene, server: ServerView): Mark[] {
 const hasEntry = ({ servers }: Frame, id: ServerId, index: LogIndex) =>
   entryAtIndex(servers[id - 1].log, index) !== null;
 
-/** A cross for each index at which a follower refused AppendEntries; on the corner, if it has an entry there. */
+/**
+ * Marks each index at which a follower rejected AppendEntries with a cross, on the cell's corner if there's an entry.
+ */
 function refusals(scene: LogTableScene): Mark[] {
   const { frame, layout, decision } = scene;
   if (decision === undefined) return [];
@@ -176,7 +178,9 @@ function refusals(scene: LogTableScene): Mark[] {
   });
 }
 
-/** The entries that a decision compares. Where the sender's entry is missing or differs, its term stands there. */
+/**
+ * Outlines the entries that a decision compares. If the receiver has no matching entry, a chip shows the sender's term.
+ */
 function comparison(scene: LogTableScene): Mark[] {
   const { frame, layout, decision } = scene;
   const evidence = decision?.evidence;
@@ -186,7 +190,7 @@ function comparison(scene: LogTableScene): Mark[] {
     .filter((cell) => hasEntry(frame, cell.server, cell.index))
     .flatMap((cell) => outline(scene, 'compared', cell.server, cell.index));
   const own = entryAtIndex(frame.servers[decision.server - 1].log, index);
-  // A leader asks for an entry; a candidate only states where its log ends.
+  // A leader is asking whether the entry exists, but a candidate is only stating where its log ends.
   const text = evidence.type === 'slot' ? `${term}?` : String(term);
   const asked = cellsOf(scene, decision.server, index)
     .filter(() => own?.term !== term)

@@ -4,11 +4,11 @@ import { preventTouchScroll } from '../gestures/prevent-touch-scroll';
 import { type LogTableLayout, maxLogScrollIndex } from './log-table-layout';
 
 export interface LogScrollState {
-  /** The first visible index; null follows the end. */
+  /** The first visible index, or null while the table follows the end of the logs. */
   readonly start: number | null;
   /** Whether there are more entries than columns. */
   readonly scrollable: boolean;
-  /** Scrolls by a fraction of the visible columns; -1 is a page towards the first entry. */
+  /** Scrolls by a number of pages, which can be fractional. -1 is one page toward the first entry. */
   readonly by: (pages: number) => void;
   readonly toEnd: () => void;
   readonly onKeyDown: (event: KeyboardEvent) => void;
@@ -19,8 +19,7 @@ const WHEEL_LINE = 20;
 const CLICK_TOLERANCE_PX = 6;
 
 /**
- * Scrolls long logs sideways: with the wheel (sideways or with Shift), by dragging, with keys, and by clicking
- * what is left out.
+ * Scrolls long logs sideways. The reader can use the wheel (sideways or with Shift), drag, press keys, or click a gap.
  *
  * @param floor the first index that any log still holds
  */
@@ -68,7 +67,7 @@ export function useLogScroll(
 
 type ScrollControlsRef = RefObject<{ move: (columns: number) => void; page: number; pitch: number }>;
 
-/** React's wheel listeners are passive, so they could not stop the page from scrolling. */
+/** Adds native listeners, because React's wheel listeners are passive and can't stop the page from scrolling. */
 function listen(element: HTMLElement | null, latest: ScrollControlsRef): (() => void) | undefined {
   if (element === null) return undefined;
   let rest = 0;
@@ -123,7 +122,7 @@ function listen(element: HTMLElement | null, latest: ScrollControlsRef): (() => 
   };
 }
 
-/** Cells are not touch targets, so the position decides what was hit. */
+/** Whether `x` is over a gap. This goes by position, because cells aren't touch targets. */
 const isOnGap = (table: HTMLElement, x: number): boolean =>
   Array.from(table.querySelectorAll('.log-gap'), (gap) => gap.getBoundingClientRect()).some(
     ({ left, right }) => left <= x && x <= right,
