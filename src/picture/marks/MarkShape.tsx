@@ -95,7 +95,7 @@ const fontOf = (text: string, most: number, width: number): number =>
 
 const termFontOf = (r: number): number => clamp(r * 0.36, MIN_FONT, 17);
 
-/** The first wording of a term that fits in a disc; empty if none does. */
+/** The first wording of a term that fits in a disc, or an empty string if none does. */
 export const termInDisc = (wordings: readonly string[], r: number): string =>
   r < MIN_RADIUS_FOR_TERM ? '' : firstThatFits(wordings, r * 1.62, termFontOf(r));
 
@@ -154,7 +154,8 @@ function Server({ mark }: Of<ServerMark>) {
 const LONG_WORD = 90;
 
 /**
- * The single value that a server holds, in the middle of its disc. A long one gets a background that extends beyond it.
+ * Draws a server's single stored value in the middle of its disc. A long value gets a background that extends past the
+ * disc.
  */
 export function ServerValue({ mark }: Of<ServerMark>) {
   const { valueAt } = linesInDisc(mark);

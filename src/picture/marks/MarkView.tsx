@@ -1,4 +1,4 @@
-/** Puts a mark in its place, and lets the reader choose it. */
+/** Positions a mark, and lets the reader select it. */
 import { memo } from 'react';
 import { termColorClassName } from '../primitives/canvas-styles';
 import { roundToTenth as tenth } from '../primitives/geometry';
@@ -8,9 +8,9 @@ import type { Mark } from './mark-types';
 interface MarkViewProps {
   readonly mark: Mark;
   readonly isSelected?: boolean;
-  /** A message that lies on a server lets the pointer through. */
+  /** Whether this message is on top of a server. If so, it lets pointer events through to the server. */
   readonly isOnServer?: boolean;
-  /** Whether the reader can choose it, and whether by keyboard, too. */
+  /** How the reader can select the mark. `keyboard` includes the pointer too. */
   readonly reach?: 'none' | 'pointer' | 'keyboard';
 }
 
@@ -24,7 +24,7 @@ function isEqual(a: unknown, b: unknown, ignored: readonly string[] = []): boole
   return Object.keys(a).length === Object.keys(b).length;
 }
 
-/** A mark that only moves or fades need not be drawn again. */
+/** A mark's shape, memoized so that it isn't redrawn when the mark only moves or fades. */
 const Shape = memo(MarkShape, (a, b) => isEqual(a.mark, b.mark, PLACEMENT));
 
 const hasSameProps = (a: MarkViewProps, b: MarkViewProps): boolean =>
@@ -96,7 +96,7 @@ interface HitAreaProps extends Required<Pick<MarkViewProps, 'reach' | 'isSelecte
   readonly description: string;
 }
 
-/** What the reader points at. Its outline shows the choice and the focus. */
+/** The area that the reader can point at. Its outline shows selection and focus. */
 const HitArea = memo(function HitArea({ r, description, reach, isSelected }: HitAreaProps) {
   // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a circle is not interactive.
   if (reach === 'none') return <circle className="hit" r={tenth(r)} role="img" aria-label={description} />;

@@ -1,4 +1,4 @@
-/** A server and a term as small marks, for tables, timelines and headings. */
+/** Small marks for a server and a term, used in tables, timelines, and headings. */
 import { estimateTextWidth } from '../primitives/geometry';
 import { MarkView } from './MarkView';
 import type { Mark, PillMark, ServerMark } from './mark-types';
@@ -19,7 +19,7 @@ interface ServerBadgeProps extends BadgeProps {
   readonly status?: ServerMark['status'];
 }
 
-/** A disc without words. Its crown stands above `y`. */
+/** A server's disc without any text, centered on `x` and `y`. A leader's crown extends above it. */
 export function ServerBadge({ look, status = 'up', term, x = 0, y = 0 }: ServerBadgeProps) {
   const mark: Mark = {
     ...ALONE,

@@ -1,7 +1,7 @@
 import { mix } from '../primitives/geometry';
 import type { Mark } from './mark-types';
 
-/** The fields that change gradually. All others change half way. */
+/** The fields that are interpolated. All other fields switch at the halfway point. */
 const GRADUAL = ['x', 'y', 'r', 'width', 'height', 'font', 'degrees', 'opacity', 'solid'];
 
 function blendMark(from: Mark, to: Mark, t: number): Mark {
@@ -15,7 +15,10 @@ function blendMark(from: Mark, to: Mark, t: number): Mark {
 export const faded = <M extends Mark>(marks: readonly M[], opacity: number): readonly M[] =>
   opacity === 1 ? marks : marks.map((mark) => ({ ...mark, opacity: mark.opacity * opacity }));
 
-/** A line or a strip that changes its shape cannot glide. Words that change sides would glide across their server. */
+/**
+ * A mark only glides if this value stays the same, and otherwise it fades. A path or tally can't morph into another
+ * shape, and text that switches sides would glide across its server.
+ */
 const shapeOf = (mark: Mark) =>
   mark.type === 'path'
     ? mark.d
@@ -26,9 +29,9 @@ const shapeOf = (mark: Mark) =>
         : '';
 
 /**
- * A picture between two others, `t` from 0 to 1: common marks glide, the others fade.
+ * Blends two pictures, with `t` going from 0 to 1. Marks that are in both glide, and the others fade.
  *
- * @param glides false for readers who want no motion: a mark that changes its place fades, too
+ * @param glides false for reduced motion, where a mark that changes position fades too
  */
 export function blendMarks(from: readonly Mark[], to: readonly Mark[], t: number, glides = true): Mark[] {
   const leaving = new Map(from.map((mark) => [mark.key, mark]));

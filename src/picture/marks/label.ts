@@ -1,4 +1,4 @@
-/** Fits words and strips into the rectangle that the layout reserves for them. What does not fit is left out. */
+/** Fits text and tallies into the rectangle that the layout reserves for them, leaving out whatever doesn't fit. */
 import { least, sum } from 'd3';
 import { clamp } from '../../engine/utils';
 import { estimateTextWidth } from '../primitives/geometry';
@@ -7,27 +7,27 @@ import { LAYER, type Mark, type StripMark, type TextMark } from './mark-types';
 import type { Sizes } from './sizes';
 
 export interface LabelPlace {
-  /** The left and right limits of a line. Within them, it is centred on `x`. */
+  /** The left and right limits of a line. Within those limits, the line is centered on `x`. */
   readonly left: number;
   readonly right: number;
   readonly x: number;
-  /** The middle of the first line or, if the label grows both ways, of all. */
+  /** The vertical center of the first line, or of all the lines if the label grows both ways. */
   readonly y: number;
   readonly lines: number;
   readonly grows: 'up' | 'down' | 'both';
 }
 
 export type Words = Pick<TextMark, 'key' | 'text' | 'look' | 'term' | 'says'> & {
-  /** If it is larger than that of a note. */
+  /** The font size, if it's larger than a note's. */
   readonly font?: number;
 };
 
 /** One thing that a label says. */
 export interface Statement {
   readonly parts: readonly (Words | StripMark)[];
-  /** If room is short, the lowest is dropped first. */
+  /** The statement's priority. When space is short, the lowest rank is dropped first. */
   readonly rank?: number;
-  /** Takes the place of words that would have to be cut. */
+  /** A shorter text to use if the full one would have to be truncated. */
   readonly brief?: string;
   readonly opacity?: number;
 }
@@ -62,7 +62,7 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
   const packed = (parts: readonly Part[]) =>
     parts.reduce<Part[][]>((lines, part) => {
       const last = lines.at(-1);
-      // The lines of a wrapped text are its own, or they would read as part of their neighbours.
+      // Wrapped text doesn't share its lines, or it would read as part of the text next to it.
       const isShared = last !== undefined && !last[0].isWrapped && !part.isWrapped;
       if (isShared && widthOfLine([...last, part]) <= room) last.push(part);
       else lines.push([part]);
@@ -84,13 +84,13 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
   const uncut = statements.map((one) => (one.brief !== undefined && isCut(one) ? inBrief(one) : one));
   const lines = linesOf(uncut.filter((statement) => partsOf(statement).length > 0));
   const top = place.y - (lines.length - 1) * line * { up: 1, both: 0.5, down: 0 }[place.grows];
-  // Larger words need to stand farther from what they label.
+  // Larger text needs more distance from what it labels.
   const largest = Math.max(font, ...lines.flat().map((part) => ('text' in part ? (part.font ?? font) : font)));
   const clearance = place.grows === 'down' && place.lines === 1 ? (largest - font) / 2 : 0;
   return lines.flatMap((parts, row) => {
     const total = widthOfLine(parts);
     const start = clamp(place.x - total / 2, place.left, place.right - total);
-    // Widths are estimates, so a text that stands at an edge is anchored there.
+    // Widths are only estimates, so text that touches an edge is anchored to that edge.
     const anchor =
       parts.length > 1
         ? 'middle'
@@ -100,9 +100,9 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
             ? 'end'
             : 'middle';
     let left = start;
-    // Text that wraps differently gets a new key, so that it fades and does not jump between lines.
+    // Text that wraps differently gets a new key, so that it fades instead of jumping between lines.
     const offset = Math.round((2 * (top - place.y)) / line) + 2 * row;
-    // So does text that gets other neighbours.
+    // Text also gets a new key when the other parts on its line change.
     const neighbours = parts.length === 1 ? '' : ` among ${parts.map(nameOf)}`;
     return parts.map(({ isWrapped, ...own }): Mark => {
       const setting = offset === 0 && parts.length === 1 ? '' : ` @${offset}${neighbours}`;
@@ -122,10 +122,10 @@ const inBrief = ({ brief = '', parts, ...statement }: Statement): Statement => (
   parts: parts.map((part) => ('text' in part ? { ...part, text: brief } : part)),
 });
 
-/** What a part is, whatever its numbers are. */
+/** Identifies a part, ignoring any numbers in its text. */
 const nameOf = (part: Part): string => ('text' in part ? part.text.replace(/\d/g, '') : part.key);
 
-/** The first lines. The last of them says that more would follow. */
+/** Keeps the first `count` lines, and ends the last one with an ellipsis. */
 function shortened(lines: readonly Part[][], count: number, withEllipsis: (text: string) => string): Part[][] {
   return lines
     .slice(0, count)
@@ -138,7 +138,7 @@ function shortened(lines: readonly Part[][], count: number, withEllipsis: (text:
     );
 }
 
-/** A text at a place of its own. */
+/** A text mark at a fixed position, outside any label. */
 export const textMark = (
   words: Words,
   x: number,

@@ -4,7 +4,7 @@ import type { LabelPlace } from './label';
 import type { Mark } from './mark-types';
 import { crownHeight, heightOfDisc, type Sizes } from './sizes';
 
-/** The room that a mark takes. A line has none of its own. */
+/** A mark's bounding box, or null for a path or a commit bar. */
 export function boxOfMark(mark: Mark): Box | null {
   switch (mark.type) {
     case 'path':
@@ -28,7 +28,7 @@ export function boxOfMark(mark: Mark): Box | null {
   }
 }
 
-/** The room that a server may take, with its crown. */
+/** The bounding box of a server's disc, including the space for a crown. */
 export const boxOfDisc = ({ x, y }: Point, r: number): Box => ({
   x: x - r,
   y: y + r - heightOfDisc(r),
@@ -36,7 +36,7 @@ export const boxOfDisc = ({ x, y }: Point, r: number): Box => ({
   height: heightOfDisc(r),
 });
 
-/** The room that the words of a label usually take: two lines of the usual width. */
+/** The area that a label's text typically takes up, which is at most two lines of the usual width. */
 export function boxOfLabel({ left, right, x, y, lines, grows }: LabelPlace, { line, label }: Sizes): Box {
   const [width, height] = [Math.min(label, right - left), Math.min(2, lines) * line];
   const top = y - line / 2 - (height - line) * { up: 1, both: 0.5, down: 0 }[grows];

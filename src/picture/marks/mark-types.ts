@@ -16,7 +16,7 @@ interface MarkBase extends Point {
   readonly opacity: number;
   /** Determines the mark's hue. With no term, or term 0, the mark is gray. */
   readonly term?: number;
-  /** The mark isn't interactive, as in a legend, a badge, or a Raft group other than the selected one. */
+  /** Whether the mark is non-interactive, as in a legend, a badge, or a Raft group other than the selected one. */
   readonly isAside?: boolean;
   /** Text for screen readers, when the visible text only makes sense in its position. */
   readonly says?: string;
@@ -44,7 +44,7 @@ export interface ServerMark extends MarkBase {
   readonly value?: string;
 }
 
-/** An arc along the edge of a disc: a timer, or further inside, a lease. */
+/** An arc along the edge of a disc that shows a timer or, farther inside, a lease. */
 export interface RimMark extends MarkBase {
   readonly type: 'rim';
   readonly r: number;
@@ -59,20 +59,23 @@ export interface DiskMark extends MarkBase {
   readonly fraction: number;
 }
 
-/** An entry that is in a log, in a message, or just overwritten; also a bar of older entries, or a snapshot. */
+/**
+ * An entry in a log, in a message, or just overwritten. This mark is also used for a bar of older entries and a
+ * snapshot.
+ */
 export interface EntryMark extends MarkBase, Size {
   readonly type: 'entry';
   readonly look: 'stored' | 'travelling' | 'deleted' | 'lost' | 'snapshot';
-  /** Already shortened to fit. */
+  /** The entry's text, already shortened to fit. */
   readonly label: string;
   readonly font: number;
   /** A label with the entry's term or serial number. It's drawn only once for consecutive entries that share it. */
   readonly head?: string;
   /** The entry's term, shown on a tab when there's no room above the cell. */
   readonly tab?: string;
-  /** 0: pale and dashed, because it is uncommitted. 1: solid. */
+  /** How committed the entry looks, from 0 (pale and dashed) to 1 (solid). */
   readonly solid: number;
-  /** The picture doesn't say whether the entry is committed, so it's neither solid nor dashed. */
+  /** Whether the entry is drawn neither solid nor dashed, because the picture doesn't show what's committed. */
   readonly isNeutral?: boolean;
   /** How many entries a bar stands for. */
   readonly count?: number;
@@ -139,9 +142,9 @@ export interface TextMark extends MarkBase {
 }
 
 /**
- * `ground` lies behind a row or a role, `veil` hides a log, and `envelope` holds the entries of a message. `named` is the
- * outline of a server or an entry that the caption is about, and `broken` the same where something went wrong. `shared`
- * highlights a row that is in two majorities.
+ * `ground` is the background of a row or a role, `veil` hides a log, and `envelope` holds a message's entries. `named`
+ * outlines a server or entry that the caption is about, and `broken` outlines one where something went wrong. `shared`
+ * highlights a row that's in two majorities.
  */
 export interface BoxMark extends MarkBase, Size {
   readonly type: 'box';
@@ -149,7 +152,7 @@ export interface BoxMark extends MarkBase, Size {
   readonly look: 'ground' | 'veil' | 'envelope' | 'machine' | 'named' | 'broken' | 'shared';
 }
 
-/** A line or a small sign. `d` is relative to the mark's position. */
+/** A line or a small symbol. `d` is relative to the mark's position. */
 export interface PathMark extends MarkBase {
   readonly type: 'path';
   readonly d: string;

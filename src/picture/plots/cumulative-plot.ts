@@ -12,16 +12,19 @@ interface CumulativeLine {
   readonly count: number;
 }
 
-/** A published curve to compare with: shares of trials from 0 to 1, and the most that they took. */
+/**
+ * A published curve to compare against. Each point is a share of the trials, from 0 to 1, and the longest that they
+ * took.
+ */
 interface ReferenceLine {
   readonly id: string;
   readonly curve: readonly (readonly [share: number, value: number])[];
 }
 
-/** A sentence about a trial, which labels leave room for. */
+/** An annotation about one trial. Curve labels avoid it. */
 interface CumulativeNote {
   readonly value: number;
-  /** From 0 to 1. */
+  /** The share of trials, from 0 to 1. */
   readonly share: number;
   readonly lines: readonly string[];
 }
@@ -34,11 +37,11 @@ export interface CumulativePlotLayout {
   readonly lines: readonly { readonly id: string; readonly path: string }[];
   readonly references: readonly { readonly id: string; readonly path: string; readonly points: readonly PlotPoint[] }[];
   readonly labels: readonly CurveLabel[];
-  /** Series without a finished trial. They lie on the axis. */
+  /** The series in which no trial finished. They lie flat on the axis. */
   readonly flat: readonly string[];
 }
 
-/** @param limit trials were stopped after this time */
+/** @param limit the time after which trials were stopped */
 export function cumulativePlotLayout(
   lines: readonly CumulativeLine[],
   references: readonly ReferenceLine[],
@@ -69,7 +72,7 @@ export function cumulativePlotLayout(
   };
 }
 
-/** A step to the right and up for each trial. */
+/** The curve's points, which form a staircase with one step for each trial. */
 function stepsOf(sorted: readonly number[], count: number, x: PlotAxis, y: PlotAxis): PlotPoint[] {
   const points: PlotPoint[] = [];
   let height = y.of(0);

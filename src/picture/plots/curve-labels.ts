@@ -9,7 +9,7 @@ export interface CurveLabel {
   /** The start of the text, on its baseline. */
   readonly x: number;
   readonly y: number;
-  /** The labelled point of the curve, where the connecting line starts. */
+  /** The point on the curve that's labeled. A connector joins it to `from`, at the label. */
   readonly to: PlotPoint;
   readonly from: PlotPoint;
 }
@@ -30,17 +30,17 @@ const PLACES = [0.62, 0.8, 0.42, 0.25, 0.9, 0.52, 0.72, 0.33, 0.12];
 const CROSSING_COST = 4;
 /** How far a label may reach over the axis. */
 const AXIS_OVERHANG_PX = 6;
-/** How often each label looks for a better place beside the others. */
+/** How many times each label looks for a better position, given where the others are. */
 const REFINEMENT_ROUNDS = 3;
 
 interface Candidate {
   readonly label: CurveLabel;
   readonly box: Box;
-  /** The cost of the place, ignoring the other labels. */
+  /** The cost of this position, ignoring the other labels. */
   readonly cost: number;
 }
 
-/** Places the labels, if possible beside what is `taken`. A curve without points gets none. */
+/** Places the labels, avoiding the `taken` boxes if possible. A curve without points gets no label. */
 export function placeCurveLabels(
   curves: readonly NamedCurve[],
   frame: PlotBox,
@@ -61,7 +61,7 @@ export function placeCurveLabels(
   return chosen.map(({ label }) => label);
 }
 
-/** All places for the label of the curve at an index. */
+/** Every possible position for the label of the curve at `index`. */
 function candidatesOf(
   { id, name, points }: NamedCurve,
   paths: readonly (readonly PlotPoint[])[],
@@ -118,7 +118,7 @@ function isCrossed(path: readonly PlotPoint[], a: PlotPoint, b: PlotPoint): bool
   return false;
 }
 
-/** On which side of the line from `a` to `b` a point is. */
+/** Which side of the line from `a` to `b` a point is on. */
 const sideOf = (a: PlotPoint, b: PlotPoint, [x, y]: PlotPoint): boolean =>
   (b[0] - a[0]) * (y - a[1]) > (b[1] - a[1]) * (x - a[0]);
 
@@ -126,12 +126,12 @@ function overlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.width + 6 && b.x < a.x + a.width + 6 && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
-/** The point at a fraction of the curve's height. */
+/** The point that's a fraction of the way through a curve's points. */
 function at(points: readonly PlotPoint[], part: number): PlotPoint {
   return points[Math.min(points.length - 1, Math.floor(part * points.length))];
 }
 
-/** Points of the curve at about the width of a letter, to find out what a label would cover. */
+/** Samples a curve at intervals of about one letter's width, to find out what a label would cover. */
 function sample(points: readonly PlotPoint[]): PlotPoint[] {
   const dots: PlotPoint[] = [];
   let last: PlotPoint = [Number.NEGATIVE_INFINITY, 0];
@@ -156,7 +156,7 @@ export interface SelectablePlotPoint {
 
 const LINE_HEIGHT_PX = 19;
 
-/** Where the description of a spot stands: the baseline of its first line, its side, and what it covers. */
+/** Places a point's tooltip. Returns the baseline of its first line, which side it's on, and the box that it covers. */
 export function placePlotTooltip({ x, y }: SelectablePlotPoint, lines: readonly string[], frame: PlotBox) {
   const isRight = x < frame.right * 0.64;
   const height = lines.length * LINE_HEIGHT_PX;
@@ -167,7 +167,7 @@ export function placePlotTooltip({ x, y }: SelectablePlotPoint, lines: readonly 
   return { x: start, y: top, isRight, covers };
 }
 
-/** The index of the nearest spot, or -1 if none is within reach. */
+/** The index of the nearest point, or -1 if none is within `reach`. */
 export function nearestPlotPointIndex(
   spots: readonly SelectablePlotPoint[],
   x: number,

@@ -10,7 +10,7 @@ import {
 
 interface DotGroup {
   readonly id: string;
-  /** The measured values by trial number; null if the trial never ended. */
+  /** The measured values by trial number, with null for a trial that never ended. */
   readonly values: readonly (number | null | undefined)[];
   readonly median: number;
 }
@@ -21,7 +21,7 @@ interface DotColumn {
   readonly width: number;
   /** All dots as one path, to be stroked with round caps. */
   readonly path: string;
-  /** The height of the median; null if there is none. */
+  /** The y coordinate of the median, or null if there's none. */
   readonly median: number | null;
 }
 
@@ -55,7 +55,8 @@ export function dotPlotLayout(groups: readonly DotGroup[], box: PlotBox, y: Plot
 }
 
 /**
- * The horizontal position of a trial's dot in its column, 0 to 1. It is always the same, and neighbours are far apart.
+ * The horizontal position of a trial's dot in its column, from 0 to 1. It's deterministic, and keeps consecutive trials
+ * far apart.
  */
 export function dotJitter(trial: number): number {
   return (trial * 0.618_033_988_75 + 0.5) % 1;

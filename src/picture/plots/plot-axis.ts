@@ -12,7 +12,7 @@ export interface PlotBox {
 export interface PlotTick {
   readonly value: number;
   readonly at: number;
-  /** Whether the tick has a number. */
+  /** Whether the tick is labeled with its value. */
   readonly labelled: boolean;
 }
 
@@ -23,7 +23,7 @@ export interface PlotAxis {
   readonly of: (value: number) => number;
 }
 
-/** A linear axis from `low` to `high`, with about `count` labelled ticks. */
+/** A linear axis from `low` to `high`, with about `count` labeled ticks. */
 export function linearAxis(low: number, high: number, range: readonly [number, number], count: number): PlotAxis {
   const scale = scaleLinear([low, high > low ? high : low + 1], [...range])
     .nice(count)
@@ -62,13 +62,14 @@ export function needsLogarithmicAxis(values: readonly number[]): boolean {
   return Math.max(...positive) / Math.min(...positive) >= 30;
 }
 
-// Arranges the texts below an axis without overlaps.
+// The font size of the labels below an axis, and the minimum gap between them.
 
 const SIZE = 14;
 const GAP = 8;
 
 /**
- * The row of each tick's text: 0, or 1 if it would touch its neighbour in the first row; null if it fits in neither.
+ * The row for each tick's label. It's 0 by default, 1 if the label would touch its neighbor, and null if it fits in
+ * neither row.
  */
 export function tickLabelRows(ticks: readonly PlotTick[], text: (value: number) => string): (0 | 1 | null)[] {
   const ends = [Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY];

@@ -75,7 +75,7 @@ describe('cumulative curves', () => {
     }));
     const { labels, x, y } = cumulativePlotLayout(lines, [], BOX, 10_000);
     expect(labels.map(({ id }) => id)).toEqual(names);
-    // A note about a point stands where a label would: the label goes elsewhere.
+    // Put a note where a label would otherwise go, and check that the label moves.
     const note = { value: 240, share: 0.35, lines: ['half of all elections', 'end within 240 ms'] };
     const { covers } = placePlotTooltip({ x: x.of(note.value), y: y.of(35) }, note.lines, BOX);
     const isCovered = ({ x: start, y: base }: { x: number; y: number }) =>

@@ -16,7 +16,7 @@ interface TrendPoint {
   readonly x: number;
   /** NaN if nothing was measured. */
   readonly y: number;
-  /** The range of most trials, or the confidence interval. */
+  /** `low` and `high` bound either most of the trials or the confidence interval. */
   readonly low: number;
   readonly high: number;
 }
@@ -45,9 +45,9 @@ export interface TrendPlotLayout {
 }
 
 /**
- * @param xs all values of the parameter
- * @param places the values are names of places, without distances
- * @param top the largest possible value; null if there is none
+ * @param xs all the values of the parameter
+ * @param places whether the values are categories, so that the distances between them mean nothing
+ * @param top the largest possible value, or null if there's no limit
  */
 export function trendPlotLayout(
   lines: readonly TrendLine[],
@@ -58,7 +58,7 @@ export function trendPlotLayout(
 ): TrendPlotLayout {
   const x = xAxis(xs, box, places);
   const y = yAxis(lines, box, top);
-  // Marks of different lines at the same value are next to each other.
+  // Offset each line slightly, so that marks at the same value sit side by side.
   const shift = (i: number): number => (lines.length === 1 ? 0 : (i - (lines.length - 1) / 2) * 4);
   const drawn = lines.map(({ id, name, points }, i) => {
     const marks = points.flatMap((point, index): TrendMark[] =>
@@ -82,7 +82,7 @@ export function trendPlotLayout(
   };
 }
 
-/** Evenly spaced for names and counts, else proportional. */
+/** The x axis, which spaces categories evenly and other values by their size. */
 function xAxis(xs: readonly number[], box: PlotBox, places: boolean): PlotAxis {
   const range = [box.left + 34, box.right - 34] as const;
   if (!places && needsLogarithmicAxis(xs))
@@ -96,7 +96,7 @@ function xAxis(xs: readonly number[], box: PlotBox, places: boolean): PlotAxis {
   return onValues({ log: false, ticks: [], of: (value) => range[0] + xs.indexOf(value) * step }, xs);
 }
 
-/** Ticks at the given values, without numbers that would touch. */
+/** Puts ticks at the given values, leaving out labels that would touch. */
 function onValues(axis: PlotAxis, xs: readonly number[]): PlotAxis {
   let last = Number.NEGATIVE_INFINITY;
   const ticks = xs.map((value): PlotTick => {

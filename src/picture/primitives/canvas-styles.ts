@@ -1,4 +1,7 @@
-/** The class that sets --term-fill, --term-line and --term-ink. Without a term there is no hue; after 8 the hues repeat. */
+/**
+ * The class that sets `--term-fill`, `--term-line`, and `--term-ink`. Term 0 has no hue, and the hues repeat after term
+ * 8.
+ */
 export function termColorClassName(term: number): string {
   return term >= 1 ? `term-${((term - 1) % 8) + 1}` : 'term-0';
 }
@@ -11,7 +14,7 @@ const shapes = new Map<string, CachedPath2D>();
 /**
  * Creates each path once and caches it.
  *
- * @param d as in SVG; the number of shapes and sizes is small, so the cache is too
+ * @param d SVG path data. There are only a few shapes and sizes, so the cache stays small.
  */
 export function cachedPath2D(d: string): CachedPath2D {
   const shape = shapes.get(d) ?? Object.assign(new Path2D(d), { d });

@@ -1,7 +1,7 @@
 import type { ServerId } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
 
-/** Points, curves and circles. Lengths are in pixels, angles in radians, and y grows downwards. */
+/** Points, curves, and circles. Lengths are in pixels, angles are in radians, and y grows downward. */
 
 export interface Point {
   readonly x: number;
@@ -24,7 +24,10 @@ export interface QuadraticCurve {
 
 export const TAU = 2 * Math.PI;
 
-/** Rounds to a tenth of a pixel. Finer steps are invisible, and equal texts need not be written again. */
+/**
+ * Rounds to a tenth of a pixel. Finer steps are invisible, and an attribute that hasn't changed doesn't need to be
+ * rewritten.
+ */
 export function roundToTenth(value: number): number {
   return Math.round(value * 10) / 10;
 }
@@ -47,7 +50,7 @@ export function interpolatePoint(a: Point, b: Point, t = 0.5): Point {
   return { x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t };
 }
 
-/** The point at a distance from `from`, on the way to `to`. */
+/** The point that's `length` away from `from`, in the direction of `to`. */
 export const towards = (from: Point, to: Point, length: number): Point =>
   interpolatePoint(from, to, length / Math.max(1e-9, distance(from, to)));
 
@@ -75,7 +78,7 @@ export function angleOnCurve({ a, control, b }: QuadraticCurve, t: number): numb
 export function subCurve(curve: QuadraticCurve, from: number, to: number): QuadraticCurve {
   const { a, control, b } = curve;
   const s = 1 - from;
-  // The blossom of the curve at (from, to).
+  // The new control point is the curve's blossom (polar form) at (from, to).
   const x = s * (1 - to) * a.x + (s * to + from * (1 - to)) * control.x + from * to * b.x;
   const y = s * (1 - to) * a.y + (s * to + from * (1 - to)) * control.y + from * to * b.y;
   return { a: pointOnCurve(curve, from), control: { x, y }, b: pointOnCurve(curve, to) };
@@ -107,8 +110,8 @@ const CAPITAL = /[A-Z]/;
 const ASCII_WIDTHS = Array.from({ length: 128 }, (_, code) => charWidth(String.fromCharCode(code)));
 
 /**
- * Estimates the width of a text in the interface font. Measuring it in the page would cost a layout. The estimate is
- * within a tenth, and mostly too large.
+ * Estimates the width of text in the interface font, because measuring it would force a layout. The estimate is within
+ * 10%, and is usually too large.
  */
 export function estimateTextWidth(text: string, fontSize: number): number {
   let ems = 0;
@@ -124,8 +127,8 @@ function charWidth(char: string): number {
 }
 
 /**
- * The leader whose nextIndex and matchIndex are shown: the selected server if it leads, else the leader of the highest
- * term.
+ * The leader whose nextIndex and matchIndex are shown. That's the selected server if it's a leader, and otherwise the
+ * leader with the highest term.
  */
 export function leaderWhoseIndexesAreShown(servers: readonly ServerView[], chosen: ServerId | null): ServerView | null {
   const leaders = servers.filter((server) => server.role === 'leader' && server.status !== 'crashed');

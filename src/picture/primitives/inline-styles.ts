@@ -23,9 +23,9 @@ const INITIAL: Readonly<Record<string, string>> = {
 const PAGE_ONLY_ATTRIBUTES = /^(class|style|tabindex|role|aria-.*|data-.*)$/i;
 
 /**
- * A copy with its styles as attributes. Leaves out inherited values.
+ * Clones an element with its styles as attributes, leaving out the values that it would inherit.
  *
- * @param inherited the style at the place of the copy
+ * @param inherited the styles that the clone will inherit from its parent
  */
 export function cloneWithInlineStyles(source: Element, inherited: Readonly<Record<string, string>> = INITIAL): Element {
   const copy = source.cloneNode(false) as Element;
@@ -56,7 +56,7 @@ export function cloneWithInlineStyles(source: Element, inherited: Readonly<Recor
   return copy;
 }
 
-/** Fixes the width of the text, because other fonts are wider or narrower. */
+/** Locks the text's width, because it may be shown in a font that's wider or narrower. */
 function keepWidth(text: SVGTextElement, copy: Element): void {
   const width = text.getComputedTextLength?.() ?? 0;
   if (width < 1) return;

@@ -1,12 +1,11 @@
-/** The SVG paths of lines and small signs. */
+/** SVG paths for lines and small symbols. */
 import { angleOnCurve, type Point, pointOnCurve, polarPoint, type QuadraticCurve, roundToTenth, TAU } from './geometry';
 
-/** Formats a number for a path, in tenths. */
+/** Formats a number for a path, rounded to a tenth. */
 function formatSvgNumber(value: number): string {
   return String(roundToTenth(value));
 }
 
-/** A point in a path. */
 export const formatSvgPoint = ({ x, y }: Point): string => `${formatSvgNumber(x)} ${formatSvgNumber(y)}`;
 
 export function curvePath({ a, control, b }: QuadraticCurve): string {
@@ -27,8 +26,8 @@ export function circlePath(r: number, { x, y } = ORIGIN): string {
 }
 
 /**
- * A band inside a circle, clockwise from 12 o'clock. Each edge is three arcs, because the centre of a longer arc moves
- * visibly when its ends are rounded.
+ * A band inside a circle, clockwise from 12 o'clock. Each edge is made of three arcs, because the center of a longer
+ * arc moves visibly when its endpoints are rounded.
  */
 export function rimPath(r: number, thickness: number, fraction: number): string {
   const edge = (radius: number, thirds: readonly number[], sweep: 0 | 1) =>
@@ -51,7 +50,7 @@ const CROWN = [
   [0.62, 0],
 ];
 
-/** A crown that stands on the origin. */
+/** A crown with its base at the origin. */
 export const crownPath = (height: number): string =>
   `M${CROWN.map(([x, y]) => formatSvgPoint({ x: x * height, y: y * height })).join('L')}Z`;
 
@@ -61,7 +60,7 @@ export function checkPath(size: number, { x, y } = ORIGIN): string {
   return `M${point(-1, 0.08)}L${point(-0.28, 0.76)}L${point(1, -0.72)}`;
 }
 
-/** A question mark as a path instead of a text, because many of them may be drawn at once. */
+/** A question mark as a path instead of text, because many of them may be drawn at once. */
 export const questionPath = (r: number) => {
   const s = roundToTenth(r * 0.3);
   return `M${-s} ${roundToTenth(-s * 0.8)}a${s} ${s} 0 1 1 ${roundToTenth(s * 1.5)} ${roundToTenth(s * 0.85)}q${roundToTenth(-s * 0.5)} ${roundToTenth(s * 0.3)} ${roundToTenth(-s * 0.5)} ${roundToTenth(s * 0.6)}m0 ${roundToTenth(s * 1.2)}v.1`;
@@ -71,7 +70,7 @@ export const questionPath = (r: number) => {
 export const pausePath = (size: number): string =>
   [-0.55, 0.55].map((side) => `M${formatSvgPoint({ x: side * size, y: -size })}V${size}`).join('');
 
-/** An open arrow head at the end of a curve. It shows the direction of a message while nothing moves. */
+/** An open arrowhead at the end of a curve. It shows a message's direction while nothing is moving. */
 export function arrowHeadPath(curve: QuadraticCurve, size = 7): string {
   const [left, right] = [2.65, -2.65].map((turn) => polarPoint(curve.b, size, angleOnCurve(curve, 1) + turn));
   return `M${formatSvgPoint(left)}L${formatSvgPoint(curve.b)}L${formatSvgPoint(right)}`;

@@ -1,11 +1,11 @@
 import { useLayoutEffect, useState } from 'react';
 
-/** The smallest text of the usual themes, in pixels. */
+/** The smallest font size in the standard themes, in pixels. */
 const TEXT_MIN = 12;
 
 /**
- * How much larger the theme's texts are than usual, at least 1; 2 on a projector. Pictures with their own geometry are
- * laid out smaller and scaled up by this factor, limited by `most`.
+ * How much larger the theme's text is than usual, which is at least 1, and 2 on a projector. Pictures that do their own
+ * layout use a smaller size and then scale up by this factor, which is capped at `most`.
  */
 export function useTextScale(most: number): number {
   const [scale, setScale] = useState(1);

@@ -1,6 +1,6 @@
 /**
- * Where the clients of a ring stand: one or two in the upper corners, and more in a column at the left. In a story of
- * few servers, the client of the top one stands level with it.
+ * Places the clients around a ring. One or two go in the upper corners, and more go in a column on the left. In a
+ * lesson with few servers, the top server's client is level with it.
  */
 import { mean } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
@@ -12,13 +12,16 @@ import { beside, SIDEWAYS } from './ring-labels';
 import { directionOf, pointOnRing, type Ring } from './ring-paths';
 
 const MAX_IN_CORNERS = 2;
-/** Name, request and result. */
+/** A client's label has a line each for its name, its request, and the result. */
 const LINES = 3;
-/** In widths of a client's label: the least zone with words below the clients, and from the ring to a client. */
+/**
+ * Multiples of the width of a client's label: the narrowest zone with room for labels below the clients, the distance
+ * from the ring to a client, and the width of a column of clients.
+ */
 const IN_LABELS = { zone: 5, distance: 1.6, column: 0.8 };
-/** The share of a narrow zone that a client and its words take. */
+/** The share of a narrow zone that a client and its label take up. */
 const CORNER_SHARE = 0.27;
-/** Around a client. */
+/** The margin around a client. */
 const MARGIN = 3;
 
 const hasRoomForWords = ({ width }: Box, { clientLabel }: Sizes) => width >= IN_LABELS.zone * clientLabel;
@@ -30,13 +33,13 @@ function columnOf(count: number, zone: Box, sizes: Sizes) {
   return { pitch, lines, width: lines > 0 ? sizes.clientLabel * IN_LABELS.column : size };
 }
 
-/** What a column of clients leaves of the ring's zone. */
+/** The part of the ring's zone that's left beside the column of clients. */
 export function roomBesideClients({ clients }: LayoutNeeds, zone: Box, sizes: Sizes): Box {
   const width = clients.length > MAX_IN_CORNERS ? columnOf(clients.length, zone, sizes).width : 0;
   return { ...zone, x: zone.x + width, width: zone.width - width };
 }
 
-/** The servers' labels stay below those of the clients in the corners. */
+/** The highest y coordinate for the servers' labels, which stay below the labels of the clients in the corners. */
 export const topOfLabels = (clients: readonly ClientPlace[], room: Box, { line }: Sizes): number =>
   clients.length > MAX_IN_CORNERS
     ? room.y
@@ -48,7 +51,7 @@ const withWordsBelow = ({ x, y }: Point, width: number, lines: number, { client,
   label: { left: x - width / 2, right: x + width / 2, x, y: y + client + line / 2 + 2, lines, grows: 'down' },
 });
 
-/** Beside the top server, with room for a message between them. */
+/** Places a client beside the top server, with room for a message between them. */
 function besideTop(side: number, ring: Ring, zone: Box, sizes: Sizes): ClientPlace {
   const { x, y } = pointOnRing(ring, 0);
   const width = Math.min(sizes.clientLabel, (x - ring.r - zone.x) * 0.7);
@@ -56,7 +59,7 @@ function besideTop(side: number, ring: Ring, zone: Box, sizes: Sizes): ClientPla
   return withWordsBelow({ x: x + side * (x - left), y }, width, LINES, sizes);
 }
 
-/** On a narrow stage, above a lower server and further out. */
+/** Places a client above one of the lower servers and farther out, for narrow stages. */
 function aboveLower(side: number, ring: Ring, zone: Box, sizes: Sizes): ClientPlace {
   const width = Math.min(sizes.clientLabel, zone.width * CORNER_SHARE * 0.8);
   const y = pointOnRing(ring, 1).y - ring.r - crownHeight(ring.r) - sizes.client - LINES * sizes.line;
@@ -72,7 +75,7 @@ export function placeClients(needs: LayoutNeeds, ring: Ring, zone: Box, sizes: S
       withWordsBelow({ x, y: zone.y + pitch * i + sizes.client + 2 }, width - 2, lines, sizes),
     );
   }
-  // Each stands on the side of the servers that it asks. A single one prefers the left.
+  // Put each client on the same side as the servers that it talks to. A single client prefers the left.
   const { seating } = ring;
   const [first, second = 0.1] = clients.map(
     (near) => mean(near, (id) => directionOf(seating.indexOf(id), seating.length).x) ?? 0,
@@ -102,7 +105,7 @@ function inCorner(side: number, near: readonly ServerId[], ring: Ring, zone: Box
     .filter(({ x }) => Math.abs(x) >= SIDEWAYS);
   const highestLabel = hub.y + ry * Math.min(...atSides.map(({ y }) => y));
   if (top + client + (LINES + 1) * line > highestLabel || !hasRoomForWords(zone, sizes)) {
-    // A small ring leaves no room below its corners, so the words stand beside the client.
+    // A small ring leaves no room below its corners, so the label goes beside the client.
     const at = { x: hub.x + side * (zone.width / 2 - client - MARGIN), y: top };
     const width = Math.min(clientLabel, zone.width * CORNER_SHARE - 2 * (client + MARGIN + 1));
     return {
@@ -112,7 +115,7 @@ function inCorner(side: number, near: readonly ServerId[], ring: Ring, zone: Box
   }
   const wanted = rx + r + IN_LABELS.distance * clientLabel;
   const most = (zone.width - clientLabel) / 2;
-  // In a ring of three, a client that talks to a lower server can stand next to it.
+  // In a ring of three, a client that talks to a lower server can go next to it.
   const isLow = seating.length === 3 && near.length > 0 && !near.includes(seating[0]) && wanted <= most;
   const y = isLow ? hub.y + ry / 2 - r - (LINES + 1.5) * line : top;
   return withWordsBelow({ x: hub.x + side * Math.min(wanted, most), y }, clientLabel, LINES, sizes);

@@ -1,6 +1,6 @@
 /**
- * Servers on a true ring, with nothing inside it but messages and a count. Their words stand outside it. Their logs are
- * one table beside or below it; the few entries of a short story stay at their servers.
+ * Lays out the servers on a ring, with only messages and a tally inside it and the labels outside. The logs go in one
+ * table beside or below the ring, except that a lesson's short logs go next to their servers.
  */
 import type { ServerId } from '../../engine/cluster-model';
 import { boxOfDisc, boxOfLabel } from '../marks/mark-box';

@@ -1,4 +1,4 @@
-/** The few entries of a short story stand at their servers, and need no table. */
+/** Places short logs next to their servers, so that a lesson with only a few entries doesn't need a table. */
 import { clamp } from '../../engine/utils';
 import { MARGIN_OF_DISC, MIN_FONT, type Sizes } from '../marks/sizes';
 import type { LayoutNeeds, LogsLayout, Seat } from '../stage/layout/stage-layout';
@@ -8,22 +8,22 @@ import { directionOf, pointOnRing, type Ring } from './ring-paths';
 const MAX_ENTRIES = 3;
 /** A wide stage has room for logs on both sides of this many servers. */
 const WIDE = { width: 700, servers: 5 };
-/** On a narrow stage, the lower two of three servers have their logs below them. A log gets this share of the width. */
+/** On a narrow stage, the lower two of three servers have their logs below them. Each log gets `share` of the width. */
 const NARROW = { height: 300, servers: 3, share: 0.34 };
-/** The most that a column takes of a wide stage. */
+/** The largest share of a wide stage that one column can take. */
 const COLUMN_SHARE = 1 / 11;
-/** Around a command in its cell: usually, and at least. */
+/** The padding around a command in its cell. */
 const PADDING = { usual: 24, least: 8 };
 
 export interface LogsAtServers {
-  /** False: the logs of the lower servers stand below them. */
+  /** Whether every log is beside its server. If not, the lower servers' logs go below them. */
   readonly areBeside: boolean;
-  /** What the longest log may take. */
+  /** The width available to the longest log. */
   readonly width: number;
   readonly columns: Pick<LogsLayout, 'width' | 'column' | 'spare'>;
 }
 
-/** Null if the logs are not shown, or need the table. */
+/** Lays out logs next to their servers. Returns null if the logs are hidden or need the table. */
 export function logsAtServers(needs: LayoutNeeds, sizes: Sizes): LogsAtServers | null {
   const { width, height, seating, entries, hasIndexes, command } = needs;
   if (!entries || entries > MAX_ENTRIES || hasIndexes) return null;
@@ -42,11 +42,11 @@ export function logsAtServers(needs: LayoutNeeds, sizes: Sizes): LogsAtServers |
 
 export const cellHeightIn = ({ r }: Ring, { cell }: Sizes): number => Math.min(cell * 0.85, r);
 
-/** Whether the log of a seat stands below its disc. */
+/** Whether a server's log goes below its disc. */
 export const hasLogBelow = (place: number, { seating }: Ring, logs: LogsAtServers | null): boolean =>
   logs?.areBeside === false && directionOf(place, seating.length).y > 0;
 
-/** A log points away from the ring, and that of the top server to the right. */
+/** Positions a server's log so that it points away from the ring. The top server's log points right. */
 export function logOfSeat(place: number, ring: Ring, logs: LogsAtServers | null, cellHeight: number): Seat['log'] {
   const { x, y } = pointOnRing(ring, place);
   const direction = directionOf(place, ring.seating.length);

@@ -1,4 +1,4 @@
-/** The lines inside a ring: the ways of messages, and cuts. */
+/** The paths inside a ring, for messages and for partition lines. */
 import type { ServerId } from '../../engine/cluster-model';
 import { clamp } from '../../engine/utils';
 import { crownHeight } from '../marks/sizes';
@@ -24,25 +24,33 @@ export interface Ring {
   readonly r: number;
 }
 
-/** From the hub to a place, which may lie between two seats. One server is alone in the middle, and faces right. */
+/**
+ * The direction from the hub to a position on the ring, which may be between two seats. A single server faces right.
+ */
 export function directionOf(place: number, count: number): Point {
   const angle = TAU * (place / count - (count === 1 ? 0 : count === 2 ? 0.5 : 0.25));
   // Rounded, so that the top seat is exactly above the hub.
   return { x: Math.round(Math.cos(angle) * 1e6) / 1e6, y: Math.round(Math.sin(angle) * 1e6) / 1e6 };
 }
 
-/** @param beyond how far outside the ring */
+/** @param beyond how far outside the ring the point is */
 export function pointOnRing({ seating, hub, rx, ry }: Ring, place: number, beyond = 0): Point {
   const { x, y } = directionOf(place, seating.length);
   return seating.length === 1 ? hub : { x: hub.x + (rx + beyond) * x, y: hub.y + (ry + beyond) * y };
 }
 
-/** How far a cut reaches out of the ring, in radii of a server. */
+/** How far a partition line extends outside the ring, in server radii. */
 const OVERHANG = 0.35;
-/** A cut's end moves up by at least this many pixels, so that it clears the crown below it in the tightest ring. */
+/**
+ * A partition line's end moves up by at least this many pixels, so that it clears the crown below it in the tightest
+ * ring.
+ */
 const MIN_LIFT = 4.2;
 
-/** How far the control point of a way moves towards the hub, which is at 1: usually, and at most. More would cross cuts. */
+/**
+ * How far a message path's control point moves toward the hub, where 1 is the hub itself. Pulling more than `most`
+ * would cross partition lines. With three servers, paths bend outward instead.
+ */
 const PULL = { usual: 0.6, most: 1.3, ofThree: -0.35 };
 
 /** The control point of the curve from `a` to `b` that passes through `via`. */
@@ -52,7 +60,10 @@ function controlThrough(a: Point, via: Point, b: Point): Point {
   return { x: (via.x - x) / (2 * t * (1 - t)), y: (via.y - y) / (2 * t * (1 - t)) };
 }
 
-/** @param underLog how far below the top server's centre a cut ends, if that server has its log at its right; or 0 */
+/**
+ * @param underLog how far below the top server's center a partition line ends, or 0 if that server has no log on its
+ * right
+ */
 export function ringPaths(
   ring: Ring,
   underLog: number,
@@ -67,7 +78,7 @@ export function ringPaths(
       control,
       r + gap + crownHeight(r) * clamp(((seat.y - control.y) / distance(seat, control) - 0.88) * 20),
     );
-  /** The path bends to its right, so that a message and its answer pass each other. */
+  /** A path that bends to its right, so that a request and its response pass each other. */
   const bent = (from: Point, to: Point, pull: number): QuadraticCurve => {
     const { x, y } = interpolatePoint(interpolatePoint(from, to), hub, pull);
     const right = Math.min(40, r * 0.7) / distance(from, to);
@@ -75,7 +86,10 @@ export function ringPaths(
     return { a: edgeOf(from, control, 3), control, b: edgeOf(to, control) };
   };
   const bottom = Math.max(...seating.map((id) => seatOf(id).y)) + r;
-  /** The end of a cut, in the middle of the gap before a seat. It avoids crowns, and the words below the ring. */
+  /**
+   * The end of a partition line, in the middle of the gap before a seat. It avoids crowns and the labels below the
+   * ring.
+   */
   const endOfCut = (place: number): Point => {
     const outside = pointOnRing(ring, place - 0.5, r * OVERHANG);
     const isAtLog = underLog > 0 && outside.x > hub.x && outside.y < hub.y;
@@ -92,7 +106,7 @@ export function ringPaths(
     const [across, down] = [rx - r - width / 2, ry - r - height / 2].map((room) => Math.max(1, room));
     return 2 * (1 - 1 / Math.hypot((x - hub.x) / across, (y - hub.y) / down));
   };
-  /** The gap through which a client reaches into the ring: the nearest one. */
+  /** The nearest gap between two seats, through which a client's messages enter the ring. */
   const gapOf = ({ x, y }: Point): number => {
     const place = (count * Math.atan2((x - hub.x) / rx, (hub.y - y) / ry)) / TAU;
     return Math.floor(place) + 0.5;
@@ -100,9 +114,9 @@ export function ringPaths(
   return {
     wayBetween(from, to, message = { width: 0, height: 0 }) {
       const [a, b] = [seatOf(from), seatOf(to)];
-      // Three servers leave room for small messages along the ring's sides, and its hub to the count.
+      // With three servers, small messages can travel along the ring's sides, which leaves the hub free for a tally.
       if (count === 3 && message.width < distance(a, b) - 3.5 * r) return bent(a, b, PULL.ofThree);
-      // The nearer a straight way would be to the ring, and the larger its message, the more it bends towards the hub.
+      // The closer a straight path would be to the ring, and the larger its message, the more it bends toward the hub.
       const nearness = Math.cos((Math.PI * (seating.indexOf(from) - seating.indexOf(to))) / count) ** 2;
       const needed = message.width === 0 ? 0 : pullFor(interpolatePoint(a, b), message);
       return bent(a, b, clamp(needed, PULL.usual * nearness, PULL.most));
@@ -117,7 +131,7 @@ export function ringPaths(
       const { x: across, y: down } = isBehindOthers
         ? controlThrough(client, pointOnRing(ring, gap, -r / 2), seat)
         : interpolatePoint(client, seat);
-      // A request bends upward more than its answer, so that they pass each other.
+      // A request bends upward more than its response, so that they pass each other.
       const control = { x: across, y: down - r * (isRequest ? 0.7 : 0.1) };
       const [a, b] = [client, edgeOf(seat, control)];
       return isRequest ? { a, control, b } : { a: b, control, b: a };
@@ -125,14 +139,15 @@ export function ringPaths(
     cutsBetween(sides) {
       const borders = bordersIn(seating, sides, 'ring');
       const arcs = borders.map((from, i) => ({ from, size: (borders[i + 1] ?? borders[0] + count) - from }));
-      // Every side but the largest is cut off by one curve, from gap to gap.
+      // Each side except the largest is cut off by one curve, which runs from gap to gap.
       return arcs
         .sort((one, other) => one.size - other.size)
         .slice(0, -1)
         .map(({ from, size }) => {
           const [a, b] = [from, from + size].map(endOfCut);
           const around = interpolatePoint(interpolatePoint(a, b), towards(pointOnRing(ring, from), hub, 2 * r), 2);
-          // One of many servers needs only a shallow curve. In the lower half, that would cross its crown.
+          // Cutting off one of many servers only takes a shallow curve, but in the lower half that curve would cross
+          // its crown.
           const isAlone = size === 1 && count > 5 && directionOf(from, count).y < 0.3;
           const isShallow = isAlone && distance(a, around) < distance(a, hub);
           return { a, control: isShallow ? around : hub, b };

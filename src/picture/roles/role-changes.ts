@@ -1,4 +1,4 @@
-/** The changes of role in a run, each with its arrow in the state diagram and its cause. */
+/** Finds the role changes in a run, each with its cause and its arrow in the state diagram. */
 import type { ServerId } from '../../engine/cluster-model';
 import type { AnyServerSummary, AnyTransition, Microseconds } from '../../engine/sim';
 import { startedElection } from '../../engine/trace/explain/detect-server-changes';
@@ -12,13 +12,19 @@ export interface RoleChange {
   readonly at: Microseconds;
   readonly from: Station;
   readonly to: Station;
-  /** None for a crash. A server that is alone wins as it times out, and so takes two. */
+  /**
+   * The arrows that the server takes. A crash has none, and a lone server takes two, because it wins as soon as it
+   * times out.
+   */
   readonly arrows: readonly ArrowName[];
-  /** Set if it is not the cause that its arrow names: a leader has handed over, or a server gives up by itself. */
+  /**
+   * Set if the cause isn't the arrow's usual one, because of a leadership transfer or a leader that steps down by
+   * itself.
+   */
   readonly cause?: 'takesOver' | 'givesUp';
 }
 
-/** A server that asks for pre-votes stands with the candidates. */
+/** The box that a server belongs in. A server that's asking for pre-votes goes with the candidates. */
 export const stationOf = ({ role, status }: Pick<AnyServerSummary, 'role' | 'status'>): Station =>
   status === 'crashed' ? 'crashed' : role === 'precandidate' ? 'candidate' : role;
 
@@ -42,6 +48,6 @@ function changeIn(transition: AnyTransition): RoleChange | [] {
   return givesUp ? { ...change, cause: 'givesUp' } : change;
 }
 
-/** Those after one instant and up to another, oldest first. */
+/** The role changes after `after` and up to `until`, oldest first. */
 export const roleChangesBetween = (trace: Trace, after: Microseconds, until: Microseconds): readonly RoleChange[] =>
   remember(trace, `role changes ${after} ${until}`, () => transitionsBetween(trace, after, until).flatMap(changeIn));
