@@ -8,7 +8,7 @@ import { type RoleChange, roleChangesBetween } from './role-changes';
 import { RECENT, recentChangesOf } from './role-seats';
 import { type ArrowName, ROLES, type RolesDiagram } from './roles-diagram';
 
-/** The changes that the picture tells, each with its opacity. In a step, one stays until the next. */
+/** The role changes to highlight, each with its opacity. During a step, each stays lit until the next one. */
 function litChanges(scene: StageScene) {
   const { view, trace, frame } = scene;
   const isStep = view.subject !== undefined;
@@ -18,7 +18,7 @@ function litChanges(scene: StageScene) {
   return changes.flatMap((change) => {
     const next = changes.find(({ at }) => at > change.at + SAME_BEAT)?.at ?? Infinity;
     const end = isStep ? next : Math.min(next, change.at + RECENT * 0.9);
-    // The arrow is lit long before its server has arrived.
+    // The arrow lights up quickly, long before its server arrives.
     const opacity = Math.min(1, 12 * scene.effect(change.at)) - Math.min(1, 12 * scene.effect(end));
     return opacity > 0 ? { ...change, opacity } : [];
   });
@@ -34,7 +34,7 @@ function arrowMarks(
   const { curve, label } = arrows[name];
   const [a, b, c, d] = curve;
   const light = Math.max(0, ...taken.map(({ opacity }) => opacity));
-  // The paper's five arrows are always there, and the sixth while somebody may take it.
+  // The paper's five arrows are always shown. The restart arrow appears only while a server is crashed.
   const usual = name !== 'restarts' || servers.some(({ status }) => status === 'crashed') ? 1 : 0;
   const path = `M${formatSvgPoint(a)}C${[b, c, d].map(formatSvgPoint).join(' ')}`;
   const head = arrowHeadPath({ a, control: c, b: d }, layout.sizes.sign * 1.2);
@@ -73,7 +73,7 @@ export function roleMarks(scene: StageScene, diagram: RolesDiagram): Mark[] {
           y + diagram.title * 0.58,
           layout.sizes.word,
         ),
-        // A server on its way passes over it.
+        // Use a low layer, so that moving servers pass over the text.
         layer: LAYER.ways,
       },
     ];

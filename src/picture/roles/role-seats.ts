@@ -1,4 +1,4 @@
-/** Where each server of the state diagram is: at its role, or on its way along an arrow. */
+/** Positions each server in the state diagram, either in its role's box or moving along an arrow. */
 import { pairs, range, sum } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import { MILLISECOND, type Microseconds } from '../../engine/sim';
@@ -13,16 +13,16 @@ import { discsIn, floorOf } from './roles-layout';
 
 /** How far back the diagram looks for changes. */
 export const RECENT: Microseconds = 150 * MILLISECOND;
-/** How long a way takes in free play. A step stops time for it. */
+/** How long a server takes to move along an arrow in free play. During a step, the clock stops for the move instead. */
 const WAY: Microseconds = 16 * MILLISECOND;
-/** Of servers that take one arrow at one instant, the last leaves after this share of the time. */
+/** When several servers take one arrow at the same time, the last one leaves after this share of the animation. */
 const STAGGER = 0.4;
 const SAMPLES = 16;
 
 export const recentChangesOf = ({ trace, frame }: StageInstant): readonly RoleChange[] =>
   roleChangesBetween(trace, frame.time - RECENT, frame.time);
 
-/** How far a server has come on its way, from 0 to 1. */
+/** How far a server has moved along its arrow, from 0 to 1. */
 function progressOf(scene: StageInstant, change: RoleChange, all: readonly RoleChange[]): number {
   const { options, detail, view, time, progress } = scene;
   if (options.reducedMotion || detail === 'states') return 1;
@@ -32,7 +32,10 @@ function progressOf(scene: StageInstant, change: RoleChange, all: readonly RoleC
   return clamp((done - (STAGGER * together.indexOf(change)) / (together.length - 1)) / (1 - STAGGER));
 }
 
-/** Each follower has a seat of its own. The others gather in the middle of their box. Index 0 is S1. */
+/**
+ * Positions the discs, with S1 at index 0. Each follower has a fixed seat, and the others gather in the middle of their
+ * box.
+ */
 function discsAt({ seating, seats, r }: StageLayout, diagram: RolesDiagram, stations: readonly Station[]): Disc[] {
   return seats.map(({ x, y }, i) => {
     const station = stations[i] ?? 'follower';
@@ -57,7 +60,7 @@ const pointsOn = ({ curve: [a, b, c, d] }: Arrow): Point[] =>
     return interpolatePoint(pointOnCurve({ a, control: b, b: c }, t), pointOnCurve({ a: b, control: c, b: d }, t), t);
   });
 
-/** The disc at a share of the way through some others. */
+/** Interpolates a disc at `share` of the way along a path of discs. */
 function along(way: readonly Disc[], share: number): Disc {
   const legs = pairs(way, (from, to) => ({ from, to, length: distance(from, to) }));
   let left = share * sum(legs, ({ length }) => length);
@@ -68,7 +71,9 @@ function along(way: readonly Disc[], share: number): Disc {
   return way[way.length - 1];
 }
 
-/** The changes that are under way are applied one after the other, each as far as it has come. */
+/**
+ * The servers' current positions, found by applying each role change in progress, in order, as far as it has gotten.
+ */
 export function seatsAtRoles(scene: StageInstant, layout: StageLayout, diagram: RolesDiagram): Seat[] {
   const recent = recentChangesOf(scene).filter(({ server }) => layout.seating.includes(server));
   const first = recent.findIndex((change) => progressOf(scene, change, recent) < 1);
@@ -87,7 +92,7 @@ export function seatsAtRoles(scene: StageInstant, layout: StageLayout, diagram: 
     const moved = (disc: Disc, id: ServerId): Disc => {
       const [from, to] = [before[id - 1], after[id - 1]];
       if (id === change.server) return along([disc, ...arrows, to], done);
-      // The others in a box make room, or close the gap.
+      // The other servers in a box shift to make room or to close the gap.
       const shifted = (field: keyof Disc) => disc[field] + (to[field] - from[field]) * done;
       return { x: shifted('x'), y: shifted('y'), r: shifted('r') };
     };

@@ -4,7 +4,7 @@ import type { Box, Point } from '../primitives/geometry';
 
 export const ROLES = ['follower', 'candidate', 'leader'] as const;
 
-/** A crashed server has no role, and waits outside. */
+/** A box in the state diagram. A crashed server has no role, so it waits outside the role boxes. */
 export type Station = (typeof ROLES)[number] | 'crashed';
 
 export type ArrowName = 'timesOut' | 'again' | 'wins' | 'yields' | 'stepsDown' | 'restarts';
@@ -20,7 +20,7 @@ export interface RolesDiagram {
   readonly arrows: Readonly<Record<ArrowName, Arrow>>;
   /** The height of a role's name, at the top of its box. */
   readonly title: number;
-  /** The radius of a server on an arrow, and the most that one outside has. */
+  /** The radius of a server on an arrow, which is also the largest radius of a crashed one. */
   readonly small: number;
 }
 

@@ -6,15 +6,15 @@ import { type Box, interpolatePoint, type Point } from '../primitives/geometry';
 import { byServer, type LayoutNeeds, noteAndHeight, type StageLayout } from '../stage/layout/stage-layout';
 import type { Arrow, Disc, ROLES, RolesDiagram } from './roles-diagram';
 
-/** On a narrower stage the diagram runs downwards. */
+/** On a narrower stage, the diagram runs from top to bottom. */
 const MIN_WIDTH_ACROSS = 480;
-/** A larger stage leaves a margin. In lines of text. */
+/** The diagram's largest size, in lines of text. A larger stage leaves a margin around it. */
 const LARGEST = { across: { width: 56, height: 26 }, down: { width: 30, height: 38 } };
-/** From one disc's centre to the next, in radii. */
+/** The distance between the centers of neighboring discs, in radii. */
 const SPACING = 2.25;
 const MARGIN = 4;
 
-/** The places of some discs in a box: as large as it allows, in the fewest rows, each row centred. */
+/** Arranges discs in a box, making them as large as possible in the fewest rows, with each row centered. */
 export function discsIn(box: Box, count: number, most: number, hasCrowns = true): Disc[] {
   const grids = range(1, count + 1).map((rows) => {
     const columns = Math.ceil(count / rows);
@@ -38,7 +38,7 @@ export function discsIn(box: Box, count: number, most: number, hasCrowns = true)
   });
 }
 
-/** What its name leaves of a role's box. */
+/** The part of a role's box below its title. */
 export function floorOf({ boxes, title }: RolesDiagram, role: (typeof ROLES)[number]): Box {
   const { x, y, width, height } = boxes[role];
   return { x: x + MARGIN, y: y + title, width: width - 2 * MARGIN, height: height - title - MARGIN };
@@ -53,7 +53,10 @@ const straight = (a: Point, b: Point): Arrow['curve'] => [
   b,
 ];
 
-/** A bow from `a` to `b`, whose control points lie this far from its ends. Its top reaches three quarters as far. */
+/**
+ * An arch from `a` to `b` whose control points are offset from its ends by `dx` and `dy`. Its peak is three quarters as
+ * far out.
+ */
 const bow = (a: Point, b: Point, dx: number, dy: number): Arrow['curve'] => [
   a,
   at(a.x + dx, a.y + dy),
@@ -61,7 +64,7 @@ const bow = (a: Point, b: Point, dx: number, dy: number): Arrow['curve'] => [
   b,
 ];
 
-/** Words between two limits; `align` is 0 at the left one, and 1 at the right one. */
+/** A label between `left` and `right`. An `align` of 0 puts it at the left limit, and 1 at the right. */
 const words = (left: number, right: number, align: number, y: number, grows: LabelPlace['grows']): LabelPlace => ({
   left,
   right,
@@ -72,7 +75,7 @@ const words = (left: number, right: number, align: number, y: number, grows: Lab
 });
 
 function across({ x, y, width, height }: Box, { line, largeSeat: small }: Sizes): RolesDiagram {
-  // A disc on an arrow passes its words at this distance.
+  // The distance from an arrow to its label, which leaves room for a disc to pass.
   const clear = small + line * 0.7;
   const above = Math.min(height * 0.24, 2 * small + 2.6 * line);
   const below = Math.min(height * 0.26, 2 * small + 2.8 * line);
@@ -170,7 +173,10 @@ function downwards({ x, y, width, height }: Box, { line, largeSeat: small }: Siz
   };
 }
 
-/** Its seats are those of the followers. `role-seats.ts` moves each server from there to its role. */
+/**
+ * Lays out the state diagram. Every seat is in the followers' box, and `role-seats.ts` moves each server from there to
+ * its role.
+ */
 export function rolesLayout(needs: LayoutNeeds): StageLayout {
   const { width, seating } = needs;
   const sizes = sizesFor(needs);

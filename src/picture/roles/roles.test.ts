@@ -26,7 +26,7 @@ function momentOf(...lines: string[]): StageMoment {
 const litIn = (marks: readonly Mark[]) =>
   wordsOf(marks.filter(({ key, says }) => key.startsWith('cause ') && says)).join(' ');
 
-/** The box in which each server stands. */
+/** The box that each server is in. */
 function stationsIn(moment: StageMoment) {
   const { marks, layout } = stagePicture(moment, null, { size: LAPTOP_STAGE, texts });
   const boxes = Object.entries(layout.roles?.boxes ?? {});

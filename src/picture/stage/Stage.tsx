@@ -21,38 +21,38 @@ import { stagePicture } from './stage-picture';
 import type { StageAnimation, StageMoment } from './stage-view';
 
 export interface StageProps extends StageMoment, Omit<StageOptions, 'size'> {
-  /** The step that is being played; null for a still. */
+  /** The step animation that's playing, or null for a still picture. */
   readonly animation?: StageAnimation | null;
-  /** In pixels. By default the stage fills its parent. */
+  /** The size in pixels. By default, the stage fills its parent. */
   readonly size?: Size;
-  /** Without it, nothing on the stage can be chosen. */
+  /** Called when the selection changes. Without this handler, nothing on the stage can be selected. */
   readonly onSelect?: (target: StageSelectionTarget | null) => void;
   /** Opens the menu of a server or message; `anchor` is its position on the screen. */
   readonly onMenu?: (target: StageSelectionTarget, anchor: DOMRect) => void;
-  /** While it is set, dragging across the stage draws a partition. It gets the servers on each side. */
+  /** When this is set, dragging across the stage draws a partition. It's called with the servers on each side. */
   readonly onCut?: (groups: ServerId[][]) => void;
-  /** Like `onCut`, but clicks keep their meaning. Only in a ring. */
+  /** Like `onCut`, but clicks still work as usual. This only applies to the ring. */
   readonly onDragCut?: (groups: ServerId[][]) => void;
-  /** Gets the two servers of a drag that starts on one and ends on another. It needs `onDragCut`. */
+  /** Called with both servers when a drag starts on one and ends on another. This requires `onDragCut`. */
   readonly onDragLink?: (from: ServerId, to: ServerId) => void;
-  /** Tells which mark the reader points at, taps or focuses. */
+  /** Called with the mark that the reader points at, taps, or focuses. */
   readonly onPoint?: PointHandler;
-  /** Drawn above all marks, in the coordinates of the layout, once its cluster has faded in. */
+  /** Content to draw above all the marks, in the layout's coordinates, once the cluster has faded in. */
   readonly overlay?: (layout: StageLayout, columns: LogColumns, marks: readonly Mark[]) => ReactNode;
 }
 
-/** A stage of this size is drawn as it is; a larger one is magnified. */
+/** A stage up to this size is drawn at its natural scale, and a larger one is magnified. */
 const NATURAL_SIZE: Size = { width: 960, height: 560 };
-/** The projector theme enlarges texts only as far as the layout keeps at least this size. */
+/** The projector theme enlarges text only as long as the layout keeps at least this size. */
 const LEAST_SIZE: Size = { width: 540, height: 340 };
 
 /**
- * Browsers must not translate the stage: its words are names, or are fitted to their space. React's types know this
- * attribute only in HTML.
+ * Stops browsers from translating the stage, whose texts are names or are fitted to their space. It's spread from an
+ * object because React's types only allow this attribute in HTML.
  */
 const UNTRANSLATED = { translate: 'no' };
 
-/** Each server once, with its log and its values; the clients; and all that passes between them. */
+/** Draws the cluster: each server with its log and values, the clients, and the messages between them. */
 export function Stage(props: StageProps) {
   const box = useRef<HTMLDivElement>(null);
   const measured = useSize(box);
@@ -73,7 +73,7 @@ export function Stage(props: StageProps) {
 
 interface StageDrawingProps extends StageProps {
   readonly size: Size;
-  /** How much it is magnified. */
+  /** The magnification factor. */
   readonly scale?: number;
   /** Finds the mark for `onPoint`. It is passed in, so that figures, which explain no marks, need not load it. */
   readonly markAt?: typeof markAt;

@@ -17,14 +17,14 @@ export interface SpokenPicture {
   /** Sentences about the latest event, any violation, and the tallies. */
   readonly subject: readonly string[];
   readonly servers: readonly string[];
-  /** A cell for each of `indexes`; null where a log has none. */
+  /** Each log has a cell for each of `indexes`, or null where it has no entry. */
   readonly logs: readonly { readonly name: string; readonly cells: readonly (SpokenCell | null)[] }[];
   readonly indexes: readonly number[];
-  /** Sentences about network faults, clients, and messages in flight. */
+  /** Sentences about network failures, clients, and messages in flight. */
   readonly rest: readonly string[];
 }
 
-/** Large enough that no label is shortened or dropped. */
+/** A stage size that's large enough that no label is shortened or dropped. */
 const SIZE = { width: 2400, height: 1400 };
 /** The table lists only this many entries from the end of each log. */
 const MAX_CELLS = 12;
@@ -37,7 +37,9 @@ const wordsOn = (mark: Mark): readonly string[] => {
   return mark.type === 'pill' ? mark.lines : mark.type === 'entry' ? [mark.label] : [];
 };
 
-/** Picks the comma from the text itself, because a lesson's labels may be in a different language from the page. */
+/**
+ * Joins phrases with commas. The kind of comma depends on the text, because a lesson may not be in the page's language.
+ */
 const sentenceOf = (words: readonly string[]) =>
   [...new Set(words.filter(Boolean))].join(/\p{sc=Han}/u.test(words.join()) ? '，' : ', ').replaceAll('\u00a0', ' ');
 
@@ -56,7 +58,10 @@ function cellOf({ label, head = '', look, solid, isNeutral }: EntryMark, isUnawa
   return { label, head, state: look === 'snapshot' ? look : isNeutral ? null : state };
 }
 
-/** A description has room for the verdicts that a narrated picture leaves out. */
+/**
+ * The marks to describe. They include the verdicts that a narrated picture leaves out, since a description has room for
+ * them.
+ */
 function marksOf({ view, ...moment }: StageMoment, options: SpokenOptions): readonly Mark[] {
   const arrangement = view.arrangement === 'ring' ? 'rows' : view.arrangement;
   const full = { ...moment, view: { ...view, arrangement, isNarrated: false } };

@@ -1,4 +1,6 @@
-/** What a step claims, worked out from the cluster's state: who holds an entry, who voted, who the members are. */
+/**
+ * Draws what a step claims, such as who has an entry, who voted, or who the members are, based on the cluster's state.
+ */
 
 import { sort } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
@@ -42,7 +44,9 @@ function votersOf(scene: StageScene, candidate: ServerId): Counted {
   return { title: scene.texts.verdicts.votedFor(candidate), term: scene.hueOf(term), rows, isElection: true };
 }
 
-/** The halves of the configuration that a server uses, or of the one in force at the counted entry. */
+/**
+ * A tally for each half of a configuration, which is either the server's current one or the one in the counted entry.
+ */
 function membersOf(scene: StageScene, id: ServerId, { count, of }: Extract<StepClaim, { type: 'members' }>): Counted[] {
   const { servers } = scene.frame;
   const words = scene.texts.verdicts;
@@ -67,7 +71,7 @@ function membersOf(scene: StageScene, id: ServerId, { count, of }: Extract<StepC
   }));
 }
 
-/** Fills a majority of each of two lists, so that they share as few servers as possible. */
+/** Fills in a majority of each of two tallies, so that the majorities share as few servers as possible. */
 function apart([one, other]: readonly Counted[]): Counted[] {
   const filled = (count: Counted, shunned: readonly ServerId[]): Counted => {
     const [row] = count.rows;
@@ -81,7 +85,9 @@ function apart([one, other]: readonly Counted[]): Counted[] {
   return [first, filled(other, grantedVotersIn(first.rows[0]))];
 }
 
-/** The running holders of an entry that a candidate would still need if every other server voted for it. */
+/**
+ * The running servers that have an entry and whose votes a candidate would still need if everyone else voted for it.
+ */
 function neededHolders({ frame }: StageScene, counted: readonly Counted[]): ServerId[] {
   const [holders, votes] = [false, true].map(
     (kind) => counted.find(({ isElection = false }) => isElection === kind)?.rows[0],
@@ -92,7 +98,7 @@ function neededHolders({ frame }: StageScene, counted: readonly Counted[]): Serv
   return missing > 0 ? ids.filter((id) => frame.servers[id - 1].status !== 'crashed').slice(-missing) : [];
 }
 
-/** The strips of a claim, the sentence below the picture, and the servers that two majorities share. */
+/** A claim's tallies, its sentences below the picture, and the servers that two majorities share. */
 function contentOf(scene: StageScene, claim: StepClaim): { counted: Counted[]; notes: string[]; shared?: ServerId[] } {
   const { verdicts } = scene.texts;
   const agreedIn = ({ rows }: Counted) => rows.flatMap(grantedVotersIn);
@@ -121,7 +127,7 @@ function contentOf(scene: StageScene, claim: StepClaim): { counted: Counted[]; n
         const majorities = apart(counted);
         return { counted: majorities, notes: [verdicts.atLeastInBoth(inBoth(majorities))], shared: inBoth(majorities) };
       }
-      // Two servers count different things, so their counts are not added up.
+      // Different servers count different things, so their tallies aren't added up.
       if (claim.count === undefined || claim.of.length > 1) return { counted: byName(counted), notes: [] };
       return { counted, notes: [verdicts.counted(claim.count, [...new Set(counted.flatMap(agreedIn))].sort())] };
     }
@@ -139,11 +145,14 @@ function contentOf(scene: StageScene, claim: StepClaim): { counted: Counted[]; n
   }
 }
 
-/** Equal for two steps that make the same claim. Members may change, so each step counts them anew, except for an entry. */
+/**
+ * A key that's equal for two steps that make the same claim. Members can change, so a claim about them gets a new key
+ * in each step, unless it counts an entry.
+ */
 export const claimKey = ({ claim, since }: StepSubject = {}): string =>
   JSON.stringify({ ...claim, since: claim?.type === 'members' && typeof claim.count !== 'number' ? since : undefined });
 
-/** @param note the line below the picture; null if that is taken */
+/** @param note the line below the picture, or null if it's already in use */
 export function claimMarks(scene: StageScene, note: LabelPlace | null): Mark[] {
   const { claim } = scene.subject;
   const { layout, frame } = scene;

@@ -1,4 +1,4 @@
-/** Where a step is about one majority, its count is drawn large: in the hub of the ring, or else below the ring. */
+/** When a step is about one majority, its tally is drawn large, either in the ring's hub or below the ring. */
 
 import { max } from 'd3';
 import { clamp } from '../../../engine/utils';
@@ -13,14 +13,17 @@ import { isTelling } from '../stage-view';
 import { type Count, isMajority, lengthOfStrip, shareOf, stripInLine } from './strip-marks';
 import { talliesOf } from './tallies';
 
-/** The most that a seat's radius takes of a server's radius and of the hub's, and all seats of the hub's width. Those of two rivals are smaller. */
+/**
+ * The limits on a seat's size, as shares of a server's radius, of the hub's radius, and (for all seats together) of the
+ * hub's width. With two rival candidates, seats are scaled by `rival`.
+ */
 const SHARE = { server: 0.4, hub: 0.26, width: 0.42, rival: 0.85 };
 
-/** A count leaves its server's label, or the hub, only if its seats grow by this much. */
+/** A tally moves out of its server's label, or out of the hub, only if that makes its seats this much larger. */
 const LEAST_GAIN = 1.3;
-/** Below the ring, the seats leave this share of the width to their words. */
+/** Below the ring, the seats leave this share of the width for the tally's text. */
 const SHARE_OF_WORDS = 0.48;
-/** The usual width of those words, in ems. */
+/** The usual width of a tally's text, in ems. */
 const WIDTH_OF_WORDS = 10;
 
 const seatRadiusBelow = ({ layout: { sizes, size, note }, viewBox }: StageScene, seats: number): number =>
@@ -35,7 +38,7 @@ const seatRadius = ({ layout: { r, hub } }: StageScene, seats: number): number =
 
 export type CountPlace = 'hub' | 'below';
 
-/** Whether no cut and no message crosses the hub when the step has come to rest. A run that plays on never does. */
+/** Whether no partition line or message crosses the hub at the end of the step. Always false outside a step. */
 function isHubFree(scene: StageScene): boolean {
   if (scene.view.subject === undefined) return false;
   const { layout, cuts, history, emphasis } = scene.atEnd();
@@ -48,7 +51,7 @@ function isHubFree(scene: StageScene): boolean {
   return cuts.length === 0 && !isCrossed;
 }
 
-/** Null unless these counts are a single one or those of two rivals, in a step. */
+/** Where to draw a large tally. Null unless a step shows either a single tally or those of two rival candidates. */
 export function placeOfCounts(scene: StageScene, counts: readonly Count[], isNoteTaken: boolean): CountPlace | null {
   const { layout, note } = scene;
   const areRivals = counts.length === 2 && counts.every(({ isElection, owner }) => isElection && owner !== undefined);
@@ -62,7 +65,10 @@ export function placeOfCounts(scene: StageScene, counts: readonly Count[], isNot
   return isLarge(below) ? 'below' : null;
 }
 
-/** The tallies with which a step ends. Of several, it is about those of its servers, and of these the latest term's. */
+/**
+ * The tallies at the end of a step. If there are several, it prefers those of the step's servers, and then the latest
+ * term.
+ */
 export function talliesAtEnd(scene: StageScene): readonly Count[] {
   const end = scene.atEnd();
   const read = () => {
@@ -95,7 +101,7 @@ export function rivalCountMarks(scene: StageScene, count: Count, isUpper: boolea
   return faded([{ ...strip, x: hub.x, y, layer: LAYER.bodies }, words], count.opacity);
 }
 
-/** Its title, its seats, and whether they are a majority. */
+/** Draws a large tally, with its title, its seats, and whether they're a majority. */
 export function largeCountMarks(scene: StageScene, count: Count, place: CountPlace): readonly Mark[] {
   const { layout, note, texts } = scene;
   const { hub, sizes } = layout;
@@ -120,7 +126,7 @@ export function largeCountMarks(scene: StageScene, count: Count, place: CountPla
     return faded(marks, count.opacity);
   }
   if (note === null) return [];
-  // The words change as the seats fill, so their room is fixed.
+  // The text changes as the seats fill, so it gets a fixed width.
   const width = strip.width + Math.min(scene.viewBox.width * SHARE_OF_WORDS, WIDTH_OF_WORDS * sizes.word);
   const left = clamp((hub ?? note).x - width / 2, note.left, Math.max(note.left, note.right - width));
   const [x, { y }] = [left + strip.width + sizes.note, note];

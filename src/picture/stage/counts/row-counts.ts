@@ -1,4 +1,4 @@
-/** The counts beside rows. They stand side by side, and share their room. */
+/** Draws tallies side by side next to the rows, dividing the space between them. */
 import { extent, sum } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { grantedVotersIn } from '../../../engine/trace/decision-evidence';
@@ -10,22 +10,28 @@ import { LAYER, type Mark, type StripMark } from '../../marks/mark-types';
 import type { StageScene } from '../scene/stage-scene';
 import { type Count, isMajority, seatOf, shareOf, stripOf } from './strip-marks';
 
-/** The most that a seat's radius takes of its strip's width, and of a server's radius if it stands on its row. */
+/**
+ * The largest radius of a seat, as a share of its strip's width, or of a server's radius if the seat is on that
+ * server's row.
+ */
 const SHARE = { width: 0.35, server: 0.5, inStep: 0.7 };
-/** Around the seats on rows, and between a strip and its words. */
+/** The margin around the seats on rows, and between a strip and its text. */
 const MARGIN = 4;
 
-/** The room of one strip: its middle, its width, and the middles of the first and the last row. */
+/** The space for one strip: its center, its width, and the centers of the first and last rows. */
 type Column = Readonly<Record<'x' | 'width' | 'top' | 'bottom', number>>;
 
-/** A strip, and where its words begin above and below. */
+/** A strip, and where its text begins above and below it. */
 interface Placed {
   readonly strip: StripMark;
   readonly above: number;
   readonly below: number;
 }
 
-/** A candidate that gives up has no votes to show, but the room of its strip closes gradually. */
+/**
+ * How much of a former candidate's tally space remains, from 1 to 0. The tally disappears at once, but its space closes
+ * gradually.
+ */
 function roomLeftBy(scene: StageScene, { id, role }: ServerView): number {
   const change = role === 'follower' ? scene.events('role', id).at(-1) : undefined;
   return change === undefined || change.from === 'leader' || change.from === role ? 0 : 1 - scene.effect(change.at);
@@ -42,7 +48,7 @@ function stripOnRows(scene: StageScene, count: Count, half: number, { x, width, 
   );
   const voters = row.voters.filter((id) => scene.isSeated(id));
   const y = (top + bottom) / 2;
-  // A list of members counts nothing, so its seats have names and not check marks.
+  // A list of members doesn't count anything, so its seats show names instead of check marks.
   const isRoster = count.isByName && grantedVotersIn(row).length === 0;
   const seats = voters.map((id) => ({
     ...seatOf(scene, count, row, id, isRoster ? r : 0),
@@ -55,7 +61,7 @@ function stripOnRows(scene: StageScene, count: Count, half: number, { x, width, 
   return { strip: { ...stripOf(count, half), ...size, x, y, r, seats }, above: top - reach, below: bottom + r };
 }
 
-/** @param owner names the server that counts, if there are several */
+/** @param owner the name of the server that's counting, or an empty string if it's the only one */
 function marksOfHalf(
   scene: StageScene,
   count: Count,
@@ -78,7 +84,8 @@ function marksOfHalf(
   });
   const words = (grows: 'up' | 'down', statements: readonly Statement[]) => {
     const reach = MARGIN + 1 + sizes.line / 2;
-    // The remark on why a majority is not enough is wider than a small strip. The first has spare room at its left.
+    // The remark about why a majority isn't enough is wider than a small strip, so the first strip uses the spare room
+    // on its left.
     const extra = grows === 'down' && count.remark && isFirst ? sizes.strip / 2 : 0;
     const [left, right, lines] = [x - width / 2 - extra, x + width / 2, logs?.table?.strips?.lines ?? 1];
     return labelMarks(
@@ -123,7 +130,7 @@ export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): M
     const width = Math.min(sizes.strip, place.width / Math.max(1, taken));
     const before = sum(others.slice(0, others.indexOf(count)), presence) + vacated(id);
     const hasRivals = others.length > 1 && id > 0;
-    // The key changes with the number of tallies, so that a tally fades to its new place and does not jump.
+    // The key changes with the number of tallies, so that a tally fades to its new position instead of jumping.
     const keyed = { ...count, key: hasRivals ? `${count.key} @${others.length}` : count.key };
     const marks = count.rows.flatMap((_, half) => {
       const column = { x: place.left - scene.slack + width * (before + half + 0.5), width, top, bottom };
@@ -133,7 +140,7 @@ export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): M
   });
 }
 
-/** Highlights the rows of the servers that two counts share, from the disc to the last strip. */
+/** Highlights the rows of the servers that two tallies share, from the disc to the last strip. */
 export function sharedRowMarks(scene: StageScene, ids: readonly ServerId[], strips: number): Mark[] {
   const { seats, sizes, logs } = scene.layout;
   const place = logs?.table?.strips;

@@ -1,4 +1,4 @@
-/** The one mark that counts majorities: a strip with a seat for each voter, and words that say what it counts. */
+/** Draws a tally toward a majority, as a strip with a seat for each voter and text that says what it counts. */
 import { sort } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { grantedVotersIn, type VoteTallyRow } from '../../../engine/trace/decision-evidence';
@@ -9,30 +9,30 @@ import type { StageScene } from '../scene/stage-scene';
 
 export interface Count {
   readonly key: string;
-  /** The server that counts, if it is a tally and not the claim of a step. */
+  /** The server that's counting. Absent if the count is a step's claim. */
   readonly owner?: ServerId;
   readonly term: number;
-  /** What it counts: "votes", "entry 7". */
+  /** What's being counted, such as "votes" or "entry 7". */
   readonly title: string;
-  /** The same where the count does not stand at its server. */
+  /** The title to use when the count isn't next to its server. */
   readonly longTitle?: string;
-  /** Follows the short title of a count that may be lower than what the logs show: "confirmed". */
+  /** A word such as "confirmed" that follows the short title when the count may be lower than what the logs show. */
   readonly basis?: string;
-  /** One for each half of a joint configuration. */
+  /** The tally's row, or one row for each half of a joint configuration. */
   readonly rows: readonly VoteTallyRow[];
   /** Replaces the usual "2 of 5". */
   readonly share?: string;
-  /** Replaces the usual remark on whether that is a majority. */
+  /** Replaces the usual remark about whether the count is a majority. */
   readonly remark?: string;
   readonly isElection?: boolean;
-  /** What matters is who its voters are, so even an empty seat has its name. */
+  /** Whether it matters who the voters are, in which case even an empty seat shows its name. */
   readonly isByName?: boolean;
-  /** Those that have voted for another winner, too. */
+  /** The servers that also voted for another winner. */
   readonly twice?: readonly ServerId[];
   readonly opacity: number;
 }
 
-/** With more voters, a count within a line of text has no seats, only words. */
+/** With more voters than this, a count in a line of text is shown as text only, without seats. */
 const MAX_SEATS_IN_LINE = 5;
 
 export const isMajority = (row: VoteTallyRow) => grantedVotersIn(row).length >= row.majority;
@@ -48,7 +48,7 @@ export const stripOf = ({ key, term, isElection = false }: Count, half: number) 
 export const shareOf = ({ texts }: StageScene, { share }: Count, row: VoteTallyRow): string =>
   share ?? texts.verdicts.ofAll(grantedVotersIn(row).length, row.voters.length);
 
-/** A smaller seat has room only for the last character of a name, or for none. */
+/** The smallest seat that has room for a whole name, and the smallest that has room for its last character. */
 const MIN_RADIUS_FOR = { name: 14, character: MIN_FONT / 2 + 1 };
 const ORDER_OF_SEATS: readonly StripSeat['vote'][] = ['yes', 'twice', 'open', 'no'];
 
@@ -62,7 +62,7 @@ export function seatOf(scene: StageScene, count: Count, row: VoteTallyRow, id: S
 /** The length of a strip, in radii of its seats. */
 export const lengthOfStrip = (seats: number): number => seats * (2 + 2 / 12) + 1 / 2.5;
 
-/** Seats of radius `r` side by side. They fill from the left, towards the line that a majority reaches. */
+/** A strip of seats with radius `r`. They fill from the left, toward the line that marks a majority. */
 export function stripInLine(scene: StageScene, count: Count, half: number, r: number): StripMark {
   const row = count.rows[half];
   const padding = r / 12;
@@ -77,7 +77,7 @@ export function stripInLine(scene: StageScene, count: Count, half: number, r: nu
   return { ...stripOf(count, half), x: 0, y: 0, r, seats, line, width, height: 2 * r + padding };
 }
 
-/** A count for a line of words: at its server in a ring, or below the picture. */
+/** A count as statements for a label, either next to its server in a ring or below the picture. */
 export function countStatements(scene: StageScene, count: Count, rank = 0, r = scene.layout.sizes.seat): Statement[] {
   const { verdicts } = scene.texts;
   const { rows, basis, opacity, owner } = count;

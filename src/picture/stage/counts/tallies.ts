@@ -162,7 +162,7 @@ function raftCount(
   const countsCopies = isDrawn && !scene.view.showsNext && !isSettled;
   const won = roles.findLast(({ to }) => to === 'leader');
   const commits = counts.filter(({ question }) => question.type === 'commit');
-  // Hides the votes once this leader has changed the configuration: they were cast by the old members.
+  // Hide the votes once this leader has changed the configuration, because the old members cast them.
   if (won !== undefined && entryAtIndex(log, server.configurationIndex)?.term !== term) {
     const hasAcks = countsCopies && acks.some(({ flight }) => flight.sentAt > won.at);
     const isOver = countsCopies && index > commitIndex && scene.effect(won.at + 2 * LINGER) > 0;
@@ -206,13 +206,16 @@ function readCount(scene: StageScene, { id, leaderActivity, configuration }: Ser
     : null;
 }
 
-/** The index to tally: the one the caption is about, else the next to be acknowledged, else the leader's last. */
+/**
+ * The index to tally. In order of preference, it's the one the caption is about, the next to be acknowledged, or the
+ * leader's last.
+ */
 function countedIndex(scene: StageScene, { log, commitIndex }: ServerView, acks: readonly Journey[]): LogIndex {
   const named = Math.max(0, ...(scene.subject.cells ?? []).map(({ to }) => to));
   if (named > 0 && named >= commitIndex) return Math.min(named, log.index);
   const next = acks.find(({ end, flight }) => end === undefined && flight.dropReason === null);
   const answered = next?.origin ? copiedUpTo(scene, next.origin, next.flight.packet.from) : log.index;
-  // Ignores late answers about committed entries, so that the tally stays with an uncommitted one.
+  // Ignore late responses about committed entries, so that the tally stays on an uncommitted one.
   return answered > commitIndex ? Math.min(answered, log.index) : log.index;
 }
 

@@ -1,4 +1,4 @@
-/** The part of the layout that a step shows. Framing zooms, and moves no mark against another. */
+/** Chooses the part of the layout that a step shows. Framing only zooms, so marks never move relative to each other. */
 import { extent } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { clamp } from '../../../engine/utils';
@@ -7,13 +7,13 @@ import { type Box, mix } from '../../primitives/geometry';
 import type { StageInstant } from '../scene/stage-instant';
 import { type StageLayout, WIDTH_OF_VERDICT } from './stage-layout';
 
-/** A smaller zoom is not worth the motion. With a larger one, the picture's words would rival the sentence. */
+/** A smaller zoom isn't worth the motion, and with a larger one, the picture's text would compete with the caption. */
 const ZOOM = { least: 1.15, most: 1.8 };
 const PADDING = 6;
 
 export interface Framing {
   readonly viewBox: Box;
-  /** The line below the picture, at the bottom of that box. */
+  /** The line below the picture, placed at the bottom of the visible area. */
   readonly note: LabelPlace | null;
 }
 
@@ -27,7 +27,7 @@ export function framingOf(
   const { view, subject } = scene;
   const whole = { viewBox: { x: 0, y: 0, ...size }, note };
   const isPart = Boolean(view.focus) && servers.length < layout.seating.length;
-  // Raft groups share one stage, column by column.
+  // Don't zoom when several Raft groups share the stage in columns.
   if ((view.subject === undefined && !isPart) || view.keyPrefix !== undefined) return whole;
   const boxes = layout.roomOf(servers, {
     clients: hasClients,

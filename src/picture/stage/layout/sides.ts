@@ -1,4 +1,4 @@
-/** The sides of a cut network, and how they are seated. */
+/** Finds the sides of a partitioned network, and orders the servers to match. */
 
 import { greatest, groups } from 'd3';
 import type { Configuration, ServerId } from '../../../engine/cluster-model';
@@ -20,17 +20,20 @@ export const partitionGroups = (network: Network): ServerId[][] =>
     (id) => network.groups[id - 1],
   );
 
-/** Those of some servers that hear each other. One that is isolated is a side by itself. */
+/** Groups the servers by partition. An isolated server forms its own group. */
 export const sidesAmong = (ids: readonly ServerId[], network: Network): ServerId[][] =>
   groupedBy(ids, (id) => (network.isolated[id - 1] ? -id : network.groups[Math.min(id, network.groups.length) - 1]));
 
-/** The places at which a side begins. In a ring, the first place follows the last. */
+/** The positions in `seating` at which a side begins. In a ring, the first position follows the last. */
 export function bordersIn(seating: readonly ServerId[], sides: Sides, arrangement: Arrangement): number[] {
   const sideAt = (place: number) => sides.findIndex((side) => side.includes(seating.at(place) ?? 0));
   return [...seating.keys()].filter((i) => sideAt(i) !== sideAt(i - 1) && (i > 0 || arrangement === 'ring'));
 }
 
-/** Servers keep their seats, unless the sides of a cut interleave. Then each side sits together. */
+/**
+ * The order of the servers. They keep their usual order unless a partition's sides interleave, in which case each side
+ * is grouped together.
+ */
 export function seatingOf(ids: readonly ServerId[], sides: Sides, arrangement: Arrangement): readonly ServerId[] {
   if (arrangement === 'roles') return ids;
   const needed = arrangement === 'ring' ? sides.length : sides.length - 1;
@@ -38,8 +41,9 @@ export function seatingOf(ids: readonly ServerId[], sides: Sides, arrangement: A
 }
 
 /**
- * The server that a client asks, and then the others on its side of a partition. That is taken from the client's first
- * request during the partition, or else from its last. Without a partition, it is the server that it asks most.
+ * The server that a client sends to, followed by the others on that server's side of a partition. This uses the
+ * client's first request during the partition, falling back to its last request. Without a partition, it's just the
+ * server that the client sends to most.
  */
 export function serversOfClient(run: AnyRun, client: number): readonly ServerId[] {
   const partitions = actionsOfType(run, 'partition').map(({ at, action }) => ({ at, ...action }));
@@ -54,13 +58,13 @@ export function serversOfClient(run: AnyRun, client: number): readonly ServerId[
   return [...new Set([request.to, ...(partition.groups.find((group) => group.includes(request.to)) ?? [])])];
 }
 
-/** How many servers of a configuration. */
+/** How many voters are on one side of a partition, and how many there are in all. */
 export interface PartitionVoterCount {
   readonly granted: number;
   readonly all: number;
 }
 
-/** How many of the voters a group has. In a joint configuration, those of each half count by themselves. */
+/** Counts the voters in a group. Each half of a joint configuration is counted separately. */
 export function partitionVoterCountsOf(
   { voters, next }: Configuration,
   group: readonly ServerId[],

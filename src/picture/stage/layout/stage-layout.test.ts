@@ -17,7 +17,7 @@ const size = fc.oneof(
   fc.record({ width: fc.integer({ min: 640, max: 1400 }), height: fc.integer({ min: 290, max: 700 }) }),
 );
 
-/** A cluster with logs that part, a cut, and writes or elections under way. */
+/** A cluster with diverging logs, a partition, and writes or elections in progress. */
 const cluster = fc.integer({ min: 3, max: 9 }).chain((servers) => {
   const server = fc.integer({ min: 1, max: servers });
   return fc.record({
@@ -29,7 +29,7 @@ const cluster = fc.integer({ min: 3, max: 9 }).chain((servers) => {
     leader: server,
     clients: fc.constantFrom(0, 1, 1, 2),
     candidates: fc.uniqueArray(server, { maxLength: 3 }),
-    /** So many clients write all the time. */
+    /** The number of clients that write continuously. */
     load: fc.constantFrom(0, 0, 0, 0, 3, 9),
     after: fc.integer({ min: 0, max: 60 }),
   });

@@ -1,4 +1,4 @@
-/** The clients, each with its latest request and what came of it. */
+/** Draws the clients, each with its latest request and the result. */
 import { groups } from 'd3';
 import { entriesBetween, type Operation } from '../../../engine/cluster-model';
 import type { Frame } from '../../../engine/trace/frame-types';
@@ -29,7 +29,7 @@ function missedValue({ clients }: Frame, read: Finished): string | null {
   return isClear && written?.type === 'put' && written.value !== read.value ? written.value : null;
 }
 
-/** Whether the leader of the latest term lacks a write that a client was told is done. */
+/** Whether the leader of the latest term is missing a write that was acknowledged to a client. */
 function isLost({ servers }: Frame, client: number, { serial }: Finished): boolean {
   const leader = servers.find(({ role, term }) => role === 'leader' && servers.every((one) => one.term <= term));
   if (leader === undefined || leader.base > 0) return false;

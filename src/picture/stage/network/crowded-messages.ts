@@ -23,7 +23,10 @@ export function crowdingOf(scene: StageScene, { flight }: Journey): number {
   return isCrowded ? (flight.arrivesAt - flight.sentAt) / interval : 0;
 }
 
-/** Multiples of the golden ratio pick messages evenly, whatever the size of a broadcast. */
+/**
+ * Whether to hide a message to thin out a crowd. Multiples of the golden ratio pick messages evenly, whatever the size
+ * of a broadcast.
+ */
 export const isThinnedOut = ({ progress }: StageScene, { flight }: Journey, crowding: number): boolean =>
   progress.until === null && crowding > 2 * MAX_PER_LINK && ((flight.key * 0.618034) % 1) * crowding > MAX_PER_LINK;
 

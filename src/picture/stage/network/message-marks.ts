@@ -145,7 +145,9 @@ function serverMessageMarks(scene: StageScene, journey: Journey, message: Messag
   return [...marks, ...outlines.map((one) => ({ ...one, opacity: marks[0].opacity }))];
 }
 
-/** The entries that a request asks about: the one before its new entries, or the last ones of candidate and voter. */
+/**
+ * The entries that a request compares: the one before its new entries, or the candidate's and the voter's last entries.
+ */
 function comparedCells(scene: StageScene, journey: Journey, message: Message): LogCellPosition[] {
   const { from, to } = message;
   const request = scene.kit.summarizeRequest?.(message);
