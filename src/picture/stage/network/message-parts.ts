@@ -1,4 +1,7 @@
-/** Draws a message by its content: a dot for a heartbeat, a word or sign for a request or answer, or its entries. */
+/**
+ * Draws a message according to its content, as a dot for a heartbeat, a word or symbol for a request or response, or
+ * its entries.
+ */
 import { max, sum } from 'd3';
 import type { Entry, MessageSymbol, Operation } from '../../../engine/cluster-model';
 import type { AnyProtocolTypes, ClientRequest, ClientResponse } from '../../../engine/sim';
@@ -96,7 +99,7 @@ export function clientPart(
 }
 
 function hueOfMessage(scene: StageScene, { flight }: Journey, message: Message): number {
-  // A pre-vote names a term that its sender does not have yet.
+  // A pre-vote carries a term that its sender doesn't have yet, so use the sender's own term for the hue.
   const isOwn = 'term' in message && LOOKS[scene.kit.appearanceOf(message).mark].ballot !== 'preVote';
   return scene.hueOf(isOwn ? Number(message.term) : scene.history.termAt(message.from, flight.sentAt));
 }
@@ -113,7 +116,9 @@ export function entriesCarried(
   return entries.length > 0 || isChecked(scene, journey, request) ? { request, entries } : null;
 }
 
-/** Whether to show a request's consistency check: if it will fail, is selected, or is what the step is about. */
+/**
+ * Whether to show a request's consistency check. It's shown if it will fail, is selected, or is what the step is about.
+ */
 export function isChecked(scene: StageScene, journey: Journey, { index, term, entries }: Append): boolean {
   const { to } = journey.flight.packet;
   const { view, subject } = scene;
@@ -132,7 +137,10 @@ export function isChecked(scene: StageScene, journey: Journey, { index, term, en
   return entryAtIndex(log, index)?.term !== term || isWatched === true || isChosen;
 }
 
-/** Whether to show the candidate's last entry on a vote request: if it's selected or the step is about its receiver. */
+/**
+ * Whether to show the candidate's last entry on a vote request. It's shown if the request is selected or the step is
+ * about its receiver.
+ */
 export function comparesLogs(scene: StageScene, journey: Journey, message: Message): boolean {
   const { subject, kit } = scene;
   if (kit.summarizeRequest?.(message)?.type !== 'vote' || !scene.shows('logs') || !scene.shows('indexes')) return false;
@@ -322,7 +330,7 @@ export function partsOfMessage(scene: StageScene, journey: Journey, message: Mes
       layout.sizes,
     );
   });
-  // In rows, label and entries share one line, to fit between two rows.
+  // In the row layout, the label and entries share one line, so that they fit between two rows.
   if (layout.arrangement === 'rows') return inLine([pill, ...cells]);
   const below = cells.length === 0 ? 0 : cells[0].height / 2 + 1;
   return [{ ...pill, y: -below }, ...inLine(cells).map((cell) => ({ ...cell, y: pill.height / 2 + 1 }))];

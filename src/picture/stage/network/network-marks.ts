@@ -1,4 +1,4 @@
-/** What is wrong with the network: cuts, and single links that are broken or held. */
+/** Draws network failures: partitions, and single links that are broken or held. */
 import { cross, pairs, range } from 'd3';
 import { directedLinkIndex } from '../../../engine/sim/cluster-state';
 import { LAYER, type Mark } from '../../marks/mark-types';
@@ -7,7 +7,7 @@ import { arrowHeadPath, barPath, curvePath } from '../../primitives/svg-paths';
 import { sidesAmong } from '../layout/sides';
 import type { StageScene } from '../scene/stage-scene';
 
-/** Where on its way a link is broken, and where a held one has its gate. */
+/** How far along a link's path to draw the mark that shows it's broken or held. */
 export const BLOCKED_AT = { broken: 0.5, held: 0.86 };
 
 const SAMPLES = 24;
@@ -17,7 +17,7 @@ const stepsOf = (curve: QuadraticCurve) => pairs(range(SAMPLES + 1).map((i) => p
 const crosses = ([a, b]: readonly Point[], [c, d]: readonly Point[]): boolean =>
   sideOfLine(a, b, c) * sideOfLine(a, b, d) <= 0 && sideOfLine(c, d, a) * sideOfLine(c, d, b) <= 0;
 
-/** How far a way leads before it meets a cut, 0 to 1; null if it meets none. */
+/** How far along a path it first crosses a partition line, from 0 to 1, or null if it crosses none. */
 export function shareAtCut(way: QuadraticCurve, cuts: readonly QuadraticCurve[]): number | null {
   const pieces = cuts.flatMap(stepsOf);
   const step = stepsOf(way).findIndex((one) => pieces.some((piece) => crosses(one, piece)));

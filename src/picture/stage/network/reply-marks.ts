@@ -1,4 +1,4 @@
-/** In a ring without logs, the path of a reply stays until the step ends, to show which server answered. */
+/** In a ring without logs, a reply's path stays visible until the step ends, to show which server answered. */
 import { LAYER, type Mark } from '../../marks/mark-types';
 import { arrowHeadPath, curvePath } from '../../primitives/svg-paths';
 import type { StageScene } from '../scene/stage-scene';

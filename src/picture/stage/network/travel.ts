@@ -1,4 +1,4 @@
-/** Moves the marks of a message along its way. */
+/** Moves a message's marks along its path. */
 import { easeSinOut } from 'd3';
 import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../../engine/sim';
 import { isLinkCut } from '../../../engine/sim/cluster-state';
@@ -13,7 +13,7 @@ import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
 import { BLOCKED_AT, shareAtCut } from './network-marks';
 
-/** All numbers are shares of the curve, from 0 to 1. */
+/** The path that a message travels. Positions on it are shares of the curve, from 0 to 1. */
 export interface Way {
   readonly curve: QuadraticCurve;
   /** The arrow to draw, if that isn't the curve itself. */
@@ -23,15 +23,15 @@ export interface Way {
   readonly end: number;
   /** Where a message at this share of its path is drawn at the end of a step. Never behind its true position. */
   restAt(share: number): number;
-  /** Where it stands while free play is paused, if it would hide something at its true place. */
+  /** Where to draw a message while free play is paused, if it would hide something at its true position. */
   pauseAt?(share: number): number;
-  /** It fades where it arrives. Any other message enters its receiver. */
+  /** Whether a message fades out at the end of the path, instead of moving into its receiver. */
   readonly staysOnArrival?: boolean;
 }
 
 /**
- * From disc to disc, as near to each as the parts of a message allow. At rest a message is past the middle, where a
- * broadcast has fanned out and two have passed each other.
+ * A path from disc to disc, getting as close to each as the message's size allows. A message comes to rest past the
+ * middle, where a broadcast has fanned out and opposing messages have passed each other.
  */
 export function wayAlong(curve: QuadraticCurve, { width, height }: Size): Way {
   const [dx, dy] = [Math.abs(curve.b.x - curve.a.x), Math.abs(curve.b.y - curve.a.y)];
@@ -44,28 +44,34 @@ export function wayAlong(curve: QuadraticCurve, { width, height }: Size): Way {
 export interface Parcel {
   readonly way: Way;
   readonly parts: readonly Mark[];
-  /** The line of its path is not drawn. */
+  /** Whether to leave out the line that shows the message's path. */
   readonly isFaint?: boolean;
 }
 
-/** The share of its flight in which a message fades in. */
+/** The share of its flight during which a message fades in. */
 const EMERGES = 0.1;
 
-/** How long a message that was lost or refused stays. */
+/** How long a lost or rejected message stays visible. */
 const STAYS = LINGER * 0.7;
 
-/** Without a caption to point it out, a random loss stays longer, so that a lossy network looks lossy. */
+/**
+ * How long a lost or rejected message stays visible. With no caption to point it out, a random loss stays longer, so
+ * that a lossy network looks lossy.
+ */
 export const staysOf = ({ view, frame }: StageScene, { flight }: Journey): Microseconds =>
   view.subject === undefined && flight.dropReason === 'loss' ? Math.min(frame.timing.heartbeat, 5 * LINGER) : STAYS;
 
-/** Whether its receiver did not take the entries that it carried. */
+/** Whether the receiver rejected the entries that a message carried. */
 export const wasRefused = ({ end }: Journey): boolean =>
   end?.decision?.answer === 'no' && end.decision.question.type === 'append';
 
-/** The simulator loses a message at a fixed part of its flight, but on stage it gets as far as the cut. */
+/**
+ * How far along its path a blocked message gets, or null to use its true position. The simulator drops it at a fixed
+ * point in its flight, but on the stage it should get as far as the partition line.
+ */
 function reachOf(scene: StageScene, { flight }: Journey, { curve }: Way): number | null {
   if (flight.dropReason !== 'cut' || !isServerToServerPacket<AnyProtocolTypes>(flight.packet)) return null;
-  // A message that was in flight when the cut was made is lost where it is, not at the cut.
+  // A message that was already in flight when the link was cut is lost where it is, not at the partition line.
   const change = scene.history.networkChange;
   const { from, to } = flight.packet;
   if (change !== undefined && flight.sentAt < change.at && !isLinkCut(change.before(), from, to)) return null;
@@ -73,11 +79,11 @@ function reachOf(scene: StageScene, { flight }: Journey, { curve }: Way): number
   return Math.max(0.04, (at ?? BLOCKED_AT.broken) - 0.04);
 }
 
-/** Whether the reader has seen a message on its way before this animation. */
+/** Whether the reader already saw a message in flight before this animation. */
 const hadLeft = ({ progress }: StageScene, { flight }: Journey): boolean =>
   flight.sentAt <= progress.since && progress.wasDrawn?.(flight.key) !== false;
 
-/** How far along its curve a message stands. */
+/** How far along its curve a message is drawn. */
 function shareOf(scene: StageScene, journey: Journey, way: Way, reach: number | null): number {
   const { flight, waits, end } = journey;
   const { sentAt, arrivesAt, due } = flight;
@@ -86,7 +92,7 @@ function shareOf(scene: StageScene, journey: Journey, way: Way, reach: number | 
   const at = (time: Microseconds) =>
     mix(Math.min(way.start, goal), goal, last > sentAt ? clamp((time - sentAt) / (last - sentAt)) : 1);
   const now = at(end?.at ?? scene.time);
-  // In free play, a message is drawn where it is at that time; only steps move it to a resting place.
+  // In free play, a message is drawn at its true position. Only steps move it to a resting place.
   const { since, until, settle } = scene.progress;
   if (scene.view.subject === undefined) return until === null ? now : Math.min(goal, way.pauseAt?.(now) ?? now);
   const restAt = (share: number) => Math.min(goal, way.restAt(share));
@@ -94,7 +100,11 @@ function shareOf(scene: StageScene, journey: Journey, way: Way, reach: number | 
   return mix(share, restAt(share), easeSinOut(settle));
 }
 
-/** @param light its opacity */
+/**
+ * Draws a message at its current position on its path.
+ *
+ * @param light the message's opacity
+ */
 export function travel(scene: StageScene, journey: Journey, { way, parts, isFaint }: Parcel, light: number): Mark[] {
   const { end, flight } = journey;
   const { curve } = way;
@@ -140,7 +150,7 @@ export function travel(scene: StageScene, journey: Journey, { way, parts, isFain
     });
   }
   if (end?.isLost) {
-    // At the corner, so that the words stay in sight.
+    // Put the cross on the message's corner, so that its text stays visible.
     const box = boxes[boxes.length - 1];
     const hasWords = box.height > 2.2 * scene.layout.sizes.sign;
     const corner = hasWords ? { x: x + box.x + box.width, y: point.y + box.y } : { x, y: point.y };

@@ -1,4 +1,4 @@
-/** Labels each state change (a "beat") next to what changed. Deletions are labeled in `deleted-marks.ts`. */
+/** Labels each state change next to what changed. Deletions are labeled in `deleted-marks.ts`. */
 import { min } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { clamp } from '../../../engine/utils';

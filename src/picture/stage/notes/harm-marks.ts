@@ -1,4 +1,7 @@
-/** Trouble that leaves no other mark: there's no leader, a client waits in vain, or the servers disagree. */
+/**
+ * Marks trouble that nothing else shows, such as a missing leader, a client that's stuck waiting, or servers that
+ * disagree.
+ */
 import { mode } from 'd3';
 import type { ServerView } from '../../../engine/trace/frame-types';
 import { faded } from '../../marks/blend-marks';
@@ -11,13 +14,13 @@ function stallOf({ frame: { servers, clients }, texts }: StageScene): string | n
   const { stalls } = texts.verdicts;
   const leaders = servers.filter(({ role, status }) => role === 'leader' && status !== 'crashed');
   if (leaders.length === 0) return stalls.noLeader;
-  // A client that has gone on to a later request waits no more.
+  // A client that has moved on to a later request isn't waiting anymore.
   if (clients.some(({ pending, serial }) => pending.some((request) => request.serial === serial)))
     return stalls.clientWaits;
   return leaders.every(({ log, commitIndex }) => commitIndex < log.index) ? stalls.noCommit : null;
 }
 
-/** Red words below the picture. Once time has stopped, a line grows under them as the wait goes on. */
+/** Reports a stall in red below the picture. Once time has stopped, a line grows under the text as the wait goes on. */
 export function stallMarks(scene: StageScene): Mark[] {
   const { note, layout, progress, time } = scene;
   const text = time === progress.until && progress.settle > 0 ? stallOf(scene) : null;
@@ -43,7 +46,10 @@ export function stallMarks(scene: StageScene): Mark[] {
   ];
 }
 
-/** Where servers are nothing but copies of a value, a step that ends with different values marks the odd ones out. */
+/**
+ * When servers are shown only as copies of a value and a step ends with different values, this marks the ones that
+ * differ.
+ */
 export function disagreementMarks(scene: StageScene): readonly Mark[] {
   const { layout, view, progress, texts } = scene;
   const areCopies = scene.shows('values') && !scene.shows('logs') && !scene.shows('roles') && !scene.shows('messages');

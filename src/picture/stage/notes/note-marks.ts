@@ -40,7 +40,7 @@ function decisionsToTell(scene: StageScene): DecisionView[] {
     const isReason = named.length > 0 && question.type !== 'stand';
     if (progress.until !== null && progress.until >= at && progress.until - at <= recent)
       return subject.claim === undefined && (isReason || at >= (subject.since ?? at));
-    // During an animation, only refusals, overwrites and new candidates get a verdict. The picture shows the rest.
+    // During an animation, only rejections, overwrites, and new candidates get a verdict. The picture shows the rest.
     const isNews = answer === 'no' || question.type === 'overwrite' || question.type === 'stand';
     return isNews && at > progress.since && evidence?.type !== 'count' && (progress.until ?? 0) - at > LINGER;
   });

@@ -1,4 +1,4 @@
-/** Frames the server whose code is shown, and keeps the message that it handles on its arrow. */
+/** Outlines the server whose code is shown, and keeps the message that it's handling on its arrow. */
 import { LAYER, type Mark } from '../../marks/mark-types';
 import { distance, pointOnCurve, type QuadraticCurve } from '../../primitives/geometry';
 import { arrowHeadPath, curvePath } from '../../primitives/svg-paths';
@@ -17,7 +17,7 @@ export function runningMarks(scene: StageScene): Mark[] {
   const { running } = view;
   if (running === undefined || !scene.isSeated(running.server)) return [];
   const { x, y, r = layout.r } = layout.seats[running.server - 1];
-  // A square, because a circle would look like another timer.
+  // Use a square, because a circle would look like another timer.
   const side = 2 * r + 6;
   const shown = { layer: LAYER.ways, opacity: 1 };
   const frame: Mark = {
@@ -35,7 +35,7 @@ export function runningMarks(scene: StageScene): Mark[] {
   if (way === undefined) return [frame];
   const size = 2.6 * layout.sizes.sign;
   const d = curvePath(way) + arrowHeadPath(way);
-  // The letter stays near the receiver, but leaves the arrowhead in sight.
+  // Keep the message's letter near the receiver, without covering the arrowhead.
   const at = pointOnCurve(way, Math.max(0.45, 1 - (size + 14) / distance(way.a, way.b)));
   const lines = [running.from === undefined ? 'c' : 'm'];
   const letter = { lines, font: layout.sizes.word, width: size, height: size };

@@ -1,4 +1,4 @@
-/** While the reader decides for a server: what that server cannot know. */
+/** While the reader decides for a server, this hides (veils) whatever that server can't know. */
 import { range } from 'd3';
 import type { ServerView } from '../../../engine/trace/frame-types';
 import { firstThatFits } from '../../marks/fit-text';
@@ -7,7 +7,10 @@ import { LAYER, type Mark } from '../../marks/mark-types';
 import type { StageScene } from '../scene/stage-scene';
 import { UNKNOWN_TERM } from '../scene/veil';
 
-/** The marks of a veiled scene, in which an unknown server would look like a follower with an empty log. */
+/**
+ * Marks the unknown parts of a veiled scene, where an unknown server would otherwise look like a follower with an empty
+ * log.
+ */
 export function withVeil(scene: StageScene, marks: readonly Mark[]): readonly Mark[] {
   if (!scene.isVeiled) return marks;
   const { unknown, restUnknown } = scene.texts.verdicts.veil;
@@ -29,7 +32,10 @@ export function withVeil(scene: StageScene, marks: readonly Mark[]): readonly Ma
   return [...kept, ...others.flatMap((server) => veilOfLog(scene, server))];
 }
 
-/** A band from the end of what is known of a log to the last column that the scene will have, as far as there is room. */
+/**
+ * A band that covers the unknown part of a log, from its last known entry to the scene's last column, as far as there's
+ * room.
+ */
 function veilOfLog(scene: StageScene, { id, log }: ServerView): Mark[] {
   const { layout, view, frame, columns, texts } = scene;
   if (layout.logs === null || !scene.shows('logs')) return [];

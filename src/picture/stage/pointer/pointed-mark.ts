@@ -1,4 +1,4 @@
-/** What lies under the pointer. A mark's key names what it stands for. */
+/** Finds what's under the pointer, using each mark's key to tell what it represents. */
 import { least, range } from 'd3';
 import type { LogIndex, ServerId } from '../../../engine/cluster-model';
 import type { Mark, ServerMark } from '../../marks/mark-types';
@@ -10,13 +10,13 @@ export type PointedMark =
   | StageSelectionTarget
   | { readonly type: 'timer' | 'snapshot' | 'values' | 'crown'; readonly server: ServerId }
   | { readonly type: 'entries'; readonly server: ServerId; readonly from: LogIndex; readonly count: number }
-  /** A count: its seats, or the words beside them. */
+  /** A tally, meaning either its seats or the text beside them. */
   | { readonly type: 'strip'; readonly key: string }
   | { readonly type: 'client'; readonly id: number }
   | { readonly type: 'link'; readonly from: ServerId; readonly to: ServerId }
   | { readonly type: 'cut' };
 
-/** How far beside a mark the pointer may be, in the units of the layout. */
+/** How far outside a mark the pointer can be and still hit it, in layout units. */
 const SLACK = 9;
 const CURVE_SAMPLES = 60;
 
@@ -50,7 +50,7 @@ function meaningOf(mark: Mark): PointedMark | null {
   }
 }
 
-/** From a point to the edge of a mark; 0 inside it. */
+/** The distance from a point to a mark's edge, or 0 if the point is inside the mark. */
 function gapTo(mark: Mark, point: Point): number {
   const [x, y] = [point.x - mark.x, point.y - mark.y];
   const toBox = (width: number, height: number, shift = 0) =>
@@ -75,7 +75,7 @@ function isOnCrown({ look, x, y, r }: ServerMark, point: Point): boolean {
   return isCrowned && above > 0 && above <= crownHeight(r) && Math.abs(point.x - x) <= crownHeight(r);
 }
 
-/** The nearest mark that means something. Of several under the point, the one in front. */
+/** The nearest mark that can be explained. If several are under the point, the one in front wins. */
 export function markAt(marks: readonly Mark[], point: Point): PointedMark | null {
   const near = marks.flatMap((mark) => {
     const meaning = mark.opacity > 0.2 && !mark.isAside ? meaningOf(mark) : null;

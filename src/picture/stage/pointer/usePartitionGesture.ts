@@ -9,21 +9,22 @@ interface CuttingOptions {
   svg: RefObject<SVGSVGElement | null>;
   layout: StageLayout;
   viewBox: Box;
-  /** The sides of the current cut. A drawn line divides them further. */
+  /** The sides of the current partition. A drawn line divides them further. */
   sides: readonly (readonly ServerId[])[];
-  /** Each press begins a line. */
+  /** When this is set, every press starts drawing a partition line. */
   onCut?: (groups: ServerId[][]) => void;
-  /** A press stays a click, unless it is dragged between servers. */
+  /** Like `onCut`, but a press counts as a click unless it's dragged between servers. */
   onDragCut?: (groups: ServerId[][]) => void;
   onDragLink?: (from: ServerId, to: ServerId) => void;
 }
 
-/** Shorter lines are accidental. */
+/** A shorter line is treated as accidental. */
 const MIN_LENGTH_PX = 24;
 
 /**
- * Tells the two sides of a drawn line apart. A line that comes back towards its start is a loop, with an inside and an
- * outside. Any other counts as straight, and as endless. Null if it is too short.
+ * Returns a function that tells the two sides of a drawn line apart, or null if the line is too short. A line that
+ * comes back toward its start is a loop, with an inside and an outside. Any other line is treated as straight and
+ * infinite.
  */
 export function sideOfDrawnLine(line: readonly Point[]): ((point: Point) => boolean) | null {
   const [first, last] = [line[0], line[line.length - 1]];
@@ -35,7 +36,7 @@ export function sideOfDrawnLine(line: readonly Point[]): ((point: Point) => bool
     : (point) => sideOfLine(first, last, point) > 0;
 }
 
-/** Whether a line passes between two seats, and does not only point at the gap from afar. */
+/** Whether a line actually passes between two seats, instead of just pointing at the gap from a distance. */
 export function passesBetween(line: readonly Point[], seats: readonly Point[]): boolean {
   const crosses = ([a, b]: readonly Point[], c: Point, d: Point) =>
     sideOfLine(a, b, c) * sideOfLine(a, b, d) < 0 && sideOfLine(c, d, a) * sideOfLine(c, d, b) <= 0;
@@ -118,7 +119,7 @@ export function usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDrag
       start.current = null;
       setLine(null);
     },
-    /** The click that ends a drag chooses nothing. */
+    /** Stops the click at the end of a drag from selecting anything. */
     onClickCapture: (event: MouseEvent) => {
       if (wasDragged.current) event.stopPropagation();
       wasDragged.current = false;

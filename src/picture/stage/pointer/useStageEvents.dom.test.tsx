@@ -10,7 +10,7 @@ import { Stage, type StageProps } from '../Stage';
 
 enableReactAct();
 
-/** S3 has started an election 4 ms ago. */
+/** S3 started an election 4 ms ago. */
 const actions = [{ at: 20_000, action: { type: 'expireTimer', server: 3 } as const }];
 const trace = createTrace({ ...createRaftRun(3, defaultRunConfig(5)), actions });
 const moment = { trace, time: 24_000, view: { arrangement: 'ring' } } as const;

@@ -19,7 +19,7 @@ interface StageHandlers {
   onSelect?: (target: StageSelectionTarget | null) => void;
   onMenu?: (target: StageSelectionTarget, anchor: DOMRect) => void;
   onPoint?: PointHandler;
-  /** What lies under the pointer. */
+  /** Finds the mark under the pointer. */
   markUnder(event: MouseEvent): PointedMark | null;
 }
 
@@ -28,7 +28,7 @@ export type PointHandler = (mark: PointedMark | null, pressed?: DOMRect) => void
 
 interface Hit {
   readonly target: StageSelectionTarget;
-  /** Its position on the screen. */
+  /** The mark's position on the screen. */
   anchor(): DOMRect;
 }
 
@@ -76,7 +76,7 @@ export function useStageEvents({ selection, onSelect, onMenu, onPoint, markUnder
       if (hit === null) onSelect?.(null);
       else choose(hit);
       if (onPoint === undefined) return;
-      // A second click has opened the whole menu.
+      // A second click on the selection has opened its full menu, so don't report it as a press.
       if (hit !== null && isSame(hit.target, selection)) onPoint(hit.target);
       else
         onPoint(

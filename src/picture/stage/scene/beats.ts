@@ -1,6 +1,6 @@
 /**
- * A beat is a state change that gets a short label during an animation. A decisive beat also gets a pause. Lesser beats
- * are labeled only when nothing more important is, so that every animation ends by showing what just happened.
+ * Finds the state changes that get a short label during an animation. A decisive change also gets a pause. Lesser
+ * changes are labeled only when nothing more important is, so that every animation ends by showing what just happened.
  */
 import type { LogIndex, ServerId } from '../../../engine/cluster-model';
 import { type AnyTransition, MILLISECOND, type Microseconds } from '../../../engine/sim';
@@ -134,7 +134,7 @@ function decisiveChangesIn({ kit }: Trace, transition: AnyTransition, view: Serv
   if (wonElection(transition)) return [{ kind: 'leads' }];
   const changes: Change[] = [];
   const committed = after?.role === 'leader' || leaderSteppedDown(transition) ? commitIndexAdvance(transition) : null;
-  // A leader that steps down for a newer term may learn of the new leader's commits. Those don't count as beats.
+  // A leader that steps down for a newer term may learn of the new leader's commits. Those don't get a label.
   if (committed !== null && after?.log !== undefined && after.currentTerm === transition.before?.currentTerm) {
     const isEmpty = entryAtIndex(after.log, committed.to)?.command.type === 'noop';
     changes.push({ kind: 'committed', index: committed.to, isEmpty });

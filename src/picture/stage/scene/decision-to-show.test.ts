@@ -6,7 +6,7 @@ import { findProtocolViolations } from '../../../testing/runs/protocol-run-helpe
 import { runOfScenario } from '../../../testing/runs/simulator-test-helpers';
 import { decisionToShow, rejectedAppendCells, violationLocationOf } from './decision-to-show';
 
-/** The frame some microseconds after a rule has fired for the first time, or as often as `skip` more. */
+/** The frame `later` microseconds after a rule fires, skipping the first `skip` times that it does. */
 function after(scenario: string, rule: RuleId, later = 0, skip = 0) {
   const trace = createTrace(runOfScenario(scenario));
   const { at } = transitionsBetween(trace, 0, 2_000_000).filter(({ rules }) => rules.includes(rule))[skip];

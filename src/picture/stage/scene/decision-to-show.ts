@@ -1,4 +1,4 @@
-/** Which of a frame's decisions a picture shows, and the cells of the logs that it rests on. */
+/** Chooses which of a frame's decisions a picture shows, and finds the log cells that the decision is based on. */
 
 import type { LogIndex, ServerId, Term } from '../../../engine/cluster-model';
 import type { Violation } from '../../../engine/invariants/safety-property';
@@ -10,13 +10,16 @@ export type StageSelectionTarget =
   | { readonly type: 'server'; readonly id: ServerId }
   | { readonly type: 'message'; readonly key: number };
 
-/** The caption describes the latest event, so an older decision would be mistaken for its subject. */
+/**
+ * The maximum age of a decision to show. The caption describes the latest event, so an older decision would be mistaken
+ * for its subject.
+ */
 const MAX_DECISION_AGE: Readonly<Record<'named' | 'unnamed', Microseconds>> = { named: 15_000, unnamed: 1_000 };
 
 /**
- * The decision that a selected reply carries, the last one of the selected server, or the last of all.
+ * The decision that the selected reply carries, or the selected server's latest decision, or the latest of all.
  *
- * @param named the servers that the sentence beside the picture names; null if there is no sentence
+ * @param named the servers that the caption mentions, or null if there's no caption
  */
 export function decisionToShow(
   { decisions, messages, time }: Frame,
@@ -41,7 +44,7 @@ export function decisionToShow(
   return fresh.findLast(({ isRoutine }) => !isRoutine) ?? (isSelected ? fresh.at(-1) : null) ?? null;
 }
 
-/** A place in the log of a server, with or without an entry. */
+/** A position in a server's log, which may or may not hold an entry. */
 export interface LogCellPosition {
   readonly server: ServerId;
   readonly index: LogIndex;
@@ -66,7 +69,10 @@ export function decisionEvidenceCells({ server, asker, question, evidence }: Dec
   }
 }
 
-/** The indexes at which followers rejected AppendEntries since they last accepted one: the leader's backtracking. */
+/**
+ * The indexes at which followers have rejected AppendEntries since they last accepted one, which show the leader
+ * backing up.
+ */
 export function rejectedAppendCells({ decisions }: Pick<Frame, 'decisions'>) {
   let refused: (LogCellPosition & { readonly at: Microseconds })[] = [];
   for (const { server, answer, evidence, at } of decisions) {
@@ -83,13 +89,13 @@ export function rejectedAppendCells({ decisions }: Pick<Frame, 'decisions'>) {
 export interface ViolationLocation {
   readonly property: string;
   readonly servers: readonly ServerId[];
-  /** The entry about which they disagree; 0 if it is about none. */
+  /** The index of the entry that the servers disagree about, or 0 if the violation isn't about an entry. */
   readonly index: LogIndex;
-  /** For two leaders: their term, and the votes that are in both majorities. */
+  /** If two leaders were elected, their term and the voters that are in both majorities. */
   readonly election: { readonly term: Term; readonly voters: readonly ServerId[] } | null;
 }
 
-/** Null once the cluster has moved on. */
+/** Locates a violation in the picture. Returns null once the cluster has moved on. */
 export function violationLocationOf(
   violation: Violation<string> | null,
   { time, servers }: Frame,

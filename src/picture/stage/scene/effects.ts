@@ -11,19 +11,22 @@ import type { Hold } from '../stage-view';
 
 /** How long an effect takes in virtual time: about a quarter of a second at the speed of a chapter. */
 const EFFECT: Microseconds = 5 * MILLISECOND;
-/** How long a verdict, a refused entry or a lost message stays. */
+/** How long a verdict, a rejected entry, or a lost message stays visible. */
 export const LINGER: Microseconds = 15 * MILLISECOND;
-/** How long a new value is marked, and an overwritten entry stays. */
+/** How long a new value is highlighted, and how long an overwritten entry stays visible. */
 export const CHANGE_STAYS: Microseconds = 2 * LINGER;
 
-/** Nobody can follow a shorter effect, or a shorter flight. In real milliseconds. */
+/** The shortest effect and the shortest flight that a reader can follow, in real milliseconds. */
 const LEAST_EFFECT_MS = 90;
 const LEAST_FLIGHT_MS = 140;
 
-/** `messages`: messages move, but there are no effects or verdicts. `states`: only the servers' states and logs. */
+/**
+ * The level of detail. With `messages`, messages move, but there are no effects or verdicts. With `states`, only the
+ * servers' states and logs are shown.
+ */
 export type Detail = 'all' | 'messages' | 'states';
 
-/** @param speed virtual time per real time */
+/** @param speed virtual time divided by real time */
 export function detailAt(trace: Trace, time: Microseconds, speed: number): Detail {
   const { min, max } = clusterAt(trace, time).network.quality.latency;
   const realMs = (length: Microseconds) => length / MILLISECOND / speed;
@@ -31,32 +34,35 @@ export function detailAt(trace: Trace, time: Microseconds, speed: number): Detai
   return realMs((min + max) / 2) >= LEAST_FLIGHT_MS ? 'messages' : 'states';
 }
 
-/** The progress of an animation towards the still picture of its step. */
+/** The progress of an animation toward its step's final picture. */
 export interface SceneProgress {
   /** The effects of events up to this time are finished. */
   readonly since: Microseconds;
-  /** The instant of the still; null if the run plays on. */
+  /** The time of the final picture, or null if the run keeps playing. */
   readonly until: Microseconds | null;
-  /** 0 to 1, after time has stopped. */
+  /** The progress of the animation's last phase, after virtual time has stopped, from 0 to 1. */
   readonly settle: number;
   /** How far the claim of the step is drawn, 0 to 1. */
   readonly claimed: number;
-  /** How far the state machines that the step is the first to show have taken their words, 0 to 1. */
+  /**
+   * If this step is the first to show the state machines, how far along they are in receiving their values, from 0 to
+   * 1.
+   */
   readonly revealed?: number;
   readonly hold?: Hold;
-  /** Whether the picture before the animation showed a message. One that it did not show starts at its sender. */
+  /** Whether a message was in the picture before the animation. If it wasn't, it starts at its sender. */
   wasDrawn?(flight: number): boolean;
 }
 
 export const atRest = (time: Microseconds): SceneProgress => ({ since: time, until: time, settle: 1, claimed: 1 });
 
 /**
- * A leader's own new entry follows from its win or its commit, in the same instant. Dated this much later, it waits
- * until the beat is over.
+ * A leader appends its own new entry at the same time as the win or commit that causes it. Dating the entry this much
+ * later makes it wait until the pause for that change is over.
  */
 export const AFTER_BEAT: Microseconds = 0.5;
 
-/** How far the effect of an event at `at` has come, from 0 to 1. */
+/** The progress of the effect of an event that happened at `at`, from 0 to 1. */
 export function effectAt(
   at: Microseconds,
   time: Microseconds,

@@ -6,7 +6,7 @@ import { entryAtIndex } from '../../logs/log-lookup';
 import type { Journey } from './recent-history';
 import type { StageInstant } from './stage-instant';
 
-/** The opacity of messages that change nothing, or that the sentence is not about. */
+/** The opacity of messages that change nothing, or that the caption isn't about. */
 export const ROUTINE = 0.45;
 
 /** With more messages in flight than this, their labels would overlap. */
@@ -15,7 +15,7 @@ const MAX_WORDED = 6;
 /** An instant that can look ahead to the end of its step. */
 type AnimatedInstant = StageInstant & { atEnd(): StageInstant };
 
-/** Each number is an opacity; 0 leaves a mark out. */
+/** Each opacity here goes from 0 to 1, where 0 leaves the mark out. */
 export interface Emphasis {
   message(journey: Journey): number;
   /** A message's opacity as the step's animation comes to an end. */
@@ -42,7 +42,8 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
     if (subject.untold?.includes(flight.key)) return 0;
     if (scene.selects(flight.key) || !isServerToServerPacket<AnyProtocolTypes>(packet)) return 1;
     if (isRoutine(scene, journey)) {
-      // During a step, readers would mistake a heartbeat for a copy of the entry, and its answer for a confirmation.
+      // During a step, readers would mistake a heartbeat for a copy of the entry, and its response for an
+      // acknowledgment.
       const isAnswer = scene.kit.appearanceOf(packet).positive !== null;
       const misleads = subject.heartbeats
         ? isAnswer && subject.commitIndex
@@ -72,8 +73,8 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
     scene.history.journeys.filter(
       (one) => one.flight.sentAt <= at && at < (one.end?.at ?? Infinity) && !isRoutine(scene, one),
     ).length;
-  // Of equal messages, the label goes to the one that the step is about. Ties go to one that stays visible, then one
-  // that arrives, has room, or travels longest.
+  // Among identical messages, the label goes to the one that the step is about. Ties go to one that stays visible, then
+  // to one that arrives, has room, or travels longest.
   const rankOf = (journey: Journey) => {
     const { key, packet, due, dropReason } = journey.flight;
     const apart = Math.abs(packet.from - packet.to);
@@ -132,8 +133,8 @@ function coversDeletion(scene: AnimatedInstant, journey: Journey): boolean {
 }
 
 /**
- * Whether a message with the same label was on its way to the same receiver when this one was sent, and is still
- * visible when the step ends.
+ * Whether a message with the same label was in flight to the same receiver when this one was sent, and is still visible
+ * when the step ends.
  */
 function echoes(scene: StageInstant, { flight, origin }: Journey, isTold: (journey: Journey) => boolean): boolean {
   const wordsOf = ({ packet }: Journey['flight']) =>
@@ -142,7 +143,7 @@ function echoes(scene: StageInstant, { flight, origin }: Journey, isTold: (journ
         ? (scene.kit.labelOf(packet) ?? scene.kit.appearanceOf(packet).mark)
         : null,
     );
-  // In free play, the refusals sent to an old leader are all alike, so one label is enough.
+  // In free play, the rejections sent to an old leader are all alike, so one label is enough.
   const isRefusal = scene.view.subject === undefined && origin?.answer === 'no' && origin.asker === flight.packet.to;
   if ((scene.kit.hasRoles && !isRefusal) || scene.selects(flight.key)) return false;
   const until = scene.progress.until ?? Infinity;
@@ -185,7 +186,7 @@ export function isRoutine(scene: StageInstant, journey: Journey): boolean {
     return origin === null || origin.isRoutine === true || (kit.hasRoles && confirmsNothing);
   }
   if (mark !== 'heartbeat') return repeatsEarlier(scene, journey);
-  // A request that will be refused matters, because it starts a log repair.
+  // A request that will be rejected matters, because it starts a log repair.
   const request = kit.summarizeRequest?.(packet);
   const receiver = frame.servers[packet.to - 1];
   if (request === undefined || receiver === undefined || isFutile(scene, journey)) return true;
@@ -221,7 +222,9 @@ function isOvertaken(scene: StageInstant, { flight }: Journey): boolean {
   return content !== null && scene.history.journeys.some(overtakes);
 }
 
-/** Whether the same request is already on its way, or was lost just like this one. Drawing all would pile them up. */
+/**
+ * Whether the same request is already in flight, or was lost just like this one. Drawing them all would pile them up.
+ */
 export function repeatsEarlier(scene: StageInstant, journey: Journey): boolean {
   const { flight } = journey;
   const { packet, arrivesAt, dropReason } = flight;

@@ -20,14 +20,14 @@ import { entryAtIndex } from '../../logs/log-lookup';
 import { AFTER_BEAT } from './effects';
 import { remember } from './remember';
 
-/** A message that is on its way, or whose way has just ended. */
+/** A message that's in flight, or that has just arrived or been lost. */
 export interface Journey {
   readonly flight: Flight<AnyProtocolTypes>;
-  /** What its sender had decided last; a reply carries this decision. */
+  /** The sender's last decision before it sent the message. A reply carries this decision. */
   readonly origin: DecisionView | null;
-  /** The message asks whether its sender still leads, on behalf of a read, or answers that question. */
+  /** Whether the message checks that its sender is still the leader for a read, or responds to such a check. */
   readonly confirmsRead: boolean;
-  /** It stands at the end of a held link, or at a server that is busy. */
+  /** Set if the message is waiting, either at the end of a held link or at a busy server. */
   readonly waits?: 'link' | 'server';
   readonly end?: { readonly at: Microseconds; readonly isLost: boolean; readonly decision: DecisionView | null };
 }
@@ -41,17 +41,17 @@ export type ServerEvent<Type = ServerHighlight['type']> = Extract<ServerHighligh
 export interface RecentHistory {
   /** The frame at the last transition. Its time, timers and disk writes may be out of date. */
   readonly frame: Frame;
-  /** Of each server, oldest first; index 0 is S1. */
+  /** Each server's events, oldest first. Index 0 is S1. */
   readonly events: readonly (readonly ServerEvent[])[];
-  /** Oldest first. */
+  /** The recent decisions, oldest first. */
   readonly decisions: readonly DecisionView[];
-  /** Those that have ended come first, in that order. */
+  /** The messages that have ended, in the order they ended, followed by those still in flight. */
   readonly journeys: readonly Journey[];
-  /** What earlier leaders had committed. A crash makes a server forget that, but it stays true. */
+  /** What earlier leaders committed. A server forgets that when it crashes, but the entries stay committed. */
   readonly committed: readonly Log[];
-  /** The last cut or repair, if it is recent. */
+  /** The latest partition or repair of the network, if it's recent. */
   readonly networkChange?: { readonly at: Microseconds; before(): Frame['network'] };
-  /** The term of a Raft server at a recent instant. */
+  /** A Raft server's term at a recent time. */
   termAt(id: ServerId, at: Microseconds): number;
 }
 
@@ -67,7 +67,7 @@ function readHistory(trace: Trace, frame: Frame): RecentHistory {
   const { time, servers } = frame;
   const committed = committedEntries(trace, { time, servers: [] });
   const { flights, held, hosts } = clusterAt(trace, time);
-  // The history reaches further back while a slow message is in flight, whose look would otherwise change on the way.
+  // Look further back while a slow message is in flight, because its appearance would otherwise change along the way.
   const oldest = min(flights, ({ sentAt }) => sentAt) ?? time;
   const recent = transitionsBetween(trace, time - clamp(time - oldest + 1, WINDOW, LONGEST_WINDOW), time);
   const changed = trace.marks.findLast(
@@ -87,7 +87,7 @@ function readHistory(trace: Trace, frame: Frame): RecentHistory {
     const { at, kind, server, flight, events } = transition;
     const decision = decisionIn(trace.kit, transition, servers);
     if (decision !== null) decisions.push(decision);
-    // Messages leave when the disk is done, after the transition that decided.
+    // Messages leave when the disk write finishes, which is after the transition that made the decision.
     if (server !== null && kind !== 'diskWrite' && kind !== 'wait' && kind !== 'lose') {
       const answers = flight !== null && confirming.flights.has(flight.key) && transition.after?.role !== 'leader';
       confirming.servers.set(server, answers || trace.kit.confirmsRead?.(transition) === true);
@@ -133,6 +133,6 @@ function eventsOf(id: ServerId, { time, servers, eventHighlights }: Frame): Serv
   return own.map((event) => ({ ...event, at: time - event.age + (followsBeat(event) ? AFTER_BEAT : 0) }));
 }
 
-/** An earlier frame. Going back means simulating from a keyframe. */
+/** An earlier frame, cached because going back means simulating from a keyframe. */
 export const stillAt = (trace: Trace, time: Microseconds): Frame =>
   remember(trace, `frame ${time}`, () => frameAt(trace, time));

@@ -31,7 +31,10 @@ export interface StageOptions {
   readonly broken?: Violation<string> | null;
   /** The level of detail that can be followed at the current playback speed. Defaults to `all`. */
   readonly detail?: Detail;
-  /** The marks are for a screen reader, so overlapping ones are kept and violations are named even without verdicts. */
+  /**
+   * Whether the marks are for a screen reader. If so, overlapping ones are kept, and violations are named even without
+   * verdicts.
+   */
   readonly isSpoken?: boolean;
 }
 
@@ -217,7 +220,7 @@ export class StageInstant {
     return null;
   }
 
-  /** The number of columns that a log fills. It has a fraction while an entry is being added. */
+  /** The number of columns that a log fills. It's fractional while an entry is being added. */
   lengthOf({ id, log, stored }: ServerView): number {
     const pending = (count: number, at: Microseconds) => count * (1 - this.effect(at));
     let length = this.columnAt(log, log.index);

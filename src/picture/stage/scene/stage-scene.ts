@@ -46,7 +46,7 @@ export class StageScene extends StageInstant {
   readonly cuts: readonly QuadraticCurve[];
   /** Whether the run writes only one key, whose value is drawn inside each server's disc. */
   readonly hasOneValue: boolean;
-  /** The columns that the longest log fills; see `lengthOf`. */
+  /** The number of columns that the longest log fills. See `lengthOf`. */
   readonly longestLog: number;
   readonly columns: LogColumns;
   /** The last column to draw, even if empty. In the row layout, a lesson shows the slots that later steps will fill. */
