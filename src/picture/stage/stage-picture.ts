@@ -176,7 +176,7 @@ function marksOf(scene: StageScene): Mark[] {
   if (scene.options.isSpoken) return [...standing, ...messages];
   const running = runningMarks(scene);
   const others = running.length === 0 ? messages : faded(messages, OTHER_MESSAGES);
-  // A step is composed so that its messages stay readable. In the sandbox, they cross whatever is in their way.
+  // A step is composed so that its messages stay readable, but in the sandbox they can pass over servers' names.
   const names = scene.view.isNarrated ? bodies.flatMap(boxOfServerName) : [];
   const shown = withoutCoveredWords([...others, ...running], names, scene.layout.sizes);
   return [...givingWay(standing, [...standing, ...shown]), ...shown];

@@ -2,7 +2,6 @@ import type { Frame } from '../../engine/trace/frame-types';
 import type { Texts } from '../../i18n';
 import type { StageSelectionTarget } from './scene/decision-to-show';
 
-/** The texts of the stage. */
 export type StageTexts = Texts['stage'];
 
 /** A source of frames: the store's clock, or a fixed frame. */

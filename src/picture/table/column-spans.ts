@@ -1,8 +1,11 @@
-/** Shares the width of a table. The newest entries and those that matter get room for their words; the others shrink. */
+/**
+ * Divides a table's width among its columns. The newest and most important entries get room for their text, and the
+ * others shrink.
+ */
 import { range, sum } from 'd3';
 import { clamp } from '../../engine/utils';
 
-/** Neighbouring columns of one width. A wide column is a span by itself. */
+/** Neighboring columns with the same width. A wide column is a span by itself. */
 export interface Span {
   readonly from: number;
   readonly to: number;
@@ -16,25 +19,25 @@ export interface ColumnNeeds {
   readonly last: number;
   /** The columns that should stay wide, the most important first. */
   readonly kept: readonly number[];
-  /** The least width in which a column shows its words. */
+  /** The minimum width at which a column shows its text. */
   widthOf(column: number): number;
   readonly room: number;
-  /** The part of that width which is reserved for the next entry. */
+  /** The part of `room` that's reserved for the next entry. */
   readonly spare: number;
-  /** No column is stretched beyond this. */
+  /** The width beyond which no column is stretched. */
   readonly usual: number;
-  /** A narrow column needs no more: it holds the number of a term. */
+  /** The most that a narrow column needs, which is enough for a term number. */
   readonly narrow: number;
   /** How many of the newest columns stay readable, even if that squeezes the older ones into a sliver. */
   readonly recent?: number;
 }
 
-/** No stage has room for more. */
+/** The most wide columns that any stage has room for. */
 const MAX_WIDE = 32;
-/** The part of the room that narrow columns may claim. */
+/** The share of the room that narrow columns can claim. */
 const NARROW_SHARE = { least: 0.08, most: 0.55 };
 
-/** The last span is the empty column after the longest log. */
+/** Computes the spans of a table's columns. The last span is the empty column after the longest log. */
 export function columnSpans({
   first,
   last,

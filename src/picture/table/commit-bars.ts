@@ -1,4 +1,4 @@
-/** What each server knows about commits: a bar under its log that ends at its commitIndex. */
+/** Shows what each server knows is committed, as a bar under its log that ends at its commitIndex. */
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
 import { knownCommitRanges } from '../logs/log-lookup';

@@ -76,7 +76,7 @@ function widthOfColumn(
   return Math.max(max(widths) ?? 0, estimateTextWidth(String(column), note)) + 9;
 }
 
-/** The columns as they were just before an instant. */
+/** The columns as they were just before the given time. */
 function spansBefore(scene: StageInstant, layout: StageLayout, instant: Microseconds): readonly Span[] {
   const { frame, history } = scene;
   return remember(frame, `columns ${instant} ${scene.id}`, () => {
@@ -118,7 +118,10 @@ export const snapshotsOf = ({ history }: StageInstant) =>
     answer === 'yes' && (question.type === 'compact' || question.type === 'install') ? { at, server, ...question } : [],
   );
 
-/** While entries are added or deleted, the columns are a blend of those before and after. */
+/**
+ * The log columns' positions. While entries are being added or deleted, they're a blend of the columns before and
+ * after.
+ */
 export class LogColumns {
   /** The first column of each cell or merged group, in order. Ends with the empty column after the longest log. */
   readonly shown: readonly number[];
@@ -145,7 +148,7 @@ export class LogColumns {
     return this.states.some(({ spans }) => spans.some(({ from, isWide }) => isWide && from === column));
   }
 
-  /** The distance of a column from the left edge of its log. The column may have a fraction. */
+  /** The distance from a log's left edge to a column, which may be fractional. */
   left(column: number): number {
     const known = this.lefts.get(column);
     if (known !== undefined) return known;

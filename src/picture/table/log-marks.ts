@@ -1,4 +1,4 @@
-/** The logs: entries as they are added, committed or overwritten, with their terms and indexes. */
+/** Draws the logs, with their terms and indexes, and animates entries as they're added, committed, or overwritten. */
 
 import { pairs, range } from 'd3';
 import type { Entry } from '../../engine/cluster-model';
@@ -26,7 +26,7 @@ import { chipsInGap, gapBeside, heightInGap } from './table-ways';
 /** Adjacent cells narrower than this are merged into one bar if they look the same. */
 const MIN_CELL_WIDTH = 13;
 
-/** Without indexes, nothing else would say how many entries the narrow cells stand for. */
+/** Whether narrow cells show how many entries they stand for, which nothing else would say when indexes are hidden. */
 const countsOlderEntries = (scene: StageScene): boolean => !scene.shows('indexes') && !isCountable(scene);
 
 const isThin = (scene: StageScene, column: number): boolean =>
@@ -54,7 +54,7 @@ export function logMarks(scene: StageScene): Mark[] {
   ];
 }
 
-/** Neighbouring entries of a log that are drawn as one mark. */
+/** Neighboring entries in a log that are drawn as one mark. */
 interface Piece {
   readonly entry: Entry;
   readonly mark: EntryMark;
@@ -80,7 +80,8 @@ function piecesOf(scene: StageScene, server: ServerView, height: number): Piece[
     });
     return { entry, mark, from: starts[i], to: (starts[i + 1] ?? last + 1) - 1 };
   };
-  // Terms and commits are in order along a correct Raft log, so the search for the end of a run can skip ahead.
+  // In a correct Raft log, terms and commit status only change in one direction, so the search for the end of a run can
+  // skip ahead.
   const isOrdered = server.stored === null && scene.frame.options.off.length === 0;
   const pieces: Piece[] = [];
   for (let i = 0, thinUntil = 0; i < starts.length; i++) {

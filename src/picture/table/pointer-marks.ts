@@ -90,7 +90,7 @@ function wordsBeside(
   return text === '' ? [] : [mark];
 }
 
-/** The leader's backtracking: a cross wherever a follower refused. */
+/** Shows the leader backing up, with a cross wherever a follower rejected a request. */
 function refusalMarks(scene: StageScene): Mark[] {
   const { view, layout, frame } = scene;
   if (view.isQuestion || !(scene.shows('verdicts') || view.showsNext) || scene.detail !== 'all') return [];

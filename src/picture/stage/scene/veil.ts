@@ -1,4 +1,4 @@
-/** A cluster as one of its servers knows it, or as its first client does. */
+/** Reduces a cluster to what one of its servers, or its first client, knows about it. */
 import { min } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket, MILLISECOND } from '../../../engine/sim';
@@ -7,7 +7,7 @@ import { lastMatchingIndex, lastUpTo } from '../../logs/log-lookup';
 import type { Journey, RecentHistory } from './recent-history';
 import { remember } from './remember';
 
-/** The term of a server of which nothing is known. */
+/** The term shown for a server that nothing is known about. */
 export const UNKNOWN_TERM = 0;
 
 const ROLE_OF_SENDER: Readonly<Record<string, ServerView['role']>> = {
@@ -16,7 +16,7 @@ const ROLE_OF_SENDER: Readonly<Record<string, ServerView['role']>> = {
   RequestVote: 'candidate',
 };
 
-/** @param you undefined for the client */
+/** @param you the server whose knowledge to keep, or undefined for the first client */
 export const historyKnownTo = (history: RecentHistory, you: ServerId | undefined): RecentHistory =>
   remember(history, `known to ${you}`, () => {
     const { frame, events, decisions } = history;
@@ -35,7 +35,7 @@ export const historyKnownTo = (history: RecentHistory, you: ServerId | undefined
     };
   });
 
-/** The messages that reach a server next. It is about to decide on them. */
+/** The messages that will reach a server next, which it's about to decide on. */
 function arrivingAt({ journeys }: RecentHistory, you: ServerId | undefined): Journey[] {
   const coming = journeys.filter(
     ({ flight: { packet, dropReason }, end }) =>
@@ -45,7 +45,10 @@ function arrivingAt({ journeys }: RecentHistory, you: ServerId | undefined): Jou
   return coming.filter(({ flight }) => flight.arrivesAt < first + MILLISECOND);
 }
 
-/** A message tells its sender's role and term. Of other logs, a leader knows what has been confirmed to it. */
+/**
+ * What `you` knows about another server. A message reveals its sender's role and term, and a leader knows the part of a
+ * log that has been acknowledged.
+ */
 function knownOf(server: ServerView, you: ServerView | undefined, arriving: readonly Journey[]): ServerView {
   const message = arriving
     .map(({ flight }) => flight.packet)
@@ -76,7 +79,10 @@ function knownOf(server: ServerView, you: ServerView | undefined, arriving: read
   };
 }
 
-/** A server knows the requests that wait for its answer. A client knows its own. */
+/**
+ * The requests that `you` knows about. A server knows those that are waiting for its response, and a client knows its
+ * own.
+ */
 function requestsKnownTo(client: Frame['clients'][number], you: ServerId | undefined): Frame['clients'][number] {
   if (you === undefined && client.id === 1) return client;
   return { ...client, recent: [], pending: client.pending.filter(({ target }) => target === you) };

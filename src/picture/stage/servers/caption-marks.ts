@@ -167,7 +167,7 @@ function standingStatements(scene: StageScene, server: ServerView, hasBeat: bool
   ];
 }
 
-/** @param first the time remaining on the election timer that will expire first */
+/** @param first the time remaining on whichever election timer will expire first */
 function waitingStatements(scene: StageScene, clock: ServerClocks, first: number): Statement[] {
   const { server, timer } = clock;
   const words = [...(gaugeOf(scene, clock)?.words ?? [])];

@@ -1,4 +1,7 @@
-/** What a server waits for, in words: its timer, a lease that drains, and a slow disk with the messages behind it. */
+/**
+ * Labels what a server is waiting for: its timer, a lease that's running out, or a slow disk with messages queued
+ * behind it.
+ */
 import type { Operation } from '../../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket, MILLISECOND, type Microseconds } from '../../../engine/sim';
 import { actionsOfType } from '../../../engine/trace/actions-of-type';
@@ -8,7 +11,7 @@ import type { StageInstant } from '../scene/stage-instant';
 
 interface Gauge {
   readonly words: readonly (Omit<Words, 'key'> & { readonly isLoud?: boolean })[];
-  /** What is left of a lease, or of the time in which a follower will not vote. */
+  /** The time left on a lease, or until a follower is willing to vote again. */
   readonly left?: Microseconds;
 }
 
@@ -17,12 +20,12 @@ const SLOW_DISK: Microseconds = 100 * MILLISECOND;
 const isLeaseRead = (operation: unknown): boolean =>
   (operation as Operation | undefined)?.type === 'read' && Reflect.get(operation as Operation, 'mode') === 'lease';
 
-/** Whether the last request of a client was a read by lease. */
+/** Whether any client's latest request was a lease read. */
 const usesLease = ({ frame }: StageInstant): boolean =>
   frame.options.stickyLeader === true &&
   frame.clients.some(({ pending, recent }) => isLeaseRead((pending.at(-1) ?? recent.at(-1))?.operation));
 
-/** Whether the step is about a disk, and servers answer before they have saved. */
+/** Whether the step is about a disk, and servers respond before their writes are persisted. */
 const promisesEarly = ({ subject, frame }: StageInstant): boolean =>
   subject.disk === true && frame.options.off.includes('ackBeforeFsync');
 
@@ -35,7 +38,7 @@ export const countsDown = (scene: StageInstant): boolean =>
 
 const hasGauges = ({ view, kit }: StageInstant) => !view.isQuestion && kit.hasRoles && view.keyPrefix === undefined;
 
-/** The longest words that gauges may have in this run. */
+/** The longest texts that gauges can have in this run. */
 export function gaugeSamples(scene: StageInstant): string[] {
   const { verdicts } = scene.texts;
   const { run } = scene.trace;
@@ -71,9 +74,9 @@ export function gaugeOf(scene: StageInstant, { server, timer, writing, diskTime,
     const left = server.leaderActivity.leaseEndsAt - scene.time;
     return { words: [{ text: verdicts.lease(left > 0 ? inWords(left) : null), look: 'strong', isLoud: true }], left };
   }
-  // A follower ignores candidates for the shortest election timeout after it has heard its leader.
+  // After hearing from its leader, a follower ignores candidates for the minimum election timeout.
   const left = server.leader === null || timer === null ? 0 : scene.frame.timing.electionMin - timer.age;
-  // Their inner rims say the same, so only the first of them has words.
+  // Every follower's inner ring shows the same thing, so only the first follower gets a label.
   const isFirst =
     scene.frame.servers.find(({ role, leader, status }) => role === 'follower' && leader !== null && status === 'up')
       ?.id === server.id;

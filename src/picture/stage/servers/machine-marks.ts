@@ -1,4 +1,4 @@
-/** The state machines at the end of the rows, as in Figure 1 of the paper. An entry is seen to be applied. */
+/** Draws the state machines at the end of the rows, as in Figure 1 of the paper, and animates entries being applied. */
 import { cross, range } from 'd3';
 import { entriesBetween } from '../../../engine/cluster-model';
 import type { ServerView } from '../../../engine/trace/frame-types';
@@ -23,26 +23,28 @@ type Picture = Pick<StageView, 'arrangement' | 'without'>;
 export const showsMachines = ({ arrangement, without = [] }: Picture): boolean =>
   arrangement === 'rows' && without.includes('keys') && !without.includes('values');
 
-/** Whether a step adds the state machines to the rows of the step before. */
+/** Whether a step adds state machines to the rows that the previous step showed. */
 export const revealsMachines = (before: Picture, after: Picture): boolean =>
   before.arrangement === 'rows' && !showsMachines(before) && showsMachines(after);
 
-/** The share of its way after which an entry has reached the machine. */
+/** The share of the animation after which an entry has reached the state machine. */
 const ARRIVED = 0.8;
-/** So many of the entries that were applied last are looked at. */
+/** How many of the most recently applied entries to look at. */
 const RECENT = 8;
 
 const wordIn = (scene: StageScene, { values, status }: ServerView): string =>
   status === 'crashed' ? '' : [...values].map((held) => scene.valueLabel(...held)).join();
 
-/** What a server has applied last: how far that has come, what it held before, and how much its arrow is lit. */
+/**
+ * The animation of a server's last applied entry: its progress, the previous value, and the brightness of the arrow.
+ */
 function applyingAt(scene: StageScene, server: ServerView) {
   const { view, progress, trace } = scene;
   const { id, log, base, lastApplied } = server;
   const event = scene.events('commit', id).at(-1);
   const earlier = event && wordIn(scene, stillAt(trace, event.at - 1).servers[id - 1] ?? server);
   const word = wordIn(scene, server);
-  // An empty entry or a repeated command leaves the word as it is.
+  // A no-op or a duplicate command leaves the value unchanged.
   const applied = event !== undefined && earlier !== word ? event : undefined;
   const isOfStep = view.subject !== undefined && applied !== undefined && applied.at > (view.playedFrom ?? Infinity);
   const entry = entriesBetween(
@@ -111,7 +113,7 @@ function marksOfRow(scene: StageScene, server: ServerView, { left, start, width 
     ...said(word, before === word ? 1 : arrived),
   ];
   if (done === 0 || done === 1 || entry === undefined) return marks;
-  // A copy of the entry leaves its cell, and goes into the machine.
+  // A copy of the entry leaves its cell and moves into the state machine.
   const t = clamp(done / ARRIVED);
   const column = scene.columnOf(entry) ?? 0;
   const size = { width: Math.min(scene.columns.width(column), width) * 0.8, height: height * 0.62 };
@@ -120,7 +122,7 @@ function marksOfRow(scene: StageScene, server: ServerView, { left, start, width 
   return [...marks, { ...copy, ...commandIn([word], size, sizes), layer: LAYER.signs, opacity }];
 }
 
-/** Without indexes, the logs get a heading, too. */
+/** The heading above the state machines. When indexes are hidden, the logs get a heading too. */
 function headingMarks(scene: StageScene, { left, start, width }: Column): Mark[] {
   const { layout, servers, texts } = scene;
   const { sizes, seats, logs } = layout;
@@ -139,7 +141,7 @@ function headingMarks(scene: StageScene, { left, start, width }: Column): Mark[]
   ];
 }
 
-/** The first two servers whose state machines are drawn, and have applied different entries at one index. */
+/** Finds the first two servers whose state machines are drawn and that applied different entries at the same index. */
 export function misappliedIn(scene: StageScene): ViolationLocation | null {
   if (scene.layout.machines === undefined || !scene.shows('values') || scene.view.isQuestion || !scene.kit.hasRoles)
     return null;

@@ -7,9 +7,9 @@ import { configurationBefore, entryAtIndex } from '../../logs/log-lookup';
 export type ShownConfiguration = ServerView['configuration'];
 
 /**
- * - voter: in the configuration that it and the leader know
- * - learner: catches up before it votes, or has yet to hear that it does
- * - spare: in no configuration
+ * - voter: is in both its own configuration and the leader's
+ * - learner: is catching up before it can vote, or hasn't heard yet that it can
+ * - spare: isn't in any configuration
  * - leaving: its own log removes it, but it's still a leader or candidate, or the cluster hasn't adopted the change
  * - removed: considers itself a voter, but the leader's configuration, which is at least as new, excludes it
  */

@@ -1,4 +1,4 @@
-/** Each server as one disc. */
+/** Draws each server as a disc. */
 
 import type { ServerView } from '../../../engine/trace/frame-types';
 import { LAYER, type Mark, type ServerMark } from '../../marks/mark-types';
@@ -33,7 +33,7 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
   const { id, role, status, term } = server;
   const state = stageServerStateOf(server, currentLeader(frame.servers), frame);
   const { x, y, r = layout.r, isMoving } = layout.seats[id - 1];
-  // In other protocols a pre-candidate is one that can do nothing until others answer.
+  // In other protocols, a pre-candidate is a server that can't do anything until others respond.
   const isOutsider = scene.kit.hasRoles
     ? state.membership === 'learner' || state.membership === 'spare'
     : role === 'precandidate';
@@ -70,7 +70,7 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
   };
 }
 
-/** The log is drawn without words that a screen reader could read. */
+/** Describes a log for screen readers, because the drawing has no text that they could read. */
 function logDescription(scene: StageScene, { log, commitIndex }: ServerView): string {
   if (!scene.shows('logs') || (log.index === 0 && scene.shows('indexes'))) return '';
   const hasTerms = scene.kit.hasRoles && scene.shows('terms');

@@ -23,7 +23,7 @@ export interface StageServerState {
   /** The target of its leadership transfer, or null. */
   readonly handsOverTo: ServerId | null;
   readonly isolated: boolean;
-  /** Messages that a paused server has not handled yet. */
+  /** How many messages a paused server hasn't handled yet. */
   readonly waiting: number;
   readonly stateLabel: ServerStateLabel;
 }
