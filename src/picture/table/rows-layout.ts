@@ -37,7 +37,7 @@ const BESIDE = { radius: 30, width: 960, entries: 4 };
  */
 const SHARE = { radius: 0.12, lane: 0.1, values: 0.15, captions: 0.24, logs: 0.36, spare: 0.75 };
 
-/** The parts of a row, and how far they reach above and below its middle. */
+/** The sizes of a row's parts, and how far they extend above and below its middle. */
 function rowOfHeight(pitch: number, needs: LayoutNeeds, sizes: Sizes) {
   const radiusIn = (height: number) =>
     Math.min(sizes.rowRadius, needs.width * SHARE.radius, radiusInHeight(height - MARGIN));
@@ -46,7 +46,7 @@ function rowOfHeight(pitch: number, needs: LayoutNeeds, sizes: Sizes) {
     needs.width >= BESIDE.width &&
     (needs.entries ?? Infinity) <= BESIDE.entries &&
     needs.caption * sizes.note <= sizes.label;
-  // On a phone, captions and counts at the end of the rows would leave too little for the logs.
+  // On a phone, captions and tallies at the end of the rows would leave too little room for the logs.
   const isCramped = needs.width < PHONE_WIDTH && needs.entries !== null && needs.caption > 0 && needs.strips > 0;
   const hasLineBelow =
     !hasWordsBeside && radiusIn(pitch - sizes.line) >= MIN_RADIUS_WITH_CAPTION[isCramped ? 'cramped' : 'usual'];
@@ -65,7 +65,7 @@ function rowOfHeight(pitch: number, needs: LayoutNeeds, sizes: Sizes) {
 /** Makes the rows as tall as possible, leaving room for the indexes above and for tally labels above and below. */
 function rowsIn(room: number, needs: LayoutNeeds, sizes: Sizes) {
   const count = needs.seating.length;
-  // Stories always reserve the room for tallies, so that no row moves when one appears.
+  // Lessons always reserve room for tallies, so that no row moves when one appears.
   const lines = room / count < 2.4 * sizes.line ? 1 : 2;
   const words = needs.strips > 0 || needs.hasNote ? sizes.rowSeat + 5 + lines * sizes.line : 0;
   const marginsOf = ({ above, below, head }: ReturnType<typeof rowOfHeight>) => [
@@ -88,7 +88,7 @@ function widthOfMachine({ entries, strips, value }: LayoutNeeds, sizes: Sizes, r
 export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const { seating, borders, entries, clients } = needs;
   const sizes = sizesFor(needs);
-  // A story gets a right margin to balance the message lane on the left.
+  // A lesson gets a right margin to balance the message lane on the left.
   const width = needs.width - (entries === null ? 0 : needs.width >= BESIDE.width ? sizes.lane / 2 : 2 * MARGIN);
   const { line, note: font } = sizes;
   const { note, height } = noteAndHeight(needs, sizes);

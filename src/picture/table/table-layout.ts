@@ -41,7 +41,7 @@ export const widthOfTable = (needs: LayoutNeeds, sizes: Sizes): number =>
   valuesBox(needs, sizes, 0, sizes.label).width;
 
 export function tableBesideRing(needs: LayoutNeeds, sizes: Sizes, box: Box) {
-  // A network cut may reorder the ring, so the table's rows are sorted by id.
+  // A partition may reorder the ring, so sort the table's rows by ID.
   const order = needs.seating.toSorted((a, b) => a - b);
   const pitch = Math.min(sizes.tablePitch, (box.height - (needs.hasIndexes ? sizes.line * 1.4 : 0)) / order.length);
   // In a live run, a commit bar and the leader's pointers can appear under any row, above the next row's term.

@@ -1,4 +1,4 @@
-/** In rows, entries and long messages travel down the table, and wait in the gaps between its rows. */
+/** In the row layout, entries and long messages travel up and down the table, and wait in the gaps between its rows. */
 import { least } from 'd3';
 import type { Entry, ServerId } from '../../engine/cluster-model';
 import { clamp } from '../../engine/utils';
@@ -8,23 +8,26 @@ import { bracketArrowPath } from '../primitives/svg-paths';
 import type { Way } from '../stage/network/travel';
 import type { StageScene } from '../stage/scene/stage-scene';
 
-/** The top of each gap belongs to the pointers and their labels, if a step is about them and a message still fits. */
+/**
+ * The space reserved for pointers and their labels at the top of each gap, if the step is about them and a message
+ * still fits.
+ */
 function roomOfPointers({ layout: { logs, sizes }, view, subject }: StageScene): number {
   const free = (logs?.table?.gap ?? 0) - MIN_FONT - 16;
   return view.showsNext || subject.commitIndex ? clamp(free, 0, sizes.line * 1.2) : 0;
 }
 
-/** Whether a gap between rows is too low to hold a pointer's label above a message or the next row's term. */
+/** Whether the gap between rows is too small to hold a pointer's label above a message or the next row's term. */
 export const hasCloseRows = ({ layout: { logs, sizes } }: StageScene): boolean =>
   (logs?.table?.gap ?? 0) < 3 * sizes.line;
 
-/** The middle of the gap beside a row, on the side of another server; without one, below. */
+/** The middle of the gap next to a row, on the side that faces `other`, or below the row if `other` is null. */
 export function gapBeside(scene: StageScene, id: ServerId, other: ServerId | null): number {
   const { seats, logs, sizes } = scene.layout;
   const { y } = seats[id - 1].log;
   const { gap = 0, hasTermsAbove = false } = logs?.table ?? {};
   const side = other !== null && seats[other - 1].log.y < y ? -1 : 1;
-  // Keeps clear of the next row's terms at the bottom of the gap, and of pointers at its top.
+  // Stay clear of the next row's terms at the bottom of the gap, and of pointers at its top.
   const pointers = roomOfPointers(scene);
   const lift = hasTermsAbove && pointers === 0 ? clamp((gap - sizes.line * 1.5) / 2, 0, sizes.line * 0.4) : 0;
   return y + (side * ((logs?.cellHeight ?? 0) + gap)) / 2 - lift + pointers / 2;
@@ -37,12 +40,15 @@ export function heightInGap(scene: StageScene): number {
   return clamp((logs?.table?.gap ?? 0) - taken, MIN_FONT + 6, (logs?.cellHeight ?? 0) * 0.7);
 }
 
-/** Of more entries, a message shows the last. */
+/** A message shows at most this many of its last entries. */
 const MAX_CHIPS = 40;
-/** Between the entries of a message, and around them. */
+/** The margin between and around a message's entries. */
 export const CHIP_MARGIN = 4;
 
-/** The entries of a message, packed together from the first column that they will fill, so that they don't look like a log. */
+/**
+ * Lays out a message's entries. They start at the first column that they'll fill, but are packed together so that they
+ * don't look like a log.
+ */
 export function chipsInGap(scene: StageScene, to: ServerId, entries: readonly Entry[]) {
   const { word, note } = scene.layout.sizes;
   const height = Math.min(heightInGap(scene), 1.8 * word);
@@ -63,10 +69,10 @@ export function chipsInGap(scene: StageScene, to: ServerId, entries: readonly En
 }
 
 /**
- * Straight up or down. A request goes to the gap before its receiver. An answer begins in the gap beside its sender, so
- * each follower has its own gap for both.
+ * A path straight up or down the table. A request ends in the gap before its receiver, and a response starts in the gap
+ * beside its sender, so each follower uses its own gap for both.
  *
- * @param from null for a client, which stands below the rows
+ * @param from null for a client, which is below the rows
  */
 export function wayThroughTable(
   scene: StageScene,
@@ -90,7 +96,7 @@ export function wayThroughTable(
     .filter((share) => share > 0 && share < 1)
     .sort((one, other) => one - other);
   const last = gaps.at(-1) ?? shareOf((a.y + b.y) / 2);
-  // A message does not wait on the line of a cut, unless its way ends there.
+  // A message doesn't wait on a partition line unless its path ends there.
   const isCut = (share: number) =>
     scene.cuts.some((cut) => Math.abs(cut.a.y - mix(a.y, b.y, share)) < (logs?.table?.gap ?? 0) / 2 + 4);
   const stops = gaps.filter((share) => share === last || !isCut(share));
@@ -105,10 +111,10 @@ export function wayThroughTable(
 }
 
 /**
- * From the end of one log to the end of another, around the rows between them.
+ * A path from the end of one log to the end of another, going around the rows between them.
  *
- * @param width that of the message
- * @param aside how much farther right it runs, to make way for another message
+ * @param width the message's width
+ * @param aside how much farther right the path runs, to make way for another message
  */
 export function wayBetweenLogEnds(scene: StageScene, from: ServerId, to: ServerId, width: number, aside: number): Way {
   const { layout, frame, viewBox } = scene;

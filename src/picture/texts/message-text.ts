@@ -14,10 +14,10 @@ export const messageText = (
   isDoomed = false,
 ): string => texts.describeMessage({ kind, term: termOf(message), entries: terms.length, isDoomed, message });
 
-/** The term that a message of Raft names. */
+/** The term that a Raft message carries, or 0 if it has none. */
 const termOf = (message: object): number => ('term' in message ? Number(message.term) : 0);
 
-/** Describes the message sent at `at`, without a full stop; null unless one server sent it to another. */
+/** Describes the message sent at `at`, without the final period. Null unless one server sent it to another. */
 export function sentMessageText(texts: StageTexts, trace: Trace, key: number, at: Microseconds): string | null {
   const message = findSentMessage(trace, key, at);
   return message === null ? null : messageText(texts, message, trace.kit.appearanceOf(message)).replace(/[.。]$/, '');

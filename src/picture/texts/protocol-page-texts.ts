@@ -1,4 +1,4 @@
-/** The page's texts for a non-Raft protocol: its own wording replaces what is specific to Raft. */
+/** Builds the page's texts for a protocol other than Raft, replacing Raft-specific wording with the protocol's. */
 import {
   CLIENT_TEXTS,
   DIALOG_TEXTS,
@@ -83,7 +83,7 @@ export function protocolPageTexts(texts: Texts, words: ProtocolTexts, protocol: 
         title: words.disks,
         row: (id) => common.server(id),
         cell: ({ command, note }) => common.parts([command, words.diskNotes[note] ?? note].filter(Boolean)),
-        // A narrow cell omits the note: its style already shows the entry's status.
+        // A narrow cell omits the note, because its style already shows the entry's status.
         narrowCell: (_, command) => command,
       },
       timeline: {

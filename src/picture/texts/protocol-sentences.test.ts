@@ -20,7 +20,7 @@ import {
   notableTransitionSentence,
 } from './protocol-sentences';
 
-/** What a sentence looks like when a fact is missing. */
+/** Matches the traces that a missing fact leaves in a sentence. */
 const GAPS = /undefined|null| {2}| [.,:?，。]|S0|[一-龥] ?[：] ?[。]/;
 
 test.each(sampleUnlessFull(NON_RAFT_PROTOCOL_IDS, 2))('%s: every message and every event can be told', (id) => {

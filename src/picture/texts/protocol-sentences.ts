@@ -18,7 +18,7 @@ import type {
   ProtocolStepTextParams,
 } from '../../i18n/protocol-text-params';
 
-/** Any protocol's transition; some callers know theirs more exactly. */
+/** A transition of any protocol. Some callers have a more specific type for theirs. */
 type Step = AnyTransition | Transition<NonRaftTypes>;
 
 /** Whether a step deserves a sentence in the narration. The others are routine. */
@@ -29,23 +29,24 @@ export const isNotableTransition = ({ rules: words }: ProtocolTexts, step: Step)
   isRequestToDownServer(step) ||
   clientRequestUpdate(step) !== null;
 
-/** A client asks a server that is down. */
+/** Whether a client's request was lost because its server is down. */
 const isRequestToDownServer = ({ kind, flight, events }: Step): boolean =>
   kind === 'lose' &&
   flight?.packet.type === 'ClientRequest' &&
   events.some((event) => event.type === 'lose' && event.reason === 'crashed');
 
-/** A message that changed what its receiver knows, such as one vote of several. */
+/** Whether a message changed what its receiver knows, as one vote out of several does. */
 function changesReceiver({ kind, flight, before, after }: Step): boolean {
   if (kind !== 'deliver' || flight === null || !isServerToServerPacket(flight.packet) || before === null) return false;
   const now = after as unknown as Readonly<Record<string, unknown>>;
-  // A change of `counted` alone is routine: the picture shows the tally.
+  // A change to `counted` alone is routine, because the picture shows the tally.
   return Object.entries(before).some(([name, value]) => name !== 'counted' && now[name] !== value);
 }
 
 /**
- * The sentence for the most significant rule, the action or the message; null for routine steps.
- * @param isNamed a client retries the same server and does not look for another
+ * The sentence for a step's most significant rule, its action, or its message. Null for routine steps.
+ *
+ * @param isNamed whether the client keeps retrying the same server instead of looking for another
  */
 export function notableTransitionSentence(
   texts: ProtocolTexts,
@@ -93,7 +94,7 @@ export function messageReasonSentence(texts: ProtocolTexts, protocol: string, st
     : notableTransitionSentence(texts, protocol, step);
 }
 
-/** What was done to the cluster, in a sentence. */
+/** Describes an action on the cluster in one sentence. */
 export const actionSentence = (texts: ProtocolTexts, action: AnyAction): string =>
   texts.actionsDone[action.type]?.(
     factsOf({
@@ -114,7 +115,7 @@ function factsOf(
   const { server, flight, action, events } = step;
   const sent = events.flatMap((event) => (event.type === 'send' ? [event.flight.packet] : []));
   const decided = events.find((event) => event.type === 'decide');
-  // Includes the server's own proposal: while that waits for the disk, it is in no message yet.
+  // Include the server's own proposal, which isn't in any message while it waits for the disk.
   const packets = [flight?.packet, ...sent, ownProposal(step)] as readonly (Carrier | undefined)[];
   const carried = packets.flatMap((packet) => operationIn(packet) ?? [])[0];
   const news = clientRequestUpdate(step);
@@ -127,12 +128,12 @@ function factsOf(
   const link =
     action !== null && 'from' in action ? action : dropped && isServerToServerPacket(dropped) ? dropped : null;
   const asked = action?.type === 'clientRequest' ? action.to : news?.to;
-  // Paxos can choose an empty value; two-phase commit decides “commit”, not a value.
+  // Paxos can choose an empty value, but two-phase commit decides "commit", which isn't a value.
   const stated = decided?.type === 'decide' && /^$|=/.test(decided.value) ? decided.value : value;
   const numbers = packets.flatMap(
     (packet) => packet?.ballot ?? packet?.epoch ?? packet?.view ?? packet?.transaction ?? [],
   );
-  // A server that starts again knows only what it has read from its disk.
+  // A server that restarts knows only what it has read from its disk.
   const known = (action?.type === 'restart' ? step.after : step.before) as Carrier | null;
   return {
     s: nameOf(server ?? undefined),
@@ -159,7 +160,7 @@ const nameOf = (server: number | undefined): string => (server === undefined ? '
 const textOf = (operation: Operation | undefined): string =>
   operation === undefined ? '' : `${operation.key}=${operation.value}`;
 
-/** What a message says, in words of its protocol. */
+/** What a message says, in its protocol's terminology. */
 export function messageSentence(
   texts: ProtocolTexts,
   protocol: string,
@@ -182,13 +183,13 @@ export function messageSentence(
   return texts.messages[protocol as NonRaftProtocolId][message.type]?.(facts) ?? message.type;
 }
 
-/** A sample message of each type, for the legend; none for user protocols, which define their own types. */
+/** A sample message of each type, for the legend. User protocols get none, because they define their own types. */
 export function legendMessageExamples(
   texts: ProtocolTexts,
   { id, messages, appearanceOf }: ProtocolKit,
 ): readonly LegendMessageExample[] {
   if (!Object.hasOwn(texts.messages, id)) return [];
-  // Letters instead of S1, S2, …: on the stage, S1 has a role and sends only some of these messages.
+  // Use letters instead of names like S1, because on the stage, S1 has a role and sends only some of these messages.
   const letter = (server = 0) => 'ABC'[server];
   const fields = { id: 0, from: 0, to: 1, leader: 2, ballot: 3, write: { key: 'x', value: '5' } };
   return messages.flatMap((type) =>
@@ -208,7 +209,7 @@ interface Command {
   readonly operation: Operation;
 }
 
-/** The fields in which messages carry what is stored, and the number under which it is proposed. */
+/** The message fields that can carry a stored value, or the number that it's proposed under. */
 interface Carrier {
   /** The payload of a user protocol's message. */
   readonly content?: JsonLikeFields;

@@ -11,7 +11,7 @@ export const LAZY_PROTOCOL_TEXT_ADAPTER = createLazyCache(async (language): Prom
   return (texts, protocol) => (Object.hasOwn(LIST, protocol) ? protocolPageTexts(texts, words, protocol) : texts);
 });
 
-/** Null if the protocol uses the default texts. */
+/** A protocol's text adapter, or null if it uses the default texts. */
 export const protocolTextAdapterOf = (protocol: string) =>
   Object.hasOwn(LIST, protocol) ? LAZY_PROTOCOL_TEXT_ADAPTER : null;
 

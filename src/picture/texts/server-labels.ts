@@ -3,7 +3,7 @@ import type { StagePart } from '../../engine/trace/step-subject';
 import type { StageServerState } from '../stage/servers/server-state';
 import type { StageTexts } from '../stage/stage-types';
 
-/** Its part in a change of members or of the leader; null if it has none. */
+/** Describes a server's part in a membership change or leadership transfer, or returns null if it has none. */
 export function specialStandingText(
   { membership, half, handsOverTo }: StageServerState,
   texts: StageTexts,
@@ -13,7 +13,7 @@ export function specialStandingText(
   return membership === 'leaving' || membership === 'removed' ? texts.standing[membership] : null;
 }
 
-/** How many servers of each configuration agree. */
+/** Says how many servers in each configuration agree. */
 function tally({ ballots, role, half }: StageServerState, texts: StageTexts): string | null {
   // A leader's label shows its commitIndex instead of its votes, except in a joint configuration.
   if (ballots === null || (role === 'leader' && half === null)) return null;
@@ -34,13 +34,16 @@ export function serverStateText(
   return membership === 'learner' || membership === 'spare' ? texts.standing[membership] : texts.says(stateLabel);
 }
 
-/** What a server knows and the stage has no room to write. A crash makes it forget its commitIndex. */
+/**
+ * Hover text with a server's vote and commitIndex, which the stage has no room for. A crashed server has no
+ * commitIndex.
+ */
 export function serverHint({ votedFor, commitIndex, status }: ServerView, texts: StageTexts): string {
   const vote = votedFor === null ? texts.noVote : texts.voted(votedFor);
   return [vote, status === 'crashed' ? '' : texts.commit(commitIndex)].filter(Boolean).join(' · ');
 }
 
-/** The description for screen readers. It leaves out what the picture leaves out. */
+/** Describes a server for screen readers, leaving out whatever the picture leaves out. */
 export function describeServer(
   server: StageServerState,
   texts: StageTexts,
@@ -66,7 +69,7 @@ export function describeServer(
 
 const none = () => '';
 
-/** For servers that have only their state beside them. */
+/** Empty texts for protocols whose servers are labeled only with their state. */
 export const EMPTY_SERVER_DETAIL_LABELS = {
   half: { old: '', new: '', both: '' },
   noVote: '',

@@ -10,7 +10,7 @@ import { type TimeAxis, timeToX } from './time-axis';
 import './History.css';
 
 export interface NamedOperationInterval extends ClientOperationInterval {
-  /** The operation in words, with its times and outcome. */
+  /** A description of the operation, with its times and outcome. */
   readonly name: string;
 }
 
@@ -19,14 +19,14 @@ interface HistoryProps {
   readonly clients: readonly number[];
   /** The timeline's axis, or another one with the same window. */
   readonly axis: TimeAxis;
-  /** The play head. Later events are hidden. */
+  /** The play head's time. Later events are hidden. */
   readonly now: number;
   readonly onSeek: (time: number) => void;
 }
 
 /**
- * What clients saw: a bar for each operation, with a tick for its place in the order. The bars are one tab stop, and arrow
- * keys move between them.
+ * Shows what clients saw, as a bar for each operation with a tick at its linearization point. The bars are a single tab
+ * stop, and the arrow keys move between them.
  */
 export function OperationHistory({ intervals, clients, axis, now, onSeek }: HistoryProps) {
   const texts = useTexts(NOTICE_TEXTS).safety.history;

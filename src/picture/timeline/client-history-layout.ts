@@ -1,21 +1,21 @@
-/** The operations of clients as bars on the timeline's axis. Times are microseconds, lengths pixels. */
+/** Lays out clients' operations as bars on the timeline's axis. Times are in microseconds, and lengths in pixels. */
 
 import { estimateTextWidth } from '../primitives/geometry';
 import { type TimeAxis, timeToX } from './time-axis';
 
 export interface ClientOperationInterval {
-  /** Unique among all intervals. */
+  /** A key that's unique among all intervals. */
   readonly key: string;
   readonly client: number;
   /** A short form of the operation, such as x←7. */
   readonly label: string;
   readonly from: number;
-  /** When the client received the response or gave up; null if pending. */
+  /** When the client received the response or gave up, or null if the operation is pending. */
   readonly to: number | null;
   readonly status: 'pending' | 'ok' | 'fail' | 'unknown';
-  /** When it took effect in the order that was found; null if never or unknown. */
+  /** The operation's linearization point, or null if it never took effect or that isn't known. */
   readonly point: number | null;
-  /** No valid order contains it. */
+  /** Whether no valid order of the operations can include this one. */
   readonly isFault: boolean;
 }
 
@@ -24,21 +24,21 @@ export interface ClientOperationBar<Interval extends ClientOperationInterval> {
   readonly look: ClientOperationInterval['status'] | 'fault';
   readonly x: number;
   readonly width: number;
-  /** The vertical centre of the bar. */
+  /** The vertical center of the bar. */
   readonly y: number;
-  /** The outcome is unknown, so the bar is open at its right end. */
+  /** Whether the outcome is unknown, in which case the bar is open at its right end. */
   readonly isOpen: boolean;
-  /** It began before the window. */
+  /** Whether the operation began before the window. */
   readonly isClipped: boolean;
-  /** The position of the tick; null if it is outside of the window. */
+  /** The x coordinate of the linearization point's tick, or null if there's none in the window. */
   readonly tick: number | null;
-  /** The label, if there is room inside or next to the bar. */
+  /** The label, or null if there's no room for it inside the bar. */
   readonly text: { readonly x: number; readonly label: string } | null;
 }
 
 interface HistoryLane {
   readonly client: number;
-  /** The vertical centre of the lane's first row. */
+  /** The vertical center of the lane's first row. */
   readonly y: number;
   readonly top: number;
   readonly height: number;
@@ -53,7 +53,7 @@ interface HistoryScene<Interval extends ClientOperationInterval> {
 /** The height of a row of bars, and the extra height of a lane, in pixels. */
 export const OPERATION_ROW_HEIGHT_PX = 26;
 const LANE_PAD = 6;
-/** The least width of a bar, so that it can be clicked. */
+/** The minimum width of a bar, so that it can be clicked. */
 const MIN_BAR_WIDTH_PX = 10;
 /** The length of the open end of a bar whose outcome is unknown. */
 const OPEN_END_PX = 22;
@@ -61,9 +61,9 @@ const OPEN_END_PX = 22;
 const GAP = 1;
 
 /**
- * A lane for each client, with enough rows for its simultaneous operations.
+ * Lays out a lane for each client, with enough rows for its concurrent operations.
  *
- * @param now the play head; later events are ignored
+ * @param now the play head's time, after which events are ignored
  */
 export function clientHistoryLayout<Interval extends ClientOperationInterval>(
   intervals: readonly Interval[],
@@ -101,7 +101,7 @@ function barOf<Interval extends ClientOperationInterval>(
 ): Omit<ClientOperationBar<Interval>, 'y'> | null {
   const { from, to, status, point, isFault, label } = interval;
   const isOpen = status === 'pending' || status === 'unknown';
-  // A write of unknown outcome lasts until it took effect, if it did.
+  // If a write with an unknown outcome took effect later, extend its bar to that point.
   const end = Math.max(to ?? now, point ?? 0);
   const start = timeToX(axis, Math.max(from, axis.from));
   const right = Math.min(axis.right, timeToX(axis, end) + (isOpen ? OPEN_END_PX : 0));
@@ -114,7 +114,7 @@ function barOf<Interval extends ClientOperationInterval>(
   return { interval, look, x, width, isOpen, isClipped: from < axis.from, tick, text };
 }
 
-/** The end of a bar without its open end. */
+/** Where a bar ends, not counting its open end. */
 function solidEnd({ x, width, isOpen }: ClientOperationBar<ClientOperationInterval>): number {
   return x + Math.max(MIN_BAR_WIDTH_PX, width - (isOpen ? OPEN_END_PX : 0));
 }

@@ -1,4 +1,4 @@
-/** The markers of a scrubber: the reader's actions in one row, and new leaders in another. */
+/** Places the markers on a compact timeline, with the reader's actions in one row and new leaders in another. */
 import { bisector, sort } from 'd3';
 import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
@@ -7,7 +7,7 @@ import { MARKER_RANKS, MIN_MARKER_GAP, type PlacedTimelineMarker, type TimelineM
 
 const byTime = bisector(({ at }: { readonly at: number }) => at);
 
-/** How many actions, and how many key moments, to consider on each side of the window. It bounds the cost. */
+/** How many actions, and how many key moments, to consider on each side of the window. This limits the cost. */
 const NEARBY = 40;
 
 function around<Item extends { readonly at: number }>(all: readonly Item[], axis: TimeAxis, known: number): Item[] {
@@ -57,7 +57,7 @@ function placeRow(row: readonly TimelineMarker[], axis: TimeAxis, known: number)
   const ranked = groups.toSorted(
     ({ mark: a }, { mark: b }) => away(a) - away(b) || MARKER_RANKS[a.kind] - MARKER_RANKS[b.kind] || b.at - a.at,
   );
-  // Markers from outside the window take only a few places, so that the rest stay near their own.
+  // Only a few markers from outside the window are shown, so that the rest stay near their true positions.
   const inside = ranked.filter(({ mark }) => away(mark) === 0).length;
   const placed = sort(ranked.slice(0, Math.min(room, inside + MAX_AT_EDGE)), ({ mark }) => mark.at);
   for (let i = 1; i < placed.length; i++) placed[i].x = Math.max(placed[i].x, placed[i - 1].x + MIN_MARKER_GAP);

@@ -1,4 +1,4 @@
-/** Converts transitions to the slanted lines of messages. Times are microseconds of virtual time. */
+/** Converts transitions into the slanted lines that show messages. Times are in microseconds of virtual time. */
 
 import type { ServerId } from '../../engine/cluster-model';
 import { flightAppearance, type ServerMessageKind } from '../../engine/trace/message-kinds';
@@ -24,11 +24,11 @@ export interface MessageLine {
   /** The number of entries in the message. */
   readonly entries: number;
   readonly start: number;
-  /** When it arrives, or would arrive. */
+  /** When the message arrives, or would have arrived. */
   readonly end: number;
-  /** How far it got, 0 to 1. Less than 1 only if it was lost on the way. */
+  /** How far the message got, from 0 to 1. This is less than 1 only if it was lost on the way. */
   readonly reach: number;
-  /** The lane above the partition line that stopped it; 0 if none did. */
+  /** The lane above the partition line that stopped the message, or 0 if none did. */
   readonly rail: number;
   readonly fate: 'flying' | 'arrived' | 'lost';
 }
@@ -37,7 +37,7 @@ export interface MessageLine {
 export interface MessageLineTracker {
   /** Messages in transit, by flight key. */
   readonly flying: Map<number, MessageLine>;
-  /** Ids of heartbeats, to recognise their responses. */
+  /** The IDs of heartbeats, for recognizing their responses. */
   readonly heartbeats: Set<number>;
 }
 
@@ -129,13 +129,13 @@ export interface LineSegment {
   readonly y2: number;
 }
 
-/** The distance between the end of a line and the centre of the lane, so that the lane stays clear. */
+/** The distance between the end of a line and the center of the lane, so that the lane stays clear. */
 const LANE_CLEARANCE_PX = 4.5;
 
-/** What determines the position of a line. `from` and `to` are lanes, from 1. */
+/** The fields that determine a line's position. `from` and `to` are lanes, numbered from 1. */
 export type MessageLineEnds = Pick<MessageLine, 'from' | 'to' | 'start' | 'end' | 'reach' | 'rail'>;
 
-/** `lanes`: the vertical centre of each lane in pixels, S1 first. */
+/** The segment to draw for a message. `lanes` holds the vertical center of each lane in pixels, starting with S1. */
 export function messageLineSegment(line: MessageLineEnds, axis: TimeAxis, lanes: readonly number[]): LineSegment {
   const down = line.to > line.from ? 1 : -1;
   const y1 = lanes[line.from - 1] + down * LANE_CLEARANCE_PX;
@@ -169,9 +169,9 @@ function distanceTo({ x1, y1, x2, y2 }: LineSegment, { x, y }: { x: number; y: n
   return Math.hypot(x - x1 - t * dx, y - y1 - t * dy);
 }
 
-// The overview of the whole run, and its event rate. Times are microseconds of virtual time.
+// Data for the overview of the whole run, including its event rate. Times are in microseconds of virtual time.
 
-/** A period with a leader (the one with the highest term, if several). Gaps between bands had no leader. */
+/** A period with a leader. If there were several, `term` is the highest. Gaps between bands had no leader. */
 interface TermBand extends TimeWindow {
   readonly term: number;
 }
@@ -207,7 +207,7 @@ function join(bands: TermBand[], from: number, to: number, term: number): void {
   } else bands.push({ from, to, term });
 }
 
-/** The times of faults, up to a time. */
+/** The times of crashes, partitions, and other failures, up to `upTo`. */
 export function faultTimes(trace: Trace, upTo: number): number[] {
   return trace.marks.filter(({ type, at }) => FAULTS.has(type) && at <= upTo).map(({ at }) => at);
 }
@@ -221,7 +221,7 @@ export function estimateTransitionCount(trace: Trace, { from, to }: TimeWindow):
 export function transitionDensity(trace: Trace, shown: TimeWindow): (TimeWindow & { readonly rate: number })[] {
   const { keyframes, head } = trace;
   const points = [...keyframes, head].filter(({ time }, i, all) => i === 0 || time > all[i - 1].time);
-  // The latest period is merged with the one before until it is long enough to measure.
+  // Merge the latest period with the previous one until it's long enough to measure.
   const [a, b, c] = points.slice(-3).map(({ time }) => time);
   if (c - b < (b - a) / 4) points.splice(-2, 1);
   const stretches: (TimeWindow & { rate: number })[] = [];

@@ -2,7 +2,7 @@
 export type Context2D = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 export type AnyCanvas = HTMLCanvasElement | OffscreenCanvas;
 
-/** Creates a canvas; null if there is no support. */
+/** Creates an offscreen canvas, or returns null if the environment has no canvas support. */
 export function createOffscreenCanvas(): AnyCanvas | null {
   if (typeof OffscreenCanvas !== 'undefined') return new OffscreenCanvas(1, 1);
   return typeof document === 'undefined' ? null : document.createElement('canvas');
@@ -10,7 +10,10 @@ export function createOffscreenCanvas(): AnyCanvas | null {
 
 const contexts = new WeakMap<AnyCanvas, Context2D | null>();
 
-/** Calls `getContext` only once per canvas: in a worker, Firefox refuses a second call on a canvas of the page. */
+/**
+ * A canvas's 2D context, cached because in a worker, Firefox rejects a second `getContext` call on a transferred
+ * canvas.
+ */
 export function context2dOf(sheet: AnyCanvas): Context2D | null {
   if (!contexts.has(sheet)) contexts.set(sheet, sheet.getContext('2d') as Context2D | null);
   return contexts.get(sheet) ?? null;
@@ -26,15 +29,15 @@ export function resizeCanvas(sheet: AnyCanvas, width: number, height: number, ra
   }
 }
 
-/** Clears a place for a picture of this size, in device pixels, and calls `draw`. */
+/** Clears an area for a picture of the given size in device pixels, and calls `draw`. */
 export type DrawingSurface = (
   size: { readonly width: number; readonly height: number },
   draw: (pen: Context2D) => void,
 ) => void;
 
 /**
- * Shows pictures on a canvas of the page. The browser keeps a bitmap, but would copy a canvas that was drawn on again
- * for every frame.
+ * Draws offscreen and hands the result to a visible canvas as a bitmap. The browser can reuse a bitmap, but it would
+ * copy a canvas that was drawn on directly for every frame.
  */
 export function bitmapDrawingSurface(shown: HTMLCanvasElement): DrawingSurface {
   if (typeof OffscreenCanvas === 'undefined') return directDrawingSurface(shown);
@@ -63,9 +66,9 @@ export function directDrawingSurface(sheet: AnyCanvas): DrawingSurface {
 }
 
 /**
- * Starts a worker that draws on canvases of the page; null if that is not possible.
+ * Starts a worker that draws on the page's canvases, or returns null if that isn't possible.
  *
- * @param start creates the worker, with its address written out so that the bundler finds it
+ * @param start creates the worker, with its URL written as a literal so that the bundler finds it
  */
 export function startCanvasWorker<Thread>(start: () => Thread): Thread | null {
   if (typeof Worker === 'undefined' || typeof OffscreenCanvas === 'undefined') return null;

@@ -1,4 +1,4 @@
-/** The colours of the theme for a canvas, which cannot use custom properties. */
+/** The theme colors to read for a canvas, which can't use CSS custom properties. */
 
 const NAMES = {
   ink: '--ink',
@@ -21,11 +21,11 @@ export interface TermColors {
 export type CanvasPalette = Readonly<Record<keyof typeof NAMES, string>> & {
   readonly font: string;
   readonly terms: readonly TermColors[];
-  /** Term 0 has no hue of its own. */
+  /** The colors for term 0, which has no hue. */
   readonly noTerm: TermColors;
 };
 
-/** Reads the theme at an element. Call it again when the theme changes. */
+/** Reads the theme's colors at an element. Call this again when the theme changes. */
 export function readCanvasPalette(element: Element): CanvasPalette {
   const style = getComputedStyle(element);
   const read = (name: string) => style.getPropertyValue(name).trim();

@@ -10,7 +10,7 @@ interface Tick {
 }
 
 export interface TimeTickLayout {
-  /** The unit of the digits; a clock time needs none. */
+  /** The unit of the digits. `clock` is for times like "2:05", which need no unit. */
   readonly unit: 'ms' | 's' | 'clock';
   readonly ticks: readonly Tick[];
 }
@@ -19,7 +19,7 @@ const MILLISECOND = 1000;
 const SECOND = 1_000_000;
 const MINUTE = 60 * SECOND;
 
-/** The least distance between two labels, in pixels. */
+/** The minimum distance between two labels, in pixels. */
 const TICK_GAP = 84;
 
 /** Steps in seconds for labels with minutes. d3 provides the finer ones. */
@@ -56,7 +56,7 @@ function digits(time: number, unit: TimeTickLayout['unit'], step: number): strin
   return hours > 0 ? `${hours}:${String(minutes).padStart(2, '0')}:${seconds}` : `${minutes}:${seconds}`;
 }
 
-/** The decimals needed to distinguish two ticks. */
+/** The number of decimal places needed to tell two ticks apart. */
 function decimals(step: number, unit: number): number {
   let places = 0;
   for (let size = unit; size > step && places < 6; size /= 10) places++;

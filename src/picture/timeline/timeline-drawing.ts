@@ -42,7 +42,7 @@ export function drawTimelineLane(
   pen.setLineDash([]);
 }
 
-/** Weight and dashes tell the role. */
+/** A lane's weight and dashes show the server's role. */
 const LANE_STYLES: Record<LaneRole, [width: number, dash: number[]]> = {
   follower: [1.8, []],
   precandidate: [2.6, [2.6, 3.4]],
@@ -72,7 +72,7 @@ export function drawLaneLabel(
   if (label.term !== null) drawChip(pen, palette, label.term, x, y, layout.chip);
 }
 
-/** What `ServerBadge` is in SVG. */
+/** Draws the canvas equivalent of `ServerBadge`. */
 function drawBadge(pen: DrawingContext, palette: CanvasPalette, label: LaneLabel, at: Point, scale: number): void {
   const { badge, ownTerm } = label;
   const { deep, fill, line } = termColors(palette, badge === 'crashed' ? 0 : ownTerm);
@@ -92,7 +92,7 @@ function drawBadge(pen: DrawingContext, palette: CanvasPalette, label: LaneLabel
   pen.restore();
 }
 
-/** @param d as in SVG */
+/** @param d SVG path data */
 export function drawShape(pen: DrawingContext, d: string, fill: string | null, line: string, width: number): void {
   const shape = cachedPath2D(d);
   if (fill !== null) {
@@ -145,7 +145,8 @@ export function drawText(
 }
 
 /**
- * A message from lane to lane. Heartbeats are thinner, refusals dashed, and lost messages end in a cross or a short bar.
+ * Draws a message from lane to lane. Heartbeats are thinner and rejections are dashed. A lost message ends in a cross,
+ * unless it was a heartbeat.
  */
 export function drawMessageLine(
   pen: DrawingContext,
@@ -157,7 +158,7 @@ export function drawMessageLine(
   const { x1, y1, x2: x, y2: y } = messageLineSegment(line, axis, layout.lanes);
   const isHeartbeat = line.kind === 'heartbeat';
   pen.strokeStyle = termColors(palette, line.term).line;
-  // With lanes close together, there are many lines per pixel.
+  // Use thinner lines when the lanes are close together, because there are more lines per pixel.
   const bold = layout.pitch < 18 ? 0.75 : 1;
   pen.lineWidth = (isHeartbeat ? 0.7 : line.response ? 1.2 : 1.7) * bold;
   pen.setLineDash(line.positive === false ? [3, 2.5] : line.kind === 'prevote' ? [1.5, 3] : []);

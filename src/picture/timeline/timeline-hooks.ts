@@ -6,7 +6,7 @@ import { type CanvasPalette, readCanvasPalette } from './palette';
 import type { TimeWindow } from './time-axis';
 import { initialTimeWindow, timeWindowSpanForRate, timeWindowSpanForRun, withTimeWindowSpan } from './timeline-lanes';
 
-/** The theme's colours at an element, read again when the theme changes. */
+/** The theme's colors at an element, read again whenever the theme changes. */
 export function useCanvasPalette(element: RefObject<HTMLElement | null>): CanvasPalette | null {
   const [palette, setPalette] = useState<CanvasPalette | null>(null);
   useLayoutEffect(() => {
@@ -34,7 +34,10 @@ interface WindowProps {
   readonly onWindow?: (window: TimeWindow) => void;
 }
 
-/** The visible window. Its duration follows speed and run until the reader chooses one: `setWindow(window, true)`. */
+/**
+ * The visible window. Its duration follows the speed and the run's length until the reader chooses one, which is
+ * signaled by `setWindow(window, true)`.
+ */
 export function useTimeWindow(props: WindowProps): [TimeWindow, (window: TimeWindow, chosen?: boolean) => void] {
   const { source, trace, rate, onWindow } = props;
   const subscribe = useCallback((listener: () => void) => throttledFrameSourceOf(source).subscribe(listener), [source]);
