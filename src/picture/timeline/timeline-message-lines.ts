@@ -1,4 +1,6 @@
-/** The messages in a time window, read as they happen: those to draw, and those to find under the pointer. */
+/**
+ * Collects the messages in a time window as they happen, for drawing them and for finding the one under the pointer.
+ */
 
 import {
   createMessageLineTracker,
@@ -16,18 +18,18 @@ import type { TimelineView } from './timeline-view';
 
 /** Messages sent this long before the window may still end in it, in microseconds. */
 const LOOKBACK = 100_000;
-/** From this scale on, responses to heartbeats are shown, in pixels per millisecond. */
+/** The minimum scale at which responses to heartbeats are shown, in pixels per millisecond. */
 const MIN_SCALE_FOR_HEARTBEAT_RESPONSES = 1.9;
 /** Below this scale, heartbeats would hide everything else. */
 const MIN_SCALE_FOR_HEARTBEATS = 0.1;
-/** With more lines per pixel than this, a block of colour replaces them. */
+/** With more lines per pixel than this, a block of color replaces them. */
 const MAX_LINES_PER_PIXEL = 0.7;
 const MIN_TRANSITIONS_FOR_ESTIMATE = 500;
 
 export class TimelineMessageLines {
-  /** The window has too many messages to draw. */
+  /** Whether the window has too many messages to draw. */
   dense = false;
-  /** The window has too many transitions to read. */
+  /** Whether the window has too many transitions to read. */
   private isUnread = false;
   /** Transitions read in the window, and the lines they produced. */
   private count = 0;
@@ -51,7 +53,7 @@ export class TimelineMessageLines {
     this.dense = this.isUnread || expected * this.share > MAX_LINES_PER_PIXEL * (view.axis.right - view.axis.left);
   }
 
-  /** Reads up to an instant, in microseconds. Calls `done` for each visible message that ends. */
+  /** Reads up to the given time, in microseconds. Calls `done` for each visible message that ends. */
   read(upTo: number, done: (line: MessageLine) => void = () => {}): void {
     const { view } = this;
     if (view === null || this.isUnread) return;

@@ -1,4 +1,4 @@
-/** The overview strip of the whole run: leaders by term, gaps without a leader, and violations. */
+/** The overview strip, which shows the whole run's leaders by term, its gaps without a leader, and its violations. */
 
 import { faultTimes, leaderTermBands } from './message-lines';
 import { type AnyCanvas, type Context2D, context2dOf, createOffscreenCanvas, resizeCanvas } from './offscreen-canvas';
@@ -17,14 +17,14 @@ export class TimelineOverviewScale {
     this.reach(0);
   }
 
-  /** Extends the scale up to an instant, in microseconds. */
+  /** Extends the scale up to the given time, in microseconds. */
   reach(upTo: number): void {
     if (this.plan === null) return;
     const { axis, layout } = this.plan;
     this.axis = { from: 0, to: timelineEndTime(upTo, axis.to - axis.from), left: layout.left, right: layout.right };
   }
 
-  /** A run that fits into the window needs no overview. */
+  /** Whether the strip is hidden, which it is when the whole run fits in the window. */
   get hidden(): boolean {
     const { plan, axis } = this;
     return plan === null || axis === null || axis.to <= plan.axis.to - plan.axis.from;
@@ -65,7 +65,7 @@ export class TimelineOverviewPainter {
     this.scale.show(view);
   }
 
-  /** Paints up to an instant. Returns the picture, in device pixels, or null if there is none. */
+  /** Paints up to the given time. Returns the canvas, or null if there's nothing to show. */
   paint(upTo: number): AnyCanvas | null {
     const { view, sheet, scale } = this;
     scale.reach(upTo);

@@ -1,7 +1,7 @@
 /**
- * The static part of the timeline, in three layers. Messages are added to the first when they end; those in transit are
- * redrawn each time; the last has lanes, labels and partition lines, which rarely change. Covers above hide what comes
- * after the play head, so that playback alone repaints nothing.
+ * Paints the static part of the timeline in three layers. The first gains each message when it ends, the second has the
+ * messages in flight and is redrawn every time, and the third has the lanes, labels, and partition lines, which rarely
+ * change. Elements on top cover everything after the play head, so playback alone repaints nothing.
  */
 
 import type { ServerRolePeriod } from '../../engine/trace/trace-types';
@@ -25,7 +25,7 @@ export class TimelinePainter {
   private view: TimelineView | null = null;
   private readonly past: AnyCanvas | null = createOffscreenCanvas();
   private readonly lanes: AnyCanvas | null = createOffscreenCanvas();
-  /** What the lanes were last painted from. */
+  /** A key for the state that the lanes were last painted from. */
   private laneState = '';
   private dense = false;
 
@@ -44,7 +44,7 @@ export class TimelinePainter {
   }
 
   /**
-   * Paints up to an instant, at most the trace's horizon, in microseconds.
+   * Paints up to the given time in microseconds, which must not be past the trace's horizon.
    *
    * @param over draws on top, in device pixels
    */
@@ -83,7 +83,7 @@ export class TimelinePainter {
     pen.restore();
   }
 
-  /** Lanes extend to the end of the window, so that growing needs no repaint. */
+  /** Paints the lanes to the end of the window, so that they don't need repainting as the run grows. */
   private paintLanes(view: TimelineView, upTo: number): void {
     const { axis, layout, trace } = view;
     const spans = layout.lanes.map((_, i) =>
@@ -118,7 +118,7 @@ function drawLanes(
   // Labels at the left edge reach beyond the plot.
   pen.save();
   pen.scale(view.ratio, view.ratio);
-  // With lanes close together, badges go above the chips of their neighbours.
+  // Draw badges last, so that they cover their neighbors' chips when the lanes are close together.
   const labels = layout.lanes.flatMap((y, i) => laneLabels(spans[i], axis, hasTermZero).map((label) => ({ label, y })));
   labels.sort((a, b) => Number(a.label.badge !== null) - Number(b.label.badge !== null));
   for (const { label, y } of labels) drawLaneLabel(pen, palette, layout, label, y);
@@ -133,7 +133,7 @@ function drawDensity(pen: Context2D, { trace, axis, layout, palette }: TimelineV
   for (const { from, to, rate } of transitionDensity(trace, axis)) {
     const x = Math.max(axis.left, timeToX(axis, from));
     pen.globalAlpha = Math.min(0.22, 0.05 + rate / 12_000);
-    // Extends to the end of the window like the lanes, so that growing needs no repaint.
+    // Like the lanes, the tint extends to the end of the window, so that it doesn't need repainting as the run grows.
     const end = to >= trace.head.time ? axis.right : Math.min(axis.right, timeToX(axis, to));
     pen.fillRect(x, top, end - x, bottom - top);
   }

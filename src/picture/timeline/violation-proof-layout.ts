@@ -1,11 +1,11 @@
-/** The positions of a proof's parts on the timeline. Times are microseconds, lengths pixels. */
+/** Positions a proof's parts on the timeline. Times are in microseconds, and lengths in pixels. */
 
 import type { ServerId } from '../../engine/cluster-model';
 import { polylinePath } from '../primitives/polyline';
 import { type TimeAxis, timeToX } from './time-axis';
 import type { TimelineLayout } from './timeline-lanes';
 
-/** A transition that is part of a proof. Without a server it belongs to a client. */
+/** A transition that's part of a proof. If `server` is null, it belongs to a client. */
 export interface ViolationProofEvent {
   readonly at: number;
   readonly server: ServerId | null;
@@ -13,13 +13,15 @@ export interface ViolationProofEvent {
 
 interface ProofMark<Part extends ViolationProofEvent> {
   readonly part: Part;
-  /** Its number in the proof, from 1, in order of time. Merged parts list all numbers: "2, 3". */
+  /**
+   * The part's number in the proof, counting from 1 in time order. Merged parts list all their numbers, as in "2, 3".
+   */
   readonly tag: string;
   readonly x: number;
   readonly y: number;
   /** Other parts at about the same position, merged into this one. */
   readonly others: readonly Part[];
-  /** Whether it is the last part, which breaks the property. */
+  /** Whether this is the last part, which violates the property. */
   readonly isLast: boolean;
 }
 
@@ -31,11 +33,14 @@ interface ProofScene<Part extends ViolationProofEvent> {
   readonly path: string;
 }
 
-/** Closer marks are merged, because their numbers would overlap. Each further number needs more room. */
+/**
+ * Marks closer than this are merged, because their numbers would overlap. Each extra number needs `NUMBER_WIDTH_PX`
+ * more.
+ */
 const MERGE_DISTANCE_PX = 18;
 const NUMBER_WIDTH_PX = 14;
 
-/** The marks in the window: on the lanes of servers, or below them for clients. */
+/** Lays out the marks in the window. A server's mark goes on its lane, and a client's goes below the lanes. */
 export function violationProofLayout<Part extends ViolationProofEvent>(
   parts: readonly Part[],
   axis: TimeAxis,
