@@ -2,7 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
-/** Browsers round all other functions differently, but a shared link must replay identically. */
+/**
+ * The `Math` functions that give the same result in every browser. A shared link must replay identically everywhere.
+ */
 const EXACT = ['abs', 'ceil', 'clz32', 'floor', 'imul', 'max', 'min', 'round', 'sign', 'trunc'];
 
 function inexactIn(code: string): string[] {

@@ -1,14 +1,17 @@
-/** A move on the board, and the lines of a scenario that carry it out. */
+/** The moves on a puzzle's board, and the scenario lines that carry them out. */
 import type { ServerId, Term } from '../cluster-model';
 import type { Instruction, ServerAction } from '../scenario-text/scenario-types';
 import type { Run, ServerHost } from '../sim';
 
 export type BoardMove =
-  /** A leader sends its log. Any other server asks for a vote. */
+  /** If `from` is a leader, it sends its log to `to`. Otherwise it asks `to` for a vote. */
   | { readonly type: 'talk'; readonly from: ServerId; readonly to: ServerId }
   | { readonly type: 'write' | ServerAction; readonly server: ServerId };
 
-/** `stand`: it begins a new term. `ask`: a candidate asks one more server in its term. */
+/**
+ * What a `talk` move does. A leader can `send` its log, a candidate can `ask` one more server for a vote in its current
+ * term, and otherwise the server must `stand` for election in a new term.
+ */
 export type TalkKind = 'send' | 'stand' | 'ask';
 
 export function talkKindOf({ server }: ServerHost, to: ServerId): TalkKind {
@@ -17,7 +20,7 @@ export function talkKindOf({ server }: ServerHost, to: ServerId): TalkKind {
   return server.role === 'candidate' && server.peers.includes(to) && !hasAnswered ? 'ask' : 'stand';
 }
 
-/** The term in which a server talks: its own, or the next if it stands. */
+/** The term of a `talk` move's request: the sender's current term, or the next one if it starts an election. */
 export const termOfTalk = (host: ServerHost, to: ServerId): Term =>
   host.server.currentTerm + Number(talkKindOf(host, to) === 'stand');
 
@@ -47,12 +50,12 @@ const CHINESE: Spelling = {
   wipe: (server) => `清空 ${server} 的磁盘`,
 };
 
-/** @param language a language tag */
+/** The wording of the moves' scenario lines in the language with this tag. */
 export const spellingOf = (language: string): Spelling => (language.startsWith('zh') ? CHINESE : ENGLISH);
 
 export const serverNameIn = ({ config }: Run, id: ServerId): string => config.names?.[id - 1] ?? `S${id}`;
 
-/** A word that the run has not written yet, so that every entry can be told from the others. */
+/** A value that the run hasn't written yet, so that every entry looks different. */
 function freshWord({ actions, config }: Run, { words }: Spelling): string {
   const written = [
     ...actions.map(({ action }) => (action.type === 'clientRequest' ? action.operation : null)),
@@ -65,7 +68,7 @@ function freshWord({ actions, config }: Run, { words }: Spelling): string {
   }
 }
 
-/** One line, or two for a running server that restarts. */
+/** The scenario lines for a move. Restarting a running server takes two lines, because it must crash first. */
 export function linesOfMove(move: BoardMove, run: Run, hosts: readonly ServerHost[], spelling: Spelling): string[] {
   const name = (id: ServerId) => serverNameIn(run, id);
   if (move.type === 'talk')
@@ -76,7 +79,9 @@ export function linesOfMove(move: BoardMove, run: Run, hosts: readonly ServerHos
   return [...(mustCrash ? [spelling.crash(server)] : []), spelling[move.type](server)];
 }
 
-/** The move that a line makes, if any. A crash is none, since it belongs to the restart that follows. */
+/**
+ * The move that a scenario line makes, or null. A crash isn't a move, because it's part of the restart that follows.
+ */
 export function moveOfInstruction(line: Instruction): BoardMove | null {
   const single = (refs: readonly unknown[] | null) => (refs?.length === 1 && typeof refs[0] === 'number' ? refs[0] : 0);
   const talk = (from: ServerId, to: ServerId) => (from && to ? ({ type: 'talk', from, to } as const) : null);
@@ -99,7 +104,7 @@ export function moveOfInstruction(line: Instruction): BoardMove | null {
 
 export const serversOf = (move: BoardMove): ServerId[] => (move.type === 'talk' ? [move.from, move.to] : [move.server]);
 
-/** The same move with the servers in other roles. Index 0 of `roles` is who plays S1. */
+/** The same move with different servers. `roles[0]` takes the place of S1, `roles[1]` of S2, and so on. */
 export const recast = (move: BoardMove, roles: readonly ServerId[]): BoardMove =>
   move.type === 'talk'
     ? { ...move, from: roles[move.from - 1], to: roles[move.to - 1] }

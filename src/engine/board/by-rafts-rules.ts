@@ -1,21 +1,24 @@
-/** A won game once more, with all rules on. */
+/** Replays a winning game with all of Raft's rules turned on. */
 import type { MoveOutcome } from './move-outcome';
 import { type Position, positionAt } from './position';
 import { type Game, type Puzzle, withMove } from './puzzle';
 
 export interface RaftsGame {
   readonly start: Position;
-  /** Up to the move that Raft stops. */
+  /** The moves up to and including the one that Raft stops. */
   readonly game: Game;
-  /** The number of the first move that goes differently, from 1. That may be a restart, which stops nothing yet. */
+  /**
+   * The number of the first move whose outcome differs, counting from 1. It may come before the move that Raft stops,
+   * such as a restart that now remembers its vote.
+   */
   readonly first: number;
 }
 
-/** What a move does to others: neither what a restart remembers, nor the number of a term. */
+/** The part of an outcome that decides whether the game can go on as before. Restarts and term numbers are ignored. */
 const effectOf = (outcome: MoveOutcome): string =>
   outcome.type === 'restart' ? '' : JSON.stringify(outcome, (key, value) => (key === 'term' ? undefined : value));
 
-/** Null if no move goes differently, as in a puzzle that has no rule off. */
+/** Returns null if every move has the same outcome as before, as in a puzzle that has no rule turned off. */
 export function byRaftsRules(puzzle: Puzzle, own: Game): RaftsGame | null {
   const { run, time } = puzzle.start;
   const start = positionAt({ ...run, config: { ...run.config, options: { ...run.config.options, off: [] } } }, time);

@@ -7,7 +7,9 @@ import { type Position, playLines, positionAt, wasCommitted } from './position';
 
 export type Harm =
   | { readonly type: 'twoLeaders'; readonly servers: readonly ServerId[]; readonly term: Term }
-  /** `lacks`: the leader lacks a committed word, but some server still has it. */
+  /**
+   * With `lacks`, the leader is missing a committed entry that another server still has. With `lost`, no server has it.
+   */
   | { readonly type: 'lost' | 'lacks'; readonly word: Word; readonly leader: ServerId }
   /** The winning move made a server delete a committed entry that another server still has. */
   | { readonly type: 'deleted'; readonly word: Word; readonly server: ServerId }
@@ -32,7 +34,7 @@ export interface ShownHarm {
   readonly playedOn?: PlayedOn;
 }
 
-/** @param before the position before the winning move */
+/** Works out the damage that a violation causes. `before` is the position before the winning move. */
 export function harmOf(violation: Violation, before: Position, end: Position, spelling: Spelling): ShownHarm {
   const { property, servers, proof } = violation;
   const other = { harm: { type: 'other', property } } as const;
@@ -95,7 +97,7 @@ function lossOf(
     leader,
   });
   const { currentTerm, log } = end.hosts[leader - 1].server;
-  // A server of a later term would depose the leader.
+  // A server in a later term would depose the leader.
   const holders = holdersOf(entry, end).filter(
     ({ server, status }) => status === 'up' && server.currentTerm <= currentTerm,
   );

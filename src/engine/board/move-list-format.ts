@@ -1,4 +1,4 @@
-/** The moves of a game in an address, such as `w1-12-32`. See docs/contributing/internals.md. */
+/** Encodes a game's moves for a URL, such as `w1-12-32`. See docs/contributing/internals.md. */
 import type { BoardMove } from './board-move';
 
 const LETTERS = { write: 'w', read: 'r', restart: 'c', wipe: 'd' } as const;
@@ -14,5 +14,5 @@ function parseMove(code: string): BoardMove | null {
   return Number(first) > 0 ? { type: 'talk', from: Number(first), to: Number(second) } : null;
 }
 
-/** Null stands for each move that cannot be read. */
+/** Parses a list of moves. Each invalid move becomes null. */
 export const parseMoves = (text: string): (BoardMove | null)[] => (text === '' ? [] : text.split('-').map(parseMove));

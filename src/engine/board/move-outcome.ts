@@ -1,4 +1,4 @@
-/** What came of a move, read from the transitions that it caused. */
+/** Works out a move's outcome from the transitions that it caused. */
 import {
   type Entry,
   entriesBetween,
@@ -14,34 +14,36 @@ import { highestValueOnQuorum, isRuleDisabled, type RaftServer, type RuleId } fr
 import type { ServerHost, Transition } from '../sim';
 import { type BoardMove, talkKindOf, termOfTalk } from './board-move';
 
-/** The word of an entry; null if it has none. */
+/** The value that an entry writes, or null if it doesn't write one. */
 export type Word = string | null;
 
-/** What a leader has achieved with one follower. */
+/** The result of a leader sending its log to one follower. */
 export interface Replication {
   readonly copied: readonly Word[];
   readonly deleted: readonly Word[];
-  /** What the follower had already, and the leader now counts towards a majority. */
+  /** The entries that the follower already had, and that the leader now counts toward a majority. */
   readonly confirmed: readonly Word[];
-  /** With a rule off, the follower has confirmed what it does not have. */
+  /** Whether the follower acknowledged an entry that it doesn't have, which can happen with a rule turned off. */
   readonly isMisled: boolean;
-  /** By the leader. */
+  /** The entries that the leader committed during this move. */
   readonly committed: readonly Word[];
-  /** What the follower now knows to be committed, and did not before. */
+  /** The entries that the follower has just learned are committed. */
   readonly learned: readonly Word[];
-  /** Why the leader has not committed what the follower has just confirmed. */
+  /** Why the leader hasn't committed the entry that the follower just acknowledged. */
   readonly waits:
     | { readonly type: 'oldTerm' }
     | { readonly type: 'copies'; readonly copies: number; readonly of: number }
-    /** An earlier leader has committed it, which this one cannot know. */
+    /** An earlier leader committed the entry, but this leader has no way to know that. */
     | { readonly type: 'unaware'; readonly word: Word }
     | null;
-  /** The answer to a read that has waited. */
+  /** The answer to a pending read that this move completed. */
   readonly answered: { readonly value: Word } | null;
 }
 
 export type Refusal =
-  /** `mismatch`: with a rule off, it has refused only because the logs do not match. */
+  /**
+   * `mismatch` is true if a disabled rule made the server overlook the stale term, but the consistency check failed.
+   */
   | { readonly type: 'laterTerm'; readonly term: Term; readonly mismatch: boolean }
   | { readonly type: 'voted'; readonly candidate: ServerId }
   | { readonly type: 'lastTerm' | 'length' | 'silent' | 'other' };
@@ -49,7 +51,7 @@ export type Refusal =
 interface Pair {
   readonly from: ServerId;
   readonly to: ServerId;
-  /** Of the request. */
+  /** The request's term. */
   readonly term: Term;
 }
 
@@ -57,7 +59,7 @@ export type MoveOutcome =
   | (Pair & { readonly type: 'noVote' | 'notTaken'; readonly refusal: Refusal })
   | (Pair & { readonly type: 'vote'; readonly votes: number; readonly needed: number })
   | (Pair & Replication & { readonly type: 'won' })
-  /** `joins`: the follower was in an earlier term, or a candidate. */
+  /** `joins` is true if the request changed the receiver's term or made it step down to follower. */
   | (Pair & Replication & { readonly type: 'taken'; readonly joins: boolean })
   | { readonly type: 'write'; readonly server: ServerId; readonly word: Word }
   | { readonly type: 'answered'; readonly server: ServerId; readonly value: Word }
@@ -76,7 +78,7 @@ export interface MoveRecord {
   readonly before: readonly ServerHost[];
   readonly after: readonly ServerHost[];
   readonly transitions: readonly Transition[];
-  /** By any server, up to the end of the move. */
+  /** Whether any server had committed the entry by the end of the move. */
   wasCommitted(entry: Entry): boolean;
 }
 
@@ -160,7 +162,7 @@ function refusalBy(refuser: RaftServer, asker: RaftServer, term: Term, rules: re
   if (rules.includes('refuseSecondVote') && refuser.votedFor !== null)
     return { type: 'voted', candidate: refuser.votedFor };
   if (!rules.includes('refuseStaleLog')) return { type: 'other' };
-  // An empty log has no last term to compare, and with a rule off a voter may go by the length alone.
+  // An empty log has no last term to compare, and with a rule turned off a voter may compare only the lengths.
   const goesByTerm =
     asker.log.index > 0 && refuser.log.term > asker.log.term && !refuser.options.off.includes('lengthOnly');
   return { type: goesByTerm ? 'lastTerm' : 'length' };
@@ -189,7 +191,7 @@ function replicationOf(from: ServerId, to: ServerId, record: MoveRecord): Replic
   };
 }
 
-/** Why a leader has not committed its entry at this index; null if it has. */
+/** Why a leader hasn't committed its entry at this index, or null if it has. */
 function waitOf(leader: RaftServer, index: LogIndex, { wasCommitted }: MoveRecord): Replication['waits'] {
   const { log, commitIndex, configuration, matchIndex, options } = leader;
   const entry = entryAt(log, index);

@@ -1,4 +1,4 @@
-/** A cluster between two moves. Every move is carried out by the scenario compiler, on the one simulator. */
+/** The state of a puzzle's cluster between moves. Moves are compiled as scenario lines and run on the simulator. */
 import type { Entry } from '../cluster-model';
 import { knownAtStart } from '../invariants/known-at-start';
 import { continueRun } from '../scenario-text/compile/compile-scenario';
@@ -35,7 +35,7 @@ export const positionAt = (run: Run, time: Microseconds): Position => ({
   hosts: simulateRaftRun(run, time).hosts,
 });
 
-/** Carries out lines of a scenario, and keeps the transitions that they cause. */
+/** Runs scenario lines from a position, and collects the transitions that they cause. */
 export function playLines(
   from: Position,
   lines: readonly string[],
@@ -53,9 +53,12 @@ export function playLines(
   return { ok: true, value: { run, time, hosts: cluster.hosts, transitions } };
 }
 
-/** Fails with Raft's reason, for example if a write goes to a follower. The servers of the move must exist. */
+/**
+ * Plays a move, or returns the reason why Raft doesn't allow it, such as a write to a follower. The move's servers must
+ * exist.
+ */
 export function playMove(from: Position, move: BoardMove, spelling: Spelling): ScenarioResult<PlayedMove> {
-  // A text may ask any server, but on the board a request is a move only at a leader.
+  // A scenario may send a request to any server, but the board only allows requests to a leader.
   if (move.type === 'write' || move.type === 'read') {
     const { status, server } = from.hosts[move.server - 1];
     if (status === 'up' && server.role !== 'leader')
@@ -74,12 +77,12 @@ export function playMove(from: Position, move: BoardMove, spelling: Spelling): S
   return { ok: true, value: { ...after, move, lines, outcome } };
 }
 
-/** Whether any server has committed the entry so far, although all may have forgotten that. */
+/** Whether any server has committed the entry so far, even if they've all forgotten since. */
 export function wasCommitted({ run, time }: Position, entry: Entry): boolean {
   let was = knownAtStart(createRaftCluster(run)).some(
     ({ log, commitIndex }) => commitIndex >= entry.index && holdsEntry(log, entry),
   );
-  // With a rule off, a commitIndex may come to cover another entry, so this goes by what was applied.
+  // With a rule off, a different entry may end up below commitIndex, so check what was applied instead.
   simulateRaftRun(run, time, ({ events }) => {
     was ||= events.some(
       (one) => one.type === 'apply' && one.entry.index === entry.index && holdsEntry(one.entry, entry),
@@ -89,6 +92,6 @@ export function wasCommitted({ run, time }: Position, entry: Entry): boolean {
   return was;
 }
 
-/** The keys of the messages that the player has not let through since an instant. */
+/** The keys of the messages that the player's moves have dropped after `since`. */
 export const withheldSince = ({ actions }: Run, since: Microseconds): number[] =>
   actions.flatMap(({ at, action }) => (at > since && action.type === 'drop' ? action.message : []));

@@ -18,24 +18,28 @@ export interface Puzzle {
   readonly start: Position;
   /** The author's solution; null if the scenario has none that wins using the board's moves. */
   readonly solution: readonly BoardMove[] | null;
-  /** The scenario continues after the task, but those lines don't win using the board's moves. */
+  /** Whether the scenario continues after the task with lines that don't win using the board's moves. */
   readonly hasFailedSolution: boolean;
   /** The solution's last caption, which states the rule that prevents the violation. */
   readonly moral: Sentence | null;
   /** The story and step that teach that rule, as `STORY/STEP`. */
   readonly chapter: string | null;
-  /** A built-in puzzle's solution is already the shortest one known. */
+  /** Whether the puzzle is built in, in which case its solution is already the shortest one known. */
   readonly isBuiltIn?: boolean;
-  /** The puzzle can't be won and ends when the player gives up. */
+  /** Whether the puzzle is unwinnable, so that it ends only when the player gives up. */
   readonly isDare?: boolean;
-  /** The text without the solution. */
+  /** The scenario's source without the solution. */
   readonly head: string;
 }
 
 /** The moves so far, each with the position after it. */
 export type Game = readonly PlayedMove[];
 
-/** The first puzzle of a text; null if it has none. @param language for the moves' lines, unless the text names one */
+/**
+ * The first puzzle in a lesson, or null if it has none.
+ *
+ * @param language the language of the moves' lines, unless the lesson specifies one
+ */
 export function puzzleOf(lesson: Lesson, language: string): Puzzle | null {
   const place = lesson.scenes.findIndex(({ steps }) => steps.some(({ goal }) => goal));
   const parsed = parseLesson(lesson.text);
@@ -69,7 +73,7 @@ export function puzzleOf(lesson: Lesson, language: string): Puzzle | null {
   return { ...unsolved, hasFailedSolution: later.some(({ instructions }) => instructions.length > 0) };
 }
 
-/** Null if the scenario has an error or no goal. */
+/** Compiles a puzzle. Returns null if the scenario has an error or no goal. */
 export function puzzleOfText(text: string, language: string): Puzzle | null {
   const lesson = compileLesson(text);
   return lesson.ok ? puzzleOf(lesson.value, language) : null;
@@ -79,7 +83,7 @@ export const movesOf = (game: Game): BoardMove[] => game.map(({ move }) => move)
 
 export const positionOf = ({ start }: Puzzle, game: Game): Position => game.at(-1) ?? start;
 
-/** What the player may do to a single server, besides a write. One disk at most is wiped. */
+/** What the player may do to a single server, besides sending it a write. Only one disk can be wiped per game. */
 export const actionsIn = ({ task }: Puzzle, game: Game): readonly ServerAction[] =>
   (task.allows ?? []).filter((action) => action !== 'wipe' || game.every(({ move }) => move.type !== 'wipe'));
 
@@ -94,7 +98,7 @@ export function withMove(puzzle: Puzzle, game: Game, move: BoardMove): Game | nu
   return played.ok ? [...game, played.value] : null;
 }
 
-/** Makes these moves, up to a win or to the first that cannot be made. */
+/** Plays these moves in order, stopping at a win or at the first move that isn't allowed. */
 export function replay(puzzle: Puzzle, moves: readonly (BoardMove | null)[], from: Game = []): Game {
   let game = from;
   for (const move of moves) {

@@ -206,7 +206,7 @@ describe('the live checker', () => {
   });
 });
 
-// Compared with all possible orders.
+// Helpers for comparing the checker with an exhaustive search.
 
 interface HistoryDraft {
   readonly choices: readonly number[];
@@ -309,7 +309,7 @@ describe('compared with an exhaustive search', () => {
         const until = events.findIndex(({ seq, type }) => type === 'return' && seq === operation.returned?.seq);
         const past = events.slice(0, until + 1);
         const kept = [operation, ...against];
-        // The contradiction names nothing before its own stretch, so earlier operations remain unchanged.
+        // A contradiction lists no operation from before its `from`, so earlier operations remain unchanged.
         expect(hasLinearization(loosened(past, kept, contradiction))).toBe(false);
         for (const one of against) {
           const fewer = kept.filter((other) => other !== one);

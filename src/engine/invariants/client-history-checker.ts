@@ -24,9 +24,9 @@ export type ClientHistoryEvent = TransitionTime & { readonly client: number; rea
 export interface ClientHistoryChecker {
   /** Adds an event. Returns the contradiction that it causes, or null. */
   note(event: ClientHistoryEvent): NonLinearizableHistory | null;
-  /** Number of started and of answered operations. */
+  /** How many operations have started, and how many have been answered. */
   count(): { readonly begun: number; readonly answered: number };
-  /** The operations that are not final, with their current points, in order of invocation. */
+  /** The operations whose order isn't final, with their current linearization points, in order of invocation. */
   open(): LinearizedOperation[];
   /** An independent copy. `finished` receives the operations that become final in the copy. */
   clone(finished?: LinearizedOperationsListener): ClientHistoryChecker;
@@ -36,7 +36,7 @@ export function createClientHistoryChecker(finished: LinearizedOperationsListene
   return new Checker(finished);
 }
 
-/** Checks a whole history. Returns each operation with its point, or the first contradiction. */
+/** Checks a whole history. Returns each operation with its linearization point, or the first contradiction. */
 export function checkLinearizability(events: readonly ClientHistoryEvent[]): {
   readonly operations: readonly LinearizedOperation[];
   readonly contradiction: NonLinearizableHistory | null;
@@ -125,7 +125,7 @@ class Checker implements ClientHistoryChecker {
     return copy;
   }
 
-  /** The history of a key, ready to be changed. */
+  /** Returns a key's history, copying it first if it's shared with a clone. */
   private history(key: string): KeyLinearizabilityChecker {
     let history = this.keys.get(key);
     if (history !== undefined && this.unsharedKeys.has(key)) return history;

@@ -32,7 +32,7 @@ interface Win {
   readonly step: ProofStep;
 }
 
-/** Number of elections and votes remembered. Two leaders of one term are elected within a short time. */
+/** How many elections and votes to remember. Two leaders in the same term are always elected close together. */
 const WINS = 200;
 const VOTES = 100;
 
@@ -48,7 +48,7 @@ export class ElectionSafetyCheck implements SafetyPropertyCheck {
   /** Leaders that adopted a newer term. They may still step down: a recording may report term and role separately. */
   private adoptedTerms: readonly Win[] = [];
 
-  /** A run may start with leaders. */
+  /** Records the leaders that the run starts with. */
   constructor(start?: SimulatedCluster) {
     for (const { server, term, hasLed } of knownAtStart(start)) {
       if (!hasLed) continue;

@@ -1,7 +1,8 @@
 /**
- * Checks the history of one key as it grows. A stretch starts and ends when no operation is in progress. Of earlier
- * stretches only the possible values of the key and the writes with an unknown outcome are kept. Where a stretch has too
- * many orders, the past of the key is forgotten: a violation may be missed, but none is invented.
+ * Checks the history of one key as it grows. The history is split into stretches at the moments when no operation is in
+ * progress. From earlier stretches, only the key's possible values and the writes with unknown outcomes are carried
+ * over. If a stretch has too many possible orders, the key's past is forgotten, which may miss a violation but never
+ * reports a false one.
  */
 import type { Operation } from '../cluster-model';
 import type { Microseconds, TransitionNumber } from '../sim';
@@ -77,7 +78,7 @@ export class KeyLinearizabilityChecker {
     this.live++;
   }
 
-  /** The operation ended. Returns false if no order explains the history any more. */
+  /** Records that an operation ended. Returns false if no order explains the history anymore. */
   return(ended: ClientOperation, tick: number, finished: LinearizedOperationsListener | null): boolean {
     if (this.contradiction !== null) return true;
     const i = this.stretch.findLastIndex(({ operation }) => operationKey(operation) === operationKey(ended));
@@ -102,7 +103,7 @@ export class KeyLinearizabilityChecker {
     return [...before.reverse().flat(), ...this.place(this.path?.placed ?? [], this.doubts())];
   }
 
-  /** Whether the operation fits after the order found before. */
+  /** Tries to append the operation to the order found so far, and returns whether it fits. */
   private follows({ operation, answer, ...name }: ClientOperation): boolean {
     const path = this.path ?? { start: 0, value: this.starts[0].value, placed: [], doubted: new Set<string>() };
     const { found, left } = valueConstraintOf(operation, answer);
@@ -126,7 +127,7 @@ export class KeyLinearizabilityChecker {
     return this.findPath(saw ?? answered[answered.length - 1]);
   }
 
-  /** Searches an order for the whole stretch, including the new answer of `newest`. */
+  /** Searches for an order for the whole stretch, including the answer that `newest` just received. */
   private findPath(newest: ClientOperation): boolean {
     const doubts = this.doubts();
     const search = this.search(doubts, false);
@@ -165,7 +166,7 @@ export class KeyLinearizabilityChecker {
     return { start: end.start, value: end.value, placed, doubted };
   }
 
-  /** The operations of the stretch and its doubtful writes, with their points in an order. */
+  /** The stretch's operations and unanswered writes, with their linearization points in the order `placed`. */
   private place(placed: readonly string[], doubts: readonly IndeterminateWrites[]): LinearizedOperation[] {
     const all = [...doubts.flatMap(({ members }) => members), ...this.stretch].map(({ operation }) => operation);
     const byName = new Map(all.map((operation) => [operationKey(operation), operation]));
@@ -314,11 +315,9 @@ function depthOf(link: EarlierOrders): number {
   return depth;
 }
 
-// Assigns each operation of an order the time at which it took effect.
-
 /**
- * A time for each operation: in order, within the operation, and not before `since`. Operations that share an interval
- * are spread over it.
+ * Assigns each operation of an order a linearization point between its invocation and its return, and not before
+ * `since`. Operations that share an interval are spread evenly over it.
  */
 function pointsOf(order: readonly ClientOperation[], since: Microseconds): Microseconds[] {
   const ends = latest(order);
@@ -333,7 +332,7 @@ function pointsOf(order: readonly ClientOperation[], since: Microseconds): Micro
   });
 }
 
-/** The latest possible time for each: before it or any later operation of the order returns. */
+/** The latest possible point for each operation, which is when it or any later operation in the order first returns. */
 function latest(order: readonly ClientOperation[]): number[] {
   const ends = new Array<number>(order.length);
   let end = Number.POSITIVE_INFINITY;
@@ -345,29 +344,30 @@ function latest(order: readonly ClientOperation[]): number[] {
   return ends;
 }
 
-// Writes without an answer. They may take effect at any time after their invocation, or never.
-
 /** An operation with its positions in the order of all invocations and returns. */
 interface TrackedOperation {
   readonly operation: ClientOperation;
   readonly invoked: number;
-  /** Infinity without an answer. */
+  /** Infinity if the operation has no answer. */
   readonly returned: number;
 }
 
-/** Doubtful writes with the same effect. It does not matter which of them took effect. */
+/**
+ * Unanswered writes with the same effect. Each may take effect at any time after its invocation, or never, and it
+ * doesn't matter which of them did.
+ */
 interface IndeterminateWrites extends UnansweredOperations {
   readonly name: string;
   readonly members: readonly TrackedOperation[];
 }
 
 /**
- * Maximum number of equal doubtful writes that are counted. More make no difference, and the limit keeps the search
+ * The maximum number of identical unanswered writes to count. More make no difference, and the limit keeps the search
  * short.
  */
 const MEMBERS_MAX = 8;
 
-/** The doubtful writes of a stretch, after the earlier ones, which keep their positions. */
+/** Adds a stretch's unanswered writes after the earlier ones, which keep their positions. */
 function doubtsOf(before: readonly IndeterminateWrites[], stretch: readonly TrackedOperation[]): IndeterminateWrites[] {
   let doubts = before.slice();
   for (const one of stretch) {
@@ -389,7 +389,7 @@ function withDoubt(
   return i < 0 ? [...doubts, joined] : doubts.with(i, joined);
 }
 
-/** The same doubtful writes for a later stretch. They may take effect from its start on. */
+/** Carries unanswered writes over to the next stretch, where they may take effect from the very start. */
 function carryOver({ members, ...doubt }: Omit<IndeterminateWrites, 'invoked'>): IndeterminateWrites {
   return counted({ ...doubt, members: members.map((one) => ({ ...one, invoked: -1 })) });
 }
@@ -404,9 +404,10 @@ function counted({ members, endless, ...doubt }: Omit<IndeterminateWrites, 'invo
   };
 }
 
-// Which operations of a history are needed to prove that it has no order.
-
-/** An answered operation, and the doubtful write it becomes without its answer; null for reads. */
+/**
+ * An answered operation. `doubt` is the index of the unanswered writes that it joins if its answer is removed, or null
+ * for a read.
+ */
 interface Removable extends AnsweredOperation {
   readonly doubt: number | null;
 }
@@ -459,8 +460,6 @@ function isContradiction(
   return search.type === 'done' && search.ends.length === 0;
 }
 
-// One operation, as the client sees it.
-
 /** The time and sequence number of a transition. */
 export interface TransitionTime {
   readonly at: Microseconds;
@@ -469,7 +468,7 @@ export interface TransitionTime {
 
 export interface ClientOperation {
   readonly client: number;
-  /** The client's serial number for it. */
+  /** The serial number that the client gave this operation. */
   readonly serial: number;
   /**
    * The operation as the checker treats it. A failed one returned the current value, so it counts as a read. A failed
@@ -479,15 +478,18 @@ export interface ClientOperation {
   /** The requested operation, if it failed. */
   readonly failed?: Operation;
   readonly invoked: TransitionTime;
-  /** When the client got its answer or gave up; null: not yet. */
+  /** When the client got its answer or gave up, or null if it's still waiting. */
   readonly returned: TransitionTime | null;
-  /** `pending` and `unknown`: it may take effect at any time from now on, or never. */
+  /** A `pending` or `unknown` operation may take effect at any later time, or never. */
   readonly status: 'pending' | 'ok' | 'unknown';
   /** The answer, if the status is `ok`. */
   readonly answer: RegisterValue;
 }
 
-/** An operation and the time at which it takes effect in the order found; null: never, or not yet. */
+/**
+ * An operation with its linearization point, the time at which it takes effect. The point is null if it hasn't taken
+ * effect.
+ */
 export interface LinearizedOperation extends ClientOperation {
   readonly point: Microseconds | null;
 }

@@ -1,4 +1,4 @@
-/** What happened before a run began, as far as its first state says so. Every check starts from it. */
+/** Infers what happened before a run began from its initial state. The safety checks start from this knowledge. */
 import type { Log, LogIndex, ServerId, Term } from '../cluster-model';
 import type { SimulatedCluster } from '../sim';
 
@@ -11,10 +11,10 @@ export interface KnownAtStart {
   readonly hasLed: boolean;
 }
 
-/** Where a proof places it. */
+/** The time and sequence number that a proof uses for anything that happened before the run. */
 export const BEFORE_THE_RUN = { at: 0, seq: 0 } as const;
 
-/** Of each server; the one that has committed most comes first. */
+/** What's known about each server, sorted by commitIndex from highest to lowest. */
 export function knownAtStart(start?: SimulatedCluster): KnownAtStart[] {
   const known = (start?.hosts ?? []).map(({ id, status, server }) => {
     const { committed = 0, leader = false } = (status === 'crashed' && start?.given?.[id - 1]) || {};

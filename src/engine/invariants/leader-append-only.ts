@@ -13,7 +13,7 @@ export class LeaderAppendOnlyCheck implements SafetyPropertyCheck {
     if (server === null || before === null || after === null) return null;
     if (before.role !== 'leader' || before.log === after.log || before.currentTerm !== after.currentTerm) return null;
     const kept = entryAt(after.log, before.log.index);
-    // A recorded log may start later than the previous one, so it is unknown what it kept.
+    // A recorded log may start at a later index than before, and then we can't tell whether it kept the entry.
     const isUnknown = kept === null && before.log.index <= after.log.index;
     if (after.role !== 'leader' || kept === before.log || isUnknown) return null;
     const { currentTerm: term } = after;

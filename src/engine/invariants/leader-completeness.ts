@@ -19,7 +19,7 @@ interface Commitment {
   readonly at: Microseconds;
   readonly seq: TransitionNumber;
   readonly before: Commitment | null;
-  /** Whether its log contains everything committed before it. */
+  /** Whether the log that ends with `entry` contains everything that was committed earlier. */
   readonly isWhole: boolean;
 }
 
@@ -30,8 +30,8 @@ export class LeaderCompletenessCheck implements SafetyPropertyCheck {
   private elections: readonly (ProofStep | undefined)[];
 
   /**
-   * What was committed before the run. Nobody knows in which term, but it was no later than that of the server that
-   * says so. So the leader of that term has it, too.
+   * The entries that were committed before the run. The term of each commit is unknown, but it can't be later than the
+   * term of the server that reports it, so the leader of that term must have the entry too.
    */
   private readonly given: readonly Commitment[];
 
@@ -124,7 +124,7 @@ export class LeaderCompletenessCheck implements SafetyPropertyCheck {
 
 function holds(log: Log, entry: Entry): boolean {
   const present = entryAt(log, entry.index);
-  // A recorded log may start after the entry, so it is unknown whether it had it.
+  // A recorded log may start after the entry, and then we assume that it had the entry.
   if (present === null) return entry.index <= log.index;
   return present === entry || isSameLog(present, entry);
 }

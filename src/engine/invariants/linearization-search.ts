@@ -11,7 +11,7 @@ import {
   type ValueConstraint,
 } from './register-value-constraints';
 
-/** An operation with an answer. */
+/** An operation that received an answer. */
 export interface AnsweredOperation {
   readonly proof: ValueConstraint;
   /** Positions in the order of all invocations and returns. */
@@ -24,7 +24,7 @@ export interface UnansweredOperations {
   readonly operation: Operation;
   /** When each was invoked, in ascending order. */
   readonly invoked: readonly number[];
-  /** There are too many to count. */
+  /** Whether there are too many to count, in which case the search may use any number of them. */
   readonly endless: boolean;
 }
 
@@ -44,13 +44,13 @@ export interface LinearizationEnd extends LinearizationStart {
 }
 
 export type LinearizationResult =
-  /** Ends that differ in their result; only one unless more were requested. Empty: there is no order. */
+  /** The orders with distinct results, or just the first unless `all` was set. Empty if there's no valid order. */
   | { readonly type: 'done'; readonly ends: readonly LinearizationEnd[] }
   /** There were too many orders to try. */
   | { readonly type: 'tooMany' };
 
 interface SearchNode extends LinearizationStart {
-  /** All answered operations below `low` are placed, and those in `ahead`, which is ascending. */
+  /** The answered operations placed so far are those below index `low`, plus those in the sorted list `ahead`. */
   readonly low: number;
   readonly ahead: readonly number[];
   readonly start: number;
@@ -70,9 +70,10 @@ interface SearchInput {
 }
 
 /**
- * Tries orders with fewer doubts first, so that a result is never reached again with more of them.
+ * Tries the orders that use the fewest unanswered operations (`doubts`) first, so that a result is never reached again
+ * with more of them.
  *
- * @param answered in order of invocation
+ * @param answered the answered operations, in order of invocation
  */
 export function findLinearizations(
   answered: readonly AnsweredOperation[],
@@ -102,7 +103,9 @@ export function findLinearizations(
   return { type: 'tooMany' };
 }
 
-/** Nodes to continue from: those with the fewest doubts first, and the newest first among these. */
+/**
+ * The nodes left to expand. Those that use the fewest unanswered operations come first, and among those, the newest.
+ */
 class OpenNodes {
   private readonly byDoubts: SearchNode[][] = [];
   private lowest = 0;
@@ -121,7 +124,10 @@ class OpenNodes {
   }
 }
 
-/** Whether no earlier node was as good: as many operations placed, the same value, and no doubt used more often. */
+/**
+ * Whether no earlier node was at least as good, with the same operations placed, the same value, and no more unanswered
+ * operations used from any group.
+ */
 function isNew(tried: Map<string, (readonly number[])[]>, node: SearchNode): boolean {
   const name = nameOf(node);
   const before = tried.get(name);
@@ -160,14 +166,14 @@ function follow(problem: SearchInput, node: SearchNode, open: OpenNodes): void {
 }
 
 interface DoubtChain {
-  /** Doubts in the order they take effect. */
+  /** The indexes of the unanswered operations' groups, in the order in which they take effect. */
   readonly doubts: readonly number[];
   readonly used: readonly number[];
 }
 
 /**
- * Ways in which doubts invoked before a moment can change one value into another. Includes the empty way if both are
- * equal.
+ * Finds the sequences of unanswered operations, invoked earlier than `before`, that change `value` into `target`. If
+ * the values already match, the only sequence is the empty one.
  */
 function chainsTo(
   problem: SearchInput,

@@ -106,7 +106,7 @@ function withChains(node: TermNode | null, term: Term, chains: readonly Chain[])
   return higher.reduceRight<TermNode>((lower, one) => ({ ...one, lower }), changed);
 }
 
-/** Adds a log that agrees with all chains. It replaces the one it continues. */
+/** Adds a chain that agrees with all the existing ones. If it extends one of them, it replaces that one. */
 function extended(chains: readonly Chain[], chain: Chain): readonly Chain[] {
   const { tip } = chain;
   for (const [i, known] of chains.entries()) {

@@ -7,7 +7,7 @@ import type { Operation } from '../cluster-model';
 /** The value of a key, or null if it was never written. */
 export type RegisterValue = string | null;
 
-/** Stands for every value. */
+/** A wildcard that matches every value. */
 export const ANY_REGISTER_VALUE = Symbol('any value');
 
 export type RegisterValueOrAny = RegisterValue | typeof ANY_REGISTER_VALUE;
@@ -60,16 +60,16 @@ export function possibleValuesBeforeOperation(
   }
 }
 
-/** Whether the operation can change the store. Without an answer, one that cannot is irrelevant. */
+/** Whether the operation can change the store. One that can't is irrelevant unless it gets an answer. */
 export function isWriteOperation(operation: Operation): boolean {
   return operation.type !== 'get' && operation.type !== 'read';
 }
 
-/** Operations with the same name have the same effect. */
+/** A key that's the same for operations with the same effect. */
 export function operationEffectKey(operation: Operation): string {
   const { key: _, ...effect } = operation;
   return JSON.stringify(effect);
 }
 
-/** The result of `inc`: a number from 1. */
+/** Matches the possible results of `inc`, which are positive integers. */
 const NUMBER = /^[1-9]\d{0,15}$/;

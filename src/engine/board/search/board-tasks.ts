@@ -27,7 +27,7 @@ export type Advice =
       readonly back: number | null;
     };
 
-/** How many positions a hint looks at. That is enough for Figure 8 with three servers, from its start. */
+/** How many positions a hint may search. This is enough to solve Figure 8 with three servers from the start. */
 const HINT_POSITIONS = 30_000;
 /** Position limits for adapting the author's solution and for searching from each earlier position in the game. */
 const SIDE_POSITIONS = { known: 8000, earlier: 1500 };
@@ -52,7 +52,7 @@ function* search(puzzle: Puzzle, game: Game, bounds: SearchBounds): Generator<Se
   return { counts, covered: isMirrored(start.origin) ? covered : 0, way };
 }
 
-/** The shortest game that wins the puzzle of a text. */
+/** Searches for the shortest game that wins the puzzle in this scenario source. */
 export const searchPuzzle = ({ text, bounds }: { readonly text: string; readonly bounds: SearchBounds }) =>
   search(puzzleIn(text), [], bounds);
 

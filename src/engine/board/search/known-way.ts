@@ -7,10 +7,10 @@ import { formatMoves } from '../move-list-format';
 import { quickMove } from './quick-move';
 import type { QuickPosition } from './quick-position';
 
-/** Who plays each role; index 0 is S1 of the solution. 0: nobody yet. */
+/** Which server plays each role in the solution, starting with the solution's S1. An unassigned role is 0. */
 type Cast = readonly ServerId[];
 
-/** Each way to fill these roles. A server's own role comes first. */
+/** Every way to assign servers to these roles. For each role, the server with the same ID is tried first. */
 function castsFor([role, ...others]: readonly ServerId[], cast: Cast): Cast[] {
   if (role === undefined) return [cast];
   if (cast[role - 1] > 0) return castsFor(others, cast);
@@ -33,7 +33,7 @@ function remainderOf(solution: readonly BoardMove[], played: readonly BoardMove[
 }
 
 /**
- * Tries the shortest endings first.
+ * Searches for a win that follows the end of the author's solution, trying the shortest endings first.
  *
  * @param positions how many positions to examine
  * @param played the player's moves, to be counted as part of the solution

@@ -17,7 +17,7 @@ export interface Past {
   readonly commits: readonly { readonly entry: Entry; readonly term: Term }[] | null;
   /** The entry that was first applied at each index. */
   readonly applied: readonly Entry[] | null;
-  /** What the clients have asked and been told, in order. */
+  /** The clients' requests and the answers that they received, in order. */
   readonly history: string | null;
 }
 

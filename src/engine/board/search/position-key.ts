@@ -1,4 +1,4 @@
-/** Gives positions the same key if the same games win from them, whatever the servers' names. */
+/** Gives equivalent positions the same key, including positions that differ only in the servers' names. */
 import type { Log } from '../../cluster-model';
 import { type RaftServer, snapshotLastIndex } from '../../raft';
 import type { ServerHost, SimulatedCluster } from '../../sim';
@@ -6,7 +6,7 @@ import { wordOf } from '../move-outcome';
 import type { Past } from './past';
 import { areServersAlike, type QuickPosition } from './quick-position';
 
-/** A key is a list of small numbers, as the characters of a string. */
+/** Packs a list of small numbers into a string, one per character. */
 const textOf = (numbers: number[]): string => String.fromCharCode(...numbers);
 
 export class PositionKeys {
@@ -19,7 +19,7 @@ export class PositionKeys {
     this.hasNames = !areServersAlike(origin);
   }
 
-  /** @param counts whatever else limits the next moves */
+  /** @param counts any other numbers that limit the next moves */
   keyOf({ hosts, past }: QuickPosition, counts: readonly number[]): string {
     const own = hosts.map((host) => this.numberOfHost(host, past));
     const order = this.hasNames ? hosts : this.sorted(hosts, own);
@@ -37,7 +37,10 @@ export class PositionKeys {
     return textOf(key);
   }
 
-  /** By their own state, then by their votes and by what others know of them. A tie costs time, but no win. */
+  /**
+   * Sorts the servers by their state, then by their votes and by what the others know about them. A tie can give
+   * equivalent positions different keys, which slows the search but can't hide a win.
+   */
   private sorted(hosts: readonly ServerHost[], own: readonly number[]): ServerHost[] {
     const voteOf = ({ id, server: { votedFor } }: ServerHost) =>
       votedFor === null ? -2 : votedFor === id ? -1 : own[votedFor - 1];
@@ -52,7 +55,7 @@ export class PositionKeys {
     return hosts.toSorted((a, b) => own[a.id - 1] - own[b.id - 1] || voteOf(a) - voteOf(b) || fameOf(a) - fameOf(b));
   }
 
-  /** All of a host that names no server. */
+  /** A number that identifies the parts of a server's state that don't refer to any server by ID. */
   private numberOfHost({ id, status, server, durable, store }: ServerHost, { leaders, history }: Past): number {
     const { role, currentTerm, commitIndex, reads } = server;
     let text = `${status[0]}${role[0]}${currentTerm} ${durable.currentTerm} ${this.numberOfLog(server.log)} ${commitIndex} ${snapshotLastIndex(server)}`;
@@ -94,7 +97,7 @@ export class PositionKeys {
   }
 }
 
-/** What a leader or a candidate knows of another server, as one number. */
+/** Encodes what a leader or candidate knows about another server as one number. */
 function knowledgeOf(server: RaftServer, id: number): number {
   if (server.role !== 'leader')
     return Number(server.votesGranted.includes(id)) + 2 * Number(server.votesRefused.includes(id));

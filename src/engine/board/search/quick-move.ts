@@ -39,12 +39,12 @@ import type { QuickPosition } from './quick-position';
 
 /** Roughly one message delay on the board. */
 const STEP_TIME = 15 * MILLISECOND;
-/** With a rule off, two servers may never finish. */
+/** Limits the messages per move, because with a rule off two servers may exchange messages forever. */
 const MOST_MESSAGES = 2000;
 const EMPTY_DISK: PersistentState = { currentTerm: 0, votedFor: null, log: EMPTY_LOG, snapshot: null };
 const NONE: readonly never[] = [];
 
-/** Null if the board would refuse the move. The state is not changed. */
+/** Returns the position after a move without modifying `state`, or null if the board wouldn't allow the move. */
 export function quickMove(state: QuickPosition, move: BoardMove): QuickPosition | null {
   const { status, server } = state.hosts[(move.type === 'talk' ? move.from : move.server) - 1];
   if (move.type === 'restart' || move.type === 'wipe') return new QuickMove(state).restart(server.id, move.type);
@@ -60,10 +60,10 @@ class QuickMove implements EffectSink {
   private readonly monitor: SafetyMonitor;
   private past: Past;
   private isWon = false;
-  /** The two servers that hear each other, and the messages between them. */
+  /** The two servers that can reach each other during this move, and the messages between them. */
   private pair: readonly ServerId[] = NONE;
   private readonly messages: Message[] = [];
-  /** The server that takes a step, and what comes of that step. */
+  /** The server that's currently taking a step, and the results of that step. */
   private host: ServerHost;
   private events: TransitionEvent[] = [];
   private answers: TransitionEvent[] = [];
@@ -129,7 +129,7 @@ class QuickMove implements EffectSink {
     return { origin, hosts: cluster.hosts, monitor, past, time: cluster.time, words, reads, wipes, isWon };
   }
 
-  /** A host that may be changed. The others are shared with the earlier state. */
+  /** Returns a host that's safe to modify, copying it first if it's still shared with the previous position. */
   private own(id: ServerId): ServerHost {
     const { hosts } = this.cluster;
     const host = hosts[id - 1];
@@ -175,7 +175,7 @@ class QuickMove implements EffectSink {
     this.past = pastAfter(this.past, transition);
   }
 
-  // Effects requested by the servers.
+  // The EffectSink methods, which the servers call.
 
   persist(): void {
     this.mustPersist = true;

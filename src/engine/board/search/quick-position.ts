@@ -1,4 +1,4 @@
-/** A position as the search holds it: the servers and the safety checks, without a run. */
+/** The search's lightweight version of a position, with the servers and the safety checks but no run. */
 import { SAFETY_PROPERTY_IDS } from '../../invariants/property-ids';
 import { createSafetyMonitor, type SafetyMonitor } from '../../invariants/safety-monitor';
 import type { PuzzleGoal } from '../../scenario-text/scenario-types';
@@ -14,14 +14,14 @@ import type { Position } from '../position';
 import { type Past, pastAfter, pastAtStart } from './past';
 
 export interface QuickPosition {
-  /** Where the search began. It has the network and the options, which no move changes. */
+  /** The cluster where the search began. It supplies the network and the options, which no move changes. */
   readonly origin: SimulatedCluster;
   readonly hosts: readonly ServerHost[];
-  /** It checks only what the goal asks to break. */
+  /** Checks only the properties that the goal asks the player to break. */
   readonly monitor: SafetyMonitor;
   readonly past: Past;
   readonly time: Microseconds;
-  /** What has been written, read and wiped since the search began. */
+  /** The values written since the search began, followed by the numbers of reads and disk wipes. */
   readonly words: readonly string[];
   readonly reads: number;
   readonly wipes: number;
@@ -42,7 +42,9 @@ export function quickPositionAt({ run, time }: Position, goal: PuzzleGoal): Quic
   return { origin, hosts: origin.hosts, monitor, past, time, words: [], reads: 0, wipes: 0, isWon: false };
 }
 
-/** Whether the servers differ only in what they have stored and heard, so that their names do not matter. */
+/**
+ * Whether the servers are interchangeable, meaning that they differ only in their state and not in how they're set up.
+ */
 export const areServersAlike = ({ hosts, network, options }: SimulatedCluster): boolean =>
   options.priorities.length === 0 &&
   hosts.every(
@@ -53,8 +55,8 @@ export const areServersAlike = ({ hosts, network, options }: SimulatedCluster): 
   );
 
 /**
- * Whether the search's moves are exactly the board's. The search knows no clocks, no slow disks, and no messages but
- * those of one move. Where these matter, it may miss a win.
+ * Whether the search's moves behave exactly like the board's. The search doesn't model clocks, slow disks, or messages
+ * that outlast a move, so it may miss a win that depends on them.
  */
 export function isMirrored({ hosts, network, options, flights, held, decided }: SimulatedCluster): boolean {
   const { preVote, checkQuorum, stickyLeader, pipeline, priorities } = options;

@@ -6,18 +6,18 @@ import { quickMove } from './quick-move';
 import type { QuickPosition } from './quick-position';
 
 export interface SearchBounds {
-  /** How many positions it looks at, counting those that it has seen before. */
+  /** The maximum number of positions to examine, including repeats. */
   readonly positions: number;
   readonly moves: number;
-  /** Absent: any number. */
+  /** The maximum number of writes. There's no limit by default. */
   readonly words?: number;
   readonly reads?: number;
 }
 
 export interface SearchProgress {
-  /** How many new positions it has found after one move, after two, and so on. */
+  /** How many new positions the search has found after one move, after two, and so on. */
   readonly counts: readonly number[];
-  /** No game of up to so many moves wins. */
+  /** There's no win within this many moves. */
   readonly covered: number;
 }
 
@@ -30,7 +30,7 @@ interface Node {
   readonly move: BoardMove;
 }
 
-/** How many positions lie between two reports. */
+/** How many positions to examine between progress reports. */
 const STRIDE = 200;
 
 export function everyMove({ hosts }: QuickPosition, actions: readonly ServerAction[]): BoardMove[] {
@@ -42,7 +42,7 @@ export function everyMove({ hosts }: QuickPosition, actions: readonly ServerActi
   ];
 }
 
-/** @param actions what the player may do besides talking and writing */
+/** Searches for the shortest win. `actions` lists the moves that are allowed besides `talk` and `write`. */
 export function* shortestWin(
   start: QuickPosition,
   actions: readonly ServerAction[],
@@ -60,7 +60,8 @@ export function* shortestWin(
   const keyOf = (state: QuickPosition) =>
     keys.keyOf(state, [state.wipes, bounds.words ? state.words.length : 0, bounds.reads ? state.reads : 0]);
   const seen = new Set([keyOf(start)]);
-  // Keeping every state would take gigabytes. Neighbours in a layer share most of their way, so one way is kept.
+  // Storing every state would take gigabytes. Neighbors in a layer share most of their moves, so only the states along
+  // the latest path are cached.
   const kept: { readonly node: Node; readonly state: QuickPosition }[] = [];
   const stateOf = (node: Node | null, depth: number): QuickPosition => {
     if (node === null) return start;
