@@ -1,20 +1,20 @@
 import type { Challenge } from './challenge-builders';
 
-/** A challenge before it is loaded. */
+/** A challenge's entry in the catalog, which is available before the challenge is loaded. */
 export interface ChallengeCatalogueEntry {
   /** Identifies the challenge in links and texts. */
   readonly id: string;
   readonly topic: ChallengeTopic;
-  /** Number of the kind of question; each kind occurs once. */
+  /** A number that identifies the kind of question. No two challenges share one. */
   readonly kind: number;
-  /** The question of Raft's user study that it covers, or null. */
+  /** The question from the Raft user study that this challenge covers, or null. */
   readonly study: string | null;
-  /** Rejects if loading fails. */
+  /** Loads the challenge, and rejects if that fails. */
   load(): Promise<Challenge>;
 }
 
 const RAFT_TOPICS = ['elections', 'logs', 'commits', 'partitions', 'timing', 'members'] as const;
-/** Each of the other protocols is a topic. */
+/** Each protocol other than Raft is a topic. */
 export const PROTOCOL_CHALLENGE_TOPICS = ['two-phase-commit', 'paxos', 'zab', 'viewstamped-replication'] as const;
 export const CHALLENGE_TOPICS = [...RAFT_TOPICS, ...PROTOCOL_CHALLENGE_TOPICS] as const;
 export type ProtocolChallengeTopic = (typeof PROTOCOL_CHALLENGE_TOPICS)[number];
@@ -53,7 +53,7 @@ const entry = (
   },
 });
 
-/** These need the compiler of scenarios, which the others of their topics do without. */
+/** These challenges load separately, because they need the scenario compiler and the others in their topics don't. */
 const loadRemedies: Loader = () => import('./kinds/remedies');
 
 /** All challenges, in the recommended order. */

@@ -1,6 +1,6 @@
 /**
- * A challenge as data: a run paused at an instant, questions about what happens next, and the answers, which come from
- * the run itself. i18n has the texts, under the same ids.
+ * Describes a challenge as data: a paused run, questions about what happens next, and answers that come from the run
+ * itself. The texts are in `i18n`, under the same IDs.
  */
 
 import type { LogIndex, ServerId, Term } from '../../engine/cluster-model';
@@ -15,49 +15,53 @@ export { MAX_CHALLENGE_VARIANTS } from './variant-numbers';
 export interface Challenge {
   /** Identifies the challenge in links, texts and saved progress. */
   readonly id: string;
-  /** Panels shown beside the cluster. */
+  /** `logs` and `client` say which panels to show beside the cluster. */
   readonly logs: boolean;
   readonly client: boolean;
-  /** Showing which entries are committed would give away the answer. */
+  /** Set if showing which entries are committed would give away the answer. */
   readonly hidesCommits?: true;
-  /** Creates a situation from random numbers, or returns null if they do not give a fair one. */
+  /** Creates a situation from random numbers, or returns null if they don't produce a fair one. */
   draw(random: SeededRandom): ChallengeInstance | null;
 }
 
 /** A paused run, the questions about it, and the values for its texts. */
 export type ChallengeInstance = PosedSituation & Source;
 
-/** The Raft rule that decides the outcome. Other protocols give only a section; their rule's text is in i18n. */
+/**
+ * The Raft rule that decides the outcome, with a `section` only if it differs from the rule's own. Other protocols give
+ * just a section, and their rule's text is in `i18n`.
+ */
 type Source =
-  | { readonly rule: RuleId /** Where it is written, if not in its own section. */; readonly section?: string }
+  | { readonly rule: RuleId; readonly section?: string }
   | { readonly rule?: undefined; readonly section: string };
 
 interface PosedSituation {
   readonly parts: readonly ChallengeQuestionPart[];
-  /** Selects a variant of the question's text; omitted if there is only one. */
+  /** Selects a variant of the question's text. Omitted if there's only one. */
   readonly ask?: string;
   /** Values for the placeholders in all texts. */
   readonly facts: StepCaptionValues;
   /** Selects the sentence that explains the outcome. */
   readonly outcome: string;
   readonly run: AnyRun;
-  /** Where the run is paused. */
+  /** The time at which the run is paused. */
   readonly instant: Microseconds;
   /** The part of the run to play after the prediction. It ends when the answer is clear. */
   readonly play: RunSegment;
   /** The same situation with one change, to open in the sandbox. */
   readonly change: RunInstant;
-  /** The answer depends on random delays or timeouts that the reader cannot see yet. The question says so. */
+  /**
+   * Set if the answer depends on random delays or timeouts that the reader can't see yet. The question then says so.
+   */
   readonly needsLuck?: boolean;
-  /** Shown beside the servers instead of their votes. */
+  /** Notes to show beside the servers instead of their votes. */
   readonly notes?: ChallengeServerAnnotation;
   /** The selected server, whose view the log table shows. */
   readonly select?: ServerId;
-  /** The only servers that are drawn, where the others would repeat them. */
+  /** The only servers to draw, when the others would add nothing. */
   readonly drawn?: readonly ServerId[];
 }
 
-/** A run at an instant. */
 export interface RunInstant<R extends AnyRun = AnyRun> {
   readonly run: R;
   readonly time: Microseconds;
@@ -73,7 +77,7 @@ export interface RunSegment<R extends AnyRun = AnyRun> {
 /** One question of a challenge. */
 export interface ChallengeQuestionPart {
   readonly id: string;
-  /** Exactly one choice is right; any number of them; or each needs a yes or no. */
+  /** `one` has exactly one right choice, `several` has any number, and `each` asks for a yes or no on every choice. */
   readonly form: 'one' | 'several' | 'each';
   readonly choices: readonly AnswerChoice[];
   /** Indexes of the right choices, in ascending order. */
@@ -87,26 +91,26 @@ export type AnswerChoice =
   | { readonly type: 'server'; readonly id: ServerId }
   /** A number in digits. */
   | { readonly type: 'number'; readonly value: number }
-  /** A range of numbers; `to` is null for "or more". */
+  /** A range of numbers, where a null `to` means "or more". */
   | { readonly type: 'range'; readonly from: number; readonly to: number | null }
   /** A text from i18n. */
   | { readonly type: 'word'; readonly id: string }
   /** A command or a value. */
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'entry'; readonly index: LogIndex; readonly term: Term }
-  /** A log as the terms of its entries (0: a hole), and the run that produces it, if there is one. */
+  /** A log, given as its entries' terms with 0 for a hole. `made` is a run that produces it, if there is one. */
   | {
       readonly type: 'log';
       readonly terms: readonly Term[];
       readonly made: RunSegment | null;
-      /** Of each entry; null for an empty one. */
+      /** Each entry's command, or null for an entry without one. */
       readonly commands?: readonly (string | null)[];
     };
 
 export type ChallengeServerAnnotation =
   /** The time left on each election timer. */
   | { readonly type: 'timers' }
-  /** Round-trip time to each server in milliseconds; index 0 is S1. Null: not shown. */
+  /** The round-trip time to each server in milliseconds, or null to show none. Index 0 is S1. */
   | { readonly type: 'roundTrips'; readonly values: readonly (number | null)[] };
 
 // Helpers for writing challenges.
@@ -122,7 +126,7 @@ export const rangeAnswerChoice = (from: number, to: number | null): AnswerChoice
 export const integersBetween = (from: number, to: number): number[] =>
   Array.from({ length: to - from + 1 }, (_, i) => from + i);
 
-/** A question with exactly one right choice; null if that is not among the choices. */
+/** A question with exactly one right choice, or null if none of the choices is right. */
 export function singleChoiceQuestion(
   id: string,
   choices: readonly AnswerChoice[],
@@ -174,7 +178,7 @@ export function multipleChoiceQuestion(
   return { id, form, choices, answer: choices.flatMap((choice, place) => (isRight(choice, place) ? [place] : [])) };
 }
 
-/** All questions, or null if one of them is null. */
+/** The given questions, or null if any of them is null. */
 export function questionPartsIfNoneMissing(
   ...parts: readonly (ChallengeQuestionPart | null)[]
 ): readonly ChallengeQuestionPart[] | null {
@@ -198,13 +202,13 @@ const instanceCache = new Map<string, ChallengeInstance>();
  */
 export function challengeInstanceOf(challenge: Pick<Challenge, 'id' | 'draw'>, variant: number): ChallengeInstance {
   const name = `${challenge.id}.${variant}`;
-  // No two challenges have the same id.
+  // This key is unique, because no two challenges have the same ID.
   const known = instanceCache.get(name) ?? generateFairChallengeInstance(challenge, variant);
   instanceCache.set(name, known);
   return known;
 }
 
-/** Draws a variant until its situation is fair. */
+/** Generates a variant, retrying with new random numbers until its situation is fair. */
 export function generateFairChallengeInstance(
   challenge: Pick<Challenge, 'id' | 'draw'>,
   variant: number,

@@ -1,4 +1,4 @@
-/** The user's progress as plain data. Stored on the device and in files. */
+/** The user's progress as plain data, which is stored on the device and in files. */
 import { isRecord } from '../../engine/utils';
 import { MAX_CHALLENGE_VARIANTS } from './variant-numbers';
 
@@ -6,16 +6,18 @@ export const ANSWER_CONFIDENCES = ['guess', 'fair', 'certain'] as const;
 export type AnswerConfidence = (typeof ANSWER_CONFIDENCES)[number];
 
 export interface ChallengeProgress {
-  /** Answered variants, by challenge and variant number: "first-candidate.2". In the order of answering. */
+  /**
+   * The answered variants in the order they were answered, keyed by challenge and variant, as in "first-candidate.2".
+   */
   readonly answers: SavedAnswers;
-  /** Completed tasks by id, each with the part of the link to the user's run after the `#`. */
+  /** The completed tasks by ID, each with the URL hash of the user's run, without the `#`. */
   readonly tasks: Readonly<Record<string, string>>;
 }
 
 export type SavedAnswers = Readonly<Record<string, SavedAnswer>>;
 
 interface SavedAnswer {
-  /** Whether the first prediction was right. Later ones do not count: the user has seen the answer. */
+  /** Whether the first prediction was right. Later ones don't count, because the user has seen the answer. */
   readonly right: boolean;
   readonly confidence: AnswerConfidence;
   readonly times: number;
@@ -26,7 +28,7 @@ export const EMPTY_CHALLENGE_PROGRESS: ChallengeProgress = { answers: {}, tasks:
 export const CHALLENGE_PROGRESS_FORMAT_VERSION = 1;
 const NAME = /^[a-z0-9-]{1,40}(\.\d{1,2})?$/;
 
-/** Adds an answer. */
+/** Records an answer. Answering the same variant again only increases its count. */
 export function progressWithAnswer(
   progress: ChallengeProgress,
   name: string,
@@ -44,26 +46,26 @@ export function firstUnansweredVariant(id: string, answers: SavedAnswers): numbe
   return variant;
 }
 
-/** The answer to the variant of a challenge that was met last. */
+/** The answer to whichever variant of a challenge the user tried most recently. */
 export const latestAnswerOf = (id: string, answers: SavedAnswers): SavedAnswer | undefined =>
   Object.entries(answers).findLast(([name]) => name.startsWith(`${id}.`))?.[1];
 
-/** Adds a completed task. The first link is kept. */
+/** Records a completed task. If it was already completed, the first link is kept. */
 export function progressWithCompletedTask(progress: ChallengeProgress, id: string, link: string): ChallengeProgress {
   if (progress.tasks[id] !== undefined) return progress;
   return { ...progress, tasks: { ...progress.tasks, [id]: link } };
 }
 
 export interface ChallengeScore {
-  /** Number of answered variants, and of those whose first prediction was right. */
+  /** How many variants were answered, and how many of those were right on the first try. */
   readonly answered: number;
   readonly right: number;
-  /** The same for answers that the user was certain of. */
+  /** Like `answered` and `right`, but only counting answers that the user was certain of. */
   readonly certain: number;
   readonly certainRight: number;
 }
 
-/** The score of one challenge over its variants, or of all challenges without an id. */
+/** The score across one challenge's variants, or across all challenges if `id` is null. */
 export function challengeScoreOf({ answers }: ChallengeProgress, id: string | null = null): ChallengeScore {
   const own = Object.entries(answers).filter(([name]) => id === null || name.startsWith(`${id}.`));
   const certain = own.filter(([, { confidence }]) => confidence === 'certain');

@@ -9,7 +9,7 @@ import { SeededRandom } from './seeded-random';
 
 const VARIANTS = Array.from({ length: 20 }, (_, i) => i + 1);
 
-/** For challenges about Raft. */
+/** A challenge instance whose run is known to be Raft's. */
 type OfRaft = ChallengeInstance & { readonly run: Run; readonly play: RunSegment<Run> };
 
 async function situations(id: string): Promise<OfRaft[]> {

@@ -2,7 +2,9 @@ import { type AnyRun, SECOND } from '../../engine/sim';
 import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { ChallengeInstance } from './challenge-builders';
 
-/** Whether the follow-up changes something that this variant never comes to use, such as a rule. */
+/**
+ * Whether the follow-up changes something that makes no difference in this variant, such as a rule that's never used.
+ */
 export function isFollowUpWithoutEffect({ run, instant, play, change }: ChallengeInstance): boolean {
   const courseOf = (one: AnyRun) =>
     JSON.stringify(

@@ -1,9 +1,9 @@
-/** The tests of earlier versions. Whoever has begun or finished one keeps it. */
+/** Earlier versions of the self-test. A reader who has started or finished one keeps that version. */
 import type { SavedAnswers } from './challenge-progress';
 import { MAX_CHALLENGE_VARIANTS } from './variant-numbers';
 import type { WorksheetItem } from './worksheet-items';
 
-/** The rows of the test before it asked for the remedies of the third tour. */
+/** The test's rows before it had questions about the third tour's remedies. */
 export const QUESTIONS_WITHOUT_REMEDIES: readonly (readonly string[])[] = [
   ['four-or-five', 'first-candidate', 'short-log'],
   ['long-log'],
@@ -17,7 +17,7 @@ export const QUESTIONS_WITHOUT_REMEDIES: readonly (readonly string[])[] = [
   ['snapshot-gap', 'joint-majority'],
 ];
 
-/** Before the test followed the tours: how many questions each topic had, and from which challenges. */
+/** From before the test followed the tours: how many questions each topic had, and which challenges they came from. */
 const TOPICS: readonly (readonly [number, readonly string[]])[] = [
   [1, ['four-or-five']],
   [2, ['first-candidate', 'forgotten-vote']],
@@ -31,7 +31,7 @@ export function formerSelfTest(number: number, answers: SavedAnswers): readonly 
   const ids = [0, 1, 2].flatMap((round) =>
     TOPICS.flatMap(([count, all]) => (round < count ? all[(number * count + round) % all.length] : [])),
   );
-  // Still earlier, `near-tie` stood in place of another question.
+  // In an even earlier version, `near-tie` took the place of another question.
   const replaced = answers[`near-tie.${variant}`] && ids.find((id) => !answers[`${id}.${variant}`]);
   return ids.map((id) => ({ id: id === replaced ? 'near-tie' : id, variant }));
 }

@@ -28,6 +28,6 @@ export {
   progressWithCompletedTask,
 } from './challenge-progress';
 
-/** The tasks and the code that checks them. Rejects if loading fails. */
+/** Loads the tasks and the code that checks them. Rejects if that fails. */
 export const loadSandboxTasks = () => import('./sandbox-tasks');
 export type { SandboxGoalProgress, SandboxGoalTask, SandboxGoalTracker } from './sandbox-tasks';

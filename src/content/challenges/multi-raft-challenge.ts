@@ -23,7 +23,7 @@ const LETTERS = ['α', 'β', 'γ'];
 const CRASH_AT = 300;
 const WRITE_AT = 1100;
 
-/** The servers that fail lead some groups, none, or form a majority. */
+/** The servers that fail either lead some groups, lead none, or form a majority. */
 export const multiRaftChallenge: Challenge = {
   id: 'many-groups',
   logs: false,
@@ -40,7 +40,7 @@ export const multiRaftChallenge: Challenge = {
     const isSet = groups.every((own, i) => runStateAt(own, instant).leaders.join() === String(leaders[i]));
     const elects = groups.map((own) => firstMatchingTransition(own, instant, until, on.electionStart()) !== null);
     const answers = groups.map((own) => isAnswered(own, ms(WRITE_AT) - 1, until));
-    // Situations with failed elections are skipped.
+    // Skip situations with failed elections.
     const isPlain = elects.every((elect, i) => elect === down.includes(leaders[i]));
     if (!isSet || !isPlain || answers.some((answer) => answer !== down.length < 3)) return null;
     const choices = LETTERS.map(valueAnswerChoice);
@@ -75,7 +75,7 @@ export const multiRaftChallenge: Challenge = {
   },
 };
 
-/** The servers that crash, in ascending order; null if these leaders do not allow this case. */
+/** The servers that crash, in ascending order, or null if this case isn't possible with these leaders. */
 function chooseCrashedServers(
   random: SeededRandom,
   kind: 'one' | 'majority' | 'follower',

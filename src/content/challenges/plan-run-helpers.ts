@@ -1,4 +1,4 @@
-/** Poses questions about a run that follows a plan; the answers come from what it does next. */
+/** Builds challenges about a run that follows a plan. The answers come from what the run does next. */
 
 import type { NonRaftRunConfig } from '../../engine/protocols/default-config';
 import { withRulesDisabled } from '../../engine/protocols/default-config';
@@ -30,12 +30,12 @@ export const nonRetryingClientsConfig = (count: number): NonRaftRunConfig['clien
   patience: ms(60_000),
 });
 
-/** The run that comes of these steps, and when its last action happens; null if a step is never reached. */
+/** The run that these steps produce and the time of its last action, or null if a step is never reached. */
 export function runFromPlanSteps({ protocol, seed, servers = 5, config, steps }: ChallengePlan) {
   return performPlanSteps(initialRunOfPlan(protocol, { seed, config: { servers, ...config } }), steps);
 }
 
-/** A run that is paused at an instant, and then plays until the answer is clear. */
+/** A run that's paused at `instant`, and then plays until the answer is clear. */
 export const challengeRunFromTrace = (
   { run }: Trace,
   instant: Microseconds,
@@ -44,19 +44,18 @@ export const challengeRunFromTrace = (
 
 export const traceStateAt = ({ run }: Trace, time: Microseconds): ClusterAtStep => raftGroupClusterAt(run, 1, time);
 
-/** The time `later` milliseconds after a rule first fires after `time`; counted from `time` if it never fires. */
+/** The time `later` milliseconds after a rule next fires, or after `time` if it never does. */
 export const timeAfterRuleFires = (trace: Trace, time: Microseconds, id: string, later: number): Microseconds =>
   (nextMatchingTransition(trace, time, on.rule(id))?.at ?? time) + ms(later);
 
-/** The run with one more action at a time, and without any later ones. */
+/** The run with one more action just after `time`, and without any later ones. */
 export const runForkedWithAction = ({ run }: Trace, time: Microseconds, action: AnyAction): AnyRun =>
   withRecordedAction(run, time + 1, action);
 
-/** The run without its actions from a time on. */
+/** The run without its actions at or after `time`. */
 export const withoutActionsFrom = ({ run }: Trace, time: Microseconds): AnyRun => ({
   ...run,
   actions: run.actions.filter((action) => action.at < time),
 });
 
-/** The run with a rule left out. */
 export const withRuleDisabled = ({ run }: Trace, rule: string): AnyRun => withRulesDisabled(run, [rule]);

@@ -1,6 +1,4 @@
-/**
- * Which pairs of logs are possible for a leader and a follower, and a run that produces them.
- */
+/** Works out which pairs of logs are possible for a leader and a follower, and builds a run that produces them. */
 import type { Term } from '../../engine/cluster-model';
 import { possibilityOf, searchToEnd, tableOfLogs } from '../../engine/log-questions';
 import { createRaftRun, type Run } from '../../engine/sim';
@@ -27,7 +25,10 @@ export function isPossibleLogPair(leader: readonly Term[], follower: readonly Te
 }
 
 const VOTERS = [3, 4, 5];
-/** Time between two timeouts of one candidate: too short for any response, so it only raises its term. */
+/**
+ * The time between a candidate's timeouts. It's too short for any response to arrive, so the candidate only raises its
+ * term.
+ */
 const RETRY_TIMEOUT_MS = 2;
 /** Time until the votes have arrived. The leader is cut off before it sends anything. */
 const ELECTION_MS = 25;
@@ -73,7 +74,7 @@ class RunBuilder {
     this.terms[id] = term;
   }
 
-  /** The leader appends entries; only the first ones reach both servers. */
+  /** Makes the leader append `all` entries, of which only the first `both` reach the other server too. */
   write(both: number, all: number): void {
     const { steps, leader } = this;
     if (both > 0) {

@@ -14,7 +14,6 @@ import { raftGroupClusterAt } from '../chapters/locate-steps';
 import { ms } from '../vocabulary';
 import type { RunInstant } from './challenge-builders';
 
-/** The state of a run at a time. */
 export const runStateAt = (run: Run, time: Microseconds): ClusterAtStep => raftGroupClusterAt(run, 1, time);
 
 /** The transitions with after < at <= until. */
@@ -49,23 +48,23 @@ export function countVotesFor(candidate: ServerId, term: number, transitions: re
   return 1 + new Set(givers.map(({ server }) => server)).size;
 }
 
-/** The run with one more action at `time`, and without any later ones. */
+/** The run with one more action just after `time`, and without any later ones. */
 export function raftRunForkedWithAction(run: Run, time: Microseconds, action: Action): RunInstant<Run> {
   return { run: withRecordedAction(run, time + 1, action), time: time + 1 };
 }
 
-/** The run with one more action and all recorded ones. */
+/** The run with one more action, keeping all of its existing ones. */
 export function withExtraAction(run: Run, time: Microseconds, action: Action): Run {
   const actions = [...run.actions, { at: time, action }].sort((a, b) => a.at - b.at);
   return { ...run, actions };
 }
 
-/** The run with other options from the start. */
+/** The run with some of its initial options changed. */
 export function withRaftOptions(run: Run, options: Partial<RaftOptions>): Run {
   return { ...run, config: { ...run.config, options: { ...run.config.options, ...options } } };
 }
 
-/** S1 to S`count`, except for some. */
+/** The servers from S1 to S`count`, except for those in `without`. */
 export function serversExcept(count: number, ...without: readonly ServerId[]): ServerId[] {
   return Array.from({ length: count }, (_, i) => i + 1).filter((id) => !without.includes(id));
 }
@@ -78,7 +77,7 @@ export function runningElectionTimers(instant: ClusterAtStep): { readonly id: Se
     .sort((a, b) => a.at - b.at);
 }
 
-/** Whether the timers, as they are shown, predict the winner: of the servers that can win, its timer runs out first. */
+/** Whether the timers shown predict the winner, meaning that its timer expires first among the servers that can win. */
 export function timersDecide(instant: ClusterAtStep, able: readonly ServerId[], winner: ServerId | null): boolean {
   const [first, second] = runningElectionTimers(instant).filter(({ id }) => able.includes(id));
   return first?.id === winner && (second === undefined || second.at - first.at >= ms(1));

@@ -1,4 +1,4 @@
-/** The challenge about safe entries. It plays the election that keeps the fewest (§5.4). */
+/** The challenge about which entries are safe. It plays the election that keeps the fewest entries (§5.4). */
 import { fatesOf, searchToEnd, tableOfLogs } from '../../engine/log-questions';
 import { createRaftRun, type Microseconds, type Run } from '../../engine/sim';
 import { paperFigureConfig, toRecordedActions } from '../scenarios';
@@ -18,7 +18,9 @@ interface SafetyStart {
   readonly instant: Microseconds;
 }
 
-/** A run in which servers lead, are cut off and crash. At its end all are running and none leads. */
+/**
+ * A run in which servers become the leader, are cut off, and crash. At the end, all are running and there's no leader.
+ */
 function randomLeaderlessRun(random: SeededRandom): SafetyStart {
   const empty = serversExcept(5).map(() => ({ currentTerm: 0, votedFor: null, log: [] }));
   const steps: Parameters<typeof toRecordedActions> = [];

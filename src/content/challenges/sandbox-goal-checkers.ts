@@ -1,11 +1,11 @@
-/** Goals of the tasks. Each checker receives all transitions of a run in order. */
+/** The goals of the sandbox tasks. Each checker receives all of a run's transitions in order. */
 import type { ServerId, Term } from '../../engine/cluster-model';
 import { type Microseconds, SECOND, type SimulatedCluster, type Transition } from '../../engine/sim';
 
 export interface SandboxGoalChecker {
   /** @param cluster the cluster right after the transition */
   see(transition: Transition, cluster: SimulatedCluster): void;
-  /** Which steps have been reached; the last one is the goal. */
+  /** Whether each step has been reached. The last step is the goal. */
   steps(): readonly boolean[];
   /** Whether a server crashed in a task that must be solved without crashes. */
   isFailed?(): boolean;
@@ -13,7 +13,7 @@ export interface SandboxGoalChecker {
 
 const majorityOf = ({ hosts }: SimulatedCluster): number => Math.floor(hosts.length / 2) + 1;
 
-/** Two leaders at once. First step: some servers cannot reach the leader. */
+/** The goal is two leaders at once. The first step is to cut some servers off from the leader. */
 export function twoLeadersGoal(): SandboxGoalChecker {
   let isCut = false;
   let done = false;
@@ -29,7 +29,7 @@ export function twoLeadersGoal(): SandboxGoalChecker {
   };
 }
 
-/** The candidates and the winner of each term. */
+/** Tracks each term's candidates, and which terms had a winner. */
 class Elections {
   readonly candidates = new Map<Term, Set<ServerId>>();
   readonly won = new Set<Term>();
@@ -171,7 +171,9 @@ export function staleReadGoal(): SandboxGoalChecker {
   };
 }
 
-/** Whether all writes of this value ended before another write started that ended before the read. */
+/**
+ * Whether a value was stale when the read started, because a later write had completely overwritten every write of it.
+ */
 function isOld(writes: readonly CompletedWrite[], value: string | null, readAt: Microseconds): boolean {
   const same = writes.filter((one) => one.value === value);
   if (value !== null && same.length === 0) return false;

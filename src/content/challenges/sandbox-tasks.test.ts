@@ -10,7 +10,7 @@ import {
   type SandboxGoalTask,
 } from './sandbox-tasks';
 
-/** A task's run with actions at these milliseconds after its start. */
+/** A task's run with extra actions, each timed in milliseconds from the task's start. */
 function doing({ start }: SandboxGoalTask, ...steps: TimedAction[]): Run {
   const actions = toRecordedActions(...steps.map(([time, action]): TimedAction => [start.time / 1000 + time, action]));
   return { ...start.run, actions: [...start.run.actions, ...actions] };

@@ -26,7 +26,7 @@ export interface SandboxGoalTask {
   /** Identifies the task in links, texts and saved progress. */
   readonly id: string;
   readonly start: { readonly run: Run; readonly time: Microseconds };
-  /** Number of steps; the last one is the goal. */
+  /** The number of steps, of which the last is the goal. */
   readonly steps: number;
   readonly judge: () => SandboxGoalChecker;
 }
@@ -36,7 +36,10 @@ export interface SandboxGoalProgress {
   readonly steps: readonly boolean[];
   /** When the goal was reached, or null. */
   readonly doneAt: Microseconds | null;
-  /** Why the goal cannot be reached in this run: a broken rule, or a crash in a task that forbids crashes. */
+  /**
+   * Why the goal can't be reached in this run, which is either a disabled rule or a crash in a task that forbids
+   * crashes.
+   */
   readonly blockedBy: 'rules' | 'crash' | null;
 }
 
@@ -50,7 +53,10 @@ const runWithClientLoad = (seed: number, interval: number, clients = 1): Run => 
 
 const LIVE = { run: runWithClientLoad(3, 350), time: 300 * MILLISECOND };
 
-/** Figure 8 (a): S1 leads term 2 and has replicated its entry on S2 only. Timers expire only on request. */
+/**
+ * Figure 8 (a), where S1 is the leader of term 2 and has replicated its entry only to S2. Timers expire only on
+ * request.
+ */
 const FIGURE = {
   run: { ...figure8Scenario.run, actions: figure8Scenario.run.actions.filter(({ at }) => at <= 110 * MILLISECOND) },
   time: 150 * MILLISECOND,
@@ -82,7 +88,7 @@ export interface SandboxGoalTracker {
   look(run: Run, time: Microseconds): SandboxGoalProgress;
 }
 
-/** Simulates only what is new, unless the run changed or went back. */
+/** Creates a tracker that simulates only what's new, unless the run has changed or time has gone back. */
 export function createSandboxGoalTracker(task: SandboxGoalTask): SandboxGoalTracker {
   let run: Run | null = null;
   let cluster: SimulatedCluster | null = null;

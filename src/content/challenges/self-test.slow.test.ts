@@ -1,4 +1,7 @@
-/** A student who knows the tours, and sees only the frozen picture and the question, answers every test rightly. */
+/**
+ * Checks that a student who knows the tours can answer every test correctly from just the paused picture and the
+ * question.
+ */
 import { expect, test } from 'vitest';
 import type { Run } from '../../engine/sim';
 import type { ClusterAtStep } from '../chapters';
@@ -8,7 +11,7 @@ import { selfTest } from './self-test';
 import { SELF_TESTS } from './variant-numbers';
 
 type Answers = Readonly<Record<string, number | string>>;
-/** @param told a number or a server that the question names */
+/** @param told returns a number or a server that the question mentions */
 type Student = (seen: ClusterAtStep, told: (name: string) => number, run: Run) => Answers;
 
 const yesOrNo = (is: boolean) => (is ? 'yes' : 'no');

@@ -1,13 +1,14 @@
-/** "Test yourself". It follows from the saved answers, so it stores nothing of its own. */
+/** The "Test yourself" quiz. It's derived from the saved answers, so it stores nothing itself. */
 import type { SavedAnswers } from './challenge-progress';
 import { formerSelfTest, QUESTIONS_WITHOUT_REMEDIES } from './former-self-test';
 import { MAX_CHALLENGE_VARIANTS, SELF_TESTS } from './variant-numbers';
 import type { WorksheetItem } from './worksheet-items';
 
 /**
- * The questions of a test; successive tests go through each row. Four are always asked, to catch misconceptions that
- * the first tour may leave: the longer log wins, on a majority means committed, no answer means lost, an old leader is
- * harmless. The last three rows ask for the remedies of the third tour.
+ * A test has one question from each row, and successive tests rotate through the row. Four questions are always asked,
+ * to catch misconceptions that the first tour may leave: that the longer log wins, that an entry on a majority is
+ * committed, that no answer means a write was lost, and that an old leader is harmless. The last three rows cover the
+ * third tour's remedies.
  */
 const QUESTIONS: readonly (readonly string[])[] = [
   ['four-or-five', 'first-candidate', 'short-log'],
@@ -22,7 +23,10 @@ const QUESTIONS: readonly (readonly string[])[] = [
   ['joint-majority'],
 ];
 
-/** The variants in which such a misconception gives the wrong answer, and which the tours suffice to solve. */
+/**
+ * Picks out the variants in which such a misconception gives the wrong answer, and that can be solved from the tours
+ * alone.
+ */
 const TELLING: Readonly<Record<string, (variant: number) => boolean>> = {
   'figure-8': (variant) => variant % 3 !== 0,
   twice: (variant) => variant % 2 === 0,
@@ -44,18 +48,18 @@ export const answerTo = ({ id, variant }: WorksheetItem, answers: SavedAnswers):
 export const nextToReview = (items: readonly WorksheetItem[], answers: SavedAnswers): WorksheetItem | undefined =>
   items.find((item) => answerTo(item, answers)?.right === false && answerTo(item, answers)?.times === 1);
 
-/** The variant in which a reader of the tours practises a challenge next. */
+/** The next variant of a challenge for a reader of the tours to practice. */
 export const variantToPractise = (id: string, answers: SavedAnswers): number =>
   tellingFirst(id, ASCENDING).find((variant) => !answerTo({ id, variant }, answers)) ?? MAX_CHALLENGE_VARIANTS;
 
-/** The questions of a reader's test, from 0. */
+/** The questions in one of a reader's tests, which are numbered from 0. */
 export function selfTest(number: number, answers: SavedAnswers): readonly WorksheetItem[] {
   const [items, withoutRemedies] = [QUESTIONS, QUESTIONS_WITHOUT_REMEDIES].map((rows) =>
     rows.map((row) => row[number % row.length]).map((id) => ({ id, variant: tellingFirst(id, DESCENDING)[number] })),
   );
   const ownAnswers = (one: readonly WorksheetItem[], other: readonly WorksheetItem[]) =>
     one.filter((item) => answerTo(item, answers) && !other.some(({ id }) => id === item.id)).length;
-  // The answers tell which version of the test the reader has begun.
+  // The saved answers show which version of the test the reader has started.
   return [items, withoutRemedies, formerSelfTest(number, answers)].reduce((newer, older) =>
     ownAnswers(older, newer) > ownAnswers(newer, older) ? older : newer,
   );
@@ -64,13 +68,13 @@ export function selfTest(number: number, answers: SavedAnswers): readonly Worksh
 const isFinished = (number: number, answers: SavedAnswers): boolean =>
   selfTest(number, answers).every((item) => answerTo(item, answers));
 
-/** How many tests are finished, which is the number of the next. */
+/** How many tests the reader has finished, which is also the number of the next one. */
 export function finishedSelfTests(answers: SavedAnswers): number {
   let count = 0;
   while (count < SELF_TESTS && isFinished(count, answers)) count++;
   return count;
 }
 
-/** The test that is begun, or else a new one. */
+/** The test in progress, or a new one if there's none. */
 export const currentSelfTest = (answers: SavedAnswers): readonly WorksheetItem[] =>
   selfTest(Math.min(finishedSelfTests(answers), SELF_TESTS - 1), answers);

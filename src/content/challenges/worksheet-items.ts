@@ -1,4 +1,6 @@
-/** Worksheets: some challenges, each in one variant, and a second version for the student in the next seat. */
+/**
+ * A worksheet is a list of challenges with one variant each. A second version is made for the student in the next seat.
+ */
 import { findChallenge } from './catalogue';
 import {
   type Challenge,
@@ -8,13 +10,13 @@ import {
 } from './challenge-builders';
 
 export interface WorksheetItem {
-  /** Of a challenge. */
+  /** The challenge's ID. */
   readonly id: string;
-  /** From 1. */
+  /** The variant's number, counting from 1. */
   readonly variant: number;
 }
 
-/** Reads `near-tie.3,figure-8`. Leaves out what does not exist, and what occurs twice. */
+/** Parses a list such as `near-tie.3,figure-8`, skipping unknown challenges and duplicates. */
 export function parseWorksheet(text: string): readonly WorksheetItem[] {
   const items = new Map<string, WorksheetItem>();
   for (const part of text.split(',')) {
@@ -33,14 +35,14 @@ export const worksheetHasUnknownChallenge = (text: string): boolean =>
 export const serializeWorksheet = (items: readonly WorksheetItem[]): string =>
   items.map(({ id, variant }) => `${id}.${variant}`).join(',');
 
-/** The same questions online. */
+/** The URL hash of an online quiz with a worksheet's questions. */
 export const worksheetQuizAddress = (items: readonly WorksheetItem[]): string => `#quiz=${serializeWorksheet(items)}`;
 
-/** @param place the id of a missed question, or `done` for the screen that follows the review */
+/** @param place the ID of a missed question, or `done` for the screen that follows the review */
 export const quizReviewAddress = (items: readonly WorksheetItem[], place: string): string =>
   `${worksheetQuizAddress(items)}&review=${place}`;
 
-/** How many variants are searched for a different answer before the neighbour gets the same one. */
+/** How many variants to search for a different answer before giving the neighbor the same one. */
 const MAX_VARIANTS_TRIED = 12;
 
 /** The variant for the next seat: the same question about another run, with a different answer if possible. */

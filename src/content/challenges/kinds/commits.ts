@@ -40,7 +40,7 @@ export const replyBeforePersistChallenge: Challenge = {
     const wanted = random.cycle(['gone', 'kept', 'luck'] as const);
     const isOff = wanted !== 'kept';
     const slow = wanted === 'luck' ? [one_] : [one_, two];
-    // The others' timers started earlier. They must be restarted for a server that has the entry to time out first.
+    // The other servers' timers started earlier, so restart those servers to let one that has the entry time out first.
     const late = wanted === 'luck' && random.isForTest ? others : [];
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { off: isOff ? ['ackBeforeFsync'] : [] })),
@@ -67,7 +67,7 @@ export const replyBeforePersistChallenge: Challenge = {
     if (told === null || won === null || won.server === null || start.term !== 1) return null;
     const survives = won.after?.log.index !== undefined && runStateAt(run, won.at - 1).log(won.server)[2] === 1;
     if (isOff && survives !== (wanted === 'luck')) return null;
-    // With the rule off, those without the entry are a majority, so anybody can win.
+    // With the rule off, the servers without the entry are a majority, so any server can win.
     const needsLuck =
       survives !== (start.log(won.server)[2] === 1) ||
       !timersDecide(start, isOff ? serversExcept(5, leader) : [one_, two], won.server);
@@ -181,7 +181,7 @@ function renamed(run: Run, name: (id: number) => number): Run {
   return { ...run, actions };
 }
 
-/** An entry of an older term is stored on a majority. */
+/** An entry from an earlier term is stored on a majority. */
 export const figureEightChallenge: Challenge = {
   id: 'figure-8',
   hidesCommits: true,
@@ -303,7 +303,7 @@ export const stuckCommitIndexChallenge: Challenge = {
   },
 };
 
-/** Five links with different latencies. */
+/** The followers' links have different latencies. Whose acknowledgment commits the entry? */
 export const whoseAckCommitsChallenge: Challenge = {
   id: 'whose-answer',
   logs: true,
@@ -436,7 +436,7 @@ export const fullClusterRestartChallenge: Challenge = {
       rule: 'restartFromDisk',
       section: 'Figure 2, State',
       change: { run: withRaftOptions(run, { noop: !noop }), time: instant },
-      // Three, so that the picture does not tell whether the same server leads again.
+      // Draw three servers, so that the picture doesn't reveal whether the same one becomes the leader again.
       drawn: [...new Set([leader, apply.server ?? leader, ...serversExcept(5)])].slice(0, 3).sort((a, b) => a - b),
       select: leader,
     };

@@ -103,9 +103,9 @@ export const nearlySimultaneousTimeoutsChallenge: Challenge = {
     const won = firstMatchingTransition(run, instant, ms(2500), on.elected());
     const term = won?.after?.currentTerm ?? 0;
     const parts = questionPartsIfNoneMissing(howManyQuestion('term', 2, 5, term));
-    // Both outcomes are equally frequent.
+    // Alternate the two outcomes between variants, so that they're equally common.
     if (won === null || parts === null || term > 2 !== random.cycle([false, true])) return null;
-    // Both are candidates in the next term. If it has no winner, each has two votes.
+    // Both servers must be candidates in the next term, and if it has no winner, each must have two votes.
     const seen = runTransitionsBetween(run, instant, won.at);
     const both = [one.id, two.id].every((id) => seen.some((each) => on.electionStart(id)(each)));
     const isTie = [one.id, two.id].every((id) => countVotesFor(id, 2, seen) === 2);
@@ -134,7 +134,7 @@ export const nearlySimultaneousTimeoutsChallenge: Challenge = {
   },
 };
 
-/** A server that lacks an entry is the first candidate. */
+/** A server that's missing an entry is the first candidate. */
 export const shortLogCandidateChallenge: Challenge = {
   id: 'short-log',
   logs: true,
@@ -198,7 +198,7 @@ export const shortLogCandidateChallenge: Challenge = {
       outcome: won.server === stale ? 'minority' : 'refused',
       rule: 'refuseStaleLog',
       change: raftRunForkedWithAction(run, instant, act.expireTimer(holder)),
-      // If the candidate is refused, the timers decide who leads in the end.
+      // If the candidate loses, the timers decide which server becomes the leader.
       notes: { type: 'timers' },
     };
   },
@@ -243,7 +243,7 @@ export const longLogChallenge: Challenge = {
   },
 };
 
-/** A vote that is not on disk is given again after a restart. */
+/** A server that didn't persist its vote votes again after a restart. */
 export const forgottenVoteChallenge: Challenge = {
   id: 'forgotten-vote',
   logs: false,

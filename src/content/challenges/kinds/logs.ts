@@ -126,7 +126,7 @@ export const possibleFollowerLogsChallenge: Challenge = {
   },
 };
 
-/** The leader's log, but shorter, longer, or with other terms. */
+/** A variation of the leader's log that's shorter, is longer, or has different terms. */
 function mutatedLog(random: SeededRandom, leader: readonly number[], term: number): number[] {
   const kept = leader.slice(0, random.int(1, leader.length));
   const last = kept.at(-1) ?? 1;
@@ -213,7 +213,7 @@ function tooLarge(random: SeededRandom, isDiverged: boolean): ChallengeInstance 
   return repairSituation(run, ms(507), leader, late, isDiverged ? 'diverged' : 'large', random);
 }
 
-/** Asks what happens until the logs agree: how often the follower rejects, and what it deletes. */
+/** Asks what happens until the logs match: how many requests the follower rejects, and what it deletes. */
 function repairSituation(
   run: Run,
   instant: Microseconds,
@@ -241,7 +241,7 @@ function repairSituation(
     howManyQuestion('refusals', 0, 5, refusals),
     yesOrNoQuestion('deletes', deletes),
   );
-  // A heartbeat that is sent while a refusal is on its way is refused too, which the reader cannot foresee.
+  // A heartbeat that's sent while a rejection is in flight is rejected too, which the reader can't predict.
   const common = start.log(follower).filter((term, i) => start.log(leader)[i] === term).length;
   const needsLuck = refusals !== Math.max(0, next - 1 - common);
   if (needsLuck && isForTest) return null;

@@ -71,7 +71,7 @@ export const minorityLeaderChallenge: Challenge = {
         isOf(i + 1),
       ),
     );
-    // Situations with longer elections are skipped.
+    // Skip situations in which the election takes longer.
     const isPlain =
       end.leaders.length === (isMinor && !checkQuorum ? 2 : 1) && isOf(1) !== isMinor && isOf(2) === isMinor;
     if (parts === null || !isPlain) return null;
@@ -174,7 +174,7 @@ export const partitionHealingChallenge: Challenge = {
   },
 };
 
-/** The writes in a server's log, in readable form; null for other entries. */
+/** The writes in a server's log in readable form, with null for any other entry. */
 function commandsOf(state: ReturnType<typeof runStateAt>, id: number): (string | null)[] {
   const { log } = state.server(id);
   return entriesBetween(log, 1, log.index).map(({ command }) =>
@@ -239,7 +239,7 @@ function isWritten(run: Run, crashes: number): boolean {
   return answered(run, from, from + ms(RECOVERY_MS) - 1).has(1);
 }
 
-/** How the client reads, and when: right after the cut, or once the other side has a leader and a newer value. */
+/** How the client reads, and whether it does so right after the partition or once the other side has a newer value. */
 const READS = [
   { mode: 'stale', isEarly: false },
   { mode: 'stale', isEarly: true },

@@ -33,7 +33,7 @@ type Steps = ScenarioPlan['steps'];
 /** The proposal number of a server's first Prepare. */
 const firstNumber = (id: number): number => 10 + id;
 
-/** A proposer sends Prepare, and some acceptors have already promised another proposal. */
+/** A proposer sends Prepare, and some acceptors have already made a promise to another proposal. */
 export const paxosPromisesChallenge: Challenge = {
   id: 'who-promises',
   logs: false,
@@ -233,7 +233,7 @@ export const paxosSurvivingWritesChallenge: Challenge = {
   },
 };
 
-/** Two proposers at nearly the same time. */
+/** Two proposers start at nearly the same time. */
 export const paxosDuelingProposersChallenge: Challenge = {
   id: 'close-race',
   logs: true,
@@ -267,7 +267,7 @@ export const paxosDuelingProposersChallenge: Challenge = {
     const end = traceStateAt(trace, until);
     const texts = [`x=${a}`, `x=${b}`];
     const isFirst = end.serversStoring(texts[0], 'sure').length > 0;
-    // Skip runs that need a second attempt: their outcome depends on luck.
+    // Skip runs that need a second attempt, because their outcome depends on luck.
     if (isFirst !== (kind === 'first') || until > instant + ms(100)) return null;
     const part = singleChoiceQuestion(
       'chosen',

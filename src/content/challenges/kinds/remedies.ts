@@ -1,4 +1,6 @@
-/** Challenges in which the reader applies a remedy of the third tour. Their situations are scenarios' texts. */
+/**
+ * Challenges in which the reader applies a remedy from the third tour. Their situations are written as scenario text.
+ */
 import { compileScenario } from '../../../engine/scenario-text/compile/compile-scenario';
 import type { Run } from '../../../engine/sim';
 import { assert } from '../../../engine/utils';
@@ -16,7 +18,7 @@ import {
 } from '../challenge-builders';
 import { runStateAt, runTransitionsBetween, serversExcept, withRaftOptions } from '../run-queries';
 
-/** The run of these lines. It is paused between `before` and `after`. */
+/** Compiles scenario lines into a run that's paused between `before` and `after`. */
 function situationOf(before: readonly string[], after: readonly string[]) {
   const scene = compileScenario([...before, '>', ...after].join('\n'));
   assert(scene.ok, 'the lines of a challenge can be carried out');
@@ -67,7 +69,7 @@ export const serialNumberChallenge: Challenge = {
   },
 };
 
-/** A leader is asked for a value, and may have to let the read wait. */
+/** A leader is asked for a value, and may have to make the read wait. */
 export const safeReadChallenge: Challenge = {
   id: 'safe-read',
   logs: true,

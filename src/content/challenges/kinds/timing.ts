@@ -33,7 +33,7 @@ const link = (milliseconds: number) => ({
   duplication: 0,
 });
 
-/** The lower end of the election timeout in milliseconds; the upper end is twice as long. */
+/** The minimum election timeouts, in milliseconds. Each maximum is twice its minimum. */
 const TIMEOUTS = [150, 300, 600, 1200] as const;
 
 /** A latency that is longer than the usual election timeout, in milliseconds. */
@@ -74,7 +74,7 @@ export const highLatencyTimeoutChallenge: Challenge = {
     if (parts === null) return null;
     const outcome = elections > 0 ? 'never' : stable === 150 ? 'calm' : 'fragile';
     const wider = { ...run.config.timing, electionMin: ms(stable), electionMax: ms(2 * stable) };
-    // If the timeouts are long enough already, the follow-up moves the servers further apart.
+    // If the timeouts are already long enough, the follow-up moves the servers farther apart.
     const changed =
       outcome === 'calm'
         ? withExtraAction(run, instant + 2, { type: 'setNetwork', quality: link(FAR) })
@@ -233,7 +233,7 @@ const REIGNS = [
   rangeAnswerChoice(1000, null),
 ];
 
-/** Heartbeats are as rare as elections, or rarer. */
+/** The heartbeat interval is close to the election timeout, or longer. */
 export const slowHeartbeatsChallenge: Challenge = {
   id: 'slow-heartbeats',
   logs: false,

@@ -29,7 +29,7 @@ const MOHAN = 'Mohan et al. (1986)';
 
 type Steps = ScenarioPlan['steps'];
 
-/** The outcome of a write as the coordinator has it: committed (`stored`), aborted (`dropped`) or undecided. */
+/** A write's outcome according to the coordinator: committed (`stored`), aborted (`dropped`), or undecided (`open`). */
 function fateOf(cluster: ClusterAtStep, text: string): string {
   if (cluster.kept(1).some((cell) => cell.text === text && cell.look === 'sure')) return 'stored';
   return cluster.kept(1).some((cell) => cell.text === text && cell.look === 'void') ? 'dropped' : 'open';

@@ -29,7 +29,7 @@ const PAPER = 'Junqueira et al. (2011)';
 const THESIS = 'Medeiros (2012)';
 const VALUES = ['1', '2', '3', '4', '5', '6', '7', '8', '9'];
 
-/** In a fresh cluster the greatest id leads. */
+/** In a new cluster, the server with the highest ID becomes the leader. */
 const FIRST_LEADER = 5;
 
 type Steps = ScenarioPlan['steps'];
@@ -78,7 +78,7 @@ export const zabElectionChallenge: Challenge = {
   },
 };
 
-/** Keeps variant numbers stable: released links name variants that were chosen by this count of transitions. */
+/** Keeps variant numbers stable, because released links name variants that were chosen by this count of transitions. */
 const quartersOf = ({ cluster }: ClusterAtStep): number => Math.floor(cluster.transitions / 400);
 
 /** An old leader comes back with writes of its own. */
