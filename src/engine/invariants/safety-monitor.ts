@@ -24,8 +24,8 @@ import {
 import { StateMachineSafetyCheck } from './state-machine-safety';
 
 /**
- * Checks all properties over the transitions of a run, from its start. Only the first violation of each is reported.
- * Copies are kept with those of the cluster, so a verdict is a function of run and time.
+ * Checks all the safety properties over a run's transitions, and reports the first violation of each. The monitor is
+ * copied along with the cluster, so its result depends only on the run and the time.
  */
 export interface SafetyMonitor {
   /** Checks the next transition and the cluster after it. Returns new violations. */
@@ -35,7 +35,7 @@ export interface SafetyMonitor {
   counts(): SafetyCheckCounts;
   /** The history of the clients' operations. Read or copy it, but do not change it. */
   history(): ClientHistoryChecker;
-  /** An independent copy, at little cost. */
+  /** Returns an independent copy, which is cheap to make. */
   clone(): SafetyMonitor;
 }
 
@@ -55,7 +55,7 @@ export function createSafetyMonitor(start: SimulatedCluster, unproven: readonly 
   return new PropertyMonitor(checks, new LinearizabilityCheck(historyBefore(start)), unproven);
 }
 
-/** The first violation of each property in a run up to a time, in order; at most `most` of them. */
+/** The first violation of each property in a run up to `until`, in order of time. Returns at most `most` violations. */
 export function findViolations(run: Run, until: Microseconds, most = 1): Violation[] {
   const cluster = createRaftCluster(run);
   const monitor = createSafetyMonitor(cluster);
@@ -69,7 +69,7 @@ export function findViolations(run: Run, until: Microseconds, most = 1): Violati
 const NOTHING: readonly Violation[] = [];
 
 class PropertyMonitor implements SafetyMonitor {
-  /** The server properties that have not been violated yet. */
+  /** The checks, other than linearizability, that haven't found a violation yet. */
   private checks: readonly SafetyPropertyCheck[];
   private clients: LinearizabilityCheck;
   private found: readonly Violation[] = NOTHING;
@@ -79,7 +79,10 @@ class PropertyMonitor implements SafetyMonitor {
   private entries = 0;
   private commits = 0;
   private applied = 0;
-  /** The latest loss of each disk; null once a rule has been off or overridden, which may be the cause instead. */
+  /**
+   * The most recent wipe of each server's disk. It's null once a rule has been turned off or overridden, because that
+   * may be the real cause of a violation.
+   */
   private wipes: readonly ProofStep[] | null = [];
 
   private readonly unproven: readonly PropertyId[];

@@ -24,15 +24,15 @@ export interface Violation<Property extends string = PropertyId> {
 export type ProofStepRole =
   /** The server voted for `other`. */
   | 'voted'
-  /** The server lost its disk. Only in the proofs of runs in which every server kept every rule. */
+  /** The server lost its disk. This appears only in runs where every server followed every rule. */
   | 'wiped'
   /** The server was elected leader. */
   | 'elected'
-  /** The server led, took this newer term and went on leading. */
+  /** The server was the leader, adopted this newer term, and didn't step down. */
   | 'ledOn'
-  /** The server was elected without an entry that was committed then or later: `index`, of `entryTerm`. */
+  /** The server was elected without the entry at `index` from `entryTerm`, which was committed before or afterward. */
   | 'electedWithout'
-  /** The server committed the entry as leader. With term 0, it knew from the start that the entry is committed. */
+  /** The server committed the entry as the leader. A term of 0 means that the entry was committed before the run. */
   | 'committed'
   /** The server changed or removed an entry of its own log while it was leader. */
   | 'overwrote'
@@ -45,15 +45,15 @@ export type ProofStepRole =
   | 'appliedOther'
   /** The server decided on `value`, in a protocol other than Raft. */
   | 'decided'
-  /** With this server, a majority had accepted `value` under one number. */
+  /** This server completed a majority that accepted `value` under the same ballot number. */
   | 'chosen'
-  /** The server became leader although it lacks a value that was decided. */
+  /** The server became the leader although it's missing a value that was decided. */
   | 'ledWithout'
   /** The client started the operation whose answer is impossible. */
   | 'asked'
   /** The client got the impossible answer `value`. */
   | 'answered'
-  /** The client got the answer `value` to an operation that contradicts the other one. */
+  /** The client got the answer `value` to an operation that contradicts the impossible answer. */
   | 'answeredBefore';
 
 export interface ProofStep {
@@ -85,26 +85,26 @@ export interface SafetyCheckCounts {
   readonly answers: number;
 }
 
-/** Checks one property after each transition, and remembers what it needs of the past. */
+/** Checks one property after each transition, and stores whatever history it needs. */
 export interface SafetyPropertyCheck {
   check(transition: Transition, cluster: SimulatedCluster): Violation | null;
-  /** An independent copy, at little cost. */
+  /** Returns an independent copy, which is cheap to make. */
   clone(): SafetyPropertyCheck;
 }
 
-/** A step of a proof. Omitted fields do not apply. */
+/** Creates a step of a proof. Omit the fields that don't apply. */
 export function createProofStep(
   role: ProofStepRole,
   { at, seq }: Pick<Transition, 'at' | 'seq'>,
   facts: Partial<ProofStep>,
 ): ProofStep {
-  // Field by field is much faster than spreading, and the board's search makes a step for every vote.
+  // Copying field by field is much faster than spreading, and the board's search creates a step for every vote.
   const { server = null, client = null, term = 0, other = null, index = 0, entryTerm = 0 } = facts;
   const { operation = null, value = null } = facts;
   return { server, client, term, other, index, entryTerm, operation, value, role, at, seq };
 }
 
-/** @param proof in any order */
+/** @param proof the proof's steps, in any order */
 export function createViolation(
   property: PropertyId,
   transition: Transition,
@@ -120,7 +120,7 @@ export function isSameCommand(a: Command, b: Command): boolean {
   return a === b || JSON.stringify(a) === JSON.stringify(b);
 }
 
-/** Whether two commands are equal as far as they are known. */
+/** Whether two commands are equal. An unknown command matches any other. */
 export function isSameAsKnown(a: Command, b: Command): boolean {
   return isUnknown(a) || isUnknown(b) || isSameCommand(a, b);
 }
@@ -145,8 +145,8 @@ export function isSameLog(a: Entry, b: Entry): boolean {
 }
 
 /**
- * A bounded memory of recent items. Immutable, so keeping an old version is free. It holds the newest items and the
- * block before them, which is dropped as a whole.
+ * A bounded list of recent items. It's immutable, so keeping an old version is free. When the `young` block fills up,
+ * it replaces the `old` block.
  */
 export interface RecentItems<T> {
   readonly young: RecentItem<T> | null;
@@ -161,13 +161,13 @@ interface RecentItem<T> {
 
 export const NO_RECENT_ITEMS: RecentItems<never> = { young: null, count: 0, old: null };
 
-/** Adds an item. Keeps at least `most` older ones and less than twice as many. */
+/** Adds an item. The list always keeps the last `most` items, and never holds more than twice that many. */
 export function addRecentItem<T>({ young, count, old }: RecentItems<T>, item: T, most: number): RecentItems<T> {
   if (count < most) return { young: { item, before: young }, count: count + 1, old };
   return { young: { item, before: null }, count: 1, old: young };
 }
 
-/** The newest item that passes, or null. */
+/** The newest item that satisfies the predicate, or null. */
 export function findRecentItem<T>({ young, old }: RecentItems<T>, passes: (item: T) => boolean): T | null {
   for (const list of [young, old]) {
     for (let node = list; node !== null; node = node.before) if (passes(node.item)) return node.item;

@@ -140,7 +140,10 @@ describe('the safety properties of Figure 3', () => {
   });
 });
 
-/** Lets every server decide for itself. Restores all rules, possible initial logs, and clocks and timers that leases can rely on. */
+/**
+ * Makes a run satisfy Raft's assumptions. It removes overridden decisions, turns all rules on, and restores possible
+ * initial logs and the clocks and timers that leases rely on.
+ */
 function honest(run: Run): Run {
   const { config } = run;
   const isLeased =
@@ -163,7 +166,7 @@ function transitionsOf(run: Run, until: number): Transition[] {
   return transitions;
 }
 
-/** Whether a transition is what the proof says. */
+/** Whether a transition really does what the proof step claims. */
 function proves(step: ProofStep, { server, before, after, events, action }: Transition): boolean {
   if (step.client === null && (server !== step.server || before === null || after === null)) return false;
   const log = after?.log ?? EMPTY_LOG;

@@ -15,7 +15,7 @@ import {
   type Violation,
 } from './safety-property';
 
-/** The first application of an entry. Created for every entry, so it is small. */
+/** Records the first time an entry was applied. There's one for every entry, so it's kept small. */
 interface AppliedEntry {
   readonly entry: Entry;
   readonly server: ServerId;
@@ -24,7 +24,7 @@ interface AppliedEntry {
   readonly seq: TransitionNumber;
 }
 
-/** Number of recently applied entries whose transition is remembered. */
+/** How many recently applied entries to remember the transition for. */
 const MAX_REMEMBERED_ENTRIES = 40;
 
 /** State Machine Safety (Figure 3, §5.4.3): no two servers apply different commands at the same index. */
@@ -32,7 +32,7 @@ export class StateMachineSafetyCheck implements SafetyPropertyCheck {
   private applied: RecentItems<AppliedEntry> = NO_RECENT_ITEMS;
   /** The applied entry with the highest index. */
   private last: Entry | null = null;
-  /** From this index to `last`, the log is exactly what was applied. */
+  /** The log that ends at `last` matches what was applied from this index on. */
   private from: LogIndex = 1;
 
   /** The highest index that was applied before the run. */
@@ -99,7 +99,10 @@ export class StateMachineSafetyCheck implements SafetyPropertyCheck {
   }
 }
 
-/** A table need not name its commands, so its entries are told apart by their terms, too. Term 0 means unknown. */
+/**
+ * Whether an entry matches one from the initial logs. Those may omit their commands, so the terms are compared too.
+ * Term 0 means unknown.
+ */
 const isGivenEntry = (given: Entry, other: Entry): boolean =>
   given.term === 0 || other.term === 0 || (given.term === other.term && isSameAsKnown(given.command, other.command));
 

@@ -10,14 +10,14 @@ const fails: Test = ({ check }) => check?.holds === false;
 const changes: Test = (line) => line.changes.length > 0;
 const deposes: Test = (line) => line.changes.some(({ from }) => from === 'leader');
 
-/** A majority stores an entry that isn't committed yet, but the entry is from an earlier term. */
+/** Whether a majority stores an entry that the leader can't commit yet, because it's from an earlier term. */
 const withholds: Test = (line, step) => {
   const { log, matchIndex, peers, commitIndex } = step.after.server;
   const stored = [log.index, ...peers.map((p) => matchIndex[p])].sort((a, b) => b - a);
   return fails(line, step) && stored[Math.floor(stored.length / 2)] > commitIndex;
 };
 
-/** The acknowledged entry is still short of a majority. */
+/** Whether the acknowledged entry is still short of a majority. */
 const fallsShort: Test = (_, { transition, after: { server } }) =>
   server.matchIndex[transition.flight?.packet.from ?? 0] > server.commitIndex;
 
@@ -51,7 +51,7 @@ const NEWS: readonly (readonly [id: string, test: Test])[] = [
   ['followLeader', changes],
 ];
 
-/** Lines to show when nothing above applies. Next skips these steps. */
+/** Lines to show when nothing above applies. The Next button skips these steps. */
 const BOOKKEEPING: typeof NEWS = [
   ['staleReply', holds],
   ['retriedCommand', holds],
@@ -71,13 +71,13 @@ export interface DecisiveLine {
   readonly kind: 'fault' | 'news' | 'bookkeeping';
 }
 
-/** Null if the listing doesn't cover the step. */
+/** Picks a step's most important line. Returns null if the listing doesn't cover the step. */
 export function decisiveLine(step: ListingStep): DecisiveLine | null {
   const { options } = step.before.server;
   const changed = options.off.length === 0 ? [] : flatten(listingFor(options)).map(({ line }) => line);
   const broken = changed.find(
     ({ id, changedBy = [] }) =>
-      // Every later write leaves out the same term or vote, but only the step that sets it is worth a stop.
+      // Every later write omits the same term or vote, but only the step that sets it is worth stopping at.
       changedBy.length > 0 && (id !== 'save' || setsTermOrVote(step)) && needsRule(step, ...changedBy),
   );
   if (broken) return { id: broken.id, kind: 'fault' };

@@ -2,7 +2,7 @@
 import { isQuorum, type MessageType, type RaftServer, type RuleId } from '../raft';
 import type { Transition } from '../sim';
 
-/** The rules and messages that only an extension has. */
+/** The rules and message types that show that an extension ran. */
 const SIGNS = {
   override: ['overruled'],
   preVote: ['askPreVote', 'PreVote', 'PreVoteResponse'],
@@ -28,7 +28,7 @@ const SIGNS = {
 
 export type Extension = keyof typeof SIGNS | 'priorities' | 'pipeline' | 'retryLookup' | 'singleServer' | 'other';
 
-/** The extension that plainly ran in a transition, even if the listing would reach the same result. */
+/** The extension that visibly ran in a transition, even if the listing would reach the same result. */
 export function extensionIn({ rules, flight }: Transition, before: RaftServer, after: RaftServer): Extension | null {
   const packet = flight?.packet;
   const seen: readonly unknown[] = [...rules, packet?.type];

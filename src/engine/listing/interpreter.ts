@@ -28,7 +28,7 @@ export interface Variables {
   sentIndex: readonly LogIndex[];
 }
 
-/** After a crash no variable has a value, until the listing gives it one. */
+/** The variables after a crash. None has a value until the listing assigns one. */
 export const LOST_MEMORY = { nextIndex: [], matchIndex: [], sentIndex: [] } as unknown as Variables;
 
 export type Disk = Readonly<Pick<Variables, 'currentTerm' | 'votedFor' | 'log'>>;
@@ -69,7 +69,7 @@ interface Setting {
 export interface LineScope<M = ListingEvent> extends Variables, Locals, Setting {
   readonly m: M;
   readonly before: Readonly<Variables>;
-  /** What the disk had, or was about to have, when the event began. */
+  /** What was on the disk, or was being written to it, when the event began. */
   saved: Partial<Disk>;
   readonly effects: Effect[];
 }
@@ -85,13 +85,13 @@ export interface Line<M = ListingEvent> {
   readonly id: string;
   /** The key of the line's text, if a rule switch has replaced the usual one. */
   readonly variant?: string;
-  /** The line is one of this implementation's choices, and Raft allows others. */
+  /** Set if the line is one of this implementation's choices, where Raft allows others. */
   readonly isChoice?: true;
   /** The rule switches that skipped, replaced, or added this line. */
   readonly changedBy?: readonly RuleSwitch[];
-  /** Only on headings: whether the event starts this block. */
+  /** Whether the event starts this block. Only headings have this. */
   readonly on?: (x: LineScope) => boolean;
-  /** The loop variable for each round. */
+  /** Makes the line a loop, and returns the loop variable for each iteration. */
   readonly each?: (x: LineScope<M>) => readonly Partial<Locals>[];
   readonly when?: (x: LineScope<M>) => Check;
   /** Makes `when` the condition of a while loop. */
@@ -100,11 +100,11 @@ export interface Line<M = ListingEvent> {
   /** The inputs of a line without a condition, such as "min(3, 2)". */
   readonly shows?: (x: LineScope<M>) => string;
   readonly body?: readonly Line<M>[];
-  /** The id of a heading. */
+  /** The ID of the heading whose block this line calls. */
   readonly calls?: string;
-  /** Skips everything up to the last block. */
+  /** Returns from the handler. Only the listing's last block, which follows every event, still runs. */
   readonly stops?: true;
-  /** The line stays in the listing, but does not run. */
+  /** Set if the line is shown in the listing but doesn't run. */
   readonly isOff?: true;
 }
 
@@ -132,7 +132,10 @@ export interface Execution {
   readonly effects: readonly Effect[];
 }
 
-/** Leaves `before` as it is. Lines replace lists and logs instead of changing them, so a shallow copy is enough. */
+/**
+ * Runs the listing for one event without modifying `before`. Lines replace lists and logs instead of mutating them, so
+ * a shallow copy is enough.
+ */
 export function execute(listing: readonly AnyLine[], setting: Setting, before: Variables, m: ListingEvent): Execution {
   const scope = {
     ...before,

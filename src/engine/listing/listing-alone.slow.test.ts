@@ -9,7 +9,7 @@ import { listingFor } from './variants';
 const CHAOTIC_EVENTS = 1500;
 const CALM_ROUNDS = 20;
 
-/** Returns what went wrong, or null. */
+/** Runs a random scenario. Returns a description of what went wrong, or null. */
 function runAlone(listing: readonly AnyLine[], seed: number, size: number): string | null {
   let draws = 0;
   const below = (limit: number) => seededRandomBetween(seed, 0, draws++, 0, limit - 1);
@@ -76,7 +76,7 @@ function runAlone(listing: readonly AnyLine[], seed: number, size: number): stri
     }
   }
 
-  // Once the faults end, a new command must be applied everywhere.
+  // Once the failures stop, a new command must be applied everywhere.
   for (let round = 0; round < CALM_ROUNDS && fault === null; round++) {
     ids.filter(leads).forEach(timeOut);
     deliverAll();

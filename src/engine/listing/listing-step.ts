@@ -1,4 +1,4 @@
-/** Runs the listing for a transition of the engine, and keeps the lines only if both did the same. */
+/** Runs the listing for one of the engine's transitions, and reports its lines only if the two agree. */
 import { cloneServer, type RuleSwitch } from '../raft';
 import type { Microseconds, RaftTypes, ServerHost, Transition } from '../sim';
 import { clusterAt } from '../trace/trace-operations';
@@ -27,7 +27,7 @@ export const isServerStep = ({
   server !== null &&
   (kind === 'action' ? rules.length > 0 : ['deliver', 'electionTimeout', 'heartbeatTimeout'].includes(kind));
 
-/** @param listing by default, the one for the server's options */
+/** @param listing defaults to the listing for the server's options */
 export function listingStep(
   transition: Transition,
   before: ServerHost,

@@ -22,7 +22,7 @@ interface Edit {
   readonly apply: (line: AnyLine) => readonly AnyLine[];
 }
 
-/** The new line keeps the parts that aren't given. */
+/** Replaces some parts of a line and keeps the rest. */
 export const replace = <M>(id: string, parts: Partial<Line<M>>): Edit => ({
   id,
   apply: (line) => [{ ...line, ...parts }],

@@ -13,7 +13,7 @@ const RELATIONS = {
 
 export const check = (holds: boolean, values: string): Check => ({ holds, values });
 
-/** Shows the same numbers that it compares. */
+/** Compares two numbers, and formats the comparison for display. */
 export const compare = (a: number, relation: keyof typeof RELATIONS, b: number): Check =>
   check(RELATIONS[relation](a, b), `${a} ${relation} ${b}`);
 
@@ -51,7 +51,7 @@ export function replyToCandidate(x: LineScope<RequestVote>, voteGranted: boolean
   send(x, x.m.from, { type: 'RequestVoteResponse', voteGranted });
 }
 
-/** @param match null for a rejection */
+/** @param match the follower's last matching index, or null to reject the request */
 export function replyToLeader(x: LineScope<AppendEntries>, match: LogIndex | null, term = x.currentTerm): void {
   const { from, prevLogIndex } = x.m;
   send(x, from, { type: 'AppendEntriesResponse', term, success: match !== null, matchIndex: match ?? 0, prevLogIndex });

@@ -9,7 +9,10 @@ export interface LogAnswers {
   readonly possible: Possibility;
   /** Index 0 is server 1. */
   readonly candidates: readonly Candidate[];
-  /** By index, then term. Empty if the logs contradict each other, so that index and term name no entry. */
+  /**
+   * Sorted by index, then by term. Empty if the logs contradict each other, because then an index and a term don't
+   * identify an entry.
+   */
   readonly entries: readonly EntryFate[];
 }
 
@@ -17,7 +20,7 @@ export type Possibility =
   | {
       readonly answer: 'yes';
       readonly story: ProofStory;
-      /** The index with which all logs end when the story begins. */
+      /** The index at which all logs end when the story begins. */
       readonly after: LogIndex;
       /** The story's last term, if every possible story needs a term later than any in the table; otherwise null. */
       readonly laterTerm: Term | null;
@@ -25,7 +28,7 @@ export type Possibility =
   | { readonly answer: 'no'; readonly reason: Impossibility; readonly cells: readonly LogCellRange[] }
   | { readonly answer: 'unknown' };
 
-/** Servers whose term the table does not give. */
+/** The term that we assume for servers whose term isn't in the table. */
 export interface AssumedTerm {
   readonly servers: readonly string[];
   readonly role: 'leader' | 'candidate' | 'follower';
@@ -37,11 +40,11 @@ export interface EntryId {
   readonly term: Term;
 }
 
-/** Servers are given by name. */
+/** The reason why a table is impossible. Servers are identified by name. */
 export type Impossibility =
-  /** Both have the entry, and differ before it or in its command. */
+  /** Two servers have the entry, but they differ in an earlier entry or in its command. */
   | ({ readonly type: 'logMatching' | 'twoCommands'; readonly servers: readonly string[] } & EntryId)
-  /** The entries of a term begin at two indexes. */
+  /** The entries from one term begin at different indexes on two servers. */
   | {
       readonly type: 'twoBeginnings';
       readonly servers: readonly string[];
@@ -49,8 +52,8 @@ export type Impossibility =
       readonly indexes: readonly LogIndex[];
     }
   /**
-   * No leader of `term` can be elected: too many logs are more up to date than the one it must have had, which ends at
-   * `base`. A `base` of null is an empty log; one of term 0 is the entry before the table.
+   * No leader can be elected in `term`, because too many logs are more up to date than the one it must have had, which
+   * ends at `base`. A null `base` is an empty log, and a `base` with term 0 is the entry just before the table.
    */
   | {
       readonly type: 'noMajority';
@@ -59,7 +62,10 @@ export type Impossibility =
       readonly ahead: readonly EntryId[];
       readonly servers: number;
     }
-  /** The rest of the table is possible, but this server cannot get this entry, or not before it leads term `toLead`. */
+  /**
+   * The rest of the table is possible, but this server can't get this entry, or can't get it in time to become the
+   * leader in term `toLead`.
+   */
   | ({ readonly type: 'cannotSpread'; readonly server: string; readonly toLead: Term | null } & EntryId)
   /** The search found no history, and there is no simpler reason to give. */
   | { readonly type: 'noHistory' }
@@ -74,9 +80,9 @@ export interface Candidate {
   readonly name: string;
   readonly canWin: boolean;
   readonly down: boolean;
-  /** Who would vote for it, itself included. */
+  /** The servers that would vote for this candidate, including itself. */
   readonly voters: readonly string[];
-  /** Why the others would not. */
+  /** Why the other servers wouldn't vote for it. */
   readonly obstacles: readonly VoteObstacle[];
 }
 
@@ -85,7 +91,7 @@ export type EntryFate = EntryId & { readonly servers: readonly ServerId[] } & (
     | { readonly fate: 'open'; readonly kept: Future; readonly lost: Future }
   );
 
-/** A story that goes on from the table, and ends when `leader` has committed its log. */
+/** A story that continues from the table, and ends when `leader` has committed its log. */
 export interface Future extends ProofStory {
   readonly leader: string;
   /** Whether other leaders come first. */
@@ -94,7 +100,7 @@ export interface Future extends ProofStory {
 
 /** A scenario whose sentences are still data (`StoryFact`). `storyText` turns it into text. */
 export interface ProofStory {
-  /** The lines of its table. */
+  /** The source of the table that the scenario starts from. */
   readonly table: string;
   readonly steps: readonly StoryStep[];
 }
@@ -106,7 +112,7 @@ export interface StoryStep {
 
 export type StoryFact =
   | { readonly type: 'restart'; readonly servers: readonly string[] }
-  /** Null: the next term that it can win. */
+  /** A null `term` means the next term that the server can win. */
   | { readonly type: 'elect'; readonly server: string; readonly term: Term | null }
   | {
       readonly type: 'write';
@@ -118,17 +124,17 @@ export type StoryFact =
   | { readonly type: 'copy'; readonly server: string; readonly reached: readonly string[]; readonly upTo: LogIndex }
   | { readonly type: 'commit'; readonly server: string };
 
-/** States that a search looks at before it answers "unknown". */
+/** How many states a search examines before it answers "unknown". */
 export const SEARCH_EFFORT = 200_000;
 
 export interface QuestionProgress {
   readonly question: 'possible' | 'entries';
-  /** Up to SEARCH_EFFORT. */
+  /** How many states the search has examined so far, up to SEARCH_EFFORT. */
   readonly states: number;
 }
 
-/** Reports its progress every few milliseconds, so that its caller can stop it. */
+/** A search that yields its progress every few milliseconds, so that the caller can stop it. */
 export type Search<T> = Generator<QuestionProgress, T, void>;
 
-/** States between two reports. */
+/** How many states to examine between progress reports. */
 export const REPORT_EVERY = 1000;

@@ -4,7 +4,10 @@ import { type NonVoter, voteObstacles } from '../scenario-text/compile/vote-obst
 import type { Candidate } from './answer-types';
 import { getsVote, majorityOf } from './log-tree';
 
-/** Only logs decide: a candidate times out until its term is high enough. Servers that are down neither stand nor vote. */
+/**
+ * Works out who would vote for each server. Only the logs matter, because a candidate can time out until its term is
+ * high enough. Crashed servers can't run or vote.
+ */
 export function candidatesOf({ firstIndex, rows }: LogTable): Candidate[] {
   const endOf = ({ log }: TableRow) => ({ index: firstIndex - 1 + log.length, term: log.at(-1)?.term ?? 0 });
   return rows.map((row) => {

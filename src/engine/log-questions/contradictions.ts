@@ -54,8 +54,9 @@ export function contradictionInLogs(table: LogTable, tree: LogTree): No | null {
 }
 
 /**
- * Each branch of the tree was on some server at every later election, or it would be gone. Those servers refuse a
- * candidate whose log is behind theirs (§5.4.1).
+ * Checks that each term's leader could have been elected. Every branch of the tree must have been on some server at
+ * every later election, or it would be gone, and that server denies its vote to a candidate whose log is behind
+ * (§5.4.1).
  */
 export function contradictionInElections(tree: LogTree): No | null {
   const servers = tree.logs.length;

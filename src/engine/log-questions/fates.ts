@@ -1,10 +1,11 @@
 /**
- * Finds out which entries every later leader must have (safe), none can have (doomed), or some may have (open).
+ * Works out which entries every later leader must have (safe), which none can have (doomed), and which some may have
+ * (open).
  *
- * Looking at the next election is not enough. A leader that replaces a follower's entries by older ones makes that
- * follower less up to date, and so lets others win. Nothing else lets anybody new win: new entries and longer logs only
- * cost votes. So the search tries, breadth first, every way to replace one follower's conflicting entries by one entry
- * of a leader.
+ * Looking at the next election isn't enough. A leader that replaces a follower's entries with older ones makes that
+ * follower less up to date, which lets other servers win. That's the only way to create a new winner, because new
+ * entries and longer logs only cost votes. So the search tries, breadth first, every way to replace one follower's
+ * conflicting entries with one of a leader's entries.
  */
 import type { Term } from '../cluster-model';
 import { type LogTable, termsOf } from '../scenario-text';
@@ -28,7 +29,7 @@ interface Win {
 
 const ELECTED = Number.POSITIVE_INFINITY;
 
-/** @param table its logs must not contradict each other */
+/** Finds the fate of every entry. The table's logs must not contradict each other. */
 export function* fatesOf(table: LogTable, tree = new LogTree(table)): Search<EntryFate[]> {
   const { wins, isComplete } = yield* futureLeaders(table, tree);
   const settled = tree.entries.filter((entry) => isBeyondReach(entry, table, tree));
@@ -99,7 +100,7 @@ function replacements(logs: readonly LogNode[], leader: number, isElected: boole
   });
 }
 
-/** The leader's first entry at an index where the follower has another. */
+/** The leader's first entry that conflicts with the follower's log, or null. */
 function firstConflict(leader: LogNode, follower: LogNode): LogNode | null {
   let conflict: LogNode | null = null;
   for (let [a, b] = [leader, follower]; a !== b; ) {

@@ -1,4 +1,4 @@
-/** What happened in a run, as the lines of a short table. */
+/** Summarizes what happened in a run as the rows of a short table. */
 import type { Log, LogIndex, ServerId, Term } from '../cluster-model';
 import { findViolations } from '../invariants';
 import { SAFETY_PROPERTY_IDS } from '../invariants/property-ids';
@@ -19,7 +19,7 @@ export type Deed =
   | { readonly what: 'timesOut' | 'leads' | 'follows' | 'crashes' | 'restarts' | 'pauses' | 'resumes' | 'losesDisk' }
   | { readonly what: 'votes' | 'refuses' | 'ignores' | 'grantsPreVote' | 'refusesPreVote'; readonly candidate: string }
   | { readonly what: 'commits' | 'takesSnapshot' | 'installsSnapshot'; readonly index: LogIndex }
-  /** The entries from `index` to `last`. */
+  /** The server deletes the entries from `index` through `last`. */
   | { readonly what: 'deletes'; readonly index: LogIndex; readonly last: LogIndex }
   /** The server rejects AppendEntries because the leader's term is stale or the consistency check fails. */
   | { readonly what: 'refusesOldLeader' | 'refusesEntries'; readonly leader: string }
@@ -29,16 +29,16 @@ export type Deed =
   | { readonly what: 'isCutOff'; readonly others: readonly string[] }
   /** A read waits for a majority to confirm the leader, or for the leader to commit an entry from its own term. */
   | { readonly what: 'readAwaitsMajority' | 'readAwaitsOwnTerm' }
-  /** When the client sends its request. The command of a read is its key. */
+  /** A client sends a request. For a read, `command` is the key. */
   | { readonly what: 'isAskedToWrite' | 'isAskedToRead'; readonly client: number; readonly command: string }
-  /** When the answer arrives, or is lost. */
+  /** An answer reaches the client or is lost. */
   | { readonly what: 'answers'; readonly client: number; readonly value: string | null }
   | { readonly what: 'redirects' | 'losesAnswer'; readonly client: number }
   | { readonly what: 'breaks'; readonly property: (typeof SAFETY_PROPERTY_IDS)[number] };
 
 export type Happening = Deed & { readonly ms: number; readonly server: string; readonly term: Term };
 
-/** What has changed for each server up to an instant, what clients have asked and heard, and which properties broke. */
+/** Lists each server's changes, the clients' requests and answers, and the safety violations, up to `until`. */
 export function happeningsOf(run: Run, until: Microseconds): Happening[] {
   const nameOf = (id: ServerId) => run.config.names?.[id - 1] ?? `S${id}`;
   const violations = findViolations(run, until, SAFETY_PROPERTY_IDS.length);
@@ -119,7 +119,8 @@ export function* deedsIn(transition: Transition, nameOf: (id: ServerId) => strin
 }
 
 /**
- * Returns an index past the old log if nothing was deleted. Entries compacted into a snapshot don't count as deleted.
+ * The index of the first deleted entry, or one past the end of the old log if nothing was deleted. Entries compacted
+ * into a snapshot don't count as deleted.
  */
 function firstDeletedIndex(before: Log, after: Log): LogIndex {
   const isDeleted = (index: LogIndex) =>

@@ -1,10 +1,10 @@
 /**
- * Searches for a history that leads to a table's logs. Any history can be sorted by term. In each term one leader is
- * elected, appends entries, and copies prefixes of its log to other servers.
+ * Searches for a history that leads to a table's logs. Any history can be sorted by term. In each term, one leader is
+ * elected, appends entries, and replicates prefixes of its log to other servers.
  *
- * The search runs backwards through the terms, and keeps the log that each server must have. A server that can get its
- * log from the leader of a term needs no entries before that term, and with an empty log it can vote for anybody. So
- * few choices remain: who led each term, and whether the terms without entries had a leader.
+ * The search runs backward through the terms, tracking the log that each server must have. A server that can get its
+ * log from a term's leader needs no entries before that term, and with an empty log it can vote for anyone. That leaves
+ * few choices: who the leader of each term was, and whether the terms without entries had a leader.
  */
 import type { Term } from '../cluster-model';
 import { REPORT_EVERY, SEARCH_EFFORT, type Search } from './answer-types';
@@ -14,11 +14,13 @@ import { beforeTerm, contains, getsVote, type LogNode, type LogTree, majorityOf,
 export interface HistoryBounds {
   /** The last term that each server takes part in. */
   readonly lastTerms: readonly Term[];
-  /** Its vote in that term; undefined: any. */
+  /** Each server's vote in its last term, or undefined if any vote will do. */
   readonly votes: readonly (number | null | undefined)[];
-  /** Who leads a term. */
+  /** The required leader of each term that has one. */
   readonly leaders: ReadonlyMap<Term, number>;
-  /** An entry that is committed in its own term: all who have it got it then. The root if there is none. */
+  /**
+   * An entry that must be committed in its own term, so every server that has it got it then. The root if there's none.
+   */
   readonly committed: LogNode;
 }
 
@@ -28,20 +30,20 @@ export interface Round {
   readonly leader: number;
   /** The leader's log at the end of the term. */
   readonly log: LogNode;
-  /** What the leader sends each server; null: nothing. */
+  /** The log that the leader sends to each server, or null if it sends nothing. */
   readonly copies: readonly (LogNode | null)[];
 }
 
-/** `none`: there is certainly no history. `unknown`: the search could not decide. */
+/** The history, `none` if there's provably no history, or `unknown` if the search couldn't decide. */
 export type HistoryResult = readonly Round[] | 'none' | 'unknown';
 
 export const mayVote = ({ lastTerms, votes }: HistoryBounds, voter: number, term: Term, leader: number): boolean =>
   lastTerms[voter] > term || (lastTerms[voter] === term && (votes[voter] === undefined || votes[voter] === leader));
 
-/** The search is recursive, a level for each term. */
+/** Limits the recursion, which goes one level deeper for each term. */
 const MOST_TERMS = 1500;
 
-/** The log of each server before a term, and the term itself. */
+/** Each server's log before a term, and what happens in that term. */
 type Choice = readonly [before: readonly LogNode[], round: Round];
 
 export class HistorySearch {
@@ -51,11 +53,9 @@ export class HistorySearch {
   private bounds!: HistoryBounds;
   /** The terms that may have had a leader, latest first. */
   private terms: readonly Term[] = [];
-  /** For states that lead nowhere, the most terms without entries that were allowed. */
+  /** For each state that turned out to be a dead end, the highest `spare` that it was tried with. */
   private failed = new Map<string, number>();
-  /**
-   * Whether a server may lead with a "passing" log: one that is overwritten later, and so does not show in the table.
-   */
+  /** Whether a leader may have a "passing" log, which is overwritten later and so doesn't appear in the table. */
   private allowsPassingLogs = false;
   private isInDoubt = false;
 
@@ -128,14 +128,14 @@ export class HistorySearch {
     return null;
   }
 
-  /** Servers that take part in this term and all before it are interchangeable. */
+  /** A state's key in `failed`. Servers that are still active after this term are interchangeable. */
   private keyOf(term: Term, logs: readonly LogNode[]): string {
     const { lastTerms } = this.bounds;
     const parts = logs.map(({ id }, server) => (lastTerms[server] > term ? `${id}` : `${server}:${id}`));
     return `${term} ${parts.sort()}`;
   }
 
-  /** Who can have led `terms[at]`, and with which log. */
+  /** The possible leaders of `terms[at]`, and the logs that they could have had. */
   private *choices(at: number, logs: readonly LogNode[]): Generator<Choice> {
     const term = this.terms[at];
     const written = logs.filter((log) => log.term === term).sort((a, b) => b.index - a.index);
@@ -186,7 +186,7 @@ export class HistorySearch {
     }
   }
 
-  /** What a server must have had before it got this log in this term. */
+  /** The shortest log that a server could have had before it received `log` in this term. */
   private leastLog(log: LogNode, term: Term): LogNode {
     const { committed } = this.bounds;
     return term > committed.term && contains(log, committed) ? committed : this.tree.root;
@@ -200,8 +200,8 @@ export class HistorySearch {
   }
 
   /**
-   * Replays the rounds forwards, and returns null if they do not lead to the table. The backward search only assumes
-   * that passing logs are overwritten in time.
+   * Replays the rounds forward, and returns null if they don't lead to the table. This is needed because the backward
+   * search only assumes that passing logs are overwritten in time.
    */
   private checked(rounds: readonly Round[]): readonly Round[] | null {
     let logs = this.tree.logs.map(() => this.tree.root);

@@ -14,7 +14,7 @@ export { storyText } from './stories';
 export { hasCutLink, type NotApplicable, tableOfFrame } from './table-of-run';
 export { candidatesOf, fatesOf, possibilityOf };
 
-/** The same table always gets the same answers. */
+/** Answers all three questions. The result is deterministic. */
 export function* answerLogQuestions(table: LogTable): Search<LogAnswers> {
   const tree = new LogTree(table);
   const possible = yield* possibilityOf(table, tree);

@@ -37,7 +37,7 @@ function tableOf(text: string): LogTable {
   return parsed.value.table;
 }
 
-/** The servers at the end of a story in the real engine. */
+/** Replays a story in the real engine, and returns the servers at its end. */
 function replay(story: ProofStory) {
   const text = storyText(story, english.story);
   const compiled = compileScenario(text);
@@ -47,7 +47,7 @@ function replay(story: ProofStory) {
   return frameAt(createTrace(run), end).servers;
 }
 
-/** The answers, after every proof in them has been replayed. */
+/** Answers the questions about a table, and checks every proof by replaying it. */
 function provenAnswers(table: LogTable) {
   const answers = searchToEnd(answerLogQuestions(table));
   if (answers.possible.answer !== 'yes') return answers;

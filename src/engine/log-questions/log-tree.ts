@@ -24,7 +24,7 @@ export class LogTree {
     this.entries = [...this.children.values()];
   }
 
-  /** The log with one more entry, which need not be in the table. */
+  /** The node for `parent` plus one more entry, which doesn't have to be in the table. */
   child(parent: LogNode, term: number): LogNode {
     const key = `${parent.id} ${term}`;
     const node = this.children.get(key) ?? { id: this.children.size + 1, index: parent.index + 1, term, parent };
@@ -33,7 +33,7 @@ export class LogTree {
   }
 }
 
-/** The log up to an index; the log itself if it is shorter. */
+/** The log up to an index, or the whole log if it's shorter. */
 export function prefixOf(log: LogNode, index: number): LogNode {
   let node = log;
   while (node.index > index && node.parent !== null) node = node.parent;
@@ -49,7 +49,7 @@ export function beforeTerm(log: LogNode, term: number): LogNode {
   return node;
 }
 
-/** Whether a voter's log lets it vote for a candidate's (§5.4.1). */
+/** Whether the candidate's log is up to date enough to get this voter's vote (§5.4.1). */
 export const getsVote = (candidate: EntryId, voter: EntryId): boolean =>
   isUpToDate(candidate.term, candidate.index, voter);
 

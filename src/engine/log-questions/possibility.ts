@@ -47,7 +47,7 @@ export function* possibilityOf(table: LogTable, tree = new LogTree(table)): Sear
 
 const lastTermOf = ({ rounds }: History) => rounds.at(-1)?.term ?? 0;
 
-/** Why a table is impossible: adds its terms, leaders and commits to the logs until no history is left. */
+/** Finds out why a table is impossible, by adding its terms, leaders, and commits to the logs until no history fits. */
 function* reasonOf(table: LogTable, tree: LogTree, search: HistorySearch): Search<No | null> {
   const ofLogs = yield* firstHistory(search, boundsOf(table, tree, []));
   if (typeof ofLogs === 'string') return ofLogs === 'none' ? yield* unreachableServer(table) : null;
@@ -77,7 +77,10 @@ function* unreachableServer(table: LogTable): Search<No | null> {
   return null;
 }
 
-/** Ever simpler tables. Logs that another server also holds are emptied first, then terms are removed, latest first. */
+/**
+ * Yields simpler and simpler tables. It first empties the logs that another server also holds, then removes terms,
+ * starting with the latest.
+ */
 function* simplifications(table: LogTable): Generator<readonly [LogTable, No]> {
   let rest = table;
   const lacks = (i: number, entry: LogNode, toLead: number | null) => {

@@ -1,16 +1,16 @@
-/** The answers in words, with each proof as a scenario's text and as a link. */
+/** Turns the answers into text, with each proof as a scenario and as a link. */
 import { compileScenario } from '../scenario-text';
 import { formatLinkTime } from '../share/link-time-format';
 import { encodeRun } from '../share/run-link';
 import type { Candidate, EntryFate, LogAnswers, Possibility, ProofStory, StoryFact } from './answer-types';
 import { storyText } from './stories';
 
-/** A link is missing if its story is beyond the limits of a scenario. */
+/** The answers as text. A link is omitted if its story exceeds the limits of a scenario. */
 export interface AnswerReport {
   readonly possible: {
     readonly answer: 'yes' | 'no' | 'unknown';
     readonly why: string;
-    /** With `yes`: a scenario that leads from empty logs to the table, and a link to its end. */
+    /** If the answer is `yes`, a scenario that leads from empty logs to the table, and a link to its end. */
     readonly story?: string;
     readonly link?: string;
   };
@@ -22,7 +22,7 @@ export interface AnswerReport {
     readonly term: number;
     readonly fate: 'safe' | 'doomed' | 'open' | 'unknown';
     readonly why: string;
-    /** With `open`: links to a future whose leader has the entry, and to one whose leader has not. */
+    /** If the fate is `open`, links to a future whose leader has the entry, and to one whose leader doesn't. */
     readonly kept?: string;
     readonly lost?: string;
   }[];

@@ -48,7 +48,7 @@ export function stepEffectsOf(
   advanceCluster(cluster, run, to, (transition) => {
     const { action, at } = transition;
     if (action?.type === 'drop' && unaskedLosses.includes(action.message)) return;
-    // One line can change several links, a microsecond apart. Only the end result is worth telling.
+    // One line can change several links, a microsecond apart. Only the end result is worth reporting.
     if (
       action !== null &&
       !run.actions.some((next) => next.at === at + 1 && next.at <= to && next.action.type === action.type)

@@ -1,4 +1,4 @@
-/** What a search has found, as the lines of a scenario. */
+/** Turns a search's result into the lines of a scenario. */
 import { type LogTable, printTable, termsOf } from '../scenario-text';
 import { printCommand } from '../scenario-text/syntax/words';
 import { groupBy } from '../utils';
@@ -6,7 +6,7 @@ import type { Future, ProofStory, StoryFact, StoryStep } from './answer-types';
 import { type HistoryBounds, mayVote, type Round } from './history-search';
 import { beforeTerm, type LogNode, type LogTree } from './log-tree';
 
-/** A scenario's text. */
+/** The source of the scenario that plays a story. */
 export const storyText = ({ table, steps }: ProofStory, sentenceOf: (fact: StoryFact) => string): string =>
   [table, '', ...steps.flatMap(({ fact, lines }) => [`> ${sentenceOf(fact)}`, ...lines]), ''].join('\n');
 
@@ -15,7 +15,7 @@ const stepDown = (name: string) => [`crash ${name}`, `restart ${name}`];
 
 const onlyTo = (names: readonly string[]) => `only to ${names.join(' ') || 'nobody'}`;
 
-/** From empty logs to the table. */
+/** The story that leads from empty logs to the table. */
 export function historyStory(
   table: LogTable,
   tree: LogTree,
@@ -51,7 +51,10 @@ export function historyStory(
   return { table: printTable({ ...table, rows: empty }), steps };
 }
 
-/** The commands that the table gives a log from an index on, or just their number. */
+/**
+ * What to write to extend `log` from index `from`: the table's commands if it has them, or otherwise a count of
+ * entries.
+ */
 function entriesToWrite({ rows, firstIndex }: LogTable, tree: LogTree, log: LogNode, from: number): string[] {
   const commands = Array.from({ length: log.index - from + 1 }, (_, i) => {
     const cells = rows.map((row) => row.log[from + i - firstIndex]);
@@ -67,7 +70,7 @@ function copyStep(server: string, reached: readonly string[], copy: LogNode, log
   return { fact: { type: 'copy', server, reached, upTo: copy.index }, lines: [line] };
 }
 
-/** A leader gives a server this log; itself by appending an entry. Servers are counted from 0. */
+/** A move in which `leader` gives `server` this log, or appends an entry if they're the same. Servers count from 0. */
 export interface FutureMove {
   readonly leader: number;
   readonly server: number;
@@ -76,7 +79,7 @@ export interface FutureMove {
   readonly isElected: boolean;
 }
 
-/** From the table through these moves, until `winner` leads and commits its log. */
+/** The story that starts at the table, plays these moves, and ends when `winner` is elected and commits its log. */
 export function futureStory(table: LogTable, moves: readonly FutureMove[], winner: number): Future {
   const { rows } = table;
   const down = rows.filter((row) => row.down).map(({ name }) => name);

@@ -1,4 +1,4 @@
-/** The table that the questions are asked about. */
+/** Builds the table of logs for the three questions from a frame of a run. */
 
 import { type Command, type Entry, entriesBetween, entryAt, type Operation } from '../cluster-model';
 import { type LogTable, SCENARIO_LIMITS, type TableRow } from '../scenario-text';
@@ -8,12 +8,12 @@ import type { Frame } from '../trace/frame-types';
 /** Why the questions do not apply. */
 export type NotApplicable = 'otherProtocol' | 'ruleOff' | 'membersChange' | 'priorities' | 'unknownEntries' | 'tooLong';
 
-/** Of logs longer than this, the beginning is left out as far as it is equal and committed. */
+/** If the logs are longer than this, the committed prefix that they all share is left out. */
 const LONG_LOG = 30;
-/** How many of those equal, committed entries are still shown. */
+/** How many entries of that shared prefix are still shown. */
 const CONTEXT = 3;
 
-/** The logs, terms, votes and leaders of an instant of Raft. Messages that are under way count as lost. */
+/** The logs, terms, votes, and leaders in a frame of a Raft run. Messages in flight count as lost. */
 export function tableOfFrame({ servers, options, firstVoters, firstIndex }: Frame): LogTable | NotApplicable {
   if (servers.some(({ stored }) => stored !== null) || options.batchMax === undefined) return 'otherProtocol';
   if (options.off.length > 0) return 'ruleOff';

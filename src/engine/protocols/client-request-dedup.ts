@@ -11,7 +11,7 @@ export const isSameRequest = (a: Omit<Request, 'oldest'>, b: Omit<Request, 'olde
   a.client === b.client && a.serial === b.serial;
 
 /**
- * Whether the client has its answer or gave up. The request must not be executed then: it could overwrite a later
+ * Whether the client has already received an answer or given up. If so, executing the request could overwrite a later
  * write.
  */
 export const isRequestObsolete = ({ client, serial }: Request, later: readonly Request[]): boolean =>

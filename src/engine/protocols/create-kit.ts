@@ -108,7 +108,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
     appearanceOf: (message) => {
       const look = marks[message.type];
       const mark = typeof look === 'function' ? look(message) : look;
-      // Messages that carry something are drawn with a cell, which has no term.
+      // Messages that carry data are drawn with one cell, which has no term.
       const candidate = definition.candidateIn?.(message);
       return { mark, positive: IS_POSITIVE_REPLY[mark] ?? null, terms: mark === 'append' ? ONE : NONE, candidate };
     },
@@ -136,7 +136,7 @@ function watch<P extends NonRaftTypes>(
   checks: readonly ProtocolSafetyCheck<P>[],
 ): TraceObserver<P> & Pick<AnySafetyMonitor, 'violations'> {
   const broken: Violation<string>[] = [];
-  /** By decision id, the first server that decided each value. */
+  /** For each decision ID, the first server that decided each value. */
   const decided = new Map<string, ProofStep[]>();
   let kept = checks;
   return {

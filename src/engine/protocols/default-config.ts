@@ -32,7 +32,7 @@ export function emptyRun(protocol: string, seed: number, servers: number, config
   return { version: 1, ...(isUsual ? {} : { protocol }), seed, config: { ...usual, ...config }, actions: [] };
 }
 
-/** The same run, in which servers leave out exactly these rules from the start. */
+/** A copy of the run in which exactly these rules are turned off from the start. */
 export const withRulesDisabled = (run: AnyRun, off: readonly string[]): AnyRun => ({
   ...run,
   config: { ...run.config, options: { ...run.config.options, off } },
@@ -59,6 +59,6 @@ export interface NonRaftTiming {
 export interface NonRaftOptions {
   /** The rules that are switched off, by their ids. */
   readonly off: readonly string[];
-  /** A way in which the protocol runs, from its own list; null: the usual one. */
+  /** One of the protocol's `modes`, or null for the default. */
   readonly mode: string | null;
 }

@@ -1,2 +1,2 @@
-/** The protocol of runs, links and scenarios that name none. */
+/** The protocol of runs, links, and scenarios that don't specify one. */
 export const DEFAULT_PROTOCOL = 'raft';

@@ -1,17 +1,17 @@
-/** Finds the protocol that a text is about, so that it can be loaded before the text is read. */
+/** Detects which protocol a link or file uses, so that the protocol can be loaded before parsing. */
 import { fromBase64Url } from '../share/text-encoding';
 import { PROTOCOL_IDS } from './protocol-registry';
 
-/** The link versions for runs of other protocols than Raft, without and with bookmarks. */
+/** The link format's versions for non-Raft runs, without and with bookmarks. */
 export const NON_RAFT_LINK_VERSIONS = { plain: 4, marked: 5 };
 
-/** The protocol that a link names; null if it is Raft's, or damaged. */
+/** The protocol of an encoded run, or null if it's a Raft run or is damaged. */
 export function protocolInLink(text: string): string | null {
   const [version, id] = fromBase64Url(text.slice(0, 4)) ?? [];
   return Object.values(NON_RAFT_LINK_VERSIONS).includes(version) ? (PROTOCOL_IDS[id] ?? null) : null;
 }
 
-/** The non-Raft protocol that an address, a link or a file names; null if there is none. */
+/** The non-Raft protocol that a URL, link, or file specifies, or null if there's none. */
 export function detectProtocol(text: string): string | null {
   const head = text.slice(0, 10_000);
   const named =
