@@ -1,4 +1,4 @@
-/** What a reader of the tours can answer. */
+/** The topics that a reader of the tours can answer questions about. */
 
 import { type ChapterStepRef, chapterStepRef as step } from './faq/faq-types';
 

@@ -180,7 +180,7 @@ export const findPart = (key: string): CoursePart | undefined => COURSE.find((pa
 export const partWithStep = (tour: string, stepId: string | null): CoursePart | undefined =>
   COURSE.find((part) => part.tour === tour && (part.steps.includes(stepId ?? '') || part.ending === stepId));
 
-/** @param place `TOUR/STEP` */
+/** @param place a step, as `TOUR/STEP` */
 export const partEndingAt = (place: string | undefined): CoursePart | undefined =>
   COURSE.find(({ tour, ending }) => ending !== undefined && place === `${tour}/${ending}`);
 

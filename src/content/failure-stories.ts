@@ -4,11 +4,11 @@
 type Passage = readonly [lesson: string, first: string, last: string];
 
 export interface FailureOutline {
-  /** With the line off, from the beginning to the damage. */
+  /** The passage with the line off, from the beginning until the damage is done. */
   readonly off: Passage;
-  /** After this step of `off`, the story stops on the line. */
+  /** The step of `off` after which the story stops to show the line. */
   readonly stop: string;
-  /** The same run with the line on, and the step in which the line makes the difference. */
+  /** The same run with the line on. `prevents` is the step in which the line makes the difference. */
   readonly on: Passage;
   readonly prevents: string;
 }

@@ -47,7 +47,7 @@ const EXERCISES = {
 
 export interface RuleLines {
   readonly lines: readonly string[];
-  /** The step of the part in which a reader can watch the rule at work, and the line to light there. */
+  /** The step in which a reader can watch the rule at work. `lit` is the line to highlight there. */
   readonly step: string;
   readonly lit: string;
 }

@@ -8,13 +8,16 @@ export interface NamedScenario {
   /** The resolved name, which may be more specific than the requested one. */
   readonly id: string;
   readonly run: AnyRun;
-  /** Where to begin to watch. */
+  /** The time at which to start watching. */
   readonly start: Microseconds;
   /** The end of the demonstration. */
   readonly until: Microseconds;
 }
 
-/** Null if there is none. Load the protocol that the name begins with first. */
+/**
+ * Loads a scenario by name, or returns null if there's none. The protocol that the name starts with must already be
+ * loaded.
+ */
 export async function loadScenario(name: string): Promise<NamedScenario | null> {
   const { protocol, scenario } = parseScenarioName(name);
   if (protocol === DEFAULT_PROTOCOL) {

@@ -1,13 +1,13 @@
-/** The rules that come back in practice, each with the exercises that ask for it. */
+/** A rule that practice sessions review, with the exercises that test it. */
 
 export interface PracticeRule {
   readonly id: string;
   /**
-   * Turns that practice asks in the same words, so that only the picture tells them apart. Each names the indexes of its
-   * options that mean Yes and No. The text `practice` holds the cases that no tour has.
+   * Questions that practice asks with the same wording, so that only the picture tells them apart. Each lists the
+   * indexes of its Yes and No options. The `practice` lesson holds the cases that aren't in any tour.
    */
   readonly cases: Readonly<Record<string, readonly [yes: number, no: number]>>;
-  /** The keys of its other exercises. */
+  /** The keys of the rule's other exercises. */
   readonly others: readonly string[];
 }
 
@@ -110,7 +110,7 @@ export const PRACTICE_RULES: readonly PracticeRule[] = [
   },
 ];
 
-/** The keys of its cases, as exercises. */
+/** The exercise keys for a rule's cases. */
 export const caseKeysOf = ({ cases }: PracticeRule): string[] => Object.keys(cases).map((turn) => `turn/${turn}`);
 
 export const exerciseKeysOf = (rule: PracticeRule): string[] => [...caseKeysOf(rule), ...rule.others];

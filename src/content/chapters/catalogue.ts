@@ -1,23 +1,26 @@
 import type { Chapter } from './chapter-types';
 
-/** A chapter before it is loaded. */
+/** A chapter's entry in the catalog, which is available before the chapter is loaded. */
 export interface ChapterCatalogueEntry {
   /** Identifies the chapter in links and texts. */
   readonly id: string;
-  /** The ids of the challenges that its end offers. */
+  /** The IDs of the challenges offered at the end of the chapter. */
   readonly challenges?: readonly string[];
-  /** Rejects if loading fails. */
+  /** Loads the chapter, and rejects if that fails. */
   load(): Promise<{ readonly chapter: Chapter }>;
-  /** The id of its texts, if it differs from `id`: a rewritten chapter and its released version share `id`. */
+  /**
+   * The ID of the chapter's texts, if it differs from `id`. A rewritten chapter shares its `id` with its released
+   * version.
+   */
   readonly captions?: string;
-  /** It shows several clusters at once, which embeds cannot. */
+  /** Set if the chapter shows several clusters at once, which embeds can't do. */
   readonly together?: true;
-  /** The chapter as it was released, for addresses that name one of its steps. */
+  /** The chapter as it was released, for links that name one of its steps. */
   readonly released?: ReleasedChapter;
 }
 
 interface ReleasedChapter {
-  /** The ids of its steps, separated by spaces. */
+  /** The IDs of the chapter's steps, separated by spaces. */
   readonly steps: string;
   load(): Promise<{ readonly chapter: Chapter }>;
 }
@@ -99,7 +102,7 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
   },
 ];
 
-/** The chapter with these texts. */
+/** Finds the chapter whose texts have this ID. */
 export function findChapterByTextsId(captions: string): ChapterCatalogueEntry | null {
   const entry = CHAPTERS.find((chapter) => chapterTextsId(chapter) === captions);
   if (entry !== undefined) return entry;
@@ -107,7 +110,7 @@ export function findChapterByTextsId(captions: string): ChapterCatalogueEntry | 
   return newer?.released === undefined ? null : { ...newer, load: newer.released.load, captions, released: undefined };
 }
 
-/** The name of a chapter's texts. */
+/** The ID of a chapter's texts. */
 export const chapterTextsId = ({ id, captions = id }: Pick<ChapterCatalogueEntry, 'id' | 'captions'>): string =>
   captions;
 

@@ -1,6 +1,6 @@
 /**
- * A chapter as data: runs, and the moments at which playback stops to explain something. i18n has the texts, under the
- * same ids; all facts in them come from the state at that moment.
+ * Describes a chapter as data: its runs, and the moments at which playback stops to explain something. The texts are in
+ * `i18n` under the same IDs, and every fact in them comes from the cluster's state at that moment.
  */
 import type { ServerId } from '../../engine/cluster-model';
 import type { AnyRun, Microseconds, SimulatedCluster, Transition } from '../../engine/sim';
@@ -15,23 +15,29 @@ export type TeachablePictureSymbol = (typeof TEACHABLE_PICTURE_SYMBOLS)[number];
 export interface Chapter {
   /** Identifies the chapter in links and texts. */
   readonly id: string;
-  /** Whether the stage has logs, and a client even without them. */
+  /** `logs` says whether the stage shows logs, and `client` whether it shows a client even without them. */
   readonly logs: boolean;
   readonly client: boolean;
-  /** By default Raft's logs stand in rows, and all else in a ring. `next` adds the leader's nextIndex to the rows. */
+  /**
+   * The arrangement. By default, Raft's logs go in rows and everything else in a ring. `next` adds nextIndex to the
+   * rows.
+   */
   readonly stage?: 'logs' | 'next' | 'ring';
-  /** The id of its texts, if it differs from `id`. */
+  /** The ID of the chapter's texts, if it differs from `id`. */
   readonly captions?: string;
-  /** Each server shows the word that it remembers. */
+  /** Whether each server shows the word that it stores. */
   readonly words?: boolean;
-  /** The symbols that readers know from earlier chapters; all by default. Others are not drawn before their step. */
+  /**
+   * The symbols that readers know from earlier chapters, which defaults to all. Others are hidden until a step
+   * introduces them.
+   */
   readonly knows?: readonly TeachablePictureSymbol[];
-  /** The runs of the chapter in order; most chapters have one. */
+  /** The chapter's runs, in order. Most chapters have one. */
   readonly acts: readonly ChapterAct[];
 }
 
 export interface ChapterAct {
-  /** The run to show. If its id is null, it is not a listed scenario. */
+  /** The run to show. Its ID is null if it isn't a listed scenario. */
   readonly scenario: ActRun;
   /** Runs of other protocols with the same failure, shown side by side. */
   readonly sideBySide?: readonly SideBySideRun[];
@@ -41,65 +47,68 @@ export interface ChapterAct {
 interface ActRun {
   readonly id: string | null;
   readonly run: AnyRun;
-  /** Where the act begins; at the start of the run if omitted. */
+  /** When the act begins. Defaults to the start of the run. */
   readonly from?: Microseconds;
   readonly until: Microseconds;
 }
 
 export interface SideBySideRun {
   readonly run: AnyRun;
-  /** The time offset of this run from the act's own. */
+  /** This run's time offset from the act's main run. */
   readonly shift: Microseconds;
 }
 
 /** A moment at which the chapter stops. */
 export interface ChapterStep {
-  /** Identifies the step in links and texts; unique within the chapter. */
+  /** Identifies the step in links and texts. It must be unique within the chapter. */
   readonly id: string;
-  /** Starts a part of the chapter with this id, which is a segment of the timeline. */
+  /** Starts a new part of the chapter with this ID. Each part is a segment of the timeline. */
   readonly part?: string;
   /**
    * Matches the first suitable transition after the previous step. If several protocols are shown, give a matcher for
-   * each relevant one by its id; the step stops at the latest match.
+   * each relevant one by its ID, and the step stops at the latest match.
    */
   readonly when: StepMatcher | Readonly<Record<string, StepMatcher>>;
-  /** The Raft group to show and to search, from 1; the first one if omitted. */
+  /** The Raft group to show and search, counting from 1. Defaults to the first. */
   readonly group?: number;
-  /** How long after that transition to stop; immediately if omitted. */
+  /** How long after the matched transition to stop. By default, the step stops immediately. */
   readonly pause?: Pause;
   /** The section of the paper, or another source, that supports the caption. */
   readonly section: string;
-  /** The id of a question whose page has the details, and the documentation that the caption relies on. */
+  /** The ID of an FAQ question whose page has the details and cites the documentation that the caption relies on. */
   readonly question?: string;
   /** Values for the caption's own placeholders. */
   readonly facts?: (at: ClusterAtStep) => StepCaptionValues;
   /** Checks everything the caption claims, besides its placeholders. */
   readonly holds?: (at: ClusterAtStep) => boolean;
   /**
-   * The id of the step whose state the sandbox opens with for this step's task; this step if omitted. On the last step it
-   * applies to the chapter's task, which otherwise must work from every step.
+   * The ID of the step whose state the sandbox opens with for this step's task. Defaults to this step. On the last
+   * step, it applies to the chapter's task, which otherwise must work from every step.
    */
   readonly tryAt?: string;
-  /** The symbols that it introduces. */
+  /** The symbols that this step introduces. */
   readonly introduces?: readonly TeachablePictureSymbol[];
   /** The arrangement of this step, if it is not the chapter's. */
   readonly stage?: 'logs' | 'next' | 'ring';
-  /** Who is drawn; by default all. */
+  /** The servers to draw. By default, all of them are drawn. */
   readonly focus?: StepFocus;
   /** The marks that this step leaves out. */
   readonly without?: readonly StagePart[];
-  /** Shows the outcome for each protocol at this step. */
+  /** Set to show each protocol's outcome at this step. */
   readonly verdict?: true;
-  /** What the caption is about, in any language; the whole cluster if omitted. */
+  /** What the caption is about, in every language. Defaults to the whole cluster. */
   readonly about?: StepSubject;
-  /** What to select. */
+  /** The server or message to select. */
   readonly point?: (at: ClusterAtStep) => StepHighlightTarget | null;
-  /** Shown instead of the cluster. */
+  /** A figure to show instead of the cluster. */
   readonly figure?: ChapterFigure;
 }
 
 export type ChapterFigure =
-  /** A diagram of another protocol, with a check of what the caption claims. Comes shortly after the previous step. */
+  /**
+   * A diagram of another protocol, with a check of what the caption claims. Its step comes shortly after the previous
+   * one.
+   */
   | {
       readonly type: 'diagram';
       readonly diagram: ProtocolDiagram;
@@ -116,7 +125,7 @@ export type StepMatcher = (transition: Transition, cluster: SimulatedCluster) =>
 type Pause =
   /** When the first message sent by the transition is halfway. */
   | 'midway'
-  /** Microseconds later; negative: earlier. */
+  /** This many microseconds later, or earlier if it's negative. */
   | Microseconds;
 
 export type StepHighlightTarget =
@@ -127,7 +136,7 @@ export type StepHighlightTarget =
 /** The value of a placeholder. */
 export type StepCaptionValue =
   | { readonly servers: readonly ServerId[] }
-  /** A number in digits: terms, indexes. */
+  /** A number written in digits, such as a term or an index. */
   | { readonly number: number }
   /** A count, written as a word if it is small. */
   | { readonly count: number }

@@ -1,4 +1,7 @@
-/** Checks every step of every chapter: its moment exists, its text is true there, and it has a text in all languages. */
+/**
+ * Checks that every step of every chapter occurs in its run, has a caption in every language, and that the caption is
+ * true.
+ */
 import { describe, expect, test } from 'vitest';
 import { clientRequestUpdate } from '../../engine/trace/explain/detect-server-changes';
 import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
@@ -39,7 +42,7 @@ const captionMax = (text: string) => (isWide(text) ? 72 : 160);
 const tryMax = (text: string) => (isWide(text) ? 80 : 180);
 
 const newest = await Promise.all(CHAPTERS.map(async (entry) => (await entry.load()).chapter));
-/** Released versions of chapters, which old addresses and embeds open. */
+/** Released versions of chapters, which old links and embeds open. */
 const released = await Promise.all(
   CHAPTERS.flatMap(({ released: one }) => (one === undefined ? [] : one.load().then(({ chapter }) => chapter))),
 );
@@ -215,7 +218,8 @@ for (const chapter of chapters) {
           const said = fillCaptionPlaceholders(say, facts, common);
           expect(said).not.toMatch(/[{}]|[一二三四五六七八九] /);
           expect(said.length, said).toBeLessThanOrEqual(captionMax(said));
-          // A run that is written for the chapter fixes who does what, so its sentences may name servers and numbers.
+          // A run that was written for the chapter determines who does what, so its captions may name servers and
+          // numbers.
           const isPlanned = chapter.acts[position.act].scenario.id === null;
           if (!isPlanned) expect(say.replace(/\{\w+\}/g, '').replace(HARMLESS, '')).not.toMatch(BARE_FACT);
           expect(citation(position.step.section)).toMatch(/§|Figure|图|\(\d{4}\)/);
@@ -250,14 +254,15 @@ for (const chapter of chapters) {
         if (scenario.id !== null) expect(findScenario(scenario.id)).toBe(scenario);
         const isOff = scenario.run.config.options.off.length > 0;
         const isBroken = (await findProtocolViolations(scenario.run, scenario.until)).length > 0;
-        // A chapter's own run may turn a rule off and stay safe: some rules of other protocols only save time.
+        // A chapter's custom run may turn a rule off and stay safe, because some rules of other protocols only save
+        // time.
         if (isBroken || scenario.id !== null) expect(isBroken).toBe(isOff);
       }
     });
   });
 }
 
-/** A claim that cannot be evaluated at another moment is not true there. */
+/** Whether a step's claim holds for a given state. A claim that throws there counts as false. */
 function holdsAt({ step }: LocatedStep, at: ClusterAtStep): boolean {
   try {
     return step.holds?.(at) === true;

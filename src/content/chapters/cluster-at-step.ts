@@ -22,7 +22,7 @@ interface SiblingClusters {
   /** The number of Raft groups in the run. */
   readonly groups: number;
   group(group: number): ClusterAtStep;
-  /** The run of another protocol beside this one. */
+  /** The state of another protocol's run that's shown beside this one. */
   of(protocol: string): ClusterAtStep;
 }
 
@@ -33,7 +33,7 @@ interface KeptValue extends StoredStateView {
 
 export class ClusterAtStep {
   readonly time: Microseconds;
-  /** The transition that the step matched; before the first one, `EMPTY_TRANSITION`. */
+  /** The transition that the step matched, or `EMPTY_TRANSITION` if none has happened yet. */
   readonly transition: Transition;
   readonly cluster: SimulatedCluster;
   private readonly kit: ProtocolKit;
@@ -57,7 +57,7 @@ export class ClusterAtStep {
     return this.around.groups;
   }
 
-  /** Another group of the run at the same time, from 1. */
+  /** Another of the run's Raft groups at the same time. Groups are numbered from 1. */
   group(group: number): ClusterAtStep {
     return this.around.group(group);
   }
@@ -105,7 +105,7 @@ export class ClusterAtStep {
     return this.cluster.hosts.map(({ id }) => id);
   }
 
-  /** Running servers that believe they lead, newest term first. */
+  /** The running servers that believe they're the leader, highest term first. */
   get leaders(): ServerId[] {
     return this.ids
       .filter((id) => this.host(id).status === 'up' && this.view(id).role === 'leader')
@@ -150,7 +150,7 @@ export class ClusterAtStep {
     return this.ids.filter((id) => this.log(id)[index - 1] === term);
   }
 
-  /** Servers that voted for this one in its term, according to their own state. */
+  /** The servers that voted for this one in its current term, according to their own state. */
   voters(id: ServerId): ServerId[] {
     const { currentTerm } = this.server(id);
     return this.ids.filter((other) => {
@@ -176,7 +176,7 @@ export class ClusterAtStep {
     );
   }
 
-  /** The value in the last reply to a client; empty if there is none. */
+  /** The value in the last reply to a client, or an empty string if there's none. */
   lastReply(client = 1): string {
     return this.cluster.clients[client - 1].recent.at(-1)?.value ?? '';
   }
@@ -204,7 +204,7 @@ function textOf(command: Command): string {
   return `${key}=${value}`;
 }
 
-/** Used before the first transition. */
+/** A placeholder for the time before a run's first transition. */
 export const EMPTY_TRANSITION: Transition = {
   seq: 0,
   at: 0,

@@ -1,6 +1,6 @@
 /**
- * Finds the times of a chapter's steps in its runs: the first transition after the previous step that the matcher
- * accepts, or a little later, when its messages are half way.
+ * Finds the times of a chapter's steps in its runs. A step is at the first transition after the previous step that its
+ * matcher accepts, or a little later, when that transition's messages are halfway to their receivers.
  */
 
 import { protocolIdOf, protocolKitOf } from '../../engine/protocols/kit-registry';
@@ -23,28 +23,27 @@ import { ClusterAtStep, EMPTY_TRANSITION } from './cluster-at-step';
 /** A step with its position in the chapter and its time in the run. */
 export interface LocatedStep {
   readonly step: ChapterStep;
-  /** Index in the chapter. */
+  /** The step's index in the chapter. */
   readonly index: number;
-  /** Index of its act. */
+  /** The index of the step's act. */
   readonly act: number;
   readonly time: Microseconds;
-  /** The instant of the transition it matched. */
+  /** The time of the transition that the step matched. */
   readonly since: Microseconds;
-  /** Number of the transition it matched; 0 for the start. */
+  /** The number of the transition that the step matched, or 0 for the start of the run. */
   readonly seq: number;
 }
 
-/** The run of an act. */
 export function runOfChapterAct(chapter: Chapter, act: number): ChapterAct['scenario'] {
   return chapter.acts[act].scenario;
 }
 
-/** The runs that an act shows at once, its own first. */
+/** The runs that an act shows at once, starting with its main run. */
 export function sideBySideRunsOfAct({ scenario: { run }, sideBySide = [] }: ChapterAct): readonly SideBySideRun[] {
   return [{ run, shift: 0 }, ...sideBySide];
 }
 
-/** The positions of all steps in order; fails with the id of the first step that has none. */
+/** The positions of all the steps, in order. Fails with the ID of the first step that can't be found. */
 export function locateSteps(chapter: Chapter): Result<readonly LocatedStep[]> {
   const positions: LocatedStep[] = [];
   for (const [index, act] of chapter.acts.entries()) {
@@ -76,7 +75,7 @@ function findStep(step: ChapterStep, until: Microseconds, after: Microseconds, s
   return found === null ? null : stepMatchOf(found, step);
 }
 
-/** The first transition of a group after a time that a matcher accepts; null if there is none. */
+/** Finds a group's first transition after a given time that a matcher accepts, or returns null if there's none. */
 type Search = (group: number, until: Microseconds, after: Microseconds, when: StepMatcher) => Transition | null;
 
 /** Caches the simulation of each group, so that searches in ascending order of time continue where the last ended. */
@@ -128,7 +127,7 @@ function stepMatchOf(transition: Transition, { pause = 0 }: ChapterStep): StepMa
   return placeAt(at + half, seq, at);
 }
 
-/** The group that a step is about, from 1. */
+/** The Raft group that a step is about, counting from 1. */
 export function raftGroupOfStep({ group = 1 }: ChapterStep): number {
   return group;
 }
@@ -137,7 +136,6 @@ export function raftGroupOfStep({ group = 1 }: ChapterStep): number {
 export const stepToOpenInSandbox = (positions: readonly LocatedStep[], position: LocatedStep): LocatedStep =>
   positions.find(({ step }) => step.id === position.step.tryAt) ?? position;
 
-/** The state at a step. */
 export function clusterAtStep(chapter: Chapter, { act, step, time, seq }: LocatedStep): ClusterAtStep {
   return raftGroupClusterAt(
     runOfChapterAct(chapter, act).run,
@@ -149,9 +147,9 @@ export function clusterAtStep(chapter: Chapter, { act, step, time, seq }: Locate
 }
 
 /**
- * The state of a group at a time, right after a transition.
+ * A Raft group's state at a given time, right after a transition.
  *
- * @param runs those that are shown at once
+ * @param runs the runs that are shown side by side
  */
 export function raftGroupClusterAt(
   run: AnyRun,
@@ -181,7 +179,7 @@ export function raftGroupClusterAt(
   );
 }
 
-/** Values for the placeholders of a caption: those that every caption may use, and the step's own. */
+/** The values for a caption's placeholders, including both the common ones and the step's own. */
 export function captionValuesAt(step: ChapterStep, at: ClusterAtStep): StepCaptionValues {
   return { ...commonFacts(at), ...step.facts?.(at) };
 }

@@ -14,14 +14,14 @@ export interface ProtocolDiagram {
 export interface DiagramLane {
   /** At most two Latin letters or digits. */
   readonly name: string;
-  /** Its role in the protocol. */
+  /** The process's role in the protocol. */
   readonly role: string;
   readonly spans: readonly DiagramLanePeriod[];
 }
 
 /**
- * A process's state for a while: plain, leading, trying to lead, down, or blocked, when it can neither continue nor
- * abort.
+ * What a process is doing during a period. `asks` means trying to become the leader, and `stuck` means blocked, unable
+ * to either continue or abort.
  */
 export type DiagramLaneState = 'plain' | 'leads' | 'asks' | 'down' | 'stuck';
 
@@ -29,7 +29,7 @@ export interface DiagramLanePeriod {
   readonly from: number;
   readonly to: number;
   readonly state: DiagramLaneState;
-  /** The ballot or epoch in which it leads or asks, if that is not the first. */
+  /** The ballot or epoch in which the process is the leader or is trying to be, if it isn't the first. */
   readonly number?: number;
   /** Text above the lane. */
   readonly text?: string;
@@ -43,11 +43,11 @@ export interface DiagramMessage {
   /** Whether the message is about leadership or carries the value. */
   readonly kind: 'lead' | 'value';
   readonly text?: string;
-  /** The side of the message for its text; left if omitted. */
+  /** Which side of the message its text goes on. Defaults to the left. */
   readonly side?: 'right';
-  /** The text stands near the receiver instead of the sender. */
+  /** Set to put the text near the receiver instead of the sender. */
   readonly isTextAtEnd?: true;
-  /** The message never arrives, because of a cut or a crash. */
+  /** Set if the message never arrives, because of a partition or a crash. */
   readonly lost?: true;
 }
 
@@ -58,7 +58,7 @@ export interface DiagramMark {
   readonly text?: string;
 }
 
-/** A cut between a lane and the next one. */
+/** A partition between a lane and the next one. */
 interface Cut {
   readonly below: string;
   readonly from: number;
@@ -71,12 +71,12 @@ export function diagramLaneStateAt({ lanes }: ProtocolDiagram, lane: string, tim
   return spans.find(({ from, to }) => from <= time && time < to)?.state ?? null;
 }
 
-/** When a process learns the decision; null: never. */
+/** When a process learns the decision, or null if it never does. */
 export function diagramDecisionTime({ marks }: ProtocolDiagram, lane: string): number | null {
   return marks.find((mark) => mark.type === 'decided' && mark.lane === lane)?.at ?? null;
 }
 
-/** The responses with this text that reach a process while it waits for them. */
+/** The messages with one of these texts that reach a process. */
 export function diagramResponsesTo(
   { messages }: ProtocolDiagram,
   to: string,
@@ -85,7 +85,7 @@ export function diagramResponsesTo(
   return messages.filter((line) => line.to === to && line.lost !== true && texts.includes(line.text ?? ''));
 }
 
-/** All its texts, as keys of the figure texts. */
+/** The keys of all the figure texts that a diagram uses. */
 export function diagramTextKeys({ lanes, messages, marks }: ProtocolDiagram): readonly string[] {
   const all = [
     ...lanes.flatMap(({ role, spans }) => [role, ...spans.map(({ text }) => text)]),

@@ -1,11 +1,11 @@
-/** Short forms for the steps of a chapter. */
+/** Shorthand for writing a chapter's steps. */
 import type { LogIndex, ServerId } from '../../engine/cluster-model';
 import type { LogCellRange } from '../../engine/trace/step-subject';
 import { on } from '../vocabulary';
 import type { ChapterStep, StepCaptionValues, StepHighlightTarget, StepMatcher } from './chapter-types';
 import type { ProtocolDiagram } from './protocol-diagram';
 
-/** What a step points at. */
+/** Makes a step point at a server. */
 export const serverHighlightTarget = (id: ServerId) => (): StepHighlightTarget => ({ type: 'server', id });
 
 export const logCells = (servers: readonly ServerId[], from: LogIndex, to = from): LogCellRange => ({

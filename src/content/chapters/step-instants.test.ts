@@ -2,7 +2,7 @@ import { test } from 'vitest';
 import { expectGolden } from '../../testing/golden';
 import { CHAPTERS, locateSteps } from '.';
 
-/** Links, embeds and saved lectures name steps. So the golden file may gain lines, but none may change. */
+/** Links, embeds, and saved lectures refer to steps, so the golden file may gain lines, but none may change. */
 test('every step of a chapter stays at its instant', async () => {
   const versions = CHAPTERS.flatMap((entry) => (entry.released === undefined ? entry : [entry, entry.released]));
   const lines = (await Promise.all(versions.map(({ load }) => load()))).flatMap(({ chapter }) => {

@@ -29,7 +29,7 @@ const HARMS: Readonly<Record<string, string>> = {
   'bug-early-change': 'leaderCompleteness',
 };
 
-/** The last entry repeats an earlier command, and has undone the write between them. */
+/** Whether the last entry repeats an earlier command, undoing the write between them. */
 function isAppliedTwice(run: Run, time: number): boolean {
   const at = runStateAt(run, time);
   const { log } = at.server(1);
@@ -41,7 +41,7 @@ function isAppliedTwice(run: Run, time: number): boolean {
   return copies.length > 1 && last?.operation.type === 'put' && at.value(1, 'x') === last.operation.value;
 }
 
-/** A broken safety property, or else a harm that none of them marks. */
+/** The violated safety property, or some other damage that no property covers. */
 function harmAt({ run, time }: Pick<Step, 'run' | 'time'>): string | undefined {
   const trace = createTrace(run);
   extendTrace(trace, time);
@@ -60,7 +60,9 @@ function harmAt({ run, time }: Pick<Step, 'run' | 'time'>): string | undefined {
   return seen.leader ? seen.harm || undefined : 'noLeader';
 }
 
-/** Some lines of a text set the options anew, so its actions name the rule, too. */
+/**
+ * Turns every rule back on. Some scenario lines reset the options, so the run's actions can list disabled rules too.
+ */
 const withAllRules = (run: Run): Run => JSON.parse(JSON.stringify(run, (key, value) => (key === 'off' ? [] : value)));
 
 describe.each(LANGUAGES)('in %s', (language) => {

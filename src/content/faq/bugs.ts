@@ -1,13 +1,13 @@
-/** Mistakes that real libraries made, each with its public report. The runs are ours. */
+/** Bugs that real libraries had, each with its public report. We wrote the runs that reproduce them. */
 import { type FaqQuestion, type FaqTopic, type RealBug, stepsRef } from './faq-types';
 
 type Runs = Pick<FaqQuestion, 'at' | 'safeWay'>;
 
-/** Its two scenes in `content/tours/bugs.*.raft`. */
+/** A bug's two scenes in `content/tours/bugs.*.raft`. */
 const ownRuns = (id: string): Runs => ({ at: stepsRef('bugs', id, `${id}-harm`), safeWay: ownSafeWay(id) });
 const ownSafeWay = (id: string) => stepsRef('bugs', `${id}-rule`, `${id}-safe`);
 
-/** @param report its path on GitHub */
+/** @param report the report's path on GitHub */
 function realBug(id: string, bug: RealBug, report: string, next: readonly string[], runs = ownRuns(id)): FaqQuestion {
   return {
     id: `bug-${id}`,
@@ -134,7 +134,7 @@ export const bugFaq: FaqTopic = {
 
 export const REAL_BUGS = bugFaq.questions.flatMap(({ id, bug }) => (bug ? [{ id, ...bug }] : []));
 
-/** The address of the answer about the mistake that this switch makes; null if there is none. */
+/** The URL hash of the answer about the bug that disabling this rule reproduces, or null if there's none. */
 export function bugAddressOf(rule: RealBug['rule'] | null): string | null {
   const found = REAL_BUGS.find((bug) => bug.rule === rule);
   return found ? `#question=${found.id}` : null;

@@ -55,7 +55,7 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
     at.server(3).commitIndex === 3 &&
     at.log(2).length === 2 &&
     at.candidates.join() === '2',
-  // More than the longest election timeout has passed since the cut, and no election has begun.
+  // More than the longest election timeout has passed since the link was cut, and no election has begun.
   'send-only': (at) => at.time > ms(120) + at.cluster.timing.electionMax && at.term === 1 && open(at, 1) === 2,
 
   'voted-for-null': (at) => termOf(at, 1) === termOf(at, 5) && at.server(1).votedFor === null,
@@ -89,7 +89,7 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'different-logs': (at) => at.log(1).join() === '1,1' && at.log(2).join() === '1,2',
   'deposed-tail': (at) => at.log(1).join() === '1,2,2' && at.log(2).join() === '1,2,2',
   'late-append': (at) => at.log(2).length === 3 && at.transition.flight?.packet.type === 'AppendEntries',
-  // S1 has already repaired the log of S7.
+  // S1 has already repaired S7's log.
   'faster-back-up': (at) => at.log(7).join() === at.log(1).join() && at.time < ms(100),
   'two-checks': (at) => at.flights('RequestVote', { from: 1 }).length > 0,
   'saved-vote': (at) => at.server(5).votedFor === 4 && at.flights('RequestVoteResponse', { from: 5 }).length === 1,
@@ -119,7 +119,7 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'who-needs-snapshot': (at) => at.server(1).snapshot?.last.index === 3 && at.log(3).length === 2,
   'old-snapshot': (at) => at.server(3).log.index === 5 && at.server(3).commitIndex >= 4,
 
-  // The leader is up, and the others have elected somebody else.
+  // The old leader is still up, and the others have elected a new one.
   'etcd-slow-disk': (at) => isTwoSided(at) && at.crashed.length === 0 && at.leaders[1] === 1,
   'late-heartbeat': (at) => at.host(1).writeDoneAt > at.time && at.flights('AppendEntries', { from: 1 }).length === 0,
   'many-elections': (at) => at.term === 10 && at.crashed.length === 0 && at.time < 3 * SECOND,
@@ -143,9 +143,9 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'lonely-server': (at) => at.candidates.join() === '3' && votersOf(at, 3) === '1,2,3' && termOf(at, 3) > 1,
   'cluster-size': (at) => at.ids.length === 7 && at.majority === 4 && at.flights('AppendEntries').length >= 6,
   'client-retries': (at) => at.client.recent.at(-1)?.status === 'unknown' && at.value(1, 'x') === '1',
-  // The Accept messages are on their way, and no majority has accepted the value yet.
+  // The Accept messages are in flight, and no majority has accepted the value yet.
   paxos: (at) => at.flights('Accept').length === 4 && at.serversStoring('x=5').length < 3,
-  // A committed entry is gone from the disk that had confirmed it.
+  // A committed entry is gone from the disk of a server that had acknowledged it.
   'lying-disk': (at) => at.leaders.join() === '2' && commandsOf(at, 1).length === 1 && commandsOf(at, 2).length === 0,
   'hung-disk': (at) => at.leaders.length === 2 && at.host(1).writeDoneAt > at.time + SECOND,
   // The write has waited for the leader's disk.
@@ -156,7 +156,7 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'broken-link': (at) => at.crashed.length === 0 && at.transition.before?.role === 'leader' && termOf(at, 1) === 2,
 };
 
-/** An answer about a name, which no run can show. */
+/** Answers that no run can show, such as the one about Raft's name. */
 const NOT_IN_A_RUN = ['name'];
 
 async function clusterAt(at: FaqIllustration): Promise<ClusterAtStep> {

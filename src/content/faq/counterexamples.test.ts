@@ -1,4 +1,4 @@
-/** Attempts to refute what the answers say with "always", "never" and "if … then". Each is played by the engine. */
+/** Tries to refute the answers' claims of "always", "never", and "if … then" by running each attempt in the engine. */
 import { expect, test } from 'vitest';
 import { findViolations } from '../../engine/invariants';
 import type { RaftOptions } from '../../engine/raft';

@@ -1,40 +1,40 @@
 import type { RuleSwitch } from '../../engine/raft';
 import type { SummaryLineId } from '../summary/summary-lines';
 
-/** A question that people ask about Raft, as data. i18n has its words, under the same id. */
+/** A question that people ask about Raft, as data. Its texts are in `i18n`, under the same ID. */
 export interface FaqQuestion {
   /** Identifies the question in links and texts. */
   readonly id: string;
-  /** The run and the instant that show the answer. */
+  /** The run and the moment that show the answer. */
   readonly at: FaqIllustration;
-  /** If `at` shows a harm: the same trouble, handled safely. */
+  /** If `at` shows something going wrong, the same situation handled safely. */
   readonly safeWay?: FaqIllustration;
-  /** Where to read on: addresses of the page, without `#`. */
+  /** Further reading, as URL hashes without the `#`. */
   readonly next: readonly string[];
   /** Documentation that the answer relies on, besides the Raft paper. */
   readonly sources?: readonly Reference[];
-  /** Its first source is the report. */
+  /** Set if the question is about a real bug. The first of `sources` is then its report. */
   readonly bug?: RealBug;
 }
 
-/** A mistake that a real project made. */
+/** A bug that a real project had. */
 export interface RealBug {
-  /** The switch that makes it. */
+  /** The rule to disable to reproduce the bug. */
   readonly rule: RuleSwitch;
-  /** The line of the summary that it breaks. */
+  /** The summary line that the bug violates. */
   readonly line: SummaryLineId;
   readonly project: string;
-  /** Of the report. */
+  /** The year of the report. */
   readonly year: number;
-  /** False: we know of no fix that names the report. */
+  /** Whether we know of a fix that references the report. */
   readonly isFixed: boolean;
 }
 
-/** A step of a chapter, or of a lesson in `content/tours`. Its sentence explains the picture. */
+/** A step of a chapter, or of a lesson in `content/tours`. Its caption explains the picture. */
 export interface ChapterStepRef {
   readonly chapter: string;
   readonly stepId: string;
-  /** In a lesson: the reader goes step by step from this one to `stepId`. */
+  /** In a lesson, the step to start from. The reader steps from there to `stepId`. */
   readonly from?: string;
 }
 
@@ -43,7 +43,7 @@ export type FaqIllustration =
   /** The moment that a scenario is about. */
   | { readonly scenario: string };
 
-/** A page of other people's documentation. */
+/** A page of third-party documentation. */
 interface Reference {
   readonly title: string;
   readonly url: string;

@@ -1,15 +1,15 @@
-/** Opens the run of a question at its instant. */
+/** Opens a question's run at the moment that shows the answer. */
 import { assert } from '../../engine/utils';
 import { type Chapter, findChapter, type LocatedStep, locateSteps } from '../chapters';
 import type { FaqIllustration } from './faq-types';
 
-/** A chapter of a single run, and its stop. */
+/** A chapter with a single run, and the step at which it stops. */
 export interface LoadedFaqIllustration {
   readonly chapter: Chapter;
   readonly position: LocatedStep;
 }
 
-/** Rejects if the chapter or the scenarios cannot be fetched. */
+/** Loads a question's illustration. Rejects if the chapter or the scenarios can't be fetched. */
 export async function loadFaqIllustration(at: FaqIllustration): Promise<LoadedFaqIllustration> {
   if ('scenario' in at) {
     const [{ findScenario }, { findScenarioClimaxTransition }] = await Promise.all([

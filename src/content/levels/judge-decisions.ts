@@ -5,7 +5,7 @@ import type { RecordedAction, Run } from '../../engine/sim';
 import { type DueDecision, isRaftsAnswer, nextDueDecision } from '../../engine/sim/due-decision';
 import { type BeAServerLevel, type LevelDecisionKind, USER_PLAYED_SERVER_ID } from './level-types';
 
-/** A decision that is due, with what the reader can answer. */
+/** A decision that's due, with the answers that the reader can choose from. */
 export type PendingLevelDecision = {
   readonly [D in LevelDecisionKind]: DueDecision<D> & { readonly choices: readonly DecisionAnswerOf<D>[] };
 }[LevelDecisionKind];
@@ -22,12 +22,12 @@ export type LevelAnswers = readonly RecordedAction[];
 /** A part of a run with decisions for readers. */
 export type LevelDefinition = Omit<BeAServerLevel, 'id'>;
 
-/** The run of a level with what the reader has decided. */
+/** A level's run, including the reader's decisions. */
 export function levelRunWithAnswers({ run }: Pick<BeAServerLevel, 'run'>, answers: LevelAnswers): Run {
   return { ...run, actions: [...run.actions, ...answers].sort((a, b) => a.at - b.at) };
 }
 
-/** The reader's answers with one more. */
+/** Adds an answer to the reader's answers. */
 export function withLevelAnswer(
   answers: LevelAnswers,
   { decision, at, by }: PendingLevelDecision,
@@ -38,9 +38,9 @@ export function withLevelAnswer(
 }
 
 /**
- * The next decision that is up to a reader; null if the level ends before.
+ * The next decision that's up to a reader, or null if the level ends first.
  *
- * @param readers the servers for which readers decide
+ * @param readers the servers that readers decide for
  */
 export function nextPendingLevelDecision(
   level: LevelDefinition,
@@ -59,18 +59,18 @@ export function nextPendingLevelDecision(
   return due && ({ ...due, choices: choicesOf(due) } as PendingLevelDecision);
 }
 
-/** Every decision of a level, as long as Raft makes them all. */
+/** All of a level's decisions, assuming that each is made as Raft would make it. */
 export function allLevelDecisions(level: BeAServerLevel): readonly PendingLevelDecision[] {
   const due = nextPendingLevelDecision(level, []);
   return due === null ? [] : [due, ...allLevelDecisions({ ...level, from: due.at + 1 })];
 }
 
-/** The sensible answers, right and wrong; fewer than two if there is nothing to decide. */
+/** The plausible answers, both right and wrong. There are fewer than two if there's nothing to decide. */
 function choicesOf({ decision, raftAnswer, server, message }: DueDecision): readonly DecisionAnswer['answer'][] {
   const { answer, rule } = raftAnswer;
   const { log, commitIndex, votesGranted } = server;
   const upTo = (...indexes: readonly unknown[]) => [...new Set(indexes as number[])].sort((a, b) => a - b);
-  // An accepted heartbeat needs no decision, and neither does counting only one's own vote.
+  // An accepted heartbeat needs no decision, and neither does a candidate that has only its own vote.
   if (rule === 'acceptHeartbeat' || (decision === 'countVotes' && votesGranted.length < 2)) return [];
   if (decision === 'commitEntries') return upTo(commitIndex, answer, log.index);
   if (decision === 'keepEntries')
@@ -88,6 +88,6 @@ export function judgedLevelDecisions(level: BeAServerLevel, answers: LevelAnswer
   });
 }
 
-/** The rule that asks for Raft's answer. While the members change, two groups have to agree. */
+/** The rule that explains Raft's answer. During joint consensus, a commit needs a majority of both configurations. */
 export const ruleBehindDecision = ({ raftAnswer, server }: PendingLevelDecision): RuleId =>
   raftAnswer.rule === 'commitByCounting' && server.configuration.next !== null ? 'beginJoint' : raftAnswer.rule;

@@ -1,6 +1,6 @@
 export type LevelId = (typeof LEVEL_IDS)[number];
 
-/** In order. */
+/** The levels' IDs, in order. */
 export const LEVEL_IDS = [
   'first-vote',
   'second-candidate',

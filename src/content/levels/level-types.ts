@@ -3,7 +3,7 @@ import type { ServerId } from '../../engine/cluster-model';
 import type { Microseconds, Run } from '../../engine/sim';
 import type { LevelId } from './level-ids';
 
-/** What readers decide there. */
+/** The kinds of decisions that readers make in a level. */
 export type LevelDecisionKind =
   | 'grantVote'
   | 'standForElection'
@@ -16,7 +16,7 @@ export interface BeAServerLevel {
   /** Identifies the level in links, texts and saved progress. */
   readonly id: LevelId;
   readonly run: Run;
-  /** When the reader takes over, and when the level is passed. */
+  /** `from` is when the reader takes over, and `until` is when the level is passed. */
   readonly from: Microseconds;
   readonly until: Microseconds;
   /** What the reader decides. Raft decides everything else. */

@@ -76,7 +76,7 @@ test('the levels that are about safety break a promise', () => {
       ),
     ),
   );
-  // Refusing the only candidate delays the election, but breaks no safety property.
+  // Denying the only candidate a vote delays the election, but violates no safety property.
   expect(LEVELS.filter((level) => !breaks.includes(level)).map(({ id }) => id)).toEqual(['first-vote']);
 });
 

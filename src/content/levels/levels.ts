@@ -1,4 +1,4 @@
-/** The levels of "Be a server", in order. Every run is exact: messages take the time that the level says. */
+/** The levels of "Be a server", in order. Their timing is exact, so messages take as long as the level says. */
 import type { ServerId } from '../../engine/cluster-model';
 import { createRaftRun, type Run } from '../../engine/sim';
 import {
@@ -20,7 +20,10 @@ function runWithTimers(seed: number, ...actions: readonly TimedAction[]): Run {
   return { ...createRaftRun(seed, config), actions: toRecordedActions(...actions) };
 }
 
-/** A cluster whose timers run out only when the level says so. All have one entry, and the first `voters` vote. */
+/**
+ * A cluster whose timers expire only when the level says so. Every server has one entry, and the first `voters` can
+ * vote.
+ */
 function figureOf(voters: number, ...actions: readonly TimedAction[]): Run {
   const start = { currentTerm: 1, votedFor: null, log: [1] };
   const config = paperFigureConfig([start, start, start, start, start], ms(50), { noop: true });
@@ -29,7 +32,7 @@ function figureOf(voters: number, ...actions: readonly TimedAction[]): Run {
 
 const figure = (...actions: readonly TimedAction[]): Run => figureOf(0, ...actions);
 
-/** The run with the ids of `other` and the reader's server swapped. */
+/** Swaps `other` and the reader's server in a run's actions. */
 function withReaderAs(run: Run, other: ServerId): Run {
   const swapped = (id: unknown) => (id === other ? USER_PLAYED_SERVER_ID : id === USER_PLAYED_SERVER_ID ? other : id);
   const actions = JSON.parse(JSON.stringify(run.actions), (name, value) =>
@@ -76,7 +79,7 @@ export const LEVELS: readonly BeAServerLevel[] = [
       [60, act.cut(2, 1)],
       [60, act.cut(2, 5)],
       [62, act.put('x', '1', { to: 2 })],
-      // Early enough for the followers to hear that it is committed.
+      // This is early enough for the followers to hear that it's committed.
       [80, act.put('x', '2', { to: 2 })],
       [150, act.crash(2)],
       [160, act.heal()],
@@ -99,13 +102,13 @@ export const LEVELS: readonly BeAServerLevel[] = [
       [111, act.put('x', '2', { to: 1 })],
       [112, act.rejoin(3)],
       [120, act.expireTimer(2)],
-      // The leader of the earlier term is back. S2 does not reach it, nor S5.
+      // The previous term's leader is back. S2 can't reach it or S5.
       [203, act.cut(2, 1)],
       [204, act.cut(2, 5)],
       [205, act.partition()],
       [262, act.crash(2)],
       [268, act.expireTimer(1)],
-      // With a gap in its log, the reader then leads without a committed entry.
+      // If the reader left a gap in the log, its server now becomes the leader without a committed entry.
       [310, act.expireTimer(3)],
     ),
     from: ms(135),
@@ -116,14 +119,14 @@ export const LEVELS: readonly BeAServerLevel[] = [
     id: 'conflicting-entries',
     run: figure(
       [10, act.expireTimer(1)],
-      // S1 and S3 are alone with two entries that nobody else has.
+      // S1 and S3 are cut off, and get two entries that no other server has.
       [40, act.partition([1, 3], [2, 4, 5])],
       [45, act.put('x', '1', { to: 1 })],
       [46, act.put('x', '2', { to: 1 })],
       [100, act.crash(1)],
       [110, act.expireTimer(4)],
       [140, act.put('x', '3', { to: 4 })],
-      // The first message to S3 takes long, and the next one overtakes it.
+      // The first message to S3 is slow, and the next one overtakes it.
       [150, act.linkLatency(4, 3, 60)],
       [180, act.heal()],
       [190, act.linkLatency(4, 3, 8)],
@@ -177,7 +180,7 @@ export const LEVELS: readonly BeAServerLevel[] = [
   {
     id: 'figure-8',
     run: withReaderAs(figure8Scenario.run, 1),
-    // From here on a majority has entry 2, so only its old term keeps it from being committed.
+    // From here on, a majority has entry 2, so only its old term keeps it from being committed.
     from: FIGURE_8_TIMES.c - ms(65),
     until: figure8Scenario.until,
     formerQuestionAt: 372_003,
@@ -195,7 +198,7 @@ export const LEVELS: readonly BeAServerLevel[] = [
       [1, act.linkLatency(4, 3, 50)],
       [100, act.expireTimer(1)],
       [100, act.expireTimer(4)],
-      // No entry of S1 reaches the reader, whose log would then be a second reason to refuse S4.
+      // Keep S1's entries from reaching the reader, whose log would then be a second reason to reject S4.
       [115, act.linkLatency(1, 3, 80)],
       [125, act.crash(3)],
       [135, act.restart(3)],

@@ -8,7 +8,9 @@ import { type LevelAnswers, levelRunWithAnswers } from './judge-decisions';
 import { type BeAServerLevel, USER_PLAYED_SERVER_ID } from './level-types';
 
 interface Delay {
-  /** When it happens after the mistake (null: not within a second), and when it would have happened without. */
+  /**
+   * When the event happens after the mistake (null if not within a second), and when it would have happened otherwise.
+   */
   readonly late: Microseconds | null;
   readonly usual: Microseconds;
 }
@@ -18,9 +20,9 @@ export type MistakeConsequence = {
   readonly at: Microseconds;
 } & (
   | { readonly type: 'broken'; readonly violation: Violation }
-  /** The next leader comes later. `server` would have led. */
+  /** The next leader is elected later. `server` would have been the leader. */
   | ({ readonly type: 'leader'; readonly server: ServerId } & Delay)
-  /** The entry is committed later, by anybody or at least by the reader. */
+  /** An entry is committed later, either in the whole cluster (`commit`) or on the reader's server (`behind`). */
   | ({ readonly type: 'commit' | 'behind'; readonly index: LogIndex } & Delay)
   /** The mistake had no consequence in this run. */
   | { readonly type: 'none' }
@@ -28,13 +30,13 @@ export type MistakeConsequence = {
 
 /** Shorter delays are not noticeable. */
 const MIN_NOTICEABLE_DELAY = 15 * MILLISECOND;
-/** Playback waits at most this long for a delayed event: there is nothing more to see. */
+/** Playback waits at most this long for a delayed event, because there's nothing more to see. */
 const MAX_SHOWN_DELAY = 400 * MILLISECOND;
 
 /** Playback goes this far past a consequence, so that its effects have begun. */
 const MARGIN = 3 * MILLISECOND;
 
-/** @param answers the last one is wrong */
+/** @param answers the reader's answers, of which the last is the wrong one */
 export function consequenceOfMistake(level: BeAServerLevel, answers: LevelAnswers): MistakeConsequence {
   const since = answers[answers.length - 1].at;
   const end = level.until + SECOND;
@@ -60,7 +62,7 @@ export function consequenceOfMistake(level: BeAServerLevel, answers: LevelAnswer
   return { type: 'none', at: level.until };
 }
 
-/** Shortly after a violation, but before one of its servers changes the log or the role that shows it. */
+/** A time shortly after a violation, but before any of its servers changes the log or role that shows it. */
 function lastSightOf({ at: broken, servers }: Violation, run: Run): Microseconds {
   let last = broken + MARGIN;
   simulateRaftRun(run, last, ({ at, server, before, after }) => {
@@ -73,7 +75,7 @@ function lastSightOf({ at: broken, servers }: Violation, run: Run): Microseconds
 interface Progress {
   /** The next leader. */
   leader: { readonly at: Microseconds; readonly server: ServerId } | null;
-  /** When each further entry is committed by anybody, and by the reader. */
+  /** When each further entry is first committed by any server (`commit`), and by the reader's server (`behind`). */
   readonly commit: Map<LogIndex, Microseconds>;
   readonly behind: Map<LogIndex, Microseconds>;
 }

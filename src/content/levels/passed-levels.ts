@@ -1,4 +1,4 @@
-/** Passed levels are kept with the tasks of the challenges. */
+/** Passed levels are saved along with the challenges' completed tasks. */
 import type { ChallengeProgress } from '../challenges';
 import { levelChallengeId } from './catalogue';
 import type { LevelId } from './level-ids';

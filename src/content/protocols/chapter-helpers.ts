@@ -1,4 +1,4 @@
-/** Helpers for chapters on other protocols than Raft: runs that follow a plan, and requests to compare. */
+/** Helpers for chapters on protocols other than Raft: runs that follow a plan, and requests to compare. */
 import type { NonRaftProtocolId } from '../../engine/protocols/protocol-definition';
 import { type AnyProtocolTypes, MILLISECOND, type Microseconds, type SimulatedClient } from '../../engine/sim';
 import type { ChapterAct } from '../chapters/chapter-types';
@@ -21,7 +21,7 @@ export function chapterActRunOfPlan(
 export interface LastClientRequest {
   readonly value: string;
   readonly status: 'waits' | 'done' | 'refused';
-  /** How long the client has waited, or waited for its answer. */
+  /** How long the client waited for its response, or has waited so far. */
   readonly waited: Microseconds;
 }
 

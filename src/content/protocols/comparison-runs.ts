@@ -1,4 +1,7 @@
-/** The same failure for two-phase commit, Paxos, Zab and Raft. Each run has one completed write and one in progress. */
+/**
+ * Runs two-phase commit, Paxos, Zab, and Raft through the same failure. Each run has one completed write and one in
+ * progress.
+ */
 
 import type { ServerId } from '../../engine/cluster-model';
 import { emptyRun, toProtocolTimingConfig } from '../../engine/protocols/default-config';
@@ -37,7 +40,9 @@ interface TroubledRun {
   readonly since: Microseconds;
 }
 
-/** Equivalent events of each protocol: a leader is established, and it knows that a write is committed. */
+/**
+ * The equivalent events in each protocol, for when a leader is established and when it knows that a write is committed.
+ */
 const MILESTONES: Readonly<
   Record<ComparedProtocol, { readonly inCharge: on.TransitionMatcher | null; readonly decided: on.TransitionMatcher }>
 > = {
@@ -57,7 +62,7 @@ const othersThan = (leader: ServerId): ServerId[] => [1, 2, 3, 4, 5].filter((id)
 
 interface FailureActions {
   readonly begin: (leader: ServerId) => readonly AnyAction[];
-  /** When the failure ends, in milliseconds after its start, and the action that ends it. Omitted if it lasts. */
+  /** When the failure ends, in milliseconds after its start, and the actions that end it. Omitted if it never ends. */
   readonly end?: readonly [number, (leader: ServerId) => readonly AnyAction[]];
 }
 
@@ -126,10 +131,10 @@ interface CrashConditions extends Pick<RunConfig, 'servers' | 'timing' | 'networ
   readonly downtime: Microseconds;
 }
 
-/** A run in which a value is stored; later the leader crashes, and a client writes the next one. */
+/** A run in which one value is stored, and then the leader crashes and a client writes another. */
 export interface LeaderCrashRun {
   readonly trace: Trace;
-  /** When the client writes the first value, and when the leader crashes; null if there never was a leader. */
+  /** When the client writes the first value, and when the leader crashes. Null if there never was a leader. */
   readonly moments: { readonly asked: Microseconds; readonly crashed: Microseconds } | null;
 }
 
@@ -161,7 +166,7 @@ export function leaderCrashRun(id: ComparedProtocol, conditions: CrashConditions
       when: decided,
       after: rest,
       act: (step) => {
-        // On slow networks, another server may lead by now.
+        // On a slow network, another server may be the leader by now.
         leader = step.server ?? leader;
         return [act.crash(leader), act.put('x', '2')];
       },

@@ -11,7 +11,7 @@ const PLANS = (Object.keys(COUNTEREXAMPLE_PLANS) as NonRaftProtocolId[]).flatMap
 
 const END = 4 * SECOND;
 
-/** These runs lose a confirmed write even without their last action, which is another write. */
+/** These runs lose an acknowledged write even without their last action, which is another write. */
 const WRITE_AGAIN = ['greatest-number', 'minority-commits'];
 
 const withRules = (run: AnyRun): AnyRun => ({

@@ -8,7 +8,7 @@ import { CONSTANT_LATENCY_CONFIG, loseMessagePlanStep, type ScenarioPlan } from 
 
 const THREE = { ...CONSTANT_LATENCY_CONFIG, servers: 3 };
 
-/** One value is to be chosen, and two clients want different ones. */
+/** Two clients that want different values, when only one can be chosen. */
 const TWO_CLIENTS = { count: 2, interval: 0, timeout: 5_000_000, patience: 30_000_000 };
 
 const without = (id: string, mode: string | null = null) => ({ options: { off: [id], mode } });

@@ -1,4 +1,4 @@
-/** The scenarios of the protocols beside Raft. */
+/** The scenarios for protocols other than Raft. */
 import type { NonRaftProtocolId } from '../../engine/protocols/protocol-definition';
 import { COUNTEREXAMPLE_PLANS } from './counterexamples';
 import { NAIVE_REPLICATION_SCENARIO_PLANS } from './naive-replication';
@@ -18,7 +18,7 @@ export const SCENARIO_PLANS: Readonly<Record<NonRaftProtocolId, readonly Scenari
   'viewstamped-replication': VIEWSTAMPED_SCENARIO_PLANS,
 };
 
-/** Whether there are scenarios of a protocol beside Raft. */
+/** Whether this is a protocol other than Raft that has scenarios. */
 export const hasScenarioPlans = (id: string): id is NonRaftProtocolId => Object.hasOwn(SCENARIO_PLANS, id);
 
 /** A protocol's demonstrations, followed by a counterexample for each of its rules. */

@@ -5,7 +5,7 @@ import type { ClusterAtStep } from '../cluster-at-step';
 import { defineStep, logCells, serverHighlightTarget } from '../step-builders';
 
 const next = (at: ClusterAtStep) => at.server(1).nextIndex[5];
-/** The entry preceding those in the leader's message to S5. */
+/** The leader's latest AppendEntries request in flight to S5, which names the entry before its new ones. */
 const probe = (at: ClusterAtStep) => {
   const packet = at.flights('AppendEntries', { to: 5 }).at(-1)?.packet;
   return packet?.type === 'AppendEntries' ? packet : null;

@@ -17,7 +17,7 @@ const flying = (at: ClusterAtStep, type: 'ClientRequest' | 'ClientResponse') =>
 const isWaiting = (at: ClusterAtStep) => at.client.pending.length === 1;
 const x = (at: ClusterAtStep, id = 2) => fact.text(at.value(id, 'x') ?? '');
 const command = fact.text('x+=a');
-/** How often a server's log contains the client's command. */
+/** How many times a server's log contains the client's command. */
 const times = (at: ClusterAtStep, id: number) => {
   let count = 0;
   for (let entry = at.server(id).log; entry.previous !== null; entry = entry.previous) {
@@ -29,7 +29,7 @@ const isDoneOnce = (at: ClusterAtStep) => at.client.pending.length === 0 && at.v
 
 const ALL = [1, 2, 3, 4, 5];
 const COPIES = { type: 'copies', server: 2, index: 3 } as const;
-/** The command, and the same again. */
+/** The cells of the command and its duplicate. */
 const TWICE = [logCells([2], 3), logCells([2], 5)];
 
 const before: ChapterAct = {

@@ -8,10 +8,9 @@ import { defineStep, logCells, serverHighlightTarget } from '../step-builders';
 
 /** Servers that the leader knows to store the entry, including itself. */
 const known = (at: ClusterAtStep, index: number) => at.ids.filter((id) => at.server(1).matchIndex[id] >= index);
-/** A server's commitIndex. */
 const commit = (at: ClusterAtStep, id: number) => at.server(id).commitIndex;
 
-/** The same run goes on, with a command whose result depends on the state. */
+/** Continues the same run with a command whose result depends on the state. */
 const { run } = replicationScenario;
 const countingRun = { ...run, actions: [...run.actions, ...toRecordedActions([460, act.increment('x')])] };
 

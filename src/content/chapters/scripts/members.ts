@@ -18,7 +18,7 @@ const next = (at: ClusterAtStep, id: ServerId) => at.server(id).configuration.ne
 const known = (at: ClusterAtStep, id: ServerId, index: LogIndex) =>
   at.ids.filter((other) => (at.server(id).matchIndex[other] ?? 0) >= index);
 const votes = (at: ClusterAtStep, id: ServerId) => at.server(id).votesGranted.toSorted();
-/** The servers that voted for a new leader, their number and the total, by its own configuration. */
+/** The servers that voted for a new leader, how many they are, and how many voters its configuration has. */
 const election = (at: ClusterAtStep, id: ServerId): StepCaptionValues => ({
   voters: fact.servers(...votes(at, id)),
   count: fact.count(votes(at, id).length),

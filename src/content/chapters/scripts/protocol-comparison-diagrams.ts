@@ -21,7 +21,7 @@ const line =
   });
 const lead = line('lead');
 const value = line('value');
-/** With its text on the right. */
+/** Puts a message's text on its right. */
 const right = (one: DiagramMessage): DiagramMessage => ({ ...one, side: 'right' });
 const lost = (one: DiagramMessage): DiagramMessage => ({ ...one, lost: true });
 

@@ -38,7 +38,7 @@ const isCut = on.condition(({ network: { groups } }) => groups[0] !== groups[2])
 const isTwoSided = (at: ClusterAtStep) =>
   at.leaders.join() === '3,1' && at.isPartitioned(1, 3) && !at.isPartitioned(1, 2);
 
-/** A lease is about time, so no log is shown. */
+/** A lease is about time, so these steps don't show the logs. */
 const ABOUT_LEASE = { stage: 'ring', without: ['logs', 'values'] } as const;
 
 export const chapter: Chapter = {

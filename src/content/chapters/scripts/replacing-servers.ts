@@ -5,7 +5,7 @@ import type { ClusterAtStep } from '../cluster-at-step';
 import { defineStep, logCells, serverHighlightTarget } from '../step-builders';
 
 const members = (at: ClusterAtStep, id = 1) => at.server(id).configuration.voters;
-/** How many members the leader counts, and how many it needs. */
+/** How many members the leader's configuration has, and how many make a majority. */
 const count = (at: ClusterAtStep): StepCaptionValues => ({
   count: fact.count(members(at).length),
   need: fact.count(Math.floor(members(at).length / 2) + 1),

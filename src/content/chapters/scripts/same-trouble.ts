@@ -210,7 +210,7 @@ export const chapter: Chapter = {
   ],
 };
 
-/** How many servers are on each side of the cut, the leader's first. */
+/** How many servers are on each side of the partition, smallest side first. */
 const sides = (at: ClusterAtStep): readonly number[] => {
   const { groups } = at.of('raft').cluster.network;
   return [...new Set(groups)].map((side) => groups.filter((each) => each === side).length).sort();

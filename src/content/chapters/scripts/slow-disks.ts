@@ -7,7 +7,7 @@ import { defineStep, serverHighlightTarget } from '../step-builders';
 
 const diskOf = (at: ClusterAtStep, id: number): number => Math.round(at.host(id).disk.max / MILLISECOND);
 const isSlow = (at: ClusterAtStep, id: number): boolean => diskOf(at, id) === 400;
-/** For how long the client has been waiting, in milliseconds. */
+/** How long the client has been waiting, in milliseconds. */
 const waited = (at: ClusterAtStep): StepCaptionValue =>
   fact.number(Math.round((at.time - at.cluster.clients[0].pending[0].invokedAt) / MILLISECOND));
 /** Servers that this leader knows to store an entry, including itself. */

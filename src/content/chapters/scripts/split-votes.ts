@@ -7,7 +7,7 @@ import { defineStep, serverHighlightTarget } from '../step-builders';
 
 const votes = (at: ClusterAtStep, id: number) => at.server(id).votesGranted.length;
 
-/** S2 and S4 have received all responses they will get in a term. */
+/** Matches once S2 and S4 have received all the responses that they'll get in a term. */
 const answered = (term: number) =>
   on.condition(({ hosts }) =>
     [hosts[1], hosts[3]].every(({ server }) => server.currentTerm === term && server.votesRefused.length === 2),

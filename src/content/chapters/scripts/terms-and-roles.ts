@@ -3,7 +3,7 @@ import { fact, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
 import { defineStep, serverHighlightTarget } from '../step-builders';
 
-/** S2 was cut off and is connected again, and S3 leads. */
+/** Matches once S2 is reconnected and S3 is the leader. */
 const isBack = on.condition(({ network, hosts }) => !network.isolated[1] && hosts[2].server.role === 'leader');
 
 export const chapter: Chapter = {

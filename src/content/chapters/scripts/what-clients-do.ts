@@ -7,7 +7,7 @@ import { defineStep, logCells } from '../step-builders';
 const x = (at: ClusterAtStep, id = 1) => fact.text(at.value(id, 'x') ?? '');
 const everywhere = (at: ClusterAtStep, value: string) => at.ids.every((id) => at.value(id, 'x') === value);
 const status = (at: ClusterAtStep) => at.client.recent.at(-1)?.status;
-/** How often the leader's log has a command of the client. */
+/** How many client commands are in the leader's log. */
 const times = (at: ClusterAtStep) => {
   let count = 0;
   for (let entry = at.server(1).log; entry.previous !== null; entry = entry.previous)

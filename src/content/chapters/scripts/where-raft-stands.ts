@@ -15,7 +15,7 @@ import {
 
 const x = (at: ClusterAtStep, id: number) => fact.text(at.value(id, 'x') ?? '');
 
-/** Whether a process is blocked from the failure of its coordinator until it hears from it. */
+/** Whether a process is blocked at the start, middle, and end of a period. */
 const isHeldUp = (diagram: ProtocolDiagram, lane: string, from: number, to: number) =>
   [from, (from + to) / 2, to].every((time) => diagramLaneStateAt(diagram, lane, time) === 'stuck');
 
