@@ -1,4 +1,4 @@
-/** The puzzles of the board. Their texts are in `board/puzzles.ts` of each language. */
+/** A puzzle on the board. Its texts are in each language's `board/puzzles.ts`. */
 
 export interface PuzzleEntry {
   readonly id: string;
@@ -6,7 +6,7 @@ export interface PuzzleEntry {
   readonly taughtAt?: string;
 }
 
-/** From the easiest to the hardest. The last has all rules on, and no solution. */
+/** The puzzles, from easiest to hardest. The last has every rule on, and has no solution. */
 export const PUZZLES = [
   { id: 'two-votes', taughtAt: 'tour/votes' },
   { id: 'anybody-leads', taughtAt: 'tour/never' },
@@ -26,12 +26,12 @@ export const PUZZLES = [
 
 export type PuzzleId = (typeof PUZZLES)[number]['id'];
 
-/** The last puzzle, and the step at which the tours prove that it cannot be won. */
+/** The unwinnable puzzle, and the step at which the tours prove that it can't be won. */
 export const DARE = { id: 'raft', proof: 'tour-2/completeness' } as const;
 
 export const findPuzzle = (id: string): (PuzzleEntry & { readonly id: PuzzleId }) | null =>
   PUZZLES.find((puzzle) => puzzle.id === id) ?? null;
 
-/** The first puzzle that is not solved, after this one if any is given. */
+/** The first unsolved puzzle, or the first one after `after` if that's given. */
 export const nextPuzzleOf = (solved: object, after?: string): PuzzleId | undefined =>
   PUZZLES.slice(PUZZLES.findIndex(({ id }) => id === after) + 1).find(({ id }) => !(id in solved))?.id;

@@ -7,21 +7,21 @@ import { LINKABLE_RAFT_SCENARIOS } from './scenarios/linkable-scenarios';
 import type { ScenarioTopic } from './scenarios/scenario-builders';
 
 interface NamedScenario {
-  /** As links name it; those of the protocols beside Raft begin with their protocol, such as `paxos/duel`. */
+  /** The scenario's name in links. For protocols other than Raft, it starts with the protocol, as in `paxos/duel`. */
   readonly id: string;
-  /** The heading above it in the list that readers choose from. Without one, it belongs to a chapter. */
+  /** The heading that the scenario is listed under. A scenario with no topic belongs to a chapter. */
   readonly topic?: ScenarioTopic;
-  /** The rule that it shows by breaking it. */
+  /** The rule that the scenario demonstrates by disabling it. */
   readonly rule?: string;
-  /** Simulates it up to its climax. Load its protocol first. */
+  /** Simulates the scenario up to its climax. Load its protocol first. */
   readonly open: () => OpenedScenario;
 }
 
 interface OpenedScenario {
   readonly run: AnyRun;
-  /** The instant that it is about; null if it has none. */
+  /** The moment that the scenario is about, or null if it has none. */
   readonly climax: Microseconds | null;
-  /** Where to begin to watch; by default shortly before the climax. */
+  /** When to start watching. Defaults to shortly before the climax. */
   readonly start?: Microseconds;
   /** The end of the demonstration. */
   readonly until: Microseconds;
@@ -45,7 +45,7 @@ const ALL: readonly NamedScenario[] = [
 
 const allOf = (protocol: string) => ALL.filter(({ id }) => parseScenarioName(id).protocol === protocol);
 
-/** The ids of a protocol's scenarios, without its name. */
+/** The IDs of a protocol's scenarios, without the protocol's prefix. */
 export const scenarioIdsOf = (protocol: string): readonly string[] =>
   allOf(protocol).map(({ id }) => parseScenarioName(id).scenario);
 

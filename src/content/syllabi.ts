@@ -1,7 +1,7 @@
 /** Sample syllabi for instructors to copy. Each is a sequence of tour parts, challenges, puzzles, and quizzes. */
 export interface SyllabusItem {
   readonly kind: 'part' | 'chapter' | 'challenge' | 'puzzle' | 'task' | 'quiz';
-  /** For a part: its tour and first step. For a quiz: its questions, in the format of `serializeWorksheet`. */
+  /** For a part, its tour and first step. For a quiz, its questions, in the format of `serializeWorksheet`. */
   readonly id: string;
   /** In a lecture, the item's length in minutes (by default, the tour part's length). Otherwise, its scheduled day. */
   readonly when?: number;

@@ -1,4 +1,4 @@
-/** The id of the step that stands for each tour and chapter, in a link's preview. */
+/** The ID of the step that represents each tour and chapter in a link's preview. */
 export const THUMBNAIL_STEPS: Readonly<Record<string, string>> = {
   tour: 'committed',
   'tour-2': 'repair',

@@ -1,4 +1,7 @@
-/** Scenarios as plans, which say what happens when. The times come from the run itself, so load its protocol first. */
+/**
+ * Describes scenarios as plans that say what happens when. The times come from simulating the run, so load its protocol
+ * first.
+ */
 
 import type { ServerId } from '../../engine/cluster-model';
 import type { NonRaftRunConfig } from '../../engine/protocols/default-config';
@@ -21,18 +24,18 @@ export interface ScenarioPlan {
   readonly seed?: number;
   readonly config?: Partial<NonRaftRunConfig>;
   /**
-   * Each step waits for `when` (a time in milliseconds, a matching transition, or `then`: the previous action), and
-   * performs its action `after` milliseconds later.
+   * Each step waits for `when`, and performs its action `after` milliseconds later. `when` is a time in milliseconds, a
+   * matcher for a transition, or `then` for the previous action.
    */
   readonly steps: readonly {
     readonly when: number | 'then' | on.TransitionMatcher;
     readonly after?: number;
-    /** One action, or several one after the other. */
+    /** One action, or several in a row. */
     readonly act: AnyAction | readonly AnyAction[] | ((transition: AnyTransition) => AnyAction | readonly AnyAction[]);
   }[];
   /** The disabled rule, if the scenario is its counterexample. */
   readonly rule?: string;
-  /** The transition that the scenario is about; playback pauses there. */
+  /** The transition that the scenario is about. Playback pauses there. */
   readonly climax: on.TransitionMatcher;
   readonly climaxAfter?: number;
 }
@@ -42,7 +45,7 @@ export interface NonRaftScenario {
   readonly protocol: NonRaftProtocolId;
   readonly run: AnyRun;
   readonly climax: Microseconds;
-  /** Where to begin to watch: with the first action, or a little before the climax if that is far away. */
+  /** When to start watching, which is at the first action, or a little before the climax if that's much later. */
   readonly start: Microseconds;
 }
 
@@ -52,13 +55,13 @@ export function scenarioFromPlan(id: NonRaftProtocolId, plan: ScenarioPlan): Non
   return { id: plan.id, protocol: id, ...carriedOut, start: startOf(carriedOut) };
 }
 
-/** The run of a plan before anything is done. */
+/** A plan's run before any of its actions. */
 export const initialRunOfPlan = (
   protocol: string,
   { seed = 1, config }: Pick<ScenarioPlan, 'seed' | 'config'>,
 ): AnyRun => emptyRun(protocol, seed, 5, config);
 
-/** How much is played before the climax, if no action is near it. */
+/** How long to play before the climax, if there's no action near it. */
 const LEAD_IN = 80 * MILLISECOND;
 /** How long the cluster is shown before the first action. */
 const PAUSE_BEFORE_ACTION = 5 * MILLISECOND;
@@ -81,7 +84,10 @@ function fail(text: string): never {
   throw new Error(text);
 }
 
-/** The run with these actions, and the time of the last one; null if something that a step waits for never happens. */
+/**
+ * The run with these steps' actions and the time of the last one, or null if a step waits for something that never
+ * happens.
+ */
 export function performPlanSteps(
   first: AnyRun,
   steps: ScenarioPlan['steps'],
@@ -121,7 +127,7 @@ export function nextMatchingTransition(
   return null;
 }
 
-/** A message between two servers is lost on its way. */
+/** A step that drops a message in flight between two servers. */
 export function loseMessagePlanStep(type: string, from: ServerId, to: ServerId): ScenarioPlan['steps'][number] {
   const sentBy = ({ events }: AnyTransition) =>
     events
@@ -134,7 +140,7 @@ export function loseMessagePlanStep(type: string, from: ServerId, to: ServerId):
   };
 }
 
-/** Every message takes equally long, and so does every write. */
+/** Every message has the same latency, and so does every disk write. */
 export const CONSTANT_LATENCY_CONFIG: Partial<NonRaftRunConfig> = {
   network: { latency: { min: 15_000, max: 15_000 }, shape: 'uniform', loss: 0, duplication: 0 },
   disk: { min: 1000, max: 1000 },

@@ -13,7 +13,7 @@ import { nonRaftScenarioById, SCENARIO_PLANS } from '.';
 
 const ids = Object.keys(SCENARIO_PLANS) as NonRaftProtocolId[];
 
-/** Scenarios whose point is a broken promise. */
+/** The scenarios whose point is a safety violation. */
 const BROKEN: readonly string[] = ['lost-answer', 'giving-up', 'ignored-value', 'highest-id', 'short-memory'];
 
 describe.each(ids)('%s', (id) => {
@@ -64,7 +64,7 @@ test('duelling proposers choose nothing for ten seconds', () => {
 test('in an election of Zab, those votes stand out that change a mind, or reach whom they are for', () => {
   const trace = createTrace(nonRaftScenarioById('zab', 'first-leader').run);
   const seen = Array.from({ length: 150 }, (_, i) => frameAt(trace, i * MILLISECOND).messages);
-  // Each has voted for itself.
+  // At first, every server has voted for itself.
   const first = seen.find(({ length }) => length === 20);
   for (const { from, to, minor } of first ?? []) expect(minor).toBe(from < to);
   const last = seen.findLast((messages) => messages.some(({ candidate, minor }) => candidate === 5 && !minor));

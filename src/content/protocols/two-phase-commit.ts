@@ -1,7 +1,7 @@
 import { act, on } from '../vocabulary';
 import { CONSTANT_LATENCY_CONFIG, type ScenarioPlan } from './scenario-plan';
 
-/** Only S2 hears of the decision; then the coordinator is gone. */
+/** Only S2 hears the decision before the coordinator crashes. */
 const ONE_KNOWS: ScenarioPlan['steps'] = [
   { when: 30, act: act.put('x', '5') },
   { when: on.rule('commitWhenAll'), act: [act.cut(1, 3), act.cut(1, 4), act.cut(1, 5)] },

@@ -159,7 +159,7 @@ export const writesDuringPartitionScenario: Scenario = {
 
 const impatient = { ...randomTimeoutConfig().clients, timeout: 120 * MILLISECOND };
 
-/** S1 leads, and the client knows it. The client then appends a to x, which would show a second execution. */
+/** S1 is the leader, and the client knows it. The client appends "a" to x, which would reveal a second execution. */
 function crashing(id: string, about: string, ...steps: Parameters<typeof toRecordedActions>): Scenario {
   return {
     id,

@@ -6,7 +6,7 @@ import { FIGURE_7_LOGS, FIGURE_7_MATCHED_AT, FIGURE_7_REPAIRED_AT } from '.';
 import { figure7ConflictHintScenario, figure7Scenario } from './figure7';
 
 const LEADER = 1;
-/** The letters in the figure. */
+/** The servers' IDs, by their letters in the figure. */
 const SERVERS = { leader: 1, a: 2, b: 3, c: 4, d: 5, e: 6, f: 7 } as const;
 type Name = keyof typeof SERVERS;
 const NAMES = Object.keys(SERVERS) as Name[];

@@ -14,7 +14,7 @@ export const FIGURE_7_LOGS = [
   [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
 ] as const;
 
-/** When the leader has found the matching entry in every follower's log, and then appends an entry of term 8. */
+/** When the leader has found the matching entry in every follower's log. It then appends an entry in term 8. */
 export const FIGURE_7_MATCHED_AT = 400 * MILLISECOND;
 export const FIGURE_7_REPAIRED_AT = 900 * MILLISECOND;
 

@@ -1,6 +1,6 @@
 /**
- * Figure 8 of the paper (§5.4.2): why a leader cannot conclude that an entry of an older term is committed once it is
- * stored on a majority. The letters are the figure's.
+ * Figure 8 of the paper (§5.4.2), which shows why a leader can't conclude that an entry from an earlier term is
+ * committed just because a majority stores it. The letters in parentheses are the figure's.
  */
 import { createRaftRun, MILLISECOND } from '../../engine/sim';
 import { act } from '../vocabulary';
@@ -15,21 +15,21 @@ export const FIGURE_8_TIMES = {
   e: 440 * MILLISECOND,
 } as const;
 
-/** S1 led term 1; its only entry is on all servers. */
+/** S1 was the leader of term 1, and its only entry is on every server. */
 const initial = [1, 2, 3, 4, 5].map(() => ({ currentTerm: 1, votedFor: 1, log: [1] }));
 
-/** Up to the time when S1, leader of term 4, has replicated entry 2 of term 2 on a majority. */
+/** The actions up to when S1, as the leader of term 4, has replicated entry 2 from term 2 to a majority. */
 const start: readonly TimedAction[] = [
   [10, act.expireTimer(1)],
-  // (a) S1 leads term 2; its entry 2 reaches S2 only.
+  // (a) S1 is the leader of term 2, and its entry 2 reaches only S2.
   [100, act.partition([1, 2], [3, 4, 5])],
   [110, act.put('x', '2', { to: 1 })],
-  // (b) S1 crashes; S5 leads term 3 with the votes of S3 and S4, and its entry 2 reaches no other server.
+  // (b) S1 crashes. S5 wins term 3 with votes from S3 and S4, and its entry 2 reaches no other server.
   [160, act.crash(1)],
   [180, act.expireTimer(5)],
   [225, act.isolate(5)],
   [226, act.put('x', '3', { to: 5 })],
-  // (c) S5 crashes; S1 restarts, loses the election of term 3 and wins that of term 4.
+  // (c) S5 crashes. S1 restarts, loses the election in term 3, and wins in term 4.
   [250, act.crash(5)],
   [255, act.rejoin(5)],
   [260, act.heal()],
@@ -39,7 +39,7 @@ const start: readonly TimedAction[] = [
   [353, act.isolate(4)],
 ];
 
-/** S1 cannot replicate its entry of term 4; it crashes, and S5 wins term 5. */
+/** S1 crashes before it can replicate its entry from term 4, and S5 wins term 5. */
 const overwritten: readonly TimedAction[] = [
   [400, act.isolate(1)],
   [405, act.put('x', '4', { to: 1 })],
@@ -52,7 +52,7 @@ const overwritten: readonly TimedAction[] = [
   [600, act.restart(1)],
 ];
 
-/** S1 replicates its entry of term 4 on S2 and S3 before it crashes. */
+/** S1 replicates its entry from term 4 to S2 and S3 before it crashes. */
 const committed: readonly TimedAction[] = [
   [400, act.put('x', '4', { to: 1 })],
   [450, act.crash(1)],

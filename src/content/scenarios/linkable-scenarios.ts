@@ -1,13 +1,13 @@
-/** The scenarios of Raft with what a link to one needs. */
+/** Raft's scenarios, with the data that's needed to open a link to one. */
 import type { Microseconds } from '../../engine/sim';
 import { SCENARIOS } from '.';
 import type { Scenario } from './scenario-builders';
 import { scenarioClimaxTime } from './scenario-climaxes';
 
 interface ScenarioData extends Pick<Scenario, 'id' | 'topic' | 'run' | 'until'> {
-  /** The rule that it shows by breaking it. */
+  /** The rule that the scenario demonstrates by disabling it. */
   readonly rule?: string;
-  /** The instant that it is about; null if it has none. Reading it may simulate the run. */
+  /** The moment that the scenario is about, or null if it has none. Reading this may simulate the run. */
   readonly climax: Microseconds | null;
 }
 

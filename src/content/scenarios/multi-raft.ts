@@ -1,4 +1,4 @@
-/** For the chapter on several groups. */
+/** The scenario for the chapter on multiple Raft groups. */
 import { createRaftRun, MILLISECOND } from '../../engine/sim';
 import { act } from '../vocabulary';
 import { randomTimeoutConfig, type Scenario, toRecordedActions } from './scenario-builders';

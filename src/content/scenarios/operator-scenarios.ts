@@ -23,7 +23,7 @@ export const addBeforeRemoveScenario: Scenario = {
   until: 800 * MILLISECOND,
 };
 
-/** One server of two. */
+/** A cluster of two servers loses one. */
 export const twoServersScenario: Scenario = {
   id: 'two-servers',
   topic: 'elections',
@@ -36,7 +36,7 @@ export const twoServersScenario: Scenario = {
   until: 1200 * MILLISECOND,
 };
 
-/** The survivor of three lacks what the other two had committed. */
+/** The only survivor of three servers is missing a write that the other two committed. */
 const quorumLost: Scenario = {
   id: 'quorum-lost',
   topic: 'elections',
@@ -70,7 +70,7 @@ export const slowDiskScenario: Scenario = {
 
 // Scenarios for the chapters about practice.
 
-/** A follower's disk is equally slow, which does no harm. */
+/** The slow disk is on a follower instead, where it does no harm. */
 export const slowFollowerScenario: Scenario = {
   id: 'slow-follower',
   about: "A follower's disk needs 400 ms for a write: the others are a majority without it, and nothing slows down.",
@@ -89,7 +89,7 @@ export const slowFollowerScenario: Scenario = {
 /** Clients that wait longer than the slowest answer takes. */
 const PATIENT_CLIENTS = { ...defaultRunConfig().clients, timeout: 3000 * MILLISECOND, patience: 6000 * MILLISECOND };
 
-/** Timeouts that are longer than the slow disk needs. */
+/** The timeouts are longer than the slow disk's writes. */
 export const slowDiskLongTimeoutsScenario: Scenario = {
   id: 'patient-disk',
   about: 'With timeouts far above 400 ms the leader keeps its office, but each write takes as long as its disk.',
@@ -110,7 +110,7 @@ export const slowDiskLongTimeoutsScenario: Scenario = {
   until: 1400 * MILLISECOND,
 };
 
-/** Messages between continents, of which some need much longer than others. */
+/** Links between continents, where some messages take much longer than others. */
 const worldwide: LinkQuality = {
   ...defaultRunConfig().network,
   latency: { min: 80 * MILLISECOND, max: 120 * MILLISECOND },
@@ -142,7 +142,7 @@ export const highLatencyLongTimeoutsScenario: Scenario = {
   until: 6000 * MILLISECOND,
 };
 
-/** Three servers that hold the same three entries. Leaders add none of their own, so that the logs stay short. */
+/** The initial state of a server that has three entries. Leaders append no no-ops here, so that the logs stay short. */
 const settled = { currentTerm: 1, votedFor: null, log: [1, 1, 1] };
 const unsettled = { currentTerm: 0, votedFor: null, log: [] };
 
@@ -226,14 +226,14 @@ export const allMembersLeaveScenario: Scenario = {
   until: 1400 * MILLISECOND,
 };
 
-/** A client that gives up after one try, and whose answer gets lost. */
+/** A run whose client gives up after one try, for scenarios in which its response is lost. */
 const impatient = (seed: number): Run =>
   createRaftRun(seed, {
     ...randomTimeoutConfig(3),
     clients: { ...randomTimeoutConfig().clients, timeout: 200 * MILLISECOND, patience: 200 * MILLISECOND },
   });
 
-/** The flight key of that answer. */
+/** The flight key of the response to the client's first request. */
 const FIRST_ANSWER = 18;
 
 export const duplicatePaymentScenario: Scenario = {
@@ -285,7 +285,7 @@ export const sevenServersScenario: Scenario = {
 
 // Scenarios for the FAQ.
 
-/** S3 stores and votes, but never leads. */
+/** S3 stores entries and votes, but never becomes the leader. */
 const witness: Scenario = {
   id: 'witness',
   about: 'S3 is a witness, which never leads. It alone has the last write, so it refuses S2, and nobody leads.',
@@ -319,7 +319,7 @@ const sendOnly: Scenario = {
   until: 900 * MILLISECOND,
 };
 
-/** For S5, matchIndex and nextIndex lie far apart. */
+/** S5's matchIndex and nextIndex are far apart. */
 const threeIndexes: Scenario = {
   id: 'three-indexes',
   about: 'S2 leads, and has never heard from S5: it guesses a nextIndex for it, and knows of no match.',

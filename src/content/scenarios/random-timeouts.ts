@@ -22,7 +22,7 @@ export const replicationScenario: Scenario = {
   until: 500 * MILLISECOND,
 };
 
-/** Three of five are down, so entries gather at the leader until one of them is back. */
+/** Three of five servers are down, so entries pile up at the leader until one of them comes back. */
 const writesWait: Scenario = {
   id: 'writes-wait',
   topic: 'log',

@@ -3,7 +3,7 @@ import { createRaftRun, MILLISECOND } from '../../engine/sim';
 import { act } from '../vocabulary';
 import { randomTimeoutConfig, type Scenario, type TimedAction, toRecordedActions } from './scenario-builders';
 
-/** S1 is cut off with S2. S3 leads the others and has written a newer x. */
+/** S1 and S2 are cut off. S3 is the leader of the others, and has written a newer value to x. */
 const cutOff: readonly TimedAction[] = [
   [20, act.expireTimer(1)],
   [120, act.put('x', '1')],

@@ -28,31 +28,31 @@ export type ScenarioTopic =
 /** A named run with its length. */
 export interface Scenario {
   readonly id: string;
-  /** One English line about what it shows. Readers see the text from i18n. */
+  /** One line in English about what the scenario shows. Readers see the text from `i18n` instead. */
   readonly about: string;
-  /** Lists it in the page under this heading. Scenarios without a topic belong to chapters. */
+  /** The heading that the scenario is listed under. Scenarios without a topic belong to chapters. */
   readonly topic?: ScenarioTopic;
   readonly run: Run;
   readonly until: Microseconds;
-  /** Set if the scenario shows a rule by breaking it. */
+  /** Set if the scenario demonstrates a rule by disabling it. */
   readonly breaking?: BrokenRule;
 }
 
 /** The broken rule and its consequence. */
 interface BrokenRule {
   readonly rule: RuleSwitch;
-  /** The property that is violated in the end; null if only time or an election is lost. */
+  /** The property that ends up violated, or null if the only cost is time or an election. */
   readonly property: PropertyId | null;
   /** Number of steps. An RPC with its response is one step. */
   readonly steps: number;
-  /** Length of the shortest possible schedule, found by exhaustive search; null if unknown. */
+  /** The length of the shortest possible schedule, found by exhaustive search, or null if it's unknown. */
   readonly shortest: number | null;
 }
 
 /** A time in milliseconds and an action. */
 export type TimedAction = readonly [at: number, action: Action];
 
-/** Sorts actions by time. Two at the same millisecond are one microsecond apart. */
+/** Sorts actions by time. Two in the same millisecond end up one microsecond apart. */
 export function toRecordedActions(...steps: TimedAction[]): RecordedAction[] {
   let last = -1;
   return steps

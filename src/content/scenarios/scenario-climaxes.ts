@@ -1,6 +1,6 @@
 /**
- * The moment that each scenario is about. Its link plays into it and stops there. i18n has a sentence for it under the
- * scenario's id; `holds` checks what that sentence claims.
+ * The moment that each scenario is about. Opening its link plays up to that moment and stops. A sentence about it is in
+ * `i18n` under the scenario's ID, and `holds` checks what that sentence claims.
  */
 import { findViolations } from '../../engine/invariants/safety-monitor';
 import { type Microseconds, runOfRaftGroup, simulateRaftRun, type Transition } from '../../engine/sim';
@@ -10,7 +10,10 @@ import { on } from '../vocabulary';
 import type { Scenario } from './scenario-builders';
 
 interface Climax {
-  /** Matchers applied in sequence, each searching after the previous match. Empty: the first violation. */
+  /**
+   * Matchers that are applied in sequence, each searching after the previous match. An empty list means the first
+   * violation.
+   */
   readonly when: readonly StepMatcher[];
   readonly holds: (at: ClusterAtStep) => boolean;
 }
@@ -24,13 +27,13 @@ const climax = (when: StepMatcher | readonly StepMatcher[], holds: Claim): Clima
 
 const AT_FIRST_VIOLATION: readonly StepMatcher[] = [];
 
-/** Claims that exactly these running servers believe that they lead. */
+/** Claims that exactly these running servers believe that they're the leader. */
 const led =
   (...leaders: number[]): Claim =>
   (at) =>
     at.leaders.join() === leaders.join();
 
-/** What a server's log ends with, by term. */
+/** The terms of a server's entries, separated by commas. */
 const logOf = (at: ClusterAtStep, id: number): string => at.log(id).join();
 
 const asksToRead: StepMatcher = ({ kind, flight }) =>
@@ -212,7 +215,7 @@ const CLIMAXES: Readonly<Record<string, Climax>> = {
   ),
   'leader-lost': climax(on.commit(3, 2), (at) => at.leaders.join() === '2' && at.log(2).length === 3),
   'leader-cut': climax(on.elected(2), led(2, 1)),
-  // The next answer to a client breaks linearizability.
+  // The next response to a client violates linearizability.
   'break-readLocal': climax([on.elected(2), on.allOf(on.receive('ClientRequest', 1), asksToRead)], led(2, 1)),
   'break-readNoNoop': climax(on.rule('serveRead', 2), (at) => led(2)(at) && at.log(2).length === 1),
   'break-leaseDrift': climax(on.rule('readByLease', 1), led(2, 1)),
@@ -231,11 +234,11 @@ const CLIMAXES: Readonly<Record<string, Climax>> = {
 
 const BROKEN = climax(AT_FIRST_VIOLATION, () => true);
 
-/** Null for a scenario that has no climax. */
+/** A scenario's climax, or null if it has none. */
 export const scenarioClimaxOf = ({ id, breaking }: Scenario): Climax | null =>
   CLIMAXES[id] ?? (breaking === undefined ? null : BROKEN);
 
-/** When the scenario makes its point; null if it has no climax. */
+/** When the scenario makes its point, or null if it has no climax. */
 export function scenarioClimaxTime(scenario: Scenario): Microseconds | null {
   return findScenarioClimaxTransition(scenario)?.at ?? null;
 }

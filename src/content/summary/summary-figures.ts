@@ -1,4 +1,4 @@
-/** The figures beside the rules, as the texts of scenarios. i18n has a sentence for each `>`. */
+/** The figures beside the rules, written as scenario text. `i18n` has a sentence for each `>`. */
 const LED = 'S1: 1 |, leader\nS2: 1 |\nS3: 1 |';
 
 export const SUMMARY_FIGURES = {
@@ -191,10 +191,10 @@ export const SUMMARY_FIGURES = {
 
 export type SummaryFigureId = keyof typeof SUMMARY_FIGURES;
 
-/** Only these are about the timers. */
+/** The only figures that show the timers. */
 const TIMED: readonly SummaryFigureId[] = ['silence', 'slow-votes'];
 
-/** A figure that plays by itself, with these sentences. */
+/** The scenario text for a figure that plays by itself, with these sentences as its captions. */
 export function summaryFigureText(id: SummaryFigureId, sentences: readonly string[]): string {
   const [start, ...steps] = SUMMARY_FIGURES[id].replace(/^ +/gm, '').split(/^>/m);
   const unseen = TIMED.includes(id) ? 'keys' : 'keys timers';

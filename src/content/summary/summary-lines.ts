@@ -1,21 +1,21 @@
-/** Raft on one page: its lines in order. i18n has their words, under the same ids. */
+/** The lines of "Raft on one page", in order. Their texts are in `i18n`, under the same IDs. */
 import { RAFT_RULES, RULE_IDS, type RuleId, type RuleSwitch } from '../../engine/raft';
 import type { PuzzleId } from '../puzzles';
 import type { SummaryFigureId } from './summary-figures';
 
 export interface SummaryLine {
   readonly id: string;
-  /** The step that teaches it, as tour and name. */
+  /** The tour and the name of the step that teaches this line. */
   readonly step: readonly [tour: string, name: string];
-  /** The figure that shows it. */
+  /** The figure that illustrates this line. */
   readonly figure: SummaryFigureId;
-  /** The rules of the engine that it states. */
+  /** The engine's rules that this line states. */
   readonly rules?: readonly RuleId[];
-  /** The switch whose shortest run shows what breaks without it. */
+  /** The rule switch whose counterexample shows what breaks without this line. */
   readonly without?: RuleSwitch;
-  /** The puzzle in which it is off. */
+  /** The puzzle in which this line's rule is off. */
   readonly puzzle?: PuzzleId;
-  /** Its function in "Write a rule". */
+  /** This line's function in "Write a rule". */
   readonly write?: string;
 }
 
@@ -241,10 +241,10 @@ export type SummaryPartId = keyof typeof SUMMARY_PARTS;
 
 const FIGURE_2: readonly SummaryPartId[] = ['state', 'messages', 'all', 'follower', 'candidate', 'leader'];
 
-/** The other parts come from the paper's text. */
+/** Whether a part comes from Figure 2. The other parts come from the paper's text. */
 export const isInFigure2 = (part: SummaryPartId): boolean => FIGURE_2.includes(part);
 
-/** Where the paper tells each part. */
+/** The sections of the paper that cover each part. */
 export const SUMMARY_SECTIONS: Readonly<Record<SummaryPartId, string>> = {
   state: '§5.1, §5.3',
   messages: '§5.2, §5.3',
@@ -265,7 +265,9 @@ export type KnownLine = SummaryLine & { readonly id: SummaryLineId; readonly wit
 
 export const SUMMARY_LINES: readonly KnownLine[] = Object.values(SUMMARY_PARTS).flat();
 
-/** By its own id, by a rule that it states, or by a place in the paper's Figure 2, such as `AppendEntries 3`. */
+/**
+ * Finds a line by its ID, by a rule that it states, or by a place in the paper's Figure 2, such as `AppendEntries 3`.
+ */
 export function findSummaryLine(name: string): KnownLine | undefined {
   const rule =
     RULE_IDS.find((id) => id === name) ??

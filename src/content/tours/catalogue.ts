@@ -3,7 +3,7 @@ export interface Tour {
   readonly id: string;
 }
 
-/** In the order in which they are read. */
+/** The tours, in reading order. */
 export const TOURS: readonly Tour[] = [{ id: 'tour' }, { id: 'tour-2' }, { id: 'tour-3' }];
 
 export const isTour = (id: string | null): boolean => TOURS.some((tour) => tour.id === id);

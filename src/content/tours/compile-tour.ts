@@ -1,7 +1,7 @@
 import { compileLesson } from '../../engine/scenario-text/compile/compile-scenario';
 import type { Lesson } from '../../engine/scenario-text/scenario-types';
 
-/** Plain data, so that the build can store it. Throws if the text is faulty. */
+/** Compiles a tour into plain data, so that the build can store it. Throws if the text has an error. */
 export function compileTour(text: string): Lesson {
   const lesson = compileLesson(text);
   if (!lesson.ok) throw new Error(`Line ${lesson.error.line} of “${text.slice(2, text.indexOf('\n'))}” is faulty.`);

@@ -1,4 +1,4 @@
-/** The edits that a lecturer may make to a copy of a tour. */
+/** Tests the edits that an instructor might make to a copy of a tour. */
 import { expect, test } from 'vitest';
 import { loadTour } from '../../activities/chapter/load-lesson';
 import { compileLesson, linesOf } from '../../engine/scenario-text';
@@ -36,7 +36,7 @@ test.each(sampleUnlessFull(TOURS, 1))(
     const text = await textOf('en', id);
     const all = stepsOf(text);
     const pictures = picturesOf(text);
-    // Every third step at a time, so that each is skipped between two that stay.
+    // Skip every third step at a time, so that each skipped step is between two that stay.
     for (const rest of [0, 1, 2]) {
       const skipped = all.filter(({ line }, i) => line !== null && i % 3 === rest);
       const lines = linesOf(text).map((one, i) => (skipped.some(({ line }) => line === i + 1) ? `${one}\nskip` : one));

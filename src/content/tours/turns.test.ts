@@ -1,4 +1,4 @@
-/** Plays every option of every turn, and checks its sentence against the cluster. */
+/** Plays every option of every question, and checks its caption against the cluster. */
 import { describe, expect, test } from 'vitest';
 import type { Run } from '../../engine/sim';
 import { partsOf } from '../../steps/parts';
@@ -11,7 +11,7 @@ import { TOURS } from './catalogue';
 const LOST = 'leaderCompleteness';
 const OVERWRITTEN = 'leaderCompleteness stateMachineSafety';
 
-/** For each turn, what the sentence of each option says. */
+/** For each question, what each option's caption claims. */
 const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
   lacks: [
     { roles: 'down f3 l3', words: 'tea milk / tea cake / tea cake', broken: LOST },
@@ -155,7 +155,7 @@ function optionsOf([asking, answer]: StepPair) {
 const casesIn = (steps: readonly Step[]) =>
   steps.flatMap((step, i) => (step.question?.turn ? { id: step.id, asked: [step, steps[i + 1]] as StepPair } : []));
 
-/** The tours, and last the cases for practice. */
+/** The steps of each tour, followed by those of the practice cases. */
 const toursIn = (language: string) =>
   [...TOURS.map(({ id }) => id), 'practice'].map((id) => stepsOfLesson(lessonOrThrow(tourText(id, language))));
 const TOLD = { en: toursIn('en'), zh: toursIn('zh') };

@@ -1,4 +1,7 @@
-/** What a lesson does to its cluster. Each action has its exact type, so it fits every protocol that knows it. */
+/**
+ * The actions that a lesson performs on its cluster. Each has its exact type, so it fits every protocol that supports
+ * it.
+ */
 import type { Operation, ReadMode, ServerId } from '../../engine/cluster-model';
 import { defaultRunConfig, type SingleGroupAction } from '../../engine/sim';
 import { ms } from './ms';
@@ -19,7 +22,7 @@ export const addServer = () => ({ type: 'addServer' }) as const;
 export const changeMembers = (server: ServerId, voters: readonly ServerId[], joint = false) =>
   ({ type: 'changeMembers', server, voters, joint }) as const;
 
-/** A participant of two-phase commit says no from now on, or yes again. */
+/** Makes a participant in two-phase commit vote no from now on, or yes again. */
 export const voteNo = (server: ServerId, refuses = true) => ({ type: 'refuse', server, refuses }) as const;
 
 /** An action on one of the other groups on the same servers. */
@@ -49,9 +52,9 @@ export const diskLatency = (server: ServerId, milliseconds: number) =>
 // Clients.
 
 interface Route {
-  /** Who asks; the first client if omitted. */
+  /** The client that sends the request. Defaults to the first. */
   readonly client?: number;
-  /** The server that is asked first; the client chooses if omitted. */
+  /** The server to send the request to first. By default, the client chooses. */
   readonly to?: ServerId | null;
 }
 

@@ -1,4 +1,7 @@
-/** The words in which lessons are written: `act.crash(2)`, `on.rule('grantVote')`, `fact.servers(1, 3)`, `ms(20)`. */
+/**
+ * The vocabulary for writing lessons, such as `act.crash(2)`, `on.rule('grantVote')`, `fact.servers(1, 3)`, and
+ * `ms(20)`.
+ */
 export * as act from './act';
 export * as fact from './fact';
 export { ms } from './ms';

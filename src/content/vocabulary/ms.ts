@@ -1,4 +1,4 @@
 import { MILLISECOND, type Microseconds } from '../../engine/sim';
 
-/** Milliseconds as virtual time. */
+/** Converts milliseconds to virtual time. */
 export const ms = (milliseconds: number): Microseconds => Math.round(milliseconds * MILLISECOND);

@@ -1,4 +1,4 @@
-/** The transitions that a lesson waits for. Without a `server`, any server will do. */
+/** Matchers for the transitions that a lesson waits for. If `server` is omitted, any server matches. */
 
 import type { LogIndex, ServerId } from '../../engine/cluster-model';
 import type { TwoPhaseMessage } from '../../engine/protocols/two-phase-commit/server';
@@ -8,17 +8,17 @@ import type { MessageType } from '../../engine/raft';
 import type { AnyAction, AnyTransition } from '../../engine/sim';
 import type { StepMatcher } from '../chapters/chapter-types';
 
-/** Fits a run of any protocol. A `StepMatcher` may also look at Raft's state. */
+/** A matcher that works with any protocol, unlike a `StepMatcher`, which may also look at Raft's state. */
 export type TransitionMatcher = (transition: AnyTransition) => boolean;
 
 type PacketType = MessageType | 'ClientRequest' | 'ClientResponse';
 
 const fits = (wanted: number | undefined, actual: number | null) => wanted === undefined || wanted === actual;
 
-/** The start of the run; only for the first step of an act. */
+/** Stands for the start of the run. Use it only for the first step of an act. */
 export const start: TransitionMatcher = () => false;
 
-/** An action from outside: a crash, a cut, a write. */
+/** An external action, such as a crash, a partition, or a write. */
 export const action =
   (type: AnyAction['type'], server?: ServerId): TransitionMatcher =>
   ({ action }) =>
@@ -91,7 +91,7 @@ export const commit =
   ({ server: own, before, after }) =>
     before !== null && after !== null && before.commitIndex < index && after.commitIndex >= index && fits(server, own);
 
-/** The first transition after which this is true of the cluster: "when all servers store entry 2". */
+/** The first transition after which a condition on the cluster is true, such as "every server stores entry 2". */
 export const condition =
   (holds: (cluster: Parameters<StepMatcher>[1]) => boolean): StepMatcher =>
   (_, cluster) =>

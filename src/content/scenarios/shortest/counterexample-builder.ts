@@ -1,4 +1,4 @@
-/** Shared by the shortest schedules. */
+/** Builds the counterexample scenarios from their shortest schedules. */
 import type { PropertyId } from '../../../engine/invariants/safety-property';
 import { defaultRaftOptions, type RaftOptions, type RuleSwitch } from '../../../engine/raft';
 import {
@@ -24,7 +24,7 @@ interface Shortest {
   readonly shortest: number;
   readonly about: string;
   readonly steps: readonly CounterexampleStep[];
-  /** Differences from the default of three servers. */
+  /** These optional fields override the default cluster of three servers. */
   readonly servers?: number;
   readonly voters?: number;
   readonly options?: Partial<RaftOptions>;

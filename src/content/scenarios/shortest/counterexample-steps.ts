@@ -1,9 +1,9 @@
 /**
- * Schedules in the notation in which the shortest ones are known, and the actions that produce them. No timer expires
- * by itself, and the network delivers exactly the listed exchanges.
+ * The notation in which the shortest schedules are known, and its translation into actions. No timer expires by itself,
+ * and the network delivers exactly the listed exchanges.
  *
  * A step is a timeout, a client request, a restart, a membership change, a read, or an RPC with its response.
- * Independent steps may change places; the order here needs the fewest actions.
+ * Independent steps can be reordered, and the order used here needs the fewest actions.
  */
 
 import type { ReadMode, ServerId } from '../../../engine/cluster-model';
@@ -18,7 +18,7 @@ export type CounterexampleStep =
       readonly by: readonly ServerId[];
       readonly actions: readonly Action[];
       readonly counts: number;
-      /** Milliseconds after the previous action; null: once its effects are over. */
+      /** Milliseconds after the previous action, or null to wait until that action's effects are over. */
       readonly after: number | null;
     }
   | { readonly type: 'rpc'; readonly from: ServerId; readonly to: readonly ServerId[] };
@@ -42,7 +42,7 @@ export const deliverRequestVoteStep = (from: ServerId, ...to: ServerId[]): Count
   from,
   to,
 });
-/** The same for AppendEntries. */
+/** Other servers handle a leader's AppendEntries request, and it handles their responses. */
 export const deliverAppendEntriesStep = deliverRequestVoteStep;
 /** A client asks the server to set x. */
 export const clientWriteStep = (server: ServerId, value: string): CounterexampleStep =>
@@ -53,10 +53,10 @@ export const reconfigureStep = (server: ServerId, ...voters: ServerId[]): Counte
   cause([server], [act.changeMembers(server, voters)]);
 export const clientReadStep = (server: ServerId, mode: ReadMode): CounterexampleStep =>
   cause([server], [act.read('x', mode, { to: server })]);
-/** A leader's heartbeat timer expires. Not a step itself; the AppendEntries that follow are. */
+/** A leader's heartbeat timer expires. This doesn't count as a step, but the AppendEntries requests that follow do. */
 export const heartbeatTimeoutStep = (server: ServerId): CounterexampleStep =>
   cause([server], [act.expireTimer(server)], 0);
-/** An action that the schedule omits but our simulator needs. `after`: as in `CounterexampleStep`. */
+/** An action that the schedule omits but our simulator needs. `after` works as in `CounterexampleStep`. */
 export const extraActionStep = (action: Action, after: number | null = null): CounterexampleStep => ({
   ...cause([], [action], 0),
   after,
@@ -74,7 +74,11 @@ const NETWORK_LEAD_MS = 30;
 const SAME_STEP_GAP_MS = 2;
 const RESTART = 40;
 
-/** The actions in order of time. @param voters the initial voters; others receive nothing before a membership change */
+/**
+ * Converts steps into actions, in time order.
+ *
+ * @param voters the initial voters. Other servers receive nothing until a membership change.
+ */
 export function counterexampleStepsToActions(
   steps: readonly CounterexampleStep[],
   voters: readonly ServerId[],
@@ -166,7 +170,7 @@ class Reachability {
   }
 }
 
-/** Actions that make no server send a message to another one. */
+/** Whether these actions make no server send a message to another. */
 const isSilent = (actions: readonly Action[]): boolean =>
   actions.every(({ type }) => type === 'crash' || type === 'restart');
 

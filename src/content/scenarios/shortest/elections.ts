@@ -12,7 +12,7 @@ import {
   restartServerStep,
 } from './counterexample-steps';
 
-/** S1 leads term 1 with the vote of S3, which restarts and votes again. */
+/** S1 wins term 1 with S3's vote, and then restarts and votes again, for S2. */
 const forgetful: readonly CounterexampleStep[] = [
   electionTimeoutStep(1),
   deliverRequestVoteStep(1, 3),
@@ -21,7 +21,7 @@ const forgetful: readonly CounterexampleStep[] = [
   deliverRequestVoteStep(2, 1),
 ];
 
-/** S1 leads term 1, and all servers know it. */
+/** S1 is the leader of term 1, and every server knows it. */
 const led = [electionTimeoutStep(1), deliverRequestVoteStep(1, 2, 3)];
 
 export const electionCounterexamples: readonly Scenario[] = [

@@ -6,8 +6,8 @@ import { membershipCounterexamples, readCounterexamples } from './membership-and
 import { snapshotLeaseSessionCounterexamples } from './snapshots-leases-sessions';
 
 /**
- * One run for each rule that can be switched off, showing why it exists: it breaks without the rule, and not with it. For
- * 22 rules the shortest schedule is known, and the run takes at most twice as many steps.
+ * One run for each rule that can be turned off, which shows why the rule exists by failing without it and not with it.
+ * For 22 rules, the shortest schedule is known, and the run takes at most twice as many steps.
  */
 export const RULE_COUNTEREXAMPLES: readonly Scenario[] = [
   ...electionCounterexamples,

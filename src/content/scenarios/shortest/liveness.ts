@@ -1,10 +1,10 @@
-/** Rules that do not affect safety: without them time is lost, or no leader is elected. */
+/** Rules that don't affect safety. Without them, time is lost or no leader is elected. */
 import type { LivenessRule, RaftOptions } from '../../../engine/raft';
 import { createRaftRun, MILLISECOND, type RunConfig } from '../../../engine/sim';
 import { act } from '../../vocabulary';
 import { randomTimeoutConfig, type Scenario, type TimedAction, toRecordedActions } from '../scenario-builders';
 
-/** The effect of the rule starts with the last action. */
+/** Builds a scenario in which the rule starts to matter at the last action. */
 function livenessCounterexample(
   rule: LivenessRule,
   about: string,

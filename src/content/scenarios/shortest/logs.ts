@@ -13,7 +13,7 @@ import {
   reconfigureStep,
 } from './counterexample-steps';
 
-/** S1 leads term 1, and all servers know it. */
+/** S1 is the leader of term 1, and every server knows it. */
 const led = [electionTimeoutStep(1), deliverRequestVoteStep(1, 2, 3)];
 
 export const logCounterexamples: readonly Scenario[] = [
