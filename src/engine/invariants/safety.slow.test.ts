@@ -141,8 +141,8 @@ describe('the safety properties of Figure 3', () => {
 });
 
 /**
- * Makes a run satisfy Raft's assumptions. It removes overridden decisions, turns all rules on, and restores possible
- * initial logs and the clocks and timers that leases rely on.
+ * Makes a run satisfy Raft's assumptions, by removing overridden decisions, disk wipes, initial logs, disabled rules,
+ * and the clock and timer changes that would break leases.
  */
 function honest(run: Run): Run {
   const { config } = run;
