@@ -1,4 +1,4 @@
-/** Random runs until one of them violates a property. */
+/** Tries random runs until one of them violates a property. */
 import { findViolations } from '../engine/invariants/safety-monitor';
 import type { Violation } from '../engine/invariants/safety-property';
 import type { RaftOptions } from '../engine/raft';
@@ -8,7 +8,7 @@ import { allFeaturesChaosRun, chaosRun } from './raft/chaos-runs';
 /**
  * The first violation in the chaos run with this seed, or null.
  *
- * @param wide includes membership changes, snapshots, transfers and all kinds of reads
+ * @param wide whether to include membership changes, snapshots, transfers, and all kinds of reads
  */
 export function findViolationForSeed(
   seed: number,
@@ -24,14 +24,14 @@ export function findViolationForSeed(
 }
 
 export interface FuzzInput {
-  /** Seed of the first run; the next runs use the following numbers. */
+  /** The seed of the first run. Later runs use the following numbers. */
   readonly seed: number;
   readonly runs: number;
   readonly servers: number;
   /** Virtual length of each run. */
   readonly length: Microseconds;
   readonly options: RaftOptions;
-  /** Includes membership changes, snapshots, transfers and all kinds of reads. */
+  /** Whether to include membership changes, snapshots, transfers, and all kinds of reads. */
   readonly wide: boolean;
 }
 
@@ -65,7 +65,7 @@ export function findFirstViolation(run: Run, until: Microseconds): ViolatingRun 
 }
 
 /**
- * The length of a finding: its number of recorded actions. What follows by itself does not count, so an election with
- * all its messages is one action.
+ * A counterexample's length, which is its number of recorded actions. Their consequences don't count, so an election
+ * with all of its messages is one action.
  */
 export const counterexampleLength = ({ run }: ViolatingRun): number => run.actions.length;

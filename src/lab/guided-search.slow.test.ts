@@ -15,8 +15,8 @@ import {
 import { ROUNDS_BEFORE_CORNER_CASE_SEARCH } from './raft/raft-only-searches';
 
 /**
- * Rules whose absence breaks a property, with twice the length of the shortest known schedule, in which an exchange of
- * messages counts as one step, and a seed that finds a violation quickly.
+ * The rules that a property depends on. `most` is twice the length of the shortest known schedule, counting an exchange
+ * of messages as one step, and `seed` finds a violation quickly.
  */
 const KNOWN: readonly (readonly [off: RuleSwitch, most: number, seed: number])[] = [
   ['voteTwice', 8, 14],
@@ -61,7 +61,7 @@ test.each(randomSample(KNOWN))(
     expect(findings.length).toBeGreaterThan(0);
     const { best } = runGeneratorToEnd(shrinkCounterexamples, findings);
     expect(counterexampleLength(best)).toBeLessThanOrEqual(most);
-    // A link replays the run, and with the rule in force nothing breaks.
+    // A link replays the run, and nothing breaks when the rule is on.
     const link = decodeRun(encodeRun(best.run));
     expect(link.ok && findViolations(link.value, best.violation.at)).toEqual([best.violation]);
     const { config } = best.run;
@@ -88,7 +88,7 @@ describe('the guided search', () => {
   });
 
   it('never expires a timer that a lease depends on', () => {
-    // Rounds of the style with leases, with few servers and with more.
+    // These rounds use the style with leases, once with few servers and once with more.
     for (const round of [37, 79]) {
       expect(runGeneratorToEnd(guidedViolationSearch, { seed: 1, off: [], round, moves: 8000 }).findings).toEqual([]);
     }

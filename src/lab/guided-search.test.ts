@@ -8,7 +8,7 @@ import { createMainThreadWorkerPort, createWorkerPool } from '../workers';
 import { searchMovesPerRound } from './guided-search';
 import { ROUNDS_BEFORE_CORNER_CASE_SEARCH } from './raft/raft-only-searches';
 
-/** Runs it as the page does: in slices, while the protocol loads. */
+/** Runs the search as the page does, in slices and while the protocol loads. */
 async function hunt(protocol: string, off: readonly string[], rounds: number, moves = 20_000, seed = 1) {
   const pool = createWorkerPool(1, createMainThreadWorkerPort);
   const inputs = Array.from({ length: rounds }, (_, round) => ({ protocol, off, seed, round, moves }));
@@ -33,7 +33,7 @@ const RULES = [
 test.each(sampleUnlessFull(RULES, 2))(
   'a run in which %s breaks a promise without %s is as short as the one we know',
   async (protocol: NonRaftProtocolId, rule) => {
-    // About one seed in four finds Zab's fault within seconds.
+    // About one seed in four finds Zab's bug within seconds.
     const found = await hunt(protocol, [rule], 3, 20_000, rule === 'cutExtra' ? 3 : 1);
     expect(found?.run.config.options.off).toEqual([rule]);
     await loadAllProtocols();

@@ -16,12 +16,12 @@ import { type SearchCheckpoint, SearchFrontier } from './search-frontier';
 import { type SearchSpace, searchSpaceOf } from './search-space';
 
 export interface GuidedSearchInput {
-  /** Raft, if absent. */
+  /** The protocol to search. Defaults to Raft. */
   readonly protocol?: string;
   readonly seed: number;
-  /** The rules that are left out. */
+  /** The rules that are turned off. */
   readonly off: readonly string[];
-  /** Rounds differ in their actions, number of servers and options. */
+  /** The round's number. Rounds differ in their actions, number of servers, and options. */
   readonly round: number;
   /** Maximum number of moves to try. */
   readonly moves: number;
@@ -37,7 +37,7 @@ export interface GuidedSearchProgress {
 
 const STREAM = 8000;
 
-/** After the first finding a round continues for this part of its moves, because the next one may be shorter. */
+/** After its first finding, a round continues for this share of its moves, because the next finding may be shorter. */
 const EXTRA_MOVES_SHARE = 0.3;
 
 /** Number of moves between progress reports. */
@@ -87,7 +87,7 @@ class GuidedSearch<P extends SearchCheckpoint> {
   private readonly encore: number;
   /** The number of moves after which the search ends. */
   private end: number;
-  /** Runs with more actions are of no interest. */
+  /** The most actions that a run can have and still be of interest. */
   private depth: number;
 
   constructor(terrain: SearchSpace<P>, pick: (n: number) => number, moves: number) {

@@ -5,7 +5,7 @@ import { emptyRun } from '../engine/protocols/default-config';
 import { type AnyRun, MILLISECOND, type Microseconds } from '../engine/sim';
 import { chaosRun } from './raft/chaos-runs';
 
-/** Without any failure. The same seed gives the same run. */
+/** A run without any failures. The same seed gives the same run. */
 export function faultFreeProtocolRun(
   protocol: string,
   seed: number,
@@ -24,7 +24,7 @@ export function faultFreeProtocolRun(
   };
 }
 
-/** With the failures that `chaosRun` gives to Raft: crashes, pauses, cuts, lost and repeated messages. */
+/** A run with the failures that `chaosRun` gives Raft: crashes, pauses, cut links, and lost and duplicated messages. */
 export function chaosProtocolRun(
   protocol: string,
   seed: number,

@@ -17,7 +17,7 @@ export function runGeneratorToEnd<Input, Progress, Output>(
   }
 }
 
-/** Goes through a task within another one, which reports its own progress. */
+/** Runs a task inside another one, yielding the outer task's `progress` at each step. */
 export function* runNestedGeneratorTask<Step, Output, Progress>(
   steps: Generator<Step, Output, void>,
   progress: Progress,

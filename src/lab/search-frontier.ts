@@ -25,7 +25,10 @@ interface Region {
 /** A new region starts with this many visits for each visit of its first cell. */
 const CELLS = 4;
 
-/** Chooses all regions equally often, however many cells they have; otherwise cuts and crashes would dominate. */
+/**
+ * The known situations. Every region is chosen equally often, however many cells it has, or else cut links and crashes
+ * would dominate.
+ */
 export class SearchFrontier<P extends SearchCheckpoint> {
   private readonly places = new Map<string, P>();
   private readonly regions = new Map<string, Region>();

@@ -9,12 +9,12 @@ import { SearchStateCollector } from './search-state-collector';
 
 /** How the clusters of a protocol are searched. */
 export interface SearchSpace<P extends SearchCheckpoint> {
-  /** No run has more actions. */
+  /** The maximum number of actions in a run. */
   readonly depth: number;
-  /** How many moves are made one after the other, at most. */
+  /** The maximum number of moves to make in a row. */
   readonly stride: number;
   readonly start: readonly (readonly [SearchStateKey, P])[];
-  /** Applies a random action chosen by `pick` and reports the resulting states; null if no action is possible. */
+  /** Applies a random action chosen by `pick` and returns the resulting states, or null if no action is possible. */
   act(
     place: P,
     pick: (n: number) => number,
@@ -73,7 +73,10 @@ const DEPTH = 12;
 /** One more action costs as much as this many visits, so short runs are tried first. */
 const DETOUR = 4;
 
-/** The run before any action. Two clients, so that they can believe in different leaders; both have long timeouts. */
+/**
+ * The run before any actions. It has two clients so that they can believe in different leaders, and both have long
+ * timeouts.
+ */
 function firstRun({ id }: ProtocolKit, seed: number, { isEven }: Style, options: object): AnyRun {
   const { config } = emptyRun(id, seed, 3);
   const even = {
@@ -97,7 +100,7 @@ interface Style {
   readonly kinds: readonly MoveKind[];
   /** Maximum number of requests. */
   readonly requests: number;
-  /** All messages take equally long, so that little depends on chance. */
+  /** Set to give every message the same latency, so that little depends on chance. */
   readonly isEven?: true;
 }
 

@@ -40,13 +40,13 @@ export class SearchStateCollector {
 
 const GRIDS = [10_000, 5000, 1000, 500];
 
-/** The roundest time soon after one and before another; null if there is no room. */
+/** The roundest time that's soon after `from` and before `to`, or null if there's no room. */
 function roundBetween(from: Microseconds, to: Microseconds): Microseconds | null {
   const times = GRIDS.map((grid) => (Math.floor(from / grid) + 1) * grid);
   return times.find((at) => at < to) ?? null;
 }
 
-/** What a server does and has stored. */
+/** A key for what a server is doing and has stored. */
 function stateOf(kit: ProtocolKit, cluster: AnyCluster, host: AnyCluster['hosts'][number]): SearchStateKey {
   const { role, term, commitIndex, stateLabel, log, stored } = kit.viewOf(host, cluster, cluster.time);
   let entries = '';

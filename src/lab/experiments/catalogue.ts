@@ -13,7 +13,10 @@ export function timeoutRangeVariant(
   return { id: `${min}-${max}`, settings, panels, ...(trials === undefined ? {} : { trials }) };
 }
 
-/** Both panels of Figure 16; 150–300 is in both. Disk, skew and log lengths reproduce the published curves. */
+/**
+ * Both panels of Figure 16, with 150–300 in each. The disk, skew, and log lengths are chosen to reproduce the published
+ * curves.
+ */
 const FIGURE_16: Experiment = {
   id: 'figure-16',
   base: 'failover',
@@ -41,7 +44,7 @@ const variants = (all: Readonly<Record<string, PartialExperimentSettings>>): Exp
 
 const ONE = variants({ all: {} });
 
-/** In the order of COMPARED_PROTOCOLS. */
+/** One variant per protocol, in the order of `COMPARED_PROTOCOLS`. */
 const PROTOCOLS = variants({
   twoPhaseCommit: { protocol: 1 },
   paxos: { protocol: 2 },
@@ -175,7 +178,7 @@ export const EXPERIMENTS: readonly Experiment[] = [
     seed: 1,
   },
   {
-    // The timeouts of etcd: a heartbeat every 100 ms, an election after one to two seconds of silence.
+    // These are etcd's timeouts, with a heartbeat every 100 ms and an election after one to two seconds of silence.
     id: 'slow-disk',
     base: 'quiet',
     settings: { electionMin: 1000, electionMax: 2000, heartbeat: 100, preVote: 1, diskMin: 0, length: 300 },

@@ -18,7 +18,9 @@ interface Parameter {
   /** Default value. */
   readonly usual: number;
   readonly unit: ParameterUnit;
-  /** Integers only. Other values have up to three decimals, because virtual time is in microseconds. */
+  /**
+   * Whether only integers are allowed. Other values have up to three decimals, because virtual time is in microseconds.
+   */
   readonly whole: boolean;
 }
 
@@ -37,9 +39,9 @@ const PARAMETERS = {
   /** Each election timeout is drawn from [electionMin, electionMax). */
   electionMin: ms(5, 10_000, 150),
   electionMax: ms(5, 20_000, 300),
-  /** 0: half of electionMin. */
+  /** The heartbeat interval, where 0 means half of `electionMin`. */
   heartbeat: ms(0, 10_000, 0),
-  /** Minimum one-way latency; up to `jitter` is added. */
+  /** The minimum one-way latency, to which up to `jitter` is added. */
   latency: ms(0.05, 500, 5),
   jitter: ms(0, 500, 0),
   /** Range of disk write latencies. */
@@ -48,7 +50,7 @@ const PARAMETERS = {
   loss: { min: 0, max: 60, usual: 0, unit: 'percent', whole: false },
   /** The last heartbeat reaches the followers up to this long apart. */
   skew: ms(0, 4, 0),
-  /** Logs have different lengths, so the servers with the shortest cannot win. */
+  /** Whether the logs have different lengths, so that the servers with the shortest can't win. */
   unequal: onOff,
   preVote: onOff,
   checkQuorum: onOff,
@@ -60,21 +62,21 @@ const PARAMETERS = {
   /** Additional one-way latency to and from the slow followers. */
   slow: ms(0, 500, 0),
   slowFollowers: integerParameter('count', 0, 8, 1),
-  /** Entries that the follower lacks, and the number of its own that no other server has. */
+  /** How many entries the follower is missing, and also how many it has that no other server does. */
   lag: integerParameter('entries', 1, 900, 50),
   /** Average time until a server fails, and until it is repaired, in seconds. */
   uptime: { min: 1, max: 3600, usual: 20, unit: 'seconds', whole: false },
   downtime: { min: 0.1, max: 600, usual: 5, unit: 'seconds', whole: false },
   /** Length of a run, in seconds. */
   length: { min: 1, max: 600, usual: 60, unit: 'seconds', whole: false },
-  /** Index in READ_STRATEGIES. */
+  /** How clients read, as an index into `READ_STRATEGIES`. */
   reads: integerParameter('mode', 0, 3, 0),
-  /** Region of the leader and of the client: index in AWS_REGIONS, from 1. */
+  /** The regions of the leader and the client, as positions in `AWS_REGIONS`, counting from 1. */
   leader: integerParameter('place', 1, 5, 1),
   client: integerParameter('place', 1, 5, 1),
-  /** Heartbeats wait for the leader's disk, as in etcd. */
+  /** Whether heartbeats wait for the leader's disk, as in etcd. */
   heartbeatsWait: onOff,
-  /** Index in COMPARED_PROTOCOLS, from 1. */
+  /** The protocol's position in `COMPARED_PROTOCOLS`, counting from 1. */
   protocol: integerParameter('protocol', 1, 4, 4),
 } as const satisfies Record<string, Parameter>;
 
@@ -96,7 +98,9 @@ export function experimentSettingsWith(some: PartialExperimentSettings): Experim
   return { ...(usual as Record<ExperimentParameterId, number>), ...some };
 }
 
-/** What is wrong with the settings: the parameter, and its range or the conflicting parameter. */
+/**
+ * A problem with a parameter, which is an invalid number, a value out of range, or a conflict with another parameter.
+ */
 interface SettingFault {
   readonly parameter: ExperimentParameterId;
   readonly fault: 'number' | 'range' | 'order';

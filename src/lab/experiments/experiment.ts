@@ -16,14 +16,14 @@ import {
 } from './experiment-parameters';
 import { EXPERIMENT_MEASURE_IDS, type ExperimentMeasureId, experimentMeasureById } from './measures';
 
-/** Shared by all series with the same name and colour. */
+/** A variant of an experiment's settings. All of its series share a name and a color. */
 export interface ExperimentVariant {
-  /** Letters, digits and hyphens. */
+  /** An ID made of letters, digits, and hyphens. */
   readonly id: string;
   readonly settings: PartialExperimentSettings;
-  /** If different from the experiment's. */
+  /** The number of trials, if it differs from the experiment's. */
   readonly trials?: number;
-  /** The panels in which it is drawn; all if omitted. */
+  /** The panels that the variant is drawn in. Defaults to all of them. */
   readonly panels?: readonly number[];
 }
 
@@ -35,14 +35,14 @@ export interface ParameterSweep {
 export interface Experiment {
   readonly id: string;
   readonly base: TrialSetupId;
-  /** Settings of all series. */
+  /** The settings that every series shares. */
   readonly settings: PartialExperimentSettings;
   readonly variants: readonly ExperimentVariant[];
-  /** Null: only the variants are compared. */
+  /** The parameter to sweep, or null to compare only the variants. */
   readonly sweep: ParameterSweep | null;
   readonly trials: number;
   readonly measure: ExperimentMeasureId;
-  /** Seed of the first trial of each series; the next trials use the following numbers. */
+  /** The seed of each series' first trial. Later trials use the following numbers. */
   readonly seed: number;
 }
 
@@ -51,7 +51,7 @@ export interface ExperimentSeries {
   /** Index among the series. */
   readonly index: number;
   readonly variant: ExperimentVariant;
-  /** The value of the swept parameter; null without a sweep. */
+  /** The value of the swept parameter, or null if there's no sweep. */
   readonly x: number | null;
   readonly settings: ExperimentSettings;
   readonly trials: number;
@@ -72,7 +72,10 @@ export function experimentSeriesOf(experiment: Experiment): ExperimentSeries[] {
   return lines;
 }
 
-/** The seed of a trial, from 0. All series use the same seeds, so they differ only in their settings. */
+/**
+ * The seed of a trial, where trials are numbered from 0. All series use the same seeds, so they differ only in their
+ * settings.
+ */
 export function trialSeed({ seed }: Experiment, trial: number): number {
   return (seed + trial) >>> 0;
 }

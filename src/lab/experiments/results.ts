@@ -22,7 +22,8 @@ export function seriesResultsOf(experiment: Experiment, results: ExperimentResul
 }
 
 /**
- * The number that represents a series: median, mean or percentage, depending on the measure; NaN if there is none yet.
+ * The number that represents a series, which is a median, mean, or percentage depending on the measure. NaN if there's
+ * none yet.
  */
 export function seriesSummaryValue({ measure }: Experiment, summary: SampleSummary): number {
   if (summary.count === 0) return Number.NaN;
@@ -109,14 +110,14 @@ function finite(summary: SampleSummary): Record<keyof SampleSummary, number | nu
 export interface PaperFigure16Curve {
   /** The election timeout range in milliseconds, as named in the figure. */
   readonly range: string;
-  /** Pairs of a share of trials and the milliseconds within which that share had a leader, both ascending. */
+  /** Pairs of a share of the trials and the milliseconds within which that share had a leader, in ascending order. */
   readonly curve: readonly (readonly [number, number])[];
   readonly median: number;
   readonly p99: number;
   readonly max: number;
 }
 
-/** The share of trials for each column below; the first and last stand for the extremes. */
+/** The share of trials for each column below. The first and last stand for the extremes. */
 const SHARES = [0.0005, 0.1, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 0.9995] as const;
 
 const READINGS: Readonly<Record<string, readonly number[]>> = {
@@ -140,7 +141,7 @@ export function paperFigure16CurveFor(range: string): PaperFigure16Curve | null 
   return { range, curve, median: values[3], p99: values[7], max: values[8] };
 }
 
-/** A relative difference from the paper's number above which an explanation is shown. */
+/** If a result differs from the paper's by more than this fraction, an explanation is shown. */
 const NOTABLE = 0.15;
 
 export function differsNotablyFromPaper(ours: number, theirs: number): boolean {

@@ -35,7 +35,7 @@ export function runOfTrial(experiment: Experiment, line: ExperimentSeries, trial
   return 'compare' in base ? base.compare(line.settings)(seed).trace.run : base.prepare(line.settings)(seed).run;
 }
 
-/** A batch: some trials of one series. */
+/** A batch of trials from one series. */
 export interface TrialBatch {
   readonly experiment: Experiment;
   readonly line: number;
@@ -59,13 +59,15 @@ export function* runTrialBatch({
   return outcomes;
 }
 
-/** Maximum number of trials per batch. Small, so that workers finish together and a failed one loses little. */
+/**
+ * The maximum number of trials per batch. It's small so that workers finish together, and one that fails loses little.
+ */
 const SHARE_MOST = 50;
 
 /**
- * Splits the work into batches. All series advance in turn, so that each is visible soon.
+ * Splits the work into batches. The series take turns, so that each one shows up soon.
  *
- * @param done number of finished trials of each series, from the first on
+ * @param done how many trials each series has already finished, counting from its first
  */
 export function splitIntoTrialBatches(experiment: Experiment, done: readonly number[] = []): TrialBatch[] {
   const shares: TrialBatch[] = [];
@@ -77,6 +79,6 @@ export function splitIntoTrialBatches(experiment: Experiment, done: readonly num
       shares.push({ experiment, line: index, from, count: Math.min(size, trials - from) });
     }
   }
-  // Series with few trials have slow ones, so they come last.
+  // A series with fewer trials has slower ones, so it goes last.
   return shares.sort((a, b) => a.from - b.from || few[a.line] - few[b.line] || a.line - b.line);
 }

@@ -1,7 +1,8 @@
 /** Summary statistics. */
 
 /**
- * The p-th quantile of sorted numbers, p in [0, 1]: the smallest number that is at least as large as a share p of all.
+ * The quantile `p` of sorted numbers, with `p` from 0 to 1. It's the smallest number that at least that share of them
+ * don't exceed.
  */
 export function quantile(sorted: readonly number[], p: number): number {
   return sorted[Math.min(sorted.length - 1, Math.max(0, Math.ceil(p * sorted.length) - 1))];
@@ -11,21 +12,21 @@ export interface SampleSummary {
   readonly count: number;
   /** Trials that did not finish in time. They count as larger than all others. */
   readonly never: number;
-  /** Infinity if too many trials did not finish to know it; the same applies to the other quantiles. */
+  /** This and the other quantiles are Infinity if too many trials didn't finish to know them. */
   readonly median: number;
   readonly p10: number;
   readonly p90: number;
   readonly p99: number;
   readonly max: number;
-  /** Mean of the finished trials; NaN if there are none. */
+  /** The mean of the finished trials, or NaN if there are none. */
   readonly mean: number;
-  /** Share of the finished trials with a nonzero result, with its 95 % Wilson interval. */
+  /** The share of all trials that had a nonzero result or didn't finish, with its 95% Wilson interval. */
   readonly share: number;
   readonly shareLow: number;
   readonly shareHigh: number;
 }
 
-/** @param values one per trial; null if it did not finish */
+/** @param values one value per trial, or null if the trial didn't finish */
 export function summariseSample(values: readonly (number | null)[]): SampleSummary {
   const ended = values.filter((value): value is number => value !== null).sort((a, b) => a - b);
   const never = values.length - ended.length;
@@ -37,7 +38,7 @@ export function summariseSample(values: readonly (number | null)[]): SampleSumma
   return { count: values.length, never, ...quantiles, mean, ...wilsonInterval(hits, values.length) };
 }
 
-/** The share of hits with its 95 % confidence interval. */
+/** The share of hits, with its 95% confidence interval. */
 export function wilsonInterval(hits: number, count: number) {
   if (count === 0) return { share: Number.NaN, shareLow: 0, shareHigh: 1 };
   const z = 1.96;

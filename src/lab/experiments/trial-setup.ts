@@ -17,20 +17,20 @@ import type { ExperimentParameterId, ExperimentSettings } from './experiment-par
 /** A run to measure. */
 export interface ExperimentTrial {
   readonly run: Run;
-  /** The cluster of that run, at its start or later. Measuring advances it. */
+  /** The run's cluster, at its start or later. Measuring advances it. */
   readonly cluster: SimulatedCluster;
-  /** How far to simulate the run at most. */
+  /** The latest time to simulate the run to. */
   readonly limit: Microseconds;
 }
 
-/** For runs of the four protocols that are compared. */
+/** A setup for runs that compare the four protocols. */
 export interface ProtocolTrialSetup {
   readonly parameters: readonly ExperimentParameterId[];
   readonly compare: (settings: ExperimentSettings) => (seed: number) => LeaderCrashRun;
 }
 
 export interface TrialSetup {
-  /** The parameters that affect it. */
+  /** The parameters that affect this setup. */
   readonly parameters: readonly ExperimentParameterId[];
   /**
    * Does the work that all trials with these settings share, and returns a function that creates the trial for a seed.
@@ -40,9 +40,9 @@ export interface TrialSetup {
 
 /** The result of one trial. */
 export interface TrialMeasurement {
-  /** Null: the awaited event did not happen during the run. */
+  /** The measured value, or null if the event being waited for didn't happen during the run. */
   readonly value: number | null;
-  /** The most interesting instant. */
+  /** The most interesting moment in the run. */
   readonly at: Microseconds;
 }
 
@@ -64,7 +64,7 @@ export function trialLinkQuality({ latency, jitter, loss }: ExperimentSettings):
   };
 }
 
-/** Half of the shortest election timeout, unless set explicitly. */
+/** The heartbeat interval, which defaults to half of the shortest election timeout. */
 export function trialHeartbeatInterval({ heartbeat, electionMin }: ExperimentSettings): Microseconds {
   return Math.max(1000, msToMicroseconds(heartbeat === 0 ? electionMin / 2 : heartbeat));
 }

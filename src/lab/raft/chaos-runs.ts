@@ -14,7 +14,7 @@ import {
 } from '../../engine/sim';
 import { seededRandomBetween } from '../../engine/utils';
 
-/** This stream and the next are not used by the simulation. */
+/** A random stream that the simulation doesn't use. The streams right after it are unused too. */
 const STREAM = 77;
 
 /** A network on which messages often overtake each other. */
@@ -28,10 +28,10 @@ const REORDERING_LINK: LinkQuality = {
 const LOSSY_LINK: LinkQuality = { ...REORDERING_LINK, loss: 150_000, duplication: 100_000 };
 
 /**
- * A run under client load with a failure about every half second. The same seed gives the same run.
+ * A run under client load, with a failure about every half second. The same seed gives the same run.
  *
- * @param forced also makes timers expire early. This finds more violations, but a checker that verifies deadlines
- * reports those timers.
+ * @param forced whether to also make timers expire early. This finds more violations, but a checker that verifies
+ * deadlines will report those timers.
  */
 export function chaosRun(
   seed: number,
@@ -46,7 +46,7 @@ export function chaosRun(
   return { ...run, actions: chaosActions(seed, servers, length, forced) };
 }
 
-/** The same servers and clients without any failure. */
+/** A run with the same servers and clients as `chaosRun`, but no failures. */
 export function faultFreeRun(seed: number, servers: number, options: RaftOptions = defaultRaftOptions()): Run {
   const base = defaultRunConfig(servers);
   return createRaftRun(seed, { ...base, options, clients: { ...base.clients, count: 2, interval: 80 * MILLISECOND } });

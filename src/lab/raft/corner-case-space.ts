@@ -30,7 +30,7 @@ const RAFT_ITSELF: SearchDecisionOverrides = { decide: null, judge: findFirstVio
 interface Corners {
   readonly seed: number;
   readonly off: readonly RuleSwitch[];
-  /** Search as if these rules were off; by default those that are. */
+  /** Search as if these rules were off. Defaults to the rules that really are. */
   readonly like?: readonly RuleSwitch[];
   readonly round: number;
 }
@@ -42,7 +42,7 @@ export function raftCornerCaseSpace(
   const style = searchRoundConfigOf(like, round);
   const base = timerlessRun(seed, style, off);
   const cluster = createRaftCluster(base);
-  // Sets the first timers.
+  // This call sets the initial timers.
   nextTransitionTime(cluster, base);
   const start = { cluster, past: NO_LEADERS_OR_COMMITS_SEEN, trail: null, depth: 0, next: GRID, visits: 0 };
   return {
@@ -67,7 +67,7 @@ export function raftCornerCaseSpace(
 
 const GRID = 10 * MILLISECOND;
 
-/** By then the cluster is quiet: no timer expires, and the slowest exchange of messages is over. */
+/** The cluster is quiet after this long, because no timer expires and the slowest exchange of messages is over. */
 const SETTLE = 900 * MILLISECOND;
 
 function play(

@@ -12,17 +12,17 @@ import {
   type SimulatedCluster,
 } from '../../engine/sim';
 
-/** Measured from a run's last action on. */
+/** The metrics, each measured from a run's last action onward. */
 const MEASURES = ['terms', 'leaderless', 'answer'] as const;
 
 /**
- * - terms: increase of the term
- * - leaderless: time without a leader, in microseconds
- * - answer: time that the client waits, in microseconds
+ * - terms: how much the term increases
+ * - leaderless: the time without a leader, in microseconds
+ * - answer: the time that the client waits, in microseconds
  */
 export type RuleCostMetric = (typeof MEASURES)[number];
 
-/** The median of all runs; null: not finished after a minute. */
+/** The median of all runs, or null if the median run hadn't finished after a minute. */
 type Median = number | null;
 
 interface Figure {
@@ -33,12 +33,12 @@ interface Figure {
 
 export interface RuleCostComparison {
   readonly rule: LivenessRule;
-  /** Number of runs with the rule, and of runs without it. */
+  /** The number of runs with the rule, which is also the number without it. */
   readonly runs: number;
   readonly figures: readonly Figure[];
 }
 
-/** What to measure for each rule, and the number of runs. Median times need more runs than terms. */
+/** What to measure for each rule, and how many runs to use. Median times need more runs than term counts do. */
 export const RULE_COST_SETUPS: Record<
   LivenessRule,
   { readonly measures: readonly RuleCostMetric[]; readonly runs: number }
@@ -59,7 +59,7 @@ const SETTLED = SECOND;
 
 interface RuleCostOptions {
   readonly rule: LivenessRule;
-  /** Number of seeds, starting at 1. Default: as many as the rule needs. */
+  /** The number of seeds, starting at 1. Defaults to as many as the rule needs. */
   readonly runs?: number;
 }
 
@@ -144,7 +144,7 @@ function highestTerm({ hosts }: SimulatedCluster): number {
   return Math.max(0, ...hosts.map(({ server }) => (server.role === 'leader' ? server.currentTerm : 0)));
 }
 
-/** The median; unfinished runs count as the longest. */
+/** The median, counting unfinished runs as the longest. */
 function median(values: readonly Median[]): Median {
   const sorted = values.map((value) => value ?? Number.POSITIVE_INFINITY).sort((a, b) => a - b);
   const middle = sorted[(sorted.length - 1) >> 1];

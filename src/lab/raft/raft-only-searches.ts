@@ -8,5 +8,5 @@ export const ROUNDS_BEFORE_CORNER_CASE_SEARCH = 2;
 export const isCornerCaseRound = (protocol: string, round: number): boolean =>
   protocol === RAFT_KIT.id && round >= ROUNDS_BEFORE_CORNER_CASE_SEARCH;
 
-/** Whether random runs full of failures can be searched for a violation. */
+/** Whether a protocol can be fuzzed with runs full of random failures. */
 export const supportsRandomFuzzing = (protocol: string): boolean => protocol === RAFT_KIT.id;

@@ -1,6 +1,6 @@
 /**
- * The moves of the guided search, in a cluster where no timer expires by itself. Each move is one recorded action; the
- * messages that follow travel as usual.
+ * The moves of the guided search, in a cluster where no timer expires by itself. Each move is one recorded action, and
+ * the messages that follow travel as usual.
  */
 import {
   defaultRaftOptions,
@@ -62,7 +62,7 @@ const MOVES = {
       from,
       to,
     })),
-  /** A disk slow enough for a write to be interrupted. */
+  /** Makes a disk slow enough for a write to be interrupted. */
   disk: ({ hosts }) =>
     hosts
       .filter(({ disk }) => disk.max < SLOW)
@@ -102,7 +102,7 @@ function links(hosts: readonly ServerHost[]): [ServerId, ServerId][] {
   );
 }
 
-/** Adds or removes one member; `any`: every other configuration. */
+/** The membership changes that add or remove one member or, with `any`, that lead to any configuration. */
 function changes(
   { hosts }: SimulatedCluster,
   { id: server, server: { configuration } }: ServerHost,
@@ -169,7 +169,7 @@ const COMPACT: SearchRoundConfig = { ...PLAIN, kinds: ['expire', 'write', 'isola
 const GENERAL = [PLAIN, CRASH, REORDER];
 const ALL = [...GENERAL, HOLD, FOUR, DISK, READ, SWAP, SPARE, LEAVE, CLIENT, LEASE, COMPACT, JUMP];
 
-/** Most faults already show in small clusters, which are searched quickly. Limits for log length and term. */
+/** Limits on the log length and the term. Most bugs show up even within small limits, which are quick to search. */
 const SIZES = [
   { logMost: 1, termMost: 4 },
   { logMost: 2, termMost: 3 },
@@ -197,7 +197,7 @@ const ROUNDS_BY_RULE: Partial<Record<RuleSwitch, readonly SearchRoundConfig[]>> 
   snapshotRules: [COMPACT],
 };
 
-/** The style of a round: two of three rounds suit the broken rules, the third one cycles through all styles. */
+/** A round's style. Two rounds out of three suit the disabled rules, and the third cycles through all the styles. */
 export function searchRoundConfigOf(off: readonly RuleSwitch[], round: number): SearchRoundConfig {
   const suited = off.flatMap((rule) => ROUNDS_BY_RULE[rule] ?? []);
   const third = Math.floor(round / 3);
@@ -250,7 +250,7 @@ export interface SearchRoundConfig {
   /** Number of initial voters. */
   readonly voters: number;
   readonly options: Partial<RaftOptions>;
-  /** Also makes moves before the cluster is quiet. */
+  /** Whether to also make moves before the cluster is quiet. */
   readonly hurry: boolean;
   /** No move starts an election above term `termMost` or grows a log past `logMost` entries. */
   readonly termMost: number;
@@ -258,7 +258,7 @@ export interface SearchRoundConfig {
   readonly anyMembers: boolean;
   /** Maximum number of isolated servers. */
   readonly isolatedMost: number;
-  /** Longest latency in milliseconds; the shortest is 10. */
+  /** The longest latency, in milliseconds. The shortest is 10. */
   readonly latency: number;
   /** Maximum number of actions in a run. */
   readonly depth: number;

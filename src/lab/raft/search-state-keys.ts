@@ -25,7 +25,7 @@ export interface SearchState extends SearchCheckpoint {
   readonly next: Microseconds;
 }
 
-/** Actions, last one first. Runs with a common beginning share its actions. */
+/** A linked list of actions, last one first, so that runs with a common beginning share its actions. */
 interface ActionTrail {
   readonly last: RecordedAction;
   readonly before: ActionTrail | null;
@@ -83,7 +83,7 @@ function termsOf(log: Log, rank: Map<number, number>): string {
 const setOf = (ids: readonly ServerId[], place: readonly number[]): number =>
   ids.reduce((mask, id) => mask | (1 << place[id]), 0);
 
-/** Maps terms to their rank: only their order matters. */
+/** Maps terms to their ranks, because only their order matters. */
 function ranksOf({ hosts }: SimulatedCluster): Map<number, number> {
   const terms = new Set<number>();
   for (const { server } of hosts) {
@@ -112,7 +112,7 @@ function flightOf({ packet }: Flight, place: readonly number[]): string {
   return `${packet.type[0]}${packet.type.length}${place[packet.from]}${place[packet.to]}`;
 }
 
-/** The known leaders and the highest commit so far. */
+/** A key for the leaders seen and the highest commit so far. */
 function pastOf(
   { leaders, committed }: LeadersAndCommitsSeen,
   place: readonly number[],

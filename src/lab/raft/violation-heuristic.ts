@@ -1,8 +1,11 @@
-/** A cheap test for possible violations during the search. It may raise false alarms; the invariants decide. */
+/**
+ * A cheap test for possible violations during the search. It may raise false alarms, so the invariants have the last
+ * word.
+ */
 import { type Entry, entryAt, type Log, type ServerId, type Term } from '../../engine/raft';
 import type { ServerHost, SimulatedClient, SimulatedCluster } from '../../engine/sim';
 
-/** Immutable, so copies share it. */
+/** The leaders and commits seen so far. It's immutable, so that copies of a cluster can share it. */
 export interface LeadersAndCommitsSeen {
   readonly leaders: readonly { readonly term: Term; readonly server: ServerId }[];
   /** The last committed entry, with the term of the leader that committed it. */
@@ -30,7 +33,9 @@ export class ViolationHeuristic {
     return this.suspicious;
   }
 
-  /** The values written to x increase with the serials of the operations. */
+  /**
+   * Checks a client's latest response, using the fact that the values written to x increase with the serial numbers.
+   */
   private lookAtAnswers({ recent }: SimulatedClient): void {
     this.recent = recent;
     const last = recent.at(-1);
@@ -85,13 +90,13 @@ export class ViolationHeuristic {
   }
 }
 
-/** Entries covered by a snapshot are assumed to be correct. */
+/** Whether a log holds an entry. Entries covered by a snapshot are assumed to be correct. */
 function holds(log: Log, entry: Entry): boolean {
   const present = entryAt(log, entry.index);
   return present === null ? entry.index < log.index : present.term === entry.term;
 }
 
-/** Whether two logs are equal up to their last common index and term. Equal logs are the same object. */
+/** Whether two logs satisfy Log Matching. Equal prefixes are the same object, so matching entries must be identical. */
 function agree(a: Log, b: Log): boolean {
   let one: Log | null = a;
   let other: Log | null = b;

@@ -7,8 +7,9 @@ import { durationRangeOf, secondsToMicroseconds, type TrialSetup, trialConfig } 
 export const AWS_REGIONS = ['virginia', 'saoPaulo', 'ireland', 'tokyo', 'sydney'] as const;
 
 /**
- * Mean round trips between them in milliseconds, as measured in 2017 and published in the table "Latency Between AWS
- * Global Regions" at acomputerscientistlearnsaws.blogspot.com/2017/04/aws-regions.html (the row's own region first).
+ * The mean round-trip times between the regions in milliseconds, with one row per region. They were measured in 2017
+ * and published in the table "Latency Between AWS Global Regions" at
+ * acomputerscientistlearnsaws.blogspot.com/2017/04/aws-regions.html.
  */
 const ROUND_TRIPS = [
   [0, 119.5, 80.55, 145.3, 230],
@@ -35,7 +36,7 @@ export const continentsTrialSetup: TrialSetup = {
   parameters: ['leader', 'client', 'electionMin', 'electionMax', 'heartbeat', 'diskMin', 'diskMax', 'loss', 'length'],
   prepare(settings) {
     const config = trialConfig({ ...settings, servers: AWS_REGIONS.length });
-    // Client messages use the default quality; each pair of servers has its own.
+    // Client messages use the default link quality, and each pair of servers has its own.
     const network = qualityOf(settings, regionRoundTripMs(settings.client, settings.leader));
     const clients = { ...config.clients, count: 1, interval: WRITE_EVERY, timeout: secondsToMicroseconds(5) };
     const actions = actionsOf(settings);

@@ -33,11 +33,11 @@ const CRASH_STREAM = 81;
 const SETUP_LATENCY = 50;
 const QUIET_LINK = { shape: 'uniform', loss: 0, duplication: 0 } as const;
 const FIRST_TIMEOUT_AT: Microseconds = 1000;
-/** Votes have been granted; the responses are in transit. */
+/** A time at which the votes have been granted, and the responses are in flight. */
 const VOTED = FIRST_TIMEOUT_AT + SETUP_LATENCY + 20;
-/** Just before the responses arrive. */
+/** A time just before the responses arrive. */
 const PREPARED = FIRST_TIMEOUT_AT + 2 * SETUP_LATENCY - 1;
-/** The heartbeats are in transit. */
+/** A time at which the heartbeats are in flight. */
 const SENT = PREPARED + 30;
 
 /** Maximum time to wait for a leader. With equal timeouts there may never be one. */
@@ -87,7 +87,7 @@ function runBefore(settings: ExperimentSettings): Run {
       action: { type: 'setLink', from: servers, to, quality: last } as const,
     })),
     ...others.map((server, i) => ({ at: VOTED + 10 + i, action: { type: 'setDisk', server, latency: disk } as const })),
-    // A follower with a short log would ask for entries, and the logs would become equal.
+    // Cut the links from followers with short logs, or the leader would repair them and the logs would become equal.
     ...others
       .filter((id) => lengths[id - 1] < lengths[servers - 1])
       .map((from, i) => ({ at: SENT + i, action: { type: 'cut', from, to: servers } as const })),
@@ -101,8 +101,8 @@ function runBefore(settings: ExperimentSettings): Run {
 }
 
 /**
- * The lengths of the logs. If they differ, each server has one entry less than the one before it, and the leader as
- * many as the longest log among its voters. So after the crash two of the four others cannot win.
+ * The lengths of the logs. If they differ, each server has one entry fewer than the one before it, and the leader has
+ * as many as the longest log among its voters. After the crash, two of the four other servers then can't win.
  */
 function lengthsOf({ servers, unequal }: ExperimentSettings): number[] {
   const lengths = Array.from({ length: servers - 1 }, (_, i) => (unequal === 1 ? servers - 1 - i : 1));
@@ -122,7 +122,7 @@ function crash(settings: ExperimentSettings, seed: number, elected: Microseconds
   return { at: Math.max(at, SENT + 12), action: { type: 'crash', server: settings.servers } };
 }
 
-// No clients and no actions: only the network has an effect.
+// A cluster with no clients and no actions, so that only its settings have an effect.
 
 export const quietClusterTrialSetup: TrialSetup = {
   parameters: [

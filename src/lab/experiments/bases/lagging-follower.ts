@@ -1,4 +1,6 @@
-/** A follower restarts that lacks entries and has as many that no other server has (Figure 7, f). */
+/**
+ * A follower restarts with missing entries, and with as many entries that no other server has, like (f) in Figure 7.
+ */
 
 import {
   createRaftCluster,
@@ -69,7 +71,7 @@ function actionsOf(settings: ExperimentSettings, seed: number): RecordedAction[]
 
 // Servers that crash and are repaired independently.
 
-/** The first of the random streams for faults, one per server. The simulation does not use them. */
+/** The first of the random streams for failures, one per server. The simulation doesn't use them. */
 const FAULT_STREAM = 820;
 
 export const logRepairTrialSetup: TrialSetup = {
@@ -97,7 +99,8 @@ export const logRepairTrialSetup: TrialSetup = {
 };
 
 /**
- * Times between failures are uniform from 0 to twice their mean, repair times from half to one and a half of theirs.
+ * Generates random crashes and restarts. Times between failures are uniform from 0 to twice their mean, and repair
+ * times are uniform from 0.5 to 1.5 times their mean.
  */
 function faultsOf(settings: ExperimentSettings, seed: number): RecordedAction[] {
   const [uptime, downtime, end] = [settings.uptime, settings.downtime, settings.length].map(secondsToMicroseconds);

@@ -35,7 +35,7 @@ export const writeLoadTrialSetup: TrialSetup = {
   },
 };
 
-/** S1 leads; the servers with the highest numbers are slow. */
+/** S1 is the leader, and the servers with the highest IDs are slow. */
 function actionsOf(settings: ExperimentSettings): RecordedAction[] {
   const { servers, slow, slowFollowers, latency, jitter } = settings;
   const quality = { ...trialLinkQuality(settings), latency: durationRangeOf(latency + slow, latency + slow + jitter) };

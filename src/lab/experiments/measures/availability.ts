@@ -9,8 +9,8 @@ import {
 import type { ExperimentTrial, TrialMeasurement } from '../trial-setup';
 
 /**
- * Percentage of time in which a majority follows a leader, from the first such moment on. The instant is the start of
- * the longest outage.
+ * The percentage of time in which a majority follows a leader, counting from the first such moment. `at` is the start
+ * of the longest outage.
  */
 export function availabilityPercent({ cluster, run, limit }: ExperimentTrial): TrialMeasurement {
   let since = -1;
@@ -37,7 +37,7 @@ export function availabilityPercent({ cluster, run, limit }: ExperimentTrial): T
   return { value: limit > since ? (up * 100) / (limit - since) : 100, at: longest.at };
 }
 
-/** New leaders per minute, not counting the first. The instant is that of the first change. */
+/** New leaders per minute, not counting the first. `at` is the time of the first change. */
 export function leaderChangesPerMinute({ cluster, run, limit }: ExperimentTrial): TrialMeasurement {
   let term = 0;
   let changes = -1;
@@ -57,7 +57,7 @@ export function leaderChangesPerMinute({ cluster, run, limit }: ExperimentTrial)
   return { value: limit > since ? (changes * 60_000_000) / (limit - since) : 0, at: at === 0 ? since : at };
 }
 
-/** Elections per hour after the first leader, won or not. The instant is the start of the first one. */
+/** Elections per hour after the first leader, whether or not they're won. `at` is the start of the first one. */
 export function electionsPerHour({ cluster, run, limit }: ExperimentTrial): TrialMeasurement {
   const newestTerm = ({ hosts }: SimulatedCluster) => Math.max(...hosts.map(({ server }) => server.currentTerm));
   if (!advanceClusterUntil(cluster, run, limit, ({ hosts }) => hosts.some(({ server }) => server.role === 'leader'))) {

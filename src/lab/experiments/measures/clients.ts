@@ -9,7 +9,7 @@ import {
 } from '../../../engine/sim';
 import type { ExperimentTrial, TrialMeasurement } from '../trial-setup';
 
-/** By then the clients know the leader. */
+/** Measurements start at this time, by which the clients know the leader. */
 export const WARM_UP_TIME: Microseconds = SECOND / 2;
 
 const isRead = ({ operation }: FinishedOperation): boolean => operation.type === 'get' || operation.type === 'read';

@@ -1,4 +1,4 @@
-/** The measures by name. Each reads a number from a run and names an interesting instant in it. */
+/** The measures by name. Each reads a number from a run, and picks an interesting moment in it. */
 import type { LeaderCrashRun } from '../../../content/protocols/comparison-runs';
 import type { ExperimentTrial, TrialMeasurement } from '../trial-setup';
 import { availabilityPercent, electionsPerHour, leaderChangesPerMinute, measureRecoveryTime } from './availability';
@@ -18,7 +18,7 @@ interface Measure extends MeasureSummary {
   readonly read: (trial: ExperimentTrial) => TrialMeasurement;
 }
 
-/** For runs of the four protocols. */
+/** A measure for runs that compare the four protocols. */
 interface ProtocolMeasure extends MeasureSummary {
   readonly compare: (trial: LeaderCrashRun) => TrialMeasurement;
 }

@@ -55,7 +55,7 @@ const LED = [1, stand(1)] as const;
 
 describe('time without a leader', () => {
   it('lasts from the crash until the last follower hears from the new leader', () => {
-    // Candidate at 200, votes at 220, heard at 230.
+    // S2 becomes a candidate at 200 ms, gets its votes at 220 ms, and is heard from at 230 ms.
     const { value, at } = read('leaderless', trialOf([LED, [100, crash(1)], [200, stand(2)]]));
     expect(value).toBeCloseTo(130, 1);
     expect(at).toBe(100 * MILLISECOND);
@@ -78,7 +78,7 @@ describe('availability', () => {
   const outage = [LED, [1000, crash(1)], [1500, stand(2)]] as const;
 
   it('requires a majority that follows a leader', () => {
-    // From 31 ms to 1000 ms, and from 1530 ms to 2000 ms.
+    // The cluster is available from 31 ms to 1000 ms, and from 1530 ms to 2000 ms.
     const { value, at } = read('available', trialOf(outage));
     expect(value).toBeCloseTo((100 * (969 + 470)) / 1969, 1);
     expect(at).toBe(SECOND);
@@ -113,7 +113,7 @@ describe('client measures', () => {
       LED,
       [600, ask(1, count, 1)],
       [695, { type: 'isolate', server: 3 }],
-      // Answered at 740.
+      // This write is acknowledged at 740 ms.
       [700, ask(1, count, 1)],
     ] as const;
     const behind = read('staleness', trialOf([...script, [800, ask(2, look, 3)]], SECOND, 20));

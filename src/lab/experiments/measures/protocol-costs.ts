@@ -8,7 +8,10 @@ import { type AnyTransition, isServerToServerPacket } from '../../../engine/sim'
 import { transitionsBetween } from '../../../engine/trace/trace-operations';
 import type { TrialMeasurement } from '../trial-setup';
 
-/** Counts the transitions that a request caused before the crash. Those caused by timers would happen anyway. */
+/**
+ * Counts the transitions that a request caused before the crash, leaving out those that timers would have caused
+ * anyway.
+ */
 function count({ trace, moments }: LeaderCrashRun, worth: (step: AnyTransition) => number): TrialMeasurement {
   if (moments === null) return { value: null, at: 0 };
   const { asked, crashed } = moments;
@@ -36,7 +39,7 @@ export const messagesPerDecision = (trial: LeaderCrashRun): TrialMeasurement =>
 export const diskWritesPerDecision = (trial: LeaderCrashRun): TrialMeasurement =>
   count(trial, ({ kind }) => (kind === 'diskWrite' ? 1 : 0));
 
-/** Milliseconds from the crash until the next write is done. Its client asks again and again. */
+/** Milliseconds from the crash until the next write completes. Its client keeps retrying. */
 export function downtimeAfterCrash({ trace, moments }: LeaderCrashRun): TrialMeasurement {
   if (moments === null) return { value: null, at: 0 };
   const { crashed } = moments;
