@@ -60,7 +60,7 @@ describe.each(NON_RAFT_PROTOCOL_IDS)('the trace of %s', (id: NonRaftProtocolId) 
     const asked = lines.filter(({ kind }) => kind === 'clientInvoke').length;
     const told = lines.filter(({ kind, status }) => kind === 'clientReturn' && status !== 'info').length;
     expect(asked).toBeGreaterThan(40);
-    // Two clients may still wait at the end.
+    // Two clients may still be waiting at the end.
     expect(told).toBeGreaterThanOrEqual(asked - 2);
   });
 });

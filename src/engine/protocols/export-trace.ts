@@ -1,4 +1,4 @@
-/** Writes a run of a non-Raft protocol as protocol-trace/1, a JSON Lines format modelled on raft-trace/1. */
+/** Writes a run of a non-Raft protocol as protocol-trace/1, a JSON Lines format modeled on raft-trace/1. */
 import { RUN_LIMITS } from '../share/run-limits';
 import {
   type AnyProtocolTypes,
@@ -19,7 +19,8 @@ import type { WriteRequest } from './protocol-definition';
 import { encodeAnyRun } from './run-link';
 
 /**
- * Writes the header, and returns a function that continues up to a time. Each line is passed without a line break.
+ * Writes the header, and returns a function that exports the trace up to a given time. `write` receives each line
+ * without a line break.
  */
 export function createProtocolTraceExporter(
   kit: ProtocolKit,
@@ -79,7 +80,7 @@ export function createProtocolTraceExporter(
 const textsOf = (fields: JsonFields): Record<string, string> =>
   Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, JSON.stringify(value)]));
 
-/** What happened; null if the events of the transition say it all. */
+/** The line that describes the transition itself, or null if the lines for its events are enough. */
 function firstLine({ kind, flight, action, before, after }: AnyTransition): JsonFields | null {
   switch (kind) {
     case 'electionTimeout':

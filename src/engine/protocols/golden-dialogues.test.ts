@@ -1,4 +1,4 @@
-/** Every scenario of the non-Raft protocols as a dialogue: what happened, and by which rules. */
+/** Prints every non-Raft scenario as a dialogue that shows what happened and which rules fired. */
 import { describe, expect, test } from 'vitest';
 import { nonRaftScenarioById, SCENARIO_PLANS, scenarioPlansOf } from '../../content/protocols';
 import { nonRaftProtocolTexts as texts } from '../../i18n/en/protocols/protocols';

@@ -1,4 +1,4 @@
-/** The kits of the protocols that have been loaded. Raft is always there; the others come when a run needs them. */
+/** The kits of the protocols that have been loaded. Raft is always available, and the others load on demand. */
 import type { AnyRun } from '../sim';
 import type { ProtocolKit } from '../trace/protocol-kit';
 import { DEFAULT_PROTOCOL } from './default-protocol';
@@ -9,10 +9,10 @@ const KITS = new Map<string, ProtocolKit>([[DEFAULT_PROTOCOL, RAFT_KIT]]);
 
 export const protocolIdOf = ({ protocol = DEFAULT_PROTOCOL }: Pick<AnyRun, 'protocol'>): string => protocol;
 
-/** The kit with this id; null if there is none, or if it is not loaded. */
+/** The kit with this ID, or null if it doesn't exist or isn't loaded. */
 export const findProtocolKit = (id: string): ProtocolKit | null => KITS.get(id) ?? null;
 
-/** The kit of a run. Load it first. */
+/** The kit for a run's protocol, which must already be loaded. */
 export function protocolKitOf(run: Pick<AnyRun, 'protocol'>): ProtocolKit {
   const id = protocolIdOf(run);
   const kit = KITS.get(id);
@@ -25,7 +25,7 @@ export function registerProtocolKit(kit: unknown): void {
   KITS.set(id, kit as ProtocolKit);
 }
 
-/** Loads a protocol; false if there is none of that name. */
+/** Loads a protocol. Returns false if there's no protocol with this ID. */
 export async function loadProtocol(id: string): Promise<boolean> {
   if (KITS.has(id)) return true;
   if (!Object.hasOwn(NON_RAFT_PROTOCOL_LOADERS, id)) return false;

@@ -1,7 +1,7 @@
 /**
- * Naive replication, to show why copying is not enough. One server stores a value, answers, and sends copies to the
- * others. If it goes silent, the first to notice takes over. A write that was confirmed can be lost in a crash. This is
- * also the smallest example of a protocol; see docs/contributing/development.md.
+ * Naive replication, to show why copying isn't enough. One server stores a value, replies, and sends copies to the
+ * others. If it goes silent, the first server to notice takes over, so an acknowledged write can be lost in a crash.
+ * This is also the smallest example of a protocol; see docs/contributing/development.md.
  */
 import type { ServerId } from '../cluster-model';
 import { type ClientCommandOf, type HostStatus, hostClockTime, type Protocol, type ServerHost } from '../sim';
@@ -20,14 +20,14 @@ interface CopiedWrite {
 
 interface CopyingDisk {
   readonly last: CopiedWrite | null;
-  /** The server that it believes is the primary. */
+  /** The server that this one believes is the primary. */
   readonly primary: ServerId;
 }
 
 interface Copying extends NonRaftTypes {
   readonly server: { clock: number; last: CopiedWrite | null; primary: ServerId };
   readonly durable: CopyingDisk;
-  /** The last write, which doubles as a heartbeat. */
+  /** Carries the last write, and doubles as a heartbeat. */
   readonly message: { readonly type: 'Copy'; id: number; from: ServerId; to: ServerId; last: CopiedWrite | null };
   readonly action: never;
   readonly rule: 'answerAtOnce' | 'takeCopy' | 'takeOver' | 'persistFirst';
@@ -69,7 +69,7 @@ class CopyingProtocol extends NonRaftProtocolBase<Copying> implements Protocol<C
     for (const to of this.others(host)) this.world.send({ type: 'Copy', id: 0, from: host.id, to, last });
   }
 
-  /** Nobody has sent a copy for a while. */
+  /** Takes over as the primary, because no copy has arrived for a while. */
   timeout(host: ServerHost<Copying>): void {
     host.server.primary = host.id;
     this.world.rule('takeOver');
@@ -95,7 +95,7 @@ class CopyingProtocol extends NonRaftProtocolBase<Copying> implements Protocol<C
   summary = (host: ServerHost<Copying>) => ({ status: host.status, ...this.durable(host) });
 }
 
-/** Checks that a new primary has every write that was confirmed to a client. */
+/** Checks that a new primary has every write that was acknowledged to a client. */
 function checkConfirmedWritesSurvive(): ProtocolSafetyCheck<Copying> {
   let confirmed: CopiedWrite | null = null;
   return {

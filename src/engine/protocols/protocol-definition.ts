@@ -48,26 +48,26 @@ interface ProtocolRun<P extends NonRaftTypes = NonRaftTypes> extends ProtocolRun
 export interface ProtocolDefinition<P extends NonRaftTypes> {
   readonly id: Exclude<ProtocolId, 'raft'>;
   readonly create: ProtocolFactory<P>;
-  /** What a server's disk holds before the run. */
+  /** The contents of a server's disk before the run. */
   firstDurable(id: ServerId, config: NonRaftRunConfig): P['durable'];
-  /** The memory of a server that starts with these contents of its disk. */
+  /** The in-memory state of a server that boots from this disk. */
   serverOf(id: ServerId, durable: Readonly<P['durable']>, clock: number): P['server'];
   copyServer(server: P['server']): P['server'];
   /** The styles in which a server of this protocol can be drawn. */
   readonly looks: readonly ServerAppearance['look'][];
-  /** What a picture shows of a server. */
+  /** How the picture shows a server. */
   factsOf(host: ServerHost<P>, cluster: SimulatedCluster<P>): ServerAppearance;
   /** What a server decided, and what it compared or counted. */
   readonly decisionOf?: ProtocolKit<P>['decisionOf'];
-  /** The entries that a server deleted in favour of its leader's, between two of its states. */
+  /** The entries that a server deleted in favor of its leader's, between two of its states. */
   deletedIn?(before: P['summary'], after: P['summary']): readonly Entry[];
   /** Where a server's log ends, so that the picture can let it grow smoothly. */
   lastIndexOf?(summary: P['summary']): number;
-  /** Its number: the latest ballot, view or epoch that it knows. */
+  /** The latest ballot, view, or epoch that the server knows, which corresponds to Raft's term. */
   numberOf?(host: ServerHost<P>): number;
-  /** What a server has stored. */
+  /** The server's stored state, as a log for display. */
   logOf(host: ServerHost<P>): Log;
-  /** The number below which it has promised to ignore others; 0 before its first promise. */
+  /** The ballot or epoch below which the server has promised to ignore requests, or 0 before its first promise. */
   promisedNumberOf?(host: ServerHost<P>): number;
   /** The Raft message symbol that each message type is drawn with. */
   readonly marks: {
@@ -75,15 +75,18 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
       | MessageSymbol
       | ((message: Extract<P['message'], { readonly type: Type }>) => MessageSymbol);
   };
-  /** What the inspector shows of a message, by the names of the protocol's paper. */
+  /** The message fields that the inspector shows, named as in the protocol's paper. */
   readonly fieldsOf: ProtocolKit<P>['fieldsOf'];
   /** The label of a message in the picture, and the entries that it carries. */
   readonly labelOf: ProtocolKit<P>['labelOf'];
-  /** Whom a vote is for, if not its sender. */
+  /** The server that a vote is for, if that isn't its sender. */
   candidateIn?(message: P['message']): ServerId | undefined;
-  /** Whether a message changes little for its receiver, so that others stand out. */
+  /** Whether a message hardly affects its receiver, in which case the picture de-emphasizes it. */
   isMinor?(message: P['message'], receiver: ServerHost<P>, cluster: SimulatedCluster<P>): boolean;
-  /** The servers that it must hear from before its timeout. Default: the sender of the message that set its timer. */
+  /**
+   * The servers that this one must hear from before its timeout. Defaults to the sender of the message that set its
+   * timer.
+   */
   awaits?(host: ServerHost<P>, cluster: SimulatedCluster<P>): readonly ServerId[];
   /** A server's state as exported traces show it. Embeds report the same fields, with `id` and `status`. */
   stateOf(host: ServerHost<P>): Readonly<Record<string, unknown>>;
@@ -97,28 +100,28 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   readonly switches: readonly string[];
   readonly topics?: ProtocolKit['topics'];
   readonly modes: readonly string[];
-  /** The rules that begin or end a round. All others are part of one, such as each single answer. */
+  /** The rules that begin or end a round. The other rules, such as those for a single reply, fire within a round. */
   readonly rounds: readonly string[];
   /** Creates the checks of the protocol's safety properties. */
   createChecks(servers: number): readonly ProtocolSafetyCheck<P>[];
 }
 
-/** What a picture shows of a server. */
+/** How the picture shows a server. */
 export interface ServerAppearance extends ServerStateLabel {
-  /** Its style: it leads, asks others for votes, is blocked waiting for them, or none of these. */
+  /** Whether the server is leading, asking for votes, blocked waiting for others (`doubts`), or none of these. */
   readonly look: 'leads' | 'asks' | 'doubts' | 'plain';
 }
 
 /** Checks one safety property over the transitions of a run, from its start. */
 export interface ProtocolSafetyCheck<P extends NonRaftTypes> {
   readonly id: string;
-  /** The violation, in English; null if there is none. */
+  /** Returns a description of the violation in English, or null if there's none. */
   check(transition: Transition<P>, cluster: SimulatedCluster<P>): string | Contradiction | null;
 }
 
 interface Contradiction {
   readonly text: string;
-  /** The id of an earlier decision, about something else, that this one contradicts. */
+  /** The ID of an earlier decision that this one contradicts, when the two have different IDs. */
   readonly decision?: string;
   /** The earlier event that this one contradicts, if that was not a decision. */
   readonly step?: ProofStep;
@@ -129,7 +132,7 @@ interface Contradiction {
 export const decideEventsOf = ({ events }: { readonly events: readonly { readonly type: string }[] }): DecideEvent[] =>
   events.filter((event): event is DecideEvent => event.type === 'decide');
 
-/** The agreement property that all protocols share: one decision id never gets two different values. */
+/** Checks agreement, which all protocols share: one decision ID never gets two different values. */
 export function createAgreementCheck<P extends NonRaftTypes>(nameOf: (id: string) => string): ProtocolSafetyCheck<P> {
   const first = new Map<string, { readonly server: ServerId | null; readonly value: string }>();
   return {

@@ -27,7 +27,7 @@ function valuesAt(run: AnyRun, time: number): object[] {
   return states.flatMap(({ values }) => (values === undefined ? [] : [values as object]));
 }
 
-/** A second after the last action. */
+/** The time one second after the last action. */
 const later = ({ actions }: AnyRun) => (actions.at(-1)?.at ?? 0) + SECOND;
 
 describe.each(PROTOCOLS)('%s', (id) => {
@@ -221,7 +221,7 @@ describe('zab', () => {
   });
 
   test('who has agreed to a later epoch than the leader’s is not left out', () => {
-    // S2 opens epochs 2 and 3, of which nobody hears. Then S1 and S3 begin their own epoch 2.
+    // S2 opens epochs 2 and 3, but no other server hears about them. Then S1 and S3 begin their own epoch 2.
     const unheard = [
       { when: on.rule('newEpoch', 2), after: 3, act: { type: 'isolate', server: 2 } },
       { when: on.rule('quorumLost', 2), after: 1, act: { type: 'rejoin', server: 2 } },

@@ -62,15 +62,15 @@ function decodeOther(text: string): Result<AnyRun> {
 export const encodeAnyRun = (run: AnyRun): string =>
   run.protocol === undefined ? encodeRaftRun(run as Run) : encodeOther(run);
 
-/** Reads any run. Load the protocol that it names first. Never throws. */
+/** Decodes a run of any protocol, which must already be loaded. Never throws. */
 export const decodeAnyRun = (text: string): Result<AnyRun> =>
   protocolInLink(text) === null ? decodeRaftRun(text) : decodeOther(text);
 
-/** Checks as much of a link as can be said before the protocol that it names is loaded. Never throws. */
+/** Validates as much of a link as is possible before its protocol is loaded. Never throws. */
 export const checkRunLink = (text: string): Result<Pick<RunFields, 'bookmarks'>> =>
   protocolInLink(text) === null ? decodeRaftRun(text) : readOther(text);
 
-/** A link as it may be published: its bookmarks keep their names and captions. The same text if it has no notes. */
+/** Removes the speaker notes from a link so that it can be published. Its bookmarks keep their names and captions. */
 export function linkWithoutSpeakerNotes(text: string): string {
   const read = checkRunLink(text);
   return read.ok && hasSpeakerNotes(read.value) ? encodeAnyRun(forAudience(read.value) as AnyRun) : text;

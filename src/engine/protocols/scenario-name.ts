@@ -1,4 +1,6 @@
-/** Names that are unique among the scenarios of all protocols: the id for Raft, otherwise as in `paxos/duel`. */
+/**
+ * Scenario names are unique across protocols. A Raft scenario's name is its ID, and the others look like `paxos/duel`.
+ */
 import { DEFAULT_PROTOCOL } from './default-protocol';
 
 export const qualifiedScenarioName = (protocol: string | null | undefined, scenario: string | null): string =>

@@ -14,17 +14,17 @@ const VERSION = 3;
 export const serializeAnyRun = (run: AnyRun): string =>
   run.protocol === undefined ? runToJson(run as Run) : JSON.stringify({ ...run, version: VERSION });
 
-/** The protocol that a file names; null if it is Raft's. */
+/** The protocol that a file specifies, or null for Raft. */
 const protocolInFile = (text: string): string | null =>
   /^\uFEFF?\s*\{\s*"version":\s*3,.*?"protocol":\s*"([\w-]+)"/s.exec(text.slice(0, 10_000))?.[1] ?? null;
 
-/** Reads the JSON of any run. Load the protocol that it names first. Never throws. */
+/** Parses the JSON of a run of any protocol, which must already be loaded. Never throws. */
 export function parseAnyRun(text: string): Result<AnyRun> {
   const run = protocolInFile(text) === null ? null : parseJson(text.trim());
   return isRecord(run) ? validateNonRaftRun({ ...run, version: 1 } as never) : runFromJson(text);
 }
 
-/** Writes the header, and returns a function that continues up to a time. */
+/** Writes the header, and returns a function that exports the trace up to a given time. */
 export const createAnyTraceExporter = (run: AnyRun, write: (line: string) => void): ((until: Microseconds) => void) =>
   run.protocol === undefined
     ? createRaftTraceExporter(run as Run, write)

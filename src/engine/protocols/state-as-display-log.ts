@@ -1,11 +1,11 @@
-/** Converts a server's stored state to a log for display. Cached, because instants of a run share most of it. */
+/** Converts a server's stored state to a log for display. It's cached, because successive states share most of it. */
 import { appendToLog, EMPTY_LOG, type Entry, type Log } from '../cluster-model';
 import { truncatedEntriesOf } from '../trace/explain/detect-server-changes';
 import type { ProtocolServerView, StoredStateView } from '../trace/frame-types';
 
-/** A field of the table that shows what the servers have stored. */
+/** A cell in the table that shows what the servers have stored. */
 export interface DisplayLogCell extends StoredStateView {
-  /** Transaction, slot or place in the history. */
+  /** The transaction number, slot, or position in the history. */
   readonly column: number;
   readonly text: string;
   /** The epoch or view in which the entry was placed, if the protocol has them. A later one may replace the entry. */
@@ -14,7 +14,7 @@ export interface DisplayLogCell extends StoredStateView {
 
 const cells = new WeakMap<Entry, DisplayLogCell>();
 
-/** The log with this cell, in place of what was in its column. */
+/** Puts a cell into the log, replacing whatever was in its column. */
 export function withLogCell(log: Log, cell: DisplayLogCell): Log {
   const later: DisplayLogCell[] = [];
   let before = log;
@@ -37,10 +37,10 @@ interface Linked<Element> {
 }
 
 /**
- * Makes logs of a protocol's linked list.
+ * Creates a function that converts a protocol's linked list to a log, given the list's last element. That function's
+ * `isOpen` says which of the last elements may still change.
  *
- * @param cellOf null for an element that is not shown
- * @returns a function of the last element; `isOpen` tells which of the last ones may still change
+ * @param cellOf returns null for an element that isn't shown
  */
 export function createDisplayLogConverter<Element extends Linked<Element>>(
   cellOf: (element: Element) => DisplayLogCell | null,
@@ -78,7 +78,7 @@ export function droppedEntries<Element extends Linked<Element>>(
 
 const NO_ENTRIES: readonly Entry[] = [];
 
-/** What a view shows of a log. */
+/** The fields of a server's view that come from its display log. */
 export function displayLogView(log: Log): Pick<ProtocolServerView, 'log' | 'durable' | 'commitIndex' | 'stored'> {
   let decided = log;
   while (decided.previous !== null && cells.get(decided)?.look === 'open') decided = decided.previous;

@@ -54,7 +54,7 @@ export function validateNonRaftRun(run: {
 export const validateAnyAction = (action: unknown, servers: number): Result<unknown> =>
   isRefusal(action, servers) ? okResult(action) : validateAction(action, servers);
 
-/** Whether it is a valid `refuse` action, the only action that Raft lacks. */
+/** Whether this is a valid `refuse` action, which is the only action that Raft doesn't have. */
 function isRefusal(action: unknown, servers: number): boolean {
   if (!isRecord(action) || action.type !== 'refuse') return false;
   const { server, refuses } = action;

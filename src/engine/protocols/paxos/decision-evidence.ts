@@ -1,4 +1,4 @@
-/** Reads from a transition what an acceptor compared, or a proposer counted. */
+/** Works out what an acceptor compared or a proposer counted in a transition. */
 import type { Transition } from '../../sim';
 import { numberComparisonEvidence, type ProtocolDecision, quorumCountOf } from '../../trace/decision-evidence';
 import type { ProtocolServerView } from '../../trace/frame-types';
@@ -28,7 +28,7 @@ export function paxosDecisionOf(
     if (!rules.includes('adoptValue')) return { question: { type: 'propose' }, answer, evidence };
     const value = formatSlotValue(after.counted.running.findLast((one) => one.value !== null)?.value ?? null);
     const own = formatSlotValue(before.counted.waiting.at(0) ?? null);
-    // A leader's own value is not displaced: it proposes that in the next slot.
+    // A leader's own value is never displaced, because the leader proposes it in the next slot.
     const isDisplaced = after.isProposing && value !== '' && own !== '' && own !== value;
     return { question: isDisplaced ? { type: 'adopt', value, own } : { type: 'propose' }, answer, evidence };
   }

@@ -134,11 +134,11 @@ function labelOf(message: PaxosMessage): MessageLabel {
   }
 }
 
-/** The slots: chosen as far as the server knows, or accepted. */
+/** The server's slots as a log, with the values that it knows are chosen and the ones that it has only accepted. */
 const logOf = ({ chosen, early, accepted }: PaxosServer): Log =>
   [...accepted.map(acceptedCell), ...early.map(chosenCell)].reduce(withLogCell, chosenLog(chosen));
 
-/** The accepted values in whose slots another value was accepted or chosen. */
+/** The accepted values that this transition replaced with a different accepted or chosen value. */
 function overwrittenValues(before: PaxosServerSummary, after: PaxosServerSummary): readonly Entry[] {
   if (before.accepted === after.accepted) return [];
   return before.accepted.flatMap((old) => {

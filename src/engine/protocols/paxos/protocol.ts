@@ -169,7 +169,7 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
     this.sendHeartbeats(host);
   }
 
-  /** What a majority may have accepted must be proposed again; slots between are filled with nothing. */
+  /** Proposes again any value that a majority may have accepted, and fills the gaps between them with no-ops. */
   private finishFound(host: Node): void {
     const { server } = host;
     const found = server.found.filter(({ slot }) => slot > lastChosenSlot(server));
@@ -186,7 +186,7 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
     }
   }
 
-  /** Without a leader: finishes what others began, otherwise proposes the first request that waits. */
+  /** In the leaderless modes, finishes other proposers' values first, or else proposes the oldest waiting request. */
   private proposeNext(host: Node): void {
     const { server } = host;
     server.phase = 'proposing';
@@ -233,7 +233,7 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
     if (server.phase === 'proposing' && server.running.length === 0) this.rest(host);
   }
 
-  /** Somebody has promised a higher number to another proposer. */
+  /** Handles a rejection from an acceptor that has promised a higher ballot. */
   private giveWay(host: Node, { ballot, promised, from }: PaxosRefusal): void {
     const { server } = host;
     if (ballot !== server.ballot || server.phase === 'idle') return;
@@ -244,19 +244,19 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
       return;
     }
     server.refusals = [...server.refusals.filter((other) => other !== from), from];
-    // Keeps waiting while those that have not refused can still form a majority.
+    // Keep waiting as long as the acceptors that haven't rejected the ballot can still form a majority.
     if (this.isMajority(this.world.cluster.hosts.length - server.refusals.length)) return;
     this.tryAgain(host, promised);
   }
 
-  /** Its number is too low: the others will refuse what it proposes. */
+  /** Abandons a ballot that's too low to get a majority, and tries again with a higher one. */
   private tryAgain(host: Node, promised: BallotNumber): void {
     const { server } = host;
     this.world.rule('tryAgain');
     server.phase = 'idle';
     server.running = [];
     server.ballot = Math.max(server.ballot, promised);
-    // Two proposers that try again at once can hinder each other forever.
+    // Two proposers that retry immediately can preempt each other forever.
     if (this.isOff('randomWait')) this.prepare(host);
     else this.world.setTimer('election');
   }
@@ -301,7 +301,7 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
     server.early = [...server.early, { slot, value }];
   }
 
-  /** Takes the next value of the log, and carries it out. */
+  /** Appends the next chosen value to the log and applies it. */
   private append(host: Node, { slot, value }: PaxosProposal): void {
     const { server } = host;
     server.chosen = { slot, value, previous: server.chosen };
@@ -398,8 +398,8 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
   }
 
   /**
-   * With a leader, the other servers time out if they do not hear from it. Without one, a server sets its timer only if
-   * it knows of a value that may or may not be chosen. On a timeout it proposes, to find out.
+   * With a leader, the other servers time out if they don't hear from it. In the leaderless modes, a server sets its
+   * timer only if it knows of a value that may not be chosen yet. When the timer fires, it runs phase 1 to find out.
    */
   private waitForOthers(host: Node): void {
     const { server } = host;
@@ -447,7 +447,7 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
   }
 }
 
-/** The list with the proposal, if its number is the highest for its slot. */
+/** Adds the proposal to the list if its ballot is the highest for its slot. */
 function withHighest(found: readonly AcceptedProposal[], one: AcceptedProposal): readonly AcceptedProposal[] {
   const known = found.find(({ slot }) => slot === one.slot);
   if (known === undefined) return [...found, one];

@@ -8,12 +8,12 @@ import { chosenValuesFrom, formatSlotValue, type PaxosTypes } from './server';
 
 export const createPaxosChecks = (): readonly ProtocolSafetyCheck<PaxosTypes>[] => [oneValue(), validity(), majority()];
 
-/** A value is chosen as soon as a majority has accepted it under one number, even if nobody learns of it. */
+/** A value is chosen as soon as a majority has accepted it with the same ballot, even if no server learns of it. */
 function oneValue(): ProtocolSafetyCheck<PaxosTypes> {
   const learned = createAgreementCheck<PaxosTypes>((slot) => `Slot ${slot}`);
   /** For each slot, the proposals that had a majority. */
   const chosen = new Map<number, readonly ProofStep[]>();
-  /** Who has accepted each proposal. */
+  /** The servers that have accepted each proposal. */
   const accepted = new Map<string, Set<ServerId>>();
   const count = (transition: Transition<PaxosTypes>, { hosts }: SimulatedCluster<PaxosTypes>, server: ServerId) => {
     for (const { slot, ballot, value } of hosts[server - 1].durable.accepted) {
@@ -48,7 +48,7 @@ function oneValue(): ProtocolSafetyCheck<PaxosTypes> {
   };
 }
 
-/** Only what a client asked for is chosen. */
+/** Checks that only values that a client requested are chosen. */
 function validity(): ProtocolSafetyCheck<PaxosTypes> {
   const asked = new Set(['']);
   return {
@@ -63,7 +63,7 @@ function validity(): ProtocolSafetyCheck<PaxosTypes> {
   };
 }
 
-/** A value that a server believes to be chosen is on the disks of a majority. */
+/** Checks that a value that a server believes is chosen is on the disks of a majority. */
 function majority(): ProtocolSafetyCheck<PaxosTypes> {
   return {
     id: 'majority',

@@ -1,6 +1,6 @@
 /**
- * Paxos (Lamport, "Paxos Made Simple", 2001). Every server is proposer, acceptor and learner. A value is chosen for each
- * slot of a log. With a leader, phase 1 runs once for all slots; without one, everybody proposes.
+ * Paxos (Lamport, "Paxos Made Simple", 2001). Every server is a proposer, an acceptor, and a learner. A value is chosen
+ * for each slot of a log. With a leader, phase 1 runs once for all slots. Without a leader, any server can propose.
  */
 import type { ServerId } from '../../cluster-model';
 import type { ClientCommandOf, HostStatus } from '../../sim';
@@ -18,17 +18,15 @@ export interface PaxosTypes extends NonRaftTypes {
   readonly summary: PaxosServerSummary;
 }
 
-/** `one`: a single value is chosen, once. `everyone`: many slots, but no leader. */
+/** The leaderless modes. `one` chooses a single value, and `everyone` fills many slots with any server proposing. */
 export const PAXOS_MODES = ['one', 'everyone'] as const;
 
 export type PaxosCommand = ClientCommandOf<PaxosTypes>;
 
-/** A slot's value; null fills a slot that nobody needs. */
+/** A slot's value. Null is a no-op that fills a gap. */
 export type SlotValue = PaxosCommand | null;
 
-/**
- * The number of a proposal. No two servers use the same: the last digit is the proposer.
- */
+/** A proposal's ballot number. Its last digit is the proposer's ID, so no two servers use the same number. */
 export type BallotNumber = number;
 
 export const proposerOf = (ballot: BallotNumber): ServerId => ballot % 10;
@@ -45,7 +43,7 @@ export interface AcceptedProposal extends PaxosProposal {
   readonly ballot: BallotNumber;
 }
 
-/** A chosen value. A linked list without gaps from slot 1, because each transition shares all but its last values. */
+/** A chosen value, in a linked list that has no gaps from slot 1 on. Successive states can share most of the list. */
 export interface ChosenValue extends PaxosProposal {
   readonly previous: ChosenValue | null;
 }
@@ -60,7 +58,7 @@ interface Envelope {
 export interface PaxosPrepare extends Envelope {
   readonly type: 'Prepare';
   readonly ballot: BallotNumber;
-  /** The first slot that the proposer does not know. */
+  /** The first slot whose chosen value the proposer doesn't know. */
   readonly first: number;
 }
 
@@ -96,7 +94,7 @@ interface Learn extends Envelope {
   readonly chosen: readonly PaxosProposal[];
 }
 
-/** "I still lead, and know this many values." */
+/** "I'm still the leader, and I know the chosen values up to slot `last`." */
 interface Heartbeat extends Envelope {
   readonly type: 'Heartbeat';
   readonly ballot: BallotNumber;
@@ -146,15 +144,15 @@ export const PAXOS_RULE_SWITCHES = ['persistFirst', 'keepPromise', 'adoptValue',
 
 /** What the disk holds. */
 export interface PaxosDisk {
-  /** The acceptor ignores lower numbers. */
+  /** The acceptor has promised to ignore ballots lower than this. */
   readonly promised: BallotNumber;
-  /** Accepted for slots after the last one in `chosen`, in order. */
+  /** The accepted proposals for the slots after the last one in `chosen`, in order. */
   readonly accepted: readonly AcceptedProposal[];
   readonly chosen: ChosenValue | null;
-  /** Chosen for later slots, when one before is missing. */
+  /** Chosen values that can't be added to `chosen` yet, because an earlier slot is missing. */
   readonly early: readonly PaxosProposal[];
   readonly values: Readonly<Record<string, string>>;
-  /** Requests that took effect, until their clients have all answers. */
+  /** The requests that took effect, kept for deduplication until their clients stop retrying them. */
   readonly done: readonly CompletedRequest[];
 }
 
@@ -162,7 +160,7 @@ interface CompletedRequest extends Pick<PaxosCommand, 'client' | 'serial' | 'old
   readonly slot: number;
 }
 
-/** A proposal in phase 2, and who has accepted it. */
+/** A proposal in phase 2, and the servers that have accepted it. */
 export interface ProposalInProgress extends PaxosProposal {
   readonly acceptedBy: readonly ServerId[];
 }
@@ -181,14 +179,14 @@ export interface PaxosServer {
   // The proposer, which forgets everything in a crash.
   phase: ProposerPhase;
   ballot: BallotNumber;
-  /** Who promised to follow `ballot`. */
+  /** The servers that have made a promise for `ballot`. */
   promises: readonly ServerId[];
-  /** Who follows a higher number. */
+  /** The servers that have rejected `ballot` because they promised a higher one. */
   refusals: readonly ServerId[];
-  /** What they had accepted, the highest number for each slot. */
+  /** For each slot, the highest-numbered proposal that the promising servers had accepted. */
   found: readonly AcceptedProposal[];
   running: readonly ProposalInProgress[];
-  /** Requests whose clients wait for this server's answer. */
+  /** The requests whose clients are waiting for this server's answer. */
   waiting: readonly PaxosCommand[];
 }
 
@@ -200,7 +198,7 @@ export interface PaxosServerSummary {
   readonly promised: BallotNumber;
   readonly accepted: readonly AcceptedProposal[];
   readonly chosen: ChosenValue | null;
-  /** The replies received so far, for the picture's count. */
+  /** The replies received so far, which the picture counts. */
   readonly counted: Pick<PaxosServer, 'promises' | 'running' | 'waiting'>;
 }
 

@@ -3,7 +3,7 @@ import { RUN_LIMITS } from '../../share/run-limits';
 import { type Action, hostsWithElectionTimer, type RaftTypes, type ServerHost, type SimulatedCluster } from '../../sim';
 import { type ActionRefusalReason, refuseUnlessChanged } from '../../trace/action-refusal-reasons';
 
-/** Why an action that only Raft has makes no sense now; null if it does. */
+/** Why a Raft-specific action isn't possible right now, or null if it is. */
 export function raftActionRefusalReason(
   cluster: SimulatedCluster,
   action: RaftTypes['action'],

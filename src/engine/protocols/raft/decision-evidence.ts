@@ -1,4 +1,4 @@
-/** Reads from a transition what a server of Raft decided, and what it compared or counted. */
+/** Works out what a Raft server decided in a transition, and what it compared or counted. */
 import { type AppendEntries, entryAt, type RequestVote, type RuleId } from '../../raft';
 import type { PreVote } from '../../raft/message';
 import type { ServerSummary, Transition } from '../../sim';
@@ -114,7 +114,7 @@ function transfer({ fired }: Step, { leaderActivity, membership }: ProtocolServe
 function vote({ before, fired }: Step, request: RequestVote | PreVote): ProtocolDecision {
   const isPreVote = request.type === 'PreVote';
   const isGranted = fired('grantVote', 'grantVoteAgain', 'grantPreVote', 'resetTimerByVote');
-  // That a leader is deposed matters more than that it denies its vote.
+  // A leader stepping down matters more than the vote that it denies.
   if (!isGranted && before.role === 'leader' && fired('leaderStepsDown'))
     return stepDown(numberComparisonEvidence('term', request.term, before.currentTerm));
   return {
@@ -124,7 +124,7 @@ function vote({ before, fired }: Step, request: RequestVote | PreVote): Protocol
   };
 }
 
-/** The first of a voter's checks that speaks against the candidate; if none does, the last. */
+/** The first of the voter's checks that the candidate fails, or the last check if it passes them all. */
 function voteEvidence(voter: ServerSummary, request: RequestVote | PreVote, isGranted: boolean): DecisionEvidence {
   const { currentTerm, votedFor, log } = voter;
   const theirs = { index: request.lastLogIndex, term: request.lastLogTerm };

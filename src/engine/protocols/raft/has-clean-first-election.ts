@@ -1,6 +1,6 @@
 import { MILLISECOND, type Microseconds, type Run, simulateRaftRun } from '../../sim';
 
-/** Five seconds after the start at the default speed of 1/20. */
+/** The deadline for the first election, which is five seconds of real time at the default speed of 1/20. */
 const LEADER_BY: Microseconds = 250 * MILLISECOND;
 
 /** Whether the first candidate wins term 1 unopposed within five seconds of watching. */

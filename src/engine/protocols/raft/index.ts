@@ -1,4 +1,3 @@
-/** Raft's ProtocolKit. */
 import { SAFETY_PROPERTY_IDS } from '../../invariants/property-ids';
 import {
   cloneServer,

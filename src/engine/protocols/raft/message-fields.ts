@@ -14,7 +14,7 @@ export function raftMessageFields(message: Message): readonly MessageField[] {
   ];
 }
 
-/** Empty if the field has no meaning here. */
+/** One field of a message, or an empty list if the field doesn't apply to it. */
 function fieldOf(message: Message, name: string): readonly MessageField[] {
   if (message.type === 'AppendEntries' && name === 'entries') {
     const { prevLogIndex, entries } = message;
@@ -38,7 +38,7 @@ export function raftMessageLabel(message: Message): MessageLabel | null {
       return messageLabel('timeoutNow');
     case 'InstallSnapshot': {
       const { last, image } = message.snapshot;
-      // A recording does not tell what a snapshot holds.
+      // A recording doesn't include the snapshot's contents.
       const values = image === null ? new Map() : keyValueContents(image as KeyValueStore);
       return { ...messageLabel('snapshot', message.lastIncludedIndex), snapshot: { last, values } };
     }

@@ -1,4 +1,4 @@
-/** What a picture shows of a server of Raft. */
+/** Describes a Raft server for the picture. */
 import {
   isMember,
   lastQuorumConfirmedStamp,
@@ -69,7 +69,9 @@ function viewDuties(host: ServerHost, time: Microseconds): LeaderActivityView {
   };
 }
 
-/** A server's own log says whether it votes; only a leader knows whether it is catching up. */
+/**
+ * A server's own log says whether it's a voter, but only the leader knows whether it's a learner that's catching up.
+ */
 function membershipOf({ hosts }: SimulatedCluster, { id, server }: ServerHost): MembershipKind {
   if (isMember(server.configuration, id)) return 'voter';
   const isTaken = hosts.some(
@@ -78,7 +80,7 @@ function membershipOf({ hosts }: SimulatedCluster, { id, server }: ServerHost): 
   return isTaken ? 'learner' : 'spare';
 }
 
-/** Each server's vote in the current election or, for a leader, in its own, including responses in transit. */
+/** Each server's vote in this server's election, including the responses that are still in flight. */
 function viewVotes(cluster: SimulatedCluster, host: ServerHost): VoteState[] {
   const { server } = host;
   const votes = cluster.hosts.map(({ id }): VoteState => {

@@ -1,4 +1,4 @@
-/** Reads from a transition how a participant voted, or which votes the coordinator counted. */
+/** Works out how a participant voted in a transition, or which votes the coordinator counted. */
 import type { Transition } from '../../sim';
 import type { ProtocolDecision, VoteState } from '../../trace/decision-evidence';
 import type { ProtocolServerView } from '../../trace/frame-types';

@@ -96,7 +96,7 @@ function labelOf(message: TwoPhaseMessage): MessageLabel {
 
 const SAYS = { Commit: 'commit', Abort: 'abort', Ack: 'done', Inquiry: 'askOutcome' };
 
-/** The decision does not count yet: a crash now would undo it. */
+/** Whether the coordinator is still writing its commit decision to disk, so that a crash would undo it. */
 const isWritingCommit = ({ id, server: { log }, durable, writeDoneAt }: ServerHost<TwoPhaseCommitTypes>): boolean =>
   id === COORDINATOR_ID && log?.type === 'commit' && log !== durable.log && Number.isFinite(writeDoneAt);
 
@@ -122,7 +122,7 @@ function participant({ promised, refuses, log }: TwoPhaseServer, begun: number):
   };
 }
 
-/** Each transaction with what was written last. */
+/** Shows each transaction with its latest log record. */
 const logOf = createDisplayLogConverter(({ transaction, type, write }: TwoPhaseLogRecord) =>
   write === null
     ? null

@@ -1,4 +1,4 @@
-/** How coordinator and participants act. */
+/** How the coordinator and the participants act. */
 
 import type { ServerId } from '../../cluster-model';
 import { type ClientCommandOf, hostClockTime, type Protocol, type ServerHost, type WorldContext } from '../../sim';
@@ -57,7 +57,7 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     }
   }
 
-  /** Whoever knows how a transaction ended tells the others (Bernstein, Hadzilacos and Goodman 1987, section 7.4). */
+  /** Any server that knows a transaction's outcome tells the others (Bernstein, Hadzilacos, and Goodman 1987, §7.4). */
   private answerInquiry(host: Node, { transaction, from }: OutcomeInquiry): void {
     const { server } = host;
     const hasVoted =
@@ -68,7 +68,7 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
       this.refuse(host, transaction, null);
     }
     const decision = transactionOutcomeIn(server.log, transaction);
-    // While nobody knows, there is no answer. The participant asks again.
+    // A server that doesn't know the outcome stays silent, and the participant will ask again.
     if (decision === null) return;
     this.world.rule('answerInquiry');
     this.send(host, from, decision === 'commit' ? 'Commit' : 'Abort', transaction);
@@ -122,7 +122,7 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     this.decide(host, more, 'commit');
   }
 
-  /** The decision counts from the moment in which it is on disk. Only then is anybody told. */
+  /** The decision takes effect once it's on disk, and no server or client hears about it before then. */
   private decide(host: Node, asked: OpenTransaction, decision: CommitOrAbort): void {
     const { server } = host;
     const { transaction, command } = asked;
@@ -153,7 +153,7 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     const more: OpenTransaction = { ...asked, acks: [...asked.acks, from] };
     this.replace(server, more);
     if (more.acks.length < this.participants().length) return;
-    // Needs no disk write: after a crash the decision is sent again, which is harmless.
+    // This needs no disk write, because sending the decision again after a crash is harmless.
     this.world.rule('forget');
     this.log(server, 'end', transaction, null);
     server.asked = server.asked.filter((each) => each !== more);
@@ -204,7 +204,10 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     if (server.promised.length === 0) this.world.clearTimer('election');
   }
 
-  /** A no ends the transaction for this participant, whatever may still arrive. It counts when it is on disk. */
+  /**
+   * Votes no, which aborts the transaction on this participant whatever arrives later. It takes effect once it's on
+   * disk.
+   */
   private refuse({ server }: Node, transaction: TransactionId, write: WriteRequest | null): void {
     server.deciding = [...server.deciding, { type: 'decide', id: String(transaction), value: 'abort' }];
     this.close(server, transaction, 'abort', write);
@@ -242,7 +245,7 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     this.inquire(host);
   }
 
-  /** Asks everybody for the outcome of the transactions that this participant voted yes on. */
+  /** Asks every other server for the outcome of the transactions that this participant voted yes on. */
   private inquire(host: Node): void {
     const { promised } = host.server;
     for (const { transaction } of promised) {
@@ -251,7 +254,7 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     if (promised.length > 0) this.world.setTimer('election');
   }
 
-  /** Somebody has not voted in time. */
+  /** Decides the transactions for which a participant hasn't voted in time. */
   private stopWaiting(host: Node): void {
     const { cluster } = this.world;
     const { server } = host;
@@ -265,7 +268,7 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     this.setTimers(host);
   }
 
-  /** Repeats the decisions that somebody has not confirmed. */
+  /** Resends the decisions that some participant hasn't acknowledged. */
   interval(host: Node): void {
     this.world.rule('repeatDecision');
     for (const { transaction, decision } of host.server.asked) {
@@ -303,7 +306,7 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     }
     if (server.asked.length > 0) this.world.rule('recover');
     for (const asked of server.asked) {
-      // Without a decision on disk nobody can have been told to commit.
+      // With no decision on disk, no participant can have been told to commit.
       if (asked.decision === null) this.decide(host, asked, 'abort');
       else this.announce(host, asked.transaction, asked.decision);
     }

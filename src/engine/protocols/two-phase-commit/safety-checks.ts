@@ -11,7 +11,7 @@ export const createTwoPhaseChecks = (servers: number): readonly Check[] => [
   checkPreparedTransactionSurvives(),
 ];
 
-/** Nobody commits before all participants have said yes. */
+/** Checks that no server commits before every participant has voted yes. */
 function unanimity(servers: number): Check {
   const yes = new Map<string, Set<ServerId>>();
   return {

@@ -1,6 +1,7 @@
 /**
- * Two-phase commit (Gray 1978; Mohan, Lindsay and Obermarck 1986): one server, the coordinator, asks all others whether
- * they can store a value, and tells them to store it if all say yes. Whoever has said yes must wait for the decision.
+ * Two-phase commit (Gray 1978; Mohan, Lindsay, and Obermarck 1986). One server, the coordinator, asks all the others
+ * whether they can store a value, and tells them to store it if they all vote yes. A participant that has voted yes
+ * must wait for the decision.
  */
 import type { ServerId } from '../../cluster-model';
 import type { ClientCommandOf, DecideEvent, HostStatus } from '../../sim';
@@ -30,7 +31,7 @@ export interface TwoPhaseAction {
   readonly refuses: boolean;
 }
 
-/** A transaction has a number, which is never used again. */
+/** A transaction's number, which is never reused. */
 export type TransactionId = number;
 
 interface Envelope {
@@ -44,7 +45,7 @@ interface Envelope {
 export interface PrepareRequest extends Envelope {
   readonly type: 'Prepare';
   readonly write: WriteRequest;
-  /** All transactions before this one are over everywhere. */
+  /** Every transaction before this one has finished on all servers. */
   readonly oldest: TransactionId;
 }
 
@@ -53,7 +54,6 @@ export interface VoteResponse extends Envelope {
   readonly yes: boolean;
 }
 
-/** The decision. */
 export interface TwoPhaseDecisionMessage extends Envelope {
   readonly type: 'Commit' | 'Abort';
 }
@@ -63,7 +63,7 @@ interface DecisionAck extends Envelope {
   readonly type: 'Ack';
 }
 
-/** "What became of it?" */
+/** "How did this transaction end?" */
 export interface OutcomeInquiry extends Envelope {
   readonly type: 'Inquiry';
 }
@@ -96,30 +96,32 @@ export const TWO_PHASE_RULE_SWITCHES = ['persistFirst', 'waitInDoubt', 'needAllV
 
 export type TwoPhaseRecordType = 'begin' | 'prepared' | 'commit' | 'abort' | 'end';
 
-/** A record of a server's log. A linked list, because each transition shares all but its last records. */
+/** A record in a server's log. The log is a linked list, so that successive states can share most of it. */
 export interface TwoPhaseLogRecord {
   readonly number: number;
   readonly type: TwoPhaseRecordType;
   readonly transaction: TransactionId;
-  /** What it is about. */
+  /** The transaction's write, if this record includes it. */
   readonly write: WriteRequest | null;
   readonly previous: TwoPhaseLogRecord | null;
 }
 
-/** A transaction of the coordinator that some server may still have to hear of. Never changed in place. */
+/** A transaction that the coordinator tracks until every participant knows its outcome. It's never mutated. */
 export interface OpenTransaction {
   readonly transaction: TransactionId;
   readonly command: ClientCommandOf<TwoPhaseCommitTypes>;
   /** When it began, by the coordinator's clock. */
   readonly since: number;
-  /** Who said yes. */
+  /** The participants that voted yes. */
   readonly yes: readonly ServerId[];
   readonly decision: CommitOrAbort | null;
-  /** Who knows the decision. */
+  /** The participants that have acknowledged the decision. */
   readonly acks: readonly ServerId[];
 }
 
-/** A transaction that a participant said yes to: it is in doubt, and holds the lock of the key. */
+/**
+ * A transaction that a participant voted yes on. Until the decision arrives, it's in doubt and holds the key's lock.
+ */
 interface InDoubt {
   readonly transaction: TransactionId;
   readonly write: WriteRequest;
@@ -139,12 +141,12 @@ export interface TwoPhaseDisk {
   readonly answered: readonly CompletedRequest[];
   readonly promised: readonly InDoubt[];
   readonly values: Readonly<Record<string, string>>;
-  /** Transactions that the participant knows to be over; those before `oldest` are not listed. */
+  /** The transactions that the participant knows have ended. Those before `oldest` aren't listed. */
   readonly over: readonly TransactionId[];
   readonly oldest: TransactionId;
 }
 
-/** A server's memory: what the disk holds or will hold, and what a crash erases. */
+/** A server's in-memory state, including the latest version of everything that it writes to disk. */
 export interface TwoPhaseServer extends TwoPhaseDisk {
   clock: number;
   log: TwoPhaseLogRecord | null;
@@ -155,9 +157,9 @@ export interface TwoPhaseServer extends TwoPhaseDisk {
   values: Readonly<Record<string, string>>;
   over: readonly TransactionId[];
   oldest: TransactionId;
-  /** Says no to everything. */
+  /** Whether the participant votes no on every transaction. */
   refuses: boolean;
-  /** Decisions that are being written to disk. They count from then on. */
+  /** The decisions that are being written to disk. They take effect when the write finishes. */
   deciding: readonly DecideEvent[];
 }
 
@@ -200,7 +202,7 @@ export const appendTwoPhaseRecord = (
   write: WriteRequest | null,
 ): TwoPhaseLogRecord => ({ number: (log?.number ?? 0) + 1, type, transaction, write, previous: log });
 
-/** What a log says of a transaction's end, or null. */
+/** A transaction's outcome according to a log, or null if it has none yet. */
 export function transactionOutcomeIn(log: TwoPhaseLogRecord | null, transaction: TransactionId): CommitOrAbort | null {
   for (let record = log; record !== null; record = record.previous) {
     if (record.transaction !== transaction) continue;

@@ -1,6 +1,6 @@
 /**
- * The recorded behaviour of a user protocol, as plain data. Its code runs elsewhere (user-code/protocols), so that a
- * page can replay and rewind the run without it.
+ * The recorded behavior of a user protocol, as plain data. The protocol's code runs elsewhere (user-code/protocols), so
+ * that a page can replay and rewind the run without it.
  */
 import type { ServerId } from '../../cluster-model';
 import type { ClientResponse, HostStatus, Microseconds, ServerHost, UserProtocolEvent, WorldContext } from '../../sim';
@@ -12,7 +12,7 @@ export interface JsonLikeFields {
   readonly [name: string]: JsonLikeValue;
 }
 
-/** What the picture says of a server. */
+/** How the picture shows a server. */
 export interface UserServerAppearance {
   readonly leads: boolean;
   readonly says: string;
@@ -26,7 +26,7 @@ export interface UserServerDisk {
   readonly look: UserServerAppearance;
 }
 
-/** A server's memory, with what it knows of its disk. Parts that did not change are the same objects as before. */
+/** A server's in-memory state, with its latest disk contents. Unchanged parts keep their identity. */
 export interface UserServerMemory {
   readonly me: JsonLikeFields;
   readonly disk: UserServerDisk;
@@ -45,7 +45,7 @@ export interface UserProtocolStepResult {
   readonly memory: UserServerMemory;
   readonly sent: readonly { readonly to: ServerId; readonly content: JsonLikeFields }[];
   readonly answers: readonly UserProtocolReply[];
-  /** When the server wants to be called again; null: as before. */
+  /** The server's new timeout, or null to leave its timer as it is. */
   readonly wait: Microseconds | null;
   /** What the code printed. */
   readonly consoleOutput: string;
@@ -54,18 +54,18 @@ export interface UserProtocolStepResult {
 export interface UserProtocolReply {
   readonly client: number;
   readonly serial: number;
-  /** What was answered, as the server knows it. */
+  /** The write that's being answered, as the server's code passed it. */
   readonly write: JsonLikeFields;
-  /** Whom to ask instead, or null if it is anybody; `done`: it is stored. */
+  /** `done` if the write is stored. Otherwise it's the server to redirect the client to, or null for any server. */
   readonly answer: 'done' | ServerId | null;
 }
 
 /** A violated property. */
 export type UserProtocolViolation = UserProtocolEvent['broken'][number];
 
-/** Supplies the behaviour of all servers of a run. */
+/** Supplies the behavior of all the servers in a run. */
 export interface UserProtocolBehavior {
-  /** Null if the call has not been recorded yet. */
+  /** Returns the effects of one call to the protocol's code, or null if the call hasn't been recorded yet. */
   carryOut(
     host: ServerHost<UserProtocolTypes>,
     occasion: UserProtocolInput,

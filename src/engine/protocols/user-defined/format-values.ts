@@ -5,7 +5,7 @@ import type { JsonLikeFields, JsonLikeValue } from './behavior-types';
 /** How many of a list's last elements are shown. */
 const LAST = 3;
 
-/** A write as x=5, a list by its last elements, and an object by its fields. */
+/** Formats a write as x=5, a list as its last elements, and an object as its fields. */
 export function formatJsonLikeValue(value: JsonLikeValue): string {
   if (Array.isArray(value)) {
     const last = value.slice(-LAST).map(formatJsonLikeValue).join(' ');
@@ -21,7 +21,7 @@ export const formatJsonLikeFields = (fields: JsonLikeFields): string =>
     .map(([name, value]) => `${name}: ${formatJsonLikeValue(value)}`)
     .join(', ');
 
-/** The fields that are new or different, as in the code. */
+/** Formats the new and changed fields as assignments, such as `me.term = 2`. */
 export const formatChangedFields = (before: JsonLikeFields, after: JsonLikeFields): string =>
   Object.entries(after)
     .flatMap(([name, value]) => (before[name] === value ? [] : [`me.${name} = ${formatJsonLikeValue(value)}`]))

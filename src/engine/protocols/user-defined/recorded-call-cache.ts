@@ -12,7 +12,7 @@ export interface RecordedProtocolCalls {
   readonly promises: readonly string[];
 }
 
-/** Sorts calls by time, then by server, because all servers start at time 0. */
+/** A key that sorts calls by time and then by server. The server is needed because they all start at time 0. */
 export const recordedCallSortKey = (server: number, at: Microseconds): number =>
   at * DIRECTED_LINK_INDEX_STRIDE + server;
 
@@ -26,11 +26,11 @@ export const consoleOutputIn = (told: RecordedProtocolCalls | null) =>
       text: consoleOutput,
     }));
 
-/** Most recent first. The cache is large enough for branches and undone actions. */
+/** The cached recordings, most recent first. There's room for those of branches and undone actions. */
 let known: readonly RecordedProtocolCalls[] = [];
 const MAX_CACHE_SIZE = 12;
 
-/** The cached recording that covers most of a run. */
+/** The cached recording that covers the most of a run. */
 interface BestRecording {
   readonly from: typeof known;
   readonly recording: RecordedProtocolCalls | null;
@@ -38,7 +38,7 @@ interface BestRecording {
 }
 const best = new WeakMap<object, BestRecording>();
 
-/** @param since the time up to which the run was already recorded */
+/** Adds newly recorded calls to the cache. `since` is the time up to which the run was already recorded. */
 export function cacheRecordedCalls(told: RecordedProtocolCalls, since: Microseconds): void {
   const before = recordedCallsOf(told.run).recording;
   const past = <T>(places: ReadonlyMap<number, T> | undefined) =>
@@ -51,7 +51,7 @@ export function cacheRecordedCalls(told: RecordedProtocolCalls, since: Microseco
   known = [whole, ...known.filter(({ run }) => run !== told.run)].slice(0, MAX_CACHE_SIZE);
 }
 
-/** What is known of a run. Runs with the same past share it. */
+/** The best cached recording for a run, and how far it's valid. Runs that begin the same way can share a recording. */
 export function recordedCallsOf(run: Pick<AnyRun, 'seed' | 'config' | 'actions'>): Omit<BestRecording, 'from'> {
   const found = best.get(run);
   if (found?.from === known) return found;

@@ -174,7 +174,7 @@ function logOf(texts: readonly string[]): Log {
   return log;
 }
 
-/** Messages that carry something look like Raft's entries, and yes and no like votes. */
+/** Draws a message with a true or false field as a granted or denied vote, and one with an object as AppendEntries. */
 function markOf({ content }: UserProtocolTypes['message']): MessageSymbol {
   const values = Object.values(content);
   if (values.includes(true)) return 'granted';

@@ -1,6 +1,6 @@
 /**
- * Judges Viewstamped Replication by its exported traces alone, after sections 4 and 8 of the paper. It shares no code
- * with the protocol or its checks.
+ * Checks Viewstamped Replication against sections 4 and 8 of the paper, using only its exported traces. This shares no
+ * code with the protocol or its safety checks.
  */
 import { expect, test } from 'vitest';
 import { nonRaftScenarioById } from '../../../content/protocols';
@@ -34,7 +34,7 @@ interface Line {
   readonly kind: string;
   readonly node: string;
   readonly nodes: readonly string[];
-  /** Of a message or, as text, of an operation. */
+  /** A message's ID, or an operation's number as a string. */
   readonly id: number | string;
   readonly value: string;
   readonly msg: Sent;
@@ -45,7 +45,7 @@ interface Line {
   readonly state?: { readonly phase?: string; readonly view?: number };
 }
 
-/** An operation, from the moment in which the first replica has carried it out. */
+/** An operation that at least one replica has executed. */
 interface Committed {
   readonly view: number;
   readonly request: string;
@@ -55,19 +55,19 @@ interface Committed {
 const requestOf = ({ client, serial }: Command) => `C${client}/${serial}`;
 const textOf = ({ operation }: Command) => `${operation.key}=${operation.value}`;
 
-/** What a trace shows that may not happen, and how much happened in it. */
+/** Finds the violations in a trace, and counts its operations, views, and recoveries. */
 function judge(lines: readonly string[]) {
   const [{ nodes }, ...rest] = lines.map((line) => JSON.parse(line) as Line);
   const broken = new Set<string>();
   const counts = { operations: 0, views: 0, recoveries: 0 };
   const replicas = new Map(nodes.map((node) => [node, { status: 'normal', view: 0, done: 0 }]));
   const messages = new Map<number, Sent>();
-  /** What each view put in each place. */
+  /** The command that each view proposed for each op-number. */
   const proposed = new Map<string, Command>();
-  /** How far each backup has confirmed to the primary of a view. */
+  /** For each view, the last op-number that each backup has acknowledged to the primary. */
   const confirmed = new Map<string, Map<string, number>>();
   const committed = new Map<number, Committed>();
-  /** The last place that a client has heard of, now and when each request began. */
+  /** The highest op-number that any client has been told about, now and at the start of each request. */
   let answered = 0;
   const answeredBefore = new Map<string, number>();
 
@@ -149,7 +149,7 @@ function judgeRun(run: AnyRun, length = LENGTH) {
   return judge(lines);
 }
 
-/** A run with failures in which, besides, one server after the other loses its memory. */
+/** A chaos run with extra crashes, in which one server after another loses its memory. */
 function forgetfulRun(seed: number, servers: number, off: readonly string[] = []): AnyRun {
   const run = chaosProtocolRun(ID, seed, servers, LENGTH, { off });
   const crashes = [1, 2, 3, 4, 5].flatMap((i) => {

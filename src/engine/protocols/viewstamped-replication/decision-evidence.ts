@@ -1,4 +1,6 @@
-/** Reads from a transition which views a replica compared, or whose copies, logs or answers it counted. */
+/**
+ * Works out which views a replica compared in a transition, or which acknowledgments, logs, or responses it counted.
+ */
 import type { ServerId } from '../../cluster-model';
 import type { Transition } from '../../sim';
 import {
@@ -37,7 +39,7 @@ export function viewstampedDecisionOf(
   };
 }
 
-/** The steps of a view change, and of a recovery. */
+/** The decision in a step of a view change or a recovery. */
 function viewChangeDecisionOf(
   { server, before, after, rules, flight }: Transition<ViewstampedTypes>,
   { configuration }: ProtocolServerView,

@@ -84,7 +84,7 @@ function factsOf({ id, server }: ServerHost<ViewstampedTypes>, servers: number):
     : { look: 'plain', state: 'backsUp', numbers: [primary, view] };
 }
 
-/** A backup waits for its primary, a new primary for the logs of the others, and a server without memory for answers. */
+/** A backup waits for its primary, a new primary for the others' logs, and a recovering server for their responses. */
 function awaitedBy(
   { id, server }: ServerHost<ViewstampedTypes>,
   { hosts }: SimulatedCluster<ViewstampedTypes>,
