@@ -24,10 +24,10 @@ export interface CounterexampleShrinkProgress {
 }
 
 /**
- * The shortest run derived from any of the findings, of which there must be at least one.
+ * The shortest run that can be derived from any of the findings, of which there must be at least one.
  *
- * @param judgeOwn judges runs in which servers decide otherwise than their protocol
- * @param usual a cluster as the page makes it
+ * @param judgeOwn checks runs in which servers' decisions differ from their protocol's
+ * @param usual creates the configuration that the page would give a new cluster
  */
 export function* shrinkCounterexamples(
   findings: readonly ViolatingRun[],
@@ -100,7 +100,7 @@ class Shrinker {
     }
   }
 
-  /** Makes the intervals between actions equal, if the violation does not depend on them, and in any case shorter. */
+  /** Sets each interval between actions to `STEP`, unless the violation depends on it. */
   private *equalizeIntervals(): Generator<void, void, void> {
     for (let i = 0; i < counterexampleLength(this.best); i++) {
       const { actions } = this.best.run;
@@ -152,7 +152,7 @@ class Shrinker {
   private *try(run: Run, longer = false): Generator<void, boolean, void> {
     this.tried++;
     const { violation } = this.best;
-    // Without an action the violation comes later, if at all. Twice the time is ample and keeps the search short.
+    // With an action removed, the violation may come later. Twice the time is plenty, and keeps the search short.
     const found = this.judge(run, violation.at * 2 + (longer ? STEP : 0));
     yield;
     if (found === null || found.violation.property !== violation.property) return false;
@@ -172,7 +172,7 @@ class Shrinker {
 /** Time between actions, long enough to see the effect of each. */
 const STEP = 100 * MILLISECOND;
 
-/** How much sooner an action happens at most, and at least. */
+/** The most that an action is moved earlier at once. `GRID` is the least. */
 const MAX_TIME_SHIFT = 320 * MILLISECOND;
 const GRID = 5 * MILLISECOND;
 
