@@ -1,4 +1,4 @@
-/** Some steps of a lesson, as a text of their own. */
+/** Extracts some of a lesson's steps as a standalone lesson. */
 import { linesOf, parseLesson } from './parse/parse-lesson';
 import type { ParsedScenario } from './scenario-types';
 
@@ -9,13 +9,13 @@ const NAME = /^(\s*(?:name|名称)[\s:：]+)(\S+)\s*$/i;
 
 export interface LessonExcerpt {
   readonly text: string;
-  /** The lines at which the wanted steps begin, from 1. */
+  /** The 1-based line numbers at which the selected steps begin. */
   readonly steps: readonly number[];
 }
 
 /**
- * Joins excerpts into one lesson, with the settings of the first. Steps that only lead up to a wanted one are marked
- * `skip`: they still happen, but are not shown.
+ * Joins excerpts into one lesson, with the settings of the first. Steps that only lead up to a selected one are marked
+ * `skip`, so they still run but aren't shown.
  */
 export function joinExcerpts(title: string, excerpts: readonly LessonExcerpt[]): string {
   const settings = linesOf(excerpts[0].text).filter((line) => SETTING.test(line));
@@ -50,7 +50,7 @@ function scenesOf({ text, steps: wanted }: LessonExcerpt, skip: string) {
   });
 }
 
-/** Two lessons may have given the same name. */
+/** Adds a number to repeated step names, since two lessons may have used the same one. */
 function withUniqueNames(lines: readonly string[]): readonly string[] {
   const counts = new Map<string, number>();
   return lines.map((line) =>

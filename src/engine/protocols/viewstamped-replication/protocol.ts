@@ -101,7 +101,7 @@ class ViewstampedReplicationProtocol
     this.commitPrepared(host);
   }
 
-  /** Sends the latest request. A backup that lacks an earlier one asks for it. */
+  /** Sends the latest request. A backup that's missing an earlier one will ask for it. */
   private sendPrepare({ id, server }: Node, to: ServerId): void {
     if (server.log === null) return;
     const { op, command } = server.log;
@@ -143,7 +143,7 @@ class ViewstampedReplicationProtocol
     this.commitPrepared(host);
   }
 
-  /** Commits what a majority has in its log. */
+  /** Commits the operations that a majority has in its log. */
   private commitPrepared(host: Node): void {
     const { server } = host;
     const last = opNumberOf(server.log);
@@ -155,7 +155,7 @@ class ViewstampedReplicationProtocol
     this.execute(host, op);
   }
 
-  /** Carries out what is committed and in its log. Only the primary answers. */
+  /** Executes the committed operations that are in the replica's log. Only the primary replies to clients. */
   private execute(host: Node, commit: number): void {
     const { server } = host;
     for (const { op, command } of entriesAfterOp(server.log, server.commit)) {
@@ -178,7 +178,7 @@ class ViewstampedReplicationProtocol
 
   // View changes.
 
-  /** The primary was silent for too long, or the view change took too long. */
+  /** Starts the next view change, because the primary has been silent or the current view change has taken too long. */
   timeout(host: Node): void {
     this.world.rule('startViewChange');
     this.changeView(host, host.server.view + 1);
@@ -218,7 +218,7 @@ class ViewstampedReplicationProtocol
     }
   }
 
-  /** A majority wants the new view. */
+  /** Whether a majority wants the new view. */
   private isWanted({ server }: Node): boolean {
     return this.isMajority(server.startViewChanges.length + 1);
   }
@@ -275,7 +275,7 @@ class ViewstampedReplicationProtocol
     this.execute(host, commit);
   }
 
-  /** Its status is normal from now on, with the log of this view. */
+  /** Returns the replica to normal status in this view, with this log. */
   private settle(host: Node, view: number, log: ViewstampedReplica['log']): void {
     const { server } = host;
     server.status = 'normal';
@@ -383,7 +383,9 @@ class ViewstampedReplicationProtocol
 
   // Timers.
 
-  /** A backup waits for its primary; all others repeat what may have been lost. */
+  /**
+   * A backup waits to hear from its primary. Every other replica periodically resends messages that may have been lost.
+   */
   private setTimers(host: Node): void {
     const isBackup = host.server.status === 'normal' && !this.isPrimary(host);
     this.world.clearTimer(isBackup ? 'heartbeat' : 'election');
@@ -431,6 +433,6 @@ class ViewstampedReplicationProtocol
   }
 }
 
-/** The log of the latest view counts; of several from the same view, the longest. */
+/** Whether `a` has the better log. The log from the later view wins, and within a view the longer log wins. */
 const isLater = (a: DoViewChange, b: DoViewChange): boolean =>
   a.lastNormal === b.lastNormal ? a.log.length > b.log.length : a.lastNormal > b.lastNormal;

@@ -13,7 +13,7 @@ export const createViewstampedChecks = (servers: number): readonly Check[] => [
   sameAnswer(),
 ];
 
-/** The view in which this server becomes primary by this step; null if it does not. */
+/** The view in which this step makes the server the primary, or null if it doesn't. */
 function beginsToLead({ server, before, after: now }: Step, servers: number): number | null {
   const leads = (summary: ReplicaSummary | null) =>
     summary !== null &&
@@ -24,7 +24,7 @@ function beginsToLead({ server, before, after: now }: Step, servers: number): nu
   return leads(before) && before?.view === now.view ? null : now.view;
 }
 
-/** The requests that clients are told are done in this step. */
+/** The requests that this step acknowledges to clients. */
 const answersIn = ({ events }: Step) =>
   events.flatMap((event) => {
     if (event.type !== 'send' || event.flight.packet.type !== 'ClientResponse') return [];
@@ -32,7 +32,7 @@ const answersIn = ({ events }: Step) =>
     return answer.type === 'done' ? [{ client, serial, op: answer.index }] : [];
   });
 
-/** Whoever becomes primary has every request that a client was told is done in an earlier view. */
+/** Checks that a new primary has every request that was acknowledged to a client in an earlier view. */
 function confirmed(servers: number): Check {
   const told = new Map<number, { readonly client: number; readonly serial: number; readonly view: number }>();
   return {
@@ -43,7 +43,7 @@ function confirmed(servers: number): Check {
       if (view !== null) {
         const log = entriesAfterOp(now?.entries ?? null, 0);
         for (const [op, { client, serial, view: earlier }] of told) {
-          // A view may begin late, when the others are in the next one already.
+          // A view may begin late, when the other replicas have already moved on to the next one.
           if (earlier > view) continue;
           const command = log[op - 1]?.command;
           if (command?.client === client && command.serial === serial) continue;
@@ -74,7 +74,7 @@ function onePrimary(servers: number): Check {
   };
 }
 
-/** A client that asks again gets the same answer, so its request was carried out once. */
+/** Checks that a client that retries gets the same answer, which shows that its request was executed only once. */
 function sameAnswer(): Check {
   const first = new Map<string, number>();
   return {

@@ -1,7 +1,7 @@
 /**
- * Viewstamped Replication (Liskov and Cowling, "Viewstamped Replication Revisited", 2012). The primary of a view puts
- * requests in order, its backups copy them, and when it fails they move to the next view. Nothing is written to disk: a
- * replica that restarts recovers its whole state from the others.
+ * Viewstamped Replication (Liskov and Cowling, "Viewstamped Replication Revisited", 2012). The primary of a view orders
+ * the requests and replicates them to its backups, which move to the next view when it fails. Nothing is written to
+ * disk, so a replica that restarts recovers its whole state from the others.
  */
 import type { ServerId } from '../../cluster-model';
 import type { ClientCommandOf, HostStatus } from '../../sim';
@@ -11,8 +11,8 @@ import type { NonRaftTypes } from '../protocol-definition';
 export interface ViewstampedTypes extends NonRaftTypes {
   readonly server: ViewstampedReplica;
   /**
-   * Nothing is stored. A recovery needs a nonce that was never used before. The paper allows a counter on disk or the
-   * time on the replica's clock, which a crash does not set back. We use the clock.
+   * Replicas store nothing on disk. Recovery needs a nonce that has never been used, and the paper allows either a
+   * counter on disk or the replica's clock, which a crash doesn't set back. We use the clock.
    */
   readonly durable: Readonly<Record<string, never>>;
   readonly message: ViewstampedMessage;
@@ -25,19 +25,19 @@ export interface ViewstampedTypes extends NonRaftTypes {
 
 export type ViewstampedRequest = ClientCommandOf<ViewstampedTypes>;
 
-/** A request, and the view in which it got its place. */
+/** A request, and the view in which it was assigned its op-number. */
 interface Viewstamped {
   readonly view: number;
   readonly command: ViewstampedRequest;
 }
 
-/** An entry of the log. A linked list, because each transition shares all but its last ones. */
+/** A log entry. The log is a linked list, so that successive states can share most of it. */
 export interface ViewstampedEntry extends Viewstamped {
   readonly op: number;
   readonly previous: ViewstampedEntry | null;
 }
 
-/** When each server last began to recover, as far as somebody knows. Servers that never crashed are missing. */
+/** When each server last began to recover, as far as one replica knows. Servers that never crashed aren't listed. */
 type Recoveries = Readonly<Record<ServerId, number>>;
 
 interface Envelope {
@@ -101,7 +101,7 @@ export interface RecoveryResponse extends InView {
 
 export interface GetState extends InView {
   readonly type: 'GetState';
-  /** The last entry that need not be sent. */
+  /** The op-number after which the sender needs entries. */
   readonly after: number;
 }
 
@@ -155,7 +155,9 @@ type ViewRuleId =
 /** The rules that can be switched off. */
 export const VIEWSTAMPED_RULE_SWITCHES = ['needMajority', 'bestLog', 'recoverFirst', 'ignoreForgotten'] as const;
 
-/** A row of the client table. It stays until the client has its answer, because it may have several requests open. */
+/**
+ * A row of the client table. A client may have several requests open, so each row stays until its answer has arrived.
+ */
 export interface ClientTableRow extends Pick<ViewstampedRequest, 'client' | 'serial' | 'oldest'> {
   readonly op: number;
   readonly value: string;
@@ -165,15 +167,15 @@ export interface ViewstampedReplica {
   clock: number;
   status: 'normal' | 'viewChange' | 'recovering';
   view: number;
-  /** The latest view in which its status was normal. */
+  /** The latest view in which the replica's status was normal. */
   lastNormal: number;
   log: ViewstampedEntry | null;
-  /** Everything up to here is committed, and it has carried it out. */
+  /** The replica has committed and executed every operation up to this op-number. */
   commit: number;
   values: Readonly<Record<string, string>>;
   clientTable: readonly ClientTableRow[];
   recoveries: Recoveries;
-  /** On a primary: the last op-number that each backup has acknowledged. */
+  /** The last op-number that each backup has acknowledged. Only the primary uses this. */
   prepared: Readonly<Record<ServerId, number>>;
   // Messages collected until they form a quorum.
   startViewChanges: readonly ServerId[];
@@ -183,11 +185,11 @@ export interface ViewstampedReplica {
 
 export interface ReplicaSummary extends Pick<ViewstampedReplica, 'view' | 'commit' | 'prepared'> {
   readonly status: HostStatus;
-  /** What the paper calls its status. */
+  /** The paper calls this the replica's status. */
   readonly phase: ViewstampedReplica['status'];
-  /** Its log. */
+  /** The replica's log. */
   readonly entries: ViewstampedEntry | null;
-  /** How many have asked for a new view, sent it their log, or answered its recovery. */
+  /** How many replicas have asked for the new view, sent their logs, or answered this replica's recovery. */
   readonly heard: number;
   readonly counted: Pick<ViewstampedReplica, 'startViewChanges' | 'doViewChanges' | 'responses'>;
 }
@@ -229,11 +231,13 @@ export function entriesAfterOp(log: ViewstampedEntry | null, op: number): Viewst
   return found.reverse();
 }
 
-/** The same entries as messages carry them. */
+/** The entries after `op`, in the form that messages carry. */
 export const wireEntriesAfterOp = (log: ViewstampedEntry | null, op: number): Viewstamped[] =>
   entriesAfterOp(log, op).map(({ view, command }) => ({ view, command }));
 
-/** The log up to `op`, and then what was sent. What was there already stays the same object. */
+/**
+ * Replaces the entries after `op` with the ones that were sent. Entries that were already there keep their identity.
+ */
 export function replaceEntriesAfterOp(
   log: ViewstampedEntry | null,
   op: number,
@@ -249,9 +253,9 @@ export function replaceEntriesAfterOp(
 }
 
 /**
- * Leaves out what a server said before it crashed, if another sender knows that it has recovered since: it may have
- * promised something and forgotten it. The paper lacks this, and can lose requests (Michael, Ports, Sharma and Szekeres,
- * "Recovering Shared Objects Without Stable Storage", 2017).
+ * Drops a message that a server sent before it crashed, if another sender knows that it has recovered since. The server
+ * may have made a promise and forgotten it. The paper omits this check, and can lose requests as a result (Michael,
+ * Ports, Sharma, and Szekeres, "Recovering Shared Objects Without Stable Storage", 2017).
  */
 export const withoutPreCrashMessages = <T extends DoViewChange | RecoveryResponse>(
   messages: readonly T[],

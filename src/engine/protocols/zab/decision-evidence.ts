@@ -1,4 +1,4 @@
-/** Reads from a transition which votes or epochs a server compared, or which acknowledgements a leader counted. */
+/** Works out which votes or epochs a server compared in a transition, or which acknowledgments a leader counted. */
 import type { Transition } from '../../sim';
 import { numberComparisonEvidence, type ProtocolDecision, quorumCountOf } from '../../trace/decision-evidence';
 import type { ProtocolServerView } from '../../trace/frame-types';
@@ -41,7 +41,7 @@ export function zabDecisionOf(transition: Transition<ZabTypes>, view: ProtocolSe
   };
 }
 
-/** The first thing in which two votes differ. */
+/** Compares two votes by the first field in which they differ. */
 function compareVotes(theirs: ZabVote, own: ZabVote) {
   if (theirs.epoch !== own.epoch) return numberComparisonEvidence('epoch', theirs.epoch, own.epoch);
   if (theirs.zxid !== own.zxid) return numberComparisonEvidence('zxid', theirs.zxid, own.zxid, formatZxid);

@@ -144,7 +144,7 @@ function isForOthers(
   return !isBetterVote(message, server.vote, !options.off.includes('latestHistory'));
 }
 
-/** A follower waits for its leader, and a leader for its followers if too few have answered lately. */
+/** A follower waits for its leader. A leader waits for its followers if too few have answered recently. */
 function awaitedBy(
   { server }: ServerHost<ZabTypes>,
   { hosts, timing }: SimulatedCluster<ZabTypes>,

@@ -1,4 +1,4 @@
-/** How servers look for a leader, take over its history, and store what it broadcasts. */
+/** How servers elect a leader, synchronize with its history, and store what it broadcasts. */
 import type { ServerId } from '../../cluster-model';
 import { hostClockTime, type Packet, type Protocol, type ServerHost, type WorldContext } from '../../sim';
 import { isRequestObsolete, isSameRequest, NonRaftProtocolBase } from '../client-request-dedup';
@@ -68,7 +68,10 @@ class ZabProtocol extends NonRaftProtocolBase<ZabTypes> implements Protocol<ZabT
     }
   }
 
-  /** Followers must handle proposals in order, but the network can reorder them. One that comes too early waits. */
+  /**
+   * Whether a proposal has to wait for an earlier one. Followers must handle them in order, but the network can reorder
+   * them.
+   */
   isEarly({ server }: Node, packet: Packet<ZabTypes>): boolean {
     if (packet.type !== 'Proposal' || server.state !== 'following' || packet.session !== server.session) return false;
     return server.phase === 'synchronization' || packet.after > lastZxidOf(server.history);
@@ -132,7 +135,7 @@ class ZabProtocol extends NonRaftProtocolBase<ZabTypes> implements Protocol<ZabT
   private handleNotification(host: Node, { from, state, round, leader, epoch, zxid }: ZabVoteNotification): void {
     const { server } = host;
     if (server.state !== 'looking') {
-      // Tells the newcomer who leads.
+      // Tell a server that's still looking who the leader is.
       if (state === 'looking') this.notify(host, from);
       return;
     }
@@ -180,7 +183,7 @@ class ZabProtocol extends NonRaftProtocolBase<ZabTypes> implements Protocol<ZabT
     this.follow(host);
   }
 
-  /** An interval has passed without a better vote. */
+  /** Ends the election if a majority agrees. It's called when an interval has passed without a better vote. */
   private settle(host: Node): void {
     const { server, id } = host;
     const agreeing = server.votes.filter((ballot) => isSameZabVote(ballot, server));
@@ -297,7 +300,10 @@ class ZabProtocol extends NonRaftProtocolBase<ZabTypes> implements Protocol<ZabT
     for (const each of server.followers) if (each.last !== null) this.synchronize(host, each.id);
   }
 
-  /** Brings a follower to the leader's history: its extra transactions are cut, and the missing ones are sent. */
+  /**
+   * Synchronizes a follower with the leader's history, by truncating its extra transactions and sending the missing
+   * ones.
+   */
   private synchronize({ id, server }: Node, to: ServerId): void {
     const { session, last } = server.followers.find((each) => each.id === to) as ZabFollowerProgress;
     const common = lastZxidOf(transactionsUpTo(server.history, last ?? 0));
@@ -427,7 +433,7 @@ class ZabProtocol extends NonRaftProtocolBase<ZabTypes> implements Protocol<ZabT
     this.world.send({ type: 'Commit', id: 0, from: id, to: follower.id, session, zxid: committed, epoch });
   }
 
-  /** Commits what a majority has. */
+  /** Commits the transactions that a majority has acknowledged. */
   private commit(host: Node): void {
     const { server, id } = host;
     const acked = [lastZxidOf(server.history), ...this.others(host).map((other) => ackedBy(server, other))];
@@ -468,7 +474,7 @@ class ZabProtocol extends NonRaftProtocolBase<ZabTypes> implements Protocol<ZabT
 
   // Timers.
 
-  /** The leader was silent for too long. */
+  /** Starts an election, because the leader has been silent for too long. */
   timeout(host: Node): void {
     this.world.rule('leaderSilent');
     this.look(host);

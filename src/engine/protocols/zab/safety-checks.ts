@@ -10,14 +10,14 @@ export const createZabChecks = (): readonly ProtocolSafetyCheck<ZabTypes>[] => [
   confirmed(),
 ];
 
-/** What a server delivered in this transition, in order. */
+/** The transactions that a server delivered in this transition, in order. */
 function deliveredNow(before: ZabTransaction | null, after: ZabTransaction | null): ZabTransaction[] {
   const found: ZabTransaction[] = [];
   for (let one = after; one !== null && one.index > (before?.index ?? 0); one = one.previous) found.push(one);
   return found.reverse();
 }
 
-/** All servers deliver the same transactions in the same order. */
+/** Checks that all servers deliver the same transactions in the same order. */
 function totalOrder(): ProtocolSafetyCheck<ZabTypes> {
   const first: { readonly server: ServerId | null; readonly zxid: Zxid }[] = [];
   return {
@@ -39,7 +39,7 @@ function totalOrder(): ProtocolSafetyCheck<ZabTypes> {
   };
 }
 
-/** The transactions of a leader are delivered in the order in which it made them, without gaps. */
+/** Checks that a leader's transactions are delivered in the order in which it proposed them, without gaps. */
 function primaryOrder(): ProtocolSafetyCheck<ZabTypes> {
   return {
     id: 'primaryOrder',
@@ -56,7 +56,9 @@ function primaryOrder(): ProtocolSafetyCheck<ZabTypes> {
   };
 }
 
-/** A leader begins with all that was delivered in earlier epochs: the paper's primary integrity. */
+/**
+ * Checks that a new leader has everything that was delivered in earlier epochs. The paper calls this primary integrity.
+ */
 function confirmed(): ProtocolSafetyCheck<ZabTypes> {
   /** The last delivered transaction of each epoch. */
   const last = new Map<number, ZabTransaction>();
@@ -67,7 +69,7 @@ function confirmed(): ProtocolSafetyCheck<ZabTypes> {
       if (rules.includes('activate')) {
         const { epoch, history } = hosts[server - 1].server;
         const held = new Set(deliveredNow(null, history).map(({ zxid }) => zxid));
-        // An epoch may begin late, when the others are in the next one already.
+        // An epoch may begin late, when the other servers have already moved on to the next one.
         const lost = [...last.values()].find(({ zxid }) => epochOf(zxid) < epoch && !held.has(zxid));
         if (lost !== undefined) {
           const decision = formatZxid(lost.zxid);

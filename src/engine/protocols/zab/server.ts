@@ -1,6 +1,6 @@
 /**
- * Zab, the protocol of ZooKeeper (Junqueira, Reed and Serafini 2011; Medeiros 2012). Servers elect the one with the
- * latest history, agree on a new epoch, take over its history, and from then on store what it broadcasts.
+ * Zab, ZooKeeper's protocol (Junqueira, Reed, and Serafini 2011; Medeiros 2012). The servers elect the one with the
+ * latest history, agree on a new epoch, adopt the leader's history, and from then on store what it broadcasts.
  */
 import type { ServerId } from '../../cluster-model';
 import type { ClientCommandOf, HostStatus } from '../../sim';
@@ -20,7 +20,7 @@ export interface ZabTypes extends NonRaftTypes {
 
 export type ZabCommand = ClientCommandOf<ZabTypes>;
 
-/** The number of a transaction: its epoch, and its place in the epoch. Later ones are greater. 0: none. */
+/** A transaction ID, which combines an epoch with a counter in that epoch. Later IDs are greater, and 0 means none. */
 export type Zxid = number;
 
 const EPOCH = 1_000_000;
@@ -30,26 +30,28 @@ export const epochOf = (zxid: Zxid): number => Math.floor(zxid / EPOCH);
 export const zxidCounterOf = (zxid: Zxid): number => zxid % EPOCH;
 export const formatZxid = (zxid: Zxid): string => `${epochOf(zxid)}.${zxidCounterOf(zxid)}`;
 
-/** A transaction in a server's history. A linked list, because each transition shares all but its last ones. */
+/**
+ * A transaction in a server's history. The history is a linked list, so that successive states can share most of it.
+ */
 export interface ZabTransaction {
   readonly zxid: Zxid;
-  /** Its place in the history, from 1. */
+  /** The transaction's position in the history, counting from 1. */
   readonly index: number;
   readonly command: ZabCommand;
   readonly previous: ZabTransaction | null;
 }
 
-/** Without its place, as messages carry it. */
+/** A transaction in the form that messages carry. */
 type WireTransaction = Pick<ZabTransaction, 'zxid' | 'command'>;
 
-/** Who should lead, and how recent its history is. */
+/** The server that should be the leader, and how recent its history is. */
 export interface ZabVote {
   readonly leader: ServerId;
   readonly epoch: number;
   readonly zxid: Zxid;
 }
 
-/** The latest history wins, then the greatest id. */
+/** Whether vote `a` beats `b`. The latest history wins, and ties go to the higher server ID. */
 export function isBetterVote(a: ZabVote, b: ZabVote, comparesHistory: boolean): boolean {
   if (comparesHistory) {
     if (a.epoch !== b.epoch) return a.epoch > b.epoch;
@@ -67,7 +69,10 @@ interface Envelope {
   readonly to: ServerId;
 }
 
-/** Between a leader and a follower. A follower that joins anew begins a new session, and older messages are void. */
+/**
+ * A message between a leader and a follower. A follower that rejoins starts a new session, which invalidates older
+ * messages.
+ */
 interface InSession extends Envelope {
   readonly session: number;
 }
@@ -91,13 +96,13 @@ export interface NewEpoch extends InSession {
 export interface AckEpoch extends InSession {
   readonly type: 'AckEpoch';
   readonly epoch: number;
-  /** The follower accepted this epoch from this leader, so the acknowledgement counts towards the quorum. */
+  /** Whether the follower accepted this epoch from this leader, so that the acknowledgment counts toward the quorum. */
   readonly counts: boolean;
   readonly currentEpoch: number;
   readonly zxid: Zxid;
 }
 
-/** "This is the history of my epoch": cut yours after `after`, and add the rest. */
+/** "This is my epoch's history. Truncate yours after `after`, and append these transactions." */
 export interface NewLeader extends InSession {
   readonly type: 'NewLeader';
   readonly epoch: number;
@@ -107,7 +112,7 @@ export interface NewLeader extends InSession {
 
 export interface ZabProposal extends InSession, WireTransaction {
   readonly type: 'Proposal';
-  /** The transaction before it. */
+  /** The ID of the previous transaction. */
   readonly after: Zxid;
 }
 
@@ -120,17 +125,17 @@ export interface ZabAck extends InSession {
 interface Commit extends InSession {
   readonly type: 'Commit';
   readonly zxid: Zxid;
-  /** For a follower that has just taken over the history: the epoch that begins for it. */
+  /** The epoch that begins, if the follower has just synchronized with the leader's history. */
   readonly epoch?: number;
 }
 
-/** "I still lead"; it repeats what is committed. */
+/** "I'm still the leader." It also repeats the last committed zxid. */
 interface Ping extends InSession {
   readonly type: 'Ping';
   readonly zxid: Zxid;
 }
 
-/** A client's request, passed on to the leader. */
+/** A client's request, forwarded to the leader. */
 interface Request extends Envelope {
   readonly type: 'Request';
   readonly command: ZabCommand;
@@ -180,15 +185,15 @@ type ZabRuleId =
 export const ZAB_RULE_SWITCHES = ['persistFirst', 'latestHistory', 'cutExtra', 'needMajority'] as const;
 
 export interface ZabDisk {
-  /** The last epoch that it agreed to begin. */
+  /** The last epoch that the server agreed to begin. */
   readonly acceptedEpoch: number;
-  /** The last epoch whose history it took over. */
+  /** The last epoch whose history the server adopted. */
   readonly currentEpoch: number;
   readonly history: ZabTransaction | null;
-  /** The last transaction that it has carried out. */
+  /** The last transaction that the server has applied. */
   readonly delivered: ZabTransaction | null;
   readonly values: Readonly<Record<string, string>>;
-  /** Requests that took effect, until their clients have all answers. */
+  /** The requests that took effect, kept for deduplication until their clients stop retrying them. */
   readonly done: readonly Pick<ZabCommand, 'client' | 'serial' | 'oldest'>[];
 }
 
@@ -197,12 +202,12 @@ export interface ZabFollowerProgress {
   readonly id: ServerId;
   readonly session: number;
   readonly acceptedEpoch: number;
-  /** Where its history ended when it agreed to the epoch; null: it has not. */
+  /** The follower's last zxid when it acknowledged the epoch, or null if it hasn't yet. */
   readonly last: Zxid | null;
   readonly counts: boolean;
-  /** It has everything up to here; null: it has not taken over the leader's history yet. */
+  /** The last zxid that the follower has acknowledged, or null if it hasn't synchronized yet. */
   readonly acked: Zxid | null;
-  /** When it was heard last, by the leader's clock. */
+  /** When the leader last heard from the follower, by the leader's clock. */
   readonly heardAt: number;
 }
 
@@ -220,25 +225,25 @@ export interface ZabServer {
   delivered: ZabTransaction | null;
   values: Readonly<Record<string, string>>;
   done: ZabDisk['done'];
-  // Lost in a crash.
+  // The remaining fields are lost in a crash.
   state: State;
   phase: ZabPhase;
-  /** The number of the election, counted by each server. */
+  /** The number of the current election. Each server keeps its own count. */
   round: number;
   vote: ZabVote;
-  /** The votes of the others in this election, and the leaders of those who are not looking. */
+  /** The other servers' votes in this election. A server that isn't looking reports its current leader. */
   votes: readonly ReceivedVote[];
-  /** Committed as far as it knows, though the transactions may not have arrived. */
+  /** The last zxid that the server knows is committed, although the transaction itself may not have arrived. */
   committed: Zxid;
   session: number;
-  /** Who proposed `acceptedEpoch`; null if that was before the last crash. */
+  /** The leader that proposed `acceptedEpoch`, or null if that was before the last crash. */
   epochFrom: ServerId | null;
   // Used only on a leader.
   followers: readonly ZabFollowerProgress[];
-  /** The epoch that it begins; 0: none yet. */
+  /** The epoch that this leader is starting, or 0 if it hasn't chosen one yet. */
   epoch: number;
   ledSince: number;
-  /** Requests whose clients wait for this server's answer. */
+  /** The requests whose clients are waiting for this server's answer. */
   waiting: readonly ZabCommand[];
 }
 
@@ -252,7 +257,7 @@ export interface ZabServerSummary {
   readonly currentEpoch: number;
   readonly history: ZabTransaction | null;
   readonly delivered: ZabTransaction | null;
-  /** The votes and acknowledgements received so far, for the picture's count. */
+  /** The votes and acknowledgments received so far, which the picture counts. */
   readonly counted: Pick<ZabServer, 'vote' | 'round' | 'votes' | 'followers'>;
 }
 
@@ -312,7 +317,10 @@ export function transactionsAfter(history: ZabTransaction | null, zxid: Zxid): Z
   return found.reverse();
 }
 
-/** Servers that already follow this vote in this round count too, or the last one to decide would find no majority. */
+/**
+ * Whether a received vote agrees with this server's. Servers that already follow that leader in this round count too,
+ * or the last server to decide would never find a majority.
+ */
 export function isSameZabVote(
   { state, round, leader, epoch, zxid }: ReceivedVote,
   { vote, round: own }: Pick<ZabServer, 'vote' | 'round'>,

@@ -1,4 +1,6 @@
-/** Values are text. A command that looks like arithmetic keeps its meaning, and gets a note that says what it does. */
+/**
+ * Warns about commands that look like arithmetic. Values are only text, so the note says what the command really does.
+ */
 import type { Operation } from '../../cluster-model';
 import { formatOperation } from '../../sim/operation-text';
 import type { NumberedInstruction, ParsedScenario, ReadingNote } from '../scenario-types';
@@ -19,7 +21,7 @@ function noteOf(operation: Operation | null, line: number, keys: readonly string
   return isSum ? [{ ...note, type: 'storesText' }] : [];
 }
 
-/** Only the first of each kind, since a text that means it has many. */
+/** Returns only the first note of each kind, because a scenario that does this on purpose would get many. */
 export function arithmeticNotesIn({ table, tableLines }: ParsedScenario, lines: readonly NumberedInstruction[]) {
   const lineOf = (row: number) => tableLines[tableLines.length === table.rows.length ? row : 0];
   const commands = [

@@ -11,9 +11,9 @@ import type { RunRecorder, Watch } from './run-recorder';
 import type { ScenarioServers } from './scenario-servers';
 
 export class ExchangeRunner {
-  /** If the latest line stopped on purpose with messages in flight: when the first of them was sent. */
+  /** If the latest line deliberately stopped with messages in flight, the time at which the first of them was sent. */
   sentSince: Microseconds | null = null;
-  /** If it has ended with `until sent`: when those messages will be half way. */
+  /** If the latest line ended with `until sent`, the time at which its messages will be halfway there. */
   halfWay: Microseconds | null = null;
   private readonly recorder: RunRecorder;
   private readonly servers: ScenarioServers;
@@ -21,7 +21,7 @@ export class ExchangeRunner {
   private readonly isExact: boolean;
   /** Which messages the latest exchange loses. It also applies to later lines that continue the exchange. */
   private loses: Watch['loses'];
-  /** The rest of a request that has ended early, for `go on`. Returns whether that ends early, too. */
+  /** Finishes a request that ended early, for `go on`. Returns whether it ended early again. */
   private rest: ((watch: Watch) => boolean) | null = null;
 
   constructor(recorder: RunRecorder, servers: ScenarioServers, ends: LineEnds, isExact: boolean) {
@@ -58,14 +58,14 @@ export class ExchangeRunner {
     if (line.until?.type !== 'sent') return;
     const sent = this.ends.justSent();
     this.sentSince = Math.min(recorder.now, ...sent.map(({ sentAt }) => sentAt));
-    // Stop with the messages half way, or earlier if one of them would be lost before that.
+    // Stop with the messages halfway there, or earlier if one of them would be lost before that.
     const stops = sent.map(({ key, sentAt, arrivesAt, due }) =>
       Math.min(Math.floor((sentAt + arrivesAt) / 2), recorder.lossTimeOf(key) - 1, due - 1),
     );
     if (sent.length > 0) this.halfWay = Math.max(recorder.now, Math.min(...stops));
   }
 
-  /** After `until sent`, lets the messages get half way. */
+  /** After `until sent`, advances until the messages are halfway there. */
   goHalfWay(): void {
     const { recorder, halfWay } = this;
     if (halfWay === null) return;
@@ -79,7 +79,7 @@ export class ExchangeRunner {
    */
   private prepare(line: Exchange, senders: readonly ServerId[]): Exchange {
     if (line.type === 'add' || line.type === 'remove') {
-      // A membership change needs the leader's no-op committed, and `elect` stops before it is copied.
+      // A membership change needs the leader's no-op to be committed, but `elect` stops before it's replicated.
       const { log, currentTerm, commitIndex, options } = this.servers.host(senders[0]).server;
       const awaitsNoop = log.command.type === 'noop' && log.term === currentTerm && commitIndex < log.index;
       if (awaitsNoop && !isRuleDisabled(options, 'configBeforeNoop')) this.recorder.fire(senders[0], {});
@@ -167,7 +167,7 @@ export class ExchangeRunner {
     if (reason === 'notVoter') refuse({ type: 'notMember', server: servers.name(to) });
     if (reason !== null) refuse({ type: 'cannotHandOver', server: servers.name(id) });
     if (recorder.act(action, watch) || recorder.settle(watch)) return true;
-    // If the leader does not know yet that the target has its whole log, a heartbeat finds that out.
+    // If the leader doesn't know yet that the target has its whole log, a heartbeat will tell it.
     return servers.leads(id) && servers.host(id).server.transfer?.sent === false && recorder.fire(id, watch);
   }
 
@@ -175,7 +175,7 @@ export class ExchangeRunner {
   private ask(action: Action, id: ServerId, line: Reach, watch: Watch, appends: boolean): boolean {
     const { recorder } = this;
     const hears = this.servers.audienceOf([id], line.only);
-    // Earlier lines may have lost entries on their way. Until its next heartbeat, the leader sends those servers no more.
+    // Earlier lines may have dropped entries, and the leader won't send those servers more until its next heartbeat.
     const isStuck = () => {
       const { sentIndex, peers } = this.servers.host(id).server;
       return peers.some((to) => sentIndex[to] > 0 && hears(to) && this.servers.silenceOf(id, to) === null);
@@ -185,7 +185,7 @@ export class ExchangeRunner {
     const rest = (later: Watch) => {
       this.rest = null;
       const { status, server } = this.servers.host(id);
-      // A single server commits with its next heartbeat, too.
+      // A single-server cluster also needs a heartbeat to commit.
       const needsHeartbeat = wasStuck || (mayGetStuck && isStuck()) || server.peers.length === 0;
       return needsHeartbeat && appends && this.servers.leads(id) && status === 'up' && this.recorder.fire(id, later);
     };
@@ -193,7 +193,7 @@ export class ExchangeRunner {
     return this.send(action, line, watch) || recorder.settle(watch) || rest(watch);
   }
 
-  /** Returns whether the line ends with the sending. */
+  /** Sends the client's request. Returns whether the line ends there. */
   private send(action: Action, { client = 1, lost }: Reach, watch: Watch): boolean {
     const { recorder } = this;
     const hasEnded = recorder.act(action, watch);
@@ -242,8 +242,8 @@ export class ExchangeRunner {
     const hears = this.servers.audienceOf(senders, only);
     const isAboutAll = type === 'goOn' || this.recorder.isLegacy;
     const isOwn = ({ from, to }: Packet) => isAboutAll || senders.includes(from) || senders.includes(to);
-    // Servers that time out together hear each other only if the line names them. Rivals for one term are let through,
-    // as they always were: they just refuse each other.
+    // Servers that time out together hear each other only if the line names them. Candidates for the same term are
+    // exempt, for compatibility, because they only deny each other's votes.
     const areApart =
       this.recorder.version >= 3 && (only?.length === 0 || new Set(senders.map(this.servers.termOf)).size > 1);
     const isNamed = this.servers.audienceOf([], type === 'timeout' && areApart ? only : null);

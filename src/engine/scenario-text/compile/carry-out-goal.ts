@@ -76,7 +76,7 @@ export class GoalRunner {
     });
   }
 
-  /** Switches PreVote off during `work`, because it would keep a server from raising its term. */
+  /** Turns PreVote off during `work`, because it would keep a server from raising its term. */
   private withoutPreVote(work: () => void): void {
     const { recorder } = this;
     const { options } = recorder.cluster;

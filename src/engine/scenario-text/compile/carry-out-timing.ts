@@ -1,4 +1,4 @@
-/** Carries out the lines that say how long things take, or set another number of a link or server. */
+/** Carries out the lines that set a duration or another numeric setting of a link or server. */
 import { DIRECTED_LINK_INDEX_STRIDE } from '../../sim';
 import { directedLinkIndex } from '../../sim/cluster-state';
 import type { TimingInstruction } from '../scenario-types';
@@ -48,7 +48,7 @@ export function carryOutTiming(line: TimingInstruction, recorder: RunRecorder, s
   }
 }
 
-/** Lets an election timeout pass, because servers that have just heard from a leader refuse votes and pre-votes. */
+/** Lets an election timeout pass, because servers that have just heard from a leader deny votes and pre-votes. */
 export function forgetLeader(recorder: RunRecorder, isExact: boolean): void {
   const { options, timing, hosts } = recorder.cluster;
   if (!options.preVote && !options.stickyLeader) return;
@@ -58,6 +58,6 @@ export function forgetLeader(recorder: RunRecorder, isExact: boolean): void {
       server.role === 'leader' ? server.electionMin : server.leaderHeardAt + server.electionMin - recorder.now,
     );
   if (recorder.isLegacy) recorder.idle(timing.electionMin);
-  // With exact times, the text may have set up a race between the messages in flight, so no time may pass.
+  // A scenario with exact times may have set up a race between the messages in flight, so no time may pass.
   else if (recorder.isQuiet || !isExact) recorder.idle(Math.max(0, ...trusts));
 }

@@ -1,4 +1,4 @@
-/** Turns an instruction into actions on the real engine, or refuses it with Raft's reason. */
+/** Turns an instruction into actions on the real engine, or rejects it with the reason why Raft doesn't allow it. */
 import type { ServerId } from '../../cluster-model';
 import { raftActionRefusalReason } from '../../protocols/raft/action-refusals';
 import { MILLISECOND, type Microseconds, SECOND, type ServerHost, type Transition } from '../../sim';
@@ -39,7 +39,7 @@ export class InstructionRunner {
   private readonly recorder: RunRecorder;
   private readonly servers: ScenarioServers;
   private readonly ends: LineEnds;
-  /** The text gives exact times in milliseconds, so there is no pause between its lines. */
+  /** Whether the scenario gives exact times in milliseconds, in which case there's no pause between its lines. */
   private readonly isExact: boolean;
 
   constructor(recorder: RunRecorder, names: readonly string[], isExact = false) {
@@ -132,7 +132,7 @@ export class InstructionRunner {
       focus?.servers.flatMap((ref) => (ref === 'leader' ? (this.servers.currentLeader() ?? []) : ref)) ?? [];
     const isEmpty = focus === null || (servers.length === 0 && !focus.client);
     if (!isEmpty) return { ...view, focus: { servers: [...new Set(servers)], client: focus.client } };
-    // The spare hosts of a single server stay out of the picture.
+    // A single-server scenario has spare hosts, which shouldn't be drawn.
     const named = this.servers.named().map(({ id }) => id);
     const hasOthers = named.length < this.recorder.cluster.hosts.length;
     return { ...view, focus: hasOthers ? { servers: named, client: true } : null };
@@ -217,7 +217,10 @@ export class InstructionRunner {
     if (crashed) recorder.settle({});
   }
 
-  /** The author may have forgotten to elect a leader, so a request that leads nowhere gets a note. */
+  /**
+   * Adds a note if a request goes to a server that knows of no leader, because the author may have forgotten to elect
+   * one.
+   */
   private noteRefusal({ server }: InstructionOf<'request'>): void {
     const id = this.servers.id(server);
     if (this.servers.host(id).status !== 'up' || this.servers.leads(id) || this.servers.takerOf(id) !== id) return;

@@ -25,9 +25,9 @@ import { ScenarioServers } from './scenario-servers';
 import { highestIndexIn } from './step-subject';
 import { lateCaptions, unsettledEnding } from './story-notes';
 
-/** Messages that leave together arrive one after another, but before any answer. */
+/** This range makes messages that are sent together arrive one after another, but before any reply. */
 const LATENCY = { min: 12 * MILLISECOND, max: 18 * MILLISECOND };
-/** Disks take no time, unless the scenario is about them. */
+/** The disk latency when `ackBeforeFsync` is in effect. In other scenarios, disks take no time by default. */
 const SLOW_DISK = 30 * MILLISECOND;
 
 /** The lines that give a time in milliseconds. */
@@ -50,7 +50,7 @@ export function compileLesson(text: string): ScenarioResult<Lesson> {
   return !tried.ok && tried.error.line === line && 'isWrongLine' in tried.error ? tried : result;
 }
 
-/** The first scene of a text. Never throws. */
+/** Compiles a lesson and returns its first scene. Never throws. */
 export const compileScenario = (text: string): ScenarioResult<CompiledScenario> =>
   attempt(() => lessonOf(text, COMPILER_VERSIONS[0]).scenes[0]);
 
@@ -90,7 +90,7 @@ function lessonOf(typed: string, requested: CompilerVersion): Lesson {
   return { ...lesson, scenes };
 }
 
-/** Plays the scene, and then once more for each wrong option of a turn. */
+/** Plays the scene, and then plays it again for each wrong option of a `turn` question. */
 function withTurns(scene: ParsedScenario, play: (steps: readonly ParsedStep[]) => CompiledScenario): CompiledScenario {
   const whole = play(scene.steps);
   const steps = whole.steps.map((step, i) => {
@@ -114,14 +114,15 @@ function withTurns(scene: ParsedScenario, play: (steps: readonly ParsedStep[]) =
 const linesOfSteps = (steps: readonly ParsedStep[]) => steps.flatMap(({ instructions }) => instructions);
 
 /**
- * Lines look ahead only as far as the next turn, so that its question is asked at the same instant for every option.
+ * The instructions up to the next `turn` question. Lines look ahead only that far, so that the question is asked at the
+ * same time for every option.
  */
 function instructionsUpToTurn(steps: readonly ParsedStep[]): Instruction[] {
   const count = steps.findIndex(({ turn }) => turn) + 1 || steps.length;
   return linesOfSteps(steps.slice(0, count)).map(({ instruction }) => instruction);
 }
 
-/** Includes the lines of wrong options, so that all options of a turn begin with the same cluster. */
+/** All of a scene's lines, including those of wrong options, so that every option starts from the same cluster. */
 const linesOfScene = ({ timing, setup, steps }: ParsedScenario): NumberedInstruction[] => [
   ...timing,
   ...setup,
@@ -209,7 +210,7 @@ function compileScene(scene: ParsedScenario, told: readonly ParsedStep[], record
 
 export interface ContinuedRun {
   readonly run: Run;
-  /** The end of the line. Timers run from then on. */
+  /** The time at which the line ends. Timers run from then on. */
   readonly end: Microseconds;
 }
 
@@ -237,7 +238,7 @@ const ownNames = (names: readonly string[]) => (names.some((name, i) => name !==
 function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
   const { table, names, options, timing } = scene;
   const clients = linesOfScene(scene).map(({ instruction }) => ('client' in instruction && instruction.client) || 1);
-  // The board reads through a second client, whose answer does not wait for the first one's writes.
+  // The board sends reads from a second client, so that they don't wait for the first client's writes.
   if (scene.steps.some(({ allows }) => allows?.includes('read'))) clients.push(2);
   const { rows, firstIndex } = table;
   // A single server gets two spare hosts.
@@ -255,7 +256,7 @@ function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
   }));
   const usual = defaultRunConfig(servers);
   const disk = options.off.includes('ackBeforeFsync') ? SLOW_DISK : 0;
-  // The timer of a leader in the table runs from the start.
+  // A leader in the table starts its timer before any line runs, so the interval must be in the run's config.
   const [heartbeat = usual.timing.heartbeat] = timing
     .flatMap(({ instruction }) => (instruction.type === 'heartbeatInterval' ? instruction.duration : []))
     .slice(-1);

@@ -24,7 +24,7 @@ interface Dictated {
   readonly line: number;
   readonly decision: InstructionOf<'decide'>['decision'];
   readonly server: string;
-  /** The override comes after the exchange that it was probably meant for has already finished. */
+  /** Whether the override comes after the exchange that it was probably meant for has already finished. */
   readonly isLate: boolean;
   isReplaced: boolean;
 }

@@ -1,4 +1,4 @@
-/** Finds the wrong options of turns that leave the cluster as the right option does. */
+/** Finds the wrong options of `turn` questions that leave the cluster in the same state as the right option. */
 import type { Entry } from '../../cluster-model';
 import type { Microseconds, Run } from '../../sim';
 import { frameAt } from '../../trace/frame-at';
@@ -12,7 +12,7 @@ const entriesOf = (last: Entry): unknown[] => {
   return entries;
 };
 
-/** What a reader can see at an instant, without times. */
+/** The state that a reader can see at a given time, without any timestamps. */
 function endingOf(run: Run, at: Microseconds): string {
   const { servers, clients } = frameAt(createTrace(run), at);
   return JSON.stringify([

@@ -1,4 +1,4 @@
-/** Compares a lesson's decisions with Raft's own, so that no turn marks the wrong option as right. */
+/** Compares a lesson's decisions with Raft's, so that no `turn` question marks the wrong option as right. */
 import type { Microseconds, Run } from '../../sim';
 import { type DueDecision, isRaftsAnswer, nextDueDecision } from '../../sim/due-decision';
 import { refuse } from '../scenario-errors';
@@ -24,7 +24,7 @@ export function judgeOption({ run, from, at }: Outcome, isRight: boolean, names:
     return false;
   });
   const first = faced.at(0) ?? refuse({ type: 'neverDecides', server });
-  // A leader counts anew with each reply. Committing early is no mistake if Raft gets as far within the step.
+  // A leader recounts on each reply. Committing early isn't a mistake if Raft gets as far within the step.
   const isCaughtUp =
     decision.type === 'commitEntries' &&
     decision.answer > Number(first.raftAnswer.answer) &&

@@ -17,7 +17,7 @@ export class LineEnds {
     this.servers = servers;
   }
 
-  /** The messages that have left, but not yet got anywhere. */
+  /** The messages that have only just been sent. */
   justSent(): Flight[] {
     const { cluster, now } = this.recorder;
     return cluster.flights.filter(
@@ -25,7 +25,7 @@ export class LineEnds {
     );
   }
 
-  /** Whether the condition is already met. "Somebody leads" counts only a leader that reaches a majority. */
+  /** Whether the condition is already met. When it asks for any leader, only one that can reach a majority counts. */
   holds(until: Until): boolean {
     const { hosts } = this.recorder.cluster;
     if (until.type === 'commits') return hosts.some(({ server }) => server.commitIndex >= until.index);
@@ -40,7 +40,9 @@ export class LineEnds {
     return 2 * reached.length > voters.length;
   }
 
-  /** @param id whose commit counts; null: anybody's */
+  /**
+   * Returns a test for the transition that ends the line. `id` is the server that the line is about, or null for any.
+   */
   endOf(id: ServerId | null, until: Until): (transition: Transition) => boolean {
     const who = 'server' in until && until.server !== null ? this.servers.id(until.server) : null;
     const isOfIt = ({ server }: Transition) => server !== null && (who === null || server === who);
@@ -65,7 +67,7 @@ export class LineEnds {
           const isDue = hosts.some(
             ({ status, electionAt }) => status === 'up' && electionAt <= this.recorder.cluster.time,
           );
-          // A line that only lets the run go on first delivers all messages in flight.
+          // A line that only continues the run must first deliver all the messages that were already in flight.
           return !isDue && flights.some(isNew) && (id !== null || flights.every(isNew));
         };
     }
@@ -112,6 +114,6 @@ export class LineEnds {
 const sentIn = ({ events }: Transition): Packet[] =>
   events.flatMap((event) => (event.type === 'send' ? event.flight.packet : []));
 
-/** To a server or to the client. */
+/** Whether a packet is a response, either to a server or to a client. */
 export const isAnswer = (packet: Packet): boolean =>
   isServerToServerPacket(packet) ? responseSuccessOrNull(packet) !== null : packet.type === 'ClientResponse';

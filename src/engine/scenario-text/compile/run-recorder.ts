@@ -1,4 +1,7 @@
-/** Writes a run while it simulates it, so that each action can depend on what has happened. Timers stand still. */
+/**
+ * Builds a run while simulating it, so that each action can depend on what has happened. Timers are frozen unless a
+ * line lets them run.
+ */
 import type { ServerId } from '../../cluster-model';
 import { RUN_LIMITS } from '../../share/run-limits';
 import {
@@ -18,19 +21,27 @@ import {
 } from '../../sim';
 import { refuse, SCENARIO_LIMITS, withinLimit } from '../scenario-errors';
 
-/** Stands for the end of the last timer stop until that is known. */
+/** A placeholder for the end of the last timer stop, until the real end is known. */
 const OPEN_END = RUN_LIMITS.time;
 
-/** Things that happen at the same time take a microsecond each. Within this span they count as simultaneous. */
+/**
+ * Events within this many microseconds count as simultaneous, because the simulator spaces tied events a microsecond
+ * apart.
+ */
 export const TIE = 400;
 
 type Loss = (packet: Packet) => boolean;
 
 /** What a line does with the transitions that follow from it. */
 export interface Watch {
-  /** Whether a message that is being sent gets lost on its way. That holds for all that follows from it, too. */
+  /**
+   * Whether to drop a message that's being sent. The test also applies to all the messages that follow from this line.
+   */
   readonly loses?: Loss;
-  /** Whether it is lost only so that the line can stop where it should, although the text does not ask for a loss. */
+  /**
+   * Whether to drop a message only so that the line can stop where it should, although the author didn't ask for a
+   * loss.
+   */
   readonly losesUnasked?: Loss;
   /** Whether the line ends with this transition. */
   readonly ends?: (transition: Transition) => boolean;
@@ -46,7 +57,7 @@ export type CompilerVersion = (typeof COMPILER_VERSIONS)[number];
 export class RunRecorder {
   readonly version: CompilerVersion;
   readonly cluster: SimulatedCluster;
-  /** The requests whose answer gets lost, whenever it is sent. */
+  /** The requests whose answers must be dropped, whenever they're sent. */
   unanswered: { readonly client: number; readonly serial: number }[] = [];
   now: Microseconds;
   /** The keys of the flights that were lost through `Watch.losesUnasked`. */
@@ -62,7 +73,7 @@ export class RunRecorder {
   private readonly transitionsBefore: number;
   private readonly actionsBefore: number;
 
-  /** Goes on from an instant of a run, and forgets what was to happen later. */
+  /** Continues a run from `time`, discarding everything that was going to happen later. */
   constructor(run: Run, time: Microseconds, version: CompilerVersion = COMPILER_VERSIONS[0]) {
     this.version = version;
     this.now = time;
@@ -82,17 +93,17 @@ export class RunRecorder {
     return this.version === 1;
   }
 
-  /** When a flight will be lost; never, if the text lets it arrive. */
+  /** When a flight will be dropped, or OPEN_END if the scenario lets it arrive. */
   lossTimeOf(key: number): Microseconds {
     return this.drops.find(({ action }) => action.type === 'drop' && action.message === key)?.at ?? OPEN_END;
   }
 
-  /** Messages caused by earlier lines are no longer dropped from now on. */
+  /** Stops dropping the messages that follow from earlier lines. */
   endLosses(): void {
     this.losses.clear();
   }
 
-  /** Carries out an action at once. Returns whether the line ends with it. */
+  /** Carries out an action immediately. Returns whether the line ends with it. */
   act(action: Action, watch: Watch = {}): boolean {
     return this.record({ at: this.now + 1, action }, watch);
   }
@@ -102,7 +113,7 @@ export class RunRecorder {
     return this.act({ type: 'expireTimer', server: id }, watch) || this.settle(watch);
   }
 
-  /** Goes on until nothing more happens, or the line ends early. Returns whether it did. */
+  /** Simulates until nothing more happens or the line ends early. Returns whether it ended early. */
   settle(watch: Watch, limit = OPEN_END - 1): boolean {
     for (;;) {
       const next = nextTransitionTime(this.cluster, this.run);
@@ -115,7 +126,7 @@ export class RunRecorder {
     }
   }
 
-  /** Lets time pass while timers stand still. */
+  /** Lets time pass while timers are frozen. */
   idle(duration: Microseconds): void {
     const end = this.now + duration;
     this.settle({}, end);
@@ -128,7 +139,7 @@ export class RunRecorder {
     this.idle(duration);
   }
 
-  /** Lets timers run up to a time, unless the line ends before. Returns whether it did. */
+  /** Lets timers run until `limit`, unless the line ends first. Returns whether it ended early. */
   runTimers(limit: Microseconds, watch: Watch): boolean {
     this.stopTimersAt(Math.max(limit, this.now) + 1);
     const hasEnded = this.settle(watch, limit);
@@ -148,7 +159,7 @@ export class RunRecorder {
     return { ...this.run, actions, config: { ...this.run.config, timerStops } };
   }
 
-  /** Timers run from now until then. */
+  /** Lets timers run from now until `from`, and freezes them after that. */
   private stopTimersAt(from: Microseconds): void {
     const before = this.run.config.timerStops;
     this.run = this.withTimersStopped(this.run, from);

@@ -21,7 +21,7 @@ export class ScenarioServers {
     return (other) => ids?.includes(other) ?? true;
   }
 
-  /** Why `other` does not answer `id`; null if it does. */
+  /** Why `other` can't answer `id`, or null if it can. */
   silenceOf(id: ServerId, other: ServerId): 'down' | 'paused' | 'cutOff' | null {
     const { status } = this.host(other);
     if (status !== 'up') return status === 'crashed' ? 'down' : 'paused';
@@ -61,7 +61,7 @@ export class ScenarioServers {
     return absence === null ? id : refuse(absence);
   }
 
-  /** A server that may stand for election. */
+  /** Resolves a server that must be able to start an election. */
   standing(ref: ServerRef): ServerId {
     const id = this.running(ref);
     const { server } = this.host(id);
@@ -77,7 +77,9 @@ export class ScenarioServers {
     return this.leads(id) ? id : refuse({ type: 'notLeader', server: this.name(id) });
   }
 
-  /** Where a request to this server ends up: a running follower names the leader that it knows. */
+  /**
+   * The server that ends up with a request sent to this one, since a running follower redirects to the leader it knows.
+   */
   takerOf(ref: ServerRef): ServerId {
     const { id, status, server } = this.host(this.id(ref));
     return status === 'up' && !this.leads(id) ? (server.leader ?? id) : id;
@@ -93,7 +95,7 @@ export class ScenarioServers {
     return ref <= this.recorder.cluster.hosts.length ? ref : refuse({ type: 'notAdded', server: this.name(ref) });
   }
 
-  /** The hosts that the text names. A scenario with a single server has spare hosts besides. */
+  /** The hosts that the scenario names, which leaves out the spare hosts of a single-server scenario. */
   readonly named = (): ServerHost[] => this.recorder.cluster.hosts.slice(0, this.names.length);
   readonly ids = (refs: readonly ServerRef[]): ServerId[] => [...new Set(refs.map((ref) => this.id(ref)))];
   readonly host = (id: ServerId): ServerHost => this.recorder.cluster.hosts[id - 1];

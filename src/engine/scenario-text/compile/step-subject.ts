@@ -11,7 +11,7 @@ export const subjectOfStep = (
   untold: unaskedLosses,
 });
 
-/** The last entry that a subject points at; 0 if it points at none. */
+/** The highest log index that a step's subject points at, or 0 if there's none. */
 export function highestIndexIn({ cells = [], claim }: StepSubject = {}): number {
   const indexes = cells.map(({ to }) => to);
   if (claim?.type === 'copies') indexes.push(claim.index);

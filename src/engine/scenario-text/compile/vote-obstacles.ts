@@ -9,11 +9,11 @@ export interface LogEnd {
 
 export interface NonVoter {
   readonly name: string;
-  /** Why it does not hear the candidate, or else the end of its more up-to-date log. */
+  /** Why the server doesn't hear from the candidate or, if it does, the end of its more up-to-date log. */
   readonly cause: Exclude<VoteObstacle, { own: number }>['type'] | LogEnd;
 }
 
-/** Why these servers give no vote to a candidate whose log ends in `own`. Those with one reason are named together. */
+/** Why these servers don't vote for a candidate whose log ends at `own`. Servers with the same reason are grouped. */
 export function voteObstacles(own: LogEnd, others: readonly NonVoter[]): VoteObstacle[] {
   const reasonOf = ({ cause }: NonVoter) => {
     if (typeof cause === 'string') return { type: cause };
