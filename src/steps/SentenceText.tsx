@@ -9,10 +9,10 @@ interface SentenceTextProps {
   readonly Term?: ComponentType<{ readonly children: string }>;
 }
 
-/** A longer bold phrase has to be able to wrap. */
+/** The longest bold phrase that's kept on one line with its number. A longer one has to be able to wrap. */
 const LONGEST_TERM = 20;
 
-/** A sentence of a scenario with its bold, italics, code and links. All else stays text. */
+/** Renders a scenario's sentence with its bold, italics, code, and links. Any other markup stays plain text. */
 export function SentenceText({ sentence: { spans }, ...how }: SentenceTextProps) {
   // A bold term and its number, as in “**prevLogIndex** 2”, are in different spans.
   const numberAfter = (i: number) =>

@@ -14,12 +14,12 @@ interface QuestionOptionsProps {
   /** The question, for screen readers. */
   readonly label: Sentence;
   readonly voice?: Voice;
-  /** Repeats the question when the caption above no longer shows it. */
+  /** Whether to repeat the question, for when the caption above no longer shows it. */
   readonly repeatsLabel?: boolean;
   readonly options: readonly QuestionOption[];
   /** The indexes of the selected options. */
   readonly chosen: readonly number[];
-  /** Several options may be chosen, and a button confirms them. */
+  /** Whether several options can be chosen, in which case a button confirms them. */
   readonly isMultiple: boolean;
   /** Whether to show which options are correct. */
   readonly isRevealed: boolean;
@@ -104,7 +104,7 @@ interface StepQuestionProps {
   readonly player: StepPlayer;
   /** Called when the options are about to be disabled, so that the caller can move the focus. */
   readonly onAnswered?: () => void;
-  /** The caption already asks the question, so only the options are rendered. */
+  /** Whether the caption already asks the question, in which case only the options are rendered. */
   readonly isAsked?: boolean;
   /** Renders what follows the question, such as the Next button. `isOpen` is true until the reader answers. */
   readonly children?: (isOpen: boolean) => ReactNode;

@@ -1,5 +1,5 @@
 /**
- * The one animation clock. It requests frames only when needed and never while the page is hidden: at rest no frame or
+ * An animation clock that requests frames only when needed, and never while the page is hidden. At rest, no frame or
  * timer is pending.
  */
 
@@ -18,7 +18,7 @@ export interface AnimationClock {
    * @param draw receives the real milliseconds since its last call
    */
   animate(draw: (elapsed: number) => boolean): () => void;
-  /** A frame is pending. */
+  /** Whether a frame has been requested and hasn't run yet. */
   isPending(): boolean;
   /** Stops the clock permanently. */
   dispose(): void;
@@ -36,7 +36,7 @@ export interface ClockEnvironment {
 }
 
 /**
- * @param onFrame receives the real milliseconds since the last frame, from 0 to 100; 0 while the clock is stopped
+ * @param onFrame receives the real milliseconds since the last frame, from 0 to 100, or 0 while the clock is stopped
  */
 export function createAnimationClock(
   environment: ClockEnvironment,

@@ -7,6 +7,6 @@ export const splitAtNumbers = (text: string): string[] => text.split(ATTACHED);
 /** The space and number at the start of a text, which belong to the word before that text. */
 export const leadingNumberOf = (text = ''): string => /^ \d+/.exec(text)?.[0] ?? '';
 
-/** For exports whose lines another program wraps. */
+/** Joins numbers to their words with no-break spaces, for exports whose lines another program wraps. */
 export const withNoBreakSpaces = (text: string): string =>
   text.replace(/^ (?=\d)/, '\u00a0').replace(ATTACHED, (piece) => piece.replaceAll(' ', '\u00a0'));

@@ -4,8 +4,8 @@ import { stepsOfLesson } from './scenario-steps';
 import type { Story } from './step';
 
 /**
- * The actions that restore the default latency and timeouts, which a story fixes only to script its events. None if the
- * scene sets a range of timeouts: then it is about timing, and keeps them.
+ * The actions that restore the default latency and timeouts, which a lesson fixes only to script its events. There are
+ * none if the scene sets a range of timeouts, because then it's about timing and keeps its settings.
  */
 export function usualTimes({ servers }: Run['config'], past: readonly Action[]): Action[] {
   const timeout = past.findLast((action) => action.type === 'setElectionTimeout')?.timeout;
@@ -21,8 +21,8 @@ export function usualTimes({ servers }: Run['config'], past: readonly Action[]):
 }
 
 /**
- * Prepares a story's run for the reader: lets the timers run, and turns on the no-op entry, without which a new leader
- * would not apply the last word.
+ * Prepares a lesson's run for the reader to take over. This lets the timers run, and turns on the no-op entry, without
+ * which a new leader wouldn't apply the last write.
  */
 function release(story: Run, time: Microseconds) {
   const now = Math.floor(time);
@@ -33,17 +33,18 @@ function release(story: Run, time: Microseconds) {
     { type: 'setOptions', options: { ...options, noop: true } },
     ...usualTimes(story.config, done),
   ];
-  // The stop starts a microsecond later, because a timer may fire now. It needs a length of at least 1.
+  // The timer stop starts a microsecond later, because a timer may fire right now. It must be at least 1 microsecond
+  // long.
   const end = now + Math.max(2, changes.length);
   const actions = [...past, ...changes.map((action, i) => ({ at: now + 1 + i, action }))];
   const stops = story.config.timerStops ?? [];
-  // Actions after the last timer stop are the reader's; those before it are the story's.
+  // Actions after the last timer stop are the reader's, and those before it are the lesson's.
   const open = stops.find(({ from, to }) => from <= now && now <= to);
   const timerStops = [...stops.filter(({ to }) => to < now), { from: open?.from ?? now + 1, to: end }];
   return { run: { ...story, config: { ...story.config, timerStops }, actions, text: undefined }, time: end };
 }
 
-/** @param id of a tour */
+/** @param id the tour's ID, or null for a user-written lesson */
 export const storyOfLesson = (lesson: Lesson, id: string | null = null): Story => ({
   id,
   title: lesson.title ?? '',

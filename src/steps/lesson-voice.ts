@@ -1,4 +1,7 @@
-/** A lesson with its author's labels. Labels cannot form sentences, so its picture uses single words and signs. */
+/**
+ * Applies a lesson author's custom labels to the stage. Labels can't form sentences, so the picture uses single words
+ * and symbols.
+ */
 
 import type { Lesson } from '../engine/scenario-text/scenario-types';
 import { type LessonLabel, STAGE_LABELS } from '../engine/scenario-text/syntax/lesson-words';
@@ -25,7 +28,7 @@ export const voiceOf = ({ language, labels }: Lesson): Voice => ({
   isForeign: language !== null && !LANGUAGES.map(baseOf).includes(baseOf(language)),
 });
 
-/** Undefined if the picture keeps our words. */
+/** The stage's wording for a lesson, or undefined if it uses the built-in texts. */
 export function stageWordingOf({ labels, isForeign }: Voice): StageView['wording'] {
   if (!isForeign && !STAGE_LABELS.some((label) => label in labels)) return undefined;
   const known = new WeakMap<StageTexts, StageTexts>();
@@ -206,7 +209,7 @@ function matterOf({ question, answer }: DecisionView, labels: Labels): string {
   }
 }
 
-/** The reason for a decision, in labels; empty if it would need a sentence. */
+/** The reason for a decision, in labels. Empty if it would need a sentence. */
 function reasonOf(evidence: DecisionEvidence, { term, entry, log, vote }: Labels): string {
   switch (evidence.type) {
     case 'lastEntries': {

@@ -29,14 +29,14 @@ export interface PacingSegment {
 const REAL_MS_PER_VIRTUAL_MS: Readonly<Record<Activity, number>> = { election: 90, messages: 45, quiet: 30 };
 /** The longest playback of a part in which nothing happens, in real milliseconds. */
 const MAX_QUIET_MS = 850;
-/** The same, if the step is about the timers that run meanwhile. */
+/** Like `MAX_QUIET_MS`, but for a step that's about the timers running in the meantime. */
 const MAX_TIMERS_MS = 2200;
 /** The minimum duration of a step, and the maximum for its parts outside elections. */
 const STEP_MIN = 600;
 const STEP_MAX = 4000;
 /** A step shorter than this only sends messages, so there's no motion to stretch. */
 export const AN_INSTANT: Microseconds = 3 * MILLISECOND;
-/** An election, from the first request to the new leader, in real milliseconds. */
+/** The shortest and longest playback of an election, from the first request to the new leader, in real milliseconds. */
 const ELECTION_MIN = 2400;
 const ELECTION_MAX = 2800;
 /** The total playback time for a step's failed elections, in real milliseconds. */
@@ -46,7 +46,7 @@ interface Part {
   readonly activity: Activity;
   readonly from: Microseconds;
   to: Microseconds;
-  /** An election starts within the step and is won here. */
+  /** Whether an election that starts within the step is won in this part. */
   isWon: boolean;
 }
 
@@ -128,7 +128,7 @@ export function pacingSegmentsOf(
   return paced.map(({ to: end, lasts }) => ({ to: end, lasts: lasts * longer }));
 }
 
-/** A base, plus a time for each letter and each CJK character. */
+/** The time to read a sentence is a base plus an amount for each letter and each CJK character. */
 const READING_MS = { least: 2500, letter: 55, character: 180 } as const;
 
 /** How long a sentence is shown when nobody presses Next, in real milliseconds. */

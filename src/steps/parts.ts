@@ -1,15 +1,15 @@
-/** The parts of a lesson, which are what people take from it. */
+/** Splits a lesson into its parts, and adds the screens that open and close them. */
 import type { Sentence } from '../engine/scenario-text';
 import type { Step } from './step';
 
 export interface Part<S extends Step = Step> {
-  /** That of its first step. */
+  /** The ID of the part's first step. */
   readonly id: string;
   readonly title: string;
   readonly steps: readonly S[];
 }
 
-/** Steps before the first heading belong to no part. */
+/** Splits steps into parts. Any steps before the first heading belong to no part. */
 export function partsOf<S extends Step>(steps: readonly S[]): readonly Part<S>[] {
   const starts = steps.flatMap(({ part: title, id }, at) => (title === undefined ? [] : { id, title, at }));
   return starts.map(({ id, title, at }, i) => ({ id, title, steps: steps.slice(at, starts[i + 1]?.at) }));
@@ -21,19 +21,19 @@ export interface PartSentence<S extends Step> {
   readonly id: string;
   readonly title: string;
   readonly text: string;
-  /** The part's first step, or its last. */
+  /** The part's first step for an opening, or its last step for a rule. */
   readonly at: S;
-  /** The step whose picture it shows, if that isn't `at`. */
+  /** The step whose picture is shown with the sentence, if that isn't `at`. */
   readonly shown?: S;
 }
 
-/** Says it beside the picture of another step. */
+/** Makes a step that shows a part's opening or rule beside another step's picture. */
 export function stepSaying<S extends Step>({ type, id, title, text, at, shown = at }: PartSentence<S>): S {
   const spans: Sentence['spans'] =
     type === 'opening' ? [{ text: title, bold: true }, { text: '\n' }, { text }] : [{ text, bold: true }];
   return {
     ...shown,
-    // It keeps its place in the text, whichever picture it shows.
+    // The new step keeps the number of `at`, whichever picture it shows.
     ...('number' in at && { number: at.number }),
     id,
     standsAt: at.id,
@@ -47,7 +47,10 @@ export function stepSaying<S extends Step>({ type, id, title, text, at, shown = 
 
 type StepMaker<S extends Step> = (sentence: PartSentence<S>) => S;
 
-/** A quiz is a special case, so a part that ends with one is illustrated by its last key step that obeys Raft's rules. */
+/**
+ * The step to illustrate a part that ends with a quiz. A quiz is a special case, so use the last key step that obeys
+ * Raft's rules.
+ */
 function illustrationOf<S extends Step>({ steps }: Part<S>): S | undefined {
   const isQuiz = (i: number) => Boolean(steps[i].question?.turn ?? steps[i - 1]?.question?.turn);
   if (!isQuiz(steps.length - 1)) return undefined;
@@ -55,7 +58,7 @@ function illustrationOf<S extends Step>({ steps }: Part<S>): S | undefined {
   return told.findLast(({ isKey }) => isKey);
 }
 
-/** Each part that has a rule states it after its last picture. */
+/** Adds a step after the last picture of each part that has a rule, to state that rule. */
 export function withRules<S extends Step>(steps: readonly S[], stepOf: StepMaker<S> = stepSaying): readonly S[] {
   const parts = partsOf(steps);
   return steps.flatMap((at) => {
@@ -72,7 +75,7 @@ export function withRules<S extends Step>(steps: readonly S[], stepOf: StepMaker
   });
 }
 
-/** For parts that stand alone: each begins with its title and its opening, and ends with its rule, if it has them. */
+/** Makes parts stand alone. Each begins with its title and opening and ends with its rule, if it has them. */
 export function withOpenings<S extends Step>(steps: readonly S[], stepOf: StepMaker<S> = stepSaying): readonly S[] {
   return withRules(steps, stepOf).flatMap((at) => {
     const { part: title, teaching: { opening: text } = {} } = at;

@@ -1,21 +1,21 @@
-/** "Play to an instant, then stop": what one call of `playTo` asks for. */
+/** A request to play to a given time and then stop, which is what one call to `playTo` asks for. */
 import type { Microseconds } from '../engine/sim';
 
 export interface PlayRequest {
   readonly until: Microseconds;
-  /** `until` lies before the play head. Needs a `pace`. */
+  /** Whether `until` is before the play head. This requires a `pace`. */
   readonly backwards?: boolean;
-  /** The speed to choose, in virtual time per real time. With a `pace` it only tells pictures how much detail to draw. */
+  /** The speed, as virtual time divided by real time. With a `pace`, it only tells pictures how much detail to draw. */
   readonly rate?: number;
-  /** How far a frame moves, in virtual microseconds, given the real milliseconds since the last one. */
+  /** How far to move in one frame, in virtual microseconds, given the real milliseconds since the last frame. */
   pace?: (elapsed: number) => number;
-  /** The reader is waiting for the end, so the automatic speed skips quiet periods. */
+  /** Whether the reader is waiting for the end, in which case the automatic speed skips quiet periods. */
   readonly hurries?: boolean;
-  /** A violation is reported, but does not stop playback. */
+  /** Whether to keep playing through a violation, which is still reported. */
   readonly passesViolations?: boolean;
-  /** Registers the request without starting playback. */
+  /** Whether to register the request without starting playback. */
   readonly waits?: boolean;
-  /** A pause jumps to the end. Otherwise the request goes on with the next Play. */
+  /** Whether pausing jumps to the end. Otherwise, the request continues with the next Play. */
   readonly endsOnPause?: boolean;
   /** While this is false, playback goes past `until`. */
   readonly applies?: () => boolean;
@@ -25,10 +25,10 @@ export interface PlayRequest {
   readonly onArrive?: () => void;
 }
 
-/** Whether the request has come to its end at this instant. */
+/** Whether a request has reached its end at this time. */
 export const isAtEnd = ({ until, backwards, applies }: PlayRequest, time: Microseconds): boolean =>
   (backwards ? time <= until : time >= until) && applies?.() !== false;
 
-/** Whether playback has to stop at this instant. */
+/** Whether playback has to stop at this time. */
 export const hasArrived = (playRequest: PlayRequest, time: Microseconds): boolean =>
   isAtEnd(playRequest, time) && playRequest.drivesPlayback?.() !== false;

@@ -1,4 +1,4 @@
-/** The keys of the reader, on its page and in an embed. */
+/** The keyboard shortcuts for moving through a lesson, on its page and in an embed. */
 
 export interface StoryKeys {
   next(): void;

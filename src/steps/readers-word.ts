@@ -17,7 +17,8 @@ export const writesWord = ({ actions }: Run, step: ScenarioStep, word: string | 
 const QUOTED_WORD = /(?<=\p{Quotation_Mark})[\p{L}\p{M}\p{N}]+(?=\p{Quotation_Mark})/gu;
 
 /**
- * Replaces the lesson's usual word by the reader's. If the lesson already uses the reader's word, the two are swapped.
+ * Replaces the lesson's default word with the reader's. If the lesson already uses the reader's word, the two are
+ * swapped.
  */
 export function wordingWith({ word: usual, scenes }: Lesson, own = usual ?? '') {
   const isTaken = scenes.some(({ run, table }) =>

@@ -1,4 +1,4 @@
-/** What the reader sends as a client. */
+/** Builds the requests that the reader sends as a client. */
 import type { Operation, ServerId } from '../engine/cluster-model';
 import type { Action, AnyRun, Run } from '../engine/sim';
 import type { Frame } from '../engine/trace/frame-types';
@@ -17,8 +17,8 @@ export function defaultRequestReceiver({ clients, servers }: Frame, client: numb
 }
 
 /**
- * A request to a leader is sent only once, because a retry would bring back a write that the reader just watched get
- * lost. If `chosen` is null, the client picks the server.
+ * The action for a request from the reader. A request to a leader is sent only once, because a retry would bring back a
+ * write that the reader just watched get lost. If `chosen` is null, the client picks the server.
  */
 export function requestByHand(
   { kit }: Trace,
@@ -43,7 +43,7 @@ export function valuesWrittenIn(run: AnyRun): string[] {
   return [...given, ...sent].flatMap((one) => (one?.type === 'put' ? one.value : []));
 }
 
-/** The first number from `least` on that is none of these values. */
+/** The smallest number, starting from `least`, that isn't among the `used` values. */
 export function unusedNumber(used: readonly string[], least: number): string {
   let number = least;
   while (used.includes(String(number))) number++;

@@ -1,21 +1,24 @@
-/** The verdict of the safety monitor at an instant of a run. */
+/** The safety monitor's verdict at a given time in a run. */
 import type { SafetyCheckCounts, Violation } from '../engine/invariants/safety-property';
 import type { Microseconds } from '../engine/sim';
 import type { AnySafetyMonitor } from '../engine/trace/protocol-kit';
 import { traceObserverAt } from '../engine/trace/trace-operations';
 import type { Trace } from '../engine/trace/trace-types';
 
-/** The state of the safety properties at an instant. */
+/** The state of the safety properties at a given time. */
 export interface SafetyStatus {
-  /** The first violation of each property up to this instant, in order of time. */
+  /** The first violation of each property up to this time, in order. */
   readonly violations: readonly Violation<string>[];
   /** How many checks have run, or null if the monitor doesn't count them. */
   readonly counts: SafetyCheckCounts | null;
-  /** Violations already seen after this instant. They do not affect the verdict but remain reachable. */
+  /**
+   * Violations that are already known to come later. They don't affect the verdict, but the reader can still go to
+   * them.
+   */
   readonly ahead: readonly Violation<string>[];
 }
 
-/** The verdict at an instant; depends only on run and time. Null before the monitor is loaded. */
+/** The verdict at a given time, which depends only on the run and the time. Null until the monitor has loaded. */
 export function safetyStatusAt(trace: Trace, time: Microseconds): SafetyStatus | null {
   const now = (traceObserverAt(trace, time) ?? trace.companion) as AnySafetyMonitor | null;
   if (now === null) return null;
@@ -24,7 +27,7 @@ export function safetyStatusAt(trace: Trace, time: Microseconds): SafetyStatus |
   return { violations, counts: now.counts?.() ?? null, ahead };
 }
 
-/** The first violation after one instant, up to another that has been simulated; null if there is none. */
+/** The first violation after `after` and up to `upTo`, which must already have been simulated. Null if there's none. */
 export function violationBetween(trace: Trace, after: Microseconds, upTo: Microseconds): Violation<string> | null {
   return violationsOf(trace).find(({ at }) => at > after && at <= upTo) ?? null;
 }
@@ -40,7 +43,7 @@ export function latestViolationOf(all: readonly Violation<string>[], time: Micro
   return all.find(({ at }) => at === latest?.at) ?? null;
 }
 
-/** The violation to explain at an instant: the latest one so far, else the first known to follow. */
+/** The violation to explain at a given time, which is the latest one so far, or else the first one known to follow. */
 export function violationToExplainAt(trace: Trace, time: Microseconds): Violation<string> | null {
   return latestViolationAt(trace, time) ?? violationsOf(trace)[0] ?? null;
 }

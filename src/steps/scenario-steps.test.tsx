@@ -30,7 +30,7 @@ test('a question keeps the entries and servers of the step before it, but no ver
   const fates = (marks: typeof told) =>
     marks.flatMap((mark) => (mark.type === 'entry' ? [[mark.key, mark.solid]] : []));
   expect(fates(asking)).toEqual(fates(told));
-  // The word "times out" stands in place of the candidate's role.
+  // The label "times out" replaces the candidate's role.
   expect(told.map(({ key }) => key.replace(/^beat timesOut (\d).*/, 'state $1'))).toEqual(
     expect.arrayContaining(asking.map(({ key }) => key)),
   );

@@ -18,7 +18,7 @@ export interface TextStep extends Step {
 
 interface TellingOptions {
   readonly word?: string;
-  /** Terms keep their colors even if every step hides their numbers. */
+  /** Whether terms keep their colors even if every step hides their numbers. */
   readonly hasHues?: boolean;
   /** The default picture of a scene, which the text's own view lines override. */
   readonly usual?: (scene: CompiledScenario) => StepPicture;

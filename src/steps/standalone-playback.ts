@@ -10,7 +10,7 @@ import type { Step, StepPlayback } from './step';
 
 export interface StandalonePlayback extends StepPlayback {
   trace(): Trace;
-  /** For the stage. `current` returns the same object while neither run nor time change. */
+  /** The frames for the stage. `current` returns the same object as long as the run and the time are unchanged. */
   readonly frames: { current(): Frame; subscribe(listener: (frame: Frame) => void): () => void };
   /** Continues with a run that has the same past, without simulating that past again. */
   fork(run: Step['run'], time: Microseconds): void;
@@ -26,7 +26,7 @@ export interface StandaloneEnvironment extends ClockEnvironment {
 
 type Place = Pick<Step, 'run' | 'time' | 'group'>;
 
-/** It asks for no frames while `environment.isHidden()`, or at rest. */
+/** Creates a playback that requests no frames while it's at rest or `environment.isHidden()` is true. */
 export function createStandalonePlayback(first: Place, environment: StandaloneEnvironment): StandalonePlayback {
   const onTime = new Set<() => void>();
   const onPlaying = new Set<() => void>();

@@ -1,7 +1,7 @@
 /**
- * The animation from one step to another, as a function of real time. It has three phases: the lead, in which the picture
- * turns to the new subject; the motion, which plays the run and holds it at each beat; and the settle, in which the last
- * effects finish.
+ * The animation from one step to another, as a function of real time. It has three phases. In the lead, the picture
+ * turns to the new subject. The motion plays the run, and holds (pauses) it at each labeled change. In the settle, the
+ * last effects finish.
  */
 import type { Microseconds } from '../engine/sim';
 import { clamp } from '../engine/utils';
@@ -13,7 +13,7 @@ import { AN_INSTANT, type PacingSegment, pacingSegmentsOf } from './pacing';
 import { type Step, type StepProgress, showsStage } from './step';
 import { isNewCluster, traceOfStep } from './step-stage';
 
-/** In real milliseconds. */
+/** The default lengths of the lead and the settle, in real milliseconds. */
 const FORWARD = { leadMs: 400, settleMs: 300 };
 /** Long enough to see messages leave their sender. */
 const TO_DEPARTURE = { leadMs: 400, settleMs: 750 };
@@ -26,16 +26,16 @@ const TO_NEW_CLUSTER = { leadMs: 1300, settleMs: 200 };
 const BACKWARD = { leadMs: 200, settleMs: 200 };
 const REWIND_MS = 500;
 /**
- * How long to pause on each beat. Deleting or applying an entry and changing roles take longer, because a mark has to
- * move.
+ * How long to pause on each labeled change. Deleting or applying an entry and changing roles take longer, because a
+ * mark has to move.
  */
 const HOLD_MS = { usual: 500, long: 900, role: 1400 };
-/** The end of a hold, in which the change is made and the picture stands still. */
+/** The last part of a hold, when the change is complete and the picture is still. */
 const STILL_MS = 200;
-/** If a step has more beats than this, only the last ones get a pause. */
+/** If a step has more labeled changes than this, only the last ones get a pause. */
 const MAX_HOLDS = { usual: 3, roles: 8 };
 
-/** Time stands still at `to`, from `begins` real milliseconds into the animation. */
+/** A hold, in which virtual time stops at `to`. It starts `begins` real milliseconds into the animation. */
 interface Pause extends PacingSegment {
   readonly begins: number;
 }
@@ -95,7 +95,7 @@ export function planCut<S extends Step>(from: S, to: S): StepAnimation<S> {
 /** The time to start playing from in order to reach `to`, or null if it can only be jumped to. */
 const startOf = (from: Step, to: Step) => (from.run === to.run ? from.time : null);
 
-/** Beats that follow each other closely share a hold. */
+/** Where changes follow each other closely, this keeps only the last, so that they share one hold. */
 const lastOfEach = (beats: readonly { readonly at: Microseconds }[]) =>
   beats.filter(({ at }, i) => (beats[i + 1]?.at ?? Infinity) > at + SAME_BEAT);
 
@@ -125,9 +125,9 @@ function holdsOf(step: Step, start: Microseconds): PacingSegment[] {
 const hasFigure = (...steps: Step[]) => steps.some(({ figure }) => figure != null);
 
 /**
- * Plays on to a step, or cuts if nothing lies between.
+ * Plays forward to a step, or cuts to it if there's nothing in between.
  *
- * @param start the play head; null if another run is on stage
+ * @param start the play head's time, or null if a different run is on the stage
  */
 export function planAnimation<S extends Step>(from: S, to: S, start = startOf(from, to)): StepAnimation<S> {
   if (start === null || start >= to.time || hasFigure(from, to)) return planCut(from, to);
@@ -135,15 +135,15 @@ export function planAnimation<S extends Step>(from: S, to: S, start = startOf(fr
   return animationOf(from, to, start, segments, timingOf(from, to), holdsOf(to, start));
 }
 
-/** Plays backwards to a step, fast, or cuts if nothing lies between. */
+/** Quickly plays backward to a step, or cuts to it if there's nothing in between. */
 export function planRewind<S extends Step>(from: S, to: S, start = startOf(from, to)): StepAnimation<S> {
-  // A veiled picture shows what a server knew at one instant, so nothing can be rewound in it.
+  // A veiled picture shows what a server knew at one moment, so it can't be rewound.
   if (start === null || start <= to.time || hasFigure(from, to) || to.picture?.isVeiled)
     return animationOf(from, to, to.time, [], BACKWARD);
   return animationOf(from, to, start, [{ to: to.time, lasts: REWIND_MS }], BACKWARD);
 }
 
-/** What is on stage this many real milliseconds into an animation. */
+/** The time and motion to show `elapsed` real milliseconds into an animation. */
 export function sampleAnimation<S extends Step>(animation: StepAnimation<S>, elapsed: number): StepProgress<S> {
   const { from, to, holds, departure, settling, duration } = animation;
   if (elapsed >= duration) return { time: to.time, motion: null };
@@ -160,7 +160,11 @@ export function sampleAnimation<S extends Step>(animation: StepAnimation<S>, ela
 
 type Motion = Pick<StepAnimation, 'start' | 'segments' | 'departure'>;
 
-/** @param played real milliseconds, without those of holds */
+/**
+ * The virtual time at a point in an animation.
+ *
+ * @param played the real milliseconds since the start, not counting holds
+ */
 function timeAt({ start, segments, departure }: Motion, played: number): Microseconds {
   let time = start;
   let left = Math.max(0, played - departure);
@@ -183,6 +187,6 @@ function playedUntil({ start, segments, departure }: Motion, time: Microseconds)
   return played;
 }
 
-/** How far into an animation its motion reaches an instant, in real milliseconds. */
+/** How far into an animation its motion reaches a given virtual time, in real milliseconds. */
 export const elapsedAt = (animation: StepAnimation, time: Microseconds): number =>
   playedUntil(animation, time) + totalOf(animation.holds.filter(({ to }) => to < time));

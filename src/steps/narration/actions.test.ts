@@ -10,7 +10,7 @@ import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
 import { situationWithoutEventsAt } from './situation';
 import type { ToldSituation } from './told-situation';
 
-/** Whether a sentence is about an action. Null for actions that are told by what follows from them. */
+/** Whether a sentence is about an action. Null for actions that are narrated through their consequences. */
 function isAbout(action: Action, told: ToldSituation['situation']): boolean | null {
   const names = (id: number) =>
     'servers' in told ? told.servers.includes(id) : 'server' in told && told.server === id;

@@ -1,4 +1,4 @@
-/** The sentence that answers the reader's action. */
+/** Chooses the sentence that responds to the reader's action. */
 import type { ServerId } from '../../engine/cluster-model';
 import { isServerToServerPacket, type Microseconds } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
@@ -8,12 +8,12 @@ import type { Situation } from '../../i18n/situation-text-params';
 import { type ActionOfRun, frameBefore } from './per-action';
 import { brokenLink, routine, withoutOneLeader } from './standing';
 
-/** One command can record several actions, such as restarting every server. */
+/** Actions this close together count as one command, such as restarting every server. */
 const AT_ONCE: Microseconds = 1000;
 
 const standingOf = (trace: Trace, frame: Frame) => withoutOneLeader(trace, frame) ?? routine(trace, frame);
 
-/** The servers that have had this status since the command. */
+/** The servers whose status changed from `was` to `is` since the command at `at`. */
 const newlyIn = ({ spans }: Trace, { time }: Frame, at: Microseconds, was: string, is: string): ServerId[] =>
   spans.flatMap((own) => {
     const [before, after] = [at - AT_ONCE, time].map((end) => own.findLast(({ from }) => from <= Math.max(0, end)));
@@ -21,8 +21,8 @@ const newlyIn = ({ spans }: Trace, { time }: Frame, at: Microseconds, was: strin
   });
 
 /**
- * If the action has changed how the cluster stands, the sentence about that says more than the action's own. Null if
- * no situation tells this kind of action.
+ * The situation that describes an action, or null if none covers this kind of action. If the action changed the
+ * cluster's overall state, that state is described instead, because it says more.
  */
 export function actionTold(trace: Trace, frame: Frame, recorded: ActionOfRun): Situation | null {
   const { at, action } = recorded;

@@ -1,4 +1,4 @@
-/** Elections, and the servers that keep starting them although a majority can talk. */
+/** Narrates elections, and servers that keep starting them even though a majority can communicate. */
 import { isMember, type ServerId, type Term } from '../../engine/cluster-model';
 import type { RaftOptions } from '../../engine/raft';
 import { isUpToDate } from '../../engine/raft/log';
@@ -24,7 +24,7 @@ export const lastReigns = ({ spans }: Trace, { time }: Frame) =>
     .flatMap((own) => own.findLast(({ role, from }) => role === 'leader' && from <= time) ?? [])
     .sort((a, b) => b.term - a.term);
 
-/** When a server first took a role in a term. Pausing and resuming it start later periods. */
+/** The period in which a server first took a role in its current term. Pausing and resuming it start later periods. */
 export function firstSpan({ spans }: Trace, { id, term }: ServerView, role: ServerView['role']) {
   const own = spans[id - 1];
   const isIt = (at: number) => own[at]?.role === role && own[at].term === term;
@@ -94,7 +94,7 @@ function deafServer(frame: Frame): Situation | null {
   return { type: 'deaf', server: deaf.id, remedy: protectsLeader(frame) ? undefined : turnOn(frame, 'preVote') };
 }
 
-/** Whether the votes that a candidate has been given, and those it could get from `mayVote`, are a majority. */
+/** Whether a candidate's votes so far, plus any it could get from servers that pass `mayVote`, make a majority. */
 const canWinWith = (
   { spans }: Trace,
   frame: Frame,
@@ -135,7 +135,7 @@ function followsTie(trace: Trace, server: ServerView): boolean {
   return candidacy !== undefined && isSplit(trace, frameBeforeSpan(trace, candidacy), server.term - 1);
 }
 
-/** When a candidate was first denied a vote for its log, if its log is all that keeps it from winning. */
+/** When a candidate was first denied a vote because of its log, if its log is all that keeps it from winning. */
 function refusalOfStaleLog(trace: Trace, frame: Frame, stale: ServerView, since: Microseconds) {
   const { id, term, log } = stale;
   const accepts = (voter: ServerView) => isUpToDate(log.term, log.index, voter.log);
@@ -174,7 +174,7 @@ export function election(trace: Trace, frame: Frame): Situation | null {
 }
 
 /**
- * A follower has come back with a higher term than the leader's. Told until the next election.
+ * Detects that a follower has come back with a higher term than the leader's. This is narrated until the next election.
  *
  * @param before the cluster just before the reader's last action
  */
@@ -196,7 +196,7 @@ export function disruption(trace: Trace, frame: Frame, before: Frame): Situation
   return isSameReign ? { type: 'disrupted', server, leader: leader.id, decidedAt: last.at } : null;
 }
 
-/** The latest server to become the leader or to step down, if it did so since an instant. */
+/** The latest server to become the leader or to step down, if that happened at or after `since`. */
 export function newCrown(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
   let latest: Situation | null = null;
   for (const server of frame.servers.filter(isUp)) {

@@ -1,11 +1,14 @@
-/** During playback a sentence stays long enough to be read, but never once it is false or the servers have moved on. */
+/**
+ * During playback, a sentence stays long enough to be read, but never after it becomes false or the servers have moved
+ * on.
+ */
 import { formatOperation } from '../../engine/sim/operation-text';
 import type { Frame } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import { type ActionOfRun, readersLastAction } from './per-action';
 import type { ToldSituation } from './told-situation';
 
-/** In real milliseconds. A Chinese character takes half the time of a word. */
+/** The time to read one word, in real milliseconds. A Chinese character takes half as long. */
 const WORD_MS = 220;
 
 const glanceTimeOf = (text: string): number =>
@@ -14,20 +17,23 @@ const glanceTimeOf = (text: string): number =>
 export interface HeldSentence {
   readonly told: ToldSituation | null;
   readonly trace: Trace;
-  /** The last action, and what the servers were, when it last described the present. */
+  /** The last action, and the servers' states, at the last time that the sentence described the present. */
   readonly action: ActionOfRun | undefined;
   readonly servers: string;
-  /** When it has been read, in real milliseconds. */
+  /** When the reader will have finished reading the sentence, in real milliseconds. */
   readonly until: number;
 }
 
 const serversIn = ({ servers }: Frame): string =>
   servers.map(({ role, term, configurationIndex }) => [role, term, configurationIndex]).join();
 
-/** Only another action can make these sentences false. */
+/** The situations whose sentences only another action can make false. */
 const OF_ACTIONS: readonly string[] = ['stopped', 'back', 'cutOff', 'healed'];
 
-/** These tell what has happened, or depend only on roles, terms, and the network. All others are never held. */
+/**
+ * The situations whose sentences can be held, because they describe the past or depend only on roles, terms, and the
+ * network.
+ */
 const LASTING: readonly string[] = [
   'event',
   'leaderless',
@@ -66,10 +72,10 @@ function mayStay({ told, servers }: HeldSentence, frame: Frame): boolean {
 }
 
 /**
- * The sentence to show now. Those that came and went while one was held are dropped.
+ * The sentence to show now. Any that came and went while one was being held are dropped.
  *
- * @param held null: show the present at once
- * @param now in real milliseconds
+ * @param held the sentence being held, or null to show the present one immediately
+ * @param now the current real time, in milliseconds
  */
 export function holdSentence(
   held: HeldSentence | null,

@@ -11,7 +11,7 @@ import { justDone, newsSince, type RecentEvent, situationAt } from './situation'
 
 type Usual = Situation | RecentEvent;
 
-/** These come and go while a cluster struggles, and don't say why it does. */
+/** The situations that come and go while a cluster struggles, without saying why it does. */
 const SYMPTOMS: readonly Usual['type'][] = [
   'leaderless',
   'outdatedLeader',
@@ -33,19 +33,19 @@ const SYMPTOMS: readonly Usual['type'][] = [
   'event',
 ];
 
-/** In millionths: the loss that explains repeated elections, and the loss that no leader survives for long. */
+/** Loss rates in millionths. `harmful` explains repeated elections, and no leader survives `crippling` for long. */
 const LOSS = { harmful: 200_000, crippling: 500_000 };
 
 const losesEverything = ({ network }: Frame): boolean =>
   [network.quality, ...Object.values(network.links)].every((link) => link == null || link.loss === 1_000_000);
 
-/** Gives messages their usual speed back, unless the timeouts are too short for that, too. */
+/** The action that restores the default latency, unless the timeouts are too short even for that. */
 function usualNetwork(frame: Frame): Action | undefined {
   const { latency } = defaultRunConfig().network;
   return isSlow(frame, latency) ? undefined : { type: 'setNetwork', quality: { ...frame.network.quality, latency } };
 }
 
-/** @param jumps the reader doesn't watch the run play */
+/** @param jumps whether the reader jumps through the run instead of watching it play */
 export function troubleOrSituationAt(trace: Trace, frame: Frame, jumps = false): Usual | Trouble {
   const done = justDone(trace, frame);
   if (done !== null) return done;
@@ -56,7 +56,10 @@ export function troubleOrSituationAt(trace: Trace, frame: Frame, jumps = false):
   return lasting ?? lostReplies(frame, usual) ?? shakyLeader(frame, usual) ?? usual;
 }
 
-/** Nobody has timed out yet, but it would be wrong to say that heartbeats keep resetting the timers. */
+/**
+ * Detects a leader at risk. No server has timed out yet, but it would be wrong to say that heartbeats keep resetting
+ * the timers.
+ */
 function shakyLeader(frame: Frame, usual: Usual): Trouble | null {
   if (usual.type !== 'heartbeats') return null;
   const { quality, links, holds } = frame.network;
@@ -79,7 +82,10 @@ function totalLoss(trace: Trace, frame: Frame): Trouble | null {
   return { type: 'trouble', cause: 'totalLoss', leader: leadersOf(frame).find(isUp)?.id ?? null };
 }
 
-/** With one-way links, "can't reach" would contradict the messages that the reader sees arriving. */
+/**
+ * Detects servers whose messages arrive but whose replies are lost. "Can't reach" would contradict what the reader
+ * sees.
+ */
 function lostReplies(frame: Frame, usual: Usual): Trouble | null {
   const hears = (from: number) => (to: ServerView) =>
     isUp(to) && (to.id === from || !isLinkCut(frame.network, from, to.id));
@@ -105,7 +111,7 @@ function lostReplies(frame: Frame, usual: Usual): Trouble | null {
   }
 }
 
-/** The setting that stands out while one election follows another. */
+/** Finds the setting to blame while one election follows another. */
 function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Trouble | null {
   const { timing, network, time } = frame;
   const { latency, loss } = network.quality;

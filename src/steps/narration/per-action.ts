@@ -8,7 +8,7 @@ export type ActionOfRun = Trace['run']['actions'][number];
 
 const SET_UP: Microseconds = 1000;
 
-/** Computes something about an action once for each trace. */
+/** Caches a computation about an action, separately for each trace. */
 export function perAction<Result>(compute: (trace: Trace, action: ActionOfRun) => Result) {
   const results = new WeakMap<Trace, Map<ActionOfRun, Result>>();
   return (trace: Trace, action: ActionOfRun): Result => {
@@ -31,8 +31,8 @@ export function frameBeforeSpan(trace: Trace, span: ServerRolePeriod): Frame {
 }
 
 /**
- * The reader's last action up to an instant. Settings made at the start, or while timers stood still, only set the scene
- * and don't count.
+ * The reader's last action up to a given time. Settings made at the start, or while timers were stopped, only set the
+ * scene and don't count.
  *
  * @param except a type of action to skip
  */

@@ -1,4 +1,4 @@
-/** What becomes of the reader's latest read. */
+/** Narrates what happens to the reader's latest read. */
 import type { Microseconds } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { ableLeaderOf, isUp, reachesMajority } from '../../engine/trace/reach';
@@ -8,7 +8,10 @@ import type { Situation } from '../../i18n/situation-text-params';
 import { frameBefore } from './per-action';
 import { latestRequest } from './writes';
 
-/** The answer, if it came since an instant. It is stale if it lacks a write that was applied before the read began. */
+/**
+ * The read's result, if it arrived at or after `since`. It's stale if it misses a write that was applied before the
+ * read began.
+ */
 export function readResult(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
   const latest = latestRequest(trace, frame);
   if (latest?.write !== null || !latest.isLastAction) return null;

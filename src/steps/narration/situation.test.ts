@@ -221,7 +221,7 @@ test.each([
   ['AQDQsPMx_DXMF5onNk5wgCLz', 4000, { type: 'deaf', server: 2, remedy: expect.anything() }],
   ['Af1Y4eeRFFgAAEgKKpIgI0kUBKt2gKV3ggEQAmBnkw', 3075, { type: 'staleCandidate', server: 1, term: 2 }],
   ['AUBWUHSCjFG_FMf8AFBQ', 1771, { type: 'election', isAfterTie: true, candidates: [4, 5], term: 3 }],
-  // Neither a waiting client, an earlier write nor a setting hides what has become of the leader.
+  // A waiting client, an earlier write, or a setting must not hide what happened to the leader.
   ['Acm04_1QUutoChfgAN3e', 325, { fallen: 1 }],
   ['AcN0Y__Qku3-LO93QE-MBRNv8YCOcs8Wn4Iat-CGq3u6APLl', 520, { type: 'election', term: 2 }],
   ['AcjJi5oQM128WcyfAFCM', 205, { type: 'elected', leader: { id: 4, term: 1 } }],
@@ -299,7 +299,7 @@ test('an entry on a majority that was never committed is named when a leader wit
   );
 });
 
-/** What a leader does: it wins a term or commits. `isNew`: the election or entry began after the sentence. */
+/** A leader winning a term or committing. `isNew` means that the election or entry began after the sentence. */
 interface Feat {
   readonly type: 'wins' | 'commits';
   readonly server: number;
@@ -307,7 +307,7 @@ interface Feat {
   readonly isNew: boolean;
 }
 
-/** What happens in the next second if nobody does anything but write to every server. */
+/** The wins and commits in the next second, if the only further action is a write to every server. */
 function featsAfter(past: Trace, time: number): Feat[] {
   const { servers } = frameAt(past, time);
   const writes = servers.map(({ id }) => ({ at: time + id, action: write(0, id)[1] }));
@@ -327,7 +327,7 @@ function featsAfter(past: Trace, time: number): Feat[] {
   });
 }
 
-/** What a situation says cannot happen; null if it makes no such claim. */
+/** A test for what a situation says can't happen, or null if it makes no such claim. */
 function ruledOutBy(situation: Situation): ((feat: Feat) => boolean) | null {
   switch (situation.type) {
     case 'tooFewUp':

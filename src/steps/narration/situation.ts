@@ -1,4 +1,6 @@
-/** What is going on in a run of Raft. It is read from the cluster's state, so it is never about something that is over. */
+/**
+ * Works out what's going on in a Raft run. It reads the cluster's state, so it never describes something that's over.
+ */
 import { isMember, membersOf } from '../../engine/cluster-model';
 import type { Message } from '../../engine/raft';
 import type { Microseconds, Transition } from '../../engine/sim';
@@ -17,35 +19,38 @@ import { readResult, readUnderWay } from './reads';
 import { onlyBrokenLink, routine, withoutOneLeader } from './standing';
 import { commitOf, holds, lateWrite, lostCommitAt, lostWrite, openRequest, overwriting, writeUnderWay } from './writes';
 
-/** An event that no situation tells, such as a snapshot or a changed setting. */
+/** An event that no situation covers, such as a snapshot or a changed setting. */
 export interface RecentEvent {
   readonly type: 'event';
   readonly transition: Transition;
 }
 
-/** For how many heartbeat intervals the reader's fault or repair comes before everything else. */
+/** How many heartbeat intervals a failure or repair by the reader takes priority over everything else. */
 const FIRST = 0.5;
-/** For how many an event counts as recent. At automatic speed that is long enough to read about it. */
+/** How many heartbeat intervals an event counts as recent. At automatic speed, that's long enough to read about it. */
 const NEWS = 1.5;
-/** For how many the outcome of an action is told, if nothing else goes on. */
+/** How many heartbeat intervals an action's outcome is narrated, if nothing else is going on. */
 const AFTERMATH = 6;
-/** The same for a reader who jumps by whole seconds, and would miss it. */
+/** Like `AFTERMATH`, but for a reader who jumps by whole seconds and would otherwise miss the outcome. */
 const LONG_AFTERMATH = 64;
 
-/** The oldest instant that is still news. Stretching the heartbeat interval must not keep old news on the screen. */
+/**
+ * The earliest time that still counts as recent. Lengthening the heartbeat interval must not keep old news on the
+ * screen.
+ */
 export const newsSince = ({ keyframes: [start] }: Trace, { time, timing }: Frame, heartbeats = NEWS): Microseconds =>
   time - heartbeats * Math.min(timing.heartbeat, start.timing.heartbeat, timing.electionMin);
 
 const RETURNS: readonly string[] = ['restart', 'resume', 'rejoin', 'repair', 'heal', 'release'];
 const FAULTS: readonly string[] = [...RETURNS, 'crash', 'pause', 'partition', 'isolate', 'cut'];
 
-/** The fault or repair that the reader has only just caused. */
+/** The failure or repair that the reader has just caused, if any. */
 function freshFault(trace: Trace, frame: Frame): ActionOfRun | undefined {
   const last = readersLastAction(trace, frame.time);
   return last && last.at >= newsSince(trace, frame, FIRST) && FAULTS.includes(last.action.type) ? last : undefined;
 }
 
-/** The sentence about such an action, which nothing else may push aside. */
+/** The situation for a failure or repair that the reader has just caused, which nothing else can override. */
 export function justDone(trace: Trace, frame: Frame): Situation | RecentEvent | null {
   const action = freshFault(trace, frame);
   const told = action ? actionTold(trace, frame, action) : null;
@@ -54,15 +59,15 @@ export function justDone(trace: Trace, frame: Frame): Situation | RecentEvent | 
 }
 
 /**
- * The most important thing to say, in this order: the reader's fault or repair, a violation, what is in progress, what
- * the last action came to, and the steady state.
+ * The most important thing to say. In order, that's a failure or repair by the reader, a violation, whatever is in
+ * progress, the outcome of the last action, and the steady state.
  *
- * @param jumps the reader does not watch the run play
+ * @param jumps whether the reader jumps through the run instead of watching it play
  */
 export const situationAt = (trace: Trace, frame: Frame, jumps = false): Situation | RecentEvent =>
   justDone(trace, frame) ?? situationWith(recentEvent, trace, frame, jumps);
 
-/** The same for a page that doesn't load the texts of single events. */
+/** Like `situationAt`, but for a page that doesn't load the texts for individual events. */
 export const situationWithoutEventsAt = (trace: Trace, frame: Frame, jumps = false): Situation =>
   situationWith<never>(() => null, trace, frame, jumps);
 
@@ -93,13 +98,13 @@ function situationWith<Event extends RecentEvent>(
   const voting = election(trace, frame);
   const trouble = frame.options.off.length === 0 && event === null ? troublemaker(trace, frame) : null;
   const isTroubling = trouble !== null && 'server' in trouble && frame.servers[trouble.server - 1].role === 'candidate';
-  // Its own elections are the trouble, and are not told as if they were ordinary ones.
+  // The troublemaker's own elections are the trouble, so don't narrate them as ordinary ones.
   const isAlone = isTroubling && (voting === null || candidatesOf(voting).join() === String(trouble.server));
   const crown = state?.type === 'twoLeaders' ? null : newCrown(trace, frame, Math.max(since, action?.at ?? 0));
   const isAsking = isNews && ['clientRequest', 'retryRequest'].includes(action.action.type);
   const tellsRequest = isAsking || (voting === null && crown === null);
   const beforeReturn = action && RETURNS.includes(action.action.type) ? frameBefore(trace, action) : null;
-  // Any other action is told only until it has an effect.
+  // Any other action is narrated only until it has an effect.
   const isUnmoved = event?.transition.action && !hasNewRoles(trace, event.transition.at, frame.time);
   const usual = routine(trace, frame);
   const isLeaderDown = usual.type === 'leaderless' && usual.fallen !== null;
@@ -136,7 +141,7 @@ const hasNewRoles = ({ spans }: Trace, after: Microseconds, until: Microseconds)
 const candidatesOf = (voting: Situation): readonly number[] =>
   'candidates' in voting ? voting.candidates : 'server' in voting ? [voting.server] : [];
 
-/** The events of faults, elections and replication, which the situations tell in their own words. */
+/** The events that situations already describe, which are those of failures, elections, and replication. */
 const TOLD: readonly ExplanationTopic[] = [
   'crash',
   'pause',
@@ -192,7 +197,7 @@ function recentEvent(trace: Trace, { time }: Frame, since: Microseconds, action?
   return transition === undefined ? null : { type: 'event', transition };
 }
 
-/** With a rule off, or after a lost disk: what Raft promises never to happen. */
+/** Detects something that Raft guarantees against, which can only happen with a rule off or after a lost disk. */
 function harm(trace: Trace, frame: Frame): Situation | null {
   const [newest, ...others] = leadersOf(frame);
   const rivals = others.filter(({ term }) => term === newest.term).map(({ id }) => id);
@@ -204,7 +209,10 @@ function harm(trace: Trace, frame: Frame): Situation | null {
   return { type: 'lostCommit', write, index, leader: lost.leader };
 }
 
-/** A leader never lowers a matchIndex, so it does not repair a follower that has lost what it confirmed. */
+/**
+ * Detects a follower that lost entries it had acknowledged. The leader never lowers a matchIndex, so it won't repair
+ * that log.
+ */
 function matchTooHigh(frame: Frame): Situation | null {
   const leader = ableLeaderOf(frame);
   if (leader === undefined || frame.options.off.length > 0) return null;
@@ -216,7 +224,7 @@ function matchTooHigh(frame: Frame): Situation | null {
   return server === undefined ? null : { type: 'matchTooHigh', server, leader: leader.id, index: matchOf(server) };
 }
 
-/** Followers that have come back without the entries that the leader had by then, until just after they get them. */
+/** Describes followers that came back missing some of the leader's entries, until just after they catch up. */
 function catchUp(trace: Trace, frame: Frame, before: Frame, since: Microseconds): Situation | null {
   const leader = ableLeaderOf(frame);
   const goal = leader && before.servers[leader.id - 1]?.log;
@@ -235,7 +243,7 @@ function catchUp(trace: Trace, frame: Frame, before: Frame, since: Microseconds)
   return isNews ? { type: 'caughtUp', servers, index: goal.index } : null;
 }
 
-/** A snapshot on its way to a follower that needs it. */
+/** A snapshot in flight to a follower that needs it. */
 function snapshotSent(frame: Frame): Situation | null {
   const sent = frame.messages.find(({ message: any, from, to }) => {
     const message = any as Message;
@@ -246,7 +254,7 @@ function snapshotSent(frame: Frame): Situation | null {
   return sent ? { type: 'snapshotSent', server: sent.to, leader: sent.from, decidedAt: sent.sentAt } : null;
 }
 
-/** How far the last action has come, if it made a leader start to add or remove one server. */
+/** The progress of the last action, if it made a leader start adding or removing one server. */
 function newMembers(trace: Trace, frame: Frame, recorded: ActionOfRun, since: Microseconds): Situation | null {
   const { at, action } = recorded;
   if (action.type === 'addServer') return at < since ? null : actionTold(trace, frame, recorded);

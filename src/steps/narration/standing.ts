@@ -1,4 +1,4 @@
-/** How the cluster stands, apart from what is going on in it: who leads, and who can reach whom. */
+/** Describes the cluster's overall state, apart from any activity: who the leader is, and who can reach whom. */
 import { isMember, isQuorum, type ServerId } from '../../engine/cluster-model';
 import { isLinkCut } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
@@ -7,7 +7,7 @@ import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
 import { firstSpan, lastReigns } from './elections';
 
-/** Who is able to commit, if that is not simply the leader. */
+/** Describes who can commit, when the answer isn't just the one leader. */
 export function withoutOneLeader(trace: Trace, frame: Frame): Situation | null {
   const { servers } = frame;
   const leaders = leadersOf(frame);
@@ -33,7 +33,7 @@ export function withoutOneLeader(trace: Trace, frame: Frame): Situation | null {
   return newest && isUp(newest) && !reachesMajority(frame, newest) ? { type: 'leaderCutOff', leader: newest.id } : null;
 }
 
-/** A cluster in which nothing special goes on. */
+/** Describes a cluster in which nothing special is going on. */
 export function routine(trace: Trace, frame: Frame): Situation {
   const leader = ableLeaderOf(frame);
   if (leader === undefined) {
@@ -59,7 +59,7 @@ export function routine(trace: Trace, frame: Frame): Situation {
   return { type: isBusy ? 'stream' : 'heartbeats', leader: leader.id, decidedAt };
 }
 
-/** The broken link from one server to another, if it is broken. */
+/** Describes the link from one server to another if it's broken, and otherwise returns null. */
 export function brokenLink(frame: Frame, from: ServerId, to: ServerId): Situation | null {
   const { network, servers } = frame;
   if (from === to || !servers[from - 1] || !servers[to - 1] || !isLinkCut(network, from, to)) return null;
@@ -77,7 +77,7 @@ export function brokenLink(frame: Frame, from: ServerId, to: ServerId): Situatio
   };
 }
 
-/** The only pair of running servers that cannot talk. */
+/** Describes the broken link, if exactly one pair of running servers can't communicate. */
 export function onlyBrokenLink(frame: Frame): Situation | null {
   const up = frame.servers.filter(isUp).map(({ id }) => id);
   const cuts = up.flatMap((from) =>

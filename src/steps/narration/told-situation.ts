@@ -6,13 +6,13 @@ export interface ToldSituation extends SituationText {
   readonly situation: Situation | RecentEvent | Trouble;
   /** Whether "Why?" can give a general reason, from `ReasonTexts`. */
   readonly hasReason?: boolean;
-  /** The instant of the event that answers "Why?". */
+  /** The time of the event that answers "Why?". */
   readonly decidedAt?: Microseconds | undefined;
-  /** What its button does. */
+  /** The action that the sentence's button performs. */
   readonly remedy?: Action;
 }
 
-/** For a picture that shows a written word without its key. */
+/** Shortens a write to its quoted value, for a picture that shows values without their key. */
 export const asWord = (write: string): string => write.replace(/^x←(.*)/s, '“$1”');
 
 export function withWord(situation: Situation): Situation {

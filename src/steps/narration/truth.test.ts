@@ -22,7 +22,7 @@ test.each(sampleUnlessFull(THEME_NAMES, 4))('no sentence is false in random runs
   expect(falseOnes(verdicts)).toEqual([]);
 });
 
-/** Between them, these show the sentences that the hand-written runs don't. */
+/** Together, these scenarios produce the sentences that the handwritten runs don't. */
 const CHOSEN = `two-leaders figure-8 add-first lease-read stale-read check-quorum prevote far-apart three-servers
   break-voteTwice break-configJump break-noElectionRestriction break-snapshotRules slow-newcomer leader-crash`.split(
   /\s+/,

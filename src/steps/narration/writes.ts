@@ -18,8 +18,8 @@ export const holds = (log: Log, { index, term }: Pick<Entry, 'index' | 'term'>):
   index <= log.index && (entryAtIndex(log, index)?.term ?? term) === term;
 
 /**
- * A committed entry that the newest leader lacks, although it was elected later. A lost write is preferred to a lost
- * no-op.
+ * A committed entry that the newest leader is missing, even though it was elected later. A lost write is preferred to a
+ * lost no-op.
  */
 export function lostCommitAt(trace: Trace, frame: Frame): { readonly entry: Entry; readonly leader: ServerId } | null {
   const [leader] = leadersOf(frame);
@@ -111,7 +111,7 @@ export function writeUnderWay(trace: Trace, frame: Frame, since: Microseconds): 
   return isNews && isStuck ? { type: 'stuck', write, server } : null;
 }
 
-/** The reader's latest request, while its client waits for a server that does not lead. */
+/** The reader's latest request, while its client is waiting for a server that isn't a running leader. */
 export function openRequest(trace: Trace, frame: Frame): Situation | null {
   const latest = latestRequest(trace, frame);
   if (latest?.open === undefined) return null;
@@ -196,8 +196,8 @@ const overwrittenSince = (trace: Trace, since: Microseconds, time: Microseconds)
   });
 
 /**
- * The writes that have been overwritten since an instant and can never commit. An automatic client's write is mentioned
- * only if a retry has brought it back.
+ * The writes that have been overwritten since a given time and can never commit. An automatic client's write is
+ * mentioned only if a retry has brought it back.
  */
 export function lostWrite(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
   const copies = overwrittenSince(trace, since, frame.time).flatMap(({ entry, term, at }) => {
