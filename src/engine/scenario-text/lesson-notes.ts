@@ -19,7 +19,7 @@ const isProse = (line: string) =>
 
 const endsSentence = (line: string) => /[\p{Sentence_Terminal}…][\p{Quotation_Mark})）*_`]*$/u.test(line.slice(-9));
 
-/** Editors wrap at 72 columns or so. */
+/** A line longer than this may have been wrapped, since editors wrap at about 72 columns. */
 const LONG_LINE = 60;
 
 /** Whether a line looks like the rest of the sentence directly above it. */
@@ -31,14 +31,14 @@ function continues(above: string, line: string): boolean {
     );
   }
   if (isProse(line) && stepLineOf(line) !== null && /^[>?]/.test(above) && !endsSentence(above)) {
-    // As in "…, and you should / note that …": the keyword runs on into its text.
+    // In "…, and you should / note that …", `note` is part of the sentence and not a keyword.
     const runsOn = /^(?:[a-z]+ \p{Ll}|\p{sc=Han}{3})/u.test(line);
     return /[,，、]$/.test(above) || (runsOn && (endsSentence(line) || above.length > LONG_LINE));
   }
   return !isProse(line) && !line.startsWith('#') && !endsSentence(above) && endsSentence(line);
 }
 
-/** @param lines of the whole text, after `withUsualMarks` */
+/** Finds sentences that were wrapped onto a second line. `lines` is the whole source, after `withUsualMarks`. */
 export const wrappedSentencesIn = (lines: readonly string[]): ReadingNote[] =>
   lines.flatMap((text, i) =>
     i > 0 && continues(lines[i - 1], text) ? { type: 'wrapped', line: i + 1, text: excerpt(text) } : [],
@@ -51,11 +51,13 @@ function continuesOption(lines: readonly string[], line: number): boolean {
   return optionOf(below) !== null || (!endsSentence(above) && above.length > LONG_LINE);
 }
 
-/** A better error for a line that cannot be read because it continues a wrapped sentence; otherwise null. */
+/**
+ * A better error for a line that can't be parsed because it continues a wrapped sentence, or null for any other line.
+ */
 export function wrappedSentenceAt(lines: readonly string[], error: ScenarioError): ScenarioError | null {
   const wrapped = (line: number) => ({ type: 'wrapped', line, text: excerpt(lines[line - 1]) }) as const;
   if (continuesOption(lines, error.line)) return wrapped(error.line);
-  // The rest of an option that reads like an action has ended the list of options.
+  // If the second line of a wrapped option looks like an action, it ends the list, so the error is on the next option.
   if (error.type === 'strayOption' && continuesOption(lines, error.line - 1)) return wrapped(error.line - 1);
   const [above = '', line = ''] = [lines[error.line - 2], lines[error.line - 1]];
   const isLikeNoLine =
@@ -67,7 +69,7 @@ export function wrappedSentenceAt(lines: readonly string[], error: ScenarioError
   return !isProse(line) && (isLikeNoLine || continues(above, line)) ? wrapped(error.line) : null;
 }
 
-/** Captions and options are shown in full, so `//` doesn't start an ordinary comment there. */
+/** Warns about `//` in captions and options, which are shown in full, so it doesn't start a comment there. */
 export const visibleCommentsIn = (lines: readonly string[]): ReadingNote[] =>
   lines.flatMap((line, i) => {
     const keyword = stepLineOf(line)?.keyword;
@@ -81,9 +83,9 @@ export const visibleCommentsIn = (lines: readonly string[]): ReadingNote[] =>
 const PLACEHOLDER = /[{｛] ?(?:[\p{L}\p{M}]{2,20}|\p{sc=Han}) ?[}｝]/gu;
 
 /**
- * The first use of each placeholder that stays as it is.
+ * Warns about the first use of each placeholder that won't be replaced.
  *
- * @param wordLine the number of the line `word`, or null
+ * @param wordLine the line number of the `word` setting, or null
  */
 export function strayPlaceholdersIn(lines: readonly string[], wordLine: number | null): ReadingNote[] {
   const notes = new Map<string, ReadingNote>();
@@ -98,7 +100,7 @@ export function strayPlaceholdersIn(lines: readonly string[], wordLine: number |
   return [...notes.values()];
 }
 
-/** The ids of each chapter's steps, with spaces between them. */
+/** The IDs of each chapter's steps, separated by spaces. */
 type StepIds = Readonly<Record<string, string>>;
 
 function unknownPlace(place: string, chapters: StepIds): Omit<ReadingNote, 'line'> | null {
@@ -115,7 +117,7 @@ function unknownPlace(place: string, chapters: StepIds): Omit<ReadingNote, 'line
   return { type: 'unknownStep', text: place, hint: near === null ? undefined : `${chapter}/${near}` };
 }
 
-/** The notes of all scenes, in the order of their lines. The engine knows no chapters, so the caller names them. */
+/** The notes for all scenes, in line order. The engine doesn't know the chapters, so the caller passes them in. */
 export function notesOfLesson({ scenes }: Lesson, chapters: StepIds): ReadingNote[] {
   const unknown = scenes
     .flatMap(({ steps }) => steps)

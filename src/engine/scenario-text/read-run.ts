@@ -10,7 +10,7 @@ import { SCENARIO_LIMITS, type ScenarioError } from './scenario-errors';
 import { inEnglish } from './syntax/chinese-lines';
 import { normalize } from './syntax/typography';
 
-/** Whether a text is meant as a scenario, faulty or not. Links, JSON and prose are not. */
+/** Whether a text is meant as a scenario, even one with errors. Links, JSON, and prose aren't. */
 export function isScenarioText(text: string): boolean {
   const head = text.slice(0, SCENARIO_LIMITS.characters);
   // A slash separates servers in a table, so a URL or a path would otherwise parse as one.
@@ -43,9 +43,9 @@ export function beginsAsScenario(given: string): boolean {
 }
 
 /**
- * The time of a scenario is the end of its last line, in its last scene. Never throws.
+ * Reads a run and a time in it. For a scenario, that's the end of the last line of its last scene. Never throws.
  *
- * @param describe puts a scenario's error into words
+ * @param describe turns a scenario's error into a message
  */
 export function runFromAnyText(text: string, describe: (error: ScenarioError) => string): Result<ParsedRunText> {
   if (!isScenarioText(text)) return runFromText(text);

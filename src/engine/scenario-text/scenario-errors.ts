@@ -19,7 +19,7 @@ export const SCENARIO_LIMITS = {
   priority: RUN_LIMITS.priority,
   /** The rate of message loss or duplication. */
   percent: 100,
-  /** Transitions of all scenes together. */
+  /** Transitions in all scenes combined. */
   events: 50_000,
 } as const;
 
@@ -57,7 +57,7 @@ export type ScenarioProblem =
       readonly type: 'unknownLine' | 'unknownRule' | 'unknownOption';
       readonly text: string;
       readonly hint: string | null;
-      /** It reads like prose, not like a command. */
+      /** Whether the line reads like prose instead of a command. */
       readonly isSentence?: boolean;
       /** The syntax of lines that start with the same keyword. */
       readonly forms?: readonly string[];
@@ -146,7 +146,8 @@ export type ScenarioProblem =
       readonly later: Term;
     }
   /**
-   * The event that `until` waits for does not happen (in a wait: within `seconds`). `server` is null if it names none.
+   * The event that `until` waits for never happens or, in a `wait` line, doesn't happen within `seconds`. `server` is
+   * null if the line doesn't name one.
    */
   | {
       readonly type: 'never';
@@ -221,7 +222,7 @@ export function attempt<T>(work: () => T): ScenarioResult<T> {
   }
 }
 
-/** Without control characters and bidirectional overrides, which could garble a terminal. */
+/** Replaces control characters and bidirectional overrides, which could garble a terminal. */
 export const printable = (text: string): string =>
   text.replace(/[^\P{Cc}\t\n]|[\u202a-\u202e\u2066-\u2069]/gu, '\ufffd');
 

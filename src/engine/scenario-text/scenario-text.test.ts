@@ -39,7 +39,7 @@ function endOf(text: string) {
   return frameOf(run, end);
 }
 
-/** The logs, with a star and its term for each leader. */
+/** Formats the logs at the end of a scenario, marking each leader with a star and its term. */
 function outcome(text: string): string {
   const { servers, firstIndex } = endOf(text);
   const terms = ({ log }: (typeof servers)[number]) =>

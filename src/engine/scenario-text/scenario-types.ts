@@ -1,4 +1,4 @@
-/** A scenario as text: what the parser reads from it, and what the compiler makes of that. See docs/guides/scenarios.md. */
+/** The types that the scenario parser and compiler produce. See docs/guides/scenarios.md. */
 import type { LogIndex, Operation, ServerId, Term } from '../cluster-model';
 import type { PropertyId } from '../invariants/safety-property';
 import type { DecisionAnswer, RaftOptions, RuleSwitch } from '../raft';
@@ -7,7 +7,7 @@ import type { StepSubject } from '../trace/step-subject';
 import type { ARRANGEMENTS, FigureOptions, ViewMark } from './parse/figure-options';
 import type { LessonLabel } from './syntax/lesson-words';
 
-/** The cluster at the start. Plain data. */
+/** The cluster's initial state, as plain data. */
 export interface LogTable {
   /** The index of the first column. */
   readonly firstIndex: LogIndex;
@@ -18,15 +18,15 @@ export interface LogTable {
 export interface TableRow {
   readonly name: string;
   readonly log: readonly TableEntry[];
-  /** How many entries are committed: those left of the `|` in the row. */
+  /** How many entries are committed, which are those to the left of the row's `|`. */
   readonly committed: number;
   readonly leader: boolean;
-  /** It has voted for itself, and its requests are on their way. */
+  /** Set if the server has voted for itself and its vote requests are in flight. */
   readonly candidate?: true;
   readonly down: boolean;
-  /** Absent unless the text gives it. */
+  /** Absent unless the scenario specifies it. */
   readonly term?: Term;
-  /** Absent unless the text gives it; null: nobody. */
+  /** Absent unless the scenario specifies it. Null means that the server hasn't voted. */
   readonly votedFor?: ServerId | null;
 }
 
@@ -75,14 +75,14 @@ export interface ReadingNote {
   readonly hint?: string | undefined;
 }
 
-/** `leader`: whichever server leads when the line is carried out. */
+/** A server's ID, or `leader` for whichever server is the leader when the line runs. */
 export type ServerRef = ServerId | 'leader';
 
 /** The condition that ends a wait or stops an instruction early. A null `server` matches any server. */
 export type Until =
   | { readonly type: 'answers' | 'hears' | 'leads' | 'timesOut'; readonly server: ServerRef | null }
   | { readonly type: 'commits'; readonly index: LogIndex }
-  /** `sent`: nothing has arrived yet. */
+  /** `sent` stops once the messages have been sent, before any of them arrives. */
   | { readonly type: 'sent' | 'clientHears' };
 
 /** How far the consequences of a line go. */
@@ -105,7 +105,7 @@ export type Exchange = Reach &
     | { readonly type: 'goOn' }
   );
 
-/** Directed links; null: all. */
+/** A list of directed links, or null for all of them. */
 export type Links = readonly (readonly [from: ServerRef, to: ServerRef])[] | null;
 
 /** An instruction that sets a duration or another numeric setting. A null `servers` means every server. */
@@ -152,7 +152,7 @@ export type Instruction =
     }
   | {
       readonly type: 'crash' | 'restart' | 'pause' | 'resume' | 'snapshot' | 'wipe';
-      /** For a restart: the line is “S1 crashes and restarts”. */
+      /** Set on a restart if the line is like “S1 crashes and restarts”. */
       readonly crashesFirst?: true;
       /** Null means every server that the action can apply to. */
       readonly servers: readonly ServerRef[] | null;
@@ -171,7 +171,7 @@ export type Instruction =
 
 export type InstructionOf<T extends Instruction['type']> = Instruction & { readonly type: T };
 
-/** The view set by the view lines up to a step. It overrides the line `figure` and the options of the host page. */
+/** The view set by the view lines up to a step. It overrides the `figure` line and the host page's options. */
 export interface ScenarioView<Server = ServerId> {
   /** The servers to draw, and whether to draw the client. Null draws everything. */
   readonly focus: { readonly servers: readonly Server[]; readonly client: boolean } | null;
@@ -182,7 +182,7 @@ export interface ScenarioView<Server = ServerId> {
 }
 
 export interface NumberedInstruction {
-  /** From 1. */
+  /** The 1-based line number. */
   readonly line: number;
   readonly instruction: Instruction;
 }
@@ -209,7 +209,7 @@ export interface QuestionOption extends Sentence {
 
 /** Teaching notes for a part, which are stored on its first step. */
 export interface PartTeaching {
-  /** Where the paper says it, such as `§5.3, Figure 7`. */
+  /** The relevant part of the paper, such as `§5.3, Figure 7`. */
   readonly section?: string;
   /** How long the part takes in a lecture. */
   readonly minutes?: number;
@@ -239,9 +239,9 @@ export type ServerAction = 'restart' | 'read' | 'wipe';
 export interface StepDetails {
   /** Identifies the step in URLs. */
   readonly name?: string;
-  /** The step is hidden, but its instructions still run. */
+  /** Set if the step is hidden. Its instructions still run. */
   readonly isSkipped?: true;
-  /** The step is included in short handouts and decks. */
+  /** Set if the step is included in short handouts and decks. */
   readonly isKey?: true;
   /** The title of the part that starts at this step. */
   readonly part?: string;
@@ -252,15 +252,15 @@ export interface StepDetails {
   readonly about?: StepSubject;
   /** The action that begins the next step, which the reader is invited to do by hand. */
   readonly invites?: 'write' | 'crash' | 'cut';
-  /** What the button to the next step says. */
+  /** The label of the button that goes to the next step. */
   readonly next?: string;
-  /** The id of the chapter that tells more. */
+  /** The ID of the chapter that explains more. */
   readonly chapter?: string;
   /** Makes the step a puzzle. The scene's later steps are the solution. */
   readonly goal?: PuzzleGoal;
   readonly allows?: readonly ServerAction[];
   readonly hints?: readonly string[];
-  /** Asked below the sentence. The next step answers. */
+  /** A question that's shown below the sentence, and that the next step answers. */
   readonly prediction?: { readonly question: Sentence; readonly options: readonly QuestionOption[] };
 }
 
@@ -269,7 +269,7 @@ export interface ParsedStep extends StepDetails {
   readonly line: number;
   /** The line number of each detail. */
   readonly detailLines: Readonly<Partial<Record<keyof StepDetails, number>>>;
-  /** The sentence or the question; may be empty. */
+  /** The sentence or the question, which may be empty. */
   readonly sentence: Sentence;
   /** Null unless the step is a question. A question has no instructions. */
   readonly options: readonly QuestionOption[] | null;
@@ -287,17 +287,17 @@ export interface ScenarioButton {
 }
 
 export interface ParsedScenario {
-  /** Where the scene begins, from 1. */
+  /** The 1-based line number where the scene begins. */
   readonly line: number;
   readonly title: string | null;
   /**
-   * The scene is a second try for a reader who got the previous question wrong. It's outside the main sequence of
-   * steps.
+   * Set if the scene is a second try for a reader who got the previous question wrong. It's outside the main sequence
+   * of steps.
    */
   readonly isSecondCase?: true;
   readonly table: LogTable;
   readonly notes: readonly ReadingNote[];
-  /** The lines that make the table, from 1. */
+  /** The 1-based line numbers of the table. */
   readonly tableLines: readonly number[];
   /** The names of the table's servers, followed by those of servers that instructions add. */
   readonly names: readonly string[];
@@ -329,7 +329,7 @@ export interface ScenarioStep extends Omit<ParsedStep, 'instructions' | 'view' |
 export interface CompiledScenario
   extends Pick<ParsedScenario, 'line' | 'title' | 'isSecondCase' | 'table' | 'notes' | 'buttons' | 'figure'> {
   readonly run: Run;
-  /** Whether the text gives times or waits for something. Then the clock and the timers' milliseconds matter. */
+  /** Whether the scenario gives times or waits for something, so that the clock and the timers' values matter. */
   readonly isTimed: boolean;
   /** The keys of the messages that `elect` and `copy` drop to stop at their goal, without the author asking for it. */
   readonly unaskedLosses: readonly number[];
@@ -346,7 +346,7 @@ export interface CompiledScenario
   readonly steps: readonly ScenarioStep[];
 }
 
-/** A whole text. Each scene has a cluster of its own; most texts have one. */
+/** A whole `.raft` file. Each scene has its own cluster, and most files have only one scene. */
 export interface Lesson<Scene = CompiledScenario> {
   readonly text: string;
   readonly title: string | null;

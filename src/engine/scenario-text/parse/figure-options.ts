@@ -1,8 +1,8 @@
-/** The line `figure …`: how a scenario is shown as a figure. See docs/guides/figures.md. */
+/** Parses the `figure …` line, which says how a scenario is shown as a figure. See docs/guides/figures.md. */
 import { closestSpelling } from '../../spelling-suggestions';
 import { excerpt, refuse } from '../scenario-errors';
 
-/** It may stand anywhere in a text. */
+/** Matches the `figure` line, which can appear anywhere in a scenario. */
 export const FIGURE_LINE = /^figure[\s:]+(\p{L}{2}.*)$/iu;
 
 /** The marks that every picture has. */
@@ -19,22 +19,22 @@ export const FIGURE_MARKS = [
   'messages',
 ] as const;
 
-/** What `show`, `hide` and `without` take. */
+/** The names that `show`, `hide`, and `without` accept. */
 export const VIEW_MARKS = [...FIGURE_MARKS, 'indexes', 'keys', 'clock', 'unknown', 'unaware'] as const;
 export type ViewMark = (typeof VIEW_MARKS)[number];
 
-/** What `as` takes. In the line `figure`, the word `roles` names a mark. */
+/** The names that `as` accepts. In a `figure` line, `roles` is a mark instead of an arrangement. */
 export const ARRANGEMENTS = ['rows', 'ring', 'roles'] as const;
 
 export interface FigureOptions {
   readonly arrangement: 'rows' | 'ring';
-  /** The text names its arrangement. Otherwise, the default depends on how the figure plays. */
+  /** Set if the scenario specifies an arrangement. Otherwise, the default depends on how the figure plays. */
   readonly isArranged?: true;
-  /** `live`: the cluster keeps running from where the scenario ends. */
+  /** With `live`, the cluster keeps running from where the scenario ends. */
   readonly play: 'steps' | 'loop' | 'still' | 'live';
-  /** The reader may do anything, and gets a link to the sandbox. */
+  /** Whether the reader can act on the servers, and gets a link to the sandbox. */
   readonly sandbox: boolean;
-  /** How many times as fast as usual it moves; 1 if not given. */
+  /** The playback speed relative to the default. Defaults to 1. */
   readonly speed?: number;
   readonly without: readonly ViewMark[];
 }

@@ -37,12 +37,15 @@ const plain = (line: string): string =>
     .join(' ')
     .replace(/[.。]$/, '');
 
-/** Such as S4, Node 4 or D. */
+/** Matches a name such as S4, Node 4, or D. */
 const SHORT_NAME = /^(?:(?:[^\P{L}\p{sc=Han}]+|\p{sc=Han}+)[_ -]?\d+|\p{Lu}|[甲乙丙丁戊己庚辛壬])$/u;
 const KIND_OF_SERVER =
   /^(?:server|node|member|peer|replica|(?:non-?)?voter|learner|observer|follower|leader)s?$|节点|服务器|成员|者/i;
 
-/** A word is a new server's name only if it stands alone, or is written like the other names. */
+/**
+ * Whether a word in an `add` line isn't meant as a new server's name. A name must stand alone or look like the other
+ * names.
+ */
 function isStrayWord(word: string, listed: readonly string[], names: readonly string[]): boolean {
   if (SHORT_NAME.test(word)) return false;
   const styleOf = (name: string) => [SHORT_NAME, /^\p{Lu}/u, /^.$/u].findIndex((style) => style.test(name));
@@ -74,7 +77,7 @@ export function namesAfter(line: string, names: readonly string[]): readonly str
   return all;
 }
 
-/** @param line normalized, in either language */
+/** Parses a normalized line in either language. */
 export function parseInstruction(line: string, names: readonly string[]): Instruction {
   const text = plain(line);
   if (text.length > 2 * LONGEST_INSTRUCTION) refuseLine(line);
@@ -187,7 +190,7 @@ function writesOf(what: string): Operation[] {
   return Array.from({ length: withinLimit('entries', Number(count)) }, () => textOperation(''));
 }
 
-/** Reads bypass the log, so that a read changes no table. */
+/** Parses the key of a `read` line. Reads bypass the log, so they never change the table. */
 const readsOf = (key: string): Operation[] | null =>
   /^(?:[^\s"]+|"[^"]+")$/.test(key) ? [{ type: 'read', key: commandText(unquote(key)), mode: 'readIndex' }] : null;
 

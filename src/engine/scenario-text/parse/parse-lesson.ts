@@ -1,4 +1,4 @@
-/** Reads a whole text: its title, parts and words, and one scenario for each scene. */
+/** Parses a whole lesson into its title, parts, settings, and one scenario for each scene. */
 import { utf8Length } from '../../share/run-limits';
 import { COLOR_CODES } from '../../share/text-damage';
 import { closestSpelling } from '../../spelling-suggestions';
@@ -27,10 +27,10 @@ const HEADING = /^(?![#＃](?:\t| 1 2 3[ \d]*$))([#＃]+)(.*)$/;
 const SETTING = /^(?:(language|label|word) |(语言|标签|读者的词) ?)(?![\s:,\d])(.+)$/i;
 const LABEL = new RegExp(`^(\\S+?) ?(${QUOTED})$`);
 
-/** Never throws. */
+/** Parses a lesson. Never throws. */
 export const parseLesson = (text: string): ScenarioResult<Lesson<ParsedScenario>> => attempt(() => readLesson(text));
 
-/** The first scene of a text. Never throws. */
+/** Parses a lesson and returns its first scene. Never throws. */
 export const parseScenario = (text: string): ScenarioResult<ParsedScenario> =>
   attempt(() => readLesson(text).scenes[0]);
 
@@ -79,7 +79,10 @@ class LessonReader {
   private readonly labels: Partial<Record<LessonLabel, string>> = {};
   private readonly headings: { readonly line: number; readonly level: number; readonly title: string }[] = [];
   private readonly scenes = [new SceneReader(1)];
-  /** The lines since the last `scene` or part. Whether a part begins a scene is known only at its end. */
+  /**
+   * The lines since the last `scene` line or part heading. They're buffered because we only know whether a part starts
+   * a new scene once we've seen all of it.
+   */
   private waiting: { readonly line: number; readonly typed: string; readonly word: string | null }[] = [];
   private partLine: number | null = null;
 

@@ -1,4 +1,4 @@
-/** Reads one scene of a text, line by line. */
+/** Parses one scene of a lesson, line by line. */
 import { defaultRaftOptions, type RaftOptions, type RuleSwitch } from '../../raft';
 import { RUN_LIMITS } from '../../share/run-limits';
 import { closestSpelling } from '../../spelling-suggestions';
@@ -30,7 +30,7 @@ import { isTimingLine } from './parse-timing';
 import { detourLineOf, serverOfTurn, turnLineOf } from './parse-turn';
 import { PLAIN_VIEW, VIEW_LINE, withViewLine } from './parse-view';
 
-/** What `with` switches on. */
+/** The options that a `with` line can turn on. */
 export const SCENARIO_OPTIONS = {
   'no-op': 'noop',
   'pre-vote': 'preVote',
@@ -43,7 +43,7 @@ export const SCENARIO_OPTIONS = {
   pipeline: 'pipeline',
 } as const satisfies Record<string, keyof RaftOptions>;
 
-/** Below a wrong option of a turn, a rule can be switched off from then on. */
+/** Matches a line that turns a rule off mid-run, which is only allowed below a wrong option of a `turn` question. */
 const RULE_OFF = /^without\s+(\S+)$/i;
 
 const BUTTON = new RegExp(`^(?:button|按钮) ?(${QUOTED}) ?: ?(.+)$`, 'i');
@@ -55,7 +55,8 @@ const BARE_NAME = /^\p{L}\d?(?:[\s,]+\(?(?:leader|follower|down|empty|[-–_∅]
 const BULLET = new RegExp(`^(?:[${BULLETS}]\\s?|(?:[-–—+*]|\\d[.)]) (?=[\\p{L}(*\`])(?!t\\d|term))`, 'iu');
 
 /**
- * Removes a list mark, but only before an instruction or a step's line: a row may begin with its own dash or number.
+ * Removes a list marker, but only before an instruction or a step annotation. A row may begin with a dash or number of
+ * its own.
  */
 function withoutListMark(line: string): string {
   const item = line.replace(LIST_MARK, '');
@@ -84,7 +85,7 @@ interface DraftStep {
   prediction?: { readonly question: Sentence; readonly options: QuestionOption[] };
 }
 
-/** Sorts the lines by kind. Instructions are read last, when the servers have names. */
+/** Sorts a scene's lines by kind. Instructions are parsed last, once the servers' names are known. */
 export class SceneReader {
   isEmpty = true;
   private readonly line: number;
@@ -114,7 +115,7 @@ export class SceneReader {
     return last?.turn?.detours.at(-1) ?? last;
   }
 
-  /** @param word what the placeholder means in rows and instructions */
+  /** @param word the value of the `{word}` placeholder in rows and instructions */
   add(line: number, source: string, word: string | null): void {
     const typed = withoutListMark(source);
     if (typed === '' || /^(?:\/\/|```|~~~)/.test(typed)) return;
@@ -341,8 +342,8 @@ function checkedCount(count: number): number {
 }
 
 /**
- * Reads a lone `节点 7` as the number of servers, because Chinese has no plural. A lone `server 7` is refused with the
- * hint `servers 7`. Among similar lines, both are rows.
+ * Reads a lone `节点 7` as the number of servers, because Chinese has no plural. A lone `server 7` is rejected with the
+ * hint `servers 7`. If there are other lines like them, both are rows.
  */
 function singularCountIn(rows: readonly SourceLine[]): { readonly line: number; readonly count: number } | null {
   const [only, more] = rows.filter(({ text }) => /^(?:server |node |节点|服务器)/i.test(text));

@@ -1,4 +1,4 @@
-/** Reads the lines that describe a step: its name, its note, what it is about, and what the reader may do. */
+/** Parses the lines that annotate a step, such as its name, its note, what it's about, and what the reader may do. */
 import type { ServerId } from '../../cluster-model';
 import { closestSpelling } from '../../spelling-suggestions';
 import type { StepClaim, StepSubject } from '../../trace/step-subject';
@@ -81,7 +81,7 @@ export function detailsOf(text: string, names: readonly string[]): StepDetails {
   }
 }
 
-/** What is known of a part after one more line. Null for a line about something else. */
+/** Adds one line to a part's teaching notes. Returns null if the line isn't a teaching note. */
 export function teachingWith(known: PartTeaching | undefined, { keyword, rest }: StepLine): PartTeaching | null {
   switch (keyword) {
     case 'paper':
@@ -110,14 +110,17 @@ function refuseWord(word: string, words: object): never {
 
 const ENTRIES = /^(?:entry|entries|条目) ?([1-9]\d{0,8})(?: ?(?:to|[-–到]) ?([1-9]\d{0,8}))?$/i;
 
-/** Topics are in lower case, so `Bob` is a name, unless it nearly spells one of them. */
+/**
+ * Whether a word is meant as a server instead of a topic. Topics are lowercase, so `Bob` is a name unless it's close to
+ * a topic's spelling.
+ */
 function isMeantAsServer(word: string, names: readonly string[]): boolean {
   if (findServer(names, word) !== null || /\d$/.test(word)) return true;
   if (keyOf(TOPICS, word) || closestSpelling(word, Object.keys(TOPICS))) return false;
   return /^\p{Lu}|^.$/u.test(word) || names.some((name) => !/^\p{Lu}/u.test(name));
 }
 
-/** A list such as `S1 S2, entry 3, client`. */
+/** Parses a list such as `S1 S2, entry 3, client`. */
 function subjectIn(list: string, names: readonly string[]): StepSubject {
   const servers: ServerId[] = [];
   const ranges: { from: number; to: number }[] = [];

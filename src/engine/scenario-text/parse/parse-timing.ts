@@ -1,11 +1,11 @@
-/** Reads a line that says how long things take, or sets another number of a link or server. */
+/** Parses a line that sets a duration or another numeric setting of a link or server. */
 import { RUN_LIMITS } from '../../share/run-limits';
 import { type DurationRange, MILLISECOND, type Microseconds, SECOND } from '../../sim';
 import { refuse, withinLimit } from '../scenario-errors';
 import type { Links, TimingInstruction } from '../scenario-types';
 import { serverRefs } from '../syntax/words';
 
-/** Whether a line in English is such a line. One that could be a server's row needs its unit. */
+/** Whether an English line is a timing line. If it could also be a server's row, it must have a unit. */
 export const isTimingLine = (text: string): boolean =>
   /^(?:(?:delay|timeout|heartbeat|slow disk) (?!:|times? ?out|sends? )|priority [^\d:][^:]*$)/i.test(text) ||
   /^(?:loss|duplication|clock) [^:]*(?:%|ahead|behind)\.?$/i.test(text);
@@ -24,7 +24,10 @@ const millionthsOf = (percent: number) => Math.round((percent * RUN_LIMITS.milli
 export const timingOf = (text: string, names: readonly string[]): TimingInstruction | null =>
   rateOf(text, names) ?? numberOfServer(text, names) ?? durationLineOf(text, names);
 
-/** Undefined if the words name no link. */
+/**
+ * Parses a phrase such as `S1 to S2`. Returns null, meaning all links, if there's no phrase, and undefined if it names
+ * no link.
+ */
 function linksOf(who: string | undefined, names: readonly string[]): Links | undefined {
   if (who === undefined) return null;
   const [from, to, more] = who

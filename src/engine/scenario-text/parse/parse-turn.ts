@@ -1,4 +1,7 @@
-/** Reads a turn: a question whose options the reader carries out, and the lines that decide in place of Raft. */
+/**
+ * Parses `turn` questions, in which the reader acts as a server or the client, and the lines that override Raft's
+ * decisions.
+ */
 import type { ServerId } from '../../cluster-model';
 import type { DecisionAnswer } from '../../raft';
 import { atLine, excerpt, refuse } from '../scenario-errors';
@@ -7,17 +10,17 @@ import { normalize } from '../syntax/typography';
 import { refuseLine } from '../syntax/unknown-lines';
 import { findServer, serverNamed, serverRef } from '../syntax/words';
 
-/** @param rest of a line such as `turn S3: Do you vote for S1?` */
+/** Splits the part after the keyword in a line such as `turn S3: Do you vote for S1?`. */
 export function turnLineOf(rest: string): { readonly who: string; readonly question: string } {
   const [, who, question] = /^([^:：]+)[:：](.+)$/.exec(rest) ?? refuseLine(`turn ${rest}`);
   return { who: normalize(who), question };
 }
 
-/** Null for the client. */
+/** The server that the reader acts as, or null for the client. */
 export const serverOfTurn = (who: string, names: readonly string[]): ServerId | null =>
   findServer(names, who) ?? (/^(?:(?:the )?client|客户端)$/i.test(who) ? null : serverNamed(names, who));
 
-/** The option and the sentence of a line such as `if Yes: S1 wins.`; null for any other line. */
+/** Parses a line such as `if Yes: S1 wins.` into its option and sentence. Returns null for any other line. */
 export function detourLineOf(typed: string, options: readonly QuestionOption[]) {
   const rest = /^(?:if\s|如果)\s*(.+)$/i.exec(typed)?.[1];
   if (rest === undefined) return null;
@@ -48,7 +51,7 @@ const DECISION_LINES = Object.entries(DECISIONS).map(
 
 export const isDecisionLine = (text: string): boolean => DECISION_LINES.some(([pattern]) => pattern.test(text));
 
-/** @param text a line in English */
+/** Parses an English line that overrides a server's decision. Returns null for any other line. */
 export function decisionOf(text: string, names: readonly string[]): Instruction | null {
   for (const [pattern, of] of DECISION_LINES) {
     const [, who, said] = pattern.exec(text) ?? [];
@@ -57,7 +60,10 @@ export function decisionOf(text: string, names: readonly string[]): Instruction 
   return null;
 }
 
-/** Every option of a turn has to lead somewhere, and a second case is one turn that follows another. */
+/**
+ * Checks that every option of a `turn` question has an outcome, and that a second case is a single `turn` question
+ * after a scene that has one.
+ */
 export function checkTurns(scenes: readonly ParsedScenario[]): void {
   for (const [i, { steps, isSecondCase, line }] of scenes.entries()) {
     for (const [j, step] of steps.entries()) atLine(step.line, () => checkTurn(step, steps[j + 1]));

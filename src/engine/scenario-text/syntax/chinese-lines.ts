@@ -1,10 +1,10 @@
-/** The Chinese spelling of each line. It is rewritten to the English one, so that there is one grammar. */
+/** The Chinese form of each line. It's rewritten to the English form, so that there's only one grammar to parse. */
 import { inUsualSpelling } from './other-spellings';
 import { QUOTED } from './words';
 
 type Rewrite = readonly [pattern: RegExp, english: string];
 
-/** A space in a pattern may be left out. */
+/** Compiles a table of Chinese patterns and their English replacements. Spaces in a pattern are optional. */
 const rewrites = (table: Readonly<Record<string, string>>): readonly Rewrite[] =>
   Object.entries(table).map(([zh, en]) => [new RegExp(`^${zh.replaceAll(' ', ' ?')}$`, 'u'), en]);
 
@@ -135,7 +135,7 @@ const LINES = rewrites({
   [`${WHO} 恢复`]: 'resume $1',
 });
 
-/** The words of options, figures and views. */
+/** The Chinese names of options, figure settings, and views. */
 export const CHINESE_WORDS: Readonly<Record<string, string>> = {
   空操作: 'no-op',
   预投票: 'pre-vote',
@@ -169,10 +169,10 @@ export const CHINESE_WORDS: Readonly<Record<string, string>> = {
   和: 'and',
 };
 
-/** No instruction is longer, and some patterns take cubic time. */
+/** The maximum length of an instruction. A limit is needed because some patterns take cubic time. */
 export const LONGEST_INSTRUCTION = 300;
 
-/** A normalized line in its usual English spelling; as it is, if it has none. */
+/** Rewrites a normalized line to its standard English form. Other lines are returned unchanged. */
 export const inEnglish = (line: string): string =>
   line.length > 2 * LONGEST_INSTRUCTION ? line : inUsualSpelling(translated(line));
 

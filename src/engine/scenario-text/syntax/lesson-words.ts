@@ -1,9 +1,9 @@
-/** The words of a lesson that its author or its reader may replace. */
+/** The words in a lesson that its author or reader can replace. */
 
-/** Stands for the reader's word, in a text that has the line `word`. */
+/** Stands for the word that the reader chooses, in a lesson that has a `word` line. */
 export const WORD_PLACEHOLDER = '{word}';
 
-/** What the line `label` can replace in the picture. */
+/** The labels in the picture that a `label` line can replace. */
 export const STAGE_LABELS = [
   'leader',
   'follower',
@@ -21,7 +21,7 @@ export const STAGE_LABELS = [
   'members',
 ] as const;
 
-/** The labels of the picture, and those on buttons and phones. */
+/** All the labels that a lesson can replace, including those on buttons and on the audience's phones. */
 export const LESSON_LABELS = [
   ...STAGE_LABELS,
   'next',

@@ -79,7 +79,7 @@ export const LINE_EXAMPLES = examples([
   ['figure ring, loop, without timers', '插图 环，循环，不含 定时器'],
 ]);
 
-/** The lines that make a lesson of a scenario. */
+/** Examples of the lines that turn a scenario into a lesson. */
 export const LESSON_EXAMPLES = examples([
   ['scene', '场景'],
   ['language de', '语言 de'],
@@ -108,7 +108,7 @@ export const LESSON_EXAMPLES = examples([
   ['marking Any two majorities overlap.', '评分 任意两个多数派必有交集。'],
 ]);
 
-/** What may follow a comma, in a row of the table and in a line. */
+/** Examples of the clauses that can follow a comma, in a table row and in an instruction. */
 export const CLAUSE_EXAMPLES = {
   row: examples([
     ['leader', '领导者'],

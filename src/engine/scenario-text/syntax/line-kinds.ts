@@ -9,7 +9,7 @@ export const INVISIBLE = String.raw`[\u00ad\u200b\u200e\u200f\u2060\ufeff]`;
 /** The last two are the private-use characters that bullets pasted from Microsoft Word become. */
 export const BULLETS = String.raw`•·◦▪■●○‣▸►➢⁃・∙\uf0b7\uf0a7`;
 
-/** What begins an item of a list: a bullet, a dash, or a number. */
+/** Matches the bullet, dash, or number at the start of a list item. */
 export const LIST_MARK = new RegExp(
   String.raw`^(?:[-–—−－+*＊${BULLETS}]|o(?=\t)|[(（]?(?:\d{1,3}|[a-zA-Z])[.)．）](?!\d)|\d{1,3}、(?=\s*\p{L}))\s*`,
   'u',
@@ -30,7 +30,7 @@ export function withUsualMarks(typed: string): string {
   return sentence === null ? line.replace(/^(?:、、|／／)/, '//') : `>${sentence[1]}`;
 }
 
-/** @param line after `withUsualMarks` */
+/** Whether a line starts a new step. Apply `withUsualMarks` to it first. */
 export const beginsStep = (line: string): boolean => /^[>?]/.test(line);
 
 export const SCENE_LINE = /^(?:scene|场景)$/i;

@@ -1,4 +1,4 @@
-/** Other English spellings of lines. They are rewritten to the usual one, as Chinese lines are. */
+/** Alternative English phrasings of lines. Like Chinese lines, they're rewritten to the standard form. */
 
 const WHO = '([^:"|]{1,80}?)';
 const NETWORK = '(?:the |all )?(?:network|(?:network )?(?:partition|split|cut)s?)';
@@ -7,10 +7,10 @@ const RESTARTS = '(?:restarts?|recovers?|comes? back(?: up| online)?|(?:is|are) 
 const ARROW_VERB = '(cut|repair|hold|release|drop|duplicate|deliver|copy|delay|loss|duplication)';
 const AMOUNT = String.raw`( \d[\d.]*(?: ?(?:to|-) ?[\d.]+)? ?(?:ms|s|%|毫秒|秒))?`;
 
-/** Each applies to the result of those before it. */
+/** The rewrites, which are applied in order, each to the result of the previous one. */
 const SPELLINGS = Object.entries({
   '(?:and )?(?:then|now|finally|later),? (?!times? ?out|sends? )([a-z][^:]* [^:]+|heal)': '$1',
-  // In `write again`, the word is the command.
+  // In `write again`, the word `again` is the command to write.
   '(?!(?:write|read|add) (?:again|once more))((?:[^:"]|"[^"]*")*?(?:[^:"=←\\s-]|"[^"]*")) (?:again|once more|a second time)((?:,| (?:at|by|in|only|until) )[^:"]*?)?':
     '$1$2',
   [`${WHO} (?:again|also|then|now) (times? out|sends? .+|crash(?:es)?|restarts?)`]: '$1 $2',
@@ -45,6 +45,6 @@ const SPELLINGS = Object.entries({
   [`${ARROW_VERB} ${WHO} ?(?:<-+|←) ?${WHO}${AMOUNT}`]: '$1 $3 to $2$4',
 }).map(([other, usual]) => [new RegExp(`^${other}\\.?$`, 'i'), usual] as const);
 
-/** @param line normalized, and in English */
+/** Rewrites a normalized English line to its standard form. */
 export const inUsualSpelling = (line: string): string =>
   SPELLINGS.reduce((text, [other, usual]) => text.replace(other, usual), line);

@@ -1,5 +1,5 @@
 /**
- * The names of rules in scenarios. A `RuleSwitch` is named after the resulting fault, which reads wrongly after
+ * The names of rules in scenarios. A `RuleSwitch` is named after the bug that it causes, which would read wrong after
  * "without".
  */
 import { RULE_SWITCHES, type RuleSwitch } from '../../raft';
@@ -42,7 +42,7 @@ export const RULE_NAMES: Readonly<Record<RuleSwitch, string>> = {
 
 export const squeezed = (name: string): string => name.toLowerCase().replaceAll('-', '');
 
-/** By the name of the rule or of its switch. */
+/** Looks up a rule by its name in scenarios or by the name of its switch. */
 export const ruleNamed = (name: string): RuleSwitch | undefined =>
   RULE_SWITCHES.find((rule) => [rule, RULE_NAMES[rule]].map(squeezed).includes(squeezed(name)));
 
@@ -52,7 +52,7 @@ const wordsOf = (name: string): string[] =>
     .toLowerCase()
     .match(/[a-z]{3,}/g) ?? [];
 
-/** The name that was misspelt, or else up to three that share the most words with it. */
+/** Suggests the rule name that was misspelled or, failing that, up to three that share the most words with `name`. */
 export function nearestRuleNames(name: string): string[] {
   const misspelt = ruleNamed(closestSpelling(name, Object.entries(RULE_NAMES).flat()) ?? '');
   if (misspelt !== undefined) return [RULE_NAMES[misspelt]];

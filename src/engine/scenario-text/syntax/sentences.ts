@@ -10,7 +10,7 @@ export function parseSentence(source: string): Sentence {
   return { text: spans.map(({ text }) => text).join(''), spans };
 }
 
-/** What `parseSentence` reads as this sentence. */
+/** Converts a sentence back to Markdown. This is the inverse of `parseSentence`. */
 export const markdownOf = ({ spans }: Sentence): string =>
   spans
     .map(({ text, bold, italic, code, href }) => {

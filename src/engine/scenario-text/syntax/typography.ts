@@ -4,7 +4,7 @@ import { QUOTED, quote } from './words';
 
 const CHECKBOX = /^(?:\\?[[［【〔(（]\s*([xｘ✓✔√×✗✘]?)\s*\\?[\]］】〕)）]|[☐□]|([☑☒✅]))\ufe0f?(.*)$/i;
 
-/** An option of a question, with the mark in its box. Null for any other line. */
+/** Parses an option of a question and the mark in its checkbox. Returns null for any other line. */
 export function optionOf(line: string): { readonly mark: string; readonly text: string } | null {
   const found = CHECKBOX.exec(line) ?? CHECKBOX.exec(line.replace(LIST_MARK, ''));
   return found && { mark: found[1] ?? found[2] ?? '', text: found[3] };
@@ -36,11 +36,11 @@ const inAscii = (text: string): string =>
     .replace(/[‐‑−]/g, '-')
     .replace(/[¦∣]|(?<!\p{sc=Han})丨|丨(?!\p{sc=Han})/gu, '|')
     .replace(/<[–—]|《[-–—]|[⟵⬅\uf0df]\ufe0f?/g, '←')
-    // `【】` around a log or a role become brackets. In the value of a command they stay.
+    // `【】` around a log or a role become brackets, but they're left alone in a command's value.
     .replace(/(?<![←=] ?)【([\d\s,|]*|leader|follower|领导者|跟随者)】/gi, '[$1]')
     .replace(/\s+/g, (space) => (space.includes('\t') ? space.replace(/[^\t]/g, '') : ' '));
 
-/** A line with ASCII punctuation, straight quotes and single spaces. What is in quotes stays as it is. */
+/** Normalizes a line to ASCII punctuation, straight quotes, and single spaces. Quoted text is left alone. */
 export const normalize = (line: string): string =>
   line
     .split(ANY_QUOTES)

@@ -19,8 +19,9 @@ const SLOTS: Readonly<Record<string, string>> = {
 const CLIENT = '(?:(?:the |a )?client )?';
 
 /**
- * `suggestions.test.ts` runs each of these. A line about the network takes only one server, because “S1 and S2 are
- * disconnected” could mean from each other or from the rest.
+ * Patterns for common wrong phrasings, and the line to suggest for each. `suggestions.test.ts` runs them all. A line
+ * about the network takes only one server, because “S1 and S2 are disconnected” could mean from each other or from the
+ * rest.
  */
 export const REWORDINGS = Object.entries({
   '(?:stop|fail|shut ?down|take down) MANY': 'crash $1',
@@ -77,13 +78,13 @@ export const REWORDINGS = Object.entries({
   ([words, line]) => [new RegExp(`^${words.replace(/[A-Z]{3,}/g, (slot) => `(${SLOTS[slot]})`)}$`, 'i'), line] as const,
 );
 
-/** Tells a line such as `partition 1 2 | 3 4 5` from a row. */
+/** Whether a line starts with a verb, which distinguishes `partition 1 2 | 3 4 5` from a table row. */
 export const beginsWithVerb = (text: string): boolean =>
   /^(?:partition|split|isolate|(?:dis|re)?connect|rejoin|unplug|kill|stop|fail|shutdown|start|reboot|recover|revive|freeze|suspend|erase|promote|truncate|sleep|tick|advance|put|set|get|propose|append|submit|replicate|sync|join|leave|delete)s? /.test(
     text,
   );
 
-/** A line without its servers and values. */
+/** A line with its servers and values replaced by placeholders. */
 const shapeOf = (line: string) =>
   line
     .replace(new RegExp(WRITE, 'g'), '=')
@@ -116,7 +117,10 @@ function withoutTypo(text: string): string | undefined {
     );
 }
 
-/** In a short word, one different letter often makes a different word, like “eject” and “elect.” */
+/**
+ * Whether `word` is a typo for `keyword`. In a short word, changing one letter often makes a different word, like
+ * “eject” and “elect,” so that doesn't count.
+ */
 function isTypo(word: string, keyword: string): boolean {
   if (word[0] !== keyword[0] || editDistance(word, keyword) !== 1) return false;
   return word.length > 5 || word.length !== keyword.length || [...word].every((letter) => keyword.includes(letter));
@@ -160,7 +164,7 @@ const OUTCOME_PHRASES = String.raw`steps? down|catch(?:es)? up|rolls? back|(?:ge
 const CHINESE_OUTCOMES =
   '投.{0,2}票|拒绝|同意|接受|确认|忽略|回复|收到|获得|赢得|发现|提交(?!索引)|应用|追加|删除|移除条目|回滚|截断|覆盖|更新|成为|变[为成]|退位|下台|追上';
 
-/** Strict enough to tell `S2 commits 3` from a row. */
+/** Matches a line that states an outcome. It's strict enough to distinguish `S2 commits 3` from a table row. */
 const SERVER_OUTCOME = new RegExp(`^${SERVERS}(?: (?:${OUTCOME_VERBS})s\\b| ?(?:${CHINESE_OUTCOMES}))`, 'i');
 const ANY_OUTCOME = new RegExp(
   `^(?:\\S+ ){1,6}(?:(?:${OUTCOME_VERBS})(?:s|t?e?d)?|${OUTCOME_PHRASES})\\b|.(?:${CHINESE_OUTCOMES}|投给)`,

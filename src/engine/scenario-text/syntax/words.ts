@@ -1,10 +1,10 @@
-/** What tables and instructions share: punctuation, commands and names. */
+/** The syntax that tables and instructions share: punctuation, commands, and names. */
 import type { Operation, ServerId } from '../../cluster-model';
 import { formatOperation, readOperation } from '../../sim/operation-text';
 import { excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { ServerRef } from '../scenario-types';
 
-/** Text in quotes, in which a backslash keeps the next character. */
+/** Matches quoted text, in which a backslash escapes the next character. */
 export const QUOTED = String.raw`(?<!\\)"(?:[^"\\]|\\.)*"`;
 
 export const quote = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`;
@@ -35,7 +35,7 @@ const ARROW = ' ?(?:←|<-|:?=) ?';
 export const COMMAND = `(?:${KEY}${ARROW}${VALUE}|${VALUE})`;
 const ONE_KEY = new RegExp(`^${KEY}$`);
 const ONE_VALUE = new RegExp(`^${VALUE}$`);
-/** Shows that a word is meant to change a value, as `x--` and `++x` are. */
+/** Matches an operator that shows that a word is meant to change a value, as in `x--` or `++x`. */
 const OPERATOR = /←|<-|=|\+\+|\w--$|^--\w$/;
 
 export function commandText(text: string): string {
@@ -45,7 +45,7 @@ export function commandText(text: string): string {
 
 export const textOperation = (text: string): Operation => ({ type: 'text', key: '', text: commandText(text) });
 
-/** What is in quotes, or is one word and no operation, is free text. */
+/** Parses a command. Quoted text is free text, and so is a single word that isn't an operation. */
 export function parseCommand(text: string): Operation {
   const refuseText = () => refuse({ type: 'badCommand', text: excerpt(text) });
   const isOneValue = ONE_VALUE.test(text);
@@ -72,7 +72,7 @@ export function printCommand(operation: Operation): string {
   return formatOperation({ ...operation, value: quote(operation.value) });
 }
 
-/** The server of that name, in either case; null if there is none. */
+/** The server with this name, ignoring case, or null if there's none. */
 export function findServer(names: readonly string[], name: string): ServerId | null {
   const exact = names.indexOf(name);
   return (exact >= 0 ? exact : names.findIndex((other) => other.toLowerCase() === name.toLowerCase())) + 1 || null;
@@ -86,7 +86,10 @@ export function serverRef(names: readonly string[], name: string): ServerRef {
   return findServer(names, bare) ?? (/^(?:leader|领导者|领导人)$/i.test(bare) ? 'leader' : serverNamed(names, bare));
 }
 
-/** The names in a list. They may have two words, as "Server 1" has, and in Chinese no space between them. */
+/**
+ * Splits a list into names. A name may have two words, like "Server 1", and Chinese names may have no space between
+ * them.
+ */
 export function namesIn(names: readonly string[], list: string): string[] {
   const isKnown = (name: string) => findServer(names, name) !== null;
   const words = list
@@ -106,7 +109,7 @@ export function namesIn(names: readonly string[], list: string): string[] {
   return found.length > 0 ? found : [list.trim()];
 }
 
-/** Whether a list means every server. A server may also be called so. */
+/** Whether a list means every server. It doesn't if a server has that very name. */
 export const meansAll = (names: readonly string[], list: string): boolean =>
   /^(?:all(?: (?:the )?(?:servers|nodes))?|every(?:body|one| server| node)|(?:全部|所有)(?:节点|服务器)?都?)$/i.test(
     list,

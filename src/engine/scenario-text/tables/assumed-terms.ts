@@ -1,4 +1,4 @@
-/** The terms that a table does not give. */
+/** Chooses the terms that a table doesn't specify. */
 import type { Term } from '../../cluster-model';
 import { type HistoryBounds, HistorySearch } from '../../log-questions/history-search';
 import { contains, LogTree } from '../../log-questions/log-tree';
@@ -6,13 +6,13 @@ import type { LogTable, TableRow } from '../scenario-types';
 
 const lastTermOf = ({ log }: Pick<TableRow, 'log'>): Term => log.at(-1)?.term ?? 0;
 
-/** The highest term that the table names. A leader has at least term 1. */
+/** The highest term in the table. A leader's term is at least 1. */
 export const highestTermOf = ({ rows }: LogTable): Term =>
   Math.max(...rows.map(({ term, log, leader }) => term ?? log.at(-1)?.term ?? (leader ? 1 : 0)));
 
 /**
- * The term of each server. A leader without a given term gets one that it can lead, and a candidate gets one that has
- * no leader. Any other server is in the highest term.
+ * The term of each server. If the table doesn't specify it, a leader gets a term that it could have won, a candidate
+ * gets a term that has no leader, and any other server gets the highest term.
  */
 export function termsOf(table: LogTable): Term[] {
   const rows = withLeaderTerms(table);
@@ -36,13 +36,13 @@ function withLeaderTerms(table: LogTable): readonly TableRow[] {
   return rows;
 }
 
-/** A term that the leader in row `at` can lead; the highest term if there is none. */
+/** A term that the leader in row `at` could have won, or the highest term if there's none. */
 function termOfLeader(table: LogTable, rows: readonly TableRow[], at: number): Term {
   const highest = highestTermOf({ ...table, rows });
   const own = Math.max(1, lastTermOf(rows[at]));
   const earlier = Array.from({ length: Math.min(highest - own, rows.length) }, (_, i) => own + i);
   const [next, ...later] = rows.map((_, i) => highest + 1 + i);
-  // The first leader is taken to be the current one. A second leader is more likely a deposed one, of an earlier term.
+  // Assume that the first leader is the current one. A second leader is more likely a deposed one from an earlier term.
   const hasRival = rows.some((row) => row.leader && row.term === highest);
   const terms = hasRival ? [...earlier, next, ...later] : [highest, next, ...earlier, ...later];
   const isBound = table.rows.some(({ term, votedFor }) => term !== undefined || votedFor !== undefined);
@@ -67,7 +67,10 @@ function termOfLeader(table: LogTable, rows: readonly TableRow[], at: number): T
  */
 const MOST_REPORTS = 5;
 
-/** Null if a term has two leaders, or its leader lacks one of its entries. */
+/**
+ * The constraints for the history search, or null if a term has two leaders or its leader is missing one of its
+ * entries.
+ */
 function boundsWith(rows: readonly TableRow[], top: Term, tree: LogTree): HistoryBounds | null {
   const named = rows.flatMap(({ leader, term }, i) => (leader && term !== undefined ? [[term, i] as const] : []));
   const leaders = new Map(named);

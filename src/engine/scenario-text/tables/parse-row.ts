@@ -1,4 +1,4 @@
-/** Reads one row of the table: a name, entries, and what is said about the server. */
+/** Parses one row of the table, which has a name, entries, and attributes such as the server's role. */
 import type { LogIndex } from '../../cluster-model';
 import { excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { TableEntry, TableRow } from '../scenario-types';
@@ -8,11 +8,13 @@ export const LEADER = 'leader|领导者|领导人';
 export const ROLE = `${LEADER}|follower|candidate|跟随者|候选人|候选者`;
 const WORD = String.raw`[^\s:,|()[\]"/;]+`;
 /**
- * “Candidate 1” or “候选人 1” before a colon or a tab. A Chinese colon has no space after it, but in `Leader 1:x=3` and
- * `Leader 1:1 2:1` the number starts the log.
+ * Matches “Candidate 1” or “候选人 1” before a colon or a tab. A Chinese colon has no space after it, but in `Leader
+ * 1:x=3` and `Leader 1:1 2:1` the number starts the log.
  */
 const NUMBERED_ROLE = String.raw`(?:${ROLE}|\p{sc=Han}{1,4}(?:[者人]|节点)|副本) \d(?=\t| ?(?:\([^)]*\) ?)?:(?:$|[\s[(|-]|(?:t|term ?|任期 ?)?\d+(?!\d| \d+:\d)|空|${ROLE}))`;
-/** One word, or two such as "Server 1". "Follower 1 1 2" is one word and a log. */
+/**
+ * Matches a name of one word, or two as in "Server 1". In "Follower 1 1 2", the name is one word and the rest is a log.
+ */
 const NAME = String.raw`(?:server|node|replica|peer|节点|服务器) [\da-z]\b|${NUMBERED_ROLE}|follower \d(?= ?[:(\t])|(?!(?:${ROLE}) )\p{L}+ \d(?=:(?:\s|$))|${WORD}`;
 const END = String.raw`(?![^\s,|()[\]:])`;
 const ROW_START = new RegExp(
@@ -94,7 +96,7 @@ export const countOf = (tokens: readonly Token[], kind: Token['type']): number =
 interface RowContext {
   readonly names: readonly string[];
   readonly firstIndex: LogIndex;
-  /** The table writes entries as "Term 4". Elsewhere those words are a server's term. */
+  /** Whether the table writes its entries as "Term 4". Otherwise, that phrase gives the server's term. */
   readonly inWords: boolean;
 }
 
