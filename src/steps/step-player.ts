@@ -1,4 +1,4 @@
-/** Goes through steps: plays to the next, and rewinds to the previous. */
+/** Moves through a list of steps, playing forward to the next one and rewinding to the previous one. */
 import { MILLISECOND } from '../engine/sim';
 import { clamp } from '../engine/utils';
 import {
@@ -15,33 +15,41 @@ import { isSameTurn } from './step-position';
 import { isTurnAt, onlyOptionLeft, sequelOf, stepsInTurn, turnAfterChoice } from './turns';
 
 export interface StepPlayer<S extends Step = Step> {
-  /** The current steps. During a turn, the question and outcome depend on the reader's choice. */
+  /**
+   * The current steps. During an interactive question (a turn), the question and outcome depend on the reader's choice.
+   */
   readonly steps: readonly S[];
   /** The steps as they were given. */
   readonly written: readonly S[];
   position(): StepPosition;
-  /** Called when the position is set. `isOwn`: it was not set by `follow` or `mirror`. */
+  /** Calls the listener when the position is set. `isOwn` is false if `follow` or `mirror` set it. */
   subscribe(listener: (isOwn: boolean) => void): () => void;
-  /** Time and motion for the picture; changes in each frame. */
+  /** The time and motion for the picture, which change on every frame. */
   readonly progress: {
     getSnapshot(): StepProgress<S>;
     subscribe(listener: () => void): () => void;
   };
-  /** Plays to the next step. An animation to a later step is finished first, so two presses are two steps. Returns false at the end. */
+  /**
+   * Plays to the next step, or returns false at the end. It first finishes any forward animation, so that two presses
+   * move two steps.
+   */
   next(): boolean;
-  /** Plays an option of the turn that is asked. Next plays the right one, or takes a wrong one back. */
+  /**
+   * Plays one option of the current interactive question. By contrast, `next` plays the right one or takes a wrong one
+   * back.
+   */
   choose(option: number): void;
   /** Ends an animation at the later of its two steps. */
   finish(): void;
-  /** Rewinds to the previous step. An animation to an earlier step is finished first. Returns false at the start. */
+  /** Rewinds to the previous step, or returns false at the start. It first finishes any backward animation. */
   back(): boolean;
   /** Replays the current step's animation. */
   again(): void;
-  /** Cuts to a step, as it is in this state of its turn. */
+  /** Jumps to a step without playing the run. `turn` sets the state of its interactive question. */
   goTo(index: number, turn?: TurnState): void;
   /** Plays the animation that another window has begun. That window also sends its run and time. */
   follow(position: StepPosition): void;
-  /** Takes the position of another player on the same playback, which does the moving. */
+  /** Adopts the position of another player that shares this playback and controls it. */
   mirror(position: StepPosition): void;
   /** Replaces the steps with reworded ones, keeping the position. */
   retell(steps: readonly S[]): void;
@@ -51,19 +59,21 @@ export interface StepPlayer<S extends Step = Step> {
 }
 
 export interface StepPlayerOptions {
-  /** The step that is shown at once; the first by default. Null: the play head stays where it is. */
+  /** The step to show immediately, which defaults to the first. Null leaves the play head where it is. */
   readonly first?: number | null;
-  /** The current step changes with the play head, however that is moved. Next and Back start from the play head. */
+  /**
+   * Whether the current step follows the play head, however it's moved. Next and Back then start from the play head.
+   */
   readonly tracksPlayhead?: boolean;
-  /** Whether this window decides when a step is reached; otherwise it waits for another one. */
+  /** Whether this window decides when a step is reached, as opposed to waiting for another window. */
   readonly drivesPlayback?: () => boolean;
 }
 
 /**
- * What a reader's press on Next does. During an animation it only finishes that animation, so no question passes unseen.
- * After a wrong choice that leaves nothing to decide, it plays the correct one.
+ * Handles a press of Next. During an animation, it only finishes that animation, so that no question goes by unseen.
+ * After a wrong choice that leaves only one option, it plays that correct one.
  *
- * @param isEnd the reader leaves the steps here, although more follow
+ * @param isEnd whether the reader leaves the steps here, even though more follow
  */
 export function pressNext(player: StepPlayer, isEnd = false): boolean {
   const { goal, turn } = player.position();
@@ -111,8 +121,8 @@ export function createStepPlayer<S extends Step>(
     for (const listener of onProgress) listener();
   };
   /**
-   * Starts an animation at this many milliseconds; null ends it. Virtual time is frozen in lead and settle, so they need no
-   * playback.
+   * Starts an animation `at` milliseconds in, or ends the current one if `next` is null. Virtual time is frozen during
+   * the lead and the settle, so they need no playback.
    */
   const enter = (next: StepAnimation<S> | null, at = 0) => {
     stopAnimation();
@@ -176,7 +186,9 @@ export function createStepPlayer<S extends Step>(
     set({ ...position, goal });
     playback.play();
   };
-  /** Whether the play head is before the current step, at it, or after it. Another run counts as after it. */
+  /**
+   * Returns -1 if the play head is before the current step, 0 if it's at it, and 1 if it's after it or in another run.
+   */
   const side = () => {
     if (!tracksPlayhead) return 0;
     const { run, time } = steps[position.index];
@@ -206,7 +218,10 @@ export function createStepPlayer<S extends Step>(
     setTurn(next);
     arrive(index, from === steps[index] ? null : planCut(from, steps[index]));
   };
-  /** Switches to another option's run at once. That is invisible, because all runs are equal up to the question. */
+  /**
+   * Switches to another option's run immediately. The reader can't tell, because the runs are identical up to the
+   * question.
+   */
   const switchRun = (next: TurnState) => {
     setTurn(next);
     arrive(position.index);
@@ -214,7 +229,7 @@ export function createStepPlayer<S extends Step>(
   const leaveDetour = () => {
     if (turn?.index === position.index && turn.detour !== null) switchRun({ ...turn, detour: null });
   };
-  /** Returns whether the turn had more to show. */
+  /** Continues the interactive question, and returns whether it had more to show. */
   const goOnInTurn = () => {
     const sequel = sequelOf(steps, position);
     if (turn === undefined || sequel === null) return false;

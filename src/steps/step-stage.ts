@@ -11,7 +11,7 @@ import type { StageTexts } from '../picture/stage/stage-types';
 import type { SceneRoom, StageAnimation, StageMoment, StageView } from '../picture/stage/stage-view';
 import { type Step, type StepMotion, type StepPicture, showsStage } from './step';
 
-/** The length of the longest log up to an instant. */
+/** The length of the longest log up to a given time. */
 export function longestLogUntil(run: AnyRun, until: Microseconds): number {
   const kit = protocolKitOf(run);
   const lengthsIn = (cluster: ReturnType<typeof kit.start>) =>
@@ -24,7 +24,8 @@ export function longestLogUntil(run: AnyRun, until: Microseconds): number {
 }
 
 /**
- * The default picture of a run. Rows need a protocol whose messages say which entries they carry; others get a ring.
+ * A run's default picture. Rows need a protocol whose messages say which entries they carry, so other protocols get a
+ * ring.
  */
 export function pictureOfRun(run: AnyRun, hasLogs = true): StepPicture {
   if (!hasLogs) return { arrangement: 'ring', without: ['logs', 'values'] };
@@ -54,7 +55,7 @@ function sharedUntil(one: AnyRun, other: AnyRun): Microseconds {
 
 const likenesses = new WeakMap<Step, readonly string[]>();
 
-/** The terms and logs of a step's servers. */
+/** The terms and logs of a step's servers, as strings to compare. */
 function likenessOf(step: Step): readonly string[] {
   const logOf = (entry: Entry | null): unknown[] =>
     entry?.previous ? [entry.term, logCommandLabel(entry.command, ''), logOf(entry.previous)] : [];
@@ -103,7 +104,7 @@ function playedFrom(step: Step, steps: readonly Step[]): Microseconds | undefine
 
 const pictureOf = ({ picture, run }: Step): StepPicture => picture ?? pictureOfRun(run);
 
-/** @param scene the steps of the same run */
+/** @param scene the steps that share this step's run */
 function roomOf(step: Step, scene: readonly Step[]): SceneRoom {
   const { arrangement, without = [] } = pictureOf(step);
   // A closing screen that modifies the picture it reuses is laid out separately.
@@ -180,7 +181,7 @@ export function stageAnimationOf(
   };
 }
 
-/** The text that replaces the name of a disabled rule in its warning; null if the rule may be named. */
+/** The text that replaces a disabled rule's name in its warning, or null if the rule can be named. */
 export function unnamedRuleOf(
   { voice, hidesRules }: Pick<Step, 'voice' | 'hidesRules'>,
   { labels }: StageTexts,

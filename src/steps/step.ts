@@ -12,7 +12,7 @@ import type { AnimationClock } from './animation-clock';
 import type { PlayRequest } from './play-request';
 
 export interface StepPicture extends Omit<StageView, 'subject' | 'entries' | 'playedFrom' | 'room'> {
-  /** The step hides parts explicitly, so an embed must not add the logs or values back. */
+  /** Whether the step hides parts explicitly, in which case an embed must not add the logs or values back. */
   readonly isChosen?: boolean;
 }
 
@@ -67,7 +67,7 @@ export type StepFigure =
     };
 
 export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' | 'next' | 'chapter' | 'isKey'> {
-  /** Identifies the step in addresses. */
+  /** Identifies the step in links. */
   readonly id: string;
   readonly run: AnyRun;
   readonly time: Microseconds;
@@ -77,7 +77,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly question?: StepQuestion;
   /** For a screen that introduces or sums up a course part, the ID of the adjacent step. */
   readonly standsAt?: string;
-  /** The step continues the story in a new run, so it isn't announced as a new example. */
+  /** Whether the step continues the story in a new run, in which case it isn't announced as a new example. */
   readonly isSequel?: boolean;
   /** What the instructor says in addition to the sentence. Unlike other notes, it's meant for the audience. */
   readonly speech?: string;
@@ -99,7 +99,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly code?: { readonly rule: RuleSwitch; readonly isLit: boolean };
   /** How to draw the step. Defaults to the row layout with nothing hidden. */
   readonly picture?: StepPicture;
-  /** The Raft group that is shown, from 1. */
+  /** The Raft group to show, counting from 1. */
   readonly group?: number;
   /** The name of the run, if it is a listed scenario. */
   readonly scenario?: string | null;
@@ -195,7 +195,7 @@ export interface StepPlayback {
   time(): Microseconds;
   subscribeTime(listener: () => void): () => void;
   isOnStage(run: AnyRun): boolean;
-  /** Opens the step's run if necessary, and pauses at its instant. */
+  /** Opens the step's run if necessary, and pauses at the step's time. */
   show(step: Step): void;
   /** Updates the picture just before animating to a step. */
   turnTo?(step: Step): void;

@@ -1,5 +1,6 @@
 /**
- * Tracks the reader's progress through a turn, which always occupies two steps: the question and the chosen outcome.
+ * Tracks the reader's progress through an interactive question (a turn), which always occupies two steps: the question
+ * and the chosen outcome.
  */
 import type { Step, StepPair, StepPosition, TurnState } from './step';
 
@@ -53,7 +54,7 @@ export function stepsBehindTurn(steps: readonly Step[], index: number) {
   return [...detoursOf(steps[index], first), ...(ofSecond ?? [])];
 }
 
-/** @param steps as they are on stage */
+/** @param steps the steps as currently shown, from `stepsInTurn` */
 export function turnAfterChoice(steps: readonly Step[], { index, turn }: StepPosition, option: number): TurnState {
   const before = turn?.index === index ? turn : ({ index, phase: 'first', tried: [], isMissed: false } as const);
   const isRight = steps[index].question?.options[option]?.correct === true;
@@ -66,10 +67,10 @@ export function turnAfterChoice(steps: readonly Step[], { index, turn }: StepPos
 }
 
 /**
- * What follows an outcome in place of the next step: a wrong choice is taken back, and a reader who chose wrongly gets
- * the second case. After that, the answer of the first case comes once more if its scene goes on.
+ * What follows an outcome instead of the next step. A wrong choice is taken back, and a reader who chose wrongly gets
+ * the second case. After that, the first case's answer is shown again if its scene continues.
  *
- * @param steps as they are on stage
+ * @param steps the steps as currently shown, from `stepsInTurn`
  */
 export function sequelOf(steps: readonly Step[], { index, goal, turn }: StepPosition) {
   if (turn === undefined || (goal ?? index) !== turn.index + 1) return null;

@@ -4,10 +4,10 @@ import { type Step, toldStepIndex } from './step';
 import type { StepPlayer } from './step-player';
 
 /**
- * Starts a player when the component mounts, and ends it when it unmounts; null until then. A player opens its run in the
- * store, which must not happen during a render, nor before the previous page's player has ended.
+ * Starts a player when the component mounts, and disposes of it on unmount. Returns null until it has started. A player
+ * opens its run in the store, which must not happen during a render or before the previous page's player has ended.
  *
- * @param start only that of the first render is used: give the component a `key`
+ * @param start creates the player. Only the first render's function is used, so give the component a `key`.
  */
 export function usePlayer<Player extends { dispose(): void }>(start: () => Player): Player | null {
   const [player, setPlayer] = useState<Player | null>(null);
@@ -20,7 +20,7 @@ export function usePlayer<Player extends { dispose(): void }>(start: () => Playe
   return player;
 }
 
-/** The step whose sentence is shown; undefined without a player. */
+/** The step whose sentence is shown, or undefined if there's no player. */
 export function useToldStep<S extends Step>(player: StepPlayer<S> | null | undefined): S | undefined {
   const read = () => player?.steps[toldStepIndex(player.position())];
   return useSyncExternalStore(player?.subscribe ?? subscribeToNothing, read, read);

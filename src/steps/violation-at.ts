@@ -4,7 +4,7 @@ import { attachTraceObserver, extendTrace } from '../engine/trace/trace-operatio
 import type { RaftTrace, Trace } from '../engine/trace/trace-types';
 import { latestViolationAt } from './safety-status';
 
-/** The safety property that is broken by an instant, or null. */
+/** The latest safety violation by a given time, or null if there's none. */
 export function violationAt(trace: Trace, time: Microseconds) {
   if (trace.companion === null) attachTraceObserver(trace as RaftTrace, createSafetyMonitor);
   extendTrace(trace, time);
