@@ -19,7 +19,10 @@ function errorOf(line: string): string {
 
 const SENT = ['S1 sends heartbeats, until sent\n', 'S1 发送心跳，直到发出\n'];
 
-/** A new action of the simulator fails the type check until it has lines here, or a reason. */
+/**
+ * Example lines for every simulator action. A new action fails the type check until it has lines here, or a reason for
+ * having none.
+ */
 const LINES: Record<ActionType, readonly [en: string, zh: string] | { readonly reason: string }> = {
   crash: ['crash S2', 'S2 宕机'],
   restart: ['crash S2\nrestart S2', 'S2 宕机\nS2 重启'],

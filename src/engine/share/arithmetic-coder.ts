@@ -1,33 +1,36 @@
 /**
- * An adaptive binary arithmetic coder: the more parts of a text resemble each other, the shorter it gets. It predicts
- * each bit from earlier bits in the same context. All arithmetic uses integers, so every JavaScript engine reads and
- * writes the same.
+ * An adaptive binary arithmetic coder, which compresses better the more the parts of its input resemble each other. It
+ * predicts each bit from earlier bits in the same context. It uses only integer arithmetic, so every JavaScript engine
+ * gets the same result.
  */
 import { BitReader, BitWriter } from './bit-stream';
 
 const TOP = 2 ** 32;
 const BYTE = 2 ** 24;
-/** Kinds of fields: first fields with a fixed number of bits, then the codes for numbers of any size. */
+/** The number of kinds of fields. The lower half is for fixed-width fields, and the upper half for Golomb codes. */
 const KINDS = 128;
 /** Number of bytes read in advance. */
 const LOOKAHEAD_BYTES = 4;
 /** Number of separate contexts. */
 const PLACES = 16;
-/** The bits since a context was entered, after a leading 1. Longer paths share one prediction. */
+/**
+ * The limit for `path`, which holds a 1 followed by the bits since the context was entered. Longer paths share one
+ * prediction.
+ */
 const PATH_MAX = 2 ** 44;
 const COUNT_MAX = 255;
 /** Weight of the statistics for exactly this position, relative to those for the kind of field. */
 const WEIGHT = 4;
 /** Initial count of each bit, so that both start equally likely. */
 const PRIOR = 2;
-/** For numbers with more bits than this, only the first ones are predicted. */
+/** In a field that's wider than LARGE bits, only the first LEARNED bits are predicted. */
 const LARGE = 6;
 const LEARNED = 2;
 
 /** How often a bit was 0 and 1. */
 type BitCounts = [zeros: number, ones: number];
 
-/** The statistics, identical for writer and reader. */
+/** The bit statistics, which the encoder and the decoder update identically. */
 class Odds {
   private readonly known = new Map<number, BitCounts>();
   private place = 0;
@@ -39,20 +42,20 @@ class Odds {
     [0, 0],
   ];
 
-  /** The following bits resemble earlier ones in this context. @param place in [0, 15] */
+  /** Predicts the following bits from earlier ones in context `place`, which is from 0 to 15. */
   enter(place: number): void {
     this.place = place;
     this.path = 1;
     this.field(0);
   }
 
-  /** The following bits resemble other fields of this kind. @param kind in [0, 127] */
+  /** Predicts the following bits from earlier fields of this `kind`, which is from 0 to 127. */
   field(kind: number): void {
     this.kind = kind;
     this.step = 1;
   }
 
-  /** The part of a range assigned to a 0. */
+  /** How much of the range to assign to a 0 bit. */
   split(range: number): number {
     if (this.isEven()) return Math.floor(range / 2);
     const here = this.countsOf(this.path * PLACES + this.place);
@@ -70,7 +73,7 @@ class Odds {
     this.step = Math.min(PATH_MAX, 2 * this.step + bit);
   }
 
-  /** The last bits of large numbers are unpredictable. */
+  /** Whether to treat 0 and 1 as equally likely, because the low bits of large numbers are unpredictable. */
   private isEven(): boolean {
     return this.kind > LARGE && this.kind < KINDS / 2 && this.step >= 2 ** LEARNED;
   }
@@ -137,7 +140,7 @@ export class ArithmeticEncoder extends BitWriter {
   }
 }
 
-/** Reads what ArithmeticEncoder wrote. Never throws: past the end it reads zeros and sets `fault`. */
+/** Reads what ArithmeticEncoder wrote. Instead of throwing past the end, it reads zeros and sets `fault`. */
 export class ArithmeticDecoder extends BitReader {
   private readonly odds = new Odds();
   private low = 0;

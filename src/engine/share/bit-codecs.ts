@@ -1,6 +1,6 @@
 /**
- * Converts values to bits and back. Readers never throw and read a bounded number of bits; errors set the reader's
- * fault.
+ * Converts values to bits and back. Reading never throws and consumes a bounded number of bits. An error sets the
+ * reader's `fault`.
  */
 import type { BitReader, BitWriter } from './bit-stream';
 import { fromUtf8, toUtf8 } from './text-encoding';
@@ -18,13 +18,13 @@ export const booleanCodec: BitCodec<boolean> = {
   read: (from) => from.bit(),
 };
 
-/** Any number from 0; shortest for numbers up to about 2^k. */
+/** Encodes a nonnegative integer, most compactly up to about 2^k. */
 export const naturalNumberCodec = (k: number): BitCodec<number> => ({
   write: (out, value) => out.golomb(value, k),
   read: (from) => from.golomb(k),
 });
 
-/** Any number from 0. Those below 2^width - 1 take `width` bits. */
+/** Encodes a nonnegative integer. Values below 2^width - 1 take `width` bits. */
 export const smallNumberCodec = (width: number): BitCodec<number> => {
   const most = 2 ** width - 1;
   return {
@@ -49,7 +49,7 @@ export const uint32Codec: BitCodec<number> = {
   read: (from) => from.bits((from.bits(2) + 1) * 8),
 };
 
-/** Numbers from `low`, using a codec for numbers from 0. */
+/** Encodes integers from `low` up, using a codec for nonnegative integers. */
 export const offsetCodec = (low: number, codec: BitCodec<number>): BitCodec<number> => ({
   write: (out, value) => codec.write(out, value - low),
   read: (from) => codec.read(from) + low,
@@ -79,7 +79,7 @@ export const durationCodec: BitCodec<number> = {
   read: (from) => (from.bit() ? from.golomb(6) * 1000 : from.golomb(12)),
 };
 
-/** A value from a list. Only append to the list. */
+/** Encodes a value as its index in a list. Only append to the list, or existing links will break. */
 export const enumCodec = <T>(values: readonly T[], width: number): BitCodec<T> => {
   const number = smallNumberCodec(width);
   return {
@@ -100,7 +100,7 @@ export const nullableCodec = <T>(codec: BitCodec<T>): BitCodec<T | null> => ({
   read: (from) => (from.bit() ? codec.read(from) : null),
 });
 
-/** At most `most` values; `count` writes their number. */
+/** Encodes a list of at most `most` values, using `count` for its length. */
 export const listCodec = <T>(codec: BitCodec<T>, count: BitCodec<number>, most: number): BitCodec<readonly T[]> => ({
   write(out, values) {
     count.write(out, values.length);
@@ -115,7 +115,7 @@ export const listCodec = <T>(codec: BitCodec<T>, count: BitCodec<number>, most: 
   },
 });
 
-/** A set of numbers from 1. They are read in ascending order. */
+/** Encodes a set of positive integers as a bit mask, so they're read back in ascending order. */
 export const numberSetCodec: BitCodec<readonly number[]> = {
   write: (out, members) =>
     out.golomb(
@@ -130,7 +130,7 @@ export const numberSetCodec: BitCodec<readonly number[]> = {
   },
 };
 
-/** Texts of at most `most` characters. */
+/** Encodes a string of at most `most` characters. */
 export const textCodec = (most: number): BitCodec<string> => {
   const bytes = listCodec<number>(
     { write: (out, byte) => out.bits(byte, 8), read: (from) => from.bits(8) },
@@ -147,7 +147,7 @@ export const textCodec = (most: number): BitCodec<string> => {
   };
 };
 
-/** Texts. Those in the list `common` take `width` bits. */
+/** Encodes a string. One that's listed in `common` takes only `width` bits. */
 export const dictionaryTextCodec = (
   common: readonly string[],
   width: number,
@@ -164,7 +164,7 @@ export const dictionaryTextCodec = (
   },
 });
 
-/** Texts, optimized for numbers from 0. */
+/** Encodes a string, more compactly if it's a nonnegative integer. */
 export const numericTextCodec = (other: BitCodec<string>): BitCodec<string> => ({
   write(out, value) {
     const number = /^(0|[1-9]\d{0,8})$/.test(value);
@@ -175,7 +175,7 @@ export const numericTextCodec = (other: BitCodec<string>): BitCodec<string> => (
   read: (from) => (from.bit() ? String(from.golomb(4)) : other.read(from)),
 });
 
-/** An object with all fields, in order. */
+/** Encodes all of an object's fields, in order. */
 export const recordCodec = <T extends object>(fields: FieldCodecs<T>): BitCodec<T> => {
   const keys = Object.keys(fields) as (keyof T)[];
   return {
@@ -187,7 +187,8 @@ export const recordCodec = <T extends object>(fields: FieldCodecs<T>): BitCodec<
 };
 
 /**
- * Only the fields that differ from `base`, with a mask that tells which. Fields may be appended; old texts lack them.
+ * Encodes only the fields that differ from `base`, after a mask that says which. It's safe to append fields, because
+ * old links just don't set them.
  */
 export const changedFieldsCodec = <T extends object>(base: T, fields: FieldCodecs<T>): BitCodec<T> => {
   const keys = Object.keys(fields) as (keyof T)[];
@@ -212,7 +213,7 @@ export const changedFieldsCodec = <T extends object>(base: T, fields: FieldCodec
   };
 };
 
-/** A union distinguished by `type`, numbered by the order of the keys. Only append keys. */
+/** Encodes a union that's discriminated by `type`. Variants are numbered in key order, so only append keys. */
 export const unionCodec = <U extends { readonly type: string }>(
   variants: { readonly [T in U['type']]: BitCodec<Omit<Extract<U, { type: T }>, 'type'>> },
   width: number,

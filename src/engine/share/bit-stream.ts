@@ -1,6 +1,6 @@
 /** Bit sequences, most significant bit first. Numbers are integers in [0, 2^53). */
 
-/** Maximum bit length of a number. A longer one means damage. */
+/** The maximum bit length of a number. A longer one means that the input is damaged. */
 const BITS_MAX = 53;
 
 export class BitWriter {
@@ -30,7 +30,7 @@ export class BitWriter {
     this.bits(shifted, width);
   }
 
-  /** The bytes; the last one is padded with zeros. */
+  /** Returns the bytes, with the last one padded with zeros. */
   end(): number[] {
     this.free = 0;
     return this.bytes;
@@ -42,10 +42,10 @@ export function golombLength(value: number, k: number): number {
   return 2 * bitLength(value + 2 ** k) - 1 - k;
 }
 
-/** Why a text cannot be read. `newer`: it uses a feature that this version does not know. */
+/** Why a link can't be read. `newer` means that it uses a feature that this version doesn't know. */
 type LinkFault = 'damaged' | 'newer';
 
-/** Reads what BitWriter wrote. Never throws: past the end it reads zeros and sets `fault`. */
+/** Reads what BitWriter wrote. Instead of throwing past the end, it reads zeros and sets `fault`. */
 export class BitReader {
   fault: LinkFault | null = null;
   private position = 0;
@@ -81,7 +81,7 @@ export class BitReader {
     return this.bits(width) + 2 ** width - 2 ** k;
   }
 
-  /** Keeps only the first fault; later ones follow from it. */
+  /** Records an error. Only the first one is kept, because later ones follow from it. */
   fail(fault: LinkFault): void {
     this.fault ??= fault;
   }

@@ -1,4 +1,4 @@
-/** Texts packed for links. */
+/** Compresses text for links. */
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate';
 import { RUN_LIMITS } from './run-limits';
 import { fromBase64Url, toBase64Url } from './text-encoding';
@@ -8,7 +8,7 @@ export const compressText = (text: string): number[] => [...deflateSync(strToU8(
 /** Input is inflated in small chunks, so that a zip bomb is stopped before it fills the memory. */
 const CHUNK_BYTES = 1024;
 
-/** The text, or null if it is damaged or has more than `most` bytes. */
+/** Decompresses text. Returns null if the input is damaged or expands to more than `most` bytes. */
 export function decompressText(packed: readonly number[], most: number): string | null {
   const bytes = Uint8Array.from(packed);
   const parts: Uint8Array[] = [];
@@ -37,7 +37,7 @@ export function decompressText(packed: readonly number[], most: number): string 
 /** Compresses user code for a link. */
 export const compressUserCode = (source: string): string => toBase64Url(compressText(source));
 
-/** The text in a link; null if it holds none that can be read. */
+/** Decompresses the user code in a link. Returns null if it's damaged or too long. */
 export function decompressUserCode(packed: string): string | null {
   const bytes = packed.length > RUN_LIMITS.code ? null : fromBase64Url(packed);
   return bytes === null ? null : decompressText(bytes, RUN_LIMITS.code);

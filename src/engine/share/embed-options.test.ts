@@ -187,7 +187,7 @@ test("every snippet contains the address, and escapes the author's text", () => 
   }
   // The margin is set inline, because themes do not reset a figure's default margins.
   expect(embedSnippet('iframe', parts)).toContain('<figure style="margin:1em 0">');
-  // A challenge needs more height in a narrower column, so its frame never shrinks below its own height.
+  // A challenge needs more height in a narrower column, so its frame never shrinks below the specified height.
   const asking = { ...parts, height: 560, options: { challenge: 'healing' } };
   for (const kind of ['iframe', 'element', 'mdx'] as const) {
     expect(embedSnippet(kind, asking)).toMatch(/min-?height: ?'?max\(560px,/i);
@@ -196,9 +196,9 @@ test("every snippet contains the address, and escapes the author's text", () => 
   const [shortcode, ...others] = [parts, asking].map((one) => embedSnippet('hugo', one).split('\n\n'));
   expect(others[0][0]).toBe(shortcode[0]);
   expect(others[0][1]).toContain('height="560" min-height="max(560px,');
-  // JSX knows no escapes in quotation marks.
+  // JSX attribute strings have no escapes.
   expect(embedSnippet('mdx', parts)).toContain(`title={${JSON.stringify(parts.title)}}`);
-  // Each slide has a name by which its copies in the speaker's view follow one another.
+  // Each slide has a `sync` name, so that its copies in the speaker view stay in step.
   const names = ['figure-8', 'split-vote'].map(
     (scenario) => /sync=([\w.-]+)/.exec(embedSnippet('reveal', { ...parts, options: { scenario } }))?.[1],
   );
@@ -206,7 +206,7 @@ test("every snippet contains the address, and escapes the author's text", () => 
   // The same embed on another slide gets another name, unless the author has chosen one.
   const options = { scenario: 'figure-8' };
   expect(embedSnippet('quarto', { ...parts, options, slide: 'b' })).toContain(`sync=${names[0]}.b`);
-  // Pandoc would put frame and script into a self-contained deck.
+  // Otherwise, Pandoc would inline the iframe and the script into a self-contained deck.
   expect(embedSnippet('quarto', parts).match(/<(iframe|script)[^>]* data-external="1"/g)).toHaveLength(2);
   expect(embedSnippet('slidev', { ...parts, options: { ...options, sync: 'mine', scale: 1 }, slide: 'b' })).toContain(
     'scenario=figure-8&amp;autoplay=1&amp;sync=mine"',

@@ -1,6 +1,6 @@
 /**
- * The options of an embed. Parameters of `embed.html`, attributes of the custom element and messages use the same
- * names. Unknown names and invalid values fall back to the defaults and are reported as faults; nothing throws.
+ * The options of an embed. The parameters of `embed.html`, the custom element's attributes, and messages all use the
+ * same names. Unknown names and invalid values are reported as errors and fall back to the defaults, so nothing throws.
  */
 import { BUILT_IN_PROTOCOL_IDS, type ProtocolId } from '../protocols/protocol-registry';
 import type { Microseconds } from '../sim';
@@ -22,35 +22,35 @@ export type EmbedInstant =
 export type EmbedBound = Microseconds | `cue:${string}`;
 
 export interface EmbedOptions {
-  /** Null: none is named. */
+  /** Null if no protocol is specified. */
   readonly protocol: ProtocolId | null;
   readonly scenario: string | null;
-  /** The id of a tour or chapter; `own` means the lesson in `run`. */
+  /** The ID of a tour or chapter, or `own` for the lesson in `run`. */
   readonly story: string | null;
-  /** The reader's word in a tour or lesson, until they type their own. */
+  /** The word that a tour or lesson writes, until the reader types another. */
   readonly word: string | null;
   readonly challenge: string | null;
   /** The code that an exercise starts with, compressed as in links. */
   readonly code: string | null;
   /** A whole run, in the format of links. */
   readonly run: string | null;
-  /** The first instant to show. In milliseconds in links. */
+  /** The time or step to show first. Links give times in milliseconds. */
   readonly t: EmbedInstant;
-  /** The part of a run that is shown; null: from its start, to its end. */
+  /** The part of the run to show. Null means the start of the run for `from`, and its end for `to`. */
   readonly from: EmbedBound | null;
   readonly to: EmbedBound | null;
-  /** Number of servers of a new cluster, 3 to 9; null: five, or a scenario of the protocol. */
+  /** The size of a new cluster, from 3 to 9. If null, Raft gets five servers and other protocols show a scenario. */
   readonly servers: number | null;
-  /** Seed of a new cluster; null: random. */
+  /** The seed of a new cluster, or null for a random one. */
   readonly seed: number | null;
   readonly autoplay: boolean;
-  /** A period to repeat, in microseconds. In milliseconds in links. */
+  /** A period to repeat, in microseconds. Links give it in milliseconds. */
   readonly loop: { readonly from: Microseconds; readonly to: Microseconds } | null;
-  /** Virtual time per real time. */
+  /** Simulated seconds per real second. */
   readonly speed: 'auto' | number;
   readonly controls: 'full' | 'min' | 'none';
   readonly views: readonly EmbedView[];
-  /** Off: no sentence beside the cluster but warnings. */
+  /** With `off`, only warnings are shown beside the cluster. */
   readonly narration: 'on' | 'off';
   readonly theme: 'auto' | 'light' | 'dark' | 'projector';
   /** Scale of text and marks, 0.75 to 2.5. */
@@ -61,7 +61,7 @@ export interface EmbedOptions {
   readonly hotkeys: 'focus' | 'off';
   /** When the custom element loads the frame. */
   readonly load: 'visible' | 'click' | 'eager';
-  /** Embeds with the same name follow each other. */
+  /** Embeds with the same name stay synchronized. */
   readonly sync: string | null;
   readonly role: 'presenter' | 'audience' | 'preview' | null;
   /** The only host origin whose commands are accepted. */
@@ -111,7 +111,7 @@ const ID = /^[A-Za-z0-9][A-Za-z0-9_-]{0,99}$/;
 const STEP_ID = /^[\p{L}\d][\p{L}\d_-]{0,99}$/u;
 const ORIGIN = /^https?:\/\/[^/\s?#]{1,255}$/;
 
-/** Something packed for links, at most this long. */
+/** A codec for base64url data of at most `most` characters. */
 const packed = (most: number): EmbedParameterCodec<string | null> => ({
   read: (text) => (/^[\w-]+$/.test(text) && text.length <= most ? text : undefined),
   write: String,
@@ -148,7 +148,7 @@ export const timeOfBound = (at: EmbedBound | null | undefined): Microseconds | n
 
 const INTEGER = /^\d{1,10}$/;
 
-/** One or more of the names, returned in the order of `all`. */
+/** A codec for a comma-separated list of names, which are returned in the order of `all`. */
 function someOf<Value extends string>(all: readonly Value[], words: Readonly<Record<string, readonly Value[]>> = {}) {
   return {
     read: (text: string): readonly Value[] | undefined => {
@@ -220,9 +220,9 @@ interface EmbedReading {
 }
 
 /**
- * Reads options from names and texts. If a name occurs twice, the last one counts.
+ * Parses options from pairs of names and values. If a name occurs twice, the last one counts.
  *
- * @param languages the supported languages: `zh` means `zh-CN`, and any other is a fault. If omitted, all are accepted.
+ * @param languages the supported languages, or null to accept any. `zh` means `zh-CN`, and others are errors.
  */
 export function parseEmbedOptions(
   fields: Iterable<readonly [name: string, text: string]>,

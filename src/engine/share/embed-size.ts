@@ -1,4 +1,4 @@
-/** The size of an embed whose author has chosen none. */
+/** The default size of an embed. */
 
 interface EmbedSize {
   /** In pixels. */
@@ -16,9 +16,9 @@ const CLUSTER: EmbedSize = {
   height: 302,
   least: (height) => `max(${Math.min(height, 302)}px,494px - 30vw)`,
 };
-/** The question and its answers need room, too, and more of it in a narrower column. */
+/** A challenge also needs room for its question and answers, especially in a narrow column. */
 const CHALLENGE: EmbedSize = { width: 640, height: 560, least: (height) => `max(${height}px,970px - 60vw)` };
-/** One large picture, with its sentence and question. */
+/** A tour shows one large picture, with a caption and a question. */
 const TOUR: EmbedSize = { width: 640, height: 580, least: (height) => `max(${Math.min(height, 580)}px,776px - 50vw)` };
 
 export function defaultEmbedSize({ challenge, story }: { challenge?: unknown; story?: unknown }): EmbedSize {

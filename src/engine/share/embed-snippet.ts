@@ -22,7 +22,7 @@ export const EMBED_SNIPPET_KINDS = [
 ] as const;
 export type EmbedSnippetKind = (typeof EMBED_SNIPPET_KINDS)[number];
 
-/** These snippets include a script that sends the page's colours to the frame, which cannot read them itself. */
+/** These snippets include a script that sends the page's colors to the frame, which can't read them itself. */
 export const THEME_AWARE_SNIPPETS: readonly EmbedSnippetKind[] = ['element', 'reveal', 'quarto', 'slidev'];
 
 /**
@@ -47,9 +47,9 @@ interface SnippetParts {
   readonly title: string;
   /** Shown below the figure. */
   readonly caption: string;
-  /** The full page at the same instant. */
+  /** The URL that opens the same moment on the full site. */
   readonly link: string;
-  /** The figure as SVG for print, feeds and readers without scripts; null: only the link. */
+  /** The figure as SVG, for print, feeds, and browsers without JavaScript. If null, only the link is shown. */
   readonly picture: string | null;
   /** Distinguishes the slide from others with the same embed. */
   readonly slide?: string;
@@ -110,7 +110,7 @@ function figure({ caption, link }: SnippetParts, frame: string): string {
   return `<figure style="margin:1em 0">\n  ${frame}\n  <figcaption>${escapeHtml(caption)} ${anchor}</figcaption>\n</figure>`;
 }
 
-/** The address without its parameters, for display. A relative address is shown as the product's name. */
+/** The URL without its parameters, for display. A relative URL is shown as the product's name. */
 const displayUrl = (link: string): string => /^https?:\/\/([^?#]*)/.exec(link)?.[1] ?? 'Raftarium';
 
 function element(parts: SnippetParts): string {
@@ -131,7 +131,7 @@ function element(parts: SnippetParts): string {
 
 /** The shortest form of an SVG inside an attribute. */
 function dataUri(svg: string): string {
-  // Values that hold an apostrophe, such as names of fonts, keep their quotation marks.
+  // Values that contain an apostrophe, such as font names, keep their double quotes.
   const quoted = svg.replaceAll(/<[^>]*>/g, (tag) => tag.replaceAll(/="([^"']*)"/g, "='$1'"));
   const text = encodeURIComponent(quoted.replaceAll(/\s+/g, ' '));
   return `data:image/svg+xml,${text.replaceAll(/%(20|3D|3A|2F|2C|3B)/g, (code) => decodeURIComponent(code))}`;
@@ -170,7 +170,7 @@ const keys = ({ base }: SnippetParts, more = ''): string =>
 /** Tells pandoc not to inline the script into a self-contained deck, where it could not find `embed.html`. */
 const PANDOC_EXTERNAL = ' data-external="1"';
 
-/** Raw HTML, which Quarto does not read as Markdown. */
+/** A Quarto slide. The embed goes in a raw HTML block, so that Quarto doesn't parse it as Markdown. */
 function quarto(parts: SnippetParts): string {
   const title = parts.title.replaceAll(/\s+/g, ' ').replaceAll(/[\\`*_{}[\]<>$~^@#|]/g, '\\$&');
   return [`## ${title}`, '', '```{=html}', slide(parts, 'quarto'), keys(parts, PANDOC_EXTERNAL), '```'].join('\n');
@@ -192,7 +192,7 @@ function react({ options, base, width, height, title }: SnippetParts): string {
   const parameters = serializeEmbedOptions(options).flatMap(([name, text]): [string, unknown][] => {
     if (name === 'load') return text === 'eager' ? [['loading', text]] : [];
     const value = options[name];
-    // Times are in milliseconds, as in addresses.
+    // Times are in milliseconds, as in URLs.
     const isNumber = typeof value === 'number' || (name === 't' && options.t?.type === 'time');
     const isPlain = typeof value === 'boolean' || Array.isArray(value);
     return [[name, isNumber ? Number(text) : isPlain ? value : text]];

@@ -1,7 +1,7 @@
-/** Whatever goes to an audience passes through here: links, QR codes, embeds, figures and slides. */
+/** Everything that goes to an audience passes through here, including links, QR codes, embeds, figures, and slides. */
 import { withoutNoteLines } from './note-lines';
 
-/** A run, or anything else with a lesson's text. It need not be validated yet. */
+/** A run, or anything else that holds a lesson's source. It doesn't have to be validated yet. */
 interface Annotated {
   readonly text?: unknown;
   readonly bookmarks?: unknown;

@@ -1,6 +1,6 @@
 /**
- * A named lecture: a list of steps from chapters, challenges, runs, scenarios and plain texts. Files are JSON of the
- * format `raftarium-lecture`; a link holds the same JSON, compressed. Both are validated strictly.
+ * A lecture is a named list of steps from chapters, challenges, runs, scenarios, and text slides. A file holds JSON in
+ * the `raftarium-lecture` format, and a link holds the same data compressed. Both are validated strictly.
  */
 
 import { checkRunLink, linkWithoutSpeakerNotes } from '../protocols/run-link';
@@ -26,11 +26,11 @@ import {
 } from './validator-combinators';
 
 interface StepWords {
-  /** The planned time. */
+  /** How long the step is planned to take. */
   readonly minutes?: number;
-  /** For the audience, in place of what the page says. */
+  /** A caption for the audience that replaces the step's default one. */
   readonly caption?: string;
-  /** For the lecturer. */
+  /** Speaker notes for the instructor. */
   readonly notes?: string;
 }
 
@@ -52,26 +52,26 @@ export interface LectureChallengeStep extends StepWords {
   readonly variant: number;
 }
 
-/** Any run at an instant. */
+/** Any run, at a given time. */
 export interface LectureRunStep extends StepWords {
   readonly type: 'run';
-  /** As in a link. */
+  /** The run, encoded as in a link. */
   readonly run: string;
   readonly at: Microseconds;
-  /** In lists, in place of the caption. */
+  /** The name that lists of steps show instead of the caption. */
   readonly name?: string;
   /** The Raft group that is shown, if not the first. */
   readonly group?: number;
 }
 
-/** A scenario with all its steps, such as a question of the lecturer's own. */
+/** A scenario with all its steps, such as a question that the instructor wrote. */
 export interface LectureScenarioStep extends StepWords {
   readonly type: 'scenario';
-  /** As typed, faulty or not. */
+  /** The scenario's source as typed, even if it has errors. */
   readonly text: string;
 }
 
-/** A title, its caption, or both, without a cluster. */
+/** A slide with a title, a caption, or both, and no cluster. */
 export interface LectureTextStep extends StepWords {
   readonly type: 'text';
   readonly title: string;
@@ -91,23 +91,23 @@ export interface Lecture {
 }
 
 const LECTURE_FORMAT = 'raftarium-lecture';
-/** Version 2 adds names of steps, 3 scenarios and texts, 4 parts. */
+/** Version 2 added step names, version 3 added scenarios and text slides, and version 4 added parts. */
 const VERSION = 4;
 
 export const LECTURE_LIMITS = {
   name: 80,
   steps: 200,
-  /** Minutes of a step. */
+  /** The maximum planned length of a step. */
   minutes: 600,
   caption: RUN_LIMITS.bookmarkCaption,
   notes: RUN_LIMITS.bookmarkNotes,
   variants: 99,
   title: 120,
-  /** In characters. Above the limit for scenarios, so that a text that is too long gets the scenario's own error. */
+  /** In characters. It's above the limit for scenarios, so that one that's too long gets the scenario's own error. */
   scenario: RUN_LIMITS.scenario + 5000,
 } as const;
 
-/** What is wrong with a file or link. `detail` is for `invalid` and names the field. */
+/** What's wrong with a file or link. For `invalid`, `detail` names the field. */
 export interface LectureFileError {
   readonly code: 'notJson' | 'comment' | 'colorCodes' | 'notALecture' | 'newer' | 'damaged' | 'tooLong' | 'invalid';
   readonly detail: string;
@@ -143,7 +143,7 @@ export function lectureFromJson(json: string): LectureReading {
   return { ok: true, value: { name: value.name as string, steps: value.steps as readonly LectureStep[] } };
 }
 
-/** The lecture as text for a link: the version, the packed JSON and a checksum. */
+/** Encodes a lecture for a link, as the version, the compressed JSON, and a checksum. */
 export function encodeLecture({ name, steps }: Lecture): string {
   const bytes = [versionFor(steps), ...compressText(JSON.stringify([name, steps]))];
   const sum = crc16(bytes);
@@ -164,7 +164,7 @@ export function decodeLecture(link: string): LectureReading {
   return lectureFromJson(JSON.stringify({ format: LECTURE_FORMAT, version: bytes[0], name, steps }));
 }
 
-/** The lecture as it may be given away. */
+/** Removes the speaker notes, so that the lecture can be shared with students. */
 export function withoutSpeakerNotes({ name, steps }: Lecture): Lecture {
   return {
     name,
@@ -175,9 +175,7 @@ export function withoutSpeakerNotes({ name, steps }: Lecture): Lecture {
   };
 }
 
-// Validators for the fields of a step.
-
-/** An id as it appears in addresses. */
+/** Validates an ID as it appears in URLs. */
 const id: Validator = (value, name) =>
   typeof value === 'string' && /^[a-z0-9-]{1,60}$/.test(value)
     ? null

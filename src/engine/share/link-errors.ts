@@ -18,7 +18,7 @@ type LinkErrorCode = keyof typeof SENTENCES | 'invalid';
 
 export interface RunLinkError {
   readonly code: LinkErrorCode;
-  /** The whole sentence in English; for `invalid` it names the field. */
+  /** The full message in English. For `invalid`, it names the field. */
   readonly detail: string;
 }
 

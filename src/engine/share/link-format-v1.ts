@@ -136,7 +136,7 @@ const timing = changedFieldsCodec<Timing>(LINK_V1_BASE_CONFIG.timing, {
 
 const steps = listCodec(naturalNumberCodec(0), naturalNumberCodec(4), RUN_LIMITS.initialLog);
 
-/** Terms never decrease along a log. */
+/** Encodes a log's terms as differences, since terms never decrease along a log. */
 const terms: BitCodec<readonly number[]> = {
   write(out, values) {
     steps.write(
@@ -276,7 +276,7 @@ function withFlags<A extends Action>(table: BitCodec<A | Flagged>): BitCodec<A> 
   };
 }
 
-/** Actions on one of several groups. A separate table, so that such an action cannot contain another. */
+/** The actions on one of several Raft groups. They have their own table, so that `inGroup` can't be nested. */
 const ownActions = unionCodec<SingleGroupAction | Flagged>(
   {
     expireTimer: toServer,
@@ -299,7 +299,7 @@ const ownActions = unionCodec<SingleGroupAction | Flagged>(
   3,
 );
 
-/** The first seven take the fewest bits. */
+/** The table of actions. The first seven take the fewest bits. */
 const actions = unionCodec<Action | Flagged>(
   {
     crash: toServer,

@@ -21,8 +21,8 @@ const MAX_TEXT_LENGTHS = [RUN_LIMITS.bookmarkName, RUN_LIMITS.bookmarkCaption, R
 const BYTES_MOST = 4 * RUN_LIMITS.bookmarks * MAX_TEXT_LENGTHS.reduce((sum, most) => sum + most, 0);
 
 /**
- * The number of bookmarks; the time since the previous one and the length of the texts in bytes for each; then all
- * texts as one block.
+ * Writes the number of bookmarks, then the time from each to the next, then the byte length of each text, and finally
+ * all the texts as one block.
  */
 export function writeBookmarks(out: BitWriter, all: readonly Bookmark[]): void {
   count.write(out, all.length);
@@ -58,7 +58,7 @@ function writeBlock(out: BitWriter, bytes: readonly number[]): void {
   for (const byte of isPacked ? packed : bytes) out.bits(byte, 8);
 }
 
-/** @param size number of bytes of the texts, which bounds the work whatever the block contains */
+/** @param size the total size of the texts in bytes, which limits the work no matter what the block contains */
 function readBlock(from: BitReader, size: number): readonly number[] {
   const isPacked = from.bit();
   const count = isPacked ? length.read(from) : size;
@@ -71,7 +71,7 @@ function readBlock(from: BitReader, size: number): readonly number[] {
   return found ?? [];
 }
 
-/** Exactly `size` bytes, or null. */
+/** Inflates a block. Returns null unless the result is exactly `size` bytes. */
 function unpack(packed: Uint8Array, size: number): readonly number[] | null {
   try {
     // One extra byte reveals texts that are too long.

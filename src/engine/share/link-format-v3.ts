@@ -1,6 +1,6 @@
 /**
- * Version 3 of the link format: the tables of version 1 in a form that keeps long runs short. Times are written by how
- * round they are, messages relative to their expected number, and all bits go through an adaptive coder. Used where it
+ * Version 3 of the link format, which uses the tables of version 1 but keeps long runs short. Round times take fewer
+ * bits, message numbers are relative to a prediction, and all bits go through an adaptive coder. It's used when it
  * gives the shortest link. FROZEN like version 1.
  */
 import type { Action, Microseconds, RecordedAction, Run, SingleGroupAction } from '../sim';
@@ -25,7 +25,7 @@ const ZEROS_MOST = 7;
 const ZEROS_BITS = 3;
 const DIGIT_BITS = 4;
 
-/** Everything after the version number. */
+/** Encodes everything after the version number. */
 export function encodeCompactLink(run: Run): number[] {
   const out = new ArithmeticEncoder();
   const { servers: count, ...rest } = run.config;
@@ -52,7 +52,7 @@ export function encodeCompactLink(run: Run): number[] {
   return out.end();
 }
 
-/** Never throws; `fault` says what is wrong. */
+/** Decodes a run. Instead of throwing, it returns the error in `fault`. */
 export function decodeCompactLink(bytes: readonly number[]): { readonly run: Run; readonly fault: BitReader['fault'] } {
   const from = new ArithmeticDecoder(bytes);
   if (bytes.length > MAX_COMPACT_LINK_BYTES) from.fail('damaged');
@@ -85,8 +85,8 @@ function readActions(from: ArithmeticDecoder): RecordedAction[] {
 }
 
 /**
- * Writes a time as its number of trailing zeros, the distance of the digits before its last nonzero digit, and that
- * digit.
+ * Writes a time in three parts: its number of trailing zeros, the digits before its last nonzero digit (as a difference
+ * from `last`), and that digit.
  */
 function writeInstant(out: ArithmeticEncoder, last: Microseconds, at: Microseconds): void {
   let zeros = 0;
@@ -108,7 +108,7 @@ function readInstant(from: ArithmeticDecoder, last: Microseconds): Microseconds 
   return (10 * tens + from.bits(DIGIT_BITS)) * unit;
 }
 
-/** Predicts message numbers: they grow at about the same rate as before. */
+/** Predicts message numbers, assuming that they keep growing at about the same rate. */
 class Guess {
   private time: Microseconds = 0;
   private message = 0;
@@ -130,6 +130,6 @@ function withMessage<A extends Action | SingleGroupAction>(action: A, change: (m
   return 'message' in action ? { ...action, message: change(action.message) } : action;
 }
 
-/** Maps integers to numbers from 0, those near zero first, and back. */
+/** Zigzag encoding, which maps integers to nonnegative ones, starting with those near zero, and back. */
 const toNatural = (whole: number): number => (whole < 0 ? -2 * whole - 1 : 2 * whole);
 const toWhole = (natural: number): number => (natural % 2 === 1 ? -(natural + 1) / 2 : natural / 2);

@@ -7,13 +7,15 @@ import { RUN_LIMITS } from './run-limits';
 
 export const SCENARIO_LINK_VERSION = 6;
 
-/** The version, the length of the packed text in two bytes, the text, and the bytes of the run. */
+/**
+ * Concatenates the version, the compressed source's length in two bytes, the compressed source, and the run's bytes.
+ */
 export function withScenarioText(text: string, run: readonly number[]): number[] {
   const packed = compressText(text);
   return [SCENARIO_LINK_VERSION, packed.length >> 8, packed.length & 0xff, ...packed, ...run];
 }
 
-/** Null if the bytes are damaged. */
+/** The inverse of `withScenarioText`. Returns null if the bytes are damaged. */
 export function splitScenarioText(bytes: readonly number[]): { text: string; run: readonly number[] } | null {
   const end = 3 + bytes[1] * 256 + bytes[2];
   const text = end < bytes.length ? decompressText(bytes.slice(3, end), RUN_LIMITS.scenario) : null;

@@ -7,7 +7,9 @@ export function formatLinkTime(time: Microseconds): string {
   return String(Math.round(time) / 1000);
 }
 
-/** The inverse of `formatLinkTime`. An empty text is 0; an invalid time, or one beyond `RUN_LIMITS.time`, is null. */
+/**
+ * The inverse of `formatLinkTime`. Returns 0 for null, and null for an invalid time or one beyond `RUN_LIMITS.time`.
+ */
 export function parseLinkTime(text: string | null): Microseconds | null {
   if (text === null) return 0;
   const match = /^(\d{1,10})(?:\.(\d{1,3}))?$/.exec(text);
@@ -16,12 +18,13 @@ export function parseLinkTime(text: string | null): Microseconds | null {
   return time <= RUN_LIMITS.time ? time : null;
 }
 
-// Round times, which are short in links and easy to read.
-
 /** 1, 2 and 5 times the powers of ten up to ten seconds, in microseconds. */
 const UNITS: readonly number[] = [1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e7].flatMap((ten) => [ten, 2 * ten, 5 * ten]);
 
-/** The roundest time in [low, high]: the first multiple of the largest unit that has one there. */
+/**
+ * The roundest time in [low, high], which is short in links and easy to read. It's the first multiple of the largest
+ * unit that has one in that range.
+ */
 export function roundestTimeBetween(low: number, high: number): number {
   return UNITS.reduce((best, unit) => {
     const at = Math.ceil(low / unit) * unit;

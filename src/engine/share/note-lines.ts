@@ -8,8 +8,9 @@ import {
 } from '../scenario-text/syntax/line-kinds';
 
 /**
- * A text without the lecturer's notes and marking guides, also those that `//` has disabled. Above a scene's first step such a line is a table row, and
- * stays. In a text with an error, it is more likely a misplaced note, and goes.
+ * Removes the instructor's notes and marking guides from a lesson's source, even those that are commented out with
+ * `//`. Above a scene's first step, such a line is a table row and is kept, unless `hasError` makes a misplaced note
+ * more likely.
  */
 export function withoutNoteLines(text: string, hasError = false): string {
   let isInStep = false;

@@ -11,19 +11,19 @@ import { jsonDamageOf } from './text-damage';
 
 export interface ParsedRunText {
   readonly run: AnyRun;
-  /** The time in the link; null if there is none. */
+  /** The time in the link, or null if there's none. */
   readonly time: Microseconds | null;
 }
 
-/** Maximum length of a link beyond its run: host, path and other fields. */
+/** How long a link can be apart from its run, to allow for the host, the path, and other fields. */
 const ADDRESS = 2000;
 
 /**
- * The fields of a link without the `#`; null if the text is not a link. Accepts `https://…#run=…&t=…`, `#run=…` and
- * `run=…`, also with what mails and sentences add to them.
+ * The part of a link after the `#`, or null if the text isn't a link. Accepts `https://…#run=…&t=…`, `#run=…`, and
+ * `run=…`, even with the line breaks and punctuation that emails add.
  */
 export function linkFragmentOf(text: string): string | null {
-  // Allows for line breaks and quote marks in a link that a mail has wrapped: at most as many as its own characters.
+  // An email may have wrapped and quoted the link, so allow it to be up to twice as long.
   if (text.length > 2 * (RUN_LIMITS.link + ADDRESS)) return null;
   const line = bareLink(text);
   if (line.length > RUN_LIMITS.link + ADDRESS || /[\s"]/.test(line)) return null;
@@ -40,7 +40,7 @@ export const isOverlongLink = (text: string): boolean =>
   /^(?:[^\s"#]*#)?\w+=[^\s"]*$/.test(bareLink(text.trimStart().slice(0, ADDRESS))) &&
   linkFragmentOf(text) === null;
 
-/** A link without brackets and punctuation around it. Joins the lines of a link that a mail broke, quoted or not. */
+/** Removes the brackets and punctuation around a link, and rejoins one that an email wrapped or quoted. */
 function bareLink(text: string): string {
   const lines = text.split('\n').map((line) => line.replace(/^[>\s]+/, '').trimEnd());
   const joined = lines.join('');

@@ -14,7 +14,9 @@ interface Published {
   readonly run: unknown;
 }
 
-/** Published links with the JSON of their runs, written by the version of their time. Only add lines. */
+/**
+ * Published links with the JSON of their runs, as written by the release that made them. Only add lines to this file.
+ */
 const PUBLISHED: readonly Published[] = readFileSync('src/testing/golden/links.jsonl', 'utf8')
   .trim()
   .split('\n')

@@ -9,10 +9,13 @@ import { jsonDamageOf } from './text-damage';
 import { validateRunWithBookmarks } from './validate-bookmarks';
 import { isObject, oneOfValidator } from './validator-combinators';
 
-/** The versions of Raft's files. Version 3 is for the other protocols. */
+/** The versions of the file format for Raft runs. Version 3 is used by the other protocols. */
 const VERSIONS = { plain: 1, bookmarks: 2, scenario: 4, sentOnce: 5, wipeOrAskVote: 6, inMemory: 7, steadyLoad: 8 };
 
-/** Writes the oldest version that holds the run, so that older readers report a newer file instead of losing a part. */
+/**
+ * Writes the oldest version that can hold the run, so that older releases either read all of it or report that it's too
+ * new.
+ */
 export const runToJson = (run: Run): string => JSON.stringify({ ...run, version: versionOf(run) });
 
 function versionOf({ text, bookmarks, config, actions }: Run): number {

@@ -5,16 +5,16 @@ export const RUN_LIMITS = {
   /** Characters in a JSON text. */
   json: 8_000_000,
   actions: 20_000,
-  /** Characters of a protocol that a reader wrote, packed. */
+  /** Characters in a user protocol's compressed code. */
   code: 40_000,
   /** Characters in a key or value. */
   text: 64,
-  /** Bytes of a scenario's text in UTF-8. A link has two bytes for its packed length. */
+  /** UTF-8 bytes in a scenario's source. A link stores its compressed length in two bytes. */
   scenario: 60_000,
   /** Characters in a server's name. */
   name: 16,
   timerStops: 500,
-  /** The fewest that are offered. A text may ask for `hostsLeast`. */
+  /** The smallest cluster that the UI offers. A scenario may go as low as `hostsLeast`. */
   serversLeast: 3,
   hostsLeast: 2,
   serversMost: 9,
@@ -45,7 +45,7 @@ export const RUN_LIMITS = {
   bookmarkName: 80,
   bookmarkCaption: 400,
   bookmarkNotes: 2000,
-  /** Flight keys. */
+  /** The highest flight key. */
   message: 1_000_000_000_000,
 } as const;
 

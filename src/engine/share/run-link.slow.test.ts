@@ -11,7 +11,7 @@ import { runFromJson, runToJson } from './run-json';
 import { decodeRun, encodeRun } from './run-link';
 import { crc16, fromBase64Url, toBase64Url } from './text-encoding';
 
-/** What a user might do on the page, at times that are not round. */
+/** A run with the kinds of actions that a user might take, at times that aren't round. */
 function typicalRun(count: number, gap = SECOND / 2, seed = 7): Run {
   let draws = 0;
   const pick = (low: number, high: number): number => seededRandomBetween(11, 1, draws++, low, high);
@@ -54,7 +54,7 @@ function typicalRun(count: number, gap = SECOND / 2, seed = 7): Run {
 }
 
 const LINK = encodeRun(typicalRun(20));
-/** Links in the format for few actions and in the adaptive one. */
+/** Links in both the plain format, which is for few actions, and the adaptive one. */
 const LINKS = [encodeRun(typicalRun(9)), LINK, encodeRun(typicalRun(60))];
 
 describe('a link', () => {
@@ -175,7 +175,7 @@ function resealed(change: (bytes: number[]) => number[], link = LINK): string {
   return toBase64Url([...bytes, sum >> 8, sum & 0xff]);
 }
 
-/** The n-th random text: half are links with a changed part, half have a valid checksum over changed bytes. */
+/** The n-th corrupted link. Half of them have edited text, and half have a valid checksum over changed bytes. */
 function mutated(n: number): string {
   const at = seededRandom(1, 1, n);
   const link = LINKS[(n >> 2) % LINKS.length];

@@ -86,7 +86,10 @@ function readPlain(bytes: readonly number[]): { readonly run: Run; readonly faul
   return { run: { version: 1, seed, config: { servers: count, ...rest }, actions, ...marks }, fault: from.fault };
 }
 
-/** The number of actions, then the time between them, in the unit and the code order that give the shortest result. */
+/**
+ * Writes the number of actions, then each action with the time since the previous one. It picks the unit and the Golomb
+ * order that give the shortest result.
+ */
 function writeActions(out: BitWriter, actions: readonly RecordedAction[]): void {
   out.golomb(actions.length, 4);
   if (actions.length === 0) return;
@@ -117,7 +120,7 @@ function readActions(from: BitReader): RecordedAction[] {
   return actions;
 }
 
-/** The code order that needs the fewest bits for these numbers. */
+/** The order of the Golomb code that needs the fewest bits for these numbers. */
 function bestOrder(numbers: readonly number[]): number {
   let best = 0;
   let fewest = Number.POSITIVE_INFINITY;

@@ -26,6 +26,6 @@ export function serializeEmbedOptions(options: Partial<EmbedOptions>): readonly 
   });
 }
 
-/** The relative address of an embed. */
+/** The relative URL of an embed. */
 export const embedRelativeUrl = (options: Partial<EmbedOptions>, file?: string): string =>
   embedUrlWith(serializeEmbedOptions(options), file);

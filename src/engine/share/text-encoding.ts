@@ -15,7 +15,7 @@ export function toBase64Url(bytes: readonly number[]): string {
   return text;
 }
 
-/** The bytes, or null if `toBase64Url` would not write this text. */
+/** Decodes base64url. Returns null for any text that `toBase64Url` wouldn't produce. */
 export function fromBase64Url(text: string): number[] | null {
   const bytes: number[] = [];
   let pending = 0;
@@ -33,7 +33,7 @@ export function fromBase64Url(text: string): number[] | null {
   return width < 6 && pending === 0 ? bytes : null;
 }
 
-/** A lone surrogate, which an input field may produce, becomes three bytes of its own. */
+/** Encodes UTF-8. A lone surrogate, which an input field may produce, is preserved as three bytes. */
 export function toUtf8(text: string): number[] {
   const bytes: number[] = [];
   for (const character of text) {
@@ -46,7 +46,7 @@ export function toUtf8(text: string): number[] {
   return bytes;
 }
 
-/** The text, or null if `toUtf8` would not write exactly these bytes. */
+/** Decodes UTF-8. Returns null for any bytes that `toUtf8` wouldn't produce. */
 export function fromUtf8(bytes: readonly number[]): string | null {
   let text = '';
   for (let i = 0; i < bytes.length; ) {
@@ -66,7 +66,7 @@ function tail(code: number): number {
 }
 
 /**
- * CRC-16/CCITT-FALSE, in [0, 65535]. It detects every change within 16 neighbouring bits, so any single changed
+ * CRC-16/CCITT-FALSE, in [0, 65535]. It detects every change within 16 consecutive bits, and so any single changed
  * character.
  */
 export function crc16(bytes: readonly number[]): number {
@@ -78,6 +78,6 @@ export function crc16(bytes: readonly number[]): number {
   return crc;
 }
 
-/** For HTML, inside and outside of quotation marks. */
+/** Escapes text for HTML content or a double-quoted attribute. */
 export const escapeHtml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');

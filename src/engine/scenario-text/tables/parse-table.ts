@@ -1,6 +1,7 @@
 /**
- * Reads the table of logs, as typed or as pasted. Each line must be a row, a header, a separator or a heading, or else
- * the text is refused. Lines are classified by comparing them with each other, and an ambiguous one gets a note.
+ * Parses the table of logs, whether it was typed or pasted. Each line must be a row, a header, a separator, or a
+ * heading, and anything else is an error. Lines are classified by comparing them with each other, and an ambiguous one
+ * gets a note.
  */
 import { RUN_LIMITS } from '../../share/run-limits';
 import { groupBy } from '../../utils';
@@ -14,14 +15,14 @@ import { byColumns, countsUp, isRule, numbersIn, type SourceLine, withoutMarkdow
 /** What spreadsheets call the row that they add below a table. */
 const SUM_ROW = /^(?:(?:sub)?totals?|sum|average|合计|总计|小计|总和|汇总|平均值?)$/i;
 const INDEX_WORD = /(?:\b|log_?)(?:index(?:es)?|indices|idx)(?![a-z])|索引|下标/i;
-/** Numbers only, perhaps with an arrow that says what they are. */
+/** Matches a line of only numbers, optionally followed by an arrow and a label. */
 const BARE_INDEXES = /^[\d\s,]+(?:(?:<-|←)\D*)?$/;
 const HEADER_LABEL =
   /^(?:(?:servers?|nodes?|replica|peer|machine|host|member|id|副本|机器|names?|log|entry|entrie|role|position|pos|slot|no\.|#|节点|服务器|日志|条目|角色|序号|位置|编号)s?[\s:,/\\]*)+(?:(?<=[\s:,])\d|\t|$)/i;
-/** Figure 2's variables. */
+/** Matches the variable names in the paper's Figure 2. */
 const VARIABLE =
   /^(?:(?:commit|next|match|(?:last|prev)[ _]?(?:log)?)[ _]?(?:index|idx|term)|current[ _]?term|voted[ _]?for|last[ _]?applied|leader[ _]?(?:commit|id)|提交索引|当前任期)(?![a-z])/i;
-/** Words that describe the cluster. They are refused as server names if the table has enough servers without them. */
+/** Words that describe the cluster. They're rejected as server names if the table has enough servers without them. */
 const OF_CLUSTER = /^(?:terms?|commit(?:s|ted)?|applied|majority|quorum|votes?|任期|已?提交|多数派)$/i;
 const CAPTION =
   /^(?:exercise|question|problem|case|example|fig(?:ure|\.)?|table|scenario|situation|part|task|step|slide|page|quiz|exam|homework|lab|第|题目?|例题?|图|表|问题|练习|习题|情况|场景) ?(?:\d[\d.]*[a-z]?|(?<= )[a-z]\b)(?! ?:? ?[\d[|-]|\t|,)/i;
@@ -42,8 +43,8 @@ export interface ReadTable {
 }
 
 /**
- * @param firstIndex what `first entry` says, or null
- * @param count what `servers` says, or null; servers without a row are empty
+ * @param firstIndex the value of the `first entry` line, or null
+ * @param count the value of the `servers` line, or null. Servers without a row get an empty log.
  */
 export function parseTable(typed: readonly SourceLine[], firstIndex: number | null, count: number | null): ReadTable {
   const reader = new TableReader(firstIndex, count);
@@ -104,7 +105,7 @@ class TableReader {
     return rows >= (this.count === null ? RUN_LIMITS.serversLeast : 1);
   }
 
-  /** "Exercise 3" above the table, or "Figure 7" below it. */
+  /** Removes captions, such as "Exercise 3" above the table or "Figure 7" below it. */
   private withoutCaptions(lines: readonly SourceLine[]): readonly SourceLine[] {
     const isRow = ({ text }: SourceLine) => !CAPTION.test(text);
     const rest = lines.slice(lines.findIndex(isRow), lines.findLastIndex(isRow) + 1);
@@ -299,7 +300,7 @@ function areEntriesWords(rows: readonly RawRow[]): boolean {
   return bare.some((tokens) => countOf(tokens, 'term') > 1) || (isInGrid && bare.length === rows.length);
 }
 
-/** Adds empty servers. Rows that are called S2 or S5 keep those places. */
+/** Pads the table to `count` rows with empty servers. Rows with names like S2 or S5 stay in those positions. */
 function filledUp(rows: readonly RawRow[], count: number): readonly RawRow[] {
   const usual = Array.from({ length: count }, (_, i): RawRow => ({ line: 1, name: `S${i + 1}`, tokens: [] }));
   const placed = usual.map((empty) => rows.find(({ name }) => name?.toUpperCase() === empty.name) ?? empty);

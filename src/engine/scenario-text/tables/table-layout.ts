@@ -1,4 +1,4 @@
-/** Takes the layout of slides, spreadsheets and Markdown out of a table's lines. */
+/** Strips the formatting of slides, spreadsheets, and Markdown from a table's lines. */
 import { atLine, excerpt, refuse } from '../scenario-errors';
 import type { ReadingNote } from '../scenario-types';
 import { mapOutsideQuotes, splitOutsideQuotes } from '../syntax/words';
@@ -12,7 +12,10 @@ export interface SourceLine {
 export const numbersIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
 export const countsUp = (numbers: readonly number[]) => numbers.every((number, i) => number === numbers[0] + i);
 
-/** A line of a CSV file with commas and without quotes; empty if all its cells are. Other lines stay as they are. */
+/**
+ * Normalizes a CSV line to commas without quotes, or to an empty string if its cells are all empty. Other lines are
+ * unchanged.
+ */
 export function withoutCsvMarks(text: string): string {
   const bare = /^"[^"]*"(?:[,;\t](?:"[^"]*")?)+$/.test(text) ? text.replaceAll('"', '') : text;
   if (/^[,;\s]*$/.test(bare)) return '';
@@ -29,7 +32,9 @@ export function withSemicolonsAsCommas(lines: readonly SourceLine[]): readonly S
   return lines.map((one) => ({ ...one, text: mapOutsideQuotes(one.text, (part) => part.replaceAll(';', ',')) }));
 }
 
-/** Whether a line is only a separator, such as `|---|:-:|`. A single dash is not one: it is an empty log. */
+/**
+ * Whether a line is only a separator, such as `|---|:-:|`. A single dash doesn't count, because it means an empty log.
+ */
 export const isRule = (text: string): boolean =>
   /^[-|:+=\s\u2500-\u257f]+$/.test(text) && /--|==|[\u2500-\u257f]|\|[\s:]{0,3}-|-[\s:]{0,3}\|/.test(text);
 
@@ -43,7 +48,7 @@ export function withoutMarkdown(typed: string): string {
   return cells.join('\t').replaceAll('\\|', '|').trim();
 }
 
-/** What a column may be headed, and how its cell is written in a row. */
+/** The headings that identify each kind of column. */
 const COLUMNS = {
   name: /^(?:(?:server|node|replica|peer|machine|host)s?(?:id|name)?|names?|id|节点|服务器|机器|名称|名字)?$/,
   entries: /^(?:logs?(?:entries|terms|contents?)?|entry|entries|terms|日志(?:条目)?|条目)$/,
@@ -68,7 +73,7 @@ export interface Layout {
   readonly notes: readonly ReadingNote[];
 }
 
-/** Reads the rows by their header, if the first line names columns of several kinds, or a server in each. */
+/** Reads the rows by their header, if the first line names columns of several kinds or has a column for each server. */
 export function byColumns(lines: readonly SourceLine[]): Layout {
   const [header, ...rows] = lines;
   const separator = header?.text.includes('\t') ? /\t/ : /,/;
@@ -98,7 +103,7 @@ export function byColumns(lines: readonly SourceLine[]): Layout {
 }
 
 function rowByColumns(cells: readonly string[], columns: readonly (Column | undefined)[]): string {
-  // The last column may hold the whole log, a cell for each entry.
+  // If the last column is the log, it may continue in extra cells, one for each entry.
   const rest = columns.at(-1) === 'entries' || columns.at(-1) === 'index' ? 'index' : undefined;
   const log: string[] = [];
   const said: string[] = [];
@@ -113,7 +118,7 @@ function rowByColumns(cells: readonly string[], columns: readonly (Column | unde
   return [`${cells[0].replace(/:$/, '')}: ${log.join(' ')}`, ...said].join(', ');
 }
 
-/** A column for each server, and a line for each index. */
+/** Converts a table that has a column for each server and a line for each index. */
 function transposed(
   header: SourceLine,
   servers: readonly string[],
@@ -136,10 +141,10 @@ function transposed(
 }
 
 const PAIR = /[([<{⟨] ?t?(\d+) ?[, ] ?t?(\d+) ?[)\]>}⟩]/gi;
-/** `3:2` is also an entry of term 3 whose command is 2. */
+/** Matches a pair like `3:2`, which could also be an entry from term 3 whose command is 2. */
 const COLON_PAIR = /(?<=[\s,[(])(\d+):(?:(?<=[[(]\d+:) )?(\d+)(?=[\s,\])]|$)/g;
 
-/** Entries such as `(1,1) (2,1)`: the number that counts up in every row is the index, and the other the term. */
+/** Replaces pairs such as `(1,1) (2,1)` with their terms. The number that counts up in every row is the index. */
 export function withoutPairs(
   rows: readonly SourceLine[],
   firstIndex: number | null,

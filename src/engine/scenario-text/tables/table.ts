@@ -24,7 +24,9 @@ export function initialStatesOf(table: LogTable): InitialServerState[] {
   }));
 }
 
-/** Who is said to lead the term, or else has the most of its entries. */
+/**
+ * The server that the table marks as the term's leader or, failing that, the one with the most entries from that term.
+ */
 function leaderOfTerm({ rows }: LogTable, terms: readonly Term[], term: Term): ServerId | null {
   const named = rows.findIndex((row, i) => row.leader && terms[i] === term);
   if (named >= 0) return named + 1;
@@ -33,7 +35,7 @@ function leaderOfTerm({ rows }: LogTable, terms: readonly Term[], term: Term): S
   return most === 0 ? null : counts.indexOf(most) + 1;
 }
 
-/** The lines that mean this table. */
+/** Prints a table in scenario syntax. */
 export function printTable({ firstIndex, rows }: LogTable): string {
   const names = rows.map(({ name }) => name);
   const lines = rows.map((row) => printRow(row, names));
@@ -60,7 +62,10 @@ function printRow(
   return `${name}: ${parts.filter(Boolean).join(', ')}`.trimEnd();
 }
 
-/** The text with this table in place of a scene's. All other lines stay as typed. Null if the text cannot be read. */
+/**
+ * Replaces a scene's table in a lesson's source, leaving the other lines as typed. Returns null if the source doesn't
+ * parse.
+ */
 export function withTable(text: string, table: LogTable, scene = 0): string | null {
   const parsed = parseLesson(text);
   if (!parsed.ok) return null;
