@@ -1,5 +1,3 @@
-/** Checks runs with bookmarks. */
-
 import type { Bookmark, Run } from '../sim';
 import { errorResult, isRecord, okResult, type Result } from '../utils';
 import { RUN_LIMITS } from './run-limits';

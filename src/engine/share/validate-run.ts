@@ -1,4 +1,4 @@
-/** Validates runs from outside. Links, files and host pages all go through here. */
+/** Validates untrusted runs. Everything from links, files, and host pages goes through here. */
 
 import { type Operation, READ_MODES, type ServerId } from '../cluster-model';
 import { type DecisionAnswer, RULE_SWITCHES, type RuleSwitch } from '../raft';
@@ -37,8 +37,8 @@ const flag = optionalValidator((value, name) => (value === true ? null : `${name
 type Checks<T> = { readonly [K in keyof T]-?: Validator };
 
 /**
- * The run, or an error that names the field: "action 3: server must be between 1 and 5". For runs with bookmarks use
- * `validateRunWithBookmarks`.
+ * Returns the run, or an error that names the field, such as "action 3: server must be between 1 and 5". For runs with
+ * bookmarks, use `validateRunWithBookmarks`.
  */
 export function validateRun(value: unknown): Result<Run> {
   const servers = countServers(value);
@@ -59,7 +59,9 @@ export function validateAction(value: unknown, servers: number): Result<Action> 
   return problem === null ? okResult(value as Action) : errorResult(problem);
 }
 
-/** The number of servers limits server ids. If it is invalid itself, that is reported separately. */
+/**
+ * The run's number of servers, which limits the valid server IDs. If that number is invalid, it's reported separately.
+ */
 function countServers(run: unknown): number {
   const config = isObject(run) ? run.config : null;
   const servers = isObject(config) ? config.servers : null;
@@ -72,7 +74,7 @@ function countAdded(run: unknown): number {
   return actions.filter((recorded) => isObject(recorded?.action) && recorded.action.type === 'addServer').length;
 }
 
-/** @param most initial servers and those added later */
+/** @param most the number of servers, including those that are added later */
 function runCheck(servers: number, most: number): Validator {
   const action = typed(actionFields(most));
   const recorded = objectValidator({

@@ -3,7 +3,7 @@ import { isRecord } from '../utils';
 
 export type Validator = (value: unknown, name: string) => string | null;
 
-/** The name of the whole value. */
+/** The name that error messages use for the top-level value. */
 export const ROOT_FIELD_NAME = 'the run';
 
 export const isObject = isRecord;
@@ -39,7 +39,7 @@ export const oneOfValidator =
     return quoted ?? `${name} must be one of ${someOf(values)}, not ${quote(value)}`;
   };
 
-/** Lists as many values as fit in a sentence. */
+/** Lists the first seven values for an error message, and counts the rest. */
 function someOf(values: readonly (string | number)[]): string {
   const shown = values.slice(0, 7).join(', ');
   return values.length > 7 ? `${shown} and ${values.length - 7} more` : shown;
@@ -82,7 +82,7 @@ export const objectValidator =
     return null;
   };
 
-/** Adds a test to a check. `test` returns the error without the name. */
+/** Adds an extra test to a validator. `test` returns an error message without the field's name, or null. */
 export const refineValidator =
   <T>(check: Validator, test: (value: T) => string | null): Validator =>
   (value, name) => {

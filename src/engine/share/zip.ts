@@ -1,9 +1,8 @@
-/** Packs several files into one. */
 import { strToU8, zipSync } from 'fflate';
 
 export type ZipEntry = readonly [name: string, content: string | Uint8Array];
 
-/** A zip archive. The same files give the same bytes. */
+/** Creates a zip archive. The same files always produce the same bytes. */
 export function zipFiles(files: readonly ZipEntry[]): Uint8Array {
   const entries = files.map(([name, content]) => [name, typeof content === 'string' ? strToU8(content) : content]);
   // Zip files require a date; this is the earliest one they can hold.

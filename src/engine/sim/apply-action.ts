@@ -1,4 +1,4 @@
-/** What each recorded action does to the cluster. An action that cannot apply at its time does nothing. */
+/** Applies recorded actions to the cluster. An action that's impossible when its time comes does nothing. */
 
 import type { ServerId } from '../cluster-model';
 import { assertNever } from '../utils';
@@ -166,7 +166,10 @@ function applyToLink<P extends ProtocolTypes>(
   }
 }
 
-/** The process dies: it loses its memory, its timers, the write in progress and everything waiting for it. */
+/**
+ * Crashes a server. It loses its memory, its timers, any disk write in progress, and the messages that were queued
+ * there.
+ */
 export function crashHost<P extends ProtocolTypes>(world: WorldContext<P>, host: ServerHost<P>): void {
   host.status = 'crashed';
   world.protocol.restart(host);
@@ -190,7 +193,7 @@ function expireTimer<P extends ProtocolTypes>(world: WorldContext<P>, host: Serv
   }
 }
 
-/** Running timers keep their remaining time on the server's own clock. */
+/** Changes a server's clock. Running timers keep their remaining time as measured by that clock. */
 function setClock<P extends ProtocolTypes>(
   world: WorldContext<P>,
   host: ServerHost<P>,
@@ -208,7 +211,7 @@ function setClock<P extends ProtocolTypes>(
   host.clockOffset = offset;
 }
 
-/** The group number of each server, from 1; 0 for servers that no group lists. */
+/** Each server's partition group, counting from 1, or 0 for a server that isn't in any group. */
 function groupNumbers<P extends ProtocolTypes>(
   cluster: SimulatedCluster<P>,
   groups: readonly (readonly ServerId[])[],
@@ -245,7 +248,7 @@ function duplicateFlight<P extends ProtocolTypes>(world: WorldContext<P>, key: n
   world.emit({ type: 'duplicate', flight: copy });
 }
 
-/** Delivers a message at once, even through a held link, but not through a cut. */
+/** Delivers a message immediately, even through a held link, but not through a cut one. */
 function deliverFlight<P extends ProtocolTypes>(world: WorldContext<P>, key: number): void {
   const { cluster, now } = world;
   const flight = findFlight(cluster, key);

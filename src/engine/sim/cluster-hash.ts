@@ -1,4 +1,4 @@
-/** A fingerprint of a cluster. Equal digests mean equal histories. */
+/** A fingerprint of a cluster's state. Clusters with equal hashes had the same history. */
 
 import { entriesBetween, type Log } from '../cluster-model';
 import type { Snapshot } from '../raft';
@@ -7,7 +7,7 @@ import type { ServerHost, SimulatedCluster } from './cluster-state';
 import type { ProtocolTypes } from './protocol-types';
 import type { RaftTypes } from './raft-types';
 
-/** Number of last entries per log that go into the digest. Differences before them show in the draw counters. */
+/** How many of each log's last entries are hashed. An earlier difference still shows in the counts of random draws. */
 const TAIL = 256;
 
 /** 16 hexadecimal digits, the same in every JavaScript engine. */
@@ -43,7 +43,10 @@ function logParts(log: Log): unknown {
   return entriesBetween(log, log.index - TAIL + 1, log.index).map(({ index, term, command }) => [index, term, command]);
 }
 
-/** Drops the links between entries, which would include their whole history. Replaces Infinity, which JSON lacks. */
+/**
+ * Drops the links between entries, which would pull in their whole history, and replaces Infinity, which JSON can't
+ * represent.
+ */
 function withoutChains(key: string, value: unknown): unknown {
   if (key === 'previous' || key === 'jump' || key === 'image') return undefined;
   return value === Number.POSITIVE_INFINITY ? 'never' : value;

@@ -10,7 +10,7 @@ import type { ClientCommandOf, HostStatus, ProtocolTypes } from './protocol-type
 import type { RaftTypes } from './raft-types';
 import type { DurationRange, InitialServerState, LinkQuality, Microseconds, ProbabilityPpm, Timing } from './run';
 
-/** The number of a transition, from 1, in the total order. 0: the start of the run. */
+/** A transition's position in the run, counting from 1. The number 0 stands for the start of the run. */
 export type TransitionNumber = number;
 
 export interface SimulatedCluster<P extends ProtocolTypes = RaftTypes> {
@@ -38,10 +38,13 @@ export interface SimulatedCluster<P extends ProtocolTypes = RaftTypes> {
   readonly given?: readonly InitialServerState[];
   /** Overrides for decisions that haven't come up yet. Replace the array instead of mutating it. */
   decided?: readonly DecidedFor[] | undefined;
-  /** The election timeouts of servers that do not follow `timing`. Absent if there are none; replaced as a whole. */
+  /**
+   * The election timeouts of servers that override `timing`. Absent if there are none. Replace it instead of mutating
+   * it.
+   */
   electionTimeouts?: Readonly<Record<ServerId, DurationRange>>;
   electionMins?: Readonly<Record<ServerId, Microseconds>>;
-  /** The servers that have ever lost their disk. Absent if there are none; replaced as a whole. */
+  /** The servers that have ever lost their disk. Absent if there are none. Replace it instead of mutating it. */
   wiped?: readonly ServerId[];
 }
 
@@ -58,15 +61,18 @@ export interface ServerHost<P extends ProtocolTypes = RaftTypes> {
   /** The contents of the disk, which a restart loads. Replaced as a whole, never changed in place. */
   durable: Readonly<P['durable']>;
   disk: DurationRange;
-  /** When the disk write in progress ends; Infinity if there is none. The process handles nothing until then. */
+  /** When the current disk write ends, or Infinity if there's none. The process handles nothing until then. */
   writeDoneAt: Microseconds;
   writeStartedAt: Microseconds;
   writeCause: TransitionNumber;
   /** Messages to send when the write is done, in order. */
   outbox: Packet<P>[];
-  /** Messages that arrived while the process was paused or writing, or too early, in order of arrival. */
+  /**
+   * Messages that arrived while the process was paused or writing, or that the protocol isn't ready for, in arrival
+   * order.
+   */
   inbox: Flight<P>[];
-  /** When the election timer expires; Infinity if it is not set. */
+  /** When the election timer expires, or Infinity if it isn't set. */
   electionAt: Microseconds;
   electionSetAt: Microseconds;
   /** The transition that set the timer. */
@@ -74,10 +80,10 @@ export interface ServerHost<P extends ProtocolTypes = RaftTypes> {
   heartbeatAt: Microseconds;
   heartbeatSetAt: Microseconds;
   heartbeatCause: TransitionNumber;
-  /** Speed of the local clock in millionths of true time: 1_000_000 is exact. */
+  /** The speed of the local clock in millionths of true time, so 1_000_000 is exact. */
   clockRate: ProbabilityPpm;
   clockOffset: Microseconds;
-  /** When the rate was last set, in true time, and the local clock at that moment. */
+  /** When the clock's rate was last set, in true time. `clockThen` is what the local clock read at that moment. */
   clockSetAt: Microseconds;
   clockThen: Microseconds;
   store: P['machine'];
@@ -109,12 +115,12 @@ export interface ClientResponse {
 }
 
 export type ClientAnswer =
-  /** Completed as the entry at `index`, with the state machine's answer. */
+  /** The operation completed as the entry at `index`, with this answer from the state machine. */
   | ({ readonly type: 'done'; readonly index: number } & KeyValueAnswer)
-  /** Ask `leader` instead; null if this server knows no leader. */
+  /** The client should ask `leader` instead, which is null if this server doesn't know of one. */
   | { readonly type: 'redirect'; readonly leader: ServerId | null };
 
-/** Where a lost message disappears, as a fraction of its way. */
+/** How far along its path a lost message disappears, as a fraction. */
 export const LOST_MESSAGE_PATH_FRACTION = 0.38;
 
 /** Why a message never arrived. */
@@ -125,15 +131,15 @@ export interface Flight<P extends ProtocolTypes = RaftTypes> {
   readonly key: number;
   readonly packet: Packet<P>;
   readonly sentAt: Microseconds;
-  /** When it reaches its destination, or would if it is lost. */
+  /** When the message arrives, or when it would have arrived if it's lost. */
   readonly arrivesAt: Microseconds;
-  /** When something happens to it next: it arrives or is lost. */
+  /** When the message's next event is due, which is its arrival or its loss. */
   readonly due: Microseconds;
-  /** Why it will be lost in transit, or null. Known in advance, so that it can be drawn. */
+  /** Why the message will be lost in transit, or null. It's known in advance so that it can be drawn. */
   readonly dropReason: 'cut' | 'loss' | null;
-  /** The transition that sent it. */
+  /** The transition that sent the message. */
   readonly cause: TransitionNumber;
-  /** Delivered by hand, so held links let it through. */
+  /** Set if a `deliver` action forced the message through, so held links don't stop it. */
   readonly forced?: true;
 }
 
@@ -141,7 +147,7 @@ export interface NetworkState {
   quality: LinkQuality;
   /** Links with their own quality, keyed by `directedLinkIndex`. Replaced as a whole. */
   links: Readonly<Record<number, LinkQuality>>;
-  /** The partition group of each server; all equal without a partition. Index 0 is S1. */
+  /** Each server's partition group. They're all equal if there's no partition. Index 0 is S1. */
   groups: readonly number[];
   isolated: readonly boolean[];
   /** One-way cuts, indexed by `directedLinkIndex`. */
@@ -158,16 +164,16 @@ export interface NetworkState {
 export interface SimulatedClient<P extends ProtocolTypes = RaftTypes> {
   readonly id: number;
   crashed: boolean;
-  /** The server that the client believes leads, or null. */
+  /** The server that the client believes is the leader, or null. */
   leader: ServerId | null;
   /** Serial of the last operation. */
   serial: number;
   interval: Microseconds;
-  /** See the `setClients` action. Absent unless it's set, so that older runs keep their digests. */
+  /** See the `setClients` action. It's absent unless set, so that older runs keep their hashes. */
   steady?: true;
-  /** When the client starts its next own operation; Infinity: never. */
+  /** When the client starts its next automatic operation, or Infinity if it won't. */
   nextAt: Microseconds;
-  /** When the client acts next: the earliest of nextAt and all retryAt. */
+  /** When the client acts next, which is the earliest of `nextAt` and each pending operation's `retryAt`. */
   wakeAt: Microseconds;
   /** Operations without an answer, oldest first. */
   pending: PendingOperation<P>[];
@@ -183,11 +189,11 @@ export interface PendingOperation<P extends ProtocolTypes = RaftTypes> {
   readonly serial: number;
   readonly operation: P['operation'];
   readonly invokedAt: Microseconds;
-  /** The server asked last. */
+  /** The server that the client asked most recently. */
   readonly target: ServerId;
-  /** The user chose the server, so the client keeps using it unless it's redirected. */
+  /** Whether the user chose the server, in which case the client keeps using it unless it's redirected. */
   readonly pinned: boolean;
-  /** The client neither retries it nor follows a redirect. It waits, and then gives up. */
+  /** Set if the client must not retry or follow a redirect. It just waits, and then gives up. */
   readonly once?: true;
   /** When the client retries if it gets no response. */
   readonly retryAt: Microseconds;
@@ -204,13 +210,16 @@ export interface FinishedOperation<P extends ProtocolTypes = RaftTypes> {
   /** The server that answered, or the last one asked. */
   readonly target: ServerId;
   readonly attempts: number;
-  /** `fail`: it changed nothing. `unknown`: the client gave up; the operation may or may not take effect. */
+  /**
+   * `fail` means that the operation changed nothing. `unknown` means that the client gave up, so it may still take
+   * effect.
+   */
   readonly status: 'ok' | 'fail' | 'unknown';
   readonly index: number;
   readonly value: string | null;
 }
 
-/** Greater than any ServerId. */
+/** Must be greater than any ServerId. */
 export const DIRECTED_LINK_INDEX_STRIDE = 10;
 
 /** The index of a directed link in the arrays of `NetworkState`, and in the network's random streams. */
@@ -237,7 +246,10 @@ export function isServerToServerPacket<P extends ProtocolTypes>(packet: Packet<P
   return packet.type !== 'ClientRequest' && packet.type !== 'ClientResponse';
 }
 
-/** The host's clock without its offset, which is only for display. It never goes back, even when its rate changes. */
+/**
+ * The time on the host's clock, without the offset, which is only for display. It never runs backward, even when its
+ * rate changes.
+ */
 export function hostClockTime(
   { clockRate, clockSetAt, clockThen }: Pick<ServerHost, 'clockRate' | 'clockSetAt' | 'clockThen'>,
   now: Microseconds,

@@ -9,7 +9,7 @@ import {
 import type { ProtocolTypes, WorldConfig } from './protocol-types';
 import type { DurationRange, Timing } from './run';
 
-/** A cluster of any protocol, in a network without cuts. */
+/** Creates a cluster of any protocol, with a fully connected network. */
 export function createCluster<P extends ProtocolTypes>(
   { servers, clients, network }: WorldConfig,
   timing: Timing,
@@ -63,8 +63,8 @@ export function copyCluster<P extends ProtocolTypes>(
 }
 
 /**
- * Copying field by field, as in `createRunningHost`, is much faster than spreading, and searches copy thousands of
- * clusters.
+ * Copies a host field by field, like `createRunningHost`. That's much faster than spreading, and searches copy
+ * thousands of clusters.
  */
 export function copyHost<P extends ProtocolTypes>(
   host: ServerHost<P>,

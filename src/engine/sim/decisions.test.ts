@@ -16,7 +16,7 @@ import { createRaftCluster } from './raft-cluster';
 const decide = (server: ServerId, decision: DecisionAnswer) => ({ type: 'decide', server, decision }) as const;
 const expire = (server: ServerId) => ({ type: 'expireTimer', server }) as const;
 
-/** S1 asks for votes at 1 ms and leads from 21 ms on. S2 asks at 2 ms, in the same term. */
+/** S1 asks for votes at 1 ms and becomes the leader at 21 ms. S2 asks at 2 ms, in the same term. */
 const rivals = quietTestRun({ actions: [[2, expire(2)]] });
 
 const rulesAt = (server: ServerId, run = rivals, until = 40) =>
@@ -61,7 +61,7 @@ describe('a decision made by an action', () => {
       operation: { type: 'put', key: 'x', value: '1' },
       to: 1,
     } as const;
-    /** The leader's commitIndex after each answer to its entry. */
+    /** The leader's commitIndex after each response to its AppendEntries. */
     const commits = (...actions: TimedTestActions) =>
       deliveryTransitions(
         simulateTestRun(quietTestRun({ actions: [[30, write], ...actions] }), 70),
@@ -72,7 +72,7 @@ describe('a decision made by an action', () => {
     const told = (answer: number) => commits([45, decide(1, { type: 'commitEntries', answer })]);
     expect(commits()).toEqual([0, 1, 1, 1]);
     expect(told(1)).toEqual([1, 1, 1, 1]);
-    // Nobody can commit entries that the leader does not have.
+    // Even an override can't commit entries that the leader doesn't have.
     expect(told(99)).toEqual([1, 1, 1, 1]);
     // An answer beyond the end of the log keeps only the entries that exist, and the leader's entries follow them.
     const keeper = simulateTestRun(

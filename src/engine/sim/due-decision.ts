@@ -18,9 +18,9 @@ export interface DueDecision<D extends DecisionId = DecisionId> {
   readonly at: Microseconds;
   /** The server that decides. */
   readonly by: ServerId;
-  /** What is on its disk. */
+  /** The contents of the server's disk. */
   readonly disk: Readonly<PersistentState>;
-  /** The rest of what it knows. */
+  /** The relevant parts of the server's in-memory state. */
   readonly server: Pick<RaftServer, 'role' | 'votesGranted' | 'matchIndex' | 'commitIndex' | 'configuration' | 'log'>;
   readonly message: DecisionMessage<D>;
   /** What Raft answers, and why. */

@@ -4,8 +4,8 @@ import type { Action, Bookmark, Microseconds, Run } from './run';
 import { timerStopsBefore } from './timer-stops';
 
 /**
- * The run with `action` at `time`. Drops later actions and bookmarks; the past does not change. Action times strictly
- * increase along a run. Timers that stood still run from then on.
+ * Adds `action` to the run at `time`, and drops all later actions and bookmarks. Action times strictly increase along a
+ * run. Any stopped timers run from then on.
  */
 export function withRecordedAction(run: Run, time: Microseconds, action: Action): Run;
 
@@ -20,7 +20,7 @@ export function withRecordedAction(run: AnyRun, time: Microseconds, action: AnyA
   return withBookmarks({ ...run, config, actions: [...kept, { at: time, action }] }, before);
 }
 
-/** The run with these bookmarks instead of its own. */
+/** A copy of the run with its bookmarks replaced. */
 export function withBookmarks<R extends AnyRun>(run: R, bookmarks: readonly Bookmark[]): R {
   const { bookmarks: _, ...rest } = run;
   return (bookmarks.length === 0 ? rest : { ...rest, bookmarks }) as R;

@@ -13,11 +13,11 @@ const spread: Action = { type: 'spreadTimers' };
 const lost: TimedTestActions = [[200, { type: 'crash', server: 1 }]];
 const seeds = Array.from({ length: 20 }, (_, seed) => seed);
 
-/** S1 leads soon after the start. */
+/** A run in which S1 becomes the leader soon after the start. */
 const led = (fields: TestRunOptions, ...then: TimedTestActions) =>
   testRun({ ...fields, actions: [[20, { type: 'expireTimer', server: 1 }], ...then] });
 
-/** Who stood for election in this period, in ms. */
+/** The servers that started an election between these times, in milliseconds. */
 const standing = (run: Run, from: number, until: number) =>
   simulateTestRun(run, until)
     .transitions.filter(({ at, kind }) => kind === 'electionTimeout' && at > ms(from))

@@ -22,7 +22,7 @@ export function timerExpirySpacing({ hosts, network }: SimulatedCluster, type: T
   return Math.max(MILLISECOND, 2 * (network.quality.latency.max + write));
 }
 
-/** Does nothing if only one timer runs. */
+/** Moves the running election timers' deadlines. Does nothing unless at least two are running. */
 export function rescheduleElectionTimers(cluster: SimulatedCluster, now: Microseconds, type: TimerMove): void {
   const waiting = hostsWithElectionTimer(cluster);
   if (waiting.length < 2) return;

@@ -4,13 +4,13 @@ import type { ClientCommand, Entry, Operation } from '../cluster-model';
 export interface KeyValueStore {
   values: Map<string, string>;
   sessions: Map<number, Session>;
-  /** The maps also belong to a copy, so they must be copied before the next change. */
+  /** Whether the maps are shared with a copy, in which case they must be copied before the next change. */
   shared: boolean;
 }
 
 /** One client's session. */
 interface Session {
-  /** The client has all answers below this serial, so duplicates of those operations are ignored. */
+  /** The client has the answers to all operations below this serial, so duplicates of those are ignored. */
   oldest: number;
   /** Answers that the client may still ask for, by serial. */
   readonly answers: Map<number, KeyValueAnswer>;
@@ -33,8 +33,8 @@ export function keyValueContents(store: KeyValueStore): ReadonlyMap<string, stri
 }
 
 /**
- * The state machine's answer: the resulting value, or null for a missing key. Not `ok`: the operation failed and
- * changed nothing.
+ * The state machine's answer. `value` is the key's resulting value, or null if it's missing. If `ok` is false, the
+ * operation failed and changed nothing.
  */
 export interface KeyValueAnswer {
   readonly value: string | null;
@@ -47,7 +47,7 @@ export const EMPTY_KEY_VALUE_ANSWER: KeyValueAnswer = { value: null, ok: true };
 /**
  * Applies an entry and returns the answer. A duplicate gets the first answer.
  *
- * @param repeatsCommands executes duplicates again; only for the broken rule
+ * @param repeatsCommands whether to execute duplicates again, for when the deduplication rule is turned off
  */
 export function applyEntryToKeyValueStore(store: KeyValueStore, entry: Entry, repeatsCommands = false): KeyValueAnswer {
   const { command } = entry;
@@ -71,8 +71,8 @@ function execute(store: KeyValueStore, { operation }: ClientCommand): KeyValueAn
 }
 
 /**
- * Executes an operation on the value of its key; null: the key is missing. Returns the resulting value. A `cas` that
- * finds another value and an `inc` of non-numeric text fail and change nothing: to the linearizability checker they are
+ * Executes an operation on its key's current value, which is null if the key is missing. A `cas` that finds a different
+ * value fails and changes nothing, as does an `inc` of non-numeric text. The linearizability checker treats those as
  * reads.
  */
 export function evaluateKeyValueOperation(operation: Operation, present: string | null): KeyValueAnswer {

@@ -103,7 +103,7 @@ describe('a simulation', () => {
           for (const { server } of hosts) {
             if (server.role === 'leader') continue;
             const { nextIndex, matchIndex, sentIndex, ackedStamp, heardAt, requests, reads } = server;
-            // Any later change of a frozen list throws.
+            // Freezing the lists makes any later mutation throw.
             for (const list of [nextIndex, matchIndex, sentIndex, ackedStamp, heardAt, requests, reads]) {
               if (Object.freeze(list).length > 0) throw new Error(`S${server.id} is not a leader but has lists`);
             }
@@ -307,7 +307,10 @@ test('arbitrary runs cover every action', () => {
   expect(ACTION_TYPES.filter((type) => !actions.has(type))).toEqual([]);
 });
 
-/** Leaves out the states before and after, whose entries link to their whole history: too slow to compare. */
+/**
+ * Leaves out the states before and after, which are too slow to compare because their entries link to their whole
+ * history.
+ */
 function plain({ before, after, events, ...rest }: Transition): unknown {
   const short = (summary: Transition['before']) =>
     summary === null

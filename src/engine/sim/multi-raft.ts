@@ -17,9 +17,9 @@ import {
 const SEEDS = 900;
 
 /**
- * The run of one group: the same servers and network, with the actions on them and on this group.
+ * The run of one group, with the actions on the shared servers and network and on this group.
  *
- * @param group from 1; the first group is the run itself, without the actions on other groups
+ * @param group counts from 1. The first group's run is the run itself, without the actions on other groups.
  */
 export function runOfRaftGroup<R extends AnyRun>(run: R, group: number): R {
   if ((run.config.groups ?? 1) === 1) return run;
@@ -37,7 +37,7 @@ function actionIn(action: Action, group: number): UngroupedAction | null {
   return group === 1 || !isSingleGroupAction(action) ? action : null;
 }
 
-/** An action on a group, as the whole run records it. */
+/** Wraps an action on a group in the form that the whole run records. */
 export function toRaftGroupAction(action: UngroupedAction, group: number): Action;
 export function toRaftGroupAction(action: AnyAction, group: number): AnyAction;
 export function toRaftGroupAction(action: AnyAction, group: number): AnyAction {

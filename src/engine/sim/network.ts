@@ -1,6 +1,7 @@
 /**
- * The network: directed links that delay, lose, duplicate and reorder messages. It knows no protocol. A message is lost
- * if its link is cut at any moment of its flight, so a picture can show its fate in advance. Clients reach every server.
+ * The network, whose directed links delay, lose, duplicate, and reorder the messages of any protocol. A message is lost
+ * if its link is cut at any moment of its flight, so the picture can show its fate in advance. Clients can reach every
+ * server.
  */
 
 import type { ServerId } from '../cluster-model';
@@ -29,7 +30,7 @@ import type { LinkQuality, Microseconds } from './run';
 
 const MILLION = 1_000_000;
 
-/** Sends a packet and returns its flight. Call `maybeDuplicateFlight` afterwards. */
+/** Sends a packet and returns its flight. Call `maybeDuplicateFlight` afterward. */
 export function transmitPacket<P extends ProtocolTypes>(
   cluster: SimulatedCluster<P>,
   seed: number,
@@ -70,7 +71,10 @@ export function maybeDuplicateFlight<P extends ProtocolTypes>(
   );
 }
 
-/** Called when links were cut. Messages on them are lost at the cut, or at once if they are beyond it. */
+/**
+ * Call this after cutting links. Their messages are lost when they reach the cut, or immediately if they're already
+ * past it.
+ */
 export function dropFlightsOnCutLinks<P extends ProtocolTypes>(cluster: SimulatedCluster<P>, now: Microseconds): void {
   const { network, flights, held } = cluster;
   const dropReason = (flight: Flight<P>): Flight<P> => {
@@ -80,7 +84,7 @@ export function dropFlightsOnCutLinks<P extends ProtocolTypes>(cluster: Simulate
     return { ...flight, dropReason: 'cut', due: Math.max(now, messageLossTime(sentAt, arrivesAt)) };
   };
   updateFlightsInHeap(flights, dropReason);
-  // Messages at a held link or at a stopped process have not been received either.
+  // Messages that are waiting on a held link or in an inbox haven't been received yet, so they're lost too.
   for (const waiting of [held, ...cluster.hosts.map((host) => host.inbox)]) {
     for (const flight of waiting.splice(0)) {
       const changed = dropReason(flight);

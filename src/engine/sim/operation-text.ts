@@ -1,7 +1,7 @@
 /**
- * The text form of operations: x←8 sets, x+=8 appends, x++ adds one, x:1→2 compares and swaps, x? reads through the
- * log, and x? stale or another mode reads without it.
- * The commands of key-value stores work too: get x, put x 8.
+ * The text form of operations. `x←8` sets a key, `x+=8` appends, `x++` increments, and `x:1→2` is a compare-and-swap.
+ * `x?` reads through the log, and adding a mode, as in `x? stale`, bypasses it. Commands like `get x` and `put x 8`
+ * work too.
  */
 import type { Operation, ReadMode } from '../cluster-model';
 
@@ -34,7 +34,7 @@ const VERBS: readonly (readonly [verb: RegExp, rest: RegExp, symbols: string])[]
   [/^cas$/i, /^(\S+)\s+(\S+)\s(.+)$/, '$1:$2→$3'],
 ];
 
-/** Whether the text begins with a command in words, well-formed or not. */
+/** Whether the text begins with a verb such as `get` or `put`, even if the rest is malformed. */
 export const beginsWithCommandVerb = (text: string): boolean => VERBS.some(([verb]) => verb.test(text.split(/\s/)[0]));
 
 /** Parses an operation from the client's input field or a scenario. Returns null if the text isn't one. */

@@ -18,15 +18,15 @@ import type { Transition, TransitionEvent } from './transition-types';
 /** The server state that history views need. The optional fields apply to protocols with a Raft-like log. */
 export interface AnyServerSummary {
   readonly status: HostStatus;
-  /** The nearest Raft role. */
+  /** The closest equivalent Raft role. */
   readonly role: Role;
   /** The server's term, ballot, or epoch, or 0 if the protocol has none. */
   readonly currentTerm: Term;
-  /** Its leadership is fixed, so it never has a transition to leader. */
+  /** Whether the server is a fixed leader, which never has a transition to the leader role. */
   readonly isAppointed?: boolean;
-  /** It is elected, but takes no requests yet. */
+  /** Whether the server has been elected but doesn't accept requests yet. */
   readonly isElect?: boolean;
-  /** It is counting answers for one value, and goes idle once that is decided. */
+  /** Whether the server is counting responses for one value, and will go idle once that's decided. */
   readonly isProposing?: boolean;
   readonly votedFor?: ServerId | null;
   readonly commitIndex?: LogIndex;
@@ -50,15 +50,15 @@ export interface AnyProtocolTypes extends ProtocolTypes {
 /** A server learned a decision. */
 export interface DecideEvent {
   readonly type: 'decide';
-  /** What was decided about: a transaction, a slot or a zxid. */
+  /** The transaction, slot, or zxid that was decided. */
   readonly id: string;
   readonly value: string;
 }
 
-/** What a protocol that a reader wrote reports of a step. */
+/** What a user protocol reports about a step. */
 export interface UserProtocolEvent {
   readonly type: 'own';
-  /** What the code printed, or what has changed. */
+  /** What the code printed or, if it printed nothing, which fields changed. */
   readonly text: string;
   /** Violated properties, with the message of each. */
   readonly broken: readonly { readonly promise: string; readonly text: string }[];
@@ -94,44 +94,44 @@ export interface AnyRun {
   readonly config: AnyConfig;
   readonly actions: readonly { readonly at: Microseconds; readonly action: ProtocolActionOf<AnyProtocolTypes> }[];
   readonly bookmarks?: readonly Bookmark[];
-  /** See `Run`. Only runs of Raft have it. */
+  /** See `Run`. Only Raft runs have this. */
   readonly text?: string;
 }
 
 /** A protocol's event handlers. Each simulated world has its own instance. */
 export interface Protocol<P extends ProtocolTypes> {
-  /** The rule that a server writes to disk before it sends; reported with each write. */
+  /** The ID of the rule that a server must write to disk before it sends. It's reported with each write. */
   readonly writeRule: P['rule'];
   receive(host: ServerHost<P>, message: P['message']): void;
-  /** Whether something that was sent before this message is still missing. Then it waits in the inbox. */
+  /** Whether this message must wait in the inbox, because one that was sent before it is still missing. */
   isEarly?(host: ServerHost<P>, packet: Packet<P>): boolean;
   request(host: ServerHost<P>, command: ClientCommandOf<P>): void;
-  /** The timer of random length expired. */
+  /** Called when the randomized (`election`) timer expires. */
   timeout(host: ServerHost<P>): void;
-  /** The timer of fixed length expired. */
+  /** Called when the fixed-interval (`heartbeat`) timer expires. */
   interval(host: ServerHost<P>): void;
   /** Sets the server's first timers. After a restart it may also send and write. */
   begin(host: ServerHost<P>, isRestart: boolean): void;
   /** Rebuilds the server's memory from its disk. */
   restart(host: ServerHost<P>): void;
-  /** What its disk holds once the current write is done. */
+  /** What the server's disk will hold once the current write is done. */
   durable(host: ServerHost<P>): P['durable'];
-  /** The current write has reached the disk; what waited for it is about to be sent. */
+  /** Called when a disk write finishes, just before the messages that waited for it are sent. */
   stored?(host: ServerHost<P>): void;
   summary(host: ServerHost<P>): P['summary'];
   /** Called when the timing changes, for servers that cache it. */
   retime?(): void;
   /** Carries out an action that only this protocol has. */
   act(action: P['action'], host: ServerHost<P> | null): void;
-  /** Sends before the disk write is done; only for a broken rule. */
+  /** Whether the server sends messages before its disk write is done, which happens only with a rule turned off. */
   sendsEarly(host: ServerHost<P>): boolean;
   /** Whether a client that knows no leader may send its request to this server. */
   takesRequests(host: ServerHost<P>): boolean;
-  /** The operation that a client begins by itself, chosen by a random number. */
+  /** Chooses an automatic operation for a client, using a random number. */
   operation(number: number, client: SimulatedClient<P>): P['operation'];
 }
 
-/** `election`: a timeout of random length; `heartbeat`: a fixed interval for retransmissions. */
+/** `election` is a timeout of random length, and `heartbeat` is a fixed interval for retransmissions. */
 export type ServerTimerKind = 'election' | 'heartbeat';
 
 /** The simulator's services for a protocol's servers, actions, and clients. */
@@ -140,24 +140,24 @@ export interface WorldContext<P extends ProtocolTypes> {
   readonly run: ProtocolRunOf<P>;
   readonly now: Microseconds;
   readonly protocol: Protocol<P>;
-  /** Whether anybody listens to events and rules. */
+  /** Whether an observer is listening for events and rules. */
   readonly isObserved: boolean;
   /** The server handling the current transition, or null. */
   host: ServerHost<P> | null;
-  /** The server's durable state changed: it is written to disk before anything that is sent afterwards. */
+  /** Marks the server's durable state as changed, so that it's written to disk before any later message is sent. */
   persist(): void;
   send(message: P['message']): void;
   transmit(packet: Packet<P>): void;
   answer(host: ServerHost<P>, command: ClientCommandOf<P>, answer: ClientAnswer): void;
   /**
-   * Starts the timer, or restarts it if it is running.
+   * Starts the timer, or restarts it if it's running.
    *
-   * @param length on the server's own clock; by default as the run says
+   * @param length the duration on the server's own clock, which defaults to the run's timing
    */
   setTimer(timer: ServerTimerKind, length?: Microseconds): void;
   clearTimer(timer: ServerTimerKind): void;
-  /** Reports an event of the transition, such as a decision, for the check that all agree. */
+  /** Reports an event of the current transition, such as a decision for the agreement check. */
   emit(event: TransitionEvent<P>): void;
-  /** Reports that a rule fired, for captions and for "why". */
+  /** Reports that a rule fired, for captions and explanations. */
   rule(id: P['rule']): void;
 }

@@ -1,10 +1,10 @@
-/** The types by which the simulator is generic over a protocol. */
+/** The type parameters that make the simulator generic over protocols. */
 import type { ServerId } from '../cluster-model';
 import type { DurationRange, LinkQuality, Microseconds, TimerStop, WorldAction } from './run';
 
 export type HostStatus = 'up' | 'paused' | 'crashed';
 
-/** All types of one protocol, under one name. */
+/** Bundles all the types of one protocol into a single type parameter. */
 export interface ProtocolTypes {
   /** A server's memory, which a crash erases. `clock` is the time on its own clock. */
   readonly server: { clock: number };
@@ -13,17 +13,17 @@ export interface ProtocolTypes {
   readonly message: MessageEnvelope;
   /** What clients ask for. */
   readonly operation: object;
-  /** The state machine beside the server; null if there is none. */
+  /** The server's state machine, or null if the protocol has none. */
   readonly machine: unknown;
   /** Switches that can change during a run. */
   readonly options: object;
   readonly config: WorldConfig;
-  /** The form of its runs. */
+  /** The type of the protocol's runs. */
   readonly run: BaseRunFields;
   /** The actions that only this protocol has. */
   readonly action: { readonly type: string };
   readonly rule: string;
-  /** What only this protocol reports of a transition. */
+  /** The transition events that only this protocol has. */
   readonly event: { readonly type: string };
   /** The part of a server's state whose changes are shown. */
   readonly summary: { readonly status: HostStatus };
@@ -31,7 +31,7 @@ export interface ProtocolTypes {
 
 export interface MessageEnvelope {
   readonly type: string;
-  /** Unique within a run; assigned by the world. */
+  /** Unique within a run. The simulator assigns it. */
   id: number;
   readonly from: ServerId;
   readonly to: ServerId;
@@ -44,7 +44,7 @@ export interface BaseRunFields {
   readonly actions: readonly { readonly at: Microseconds; readonly action: object }[];
 }
 
-/** What the world has to know of a run's configuration. */
+/** The parts of a run's config that the simulator needs. */
 export interface WorldConfig {
   readonly servers: number;
   readonly network: LinkQuality;
@@ -60,7 +60,7 @@ export interface WorldConfig {
   };
 }
 
-/** What the world needs of a run. */
+/** The parts of a run that the simulator needs. */
 export interface ProtocolRunOf<P extends ProtocolTypes> {
   readonly seed: number;
   readonly config: P['config'];

@@ -79,10 +79,10 @@ export function simulateRaftRun(
 }
 
 /**
- * Carries out all transitions up to and including `until`. Changes `cluster` in place. A shorter simulation is a prefix
- * of a longer one. Without an observer nothing is recorded, which is much faster.
+ * Carries out all transitions up to and including `until`, modifying `cluster` in place. A shorter simulation is a
+ * prefix of a longer one. If there's no observer, nothing is recorded, which is much faster.
  *
- * @param decide makes the decisions that no action has made
+ * @param decide overrides the decisions that the run's actions haven't already overridden
  */
 export function advanceCluster(
   cluster: SimulatedCluster,
@@ -105,7 +105,7 @@ export function advanceClusterUntil(
   return new SimulatedWorld(raftWith(decide), cluster, run, null).advance(until, enough);
 }
 
-/** The time of the next transition; Infinity if there will be none. */
+/** The time of the next transition, or Infinity if there won't be one. */
 export function nextTransitionTime(cluster: SimulatedCluster, run: Run): Microseconds {
   return new SimulatedWorld(createRaftProtocol, cluster, run, null).nextTime();
 }
@@ -181,7 +181,7 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
     return isMember(server.configuration, id);
   }
 
-  /** Mostly writes of one digit to x, y and z, and some reads. */
+  /** Chooses a random operation. Most are one-digit writes to x, y, or z, and one in ten is a read. */
   operation(number: number): Operation {
     const isRead = (number >>> 16) % 10 === 0;
     const reads = READS_BY_MODE[this.world.run.config.clients.reads];
@@ -254,7 +254,7 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
     }
   }
 
-  /** The server keeps its ID and initial configuration, which come from its settings and not from its disk. */
+  /** Erases a server's disk. It keeps its ID and initial configuration, which come from its settings. */
   private wipe(host: RaftHost): void {
     const { cluster } = this.world;
     const wasDown = host.status === 'crashed';
@@ -367,7 +367,7 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
 const electionMinOf = ({ electionMins, timing }: SimulatedCluster, { id }: RaftHost): Microseconds =>
   electionMins?.[id] ?? timing.electionMin;
 
-/** The operations that clients choose from. Shared objects, because a long log contains each many times. */
+/** The operations that clients choose from. They're shared objects, because a long log contains each one many times. */
 const KEYS = ['x', 'y', 'z'];
 const GETS: readonly Operation[] = KEYS.map((key) => ({ type: 'get', key }));
 const READS = (mode: ReadMode): readonly Operation[] => KEYS.map((key) => ({ type: 'read', key, mode }));

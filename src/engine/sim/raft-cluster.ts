@@ -1,4 +1,4 @@
-/** Creating and copying clusters of Raft. */
+/** Creating and copying Raft clusters. */
 import {
   appendToLog,
   type Command,
@@ -64,7 +64,7 @@ const FIRST_SERVERS: (readonly number[])[] = [];
 function startHost(run: Run, id: number, voters: readonly number[], root: Log, log: Log): ServerHost {
   const { options, disk, initial } = run.config;
   const start = initial?.[id - 1] ?? null;
-  // A server that waits to be added knows no other server.
+  // A server that's waiting to be added doesn't know any other server.
   const configuration = voters.includes(id) ? configurationOf(voters) : EMPTY_CONFIGURATION;
   const snapshot =
     root === EMPTY_LOG
@@ -78,7 +78,7 @@ function startHost(run: Run, id: number, voters: readonly number[], root: Log, l
   return host;
 }
 
-/** What a running server knows at the start beyond its disk: what is committed, and who leads. */
+/** Sets the initial in-memory state of a running server, such as its commitIndex and who the leader is. */
 function restoreMemory({ server, store }: ServerHost, initial: readonly InitialServerState[]): void {
   const { committed = 0, leader } = initial[server.id - 1];
   server.commitIndex += committed;

@@ -5,10 +5,10 @@ import type { KeyValueStore } from './key-value-store';
 import type { HostStatus } from './protocol-types';
 import type { RaftAction, RaftGroupAction, Run, RunConfig } from './run';
 
-/** What only servers of Raft do. */
+/** The transition events that only Raft has. */
 export type RaftTransitionEvent =
   | { readonly type: 'apply'; readonly entry: Entry; readonly value: string | null }
-  /** The server replaced its applied entries by a snapshot. */
+  /** The server replaced its applied entries with a snapshot. */
   | { readonly type: 'takeSnapshot'; readonly snapshot: Snapshot }
   /** The server installed its leader's snapshot. */
   | { readonly type: 'restore'; readonly snapshot: Snapshot };

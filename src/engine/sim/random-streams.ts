@@ -1,4 +1,7 @@
-/** Numbers of the random streams. There is one per purpose and place, so that changing one action changes few draws. */
+/**
+ * The IDs of the random streams. Each server or link has one per purpose, so that changing one action changes few
+ * draws.
+ */
 import { DIRECTED_LINK_INDEX_STRIDE } from './cluster-state';
 
 const LINKS = DIRECTED_LINK_INDEX_STRIDE * DIRECTED_LINK_INDEX_STRIDE;

@@ -18,26 +18,26 @@ export interface Run {
   readonly config: RunConfig;
   /** Actions from outside, in order of `at`. */
   readonly actions: readonly RecordedAction[];
-  /** Named instants in presentation order; absent if there are none. */
+  /** Named times, in presentation order. Absent if there are none. */
   readonly bookmarks?: readonly Bookmark[];
   /** The source of the scenario that this run was compiled from. It doesn't affect the simulation. */
   readonly text?: string;
 }
 
-/** A named instant. It describes the run and does not affect it. */
+/** A named time in a run. It doesn't affect the simulation. */
 export interface Bookmark {
   readonly at: Microseconds;
   readonly name: string;
-  /** Shown to everyone; may be empty. */
+  /** A caption for the audience, which may be empty. */
   readonly caption: string;
-  /** Shown only to the lecturer; may be empty. */
+  /** Speaker notes for the instructor, which may be empty. */
   readonly notes: string;
 }
 
 export interface RunConfig {
   /** Number of servers, 2 to 9. */
   readonly servers: number;
-  /** Number of initial voters, from S1 on; the others wait to be added (§6). 0: all. */
+  /** The number of initial voters, starting from S1, or 0 for all servers. The others wait to be added (§6). */
   readonly voters: number;
   readonly options: RaftOptions;
   readonly timing: Timing;
@@ -48,7 +48,7 @@ export interface RunConfig {
   readonly initial: readonly InitialServerState[] | null;
   /** Number of Raft groups on the same servers, from 1; see multi-raft.ts. */
   readonly groups: number;
-  /** What the first servers are called. Absent: S1, S2 and so on. */
+  /** The names of the first servers. Defaults to S1, S2, and so on. */
   readonly names?: readonly string[];
   /**
    * The index of the first entry in `initial` (default 1). Earlier entries are committed and in every server's
@@ -82,7 +82,10 @@ export interface Timing {
 /** How a directed link treats messages. Varying latency also reorders them. */
 export interface LinkQuality {
   readonly latency: DurationRange;
-  /** Distribution of latencies over the range. `tail`: most near the minimum, a few far beyond the maximum. */
+  /**
+   * How latencies are distributed over the range. With `tail`, most are near the minimum and a few are far beyond the
+   * maximum.
+   */
   readonly shape: LatencyShape;
   readonly loss: ProbabilityPpm;
   readonly duplication: ProbabilityPpm;
@@ -94,7 +97,7 @@ export type LatencyShape = (typeof LATENCY_SHAPES)[number];
 export interface ClientConfig {
   /** Number of clients, 0 to 9. Partitions between servers do not affect them. */
   readonly count: number;
-  /** Average time between a client's own operations; 0: only on request. */
+  /** The average time between a client's automatic operations, or 0 to send operations only on request. */
   readonly interval: Microseconds;
   /** How long a client waits for a response before it retries. */
   readonly timeout: Microseconds;
@@ -107,16 +110,22 @@ export interface ClientConfig {
 export interface InitialServerState {
   readonly currentTerm: Term;
   readonly votedFor: ServerId | null;
-  /** The terms of its entries, from the first index on. */
+  /** The terms of the server's entries, from the first index on. */
   readonly log: readonly Term[];
-  /** The command of each entry; null: it has none. Absent: entries with equal index and term get the same write. */
+  /**
+   * Each entry's command, or null for an entry without one. If absent, each entry gets a write based on its index and
+   * term.
+   */
   readonly commands?: readonly (Operation | null)[];
-  /** How many of these entries it knows to be committed, and has applied. */
+  /** How many of these entries the server knows are committed, and has applied. */
   readonly committed?: number;
-  /** The server starts as a leader that hasn't heard from its followers yet. */
+  /** Whether the server starts as a leader that hasn't heard from its followers yet. */
   readonly leader?: boolean;
   readonly crashed?: boolean;
-  /** Its term and vote are on disk only if the rules that persist them are on. If absent, they're on disk regardless. */
+  /**
+   * Whether the term and vote are on disk only if the rules that persist them are on. Otherwise they're on disk
+   * regardless.
+   */
   readonly inMemory?: boolean;
 }
 
@@ -129,8 +138,8 @@ export interface RecordedAction {
 export type Action = UngroupedAction | RaftGroupAction;
 
 /**
- * An action on one of the other groups on the same servers; 2 is the second group. It wraps the action, because recorded
- * actions are frozen and get no new field.
+ * An action on one of the other Raft groups on the same servers, starting with group 2. It wraps the action, because
+ * the released action types can't get new fields.
  */
 export interface RaftGroupAction {
   readonly type: 'inGroup';
@@ -200,22 +209,22 @@ export type WorldAction<Requested> =
   | { readonly type: 'duplicate'; readonly message: number }
   | { readonly type: 'deliver'; readonly message: number }
   // Clients.
-  /** `to`: the server to ask and keep to; null: the one the client believes leads. */
+  /** `to` is the server to ask and stick with, or null for the one that the client believes is the leader. */
   | {
       readonly type: 'clientRequest';
       readonly client: number;
       readonly operation: Requested;
       readonly to: ServerId | null;
-      /** The client never sends it again by itself. */
+      /** Set if the client must never retry the request on its own. */
       readonly once?: true;
     }
-  // With `steady`, the load doesn't wait for requests that were sent `once`, which may never get a reply.
+  // With `steady`, automatic operations don't wait for requests that were sent `once`, which may never get a reply.
   | { readonly type: 'setClients'; readonly interval: Microseconds; readonly steady?: true }
   /** The client stops. After a restart it retries its pending operations with the same serials. */
   | { readonly type: 'crashClient'; readonly client: number }
   | { readonly type: 'restartClient'; readonly client: number };
 
-/** Every other action belongs to a protocol. */
+/** The types of `WorldAction`. Every other action belongs to a protocol. */
 export const WORLD_ACTION_TYPES: readonly string[] = [
   'crash',
   'restart',
@@ -248,22 +257,24 @@ export const WORLD_ACTION_TYPES: readonly string[] = [
 export type RaftAction =
   /** All running election timers expire now. */
   | { readonly type: 'alignTimers' }
-  /** The running election timers expire one after another from now on, far enough apart for a winner. */
+  /** The running election timers expire one after another, starting now and far enough apart that the first can win. */
   | { readonly type: 'spreadTimers' }
   /** The server draws its election timeouts from this range, and restarts its timer. */
   | { readonly type: 'setElectionTimeout'; readonly server: ServerId; readonly timeout: DurationRange }
-  /** Sets how long the server waits for a silent leader, or as leader for a silent majority (D§6.2, D§9.6). */
+  /**
+   * Sets how long the server waits for a silent leader or, if it's the leader, for a silent majority (D§6.2, D§9.6).
+   */
   | { readonly type: 'setElectionMin'; readonly server: ServerId; readonly electionMin: Microseconds }
   /** The client sends its latest unanswered request to this server, with the same serial (§8). */
   | { readonly type: 'retryRequest'; readonly client: number; readonly to: ServerId }
   /** A candidate sends its RequestVote to one server once more, in the same term (§5.1). */
   | { readonly type: 'askVote'; readonly server: ServerId; readonly to: ServerId }
-  /** Changes the options of all servers, including the broken rules. */
+  /** Changes the options of all servers, including which rules are turned off. */
   | { readonly type: 'setOptions'; readonly options: RaftOptions }
   // Members (§6), snapshots (§7) and leadership (D§3.10).
   /** Adds a host with the next number, whose server waits to be added to the configuration. */
   | { readonly type: 'addServer' }
-  /** Asks the server to make these the voters, in ascending order. Only a leader reacts. */
+  /** Asks the server to change the voters to these, which must be in ascending order. Only a leader acts on it. */
   | {
       readonly type: 'changeMembers';
       readonly server: ServerId;

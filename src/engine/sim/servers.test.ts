@@ -141,7 +141,7 @@ describe('a restart', () => {
   ];
 
   test('restores term, vote and log, and nothing else', () => {
-    // (Figure 2, State; §5.5)
+    // Only these three are persistent (Figure 2, State; §5.5).
     const { cluster, transitions } = calm(actions, 205);
     const host = cluster.hosts[0];
 
@@ -241,7 +241,7 @@ describe('a pause', () => {
   });
 
   test('of the leader makes it stale; it steps down on resuming', () => {
-    // It learns the newer term from the first message it handles (§5.1).
+    // The old leader learns the newer term from the first message that it handles (§5.1).
     const { cluster } = calm(
       [
         [30, pause(1)],
@@ -320,7 +320,7 @@ describe('a clock', () => {
   });
 
   test('that changes speed keeps the remaining local time of a wait', () => {
-    // S1 leads from 21.002 ms on. At 41.002 ms 30 of 50 ms are left, which now take 60.
+    // S1 becomes the leader at 21.002 ms. At 41.002 ms, 30 of the 50 ms are left, which now take 60.
     const [first] = heartbeats([[41.002, clock(1, 500_000)]]);
 
     expect(first).toBe(101_002);
