@@ -17,7 +17,7 @@ import { BreakpointBar } from './breakpoints/BreakpointBar';
 import { TimelineLoopRange } from './breakpoints/TimelineLoopRange';
 
 interface TimelinePaneProps {
-  /** Shows the scrubber without the timeline. */
+  /** Whether to show only the scrubber, without the timeline. */
   readonly low?: boolean;
   /** Extra content to show after the playback controls. */
   readonly children?: ReactNode;
@@ -60,7 +60,7 @@ const CompareTimelines = lazyComponent<object>(
   ({ children }) => <div className="time__picture">{children}</div>,
 );
 
-/** The timeline and the scrubber, at the available height; `compact`: the scrubber only. */
+/** The timeline and the scrubber, sized to the available height. With `compact`, only the scrubber is shown. */
 export function TimelinePicture({ compact = false }: { readonly compact?: boolean }) {
   const store = useAppStore();
   const box = useRef<HTMLDivElement>(null);

@@ -16,7 +16,7 @@ interface AlgorithmLineProps {
   readonly step: ListingStep | null;
   /** Whether this is the heading of the handler that ran last. */
   readonly isHandler?: boolean;
-  /** A heading expands to its lines, and any other line to its details. */
+  /** Whether the line is expanded. A heading expands to its lines, and any other line to its details. */
   readonly isExpanded: boolean;
   readonly onExpand: (isExpanded: boolean) => void;
   readonly selection: LineSelection;

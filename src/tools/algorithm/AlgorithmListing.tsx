@@ -24,7 +24,7 @@ interface AlgorithmListingProps {
   readonly selection: LineSelection;
 }
 
-/** The pseudocode, with idle handlers folded. */
+/** The pseudocode, with the handlers that aren't running folded. */
 export function AlgorithmListing({ listing, step, isPlaying, selection }: AlgorithmListingProps) {
   const texts = useTexts(LISTING_TEXTS);
   const words = useTexts(ALGORITHM_TEXTS);

@@ -4,7 +4,7 @@ import { ALGORITHM_TEXTS, useTexts } from '../../i18n';
 import { useAppStore } from '../../store';
 import { algorithmToReturnTo, stepAddress } from '../../store/route';
 
-/** Opens the story of what goes wrong without a rule. */
+/** A link to the story of what goes wrong without a rule. */
 export function FailureLink({ rule }: { readonly rule: RuleSwitch }) {
   const store = useAppStore();
   const { seeItBreak } = useTexts(ALGORITHM_TEXTS);

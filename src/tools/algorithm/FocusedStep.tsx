@@ -19,13 +19,16 @@ import type { LineSelection } from './useSelectedLine';
 interface FocusedStepProps {
   readonly listing: readonly AnyLine[];
   readonly step: ListingStep | null;
-  /** What to say while there's no step. */
+  /** What to show when there's no step. */
   readonly instead: ReactNode;
   readonly isPlaying: boolean;
   readonly selection: LineSelection;
 }
 
-/** One event, one handler, and one line. Each part has a fixed place, so that nothing moves between steps. */
+/**
+ * Shows one event, its handler, and one highlighted line. Each part has a fixed place, so that nothing moves between
+ * steps.
+ */
 export function FocusedStep({ listing, step, instead, isPlaying, selection }: FocusedStepProps) {
   const texts = useTexts(LISTING_TEXTS);
   const words = useTexts(ALGORITHM_TEXTS);
@@ -37,7 +40,7 @@ export function FocusedStep({ listing, step, instead, isPlaying, selection }: Fo
     () => step && litLineOf(trace, step, { words, explanations, listing: texts }, sought),
     [trace, step, words, explanations, texts, sought],
   );
-  // A selected line keeps its handler on screen, also while playback looks for it.
+  // A selected line keeps its handler on screen, even while playback is looking for it.
   const shown = selection.id ?? lit?.id;
   const [heading, ...rows] = blocks.find((block) => block.some(({ line }) => line.id === shown)) ?? [];
   const code = useRef<HTMLDivElement>(null);
@@ -89,7 +92,7 @@ export function FocusedStep({ listing, step, instead, isPlaying, selection }: Fo
 interface FocusedLineProps {
   readonly row: ListingRow;
   readonly step: ListingStep | null;
-  /** The step, unless the run is playing. */
+  /** The current step, or null while the run is playing. */
   readonly paused: ListingStep | null;
   readonly lit: ReturnType<typeof litLineOf>;
   readonly selection: LineSelection;

@@ -8,14 +8,14 @@ import { Button } from '../../ui';
 import { useExampleWrite } from '../../views/client/example-write';
 
 interface IdleOfferProps {
-  /** The followed server, or null for all. */
+  /** The followed server, or null if every server is followed. */
   readonly server: ServerId | null;
   readonly onActed: () => void;
 }
 
 const leaderOf = (frame: Frame) => ableLeaderOf(frame)?.id ?? null;
 
-/** Stands in for endless heartbeats, and offers something that makes the servers run other code. */
+/** Shown when only heartbeats lie ahead. It offers actions that make the servers run other code. */
 export function IdleOffer({ server, onActed }: IdleOfferProps) {
   const store = useAppStore();
   const words = useTexts(ALGORITHM_TEXTS);

@@ -8,7 +8,7 @@ import type { LineSelection } from './useSelectedLine';
 interface LineSearchProps {
   readonly line: AnyLine;
   readonly selection: LineSelection;
-  /** They share the buttons' row. */
+  /** Extra content for the row of buttons. */
   readonly children: ReactNode;
 }
 

@@ -17,7 +17,7 @@ interface LineSwitchProps {
   readonly onSwitch?: () => void;
 }
 
-/** Null for a line that can't be switched off. */
+/** The switch that turns a line off or on. Renders nothing for a line that has no switch. */
 export function LineSwitch({ row, step, onSwitch }: LineSwitchProps) {
   const store = useAppStore();
   const words = useTexts(ALGORITHM_TEXTS);

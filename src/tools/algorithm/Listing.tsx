@@ -5,7 +5,10 @@ import { type ListingRow, listingBlocks } from './listing-rows';
 
 interface ListingProps {
   readonly texts: ListingTexts;
-  /** A link to a section of the article, which follows each reason. A whole reason as a link would invite stray taps. */
+  /**
+   * Renders a link to a section of the article after each reason. Making the whole reason a link would invite stray
+   * taps.
+   */
   readonly linkTo?: (section: string) => ReactNode;
 }
 

@@ -4,13 +4,13 @@ import type { ListingRow } from './listing-rows';
 
 interface ListingExcerptProps {
   readonly rows: readonly ListingRow[];
-  /** The lines are what the caption is about. */
+  /** Whether to highlight the lines, because the caption is about them. */
   readonly isLit?: boolean;
   readonly link?: { readonly address: string; readonly label: string };
   readonly target?: '_blank';
 }
 
-/** A few lines of the pseudocode, beside the words that they implement. */
+/** A few lines of the pseudocode, shown beside the text that they implement. */
 export function ListingExcerpt({ rows, isLit = false, link, target }: ListingExcerptProps) {
   return (
     <div className={isLit ? 'excerpt is-lit' : 'excerpt'}>

@@ -1,4 +1,4 @@
-/** What a step worked with: the fields of its message, and the variables of its server. */
+/** Shows what a step worked with: its message's fields and its server's variables. */
 import type { ReactNode } from 'react';
 import type { ListingStep } from '../../engine/listing/listing-step';
 import { type Entry, entriesBetween, type RaftServer, type ServerId } from '../../engine/raft';
@@ -16,7 +16,7 @@ function Cell({ entry, state }: { readonly entry: Entry; readonly state?: 'delet
 
 interface ValueProps {
   readonly name: string;
-  /** The step changed it, or the lit line reads it. */
+  /** Whether the step changed the value, or the highlighted line reads it. */
   readonly isMarked: boolean;
   readonly children: ReactNode;
 }
@@ -28,7 +28,7 @@ const Value = ({ name, isMarked, children }: ValueProps) => (
   </div>
 );
 
-/** The fields by their names in the listing. */
+/** The fields of a step's message, keyed by their names in the pseudocode. */
 function fieldsOf({ transition: { flight } }: ListingStep, none: string): Record<string, ReactNode> {
   const m = flight?.packet;
   switch (m?.type) {
@@ -55,7 +55,7 @@ function fieldsOf({ transition: { flight } }: ListingStep, none: string): Record
   }
 }
 
-/** @param code the text of the lit line */
+/** @param code the text of the highlighted line */
 export function MessageFields({ step, code }: { readonly step: ListingStep; readonly code: string }) {
   const fields = fieldsOf(step, useTexts(ALGORITHM_TEXTS).values.words.none);
   if (Object.keys(fields).length === 0) return null;
@@ -84,7 +84,7 @@ function variableOfRole(
   const packet = transition.flight?.packet;
   const { role } = after.server;
   if (role === 'candidate' || (role === 'leader' && before.server.role === 'candidate')) {
-    // The engine forgets the votes once they have made a leader.
+    // The engine forgets the votes once they've elected a leader, so read them from the step's changes.
     const counted = lines.flatMap(({ changes }) => changes).findLast(({ name }) => name === 'votes')?.to;
     const votesOf = (server: RaftServer) => ((server === after.server && counted) || server.votesGranted) as ServerId[];
     return ['votes', (server) => (server.role === 'follower' ? '' : votesOf(server).map(nameOf).join(' '))];
@@ -96,7 +96,7 @@ function variableOfRole(
   return [`${list}[${nameOf(packet.from)}]`, (server) => String(server[list][packet.from])];
 }
 
-/** The same variables in the same places in every step, with their old values where they changed. */
+/** Shows a server's variables, with the old value of any that changed. They keep the same positions in every step. */
 export function ServerVariables({ step }: { readonly step: ListingStep }) {
   const { words } = useTexts(ALGORITHM_TEXTS).values;
   const [old, now] = [step.before.server, step.after.server];

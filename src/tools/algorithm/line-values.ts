@@ -9,9 +9,9 @@ import { type AlgorithmTexts, serverName } from '../../i18n';
 type Words = AlgorithmTexts['values'];
 
 export interface LineValues {
-  /** What the line looked at, such as "1 ≠ 2, true". */
+  /** What the line checked, such as "1 ≠ 2, true". */
   readonly read: string;
-  /** What it changed, such as "commitIndex 1 → 3". */
+  /** What the line changed, such as "commitIndex 1 → 3". */
   readonly did: readonly string[];
   /** False if the line only found that its condition was false. */
   readonly tookEffect: boolean;

@@ -9,7 +9,7 @@ export interface ListingRow {
   readonly depth: number;
   /** The line number, or "+" for a line added by turning a rule off, so that other lines keep their numbers. */
   readonly number: string;
-  /** Keywords are between asterisks. */
+  /** The line's text, with keywords between asterisks. */
   readonly text: string;
   /** The correct line, if a rule switch has replaced it. */
   readonly replaced: string | undefined;
@@ -46,7 +46,7 @@ export function excerptRows(texts: ListingTexts, lines: readonly string[], listi
 
 export const withoutMarkup = (text: string): string => text.replaceAll('*', '').replaceAll('\u00a0', ' ');
 
-/** For slides that are plain text, in a font whose spaces are narrow. */
+/** A row as indented plain text for slides. The indent is wide because the slides' font has narrow spaces. */
 export const indentedTextOf = ({ depth, text }: ListingRow): string => '      '.repeat(depth) + text;
 
 export function listingAsText(texts: ListingTexts): string {

@@ -48,7 +48,7 @@ const changesNothing = ({ old, now }: Seen) =>
   now.peers.every((p) => old.matchIndex[p] === now.matchIndex[p] && old.nextIndex[p] === now.nextIndex[p]);
 const ends = (n: number[]) => [n[0], n.at(-1)!];
 
-/** Each pattern covers one sentence or more. `n` has the numbers in the match, including those of servers. */
+/** Each pattern covers one or more sentences. `n` holds the numbers in the match, including those in server names. */
 const CLAIMS: readonly (readonly [RegExp, (seen: Seen, n: number[], text: string) => boolean])[] = [
   [/^S. didn’t win before its timer ran out, /, ({ old }) => old.role === 'candidate'],
   [

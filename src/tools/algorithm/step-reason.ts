@@ -1,4 +1,4 @@
-/** Says in plain words what a server handled in a step, and why its lit line did what it did. */
+/** Explains what a server handled in a step, and why the highlighted line did what it did. */
 import { decisiveLine } from '../../engine/listing/decisive-line';
 import { LINE_SWITCHES } from '../../engine/listing/line-switches';
 import type { ListingStep } from '../../engine/listing/listing-step';
@@ -9,7 +9,7 @@ import { type AlgorithmTexts, type ExplanationTexts, type ListingTexts, serverNa
 import type { StepFacts } from '../../i18n/en/sandbox/algorithm';
 import { lineValues } from './line-values';
 
-/** What follows the server's name, such as "receives RequestVote from S4". */
+/** Describes a step's event as the phrase that follows the server's name, such as "receives RequestVote from S4". */
 export function eventOf({ transition: { kind, flight } }: ListingStep, { events }: AlgorithmTexts): string {
   if (kind === 'electionTimeout' || kind === 'heartbeatTimeout') return events[kind];
   if (flight === null) return events.restart;
@@ -91,12 +91,16 @@ interface Texts {
 
 interface LitLine {
   readonly id: string;
-  /** The step would have gone differently with the line on. */
+  /** Whether the step would have gone differently with the line on. */
   readonly isFault: boolean;
   readonly reason: string;
 }
 
-/** @param sought a line that the reader asked for. It's lit in place of the decisive one, if the step reached it. */
+/**
+ * The line to highlight for a step, and its reason.
+ *
+ * @param sought a line that the reader asked for, which replaces the decisive one if the step reached it
+ */
 export function litLineOf(trace: Trace, step: ListingStep, texts: Texts, sought?: string): LitLine | null {
   const decisive = decisiveLine(step);
   const id = step.lines.some((line) => line.id === sought) ? sought : decisive?.id;

@@ -8,10 +8,10 @@ import { useAppState, useAppStore } from '../../store';
 /** How long a handler stays highlighted during playback, in real milliseconds, so that the pane doesn't flicker. */
 const HANDLER_STAYS_MS = 800;
 
-/** During playback, news stays in place of later bookkeeping for this much simulated time. */
+/** During playback, a notable step stays on screen instead of later bookkeeping for this much simulated time. */
 const NEWS_STAYS = 200 * MILLISECOND;
 
-/** The last step of a server, or of any server if it's null. */
+/** A server's last step, or the last step of any server if `server` is null. */
 export function useFollowedStep(server: ServerId | null): ListingStep | null {
   const store = useAppStore();
   const trace = useAppState(({ session }) => session.trace);

@@ -8,10 +8,10 @@ import { showStep } from './algorithm-actions';
 
 export interface LineSelection {
   readonly id: string | null;
-  /** Playback will stop the next time that the line runs. */
+  /** Whether playback will stop the next time that the line runs. */
   readonly isArmed: boolean;
   readonly result: LineSearchResult | null;
-  /** Also ends the search. */
+  /** Selects a line, and ends any search. */
   select(id: string | null): void;
   /** Plays to the next time that the line runs, or goes back to the last time. */
   search(direction: -1 | 1): void;

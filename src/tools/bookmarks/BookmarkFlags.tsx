@@ -12,18 +12,18 @@ interface BookmarkFlagsProps {
   readonly layout: TimelineLayout;
 }
 
-/** A flag with a number; its pole is at the left edge. */
+/** The outline of a numbered flag, with its pole at the left edge. */
 const FLAG = 'M5 21V1H19V13H5';
 
 const timeOf = (frame: Frame) => frame.time;
 
-/** The flags of the run on stage. */
+/** The flags for the current run's bookmarks. */
 export function BookmarkFlags(props: Omit<BookmarkFlagsProps, 'bookmarks'>) {
   const bookmarks = useAppState((state) => state.session.run.bookmarks);
   return bookmarks === undefined ? null : <BookmarkFlagList {...props} bookmarks={bookmarks} />;
 }
 
-/** Bookmarks as flags on the timeline that jump to their instants. Flags outside the visible range are left out. */
+/** Shows bookmarks as flags on the timeline that jump to their times. Flags outside the visible range are left out. */
 function BookmarkFlagList({ bookmarks, axis, layout }: BookmarkFlagsProps) {
   const store = useAppStore();
   const words = useTexts(BOOKMARK_TEXTS);

@@ -42,7 +42,8 @@ export function BookmarksPanel() {
       if (!isMoved.current) field.current?.focus();
       isMoved.current = false;
     };
-    // Focus at once if the sheet has it, so that buffered keys reach the field; otherwise after the sheet takes it.
+    // If the sheet already has the focus, move it now so that buffered keys reach the field. Otherwise, wait until the
+    // sheet takes it.
     if (document.activeElement?.closest('.sheet')) return take();
     const timer = setTimeout(take);
     return () => clearTimeout(timer);
@@ -130,7 +131,7 @@ export function BookmarksPanel() {
 
 interface RowProps {
   readonly bookmark: Bookmark;
-  /** From 0. */
+  /** The bookmark's index in the list. */
   readonly place: number;
   readonly count: number;
   readonly isCurrent: boolean;

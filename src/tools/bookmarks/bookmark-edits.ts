@@ -8,7 +8,7 @@ export const updateBookmark = (all: List, at: number, fields: Partial<Bookmark>)
 
 export const removeBookmark = (all: List, at: number): List => all.toSpliced(at, 1);
 
-/** Moves a bookmark one position up or down; at an end it stays. */
+/** Moves a bookmark one position up or down, unless it's already at that end of the list. */
 export function moveBookmark(all: List, at: number, by: -1 | 1): List {
   const to = at + by;
   if (all[at] === undefined || to < 0 || to >= all.length) return all;
@@ -20,5 +20,5 @@ export const sortBookmarks = (all: List): List => all.toSorted((a, b) => a.at - 
 
 export const areBookmarksSorted = (all: List): boolean => all.every(({ at }, i) => i === 0 || all[i - 1].at <= at);
 
-/** The index of the bookmark at an instant, or -1. */
+/** The index of the bookmark at a given time, or -1. */
 export const bookmarkIndexAt = (all: List, time: Microseconds): number => all.findIndex(({ at }) => at === time);

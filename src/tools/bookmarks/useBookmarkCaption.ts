@@ -3,7 +3,7 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { useAppState, useFrameSelector } from '../../store';
 import { bookmarkIndexAt } from './bookmark-edits';
 
-/** The caption of the bookmark at the play head; empty if there is none. */
+/** The caption of the bookmark at the play head, or an empty string if there's none. */
 export function useBookmarkCaption(): string {
   const bookmarks = useAppState((state) => state.session.run.bookmarks);
   const climax = useAppState((state) => state.playback.climax);

@@ -10,7 +10,7 @@ import { type RunBranch, useAppState, useAppStore } from '../../store';
 import { Button, FieldGroup, Icon, IconButton, SelectField } from '../../ui';
 import { useBranchName } from './useBranchName';
 
-/** The tree of branches: switch to one, compare, rename or delete it. */
+/** Shows the tree of branches, and lets the reader switch to, compare, rename, or delete one. */
 export function BranchesPanel({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
@@ -33,7 +33,7 @@ export function BranchesPanel({ onClose }: { readonly onClose: () => void }) {
       <ul className="branches" aria-label={texts.tree}>
         {branches
           .map((branch, i) => ({ branch, parts: forks[i + 1].at }))
-          // Newest first, because the user just came from there.
+          // List the newest first, because the user just came from there.
           .toReversed()
           .map(({ branch, parts }) => (
             <BranchItem key={branch.id} branch={branch} parts={parts} onClose={onClose} />
@@ -44,7 +44,7 @@ export function BranchesPanel({ onClose }: { readonly onClose: () => void }) {
           <div className="wrap">
             <Button onClick={() => store.branchHere()}>{texts.keep}</Button>
           </div>
-          {/* Another protocol has other rules and scenarios. */}
+          {/* Reset the form when the protocol changes, because its rules and scenarios differ. */}
           <OtherRun key={trace.kit.id} onClose={onClose} />
         </>
       )}
@@ -103,7 +103,7 @@ function BranchItem({ branch, parts, onClose }: BranchItemProps) {
   );
 }
 
-/** The title is limited in length. */
+/** The maximum length of a branch's title. */
 const TITLE_MAX = 60;
 
 /** Focuses the field when renaming starts. */
@@ -155,7 +155,7 @@ const WIDTH = 320;
 const PITCH = 30;
 const TOP = 16;
 
-/** Draws the branches on one time axis. Each starts where it left its parent; the current one comes first. */
+/** Draws the branches on one time axis, with the current one first. Each starts where it left its parent. */
 function BranchTree({ rows }: { readonly rows: readonly TreeRow[] }) {
   const end = Math.max(1, ...rows.map(({ until }) => until));
   const x = (time: Microseconds) => 6 + (Math.min(time, end) / end) * (WIDTH - 12);
@@ -193,7 +193,7 @@ function withOther(run: AnyRun, rule: string, rules: readonly string[]): AnyRun 
   );
 }
 
-/** Compares with another run: the same actions under another rule, or a scenario. */
+/** A form for comparing with another run, which is either a scenario or the same actions with one rule toggled. */
 function OtherRun({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;

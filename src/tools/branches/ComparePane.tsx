@@ -19,7 +19,7 @@ import { useStageMenu } from '../../views/useStageMenu';
 import { type ComparedBranch, useBranchOrder, useComparedBranch, useDivergence } from './compared-branch';
 import { useBranchName } from './useBranchName';
 
-/** Compares two branches at the same instant, side by side, with the differences marked. */
+/** Compares two branches side by side at the same time, with the differences marked. */
 export function ComparePane() {
   const compared = useComparedBranch();
   return compared === null ? null : <Both compared={compared} />;
@@ -38,7 +38,7 @@ function Both({ compared }: { readonly compared: ComparedBranch }) {
   const together = useMemo(() => columnsOf(a, b, differences), [a, b, differences]);
   const goOver = () => {
     store.switchBranch(compared.branch.id);
-    // The focused button disappears.
+    // Move the focus, because the focused button disappears.
     document.getElementById('stage')?.focus({ preventScroll: true });
   };
   const both = { differences, together };
@@ -75,7 +75,7 @@ interface HalfProps {
   readonly children: ReactNode;
 }
 
-/** The tables show the logs, with their differences. */
+/** The stages leave out the logs, because the tables show them with their differences. */
 const VIEW: StageView = { arrangement: 'ring', without: ['logs', 'values', 'client'] };
 
 function Half({ trace, source, frame, differences, name, together, children }: HalfProps) {
@@ -150,7 +150,7 @@ function Difference({ compared, differences }: DifferenceProps) {
   const current = useAppState((state) => state.session.current);
   const { found, until, isLooking } = useDivergence(trace, compared);
   const narrator = useNarrator();
-  /** What happened in one of the branches. */
+  /** Describes what happened in one of the branches. */
   const say = (of: Trace, transition: AnyTransition | null = null): string =>
     transition === null ? texts.nothing : narrator.step(of, transition);
   const [here, there] = [say(trace, found?.a), say(compared.trace, found?.b)];

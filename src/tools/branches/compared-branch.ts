@@ -14,19 +14,20 @@ export interface ComparedBranch {
   readonly source: FrameSource;
 }
 
-/** One for each store, because several panes show the same comparison. */
+/** One comparison is cached per store, because several panes show the same one. */
 const comparisonCache = new WeakMap<
   AppStore,
   ComparedBranch & { readonly group: number; readonly told: Trace | null }
 >();
 
-/** The compared branch, or null. Simulates only from where it leaves the current run. */
+/** The compared branch, or null if there's none. It's simulated only from where it leaves the current run. */
 export function useComparedBranch(): ComparedBranch | null {
   const store = useAppStore();
   const id = useAppState((state) => state.view.comparedTo);
   const branch = useAppState(({ session }) => session.branches.find((one) => one.id === id) ?? null);
   const group = useAppState((state) => state.session.group);
-  // A user protocol is recorded incrementally, each time with a new trace.
+  // A user's protocol is recorded incrementally, with a new trace each time, so the comparison must be rebuilt for
+  // each.
   const told = useAppState(({ session: { trace } }) => (trace.kit.knownUntil === undefined ? null : trace));
   return useMemo(
     () => (branch === null ? null : comparedBranchOf(store, branch, group, told)),

@@ -12,7 +12,7 @@ afterEach(() => {
 
 const config = defaultRunConfig();
 const run: Run = createRaftRun(11, { ...config, clients: { ...config.clients, interval: SECOND / 50 } });
-/** No majority remains after five minutes. */
+/** After five minutes, a majority of the servers crash. */
 const late: Run = {
   ...run,
   actions: [1, 2, 3].map((server) => ({ at: 300 * SECOND + server, action: { type: 'crash', server } })),

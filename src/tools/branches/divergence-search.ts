@@ -1,4 +1,6 @@
-/** Searches for the first difference of two traces, which may lie hours away, in slices that leave time for frames. */
+/**
+ * Searches for the first difference between two traces, which may be hours away, in slices that leave time for frames.
+ */
 import type { Microseconds } from '../../engine/sim';
 import { type RunDivergence, RunDivergenceSearch } from '../../engine/trace/compare-runs';
 import { createLookaheadTrace } from '../../engine/trace/find-transitions';
@@ -6,9 +8,9 @@ import type { Trace } from '../../engine/trace/trace-types';
 
 export interface DivergenceSearchProgress {
   readonly found: RunDivergence | null;
-  /** If there is no difference: both traces are equal up to here. */
+  /** If no difference was found, the time up to which the traces are equal. */
   readonly until: Microseconds;
-  /** The search continues. */
+  /** Whether the search is still running. */
   readonly isLooking: boolean;
 }
 
@@ -26,7 +28,7 @@ export class BackgroundDivergenceSearch {
     this.search = new RunDivergenceSearch(createLookaheadTrace(trace), createLookaheadTrace(other));
   }
 
-  /** Searches up to an instant: one slice immediately, more while somebody listens. */
+  /** Searches up to `goal`. One slice runs immediately, and the rest run as long as there's a subscriber. */
   want(goal: Microseconds): void {
     if (goal <= this.goal) return;
     this.goal = goal;
@@ -65,7 +67,7 @@ export class BackgroundDivergenceSearch {
   }
 }
 
-/** One search for each pair of traces. */
+/** Caches one search for each pair of traces. */
 const known = new WeakMap<Trace, { readonly other: Trace; readonly search: BackgroundDivergenceSearch }>();
 
 export function searchForDivergence(trace: Trace, other: Trace): BackgroundDivergenceSearch {

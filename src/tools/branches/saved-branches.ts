@@ -1,4 +1,4 @@
-/** Saves the branches in the tab's session storage. The address only names the current run. */
+/** Saves the branches in the tab's session storage, because the URL only identifies the current run. */
 
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
@@ -10,7 +10,7 @@ import { type StorageArea, storedJson } from '../../store/browser-storage';
 const stored = storedJson('raftarium.branches', (saved) => saved, 1);
 /** The same limit as in the store. */
 const MAX_BRANCHES = 50;
-/** The longest name and title, in characters. */
+/** The format of a branch's name. `TITLE` is the maximum length of its title. */
 const NAME = /^[A-Z]{1,4}$/;
 const TITLE = 60;
 
@@ -24,7 +24,7 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
   if (saved !== null) store.restoreBranches(saved);
   const save = () => {
     const { session } = store.getState();
-    // No address leads back to a recording, so the branches saved before it stay.
+    // No URL leads back to a recording, so keep the branches that were saved before it was opened.
     if (isImportedRecording(session.trace)) return;
     const isEmpty = session.branches.length === 0;
     stored.update(() => (isEmpty ? null : serializeBranches(encodeAnyRun(session.run), session)), storage);

@@ -19,7 +19,7 @@ const isNumeric = (kind: string): boolean => (BREAKPOINT_FIELDS as readonly stri
 
 const RANGE = { min: 0, max: MAX_BREAKPOINT_VALUE, factor: 1 };
 
-/** The choices in the menus; some apply only to certain conditions. */
+/** The choices in the menus, some of which apply only to certain conditions. */
 interface RuleDraft {
   readonly subject: string;
   readonly what: ConditionKind;
@@ -61,7 +61,7 @@ interface RuleMakerProps {
   readonly onCancel: () => void;
 }
 
-/** Builds a condition from menus, and shows it in words. */
+/** Builds a condition from menus, and shows it as a sentence. */
 export function BreakpointBuilder({ onAdd, onCancel }: RuleMakerProps) {
   const texts = useTexts(PLAYBACK_TOOL_TEXTS);
   const { faults } = useTexts(DIALOG_TEXTS).app;
@@ -143,7 +143,7 @@ function SubjectSelect({ draft, onChange }: PartProps) {
   );
 }
 
-/** The new state, the message, or the comparison. */
+/** The fields for the chosen kind of condition, such as the new state, the message, or the comparison. */
 function ConditionFields({ draft, onChange }: PartProps) {
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;
   const words = useTexts(NOTICE_TEXTS).stops;

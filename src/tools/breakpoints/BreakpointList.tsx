@@ -120,7 +120,7 @@ function TermRule({ breakpoints }: RulesProps) {
   );
 }
 
-/** A custom condition. */
+/** Lets the reader add a breakpoint with a custom condition. */
 function CustomBreakpoint({ breakpoints }: RulesProps) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;

@@ -97,7 +97,7 @@ function AutoSpeed() {
   );
 }
 
-/** One day: milliseconds on the page, microseconds in the run. */
+/** Up to one day, typed in milliseconds and stored in microseconds. */
 const RANGE = { min: 0, max: 86_400_000, factor: 1000 };
 const MIN_RANGE_LENGTH = 1000;
 

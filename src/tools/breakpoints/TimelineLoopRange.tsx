@@ -8,7 +8,6 @@ export interface TimelineLoopRangeProps {
   readonly layout: TimelineLayout;
 }
 
-/** The loop on the timeline. */
 export function TimelineLoopRange({ axis, layout }: TimelineLoopRangeProps) {
   const loop = useAppState((state) => state.playback.loop);
   if (loop === null) return null;

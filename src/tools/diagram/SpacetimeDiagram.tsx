@@ -129,14 +129,14 @@ function Picture({ driver, state }: PictureProps) {
   );
 }
 
-// Pointer, wheel and pinch: dragging pans, the strip below seeks, a click seeks and selects.
+// Handles the pointer, wheel, and pinch. Dragging pans, the strip below seeks, and a click seeks and selects.
 
 /** A press counts as a click if the pointer moves less than this many pixels. */
 const CLICK_TOLERANCE_PX = 4;
 
 type OnHover = (point: Point | null, message: number) => void;
 
-/** @param onHover receives the hovered message; -1 for none */
+/** @param onHover receives the hovered message, or -1 for none */
 function useDiagramPointer(
   box: RefObject<HTMLElement | null>,
   driver: SpacetimeDiagramController,

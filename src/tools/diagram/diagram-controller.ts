@@ -36,7 +36,7 @@ import {
   messagesOfEvent,
 } from './selection';
 
-/** How long the view must rest before the components around it update, in real milliseconds. */
+/** How long the view must be still before the components around it update, in real milliseconds. */
 const SETTLE_MS = 90;
 const PLAYING_REST = 300;
 /** The shortest gap between two repaints during playback, in real milliseconds. */
@@ -62,7 +62,7 @@ export class SpacetimeDiagramController {
   private hovered = -1;
   private observedTrace: Trace;
   private time: number;
-  /** The end of the visible picture, as an instant. */
+  /** The virtual time up to which the picture on screen has been drawn. */
   private seen = 0;
   private paintedAt = 0;
   private rest: ReturnType<typeof setTimeout> | undefined;
@@ -78,7 +78,7 @@ export class SpacetimeDiagramController {
     this.reader = new EventTableLoader(this.observedTrace, () => this.refresh());
   }
 
-  /** Starts the controller; returns a function that stops it. */
+  /** Starts the controller, and returns a function that stops it. */
   start(): () => void {
     const { store } = this;
     this.reader.read();
@@ -137,7 +137,7 @@ export class SpacetimeDiagramController {
     if (isFirst) this.reveal();
   }
 
-  /** The controls for shortcuts. */
+  /** The actions that keyboard shortcuts can perform. */
   control(): DiagramKeyboardActions {
     const driver = this;
     return {
@@ -176,7 +176,6 @@ export class SpacetimeDiagramController {
     );
   }
 
-  /** Centers the play head. */
   centerPlayhead(): void {
     this.moveTo(0.5);
   }
@@ -205,7 +204,7 @@ export class SpacetimeDiagramController {
     this.paint();
   }
 
-  /** Shows one second around the play head, or everything if there is less. */
+  /** The initial view, which shows up to 1.2 seconds near the play head, or the whole run if it's shorter. */
   private firstView(): TimeViewport {
     const span = Math.min(1_200_000, Math.max(260_000, this.trace.horizon * 1.06));
     return { from: Math.max(0, Math.min(this.store.time() - span * 0.8, this.trace.horizon * 1.06 - span)), span };
@@ -213,7 +212,9 @@ export class SpacetimeDiagramController {
 
   // Selection
 
-  /** Selects the event of a row; -1 clears the selection. `key`: the message that was clicked. */
+  /**
+   * Selects the event in a row, or clears the selection if `row` is -1. `key` is the message that was clicked, if any.
+   */
   choose(row: number, key: number | null = null): void {
     const chosen = row < 0 ? null : { seq: this.eventTable.seqOf(row), key };
     const light = chosen === null ? NO_CAUSAL_HIGHLIGHT : this.state.light;
@@ -242,7 +243,7 @@ export class SpacetimeDiagramController {
     return this.scene === null ? NO_DIAGRAM_HIT : hitTestDiagram(this.eventTable, this.scene, point);
   }
 
-  /** A click: seeks to the event and selects it. */
+  /** Handles a click by seeking to the event and selecting it. */
   press(point: Point): void {
     if (this.scene === null) return;
     const { message, row } = this.at(point);
@@ -260,7 +261,7 @@ export class SpacetimeDiagramController {
     }
   }
 
-  /** Seeks to an instant and pauses. */
+  /** Seeks to a time and pauses. */
   goTo(time: number): void {
     this.store.pause();
     this.store.seek(Math.max(0, Math.min(time, this.trace.horizon)));
@@ -272,7 +273,7 @@ export class SpacetimeDiagramController {
     this.goTo(xToTime(axis, Math.min(axis.right, Math.max(axis.left, x))));
   }
 
-  /** Highlights a message; -1 for none. */
+  /** Highlights a message, or none if `message` is -1. */
   hover(message: number): void {
     if (message === this.hovered) return;
     this.hovered = message;
@@ -291,7 +292,7 @@ export class SpacetimeDiagramController {
     if (trace !== this.observedTrace) {
       this.observedTrace = trace;
       const isValid = this.reader.follow(trace);
-      // After a change of the run the selected event may no longer exist.
+      // After the run changes, the selected event may no longer exist.
       if (before !== null && (!isValid || this.row < 0)) {
         this.state = { ...this.state, chosen: null, light: NO_CAUSAL_HIGHLIGHT };
       }
@@ -322,7 +323,7 @@ export class SpacetimeDiagramController {
     );
   }
 
-  /** The position of the play head in the plot: 0 to 1 while visible. */
+  /** The play head's position in the plot, which is between 0 and 1 while it's visible. */
   private part(): number {
     if (this.scene === null) return 0;
     const { axis } = this.scene;
@@ -339,7 +340,7 @@ export class SpacetimeDiagramController {
     if (this.scene === null || this.head === null) return;
     const { axis } = this.scene;
     const { playing } = this.store.getState().playback;
-    // During playback, lines end at the play head.
+    // During playback, keep the play head at the end of the lines that have been drawn so far.
     const x = timeToX(axis, playing ? Math.min(this.time, this.seen) : this.time);
     this.head.style.transform = `translateX(${Math.round(x * 4) / 4}px)`;
     this.head.toggleAttribute('data-away', x < axis.left - 1 || x > axis.right + 1);
@@ -356,7 +357,7 @@ export class SpacetimeDiagramController {
     return this.state.isFolded ? this.quiet : [];
   }
 
-  /** After a change of the event table or the options: recomputes everything. */
+  /** Recomputes everything after the event table or the options change. */
   private refresh(): void {
     const { events, until } = this.eventTable;
     const { playing } = this.store.getState().playback;
@@ -403,7 +404,7 @@ export class SpacetimeDiagramController {
     this.settleSoon();
   }
 
-  /** Updates the components around the canvas when the view rests; during playback, at intervals. */
+  /** Updates the components around the canvas once the view is still, or at intervals during playback. */
   private settleSoon(): void {
     const { playing } = this.store.getState().playback;
     if (playing && this.rest !== undefined) return;

@@ -5,11 +5,11 @@ import type { SpacetimeScene } from '../../picture/diagram/spacetime-scene';
 import type { CanvasPalette } from '../../picture/timeline/palette';
 import type { CausalHighlightMode, DiagramSelection } from './selection';
 
-/** The state shown around the canvas; a new object whenever any of it changes. */
+/** The state shown around the canvas. It's a new object whenever any part of it changes. */
 export interface DiagramState {
   readonly chosen: DiagramSelection | null;
   readonly light: CausalHighlightMode;
-  /** The number of highlighted events in the past and future; null when not highlighted. */
+  /** How many events are highlighted in the causal past and future, or null if that side isn't highlighted. */
   readonly past: number | null;
   readonly future: number | null;
   readonly isFolded: boolean;
@@ -20,11 +20,11 @@ export interface DiagramState {
   /** The number of transitions read so far. */
   readonly known: number;
   readonly isCovered: boolean;
-  /** Only part of the run is stored, so all counts are lower bounds. */
+  /** Whether only part of the run is stored, in which case all counts are lower bounds. */
   readonly isPart: boolean;
   /** The visible rows, from the first up to but excluding the last. */
   readonly rows: readonly [number, number];
-  /** Heartbeats are drawn, so the events they cause are listed too. */
+  /** Whether heartbeats are drawn, in which case the events that they cause are listed too. */
   readonly showsHeartbeats: boolean;
   readonly scene: SpacetimeScene | null;
 }

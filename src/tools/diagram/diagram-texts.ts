@@ -20,7 +20,7 @@ export function messageLineTexts(
   return [sentMessageText(stage, trace, key[m], start[m]) ?? texts.client(facts), texts.fate(facts)];
 }
 
-/** The facts about a message, for a sentence by i18n. */
+/** The facts about a message that `i18n` needs to build a sentence. */
 function lineFacts({ messages }: EventTable, m: number): DiagramMessageTextParams {
   return {
     positive: messages.positive[m] === 2 ? null : messages.positive[m] === 1,

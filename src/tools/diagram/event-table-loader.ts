@@ -6,7 +6,7 @@ import type { TimeWindow } from '../../picture/timeline/time-axis';
 
 /** The longest slice, in real milliseconds. */
 const SLICE = 7;
-/** Messages may arrive this long after they were sent, in virtual microseconds. */
+/** The longest that a message is assumed to take to arrive, in virtual microseconds. */
 const MAX_MESSAGE_DELAY = 1_000_000;
 
 export class EventTableLoader {
@@ -32,12 +32,17 @@ export class EventTableLoader {
     return this.current;
   }
 
-  /** Whether more than one slice remains to be read. The latest events take less. */
+  /**
+   * Whether reading is continuing in the background. Reading just the latest events fits in one slice, so it doesn't
+   * count.
+   */
   get isReading(): boolean {
     return this.timer !== undefined;
   }
 
-  /** Switches to another run or a new version of the same. Returns whether the old event table is still valid. */
+  /**
+   * Switches to another run, or to a new version of the same one. Returns whether the old event table is still valid.
+   */
   follow(trace: Trace): boolean {
     if (trace === this.trace) return true;
     this.trace = trace;
@@ -46,7 +51,7 @@ export class EventTableLoader {
     return isValid;
   }
 
-  /** Reads one slice; the rest follows in the background. */
+  /** Reads one slice now, and the rest in the background. */
   read(): void {
     this.end();
     const until = performance.now() + SLICE;
@@ -59,7 +64,7 @@ export class EventTableLoader {
     }, 0);
   }
 
-  /** Whether the messages in a window have been read. If not, starts reading, unless there are too many. */
+  /** Starts reading the messages in a window if they haven't been read yet. Returns false if there are too many. */
   cover(shown: TimeWindow): boolean {
     const { since, until, isFull } = this.current;
     const end = Math.min(shown.to, this.trace.horizon);

@@ -8,7 +8,7 @@ import { nearestMessageLine } from '../../picture/timeline/message-lines';
 import { timeToX, xToTime } from '../../picture/timeline/time-axis';
 import { LANE_BADGE_WIDTH_PX } from '../../picture/timeline/timeline-lanes';
 
-/** The index of a message in the event table, or the row of an event; -1 for none. */
+/** A message's index in the event table, or an event's row. Each is -1 if it wasn't hit. */
 export interface DiagramHit {
   readonly message: number;
   readonly row: number;
@@ -16,12 +16,12 @@ export interface DiagramHit {
 
 export const NO_DIAGRAM_HIT: DiagramHit = { message: -1, row: -1 };
 
-/** How close to an event on a lane a click counts, in pixels. */
+/** How close a click must be to an event on a lane, in pixels. */
 const HIT_RADIUS_PX = 9;
-/** Events without effect must be this many pixels closer. */
+/** Events with no effect must be this many pixels closer. */
 const NO_EFFECT_PENALTY_PX = 3;
 
-/** Events take precedence, because every message ends at one. */
+/** Finds what's at a point. Events take precedence over messages, because every message ends at an event. */
 export function hitTestDiagram(eventTable: EventTable, scene: SpacetimeScene, point: Point): DiagramHit {
   const { axis, layout, lines } = scene;
   if (point.x < axis.left || point.x > axis.right) return NO_DIAGRAM_HIT;

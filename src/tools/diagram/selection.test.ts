@@ -33,7 +33,7 @@ it('highlights everything before and after an event, on each lane and among the 
     expect(lit.dot(row)).toBe(isLit);
     const place = events.place[row];
     if (place <= 0) continue;
-    // On each lane the past is everything up to some event, the future everything from some event on.
+    // On each lane, the past is everything up to some event, and the future is everything from some event on.
     const inStretch = lit.lane(place).some(({ from, to }) => events.at[row] >= from && events.at[row] <= to);
     expect(inStretch).toBe(isLit);
   }
