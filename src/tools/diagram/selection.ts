@@ -8,7 +8,7 @@ import type { Point } from '../../picture/primitives/geometry';
 import { messageLineSegment } from '../../picture/timeline/message-lines';
 import { timeToX } from '../../picture/timeline/time-axis';
 
-/** A transition; if a message was clicked, also its key. */
+/** The selected transition and, if a message was clicked, that message's key. */
 export interface DiagramSelection {
   readonly seq: number;
   readonly key: number | null;
@@ -29,7 +29,7 @@ export interface CausalCone {
   readonly since: ReadonlyMap<number, number>;
 }
 
-/** The requested parts of the causal past and future of a row; null if none is requested. */
+/** The requested parts of a row's causal past and future, or null if neither is requested. */
 export function causalConeOf(
   { order, events }: EventTable,
   row: number,
@@ -77,7 +77,7 @@ export function highlightsOfCausalCone(
   };
 }
 
-/** The messages received and sent by an event; only the clicked one if there is one. */
+/** The messages that an event received and sent, or only the clicked one if there is one. */
 export function messagesOfEvent(eventTable: EventTable, row: number, key: number | null): Set<number> {
   if (row < 0) return new Set();
   const { events, messages } = eventTable;
@@ -87,7 +87,7 @@ export function messagesOfEvent(eventTable: EventTable, row: number, key: number
   return new Set(meant.length > 0 ? meant : all);
 }
 
-/** Where an event is drawn: on its lane or at the end of its message; null if it is not drawn. */
+/** Where an event is drawn, which is on its lane or at the end of its message. Null if there's no event. */
 export function diagramEventPosition(eventTable: EventTable, scene: SpacetimeScene, row: number): Point | null {
   if (row < 0) return null;
   const { axis, layout, lines } = scene;

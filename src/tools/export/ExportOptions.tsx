@@ -40,11 +40,11 @@ import { useExportJob } from './useExportJob';
 import { MAX_VIDEO_FRAMES, VIDEO_FRAME_MS, videoFrameTimes, videoFrameTimesUpTo } from './video-frame-times';
 
 export interface ExportOptionsProps {
-  /** The full link to this run and instant. */
+  /** The full link to this run at this time. */
   readonly address: string;
 }
 
-/** Exports the instant as text, embed, Markdown, picture or video. */
+/** Exports the current moment as text, an embed, Markdown, a picture, or a video. */
 export function ExportOptions({ address }: ExportOptionsProps) {
   return (
     <>
@@ -54,7 +54,7 @@ export function ExportOptions({ address }: ExportOptionsProps) {
   );
 }
 
-/** For example "Figure 8, seed 8, at 600 ms". */
+/** Returns a function that makes a title, such as "Figure 8, seed 8, at 600 ms". */
 function useTitle(): (time: number) => string {
   const { app, protocolOverrides } = useTexts();
   const { header } = app;
@@ -69,7 +69,7 @@ function useTitle(): (time: number) => string {
   return (time) => at(run, formatInstant(time));
 }
 
-/** The latest notable event in a sentence; empty if there is none. */
+/** Returns a function that explains the latest notable event in a sentence, which is empty if there's none. */
 function useSentence(): (trace: Trace, time: number) => string {
   const narrator = useNarrator();
   return (trace, time) => {
@@ -156,7 +156,7 @@ function Pictures() {
       off: off.length === 0 ? '' : rulesOff(off),
     };
   };
-  /** A PNG or a video cannot adapt to its viewer, so it has the theme of the page. */
+  /** A PNG or a video can't adapt to its viewer's theme, so it uses the page's. */
   const lookOf = (adapts: boolean): DrawingOptions => {
     const theme = adapts ? 'auto' : document.documentElement.dataset.theme === 'light' ? 'light' : 'dark';
     return { texts: stage, theme, hasBackground: true };
@@ -209,14 +209,16 @@ function Pictures() {
   );
 }
 
-/** Downloads a file named after the run and the instant. */
+/** Downloads a file named after the run and the current time. */
 function saveFile(store: AppStore, blob: Blob | null, ending: string): void {
   if (blob === null) store.notify({ type: 'notSaved' });
   else downloadRunFile(store, blob, `${Math.floor(store.time() / 1000)}ms.${ending}`);
 }
 
 interface FilmingProps {
-  /** Returns a function that draws any instant of the run up to `until`. Its `since` is the start of a film. */
+  /**
+   * Returns a function that draws the run at any time up to `until`. That function's `since` is when the video starts.
+   */
   readonly prepare: (trace: Trace, until: number) => Promise<(time: number, since?: number) => Drawing>;
 }
 
@@ -228,7 +230,7 @@ function VideoExport({ prepare }: FilmingProps) {
   const { running, start, cancel } = useExportJob<'film'>();
   const film = (timesOf: typeof videoFrameTimes) => async (progress: VideoJob['progress']) => {
     store.pause();
-    // A copy, because the original may grow.
+    // Use a copy of the trace, because the original may grow.
     const trace = createLookaheadTrace(store.getState().session.trace);
     const times = timesOf(trace, store.time(), store.getState().playback);
     const draw = await prepare(trace, Math.max(...times));

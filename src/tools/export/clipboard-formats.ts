@@ -1,4 +1,4 @@
-/** An instant as text to paste elsewhere. */
+/** Formats a moment of a run as text to paste elsewhere. */
 import { linkWithoutSpeakerNotes } from '../../engine/protocols/run-link';
 import { iframeSnippet } from '../../engine/share/embed-snippet';
 
@@ -7,11 +7,11 @@ export type ClipboardFormat = (typeof CLIPBOARD_FORMATS)[number];
 
 export interface ClipboardContent {
   readonly address: string;
-  /** For example "Figure 8, seed 8, at 600 ms". */
+  /** A title, such as "Figure 8, seed 8, at 600 ms". */
   readonly title: string;
   /** The latest notable event, if any. */
   readonly sentence: string;
-  /** The state of the cluster in words. */
+  /** A description of the cluster's state. */
   readonly description: readonly string[];
 }
 
@@ -33,7 +33,7 @@ export function formatForClipboard(
   }
 }
 
-/** The same run and instant as an embed. */
+/** The URL of an embed that shows the same run at the same time. */
 function embedAddress(address: string): string {
   const [page, fields = ''] = address.split('#');
   const all = new URLSearchParams(fields);

@@ -1,4 +1,4 @@
-/** An instant at the size of a video, with words around it. */
+/** Draws a moment of a run at the size of a video frame, with captions around it. */
 import { type DrawingOptions, fileOf, lineAt, linesOf, type Still, viewsOf } from '../../figure/draw-stills';
 import { stagePicture } from '../../picture/stage/stage-picture';
 

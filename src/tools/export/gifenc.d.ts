@@ -1,4 +1,4 @@
-/** The package has no types. */
+/** Types for `gifenc`, which doesn't include any. */
 declare module 'gifenc' {
   type Palette = readonly (readonly number[])[];
 
@@ -8,7 +8,7 @@ declare module 'gifenc' {
     readonly delay: number;
     readonly transparent: boolean;
     readonly transparentIndex: number;
-    /** 1 leaves the frame below the next one. */
+    /** The disposal method. With 1, this frame stays visible under the next one. */
     readonly dispose: number;
   }
 

@@ -1,16 +1,16 @@
 /** Renders a GIF that loops. */
 import { drawFrame, eachFrame, type VideoJob } from './render-video';
 
-/** WeChat refuses more. */
+/** WeChat rejects GIFs with more frames than this. */
 const MAX_FRAMES = 300;
-/** The last index of a palette lets the frame before show through. */
+/** The palette's last index is transparent, so the previous frame shows through. */
 const UNCHANGED = 255;
-/** The most palette entries for exact fill colours. The rest are for anti-aliased edges. */
+/** The most palette entries to use for exact fill colors. The rest are for anti-aliased edges. */
 const MAX_FILLS = 127;
-/** The part of the progress that goes to finding the frames which differ. */
+/** The share of the progress bar that goes to finding the frames that differ. */
 const SEARCH = 0.2;
 
-/** Null if cancelled. */
+/** Renders the GIF, or returns null if it's canceled. */
 export async function renderGif(job: Required<VideoJob>): Promise<Blob | null> {
   const changes: number[] = [];
   const search = { ...job, progress: (part: number) => job.progress(part * SEARCH) };
@@ -48,7 +48,10 @@ export async function renderGif(job: Required<VideoJob>): Promise<Blob | null> {
   return new Blob([gif.bytes()], { type: 'image/gif' });
 }
 
-/** Chooses among the frames at which a film changes: those that then stay for a while, and as many others as fit. */
+/**
+ * Chooses among the frames at which the picture changes. It keeps those that then stay for a while, and as many others
+ * as fit.
+ */
 export function framesToKeep(changes: readonly number[], count: number): number[] {
   const rests = (n: number, i: number) => i === 0 || (changes[i + 1] ?? count) - n > 1;
   const resting = evenly(changes.filter(rests), MAX_FRAMES);
@@ -59,7 +62,7 @@ export function framesToKeep(changes: readonly number[], count: number): number[
 const evenly = (all: number[], most: number): number[] =>
   all.length <= most ? all : Array.from({ length: most }, (_, i) => all[Math.floor((i * all.length) / most)]);
 
-/** The colours of plain areas, the most frequent first. */
+/** The colors of solid areas, most frequent first. */
 function fillsOf(pixels: Uint32Array, width: number): number[] {
   const counts = new Map<number, number>();
   for (let i = width + 1; i < pixels.length; i += 3) {
@@ -70,8 +73,8 @@ function fillsOf(pixels: Uint32Array, width: number): number[] {
 }
 
 /**
- * Keeps only the pixels that have changed, so that the file is small and the rest does not flicker. Fills keep their
- * exact colour: if it were rounded differently in each frame, an erased digit would leave a faint trace.
+ * Keeps only the pixels that have changed, so that the file is small and the rest doesn't flicker. Fills keep their
+ * exact color, because if it were rounded differently in each frame, an erased digit would leave a faint trace.
  */
 export function changesOf(
   pixels: Uint32Array,

@@ -1,4 +1,7 @@
-/** Renders a video as fast as its frames come with the browser's encoder, or else an archive of the frames. */
+/**
+ * Renders a video with the browser's encoder, as fast as its frames can be drawn. Without an encoder, it makes an
+ * archive of the frames.
+ */
 import { zipFiles } from '../../engine/share/zip';
 import { drawSvgOnCanvas } from './svg-file';
 import { VIDEO_FRAME_MS } from './video-frame-times';
@@ -19,19 +22,19 @@ export interface VideoJob {
   readonly scale?: number;
   /** How long a frame is shown. */
   readonly frameMs?: number;
-  /** Renders the n-th frame. One that is the same as the frame before costs little. */
+  /** Renders the nth frame. A frame that's the same as the previous one costs little. */
   frame(n: number): Promise<Picture>;
-  /** Receives the progress, 0 to 1; returns false to cancel. */
+  /** Receives the progress, from 0 to 1, and returns false to cancel. */
   progress(part: number): boolean;
 }
 
 /** Whether the browser can encode a video. Otherwise the export is an archive of frames. */
 export const canEncodeVideo = (): boolean => typeof VideoEncoder !== 'undefined';
 
-/** Null if cancelled. */
+/** Renders the video, or returns null if it's canceled. */
 export async function renderVideo(job: VideoJob): Promise<RenderedVideo | null> {
   const { scale = 4 / 3, frameMs = VIDEO_FRAME_MS } = job;
-  // Encoders want even sizes.
+  // Encoders require even dimensions.
   const [width, height] = [job.width, job.height].map((length) => 2 * Math.round((length * scale) / 2));
   const canvas = Object.assign(document.createElement('canvas'), { width, height });
   const video = canEncodeVideo() ? await (await import('./video-encoder')).startVideo(canvas, frameMs) : null;
@@ -53,7 +56,7 @@ async function renderArchive(job: VideoJob): Promise<RenderedVideo | null> {
   return { blob: archive(frames), ending: typeof frames[0] === 'string' ? 'svg.zip' : 'png.zip' };
 }
 
-/** Hands over the frames in their order. Returns false if cancelled. */
+/** Passes each frame to `take`, in order. Returns false if the job is canceled. */
 export async function eachFrame(
   job: VideoJob,
   take: (picture: Picture, isNew: boolean, n: number) => Promise<void> | void,
@@ -63,7 +66,7 @@ export async function eachFrame(
     if (!job.progress(n / job.count)) return false;
     const picture = await job.frame(n);
     await take(picture, picture !== before, n);
-    // The page shows the progress, and hears a cancel.
+    // Yield so that the page can show the progress and handle Cancel.
     if (picture !== before) await new Promise((done) => setTimeout(done));
     before = picture;
   }

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { VideoJob } from './render-video';
 
-/** Makes one file at a time. A job ends when it is cancelled, another begins, or its component goes. */
+/** Makes one file at a time. A job ends when it's canceled, when another begins, or when its component unmounts. */
 export function useExportJob<Kind>() {
   const [running, setRunning] = useState<{ readonly kind: Kind; readonly part: number } | null>(null);
   const latest = useRef<AbortController | null>(null);

@@ -1,4 +1,4 @@
-/** Films a canvas with the browser's encoder. The muxer is large, so this file loads on demand. */
+/** Records a canvas with the browser's video encoder. The muxer is large, so this file loads on demand. */
 import {
   BufferTarget,
   CanvasSource,
@@ -10,7 +10,10 @@ import {
 
 const BITS_A_SECOND = 5_000_000;
 
-/** MP4 where the browser encodes H.264, since WeChat takes nothing else; otherwise WebM. Null if it can do neither. */
+/**
+ * Starts an MP4 if the browser encodes H.264, since WeChat accepts nothing else, and otherwise a WebM. Returns null if
+ * it can do neither.
+ */
 export async function startVideo(canvas: HTMLCanvasElement, frameMs: number) {
   const { width, height } = canvas;
   const codec = await getFirstEncodableVideoCodec(['avc', 'vp9', 'vp8'], { width, height, bitrate: BITS_A_SECOND });
@@ -22,7 +25,7 @@ export async function startVideo(canvas: HTMLCanvasElement, frameMs: number) {
   output.addVideoTrack(source, { frameRate: 1000 / frameMs });
   await output.start();
   return {
-    /** Takes the canvas as the n-th frame. */
+    /** Captures the canvas as the nth frame. */
     add: (n: number) => source.add((n * frameMs) / 1000, frameMs / 1000),
     async finish() {
       await output.finalize();

@@ -1,4 +1,4 @@
-/** Chooses the instants of a video. */
+/** Chooses the virtual time of each frame of a video. */
 import { MILLISECOND, type Microseconds } from '../../engine/sim';
 import { virtualTimeAtAutoSpeed } from '../../engine/trace/auto-speed';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -8,12 +8,12 @@ import type { PlaybackState } from '../../store';
 export const VIDEO_FRAME_MS = 80;
 /** At most twelve seconds of video. */
 export const MAX_VIDEO_FRAMES = 150;
-/** Without a loop: eight seconds at the speed of the page. */
+/** The number of frames if there's no loop, which is eight seconds of video. */
 const FRAMES_USUAL = 100;
 
 type Pace = Pick<PlaybackState, 'auto' | 'rate'>;
 
-/** The loop once, or what follows the play head, at the speed of the page; at most 150 instants. */
+/** The frame times for one pass through the loop, or for what follows the play head, at the page's playback speed. */
 export function videoFrameTimes(
   trace: Trace,
   time: Microseconds,
@@ -24,9 +24,9 @@ export function videoFrameTimes(
   return timesBetween(trace, time, end, pace, FRAMES_USUAL);
 }
 
-/** What led up to the play head, and ends there. */
+/** The frame times for a video that leads up to the play head and ends there. */
 export function videoFrameTimesUpTo(trace: Trace, time: Microseconds, pace: Pace): readonly Microseconds[] {
-  // The automatic speed can only be computed forwards, so start further back than a video can reach.
+  // The automatic speed can only be computed forward, so start further back than a video can reach.
   const from = Math.max(0, time - MAX_VIDEO_FRAMES * VIDEO_FRAME_MS * MILLISECOND * (pace.auto ? 1 : pace.rate));
   return [...timesBetween(trace, from, time - 1, pace, Number.POSITIVE_INFINITY), time].slice(-MAX_VIDEO_FRAMES);
 }

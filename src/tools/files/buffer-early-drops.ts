@@ -1,4 +1,4 @@
-/** Buffers drops until the page can handle them: the browser would otherwise navigate to the file. */
+/** Buffers drops until the page can handle them, because the browser would otherwise navigate to the file. */
 
 /** A copy of what was dropped. Unlike a `DataTransfer`, it can still be read after the event. */
 export interface DroppedData {
@@ -9,7 +9,7 @@ export interface DroppedData {
 
 declare global {
   interface Window {
-    /** Null: nothing yet; undefined: the page takes drops itself. */
+    /** The buffered drop. It's null if there's none yet, and undefined once the page handles drops itself. */
     earlyDrop?: DroppedData | null | undefined;
   }
 }
@@ -19,7 +19,7 @@ export const captureDropData = ({ files, items }: DataTransfer): DroppedData => 
   entries: [...items].flatMap((item) => item.webkitGetAsEntry() ?? []),
 });
 
-/** To be called before anything is loaded. */
+/** Starts buffering drops. Call this before anything else loads. */
 export function bufferEarlyDrops(): void {
   window.earlyDrop = null;
   const keep = (event: DragEvent) => {

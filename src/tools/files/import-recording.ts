@@ -13,14 +13,17 @@ import type { Trace } from '../../engine/trace/trace-types';
 import { areRecordedNamesUsable } from '../../i18n/server-display-names';
 import { type AppStore, lastActionOutcomeTime } from '../../store';
 
-/** The bytes read at once; processing them takes a few milliseconds. */
+/** How many bytes to read at once. Processing them takes a few milliseconds. */
 const CHUNK_BYTES = 1 << 17;
 /** The longest slice, in real milliseconds. */
 const SLICE_MS = 10;
-/** Longer imports show their progress with a cancel button; and how often it updates, in real milliseconds. */
+/**
+ * How long an import runs before it shows its progress and a Cancel button, and how often that updates, in real
+ * milliseconds.
+ */
 const PROGRESS_DELAY_MS = 400;
 const PROGRESS_INTERVAL_MS = 150;
-/** The share of reading in the total progress; the rest is building the trace. */
+/** The share of the total progress that goes to reading. The rest goes to building the trace. */
 const READING_SHARE = 0.7;
 /** Steps between two checks of the clock. */
 const STEPS_PER_CLOCK_CHECK = 200;
@@ -54,7 +57,7 @@ function refuse(store: AppStore, name: string | null, problem: 'tooLong' | 'unre
   return false;
 }
 
-/** The whole trace; null if the user cancelled or a notice shows the error. */
+/** Reads the whole trace. Returns null if the user canceled, or after showing a notice with the error. */
 async function read(store: AppStore, file: Blob, name: string | null): Promise<LoadedRecording | null> {
   const progress = new ImportProgressReporter(store, name);
   const decoder = createRecordingDecoder();
@@ -76,7 +79,7 @@ async function read(store: AppStore, file: Blob, name: string | null): Promise<L
   return { trace, mistakes: search.end() };
 }
 
-/** Whether the file was read to the end; false if the user cancelled. Errors are reported later. */
+/** Feeds the file to the decoder. Returns false only if the user canceled, because errors are reported later. */
 async function decodeFile(decoder: RecordingDecoder, file: Blob, progress: ImportProgressReporter): Promise<boolean> {
   let text: TextDecoder | null = null;
   for (let at = 0; at < file.size; at += CHUNK_BYTES) {
@@ -118,7 +121,7 @@ export class ImportProgressReporter {
   }
 }
 
-/** A timer lets frames and input through, unlike consecutive messages. */
+/** Yields with a timer, which lets frames and input through, unlike a chain of posted messages. */
 function yieldToPage(): Promise<void> {
   return new Promise((done) => setTimeout(done, 0));
 }

@@ -8,13 +8,13 @@ import { exampleAddress } from '../../store/route';
 import { loadLogReport } from '../log-report/load-report';
 import type { DroppedData } from './buffer-early-drops';
 
-/** The dropped files, and those in dropped folders under their paths. */
+/** The dropped files, including those in dropped folders, which are named by their paths. */
 export async function droppedFiles({ files, entries }: DroppedData): Promise<readonly File[]> {
   return entries.some(({ isDirectory }) => isDirectory) ? (await Promise.all(entries.map(filesIn))).flat() : files;
 }
 
 async function filesIn(entry: FileSystemEntry): Promise<File[]> {
-  // Such as .DS_Store.
+  // Skip hidden files, such as .DS_Store.
   if (entry.name.startsWith('.')) return [];
   if (entry.isFile) {
     const file = await new Promise<File>((done, fail) => (entry as FileSystemFileEntry).file(done, fail));
@@ -23,7 +23,7 @@ async function filesIn(entry: FileSystemEntry): Promise<File[]> {
   const reader = (entry as FileSystemDirectoryEntry).createReader();
   const inside: FileSystemEntry[] = [];
   for (;;) {
-    // Returns a hundred at a time.
+    // Each call returns at most a hundred entries.
     const some = await new Promise<FileSystemEntry[]>((done, fail) => reader.readEntries(done, fail));
     if (some.length === 0) break;
     inside.push(...some);
@@ -49,7 +49,7 @@ export async function openFiles(store: AppStore, given: readonly File[]): Promis
   return isOpen;
 }
 
-/** No scenario is larger, in bytes. A larger `.raft` file is cut here, and the editor names the limit. */
+/** The largest scenario, in bytes. A larger `.raft` file is truncated here, and the editor then reports the limit. */
 const SCENARIO_FILE_MOST = 100_000;
 
 async function openScenarioFile(file: File): Promise<boolean> {
@@ -59,7 +59,9 @@ async function openScenarioFile(file: File): Promise<boolean> {
   return text !== null && openScenario(text, isNamed);
 }
 
-/** Opens "Your own example" if the text is a scenario or a table of logs, faulty or not. Returns whether it is. */
+/**
+ * Opens "Your own example" if the text is a scenario or a table of logs, even one with errors. Returns whether it is.
+ */
 export async function openScenario(text: string, isKnown = false): Promise<boolean> {
   if (text.length > SCENARIO_FILE_MOST || (!isKnown && /^\s*\{|^\S*$/.test(text))) return false;
   const isScenario = isKnown || (await import('../../engine/scenario-text').catch(() => null))?.beginsAsScenario(text);
@@ -67,7 +69,7 @@ export async function openScenario(text: string, isKnown = false): Promise<boole
   return isScenario === true;
 }
 
-/** Whether the files were opened as logs; null if they are none. */
+/** Whether the files were opened as logs, or null if they aren't logs. */
 async function openReport(store: AppStore, files: readonly File[]): Promise<boolean | null> {
   if (files.length === 0) return null;
   const opening = await loadLogReport().catch(() => null);
@@ -89,8 +91,8 @@ async function textOf(file: Blob): Promise<string> {
 }
 
 /**
- * Runs are JSON with a version, links begin with an address, and recordings have their own reader. Archives may contain
- * logs.
+ * Whether a file that starts like this could be a log, or an archive that contains logs. That rules out runs (JSON with
+ * a version), links, and recordings.
  */
 function mayBeLog(head: string): boolean {
   if (head.startsWith('PK') || head.startsWith('\u001f')) return true;
@@ -99,7 +101,7 @@ function mayBeLog(head: string): boolean {
   return !looksLikeRecording(head) && !isRun && /\S[^\r\n]*[\r\n]\s*\S|^\s*\[|^\s*\S[\s\S]{999}/.test(head);
 }
 
-/** The link of a trace of another protocol, which names its run; null for everything else. */
+/** The URL hash of the run that a non-Raft protocol's trace names, or null for any other file. */
 export function linkOfTrace(head: string): string | null {
   const trace = /^\uFEFF?\s*\{"v":"protocol-trace\/1".*?"protocol":"([\w-]+)".*?"run":"([\w-]+)"/.exec(head);
   return trace === null ? null : `#protocol=${trace[1]}&run=${trace[2]}`;
@@ -114,7 +116,7 @@ async function openFile(store: AppStore, file: File, head: string): Promise<bool
   return store.importRun(await textOf(file).then(readable, () => null), file.name);
 }
 
-/** The same for pasted text, a file without a name. */
+/** Like `openFiles`, but for pasted text, which is treated as a file without a name. */
 export async function openPastedText(store: AppStore, given: string): Promise<boolean> {
   const text = stripCodeFences(given);
   const head = text.slice(0, FILE_SNIFF_LENGTH);
@@ -128,10 +130,12 @@ export async function openPastedText(store: AppStore, given: string): Promise<bo
   return store.importRun(await readable(text), null);
 }
 
-/** The text, once what it names is loaded; null if that fails. */
+/** Returns the text once whatever it refers to has loaded, or null if that fails. */
 const readable = async (text: string): Promise<string | null> => ((await preloadForAddress(text)) ? text : null);
 
-/** Whether it was opened; null if it is not a recording. The reader for recordings loads on first use. */
+/**
+ * Opens a recording and returns whether that worked, or null if the file isn't one. The importer loads on first use.
+ */
 async function openRecorded(store: AppStore, head: string, file: Blob, name: string | null): Promise<boolean | null> {
   if (!looksLikeRecording(head)) return null;
   const importing = await import('./import-recording').catch(() => null);

@@ -16,7 +16,7 @@ import { reportToMarkdown } from './markdown';
 import { readQuotedLines, showFindingOnStage } from './read-logs';
 import './report.css';
 
-/** The findings in log files, each with its lines and its instant. */
+/** Shows the findings in log files, each with its lines and its time. */
 export function LogReportDialog({ opened }: { readonly opened: OpenedLogReport }) {
   const store = useAppStore();
   const words = useTexts(LOG_REPORT_TEXTS);
@@ -88,11 +88,11 @@ interface RowsProps {
   readonly group: RaftGroupReport;
   readonly words: LogReportTexts;
   readonly findings: readonly ReportFinding[];
-  /** For findings dated by their end: when each began. */
+  /** When each finding began, for findings that are dated by their end. */
   readonly times?: readonly (number | null)[];
 }
 
-/** How many findings are shown at first; the others on request. */
+/** How many findings to show at first. The rest are shown on request. */
 const INITIAL_FINDINGS = 50;
 
 function Rows({ findings, times, ...rest }: RowsProps) {

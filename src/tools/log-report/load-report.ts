@@ -1,2 +1,2 @@
-/** The report on the logs of a cluster. */
+/** Loads the code that builds a report from a cluster's logs. */
 export const loadLogReport = () => import('./open-logs');

@@ -1,4 +1,4 @@
-/** The report as Markdown, for example for an incident report. */
+/** Formats the report as Markdown, to paste into an incident report, for example. */
 import {
   groupFindingsByHeading,
   type LogReport,
@@ -12,7 +12,7 @@ import { formatLogTimestamp, type LogReportTexts } from '../../i18n';
 export function reportToMarkdown(report: LogReport, group: RaftGroupReport, words: LogReportTexts): string {
   const { files, findings, groups } = report;
   const sentence = (finding: ReportFinding): string => {
-    // The text of a log must not become Markdown.
+    // Quote a log's text as code, so that it isn't interpreted as Markdown.
     const quoted =
       finding.type === 'warning' ? { ...finding, text: `\`${finding.text.replaceAll('`', "'")}\`` } : finding;
     const lines = finding.proof.map(({ file, line }) => words.page.line(files[file].name, line));

@@ -3,7 +3,7 @@ import { explainEmptyReport } from '../../diagnose/logs';
 import type { AppStore } from '../../store';
 import { readLogFiles, showFindingOnStage } from './read-logs';
 
-/** Whether the files were opened; null if they are not logs. */
+/** Whether the files were opened, or null if they aren't logs. */
 export async function openLogFiles(store: AppStore, files: readonly File[]): Promise<boolean | null> {
   const report = await readLogFiles(store, files);
   if (report === null) return false;

@@ -18,12 +18,12 @@ import { extendTrace } from '../../engine/trace/trace-operations';
 import type { AppStore } from '../../store';
 import { ImportProgressReporter } from '../files/import-recording';
 
-/** The bytes read at once; processing them takes a few milliseconds. */
+/** How many bytes to read at once. Processing them takes a few milliseconds. */
 const CHUNK_BYTES = 1 << 17;
 
 const decoderOf = (encoding: string) => new TextDecoder(encoding);
 
-/** The report; null if the user cancelled. */
+/** Reads the files into a report, or returns null if the user canceled. */
 export async function readLogFiles(store: AppStore, files: readonly File[]): Promise<LogReport | null> {
   const reader = new LogFileReader();
   const pace = new ImportProgressReporter(store, files[0]?.name || null);
@@ -45,7 +45,7 @@ export async function readLogFiles(store: AppStore, files: readonly File[]): Pro
   return buildLogReport(reader);
 }
 
-/** The lines that a finding rests on. Their files may be in archives. */
+/** Reads the lines that a finding is based on. Their files may be in archives. */
 export async function readQuotedLines(files: readonly File[], proof: EvidenceLines): Promise<readonly QuotedLogLine[]> {
   const found = new QuotedLogLineReader(proof);
   for (const file of files) {
@@ -60,8 +60,8 @@ export async function readQuotedLines(files: readonly File[], proof: EvidenceLin
 }
 
 /**
- * Opens the seconds around a finding on stage, at its instant, or the whole log. Returns whether the logs contain enough
- * for that.
+ * Opens the seconds around a finding (or the whole log) on the stage, paused at the finding. Returns whether the logs
+ * contain enough for that.
  */
 export function showFindingOnStage(
   store: AppStore,

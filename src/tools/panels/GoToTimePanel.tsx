@@ -5,10 +5,10 @@ import { useAppStore } from '../../store';
 import { Button, NumberField } from '../../ui';
 import { parseNumberInput } from './number-input';
 
-/** One day; later instants take long to simulate. */
+/** Up to one day, because later times take too long to simulate. */
 const RANGE = { min: 0, max: 86_400_000, factor: 1000 };
 
-/** Seeks to an instant in milliseconds. */
+/** A form for seeking to a time in milliseconds. */
 export function GoToTimePanel({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
   const texts = useTexts(DIALOG_TEXTS).app;

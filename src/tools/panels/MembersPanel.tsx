@@ -58,7 +58,7 @@ export function MembersPanel() {
   );
 }
 
-/** The configuration of the leader, else the one that most servers have. */
+/** The voters that the form starts with, which are the new ones if a joint change is in progress. */
 function startOf({ voters, next }: MembersPanelState): readonly ServerId[] {
   return next ?? voters;
 }
@@ -116,7 +116,7 @@ interface AskingProps {
   readonly joint: boolean;
 }
 
-/** Sends the change to the leader, or explains why it would be refused. */
+/** Sends the change to the leader, or explains why it would be rejected. */
 function SubmitChange({ state, voters, joint }: AskingProps) {
   const store = useAppStore();
   const { refusals } = useTexts(NOTICE_TEXTS);

@@ -16,7 +16,7 @@ const linksOf = ({ network: { cuts, holds, groups, isolated }, servers }: Frame)
   isolated,
 });
 
-/** One button for each direction between two servers: rows send, columns receive. */
+/** A grid with one button for each direction between two servers. Rows are senders, and columns are receivers. */
 export function NetworkLinkMatrix() {
   const texts = useTexts();
   const words = useTexts(DIALOG_TEXTS).app.network;

@@ -9,7 +9,7 @@ import { TimingForm } from './TimingForm';
 
 const ALL = 'all';
 
-/** The exact numbers of all links or one, those of the timers, and which directions are cut or held. */
+/** Sets exact values for the links (all or one) and the timers, and chooses which directions are cut or held. */
 export function NetworkPanel() {
   const store = useAppStore();
   const texts = useTexts(DIALOG_TEXTS).app;

@@ -32,7 +32,7 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
   const [setup, setSetup] = useState<Choices>({
     voters: config.voters ?? 0,
     options: 'usual',
-    // Several clients write by themselves, so keeping their number would keep the load.
+    // Start with one client, because several clients write automatically, and keeping their number would keep the load.
     clients: 1,
     reads: (config.clients as Partial<ClientConfig>).reads ?? 'log',
     groups: config.groups ?? 1,
@@ -89,7 +89,7 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
 }
 
 interface Choices {
-  /** 0: all servers. */
+  /** The number of initial voters, or 0 for all the servers. */
   readonly voters: number;
   readonly options: 'usual' | 'present';
   readonly clients: number;
@@ -119,7 +119,7 @@ interface SetupFieldsProps {
 const numbers = (from: number, to: number) =>
   Array.from({ length: to - from + 1 }, (_, i) => ({ value: String(from + i), label: String(from + i) }));
 
-/** Options of the new cluster that differ from the defaults, as far as its protocol has them. */
+/** Fields for the new cluster's advanced options, leaving out any that its protocol doesn't support. */
 function SetupFields({ setup, servers, onChange }: SetupFieldsProps) {
   const more = useTexts(DIALOG_TEXTS);
   const words = more.newCluster;

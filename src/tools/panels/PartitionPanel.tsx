@@ -11,7 +11,7 @@ import { membersPanelStateOf } from './members-panel-state';
 const SIDES = ['A', 'B', 'C'] as const;
 type Side = (typeof SIDES)[number];
 
-/** Partitions the network without dragging: assigns each server to a side. */
+/** Partitions the network without dragging, by assigning each server to a side. */
 export function PartitionPanel({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
   const texts = useTexts();
@@ -45,7 +45,7 @@ export function PartitionPanel({ onClose }: { readonly onClose: () => void }) {
         <Button
           variant="primary"
           disabled={used.length < 2}
-          // Closes the panel, which would hide the effect of the partition.
+          // Close the panel, which would otherwise hide the effect of the partition.
           onClick={() => store.act({ type: 'partition', groups: used }).ok && onClose()}
         >
           {words.apply}
@@ -64,7 +64,7 @@ export function PartitionPanel({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** The current sides. A connected network starts with two halves, so that one click cuts it. */
+/** The current sides. A connected network starts out as two halves, so that one click partitions it. */
 function sidesOf(groups: readonly number[]): Side[] {
   const distinct = [...new Set(groups)];
   if (distinct.length < 2) return groups.map((_, i) => (i < Math.floor(groups.length / 2) ? 'A' : 'B'));

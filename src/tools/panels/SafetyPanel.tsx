@@ -77,7 +77,7 @@ function Property({ id, safety: { violations, ahead, counts } }: PropertyProps) 
   );
 }
 
-/** Links to the transitions that prove the violation, or to the one in which it shows. */
+/** Links to the transitions that prove the violation, or to the one in which it shows up. */
 function Proof({ violation }: { readonly violation: SafetyStatus['violations'][number] | null }) {
   const store = useAppStore();
   const texts = useTexts(NOTICE_TEXTS);

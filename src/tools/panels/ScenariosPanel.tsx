@@ -3,7 +3,7 @@ import { DIALOG_TEXTS, SCENARIO_TEXTS, useTexts } from '../../i18n';
 import { useAppState } from '../../store';
 import { scenarioAddress } from '../../store/route';
 
-/** Prepared runs, each with one lesson. */
+/** Lists the prepared scenarios, each of which makes one point. */
 export function ScenariosPanel({ onClose }: { readonly onClose: () => void }) {
   const names: Readonly<Record<string, string>> = useTexts(SCENARIO_TEXTS);
   const words = useTexts(DIALOG_TEXTS).scenarios;

@@ -7,19 +7,21 @@ interface SliderProps {
   readonly label: string;
   /** The values at which a thumb can rest, from left to right. */
   readonly stops: readonly number[];
-  /** One for each thumb; two make a range. They need not be stops. */
+  /** The value of each thumb, where two make a range. The values don't have to be stops. */
   readonly values: readonly number[];
   /** The names of the thumbs of a range. */
   readonly names?: readonly string[];
   readonly format: (values: readonly number[]) => string;
-  /** Called once for a drag, or for a row of key presses. */
+  /** Called once per drag, or once per series of key presses. */
   readonly onCommit: (values: readonly number[]) => void;
 }
 
-/** In real milliseconds: a key pressed within this time goes on with the same change. */
+/** A key that's pressed within this many real milliseconds continues the same change. */
 const SETTLE_MS = 250;
 
-/** A thumb that ends where it started fires no `change`, even though it may have pushed the other thumb. */
+/**
+ * The events that end a drag. A thumb that ends where it started fires no `change`, even if it pushed the other thumb.
+ */
 const ENDS = ['change', 'pointerup', 'touchend', 'touchcancel'];
 
 export function Slider({ label, stops, values, names = [label], format, onCommit }: SliderProps) {
@@ -31,7 +33,7 @@ export function Slider({ label, stops, values, names = [label], format, onCommit
     setDraft(null);
   });
   useEffect(() => {
-    // React's onChange fires all along a drag; the browser's own event only at its end.
+    // React's onChange fires throughout a drag, but the browser's own event fires only at the end.
     const onEnd = () => {
       clearTimeout(timer.current);
       timer.current = window.setTimeout(() => commit.current(), SETTLE_MS);
@@ -46,7 +48,7 @@ export function Slider({ label, stops, values, names = [label], format, onCommit
   }, []);
   const shown = draft ?? values;
   const places = shown.map((value) => minIndex(stops, (stop) => Math.abs(stop - value)));
-  /** One thumb pushes the other ahead of it. */
+  /** Moves a thumb, pushing the other one ahead of it if they meet. */
   const move = (thumb: number, to: number) => {
     clearTimeout(timer.current);
     setDraft(shown.map((value, i) => (i === thumb ? to : i < thumb ? Math.min(value, to) : Math.max(value, to))));

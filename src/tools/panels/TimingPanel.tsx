@@ -33,7 +33,7 @@ function latencyAround(mean: number) {
   return { min: mean - third, max: mean + third };
 }
 
-/** The longest timeout has to be above the shortest. */
+/** Converts the slider's values into timeouts, making sure that the longest is above the shortest. */
 const timeoutsOf = ([min, max]: readonly number[]) => ({
   electionMin: min,
   electionMax: max > min ? max : min + MILLISECOND,

@@ -5,12 +5,12 @@ import type { Frame, ServerView } from '../../engine/trace/frame-types';
 export interface MembersPanelState {
   /** The number of servers, members or not. */
   readonly count: number;
-  /** The server that would receive the request; 0 without a leader. */
+  /** The server that would receive the request, or 0 if there's no leader. */
   readonly leader: ServerId;
-  /** The leader's configuration, else the newest one on any server. */
+  /** The voters in the leader's configuration or, if there's no leader, in the newest one on any server. */
   readonly voters: readonly ServerId[];
   readonly next: readonly ServerId[] | null;
-  /** Servers that are catching up, with the round of each. */
+  /** The servers that are catching up. `round` is the leader's current catch-up round. */
   readonly newcomers: readonly ServerId[];
   readonly round: number;
 }

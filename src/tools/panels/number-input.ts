@@ -4,7 +4,7 @@ import { type DialogTexts, formatNumber } from '../../i18n';
 export interface NumberInputRange {
   readonly min: number;
   readonly max: number;
-  /** The factor from text to value: 1000 from typed milliseconds to microseconds. */
+  /** The factor that converts the typed number to the value, such as 1000 for milliseconds to microseconds. */
   readonly factor: number;
 }
 
@@ -17,7 +17,7 @@ export interface ParsedNumberInput {
   readonly fault: string | null;
 }
 
-/** The integer value of a text within the range. Accepts a decimal comma, full-width too. */
+/** Parses a typed number within a range into an integer value. Accepts a decimal comma, including a full-width one. */
 export function parseNumberInput(
   text: string,
   { min, max, factor }: NumberInputRange,

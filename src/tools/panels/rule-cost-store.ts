@@ -1,4 +1,4 @@
-/** Measures on a worker what a rule costs. The result is deterministic. */
+/** Measures what a rule costs, using workers. The result is deterministic. */
 import { createStore } from 'zustand/vanilla';
 import type { LivenessRule } from '../../engine/raft';
 import type { RuleCostComparison } from '../../lab';
@@ -15,7 +15,7 @@ export interface RuleCostStore {
   subscribe(listener: () => void): () => void;
   /** Starts measuring, unless it is running or done. */
   start(rule: LivenessRule): void;
-  /** Stops the workers; an unfinished measurement can be restarted. */
+  /** Stops the workers. An unfinished measurement can be restarted. */
   close(): void;
 }
 
@@ -66,5 +66,5 @@ export function createRuleCostStore(loadPool: () => Promise<WorkerPool>): RuleCo
   };
 }
 
-/** Shared by the page, so that results last until it is closed. */
+/** One store is shared by the whole page, so that results last until the page is closed. */
 export const ruleCostStore = createRuleCostStore(async () => (await import('../../workers')).createBrowserWorkerPool());

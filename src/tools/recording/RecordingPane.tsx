@@ -20,7 +20,7 @@ export function RecordingSourceBadge() {
   );
 }
 
-/** The source of the recording, what it does not contain, and the way back to the previous run. */
+/** Shows the recording's source, what it doesn't contain, and a way back to the previous run. */
 export function RecordingPane() {
   const store = useAppStore();
   const texts = useTexts(NOTICE_TEXTS);

@@ -1,6 +1,6 @@
 /** A minimal recording, and one line of each kind. Not translated. */
 
-/** Three servers; n1 is elected, and one entry is replicated and committed. */
+/** A recording of three servers, in which n1 is elected and one entry is replicated and committed. */
 export const EXAMPLE_RECORDING = `{"v":"raft-trace/1","kind":"header","t":0,"nodes":["n1","n2","n3"]}
 {"t":150,"node":"n1","kind":"timeout","state":{"currentTerm":1,"votedFor":"n1","role":"candidate","votesGranted":["n1"]}}
 {"t":150,"node":"n1","kind":"send","msg":{"id":1,"type":"RequestVote","from":"n1","to":"n2","term":1,"lastLogIndex":0,"lastLogTerm":0}}

@@ -10,7 +10,7 @@ import { isSearchRunning, totalSearchMoves, type ViolationSearchState, violation
 
 const SEED_MAX = 2 ** 32 - 1;
 const IDLE: ViolationSearchState = { phase: 'idle' };
-/** How long before its first action a found run begins to play. */
+/** How long before its first action a run that was found starts playing. */
 const LEAD_IN = 15 * MILLISECOND;
 
 export interface ViolationSearchProps {
@@ -96,12 +96,12 @@ export function ViolationSearch({ off, known, onClose }: ViolationSearchProps) {
 /** Plays from shortly before the first action to the violation, and stops there. */
 function showBreaking(store: AppStore, { run, violation }: ViolatingRun): void {
   const start = Math.max(0, (run.actions[0]?.at ?? 0) - LEAD_IN);
-  // A reader who jumps there sees the violation at once.
+  // With reduced motion, jump straight to the violation.
   store.replaceRun(run, store.isMotionReduced() ? violation.at : start);
   store.playIntoClimax(violation.at, start);
 }
 
-/** The progress and result of the search. Running numbers are hidden from screen readers. */
+/** Shows the search's progress and result. The numbers that keep changing are hidden from screen readers. */
 function HuntStatus({ state, most }: { readonly state: ViolationSearchState; readonly most: number }) {
   const words = useTexts(DIALOG_TEXTS).rules.search;
   const texts = useTexts(NOTICE_TEXTS);

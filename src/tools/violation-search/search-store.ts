@@ -1,4 +1,7 @@
-/** Searches for runs with a violation, one search at a time, on workers that end with it. Reports its state as data. */
+/**
+ * Searches for runs with a violation, one search at a time, using workers that stop when it ends. Reports its state as
+ * data.
+ */
 import { createStore } from 'zustand/vanilla';
 import { counterexampleLength, type GuidedSearchInput, searchMovesPerRound, type ViolatingRun } from '../../lab';
 import { createBrowserWorkerPool, JobCancelledError, type RunningJob, type WorkerPool } from '../../workers';
@@ -17,7 +20,7 @@ export type ViolationSearchState =
   | { readonly phase: 'none'; readonly moves: number }
   | { readonly phase: 'failed'; readonly reason: string };
 
-/** One search takes some minutes on one core when it finds nothing. */
+/** With these limits, a search that finds nothing takes a few minutes on one core. */
 const ROUNDS = 120;
 const MOVES = 20_000;
 
@@ -38,9 +41,8 @@ export interface ViolationSearchStore {
   start(what: SearchTarget): void;
   pause(): void;
   resume(): void;
-  /** Cancels the search. */
   cancel(): void;
-  /** What the latest search was about; null: there was none. */
+  /** What the latest search was for, or null if there hasn't been one. */
   searched(): SearchTarget | null;
 }
 
@@ -118,7 +120,7 @@ export function createViolationSearchStore(
 export const isSearchRunning = ({ phase }: ViolationSearchState): boolean =>
   phase === 'hunting' || phase === 'paused' || phase === 'shrinking';
 
-/** The total over all rounds, with the speed. */
+/** Adds up the progress of all the rounds, and measures the speed. */
 class Tally {
   private readonly moves: number[] = [];
   private readonly places: number[] = [];
@@ -134,7 +136,7 @@ class Tally {
     this.reportedAt = this.since;
   }
 
-  /** Returns whether the next progress report is due. */
+  /** Records a round's progress, and returns whether the next progress report is due. */
   note(round: number, moves: number, places: number): boolean {
     this.moves[round] = moves;
     this.places[round] = places;
@@ -166,5 +168,5 @@ class Tally {
 
 const total = (numbers: readonly number[]): number => numbers.reduce((sum, number) => sum + (number ?? 0), 0);
 
-/** Shared by the page, so that a run that was found is there until the page is closed. */
+/** One store is shared by the whole page, so that a run that was found stays available until the page is closed. */
 export const violationSearchStore = createViolationSearchStore(createBrowserWorkerPool);
