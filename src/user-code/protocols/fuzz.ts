@@ -25,7 +25,7 @@ export interface ProtocolFuzzInput extends UserProtocolCode {
 
 /** The outcome of fuzzing a protocol. */
 export type ProtocolFuzzResult =
-  /** `server`: the one whose step caused the violation. */
+  /** A property was violated. `server` is the one whose step caused it. */
   | {
       readonly type: 'broken';
       readonly run: AnyRun;
@@ -33,10 +33,10 @@ export type ProtocolFuzzResult =
       readonly server: number;
       readonly promise: string;
       readonly text: string;
-      /** What that server changed then, as in the code; may be empty. */
+      /** What that server changed in the step, using the code's field names. It may be empty. */
       readonly change: string;
     }
-  /** Without any failure, no client gets an answer. */
+  /** No client gets a response, even without any failures. */
   | { readonly type: 'silent'; readonly run: AnyRun }
   | { readonly type: 'right'; readonly clusters: number; readonly answers: number; readonly promises: number }
   | UserCodeFailedResult;
@@ -51,10 +51,10 @@ const MAX_FINDINGS = 12;
 const lengthUntil = ({ run, violation }: ViolatingRun): number =>
   run.actions.filter(({ at }) => at <= violation.at).length;
 
-/** How long clients wait for a first answer without any failure. */
+/** How long clients wait for their first response in a run without failures. */
 const FIRST_RESPONSE_TIMEOUT = 4 * SECOND;
 
-/** Reports the number of clusters tried. */
+/** Fuzzes a protocol, reporting the number of clusters tried as progress. */
 export const fuzzUserProtocol = (hunt: ProtocolFuzzInput): Generator<number, ProtocolFuzzResult, void> =>
   catchUserCodeException(search(hunt));
 

@@ -1,7 +1,7 @@
 /** Validates and freezes the state that user code leaves in a server, so that it can be stored, sent and shown. */
 import type { JsonLikeFields, JsonLikeValue } from '../../engine/protocols/user-defined/behavior-types';
 
-/** Limit on one server's state: the characters of its keys and strings, plus its elements. */
+/** The size limit for one server's state, counting the characters in its keys and strings, plus its elements. */
 const MAX_STATE_SIZE = 50_000;
 
 /** A copy that can be changed. */
@@ -14,10 +14,10 @@ export function mutableCopy<T extends JsonLikeValue>(value: T): T {
 }
 
 /**
- * A frozen copy of the value. Parts equal to those in `before` are reused, so a long history needs little memory.
- * Throws an error for the user if a part is not a plain value.
+ * A frozen copy of the value. Parts that equal those in `before` are reused, so a long history needs little memory.
+ * Throws an error for the user if a part isn't a plain value.
  *
- * @param name its name in the user's code
+ * @param name the value's name in the user's code
  */
 export function freezeJsonLikeValue(value: unknown, before: JsonLikeValue | undefined, name: string): JsonLikeValue {
   try {

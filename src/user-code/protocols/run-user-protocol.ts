@@ -20,11 +20,11 @@ export interface UserProtocolRun {
   readonly source: string;
 }
 
-/** Whether clients can ask for something. */
+/** Whether the protocol defines a `request` function, so that clients can send it requests. */
 export const protocolAcceptsRequests = (source: string): boolean =>
   /^\s*(?:(?:async\s+)?function|const|let|var)\s+request\b/m.test(source);
 
-/** A fresh cluster. `code`: the same text, packed. */
+/** A run of a new cluster with a user's protocol. `code` is the packed form of `source`. */
 export function createUserProtocolRun({ source, code }: UserProtocolCode, seed: number, servers: number): AnyRun {
   const base = defaultNonRaftRunConfig(servers);
   const clients = { ...base.clients, interval: protocolAcceptsRequests(source) ? 350 * MILLISECOND : 0 };
@@ -39,7 +39,7 @@ export interface UserProtocolCode {
 
 let last: { readonly source: string; readonly program: UserProtocolProgram } | null = null;
 
-/** Cached, because fuzzing simulates thousands of runs with the same source. */
+/** Compiles a protocol. The last result is cached, because fuzzing simulates thousands of runs with the same source. */
 export function cachedUserProtocolProgram(source: string): UserProtocolProgram {
   if (last?.source !== source) last = { source, program: new UserProtocolProgram(source) };
   return last.program;
@@ -80,14 +80,14 @@ const withListener = (script: UserProtocolBehavior, hear: ProtocolRunListener): 
 });
 
 export interface ProtocolRecordingInput extends UserProtocolRun {
-  /** Calls up to this time are already recorded and are omitted; -1: none are. */
+  /** Calls up to this time are already recorded, so they're omitted. It's -1 if none are. */
   readonly since: Microseconds;
   readonly until: Microseconds;
 }
 
 /** What a page needs to replay a run without the code. Plain data. */
 export interface ProtocolRecording {
-  /** Up to an error, if there is one. */
+  /** The time that the recording reaches, which is earlier than requested after an error or too many calls. */
   readonly until: Microseconds;
   readonly stepResults: readonly (readonly [place: number, stepResult: UserProtocolStepResult])[];
   readonly broken: readonly (readonly [place: number, broken: readonly UserProtocolViolation[]])[];
@@ -95,7 +95,7 @@ export interface ProtocolRecording {
   readonly error: UserCodeError | null;
 }
 
-/** Recording stops here, because more would slow the page down. */
+/** Recording stops after this many calls, because more would slow the page down. */
 const MAX_RECORDED_CALLS = 60_000;
 
 /** A worker task that records a run up to a time. */

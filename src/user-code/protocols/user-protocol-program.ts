@@ -32,7 +32,10 @@ interface Effects {
 
 type UserCallback = (...values: unknown[]) => unknown;
 
-/** The text of a protocol, ready to run. Throws a `UserCodeException` if it cannot be used. */
+/**
+ * A protocol's source, compiled and ready to run. The constructor throws a `UserCodeException` if the source can't be
+ * used.
+ */
 export class UserProtocolProgram {
   readonly promises: readonly (readonly [name: string, judge: UserCallback])[];
   private readonly loaded: LoadedUserCode;
@@ -57,7 +60,7 @@ export class UserProtocolProgram {
   }
 
   /**
-   * The behaviour of the servers of one run, from its start.
+   * The behavior of the servers in one run, from its start.
    *
    * @param isShown whether the run is displayed
    */
@@ -117,7 +120,10 @@ export class UserProtocolProgram {
     };
   }
 
-  /** Checks a property. It holds if its function returns true or nothing, and is violated on false or a string. */
+  /**
+   * Checks a property, and returns null if it holds. It holds if its function returns true or nothing, and is violated
+   * if that returns false or a string.
+   */
   judge(judge: UserCallback, facts: object, call: UserCodeCallContext): string | null {
     const answer = this.run(call, () => judge(facts));
     if (typeof answer === 'string') return answer.slice(0, 200);
@@ -168,7 +174,7 @@ export class UserProtocolProgram {
   }
 }
 
-/** Placeholder for fuzzing, which draws nothing. */
+/** A placeholder appearance for fuzzing, which draws nothing. */
 const BLANK_APPEARANCE: UserServerAppearance = { leads: false, says: '', term: 0, log: [] };
 
 const REST: UserCodeCallContext = { seed: 0, now: 0 };
@@ -185,7 +191,7 @@ class ProtocolRunner implements UserProtocolBehavior {
   private readonly program: UserProtocolProgram;
   private readonly seed: number;
   private readonly hosts: (ServerHost<UserProtocolTypes> | undefined)[];
-  /** The writes that clients were told are done. */
+  /** The writes that have been acknowledged to clients. */
   private answered: readonly JsonLikeFields[] = [];
   private readonly answers = new Map<string, JsonLikeFields>();
   private was: JsonLikeFields = {};
@@ -244,7 +250,7 @@ class ProtocolRunner implements UserProtocolBehavior {
     });
   }
 
-  /** Random numbers differ between runs and servers. */
+  /** The context for a call. Its seed makes the random numbers differ between runs and between servers. */
   private readonly callOf = (
     { id, server: { clock } }: ServerHost<UserProtocolTypes>,
     now: Microseconds,

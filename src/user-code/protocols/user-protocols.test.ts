@@ -49,7 +49,7 @@ const tell = (source: string, run: AnyRun, until: number, since = -1): ProtocolR
 
 const fresh = (source: string): AnyRun => createUserProtocolRun({ source, code: source }, 3, 3);
 
-/** What the servers know. */
+/** Each server's status and state at a given time. */
 const statesAt = (trace: Trace, time: number) =>
   clusterAt(trace, time).hosts.map((host) => ({ status: host.status, ...trace.kit.stateOf?.(host) }));
 

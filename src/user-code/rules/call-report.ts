@@ -1,28 +1,28 @@
-/** One call of a reader's function, as a verdict shows it. All values are text. */
+/** A report on one call of a reader's function, as a verdict shows it. All values are formatted as text. */
 export interface UserFunctionCallReport {
-  /** The server that called. */
+  /** The server that made the call. */
   readonly server: number;
   readonly given: readonly UserFunctionArgumentField[];
-  /** Null if the function threw. */
+  /** What the function returned, or null if it threw. */
   readonly returned: string | null;
   readonly returnedByRaft: string;
   readonly printed: readonly string[];
-  /** Nonexistent fields that the function read: first in this call, then in other calls. */
+  /** The nonexistent fields that the function read, first in this call and then in other calls. */
   readonly unknownFields: readonly UnknownFieldAccess[];
-  /** This call read one of them. */
+  /** Whether this call read one of the `unknownFields`. */
   readonly readsUnknownField: boolean;
-  /** The result depends on `me.matchIndex[0]`, which belongs to no server. */
+  /** Whether the result depends on `me.matchIndex[0]`, which belongs to no server. */
   readonly countsSlotZero: boolean;
 }
 
 export interface UserFunctionArgumentField {
-  /** As in the code: `me.currentTerm`. */
+  /** The field's name as it's written in the code, such as `me.currentTerm`. */
   readonly name: string;
   readonly value: string;
   readonly isRead: boolean;
 }
 
-/** A field that the function read, and that does not exist. */
+/** A field that the function read but that doesn't exist. */
 export interface UnknownFieldAccess {
   /** The object that the field was read from, such as `request`. Null if it was read from a number. */
   readonly owner: string | null;

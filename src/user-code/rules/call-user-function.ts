@@ -14,8 +14,8 @@ import {
 } from './user-functions';
 
 /**
- * The answer, and what the function returned for it; undefined if it leaves the decision to Raft. Throws a `UserCodeException`
- * if it has no usable answer.
+ * Asks the user's function for a decision. Returns the answer along with the raw return value, or undefined if the
+ * function leaves the decision to Raft. Throws a `UserCodeException` if there's no usable answer.
  */
 export type UserFunctionCaller = <D extends DecisionId>(
   decision: D,
@@ -23,7 +23,7 @@ export type UserFunctionCaller = <D extends DecisionId>(
   message: DecisionMessage<D>,
 ) => { readonly answer: DecisionAnswerOf<D>; readonly returned: unknown } | undefined;
 
-/** @param print gets what the function writes to the console */
+/** @param print receives what the function writes to the console */
 export function createUserFunctionCaller(
   written: UserFunctionSource,
   print?: (line: string) => void,

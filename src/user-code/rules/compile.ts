@@ -1,21 +1,22 @@
 /**
- * Compiles user code. Endless loops and excessive allocations are stopped; clock and random numbers are deterministic.
+ * Compiles user code. Endless loops and excessive allocations are stopped, and the clock and random numbers are
+ * deterministic.
  */
 import { parser } from '@lezer/javascript';
 import { seededRandom } from '../../engine/utils';
 import { UserCodeException } from './errors';
 
-/** Resource limits of one call. The page must survive a list that grows in a loop, even on a phone. */
+/** The resource limits for one call. Even on a phone, the page must survive a list that grows in a loop. */
 const CALL_LIMITS = {
   /** Real milliseconds. */
   time: 1000,
   /** Total number of loop iterations and function calls. */
   turns: 1_000_000,
-  /** Total characters and elements of the strings and arrays that it allocates. */
+  /** The total characters and elements in the strings and arrays that the call allocates. */
   room: 3_000_000,
 };
 
-/** The first place that is not JavaScript, as an index in the text; null if there is none. */
+/** The offset of the first syntax error in the source, or null if there's none. */
 export function syntaxErrorOffset(source: string): number | null {
   let at: number | null = null;
   parser.parse(source).iterate({
@@ -87,7 +88,7 @@ function insertGuards(source: string): string {
 /** The context of a call. It alone determines `Date` and `Math.random`, so that runs are reproducible. */
 export interface UserCodeCallContext {
   readonly seed: number;
-  /** The time of the caller's clock, in milliseconds. */
+  /** The time on the caller's clock, in milliseconds. */
   readonly now: number;
 }
 
@@ -115,24 +116,28 @@ const RANDOM_STREAM = 79;
 
 /** Wall-clock time between two liveness reports of the worker. */
 const LIVENESS_INTERVAL_MS = 200;
-// The first call reports at once, although a new worker's clock starts at 0.
+// Start at -Infinity so that the first call reports immediately, even though a new worker's clock starts at 0.
 let lastBeat = Number.NEGATIVE_INFINITY;
 let beat = () => {};
 
 /**
- * Makes the worker report that calls still return. Guards cannot stop native code, such as a slow regular expression.
+ * Makes the worker report that calls are still returning. It needs a watchdog because guards can't stop native code,
+ * such as a slow regular expression.
  */
 export const sendWatchdogPingsDuringCalls = (tell: () => void): void => {
   beat = tell;
 };
 
-/** Tests with `in` first, because `inspectUserFunctionCall` would report reading a missing `length` as the user's mistake. */
+/**
+ * A value's length, or 0. It tests with `in` first, because `inspectUserFunctionCall` would report reading a missing
+ * `length` as the user's mistake.
+ */
 const lengthOf = (value: unknown): unknown =>
   typeof value === 'string' || (typeof value === 'object' && value !== null && 'length' in value) ? value.length : 0;
 
 /** The result of evaluating user code. */
 export interface LoadedUserCode {
-  /** The requested definitions by name; undefined if the source lacks one. */
+  /** The requested definitions by name. Any that the source doesn't define are undefined. */
   readonly found: Readonly<Record<string, unknown>>;
   /** Runs `work`, which calls user code, under the limits. Throws a `UserCodeException` if that code throws. */
   run<T>(call: UserCodeCallContext, work: () => T): T;
@@ -211,7 +216,9 @@ function attempt<T>(work: () => T): T {
   }
 }
 
-/** The line in the user's source. `new Function` adds two header lines, which stack traces count. */
+/**
+ * The line in the user's source that threw an error. `new Function` adds two header lines, which stack traces count.
+ */
 export function errorLineOf(error: unknown): number | null {
   const place = /(?:<anonymous>|Function):(\d+):\d+/.exec(error instanceof Error ? (error.stack ?? '') : '');
   return place === null ? null : Math.max(1, Number(place[1]) - 2);

@@ -1,9 +1,9 @@
-/** The `console` of a reader's function, and values as text. */
+/** Provides the `console` for a reader's function, and formats values as text. */
 
 const MAX_LINE_CHARS = 300;
 const MAX_DEPTH = 4;
 
-/** A value as one would write it in JavaScript. */
+/** Formats a value as it would be written in JavaScript. */
 export function formatConsoleValue(value: unknown): string {
   const text = literal(value, 0);
   return text.length > MAX_LINE_CHARS ? `${text.slice(0, MAX_LINE_CHARS)}…` : text;
@@ -15,7 +15,7 @@ function literal(value: unknown, depth: number): string {
   if (typeof value !== 'object' || value === null) return String(value);
   if (depth === MAX_DEPTH) return '…';
   const inner = (part: unknown) => literal(part, depth + 1);
-  // More would not fit into the line.
+  // Limit the number of elements, because more wouldn't fit on the line.
   const room = MAX_LINE_CHARS >> (2 * depth);
   const listed = <T>(parts: readonly T[], format: (part: T) => string) =>
     [...parts.slice(0, room).map(format), ...(parts.length > room ? ['…'] : [])].join(', ');
@@ -24,7 +24,7 @@ function literal(value: unknown, depth: number): string {
   return fields === '' ? '{}' : `{ ${fields} }`;
 }
 
-/** @param print gets each line; without it, nothing is formatted */
+/** @param print receives each line. Without it, nothing is formatted. */
 export function createUserConsole(print?: (line: string) => void) {
   const log = (...values: unknown[]) =>
     print?.(
@@ -37,9 +37,9 @@ export function createUserConsole(print?: (line: string) => void) {
 
 /** A line that a server has printed. */
 export interface ConsoleLine {
-  /** Virtual microseconds. */
+  /** When the line was printed, in virtual microseconds. */
   readonly at: number;
-  /** 0: the code printed it when it was loaded. */
+  /** The server that printed the line, or 0 if the code printed it while loading. */
   readonly server: number;
   readonly text: string;
 }

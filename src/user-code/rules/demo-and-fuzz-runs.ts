@@ -1,16 +1,16 @@
-/** The clusters in which readers' functions decide. */
+/** Builds the runs in which a reader's function makes the servers' decisions. */
 import { defaultRaftOptions, type RaftOptions } from '../../engine/raft';
 import { createRaftRun, defaultRunConfig, MILLISECOND, type Run, SECOND } from '../../engine/sim';
 import { chaosRun } from '../../lab/raft/chaos-runs';
 import type { UserFunctionId } from './user-functions';
 
-/** Servers take snapshots only where the function is about them. */
+/** The Raft options for an exercise. Servers take snapshots only if the exercise is about them. */
 export const raftOptionsForExercise = (id: UserFunctionId): RaftOptions => ({
   ...defaultRaftOptions(),
   snapshotEvery: id === 'takeSnapshot' ? 4 : 0,
 });
 
-/** Five servers, and a client that writes now and then. */
+/** The demo run, with five servers and a client that writes now and then. */
 export function userFunctionDemoRun(id: UserFunctionId): Run {
   const config = defaultRunConfig(5);
   const clients = { ...config.clients, interval: 350 * MILLISECOND };
@@ -20,10 +20,13 @@ export function userFunctionDemoRun(id: UserFunctionId): Run {
 /** Virtual length of a run with failures. */
 export const FUZZ_RUN_DURATION = 5 * SECOND;
 
-/** Every size that a cluster can have. Small ones come often, because their runs are easy to follow. */
+/** The cluster sizes to fuzz. Small ones appear more often, because their runs are easy to follow. */
 const SIZES = [5, 3, 3, 5, 4, 3, 6, 3, 4, 7, 3, 8, 3, 4, 3, 9, 3];
 
-/** Option variants that cause other calls: old entries without a no-op, repeated or reordered ones, other snapshots. */
+/**
+ * Variations of the options that lead to different calls, such as old entries without a no-op, duplicated or reordered
+ * entries, and different snapshots.
+ */
 const VARIANTS: readonly ((options: RaftOptions) => Partial<RaftOptions>)[] = [
   () => ({}),
   () => ({ noop: false }),

@@ -1,4 +1,4 @@
-/** Errors in user code. A separate file, so that pages that only display them need not load the parser. */
+/** Errors in user code. This is a separate file so that pages that only display them don't have to load the parser. */
 import type { UserFunctionCallReport } from './call-report';
 
 export const USER_CODE_ERROR_TYPES = [
@@ -14,7 +14,7 @@ export const USER_CODE_ERROR_TYPES = [
 
 /** A compile-time or run-time error in user code. */
 export interface UserCodeError {
-  /** From 1; null if unknown. */
+  /** The line number, counting from 1, or null if it's unknown. */
   readonly line: number | null;
   readonly type: (typeof USER_CODE_ERROR_TYPES)[number];
   /** The browser's error message, or the invalid return value. */
@@ -24,7 +24,7 @@ export interface UserCodeError {
 /** An error in the user's code, not in ours. */
 export class UserCodeException extends Error {
   readonly fault: UserCodeError;
-  /** The call of a server's function that failed. */
+  /** A report on the call that failed. */
   readonly call: UserFunctionCallReport | undefined;
 
   constructor(fault: UserCodeError, call?: UserFunctionCallReport) {

@@ -3,9 +3,9 @@ import type { UserFunctionId } from './user-functions';
 
 export interface UserFunctionExercise {
   readonly id: UserFunctionId;
-  /** The section of the paper that describes it. */
+  /** The section of the paper that describes the function. */
   readonly section: string;
-  /** What the function is likely to need. */
+  /** The fields that the function is likely to need. */
   readonly given: readonly string[];
   readonly start: string;
   /** A link to a run in which the starter code fails. */
@@ -108,10 +108,10 @@ export const USER_FUNCTION_EXERCISES: readonly UserFunctionExercise[] = [
   },
 ];
 
-/** What an exercise is called among the challenges, in lectures and embeds: `write-grant-vote`. */
+/** An exercise's ID among the challenges in lectures and embeds, such as `write-grant-vote`. */
 export const exerciseChallengeId = (id: UserFunctionId): string =>
   `write-${id.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
-/** The exercise of such a name; null for any other challenge. */
+/** The exercise with this challenge ID, or null for any other challenge. */
 export const exerciseOfChallengeId = (challenge: string): UserFunctionExercise | null =>
   USER_FUNCTION_EXERCISES.find(({ id }) => exerciseChallengeId(id) === challenge) ?? null;

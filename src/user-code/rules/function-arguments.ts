@@ -10,7 +10,7 @@ import {
 } from '../../engine/cluster-model';
 import type { DecisionId, DecisionMessage, RaftServer } from '../../engine/raft';
 
-/** What a server knows, in the paper's words. */
+/** What a server knows, using the paper's names. */
 export interface UserFunctionServer {
   readonly id: ServerId;
   readonly role: Role;
@@ -23,17 +23,17 @@ export interface UserFunctionServer {
   readonly commitIndex: LogIndex;
   /** All servers of the cluster. */
   readonly servers: readonly ServerId[];
-  /** Who has voted for this server in this term. */
+  /** The servers that have voted for this one in the current term. */
   readonly votes: readonly ServerId[];
-  /** For leaders, how far the log of each server is known to match: matchIndex[2] is that of S2. Slot 0 is 0. */
+  /** On a leader, how far each server's log is known to match. `matchIndex[2]` is S2's, and slot 0 is always 0. */
   readonly matchIndex: readonly LogIndex[];
 }
 
 export interface UserFunctionArguments {
   readonly me: UserFunctionServer;
-  /** Undefined if the decision is about no message. */
+  /** The message being decided on, or undefined if the decision doesn't involve one. */
   readonly request: Readonly<Record<string, unknown>> | undefined;
-  /** For `Math.random`. */
+  /** The seed for `Math.random`. */
   readonly seed: number;
   /** The server's clock, in milliseconds. */
   readonly now: number;
@@ -51,7 +51,9 @@ export const userFunctionArguments = (
 
 const termsOf = new WeakMap<Log, readonly Term[]>();
 
-/** The terms of a log, from index 0. Equal logs are one object, so each is read once. */
+/**
+ * The terms of a log's entries, starting at index 0. Equal logs are the same object, so the result is cached by log.
+ */
 function termsIn(log: Log): readonly Term[] {
   const known = termsOf.get(log);
   if (known !== undefined) return known;

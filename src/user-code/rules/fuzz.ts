@@ -1,4 +1,4 @@
-/** Fuzzes a user function with random failures, and finds the shortest run that it makes fail. */
+/** Fuzzes a user's function with random failures, and finds the shortest run that the function causes to fail. */
 import { createSafetyMonitor } from '../../engine/invariants/safety-monitor';
 import type { Violation } from '../../engine/invariants/safety-property';
 import type { RuleId, RuleSwitch } from '../../engine/raft';
@@ -37,12 +37,12 @@ export interface FunctionFuzzInput extends UserFunctionSource {
   readonly corners?: number;
 }
 
-/** A run in which the function deviates from Raft. `because`: the deviation to blame. */
+/** A run in which the function deviates from Raft. `because` is the deviation to blame. */
 type Finding = { readonly run: Run; readonly because: DeviationFromRaft } & (
   | { readonly type: 'broken'; readonly violation: Violation }
-  /** No progress, although a majority is available. */
+  /** The cluster makes no progress, even though a majority is available. */
   | { readonly type: 'stuck'; readonly what: 'leader' | 'commit' }
-  /** Nothing broke. */
+  /** The function differs from Raft, but nothing broke. */
   | { readonly type: 'differs'; readonly clusters: number }
 );
 
@@ -61,10 +61,10 @@ export type FunctionFuzzResult =
 /** Fuzzing continues after the first finding, because a later one may be shorter. */
 const MAX_FINDINGS = 4;
 
-/** A larger cluster is shown only if no small one goes wrong. */
+/** Whether a run's cluster is small. A larger one is shown only if no small one goes wrong. */
 const isSmall = ({ run }: Pick<ViolatingRun, 'run'>): boolean => run.config.servers <= 5;
 
-/** Reports the number of clusters tried. */
+/** Fuzzes a function, reporting the number of clusters tried as progress. */
 export const fuzzUserFunction = (hunt: FunctionFuzzInput): Generator<number, FunctionFuzzResult, void> =>
   catchUserCodeException(searchAndInspect(hunt));
 
@@ -140,7 +140,7 @@ const SEARCH_RULES: Readonly<Record<UserFunctionId, readonly RuleSwitch[]>> = {
   takeSnapshot: ['snapshotRules'],
 };
 
-/** The first violation in a run whose servers decide by the function. */
+/** The first violation in a run whose servers use the function to decide. */
 function judgeWritten(run: Run, until: Microseconds, written: UserFunctionSource) {
   const monitor = createSafetyMonitor(createRaftCluster(run));
   const observe: TransitionObserver = (transition, cluster) => {
@@ -152,7 +152,7 @@ function judgeWritten(run: Run, until: Microseconds, written: UserFunctionSource
   return { played, broken: violation === undefined ? null : { run, violation } };
 }
 
-/** The run with its answers as actions, and the one answer without which nothing would have broken. */
+/** The run with the function's answers as actions, and the one answer without which nothing would have broken. */
 function explainViolation({ run, violation }: ViolatingRun, written: UserFunctionSource): Finding {
   const played = simulateUserFunction(run, violation.at, written);
   const because = played.differences.findLast(({ decision, server }) => {
@@ -165,10 +165,10 @@ function explainViolation({ run, violation }: ViolatingRun, written: UserFunctio
   return { type: 'broken', run: played.run, violation, because: because ?? played.differences[0] };
 }
 
-/** All servers stand for election at once. */
+/** A run in which all the servers start an election at once. */
 const splitVoteRun = (calm: Run): Run => withRecordedAction(calm, 20 * MILLISECOND, { type: 'alignTimers' });
 
-/** The first leader fails, and a follower with it. Three of five are left. */
+/** A run in which the first leader and one follower crash, leaving three of five servers. */
 const bareMajorityRun = (calm: Run): Run =>
   (
     [

@@ -145,7 +145,7 @@ const VERDICTS = [
 ] as const;
 
 test.each(sampleUnlessFull(VERDICTS, 2))('the verdict on %s follows from its call: %s', (id, reason, body) => {
-  // A shorter log with a later term is rare.
+  // A shorter log with a later term is rare, so that case needs more runs.
   const runs = body.includes('lastLogTerm &&') ? 200 : 6;
   const source = `function ${id}(me, request) { ${body} }`;
   const found = runGeneratorToEnd(fuzzUserFunction, { id, source, seed: 1, runs, corners: 0 });

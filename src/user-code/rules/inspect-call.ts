@@ -1,4 +1,7 @@
-/** Repeats one call of a user function and records what it reads and prints. Separate, so that fuzzing stays fast. */
+/**
+ * Repeats one call of a user's function, and records what it reads and prints. This is a separate step so that fuzzing
+ * stays fast.
+ */
 import { closestSpelling } from '../../engine/spelling-suggestions';
 import type { UnknownFieldAccess, UserFunctionCallReport } from './call-report';
 import { compileUserFunction, errorLineOf } from './compile';
@@ -76,7 +79,7 @@ function reportOn(
   };
 }
 
-/** What the function returns, as text; null if it fails. */
+/** Calls the function again, and returns its result as text, or null if it fails. */
 function repeat(
   { id, source }: UserFunctionSource,
   { me, request, now, seed }: UserFunctionArguments,
@@ -108,7 +111,10 @@ const fieldsOf = ({ me, request = {} }: UserFunctionArguments): ReadonlyMap<stri
 
 type OnRead = (owner: string | null, name: string, exists: boolean) => void;
 
-/** Indexes past the end of a list are no mistake, and `JSON.stringify` asks everything for `toJSON`. */
+/**
+ * Whether a key could be a field's name. An index past the end of a list isn't a mistake, and `JSON.stringify` asks
+ * every object for `toJSON`.
+ */
 const isFieldName = (key: string | symbol): key is string =>
   typeof key === 'string' && /^[a-z_]/i.test(key) && !['toJSON', 'undefined', 'NaN', 'null'].includes(key);
 
@@ -128,7 +134,10 @@ function withReadTracking<T>(value: T, path: string, onRead: OnRead): T {
   }) as T;
 }
 
-/** A number can have no proxy, but a field that it lacks is looked up in its prototypes: `me.log[1].term`. */
+/**
+ * Reports reads of missing fields on numbers, as in `me.log[1].term`. A number can't have a proxy, so this temporarily
+ * puts one in its prototype chain.
+ */
 function watchingNumbers<T>(onRead: OnRead, work: () => T): T {
   const watcher = new Proxy(Object.prototype, {
     get(target, key, receiver) {
@@ -144,10 +153,13 @@ function watchingNumbers<T>(onRead: OnRead, work: () => T): T {
   }
 }
 
-/** Figure 2 calls the sender of each request by its role. */
+/** Figure 2 names a request's sender by its role, so readers may use these names for `request.from`. */
 const PAPER_NAMES: Readonly<Record<string, string>> = { candidateid: 'request.from', leaderid: 'request.from' };
 
-/** By the paper's name, by spelling, or by a part of the name; the owner's own fields first. */
+/**
+ * The field that was probably meant, matched by the paper's name, by spelling, or by part of the name. The owner's
+ * fields are tried first.
+ */
 function nearestField(owner: string | null, name: string, fields: ReadonlyMap<string, unknown>): string | null {
   if (owner !== 'me' && owner !== 'request') return null;
   const word = name.toLowerCase();
@@ -162,7 +174,7 @@ function nearestField(owner: string | null, name: string, fields: ReadonlyMap<st
   return null;
 }
 
-/** Longer logs are shown by their terms: `[1…24] = 1, [25] = 2`. */
+/** A log longer than this is shown as ranges of terms, as in `[1…24] = 1, [25] = 2`. */
 const LISTED_ENTRIES = 12;
 
 function formatLog(terms: readonly number[]): string {

@@ -9,7 +9,7 @@ import { USER_FUNCTION_IDS, type UserFunctionId } from './user-functions';
 
 const COMPARISONS = ['<', '<=', '>', '>=', '===', '!=='];
 const OPERATORS = [COMPARISONS, ['&&', '||'], ['+', '-'], ['/', '*']];
-/** Fields that are easily taken for each other. */
+/** Pairs of fields that are easily mistaken for each other. */
 const FIELDS = [
   ['me.currentTerm', 'me.lastLogTerm'],
   ['me.lastLogIndex', 'me.commitIndex'],
@@ -70,7 +70,10 @@ const STATES = upTo(3, 1).flatMap((currentTerm) =>
   ),
 );
 
-/** What leaders of a term send. A server adopts a newer term before it is asked, so none is newer than its own. */
+/**
+ * The requests that a term's leader can send. A server adopts a newer term before it decides, so none is newer than its
+ * own.
+ */
 const requestsIn = (term: number) =>
   logsUpTo(term).flatMap((log) =>
     upTo(log.length - 1).flatMap((prevLogIndex) =>
@@ -84,7 +87,7 @@ const requestsIn = (term: number) =>
     ),
   );
 
-/** Every small call that Raft can make, listed without the simulator. They tell which mutants differ from Raft. */
+/** Every small call that Raft can make, listed without the simulator. These show which mutants differ from Raft. */
 const CALLS: Readonly<Record<UserFunctionId, () => readonly (readonly object[])[]>> = {
   grantVote: () =>
     STATES.flatMap((me) =>
@@ -98,14 +101,14 @@ const CALLS: Readonly<Record<UserFunctionId, () => readonly (readonly object[])[
       ),
     ),
   standForElection: () => STATES.map((me) => [me]),
-  // A candidate leads as soon as it has a majority.
+  // A candidate becomes the leader as soon as it has a majority, so it never has more votes than that.
   countVotes: () =>
     upTo(9, 3).flatMap((size) =>
       upTo(Math.floor(size / 2) + 1, 1).map((votes) => [{ servers: upTo(size, 1), votes: upTo(votes, 1) }]),
     ),
   acceptEntries: () =>
     STATES.flatMap((me) => upTo(me.currentTerm, 1).flatMap((term) => requestsIn(term).map((request) => [me, request]))),
-  // Only accepted entries get here. By Log Matching, logs that differ once do not agree again.
+  // Only accepted entries get here. By Log Matching, logs that differ at one index don't agree at any later one.
   keepEntries: () =>
     STATES.flatMap((me) =>
       requestsIn(me.currentTerm)
@@ -118,7 +121,7 @@ const CALLS: Readonly<Record<UserFunctionId, () => readonly (readonly object[])[
         })
         .map((request) => [me, request]),
     ),
-  // What a leader has committed of its own term is on a majority.
+  // Any entry from its own term that a leader has committed is on a majority.
   commitEntries: () =>
     STATES.flatMap((me) =>
       upTo(9, 3).flatMap((size) =>
@@ -138,7 +141,7 @@ const CALLS: Readonly<Record<UserFunctionId, () => readonly (readonly object[])[
   takeSnapshot: () => STATES.filter(({ commitIndex }) => commitIndex > 0).map((me) => [me]),
 };
 
-/** Runs a text without the guards of the product; a loop that does not end throws. */
+/** Runs source code without the product's guards. A loop that doesn't end throws an error. */
 function answersOf(id: UserFunctionId, source: string): (call: readonly object[]) => string {
   const bounded = source.replace('index--) {', 'index--) { if (index < -9) throw new Error();');
   const written = new Function(`${bounded}; return ${id}`)();
@@ -151,7 +154,7 @@ function answersOf(id: UserFunctionId, source: string): (call: readonly object[]
   };
 }
 
-/** As many as the page tries. */
+/** The number of clusters that the page tries. */
 const CLUSTERS = 1000;
 
 function isCaught(id: UserFunctionId, source: string): boolean {

@@ -15,7 +15,7 @@ export interface UserFunctionRecordingInput extends UserFunctionSource {
 export type UserFunctionRecording =
   | {
       readonly type: 'played';
-      /** With the function's answers as actions. */
+      /** The run, with the function's answers as actions. */
       readonly run: Run;
       readonly printed: readonly ConsoleLine[];
       /** The first call that deviates from Raft, or else the very first call. */
@@ -26,7 +26,7 @@ export type UserFunctionRecording =
 /** Maximum number of printed lines. The latest are kept, because the playhead is near the end of the recording. */
 const MAX_PRINTED_LINES = 20_000;
 
-/** The same run with the function's answers, as a task for a thread. */
+/** A worker task that records the run with the function's answers. */
 export const recordUserFunction = (
   telling: UserFunctionRecordingInput,
 ): Generator<never, UserFunctionRecording, void> => catchUserCodeException(play(telling));

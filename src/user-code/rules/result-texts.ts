@@ -63,7 +63,10 @@ interface HintTexts {
   readonly slotZero: string;
 }
 
-/** Hints on coding errors in a call: reading unknown fields, and counting `matchIndex[0]`, which is no server. */
+/**
+ * Hints about coding errors in a call, such as reading an unknown field or counting `matchIndex[0]`, which isn't a
+ * server.
+ */
 export const codingHintSentences = (
   { unknownFields, countsSlotZero }: UserFunctionCallReport,
   texts: HintTexts,
@@ -86,7 +89,7 @@ export function raftReasonSentence(
   return call.readsUnknownField || call.countsSlotZero ? '' : (texts.exercises[id].reasons[reasonOf(deviation)] ?? '');
 }
 
-/** The switch that makes a mistake of the same kind; null for other mistakes, and after a coding error. */
+/** The rule switch that causes the same kind of mistake. Null if there's none, or if the call had a coding error. */
 export function switchLike(deviation: DeviationFromRaft, report: UserFunctionCallReport): RuleSwitch | null {
   if (report.readsUnknownField || report.countsSlotZero) return null;
   const { decision, call } = deviation;
@@ -110,7 +113,7 @@ export function switchLike(deviation: DeviationFromRaft, report: UserFunctionCal
   }
 }
 
-/** The rule of Raft, or the part of it that this call is about. */
+/** A key for the Raft rule, or the part of it, that this call is about. */
 function reasonOf({ rule, decision, call }: DeviationFromRaft): string {
   const { me, request = {} } = call.given;
   const isMajority = (count: number) => count > me.servers.length / 2;

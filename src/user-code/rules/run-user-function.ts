@@ -1,6 +1,6 @@
 /**
- * Runs in which servers decide by a reader's function. Where it answers otherwise than Raft, the answer becomes an
- * action, so the run replays without the function.
+ * Simulates runs in which servers use a reader's function to decide. Whenever its answer differs from Raft's, that
+ * answer becomes an action, so the run can be replayed without the function.
  */
 import type { ServerId, Term } from '../../engine/cluster-model';
 import type { DecisionAnswer, DecisionAnswerOf, DecisionId, DecisionOverride, RuleId } from '../../engine/raft';
@@ -22,37 +22,37 @@ import type { UserFunctionSource } from './user-functions';
 export interface DeviationFromRaft {
   readonly at: Microseconds;
   readonly server: ServerId;
-  /** Who sent the message that was decided about, or null. */
+  /** The sender of the message being decided on, or null if there's no message. */
   readonly about: ServerId | null;
-  /** The server's term, and whom it had voted for. */
+  /** The server's term. `voted` is who it had voted for. */
   readonly term: Term;
   readonly voted: ServerId | null;
   readonly decision: DecisionAnswer;
-  /** The rule of Raft that asks for something else. */
+  /** The Raft rule that calls for a different answer. */
   readonly rule: RuleId;
   readonly call: RecordedUserFunctionCall;
 }
 
 export interface UserFunctionSimulation {
-  /** The same run, with all answers that differ as actions. */
+  /** The same run, with each answer that differs from Raft's as an action. */
   readonly run: Run;
   readonly differences: readonly DeviationFromRaft[];
-  /** The first call for each rule by which Raft decided. Together they reach most lines of a function. */
+  /** The first call for each rule that Raft decided by. Together, they reach most of a function's lines. */
   readonly samples: ReadonlyMap<RuleId, RecordedUserFunctionCall>;
-  /** How often the function was asked. */
+  /** How many times the function was asked to decide. */
   readonly decisions: number;
 }
 
 let last: { readonly key: string; readonly ask: UserFunctionCaller } | null = null;
 
-/** Cached, because fuzzing simulates thousands of runs with the same source. */
+/** Compiles a function. The last result is cached, because fuzzing simulates thousands of runs with the same source. */
 function cachedCaller(written: UserFunctionSource): UserFunctionCaller {
   const key = `${written.id} ${written.source}`;
   if (last?.key !== key) last = { key, ask: createUserFunctionCaller(written) };
   return last.ask;
 }
 
-/** Decides by the function, without remembering anything. */
+/** A decision override that calls the function, without recording anything. */
 export function userFunctionDecisionOverride(written: UserFunctionSource): DecisionOverride {
   const ask = cachedCaller(written);
   return (decision, own, server, message) => (ask(decision, server, message) ?? own).answer;
@@ -93,7 +93,7 @@ export function simulateUserFunction(
   const cluster = createRaftCluster(run);
   const ask = print === undefined ? cachedCaller(written) : askAloud(written, cluster, print);
   const differences: DeviationFromRaft[] = [];
-  /** The instants that already have an event, and for each deviation the earliest time for its action. */
+  /** `taken` holds the times that already have an event, and `since` the earliest time for each deviation's action. */
   const taken: Microseconds[] = [];
   const since: Microseconds[] = [];
   const asked = new Map<string, Microseconds>();
@@ -137,7 +137,7 @@ export function simulateUserFunction(
 const toDecisionAnswer = <D extends DecisionId>(type: D, answer: DecisionAnswerOf<D>) =>
   ({ type, answer }) as unknown as DecisionAnswer;
 
-/** Schedules each deviation as an action at the last free instant before it, so that no other event moves. */
+/** Schedules each deviation as an action at the last free microsecond before it, so that no other event moves. */
 function actionsFor(
   differences: readonly DeviationFromRaft[],
   since: readonly Microseconds[],
@@ -146,7 +146,8 @@ function actionsFor(
   return differences.flatMap(({ at, server, decision }, i) => {
     let free = at - 1;
     while (taken.has(free)) free--;
-    // No free instant between two decisions. This is so rare that the replay may leave the second one to Raft.
+    // There's no free microsecond between the two decisions. That's so rare that the replay can leave the second one to
+    // Raft.
     if (free <= since[i]) return [];
     taken.add(free);
     return [{ at: free, action: { type: 'decide', server, decision } }];

@@ -1,16 +1,16 @@
-/** The functions of a server that a reader can write. Each makes one of Raft's decisions, from plain values. */
+/** The server functions that a reader can write. Each makes one of Raft's decisions from plain values. */
 import { type LogIndex, membersOf, type ServerId } from '../../engine/cluster-model';
 import type { DecisionAnswerOf, DecisionId, DecisionMessage, RaftServer } from '../../engine/raft';
 import { RAFT_DECISION_FUNCTIONS } from '../../engine/raft/decision-functions';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import type { UserFunctionServer } from './function-arguments';
 
-/** What a candidate changes when it stands for election. */
+/** What a server changes when it starts an election. */
 type Candidacy = Pick<UserFunctionServer, 'currentTerm' | 'votedFor'>;
 
 const DURABLE = ['currentTerm', 'votedFor', 'log'] as const;
 
-/** What a function may return. */
+/** A validator for each form of value that a function can return. */
 const FORMS = {
   boolean: (found: unknown) => typeof found === 'boolean',
   index: (found: unknown, { log }: Readonly<RaftServer>) => isUpTo(found, log.index),
@@ -28,7 +28,10 @@ const isUpTo = (found: unknown, most: number): boolean =>
 
 export interface UserFunctionSpec<Returned> {
   readonly returns: keyof typeof FORMS;
-  /** Each decision that it makes, from what it returned. Undefined leaves a decision to Raft. */
+  /**
+   * For each decision that the function makes, converts its return value into an answer. Undefined leaves the decision
+   * to Raft.
+   */
   readonly decides: { readonly [D in DecisionId]?: (returned: Returned) => DecisionAnswerOf<D> | undefined };
   /** The inverse of `decides`: the return value that produces these answers. */
   fromAnswers(answerTo: <D extends DecisionId>(decision: D) => DecisionAnswerOf<D>): Returned;
@@ -93,7 +96,7 @@ export function referenceReturnValue(
   );
 }
 
-/** Whether a function may return this at all. */
+/** Whether a value has a form that the function is allowed to return. */
 export const isValidReturnValue = (id: UserFunctionId, returned: unknown, server: Readonly<RaftServer>): boolean =>
   FORMS[USER_FUNCTION_SPECS[id].returns](returned, server);
 
