@@ -1,6 +1,6 @@
-/** Suggestions for misspelt names. */
+/** Suggestions for misspelled names. */
 
-/** The most similar of the words; null if none is similar. */
+/** The most similar of `words`, or null if none is close. */
 export function closestSpelling(word: string, words: readonly string[]): string | null {
   const [nearest] = words
     .map((other) => ({ other, distance: other.startsWith(word) ? 0 : editDistance(word, other) }))

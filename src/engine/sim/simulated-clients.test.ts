@@ -45,7 +45,7 @@ describe('a client', () => {
   });
 
   test('gets the answer after one round of replication if it asks the leader', () => {
-    // Request 10 ms, entries 10 ms, acknowledgement 10 ms, response 10 ms (§5.3, §8).
+    // The request, the entries, the acknowledgment, and the response take 10 ms each (§5.3, §8).
     const { cluster } = calm([[40, ask(put, 1)]], 90);
 
     expect(cluster.clients[0]).toMatchObject({ leader: 1, pending: [] });

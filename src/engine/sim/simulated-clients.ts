@@ -20,7 +20,7 @@ const NEVER = Number.POSITIVE_INFINITY;
 /**
  * Starts an operation.
  *
- * @param to the server to ask and keep to; null: the known leader or any server
+ * @param to the server to ask and stick with, or null for the known leader or a random server
  */
 export function invokeOperation<P extends ProtocolTypes>(
   world: WorldContext<P>,
@@ -40,7 +40,7 @@ export function invokeOperation<P extends ProtocolTypes>(
   setWakeTime(client);
 }
 
-/** Starts the client's next own operation, retries one, or gives one up. */
+/** Starts the client's next automatic operation, retries one, or gives up on one. */
 export function handleClientTimer<P extends ProtocolTypes>(world: WorldContext<P>, client: SimulatedClient<P>): void {
   const { now } = world;
   if (client.nextAt <= now) {
@@ -70,13 +70,13 @@ export function handleClientResponse<P extends ProtocolTypes>(
     client.leader = answer.leader;
     if (!pending.once) resend(world, client, pending, answer.leader);
   } else if (client.leader === from) {
-    // The server knows no leader. The client asks another one after its timeout.
+    // The server doesn't know of a leader, so the client will ask another one after its timeout.
     client.leader = null;
   }
   setWakeTime(client);
 }
 
-/** Changes how often the client starts its own operations, on average; 0: never. */
+/** Sets the average time between the client's automatic operations. An interval of 0 stops them. */
 export function setClientInterval<P extends ProtocolTypes>(
   world: WorldContext<P>,
   client: SimulatedClient<P>,
@@ -89,7 +89,7 @@ export function setClientInterval<P extends ProtocolTypes>(
   setWakeTime(client);
 }
 
-/** Stops the client. Its pending operations are durable: a client needs them to get each answer exactly once. */
+/** Stops the client. Its pending operations survive, because it needs them to execute each one exactly once. */
 export function crashClient<P extends ProtocolTypes>(client: SimulatedClient<P>): void {
   client.crashed = true;
   client.leader = null;
@@ -152,7 +152,7 @@ function sendRequest<P extends ProtocolTypes>(
   world.transmit({ type: 'ClientRequest', id: ++cluster.messageCount, from: client.id, to: target, command });
   const { pinned, once, attempts, invokedAt } = pending;
   const { clients, timerStops } = run.config;
-  // A request that was made while timers were stopped is not retried: the client waits, and then gives up.
+  // A request that was made while timers were stopped isn't retried. The client just waits, and then gives up.
   const wait = once || areTimersStopped(timerStops, invokedAt) ? clients.patience : clients.timeout;
   const retryAt = timerExpiry(timerStops, now, wait);
   const sent = { serial, operation, target, pinned, attempts, invokedAt, retryAt, cause: cluster.transitions };

@@ -36,23 +36,23 @@ export type TransitionObserver<P extends ProtocolTypes = RaftTypes> = (
   cluster: SimulatedCluster<P>,
 ) => unknown;
 
-/** Creates the protocol of a world. */
+/** Creates the protocol instance for a simulated world. */
 export type ProtocolFactory<P extends ProtocolTypes> = (world: WorldContext<P>) => Protocol<P>;
 
 const NEVER = Number.POSITIVE_INFINITY;
 const NONE: never[] = [];
 
 /**
- * Carries out transitions and the effects of their servers. Changes `cluster` in place. A shorter simulation is a prefix
- * of a longer one. Without an observer nothing is recorded, which is much faster.
+ * Carries out transitions and their effects, modifying `cluster` in place. A shorter simulation is a prefix of a longer
+ * one. If there's no observer, nothing is recorded, which is much faster.
  */
 export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> {
   now: Microseconds;
   host: ServerHost<P> | null = null;
-  /** The server's durable state changed and must be written before it sends anything. */
+  /** Whether the server's durable state has changed and must be written before it sends anything. */
   private dirty = false;
   private stopped = false;
-  /** Reported to the observer; new arrays for each transition, and only if there is an observer. */
+  /** What the current transition reports to the observer. The arrays are only allocated if there is an observer. */
   private rules: P['rule'][] = NONE;
   private events: TransitionEvent<P>[] = NONE;
 
@@ -77,8 +77,8 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
   }
 
   /**
-   * Carries out all transitions up to and including `until`, or up to the first after which `enough` holds. Returns
-   * whether it held.
+   * Carries out all transitions up to and including `until`, but stops early after one that makes `enough` true.
+   * Returns whether it stopped for that reason.
    */
   advance(until: Microseconds, enough: ((cluster: SimulatedCluster<P>) => boolean) | null): boolean {
     const { cluster } = this;
@@ -106,7 +106,7 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
 
   private nextKind: 'action' | 'host' | 'flight' | 'client' = 'action';
   private nextHost: ServerHost<P> | null = null;
-  /** When each server acts next by itself; index 0 is S1. Only an action can change more than one of them. */
+  /** When each server next acts on its own. Index 0 is S1. Only an action can change more than one of these times. */
   private due: number[] = [];
   /** The server that the current transition may have changed. */
   private touched: ServerHost<P> | null = null;
@@ -188,7 +188,7 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
     this.finish('client', cause, null, before, null, null, client.id);
   }
 
-  /** When the server acts next by itself; Infinity if it is crashed or paused. */
+  /** When the server next acts on its own, or Infinity if it's crashed or paused. */
   private dueAt(host: ServerHost<P>): Microseconds {
     if (host.status !== 'up') return NEVER;
     if (host.writeDoneAt < NEVER) return host.writeDoneAt;
@@ -199,7 +199,7 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
     return due < timer ? due : timer;
   }
 
-  /** The place in the inbox of the first message that did not come too early; -1 if there is none. */
+  /** The index of the first message in the inbox that the protocol is ready for, or -1 if there's none. */
   private nextWaiting(host: ServerHost<P>): number {
     const { inbox } = host;
     // A plain loop avoids allocating a closure on every transition.
@@ -242,7 +242,7 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
     this.finish(timer === 'election' ? 'electionTimeout' : 'heartbeatTimeout', cause, host, before, null, null, null);
   }
 
-  /** The message arrives, or is lost in transit. */
+  /** Handles a message that arrives or is lost in transit. */
   private arrive(flight: Flight<P>): void {
     const { cluster } = this;
     const { packet } = flight;

@@ -15,7 +15,7 @@ export function timerExpiry(stops: Stops, now: Microseconds, length: Microsecond
   return at;
 }
 
-/** For how long timers run between two instants. */
+/** How long timers run between two times, leaving out the stops. */
 export function timerTimeBetween(stops: Stops, start: Microseconds, end: Microseconds): Microseconds {
   let length = end - start;
   if (stops === undefined) return length;
@@ -23,7 +23,7 @@ export function timerTimeBetween(stops: Stops, start: Microseconds, end: Microse
   return length;
 }
 
-/** Changes the stops after `now`. Every timer keeps the time that it has left. */
+/** Updates the deadlines when the stops after `now` change, so that every timer keeps the time that it has left. */
 export function moveDeadlines(
   { hosts, clients }: SimulatedCluster,
   now: Microseconds,

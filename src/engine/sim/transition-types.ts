@@ -1,4 +1,4 @@
-/** What happened at one instant, as data. The trace, the pictures and the explanations are based on it. */
+/** What happened in one transition, as data. The trace, the picture, and the explanations are all based on it. */
 import type { ServerId } from '../cluster-model';
 import type { Flight, MessageLossReason, TransitionNumber } from './cluster-state';
 import type { ProtocolActionOf, ProtocolTypes } from './protocol-types';
@@ -25,7 +25,7 @@ export interface Transition<P extends ProtocolTypes = RaftTypes> {
   readonly seq: TransitionNumber;
   readonly at: Microseconds;
   readonly kind: TransitionKind;
-  /** The transition that caused this one, by sending the message or setting the timer; 0: none. */
+  /** The transition that caused this one by sending the message or setting the timer, or 0 if there's none. */
   readonly cause: TransitionNumber;
   /** The server involved, or null. */
   readonly server: ServerId | null;
@@ -40,13 +40,13 @@ export interface Transition<P extends ProtocolTypes = RaftTypes> {
   /** The server before and after, or null if no server was involved. */
   readonly before: P['summary'] | null;
   readonly after: P['summary'] | null;
-  /** Read from a recording of another Raft implementation, which does not name the rules that fired. */
+  /** Set if this comes from a recording of another Raft implementation, which doesn't say which rules fired. */
   readonly recorded?: true;
 }
 
 export type TransitionEvent<P extends ProtocolTypes = RaftTypes> = WorldEvent<P> | P['event'];
 
-/** What happens in the world, whatever the protocol. */
+/** The events that every protocol has. */
 type WorldEvent<P extends ProtocolTypes> =
   | { readonly type: 'send'; readonly flight: Flight<P> }
   | { readonly type: 'lose'; readonly flight: Flight<P>; readonly reason: MessageLossReason }

@@ -1,4 +1,6 @@
-/** Why an action makes no sense now. Then it is not recorded, and the reader sees the reason. */
+/**
+ * The reasons why an action may be impossible right now. Such an action isn't recorded, and the reader sees the reason.
+ */
 export const ACTION_REFUSAL_REASONS = [
   'noServer',
   'crashed',
@@ -37,7 +39,7 @@ export const ACTION_REFUSAL_REASONS = [
   'tooManyServers',
   'clientCrashed',
   'clientRuns',
-  /** Not every protocol can do more than write. */
+  /** The protocol supports only writes. */
   'onlyWrites',
   'outOfRange',
   /** Recordings are read-only. */

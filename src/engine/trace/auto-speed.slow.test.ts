@@ -15,7 +15,7 @@ import { roundStartAt } from './explain/protocol-rounds';
 import { keyMomentOf } from './record-key-moments';
 import { createTrace, extendTrace, simulateRun } from './trace-operations';
 
-/** In real milliseconds. */
+/** These durations are all in real milliseconds. */
 const FRAME = 16;
 const SILENCE_MOST = 1500;
 /** The longest wait in a step that is about timers, where watching them run down is the point. */
@@ -30,11 +30,14 @@ interface Period {
   readonly to: Microseconds;
 }
 
-/** When something happens in a run: messages other than heartbeats fly, or an event changes the cluster. */
+/**
+ * The periods in which something happens in a run: messages other than heartbeats are in flight, or the cluster
+ * changes.
+ */
 function whatHappens(run: AnyRun, until: Microseconds, countsHeartbeats = false) {
   const busy: Period[] = [];
   const elections: Period[] = [];
-  /** When the first candidate of the current election stood. */
+  /** When the first candidate started the current election. */
   let stood: Microseconds | null = null;
   let since: Microseconds | null = null;
   const kit = protocolKitOf(run);
@@ -54,7 +57,7 @@ function whatHappens(run: AnyRun, until: Microseconds, countsHeartbeats = false)
     }
     if (keyMomentOf(kit, transition) === 'election') stood ??= at;
     if (!wonElection(transition)) return;
-    // A server alone needs nobody's vote.
+    // A single server doesn't need any votes.
     if (stood !== null && at > stood) elections.push({ from: stood, to: at });
     stood = null;
   });
@@ -62,7 +65,7 @@ function whatHappens(run: AnyRun, until: Microseconds, countsHeartbeats = false)
   return { busy, elections };
 }
 
-/** When each instant is on screen, in real milliseconds, if `advance` says how far each frame goes. */
+/** Maps virtual time to the real millisecond at which it's on screen. `advance` says how far each frame goes. */
 function clockOf(from: Microseconds, until: Microseconds, advance: (time: Microseconds) => number) {
   const frames = [{ at: from, real: 0 }];
   for (let { at, real } = frames[0]; at < until; ) {
@@ -129,7 +132,7 @@ describe.each(CHAPTERS)('chapter $id', (entry) => {
     if (!found.ok) throw new Error(found.error);
     for (const [i, { act, step, time }] of found.value.entries()) {
       const before = found.value[i - 1];
-      // There is nothing to play between different runs, or figures.
+      // There's nothing to play between different runs, or to or from a figure.
       if (before?.act !== act || before.step.figure !== undefined || step.figure !== undefined) continue;
       const { run } = runOfChapterAct(chapter, act);
       const group = raftGroupOfStep(step);
@@ -146,7 +149,7 @@ describe.each(CHAPTERS)('chapter $id', (entry) => {
       const own = elections.filter(({ from }) => from > before.time);
       // A step with several elections is about the change of leaders, so each election may be quick.
       for (const { from, to } of own.length > 1 ? [] : own) {
-        // The beat that holds the win is a part of the election.
+        // Add 1 to include the time for which the animation holds on the win.
         expect(clock(to + 1) - clock(from), `the way to ${step.id}`).toBeGreaterThanOrEqual(ELECTION_LEAST);
       }
     }

@@ -1,6 +1,6 @@
 /**
- * Automatic speed: slow enough to follow a heartbeat, and slower around decisive moments. A pure function of
- * (trace, time), so future moments are found by simulating ahead, not by playing.
+ * Automatic speed, which is slow enough to follow a heartbeat and slower around decisive moments. It's a pure function
+ * of the trace and the time, so it finds upcoming moments by simulating ahead.
  */
 
 import type { MessageSymbol } from '../cluster-model';
@@ -24,24 +24,24 @@ import type { KeyMomentType, Trace } from './trace-types';
 /** A moment worth slowing down for. */
 interface DecisiveMoment {
   readonly at: Microseconds;
-  /** How decisive it is, up to 1; 0: only part of an election, a request or a round. */
+  /** How decisive the moment is, up to 1. It's 0 if it only matters as part of an election, a request, or a round. */
   readonly weight: number;
-  /** Elections last from a candidacy to the new leader, or to the last vote if nobody wins. */
+  /** The kind of moment. An election lasts from `election` to `leader`, or to the last `vote` if nobody wins. */
   readonly mark: KeyMomentType | 'vote' | 'answer' | 'commitAlone' | null;
   /** The transition, if it begins or ends a round of a protocol that is narrated in rounds. */
   readonly round: AnyTransition | null;
 }
 
 /**
- * Playback speeds in virtual time per real time, for the default heartbeat interval: `calm` far from all events,
- * `decisive` at the most decisive moments.
+ * Playback speeds, as virtual time divided by real time, for the default heartbeat interval. `calm` applies far from
+ * all events, and `decisive` at the most decisive moments.
  */
 interface Gear {
   readonly calm: number;
   readonly decisive: number;
-  /** The least real time from a request to its answer, in milliseconds. */
+  /** The minimum real time from a request to its answer, in milliseconds. */
   readonly request: number;
-  /** The speed during an election that nobody wins. Absent: as slow as in any other election. */
+  /** The speed during an election that nobody wins. By default, it's as slow as any other election. */
   readonly inVain?: number;
 }
 
@@ -61,9 +61,9 @@ const MAX_SPEED = 10;
  */
 const VOTING = 1 / 75;
 const ELECTION = 3200;
-/** The greatest speed from a request that somebody sends until it is answered. */
+/** The maximum speed from the time the user sends a request until it's answered. */
 const WRITING = 1 / 50;
-/** The longest time from a request to its answer, also if it is redirected first. */
+/** The longest time from a request to its answer, even if it's redirected first. */
 const MAX_REQUEST: Microseconds = 125 * MILLISECOND;
 /** The longest time from a candidacy to its majority, or to its last vote. */
 const MAX_ELECTION_ROUND: Microseconds = 50 * MILLISECOND;
@@ -131,7 +131,7 @@ function hasSteadyLoad({ run }: Trace, time: Microseconds): boolean {
   return interval > 0 && interval < OCCASIONAL;
 }
 
-/** How to play at an instant. */
+/** How to pace playback at a given time. */
 interface Pacing {
   readonly gear: Gear;
   /** The speed far from all decisive moments. */
@@ -142,7 +142,7 @@ interface Pacing {
   select(moments: readonly DecisiveMoment[]): readonly DecisiveMoment[];
 }
 
-/** Recordings and protocols narrated in rounds play fast between events. */
+/** Chooses the pacing. Recordings, and protocols that are narrated in rounds, play fast between events. */
 function pacingAt(trace: Trace, time: Microseconds, hurries = false): Pacing {
   const inGear = (gear: Gear): Pacing => ({
     gear,
@@ -159,7 +159,10 @@ function pacingAt(trace: Trace, time: Microseconds, hurries = false): Pacing {
   return steadied(inGear(hasLoad || isTied ? BUSY : WATCHING), trace, time);
 }
 
-/** Reads the actions instead of the cluster, so that it never extends the trace. */
+/**
+ * The timing and network settings at a time. It reads the actions instead of the cluster, so that it never extends the
+ * trace.
+ */
 function settingsAt({ run, keyframes: [start] }: Trace, time: Microseconds) {
   return {
     timing: actionsOfType(run, 'setTiming').findLast(({ at }) => at <= time)?.action.timing ?? start.timing,
@@ -167,7 +170,7 @@ function settingsAt({ run, keyframes: [start] }: Trace, time: Microseconds) {
   };
 }
 
-/** The least real time for an average flight, a heartbeat interval, and the longest timeout, in milliseconds. */
+/** The minimum real time for an average flight, a heartbeat interval, and the longest timeout, in milliseconds. */
 const SHORTEST = { flight: 200, heartbeat: 150, timeout: 2000 };
 /** Limits how far a slow network makes us simulate ahead. */
 const MAX_GRAIN_GROWTH = 4;
@@ -204,8 +207,8 @@ function steadied(usual: Pacing, trace: Trace, time: Microseconds): Pacing {
 }
 
 /**
- * Whether the vote is split: since the last leader, several servers that reach a majority have been candidates and
- * lost.
+ * Whether the vote is split, meaning that since the last leader, several servers that can reach a majority have been
+ * candidates and lost.
  */
 function isTiedAt(trace: Trace, time: Microseconds): boolean {
   const led = trace.marks.findLast(({ type, at }) => type === 'leader' && at <= time)?.at ?? -1;
@@ -221,7 +224,10 @@ function isTiedAt(trace: Trace, time: Microseconds): boolean {
   return stood.filter((id) => up.includes(id) && 2 * reach(id) > hosts.length).length > 1;
 }
 
-/** The run's heartbeat interval relative to the default; without a leader, its election timeout if that is longer. */
+/**
+ * The run's heartbeat interval relative to the default. If there's no leader, its relative election timeout if that's
+ * greater.
+ */
 function tempoOf({ keyframes: [{ timing }] }: Trace, isLed: boolean): number {
   const heartbeats = timing.heartbeat / REFERENCE_INTERVAL;
   return clamp(isLed ? heartbeats : Math.max(heartbeats, timing.electionMin / (2 * REFERENCE_INTERVAL)), 1 / 100, 100);
@@ -232,7 +238,7 @@ function isOpeningAt(trace: Trace, time: Microseconds): boolean {
   return trace.kit.hasRoles && isTermZero && !hasRoleAt(trace, time, ['precandidate', 'candidate', 'leader']);
 }
 
-/** Whether a running server believes at an instant that it leads. */
+/** Whether any running server believes that it's the leader at this time. */
 const isLedAt = (trace: Trace, time: Microseconds): boolean => hasRoleAt(trace, time, ['leader']);
 
 function hasRoleAt({ spans }: Trace, time: Microseconds, roles: readonly string[]): boolean {
@@ -248,7 +254,7 @@ function grainOf({ run }: Trace): number {
   return clamp((min + max) / 2 / LATENCY, 1 / 20, 20);
 }
 
-/** How far around an instant moments influence its speed. */
+/** How far before and after the current time a moment can affect the speed. */
 function reachOf(trace: Trace, { grain }: Pacing): { readonly before: Microseconds; readonly after: Microseconds } {
   const told = isNarratedInRounds(trace.kit) ? LONG : 0;
   return {
@@ -257,7 +263,7 @@ function reachOf(trace: Trace, { grain }: Pacing): { readonly before: Microsecon
   };
 }
 
-/** Virtual time per real time at an instant, at most 10, given the moments around it. */
+/** The speed at `time`, given the moments around it, as virtual time divided by real time. It's at most 10. */
 function paceOf(
   moments: readonly DecisiveMoment[],
   time: Microseconds,
@@ -328,13 +334,15 @@ function falloff(distance: number, near: number, far: number): number {
   return x * x * (3 - 2 * x);
 }
 
-/** Finds the decisive moments around an instant, including those not simulated yet. */
+/** Finds the decisive moments around a time, including those that haven't been simulated yet. */
 interface AutoSpeedLookahead {
   /** The moments with after < at <= upTo, in order. */
   between(after: Microseconds, upTo: Microseconds): readonly DecisiveMoment[];
 }
 
-/** Does not extend the trace: simulates beyond its horizon on a copy of the cluster. */
+/**
+ * Creates a lookahead that simulates past the trace's horizon on a copy of the cluster, so it never extends the trace.
+ */
 export function createAutoSpeedLookahead(trace: Trace): AutoSpeedLookahead {
   let ahead: { readonly cluster: AnyCluster; readonly moments: DecisiveMoment[] } | null = null;
   const beyond = (upTo: Microseconds): readonly DecisiveMoment[] => {
@@ -378,13 +386,13 @@ function note(trace: Trace, moments: DecisiveMoment[], transition: AnyTransition
   }
 }
 
-/** A redirect is not final. */
+/** Whether a message is an answer to a client, other than a redirect. */
 const isFinalAnswer = (flight: AnyTransition['flight']): boolean =>
   flight?.packet.type === 'ClientResponse' && 'answer' in flight.packet && flight.packet.answer.type !== 'redirect';
 
 const isVote = (mark: MessageSymbol): boolean => mark === 'vote' || mark === 'granted' || mark === 'denied';
 
-/** Virtual time per real time at an instant of a trace, at most 10. */
+/** The automatic speed at a time in a trace, as virtual time divided by real time. It's at most 10. */
 export function autoSpeedAt(
   trace: Trace,
   time: Microseconds,

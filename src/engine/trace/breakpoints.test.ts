@@ -30,7 +30,9 @@ import { clusterAt, createTrace, transitionsBetween } from './trace-operations';
 const MS = MILLISECOND;
 const config = defaultRunConfig();
 
-/** Elections, writes, a leader that is cut off during a write, and its log truncated on its return. */
+/**
+ * A run with elections, writes, and a leader that's cut off during a write and has its log truncated when it returns.
+ */
 function eventful(): Run {
   const run = createRaftRun(4127, { ...config, clients: { ...config.clients, interval: 60 * MS } });
   const leader = simulateRaftRun(run, 420 * MS).hosts.find(({ server }) => server.role === 'leader')?.id ?? 1;

@@ -27,7 +27,7 @@ export const BREAKPOINT_OUTCOMES = ['any', 'ok', 'fail', 'unknown'] as const;
 export const BREAKPOINT_COMPARISONS = ['equal', 'above', 'atLeast', 'below', 'atMost'] as const;
 type Comparison = (typeof BREAKPOINT_COMPARISONS)[number];
 
-/** `server` and `client` start at 1; 0 means any. */
+/** A condition to pause on. `server` and `client` count from 1, and 0 means any. */
 export type Breakpoint =
   /** A server became leader. */
   | { readonly type: 'leader' }
@@ -48,18 +48,18 @@ export type Breakpoint =
       readonly comparison: Comparison;
       readonly value: number;
     }
-  /** The server sent or received the message. `dropped`: it was lost on the way from or to the server. */
+  /** The server sent or received the message. With `dropped`, it was lost on the way to or from the server. */
   | {
       readonly type: 'message';
       readonly server: ServerId;
       readonly fate: (typeof BREAKPOINT_MESSAGE_FATES)[number];
-      /** Its type, or `any`. */
+      /** The message's type, or `any`. */
       readonly message: string;
     }
   /** A client got an answer or gave up. */
   | { readonly type: 'client'; readonly client: number; readonly outcome: (typeof BREAKPOINT_OUTCOMES)[number] };
 
-/** Facts for describing a stop. 0 and null: not applicable. */
+/** The facts needed to describe a hit. A field is 0 or null if it doesn't apply. */
 export interface BreakpointHitDetails {
   readonly server: ServerId;
   readonly client: number;
@@ -121,7 +121,7 @@ export function isBreakpointPassed(rule: Breakpoint, trace: Trace, time: Microse
   return rule.type === 'termAbove' && trace.spans.some((spans) => (rolePeriodAt(spans, time)?.term ?? 0) > rule.term);
 }
 
-/** The first breakpoint hit after one instant, up to another, or null. */
+/** The first breakpoint hit with after < at <= upTo, or null. */
 export function firstBreakpointHit(
   trace: Trace,
   rules: readonly Breakpoint[],
@@ -182,7 +182,7 @@ function beginsTermAbove({ before, after, flight }: AnyTransition, term: Term): 
   return heard < after.currentTerm;
 }
 
-/** The term of a message; 0 if it has none. */
+/** The term of a message, or 0 if it has none. */
 const termOf = ({ packet }: Flight<AnyProtocolTypes>): Term => (packet as { readonly term?: Term }).term ?? 0;
 
 const isMeant = (wanted: number, one: number | null): boolean => one !== null && (wanted === 0 || wanted === one);

@@ -6,13 +6,13 @@
 export interface CausalOrder {
   /** Number of rows. */
   readonly count: number;
-  /** The previous row at the same server or client; -1 if none. */
+  /** For each row, the previous row at the same server or client, or -1. */
   readonly prior: ArrayLike<number>;
-  /** The row that caused this one by sending the message, setting the timer or starting the write; -1 if none. */
+  /** For each row, the row that caused it by sending the message, setting the timer, or starting the write, or -1. */
   readonly cause: ArrayLike<number>;
   /**
-   * Another direct cause: the cut or crash that lost a message, or the user's action that delivered or duplicated it;
-   * -1 if none.
+   * For each row, another direct cause or -1. That can be the cut or crash that lost a message, or the user's action
+   * that delivered or duplicated it.
    */
   readonly also: ArrayLike<number>;
 }

@@ -1,4 +1,4 @@
-/** Compares two runs: where they diverge, and how they differ at an instant. */
+/** Compares two runs, to find where they diverge and how they differ at a given time. */
 import { type Entry, entryAt, type Log, type LogIndex, type ServerId } from '../cluster-model';
 import { type AnyRun, type AnyTransition, earliestDivergenceTime, type Microseconds, SECOND } from '../sim';
 import type { Frame, ServerView } from './frame-types';
@@ -8,7 +8,7 @@ import type { Trace } from './trace-types';
 /** Where two runs diverge: the first transition that only one of them has, or that differs. */
 export interface RunDivergence {
   readonly at: Microseconds;
-  /** The transition in each run; null if there is none at that time. */
+  /** The transition in each run, or null if that run has none at that time. */
   readonly a: AnyTransition | null;
   readonly b: AnyTransition | null;
 }
@@ -63,12 +63,14 @@ function differenceIn(ofA: readonly AnyTransition[], ofB: readonly AnyTransition
   return null;
 }
 
-/** Whether the same happened with the same result. */
+/** Whether the same thing happened, with the same result. */
 function isSameTransition(a: AnyTransition, b: AnyTransition): boolean {
   return a.at === b.at && a.kind === b.kind && a.server === b.server && isSame(a, b);
 }
 
-/** Ignored fields: they contain an entry's whole history or a server's earlier state, which were compared before. */
+/**
+ * The fields to ignore, because they link to an entry's whole history or to earlier state that's already been compared.
+ */
 const CHAINS: ReadonlySet<string> = new Set(['previous', 'jump', 'image']);
 
 /** Deep equality, whatever the order of the fields. */
@@ -86,9 +88,12 @@ export type DifferingServerField = 'status' | 'role' | 'term' | 'vote' | 'commit
 
 export interface ServerDifference {
   readonly server: ServerId;
-  /** How the server differs; empty if it exists in only one run. */
+  /** The fields that differ. Empty if the server exists in only one run. */
   readonly facets: readonly DifferingServerField[];
-  /** The first and last index that differ, in their entries or else in whether they are committed. Null: none. */
+  /**
+   * The first and last index at which the entries differ or, if they don't, at which their commit status does. Null if
+   * neither does.
+   */
   readonly entries: readonly [LogIndex, LogIndex] | null;
 }
 
@@ -129,9 +134,9 @@ function facetsOf(a: ServerView, b: ServerView, logDiffers: boolean): DifferingS
 }
 
 /**
- * The first index at which two logs differ; 0 if they are equal.
+ * The first index at which two logs differ, or 0 if they're equal.
  *
- * @param isSameCell compares what other protocols than Raft keep beside an entry, such as whether it is decided
+ * @param isSameCell compares what non-Raft protocols store with an entry, such as whether it's decided
  */
 export function firstLogDifference(a: Log, b: Log, isSameCell = (_: Entry, __: Entry) => true): LogIndex {
   const common = Math.min(a.index, b.index);
@@ -150,17 +155,15 @@ function isSameEntry(a: Entry, b: Entry): boolean {
   return a.term === b.term && JSON.stringify(a.command) === JSON.stringify(b.command);
 }
 
-// A user's branches as a tree, by the actions they share.
-
 /** Where a run branches off from another one in the list. */
 export interface ForkPoint {
-  /** The index of the run it branches off from; null for the first run. */
+  /** The index of the run that it branches off from, or null for the first run. */
   readonly parent: number | null;
-  /** When it branches off; 0 if they share nothing, infinite if they are the same. */
+  /** When the run branches off. It's 0 if the two share nothing, and Infinity if they're the same. */
   readonly at: Microseconds;
 }
 
-/** For each run, the earlier one that shares the longest beginning with it, and until when. */
+/** Arranges runs as a tree, by finding the earlier run that shares the longest prefix with each. */
 export function findForkPoints(runs: readonly AnyRun[]): readonly ForkPoint[] {
   return runs.map((run, i) => {
     let fork: ForkPoint = { parent: null, at: 0 };

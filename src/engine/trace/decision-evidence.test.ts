@@ -8,7 +8,7 @@ import { type DecisionView, grantedVotersIn } from './decision-evidence';
 import { frameAt } from './frame-at';
 import { createTrace, transitionsBetween } from './trace-operations';
 
-/** Every decision of a run, from the frame of its own instant. */
+/** Every decision in a run, each taken from the frame at its own time. */
 function decisionsIn(run: AnyRun, milliseconds: number): DecisionView[] {
   const trace = createTrace(run);
   return transitionsBetween(trace, 0, milliseconds * 1000).flatMap(({ at }) =>

@@ -1,14 +1,16 @@
-/** What a server decided, and on which evidence. Each kit reads that from its transitions; pictures draw it. */
+/**
+ * What a server decided, and on what evidence. Each kit works this out from its transitions, and the picture draws it.
+ */
 import { type Configuration, entryAt, type Log, type LogIndex, type ServerId, type Term } from '../cluster-model';
 import type { Microseconds } from '../sim';
 
-/** `granting` and `refusing`: the voter has decided, and its response is in transit. */
+/** With `granting` and `refusing`, the voter has decided but its response is still in flight. */
 export type VoteState = 'unknown' | 'granting' | 'granted' | 'refusing' | 'refused';
 
-/** The answers of one configuration, as the counting server knows them. */
+/** The votes in one configuration, as far as the counting server knows. */
 export interface VoteTallyRow {
   readonly voters: readonly ServerId[];
-  /** In the order of `voters`. */
+  /** Each voter's vote, in the order of `voters`. */
   readonly votes: readonly VoteState[];
   /** How many have to agree. */
   readonly majority: number;
@@ -20,24 +22,24 @@ export interface IndexAndTerm {
   readonly term: Term;
 }
 
-/** What there was to decide. */
+/** The question that a server had to decide. */
 export type DecisionSubject =
-  /** Whether to start an election, and whether it is won. */
+  /** Whether to start an election, and whether the server has won it. */
   | { readonly type: 'stand' | 'win'; readonly term: Term; readonly isPreVote: boolean }
   | { readonly type: 'vote'; readonly candidate: ServerId; readonly isPreVote: boolean }
-  /** Whether to take what a leader sent. Without entries, `to` is below `from`. */
+  /** Whether to accept what a leader sent. If there are no entries, `to` is below `from`. */
   | { readonly type: 'append'; readonly from: LogIndex; readonly to: LogIndex }
-  /** Whether to delete its own entries for the leader's. */
+  /** Whether to delete the server's own entries in favor of the leader's. */
   | { readonly type: 'overwrite'; readonly from: LogIndex; readonly to: LogIndex }
-  /** Whether an entry is committed, or the value of a slot chosen. */
+  /** Whether an entry is committed, or a slot's value is chosen. */
   | { readonly type: 'commit' | 'choose'; readonly index: LogIndex }
   /** Whether to ask for a view, to send its log to that view's primary, to start the view, or to enter it. */
   | { readonly type: 'callView' | 'sendLog' | 'startView' | 'enterView'; readonly view: number }
-  /** Whether to replace these entries by a snapshot of its own, or by the leader's. */
+  /** Whether to replace these entries with the server's own snapshot, or with the leader's. */
   | { readonly type: 'compact' | 'install'; readonly from: LogIndex; readonly to: LogIndex }
   /** Whether to answer a read, and whether to change the members. */
   | { readonly type: 'read' | 'changeMembers' }
-  /** Whether to transfer its leadership to `heir`; if that is null, whether to abort the transfer. */
+  /** Whether to transfer leadership to `heir` or, if that's null, whether to abort the transfer. */
   | { readonly type: 'handOver'; readonly heir: ServerId | null }
   /** Whether to propose a value that others have accepted, in place of its own. */
   | { readonly type: 'adopt'; readonly value: string; readonly own: string }
@@ -49,16 +51,16 @@ export type DecisionSubject =
 export interface QuorumCount {
   readonly type: 'count';
   readonly of: 'votes' | 'prevotes' | 'copies' | 'promises' | 'calls' | 'logs' | 'answers';
-  /** A row for each deciding configuration. */
+  /** One row for each configuration that needs a majority. */
   readonly rows: readonly VoteTallyRow[];
-  /** Set if there are enough copies, but the entry is of another term than the leader. */
+  /** Set if there are enough copies, but the entry isn't from the leader's current term. */
   readonly terms?: { readonly entry: Term; readonly leader: Term };
 }
 
 export type DecisionEvidence =
-  /** The ends of the asker's log and of its own. */
+  /** The last entries in the sender's log and in the deciding server's. */
   | { readonly type: 'lastEntries'; readonly theirs: IndexAndTerm; readonly local: IndexAndTerm }
-  /** The entry that the asker named, and the term of its own entry there; null if it had none. */
+  /** The entry that the sender named, and the term of the server's own entry at that index, or null if it had none. */
   | { readonly type: 'slot'; readonly theirs: IndexAndTerm; readonly found: Term | null }
   | {
       readonly type: 'numbers';
@@ -71,9 +73,9 @@ export type DecisionEvidence =
     }
   | { readonly type: 'voted'; readonly candidate: ServerId; readonly term: Term }
   | QuorumCount
-  /** What the asker said: it has committed up to an index, or has no match there. */
+  /** What the sender reported: that it has committed up to `index`, or that its log doesn't match there. */
   | { readonly type: 'committed' | 'mismatch'; readonly index: LogIndex }
-  /** How far it has applied its log, and which entry it keeps after a snapshot. */
+  /** How far the server has applied its log, or the last entry that it keeps after installing a snapshot. */
   | { readonly type: 'applied' | 'keeps'; readonly index: LogIndex }
   | { readonly type: 'unasked' | 'lease' | 'noOwnCommit' | 'changeOpen' | 'tooSlow' | 'notMember' | 'behind' }
   | { readonly type: 'handsOver' | 'told' | 'priority' | 'noPriority' | 'noTakeover' | 'noDecision' }
@@ -82,16 +84,16 @@ export type DecisionEvidence =
 
 export interface ProtocolDecision {
   readonly question: DecisionSubject;
-  /** `open`: it waits for more answers. */
+  /** `open` means that the server is waiting for more responses. */
   readonly answer: 'yes' | 'no' | 'open';
-  /** Independent of the answer, which may go against it when a rule is off or a reader decides. */
+  /** What the server compared or counted. The answer may contradict it if a rule is off or the reader decided. */
   readonly evidence: DecisionEvidence | null;
-  /** It changed nothing, like an accepted heartbeat. */
+  /** Whether the decision changed nothing, like accepting a heartbeat. */
   readonly isRoutine?: boolean;
 }
 
 export interface DecisionView extends ProtocolDecision {
-  /** Who decided. */
+  /** The server that decided. */
   readonly server: ServerId;
   /** The server whose message it was handling, or null. */
   readonly asker: ServerId | null;
@@ -109,7 +111,7 @@ export function numberComparisonEvidence(
   return { type: 'numbers', unit, theirs: print(theirs), relation: relationOf(theirs, own), local: print(own) };
 }
 
-/** A row for each half of a configuration. */
+/** Tallies the votes, with one row for each half of a joint configuration. */
 export function voteTalliesPerVoterSet(
   { voters, next }: Configuration,
   voteOf: (id: ServerId) => VoteState,
@@ -125,7 +127,7 @@ export function voteTalliesPerVoterSet(
 export const grantedVotersIn = ({ voters, votes }: VoteTallyRow): ServerId[] =>
   voters.filter((_, i) => votes[i] === 'granted');
 
-/** A count in which these servers have said yes, and the others nothing yet. */
+/** A count in which the `agreed` servers have said yes and the others haven't answered yet. */
 export function quorumCountOf(
   of: QuorumCount['of'],
   configuration: Configuration,
@@ -146,7 +148,9 @@ interface LeaderProgress {
   readonly term: Term;
 }
 
-/** Counts the copies that the leader knows of, not those that exist. */
+/**
+ * The leader's decision on committing an entry. It counts the copies that the leader knows about, not all that exist.
+ */
 export function commitDecisionOf(
   index: LogIndex,
   { configuration, matchIndex, commitIndex, log, term }: LeaderProgress,

@@ -58,7 +58,7 @@ export class EventColumns {
   at = new Float64Array(FIRST);
   /** Index in TRANSITION_KINDS. */
   kind = new Uint8Array(FIRST);
-  /** Where it happened: a server id, a negative client number, or 0 for neither. */
+  /** Where the transition happened, as a server ID, a negated client number, or 0 for neither. */
   place = new Int8Array(FIRST);
   /** 1 if the event matters to a reader, 0 if it is routine. */
   notable = new Uint8Array(FIRST);
@@ -67,11 +67,11 @@ export class EventColumns {
   prior = new Int32Array(FIRST);
   cause = new Int32Array(FIRST);
   also = new Int32Array(FIRST);
-  /** The message that arrived, waits or was lost; -1 if none. */
+  /** The index of the message that arrived, began waiting, or was lost, or -1 if there's none. */
   message = new Int32Array(FIRST);
   /** The first message sent by this transition or a later one. */
   sent = new Int32Array(FIRST);
-  /** The commit index of a leader that committed in this transition, and the number of entries; otherwise 0. */
+  /** If a leader committed in this transition, its new commitIndex and the number of entries committed. Otherwise 0. */
   committed = new Int32Array(FIRST);
   commits = new Uint16Array(FIRST);
 
@@ -85,23 +85,25 @@ export class EventColumns {
 export class MessageColumns {
   count = 0;
   key = new Int32Array(FIRST);
-  /** Where it was sent from and to; see EventColumns.place. */
+  /** The sender and the receiver, encoded like EventColumns.place. */
   from = new Int8Array(FIRST);
   to = new Int8Array(FIRST);
   /** Index in FLIGHT_KINDS. */
   kind = new Uint8Array(FIRST);
   response = new Uint8Array(FIRST);
-  /** 0: negative response, 1: positive response, 2: request. */
+  /** 0 for a negative response, 1 for a positive one, and 2 for a request. */
   positive = new Uint8Array(FIRST);
   entries = new Uint16Array(FIRST);
-  /** Times in microseconds: sent, due to arrive, ended. Infinity while it is in flight. */
+  /**
+   * When the message was sent, is due to arrive, and ended, in microseconds. `end` is Infinity while it's in flight.
+   */
   start = new Float64Array(FIRST);
   arrives = new Float64Array(FIRST);
   end = new Float64Array(FIRST);
-  /** The rows that sent it, and that received or lost it; -1 if unknown. */
+  /** The row that sent the message and the row that received or lost it, or -1 if unknown. */
   origin = new Int32Array(FIRST);
   ending = new Int32Array(FIRST);
-  /** The row that handled the message after it had waited; -1 if none. */
+  /** The row that handled the message after it had waited, or -1 if there's none. */
   handled = new Int32Array(FIRST);
   /** Index in MESSAGE_FATES. */
   fate = new Uint8Array(FIRST);

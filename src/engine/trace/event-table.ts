@@ -1,7 +1,7 @@
 /**
- * The events of a run as columns of numbers: each transition with its causes, each message with its fate. It covers one
- * part of the run with at most MAX_EVENT_ROWS transitions, so its memory is bounded. Another part is read anew from the
- * keyframe before it.
+ * A run's transitions with their causes, and its messages with their fates, as columns of numbers. To bound its memory,
+ * a table covers at most MAX_EVENT_ROWS transitions. Any other part of the run is read again from the preceding
+ * keyframe.
  */
 import {
   type AnyCluster,
@@ -35,9 +35,9 @@ import type { ProtocolKit } from './protocol-kit';
 import { transitionsBetween } from './trace-operations';
 import type { Trace } from './trace-types';
 
-/** About 40 MB. */
+/** This many rows take about 40 MB. */
 export const MAX_EVENT_ROWS = 400_000;
-/** Maximum number of heartbeats that may still be answered. */
+/** How many heartbeats to remember, so that the responses to them can be recognized. */
 const HEARTBEATS_MAX = 20_000;
 /** Messages in transit for longer than this are indexed separately. */
 export const LONG_FLIGHT_THRESHOLD: Microseconds = 250_000;
@@ -62,8 +62,8 @@ export class EventTable {
   private readonly most: number;
 
   /**
-   * @param from starts at the keyframe at or before this time
-   * @param most maximum number of rows, rounded up to the next keyframe
+   * @param from the table starts at the last keyframe at or before this time
+   * @param most the maximum number of rows, which is rounded up to the next keyframe
    */
   constructor(trace: Trace, from: Microseconds = 0, most = MAX_EVENT_ROWS) {
     this.trace = trace;
@@ -86,9 +86,9 @@ export class EventTable {
   }
 
   /**
-   * Switches to a trace with the same beginning as the old one, and keeps the rows they share.
+   * Switches to a trace that begins like the old one, keeping the rows that they share.
    *
-   * @returns false if they share none; then start a new table
+   * @returns false if they share none, in which case the caller must start a new table
    */
   follow(trace: Trace): boolean {
     const shared = this.trace.keyframes.findLast((keyframe) => trace.keyframes.includes(keyframe));
@@ -115,7 +115,7 @@ export class EventTable {
     this.long.splice(0, this.long.length, ...long);
   }
 
-  /** Undoes what happened to a message after the row before `rows`. */
+  /** Undoes whatever happened to message `m` in row `rows` and later. */
   private resume(m: number, rows: number): void {
     const { messages } = this;
     const handled = messages.handled[m];
@@ -128,7 +128,7 @@ export class EventTable {
     if (messages.fate[m] === FATE_FLYING || messages.fate[m] === FATE_WAITING) this.flying.set(messages.key[m], m);
   }
 
-  /** Reads on, at most up to the next keyframe. */
+  /** Reads more transitions, up to the next keyframe at most. */
   read(): void {
     if (!this.isBehind) return;
     const { keyframes, horizon } = this.trace;
@@ -142,7 +142,7 @@ export class EventTable {
     return this.events;
   }
 
-  /** The row of a transition; -1 if it has not been read. */
+  /** The row of a transition, or -1 if it hasn't been read. */
   rowOf(seq: TransitionNumber): number {
     const row = seq - this.base - 1;
     return row >= 0 && row < this.events.count ? row : -1;
@@ -152,12 +152,12 @@ export class EventTable {
     return row + this.base + 1;
   }
 
-  /** The last row at or before a time; -1 if none. */
+  /** The last row at or before a time, or -1 if there's none. */
   rowAt(time: Microseconds): number {
     return lowerBound(this.events.at, this.events.count, time + 1) - 1;
   }
 
-  /** The range of messages sent by a row: from the first value up to, but excluding, the second. */
+  /** The indexes of the messages that a row sent, as a half-open range. */
   sentBy(row: number): readonly [number, number] {
     const { sent, count } = this.events;
     return [sent[row], row + 1 < count ? sent[row + 1] : this.messages.count];
@@ -246,7 +246,9 @@ export class EventTable {
     this.lose(m, reason, at, row, waited);
   }
 
-  /** Records a message lost by another event: the user dropped it, or the server where it waited crashed. */
+  /**
+   * Records a message that was lost because the user dropped it, or because the server where it was waiting crashed.
+   */
   private loseAway({ key }: Flight<AnyProtocolTypes>, reason: MessageLossReason, at: Microseconds, row: number): void {
     const m = this.flying.get(key);
     if (m === undefined) return;
@@ -290,7 +292,7 @@ export class EventTable {
     return lost.reason === 'crashed' ? (this.last.get(messages.to[message]) ?? -1) : -1;
   }
 
-  /** The message that a drop, duplicate or deliver action affected; -1 if none. */
+  /** The row that sent the message that a drop, duplicate, or deliver action affected, or -1 if there's none. */
   private touchedBy(action: NonNullable<AnyTransition['action']>, events: AnyTransition['events']): number {
     if (action.type !== 'drop' && action.type !== 'duplicate' && action.type !== 'deliver') return -1;
     const m = this.flying.get(action.message);
@@ -304,13 +306,13 @@ export class EventTable {
     } else if (action.type === 'deliver' && this.flying.has(action.message)) this.hurried.set(action.message, row);
   }
 
-  /** The latest action that cut a link. */
+  /** The row of the latest action that cut this link, or -1. */
   private cutOf(from: number, to: number): number {
     return this.cuts.findLast(({ action }) => actionCutsLink(action, from, to))?.row ?? -1;
   }
 }
 
-/** Actions on the network happen at no server. */
+/** The value for the `place` column. Actions on the network don't belong to any server. */
 function placeOf({ server, client, action }: AnyTransition): number {
   if (action !== null) {
     if ('client' in action) return -action.client;
@@ -322,8 +324,6 @@ function placeOf({ server, client, action }: AnyTransition): number {
 function keyframeBefore({ keyframes }: Trace, time: Microseconds): AnyCluster {
   return keyframes.findLast((keyframe) => keyframe.time <= time) ?? keyframes[0];
 }
-
-// Which transitions matter to a reader.
 
 /**
  * Whether something notable happened. Heartbeats that change nothing, their responses, disk writes, waiting and the
