@@ -1,4 +1,7 @@
-/** What led to a transition: its chain of causes, extended by topic, for example with the votes of an election. */
+/**
+ * Finds what led to a transition. It starts from the chain of causes and adds steps for the topic, such as an
+ * election's votes.
+ */
 import { entriesBetween, membersOf, type ServerId } from '../../cluster-model';
 import {
   type ActionType,
@@ -78,7 +81,7 @@ function storyOf(
   }
 }
 
-/** Facts that this transition removed from the server's state, read from before it. */
+/** Facts that the server's state no longer shows after this transition, so they must come from earlier ones. */
 export function factsFromEarlierTransitions(
   trace: RaftTrace,
   transition: Transition,
@@ -126,7 +129,7 @@ function handedTo({ action, events }: Transition): ServerId {
 
 // Becoming a leader: pre-votes, votes, transfers.
 
-/** An election: its start and every vote that counted. */
+/** The steps that led to a win, which are the start of the election and every vote that counted. */
 function withVotes(
   trace: RaftTrace,
   transition: Transition,
@@ -152,7 +155,7 @@ function withVotes(
   return [...beginning, ...votes.map((vote): TransitionCause => ({ transition: vote, topic: 'grantVote' }))];
 }
 
-/** What made a server start an election, and its start. */
+/** The steps that made a server start an election, followed by the start itself. */
 function startOf(trace: RaftTrace, start: Transition): readonly TransitionCause[] {
   const chain = causeChainOf(trace, start);
   if (start.rules.includes('electAtOnce')) {
@@ -178,7 +181,7 @@ function withPreVotes(trace: RaftTrace, start: Transition, chain: readonly Trans
   return [{ transition: asked, topic: 'askPreVote' }, ...said];
 }
 
-/** A leadership transfer: when it started, and when the target had all entries. */
+/** The steps of a leadership transfer, which are its start and the moment when the target had all the entries. */
 function withHandover(trace: RaftTrace, start: Transition, chain: readonly Transition[]): readonly TransitionCause[] {
   const leader = start.flight?.packet.from ?? 0;
   const sending = lastRuleFiring(trace, start, leader, ['sendTimeoutNow']);
@@ -189,7 +192,7 @@ function withHandover(trace: RaftTrace, start: Transition, chain: readonly Trans
 
 // Why an election timer expired.
 
-/** Maximum number of failed elections to look back through. */
+/** The maximum number of failed elections to look back through. */
 const ELECTIONS = 4;
 
 /** Why the timer expired. An action that expired all timers is included, because it explains the rival candidates. */
@@ -204,9 +207,9 @@ const isForcing = (cause: Transition | null): cause is Transition =>
   cause !== null && cause.action !== null && ELECTION_TIMER_ACTION_TYPES.includes(cause.action.type);
 
 /**
- * When the server last heard from its leader, and what silenced the leader since. Includes the server's own elections
- * and votes in between. If only the user made the timer expire, returns just that. Empty if nothing of this set the
- * timer.
+ * When the server last heard from its leader, and what has silenced the leader since, along with the server's own
+ * elections and votes in between. If the user's action is the only reason that the timer expired, returns just that
+ * action. Empty if none of these set the timer.
  */
 function silenceBefore(trace: RaftTrace, timeout: Transition, depth: number): readonly TransitionCause[] {
   const { server } = timeout;
@@ -229,7 +232,7 @@ function silenceBefore(trace: RaftTrace, timeout: Transition, depth: number): re
   const leader = reset.flight?.packet.from ?? 0;
   const heard: TransitionCause = { transition: reset, topic: 'lastHeard' };
   const since = transitionsBetween(trace, reset.at, timeout.at);
-  // Heartbeats lost by chance do not count if the user made the timer expire: the next one would have arrived.
+  // Randomly lost heartbeats don't count if the user made the timer expire, because the next one would have arrived.
   const isLost = (other: Transition) => isLostTo(other, leader, server) && (forced === null || lossOf(other) === 'cut');
   const kept =
     since.findLast(isLost) ?? since.findLast((other) => hasStopped(other, leader)) ?? stopBefore(trace, reset, leader);
@@ -239,7 +242,7 @@ function silenceBefore(trace: RaftTrace, timeout: Transition, depth: number): re
     return write.seq < reset.seq ? [silenced, heard] : [heard, silenced];
   }
   if (kept === undefined) return [forced === null ? heard : asTransitionCause(forced)];
-  // Messages that the leader sent before it stopped may arrive afterwards.
+  // Messages that the leader sent before it stopped may arrive afterward.
   return kept.seq < reset.seq ? [asTransitionCause(kept), heard] : [heard, asTransitionCause(kept)];
 }
 
@@ -271,7 +274,7 @@ function isLostTo({ kind, flight }: Transition, leader: ServerId, server: Server
 
 const lossOf = ({ events }: Transition) => events.find((event) => event.type === 'lose')?.reason;
 
-/** The leader's last crash, pause or step-down before this timer reset; undefined if it has resumed since. */
+/** The leader's last crash, pause, or step-down before this timer reset, or undefined if it has resumed since. */
 function stopBefore(trace: RaftTrace, reset: Transition, leader: ServerId): Transition | undefined {
   const goesOn = ({ server, action, before, after }: Transition): boolean =>
     server === leader && (action?.type === 'resume' || (before?.role !== 'leader' && after?.role === 'leader'));
@@ -301,9 +304,9 @@ function hasStopped({ server, action, before, after }: Transition, leader: Serve
   );
 }
 
-// Majorities: commits, configurations and reads, and how a leader notices that it has lost its majority.
+// The causes of commits, configuration changes, and reads, and of a leader noticing that it has lost its majority.
 
-/** A commit: how the entry entered the leader's log, and every copy that counted. */
+/** The steps that led to a commit, which are the leader appending the entry and every copy that counted. */
 function withCopies(
   trace: RaftTrace,
   transition: Transition,
@@ -319,7 +322,10 @@ function withCopies(
   return [...(asked !== null && isOutside ? [asTransitionCause(asked)] : []), ...copies.map(copyOf)];
 }
 
-/** When members stored the entry, and when the leader, who may not be a member, appended it in its term. */
+/**
+ * The transitions in which the members stored the entry, and in which the leader, which may not be a member, appended
+ * it.
+ */
 function copiesOf(
   trace: RaftTrace,
   transition: Transition,
@@ -343,9 +349,7 @@ function copyOf(transition: Transition): TransitionCause {
   return how === undefined ? asTransitionCause(transition) : { transition, topic: how };
 }
 
-/**
- * The result of committing a configuration: the entry's copies and the commit, which is part of the same transition.
- */
+/** The steps that led to committing a configuration, which are the entry's copies and the commit in this transition. */
 function withCommit(
   trace: RaftTrace,
   transition: Transition,
@@ -362,7 +366,7 @@ function withCommit(
   return [...copies.map(copyOf), { transition, topic: 'commitByCounting' }];
 }
 
-/** A read: when it arrived, and which servers confirmed the leader since. */
+/** The steps that led to serving a read, which are its arrival and the servers that have confirmed the leader since. */
 function withAnswers(
   trace: RaftTrace,
   transition: Transition,
@@ -422,7 +426,7 @@ function answeredTo({ kind, server, flight }: Transition, leader: ServerId | nul
   return kind === 'deliver' && server === leader && isAnswer ? packet.from : null;
 }
 
-/** An installed snapshot: when the leader took it, and when it was sent. */
+/** The steps that led to installing a snapshot, which are the leader taking it and sending it. */
 function withSnapshot(trace: RaftTrace, chain: readonly Transition[]): readonly TransitionCause[] {
   const sent = chain.find(({ rules }) => rules.includes('sendSnapshot'));
   if (sent === undefined) return chain.map(asTransitionCause);

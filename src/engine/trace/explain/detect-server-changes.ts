@@ -4,31 +4,31 @@ import type { AnyProtocolTypes, AnyServerSummary, AnyTransition, ClientRequest, 
 
 type ReturnEvent = Extract<TransitionEvent<AnyProtocolTypes>, { readonly type: 'return' }>;
 
-/** A step of any protocol. */
+/** The parts of a transition that `clientRequestUpdate` needs, in any protocol. */
 interface RequestStep {
   readonly kind: AnyTransition['kind'];
   readonly events: readonly { readonly type: string }[];
 }
 
-/** What a client hears of its request, or that it asks a server again. */
+/** The outcome of a client's request or, with the status `again`, a retry. */
 export type ClientRequestUpdate = Pick<ReturnEvent, 'client' | 'serial' | 'operation' | 'value'> & {
   readonly status: ReturnEvent['status'] | 'again';
   readonly to?: ServerId;
 };
 
-/** What a transition changed in its server. */
+/** A server's state before and after a transition. */
 type Change = Pick<AnyTransition, 'before' | 'after'>;
 
 const leads = (server: Change['after']): boolean => server?.role === 'leader' || server?.isAppointed === true;
 
 const serves = (server: AnyServerSummary): boolean => leads(server) && server.isElect !== true;
 
-/** Whether a server became leader: from now on it takes requests. */
+/** Whether a server became the leader and now accepts requests. */
 export function becameLeader({ before, after }: Change): boolean {
   return before !== null && after !== null && !serves(before) && serves(after);
 }
 
-/** Whether a server won an election. In Zab it serves only later. */
+/** Whether a server won an election. In Zab, it doesn't accept requests until later. */
 export const wonElection = ({ before, after }: Change): boolean => before !== null && !leads(before) && leads(after);
 
 /** Whether a leader stepped down. A crash does not count. */
@@ -64,7 +64,7 @@ export function appendedIndexRange({ before, after }: Change): { from: LogIndex;
 function commonIndex(before: Log, after: Log): LogIndex {
   const kept = entryAt(after, before.index);
   if (kept === before) return before.index;
-  // A recorded log may start later. Unknown entries are not lost ones.
+  // A recorded log may start at a later index. Entries that we don't know about don't count as lost.
   if (kept === null && before.index <= after.index) return before.index;
   let low = 0;
   let high = Math.min(before.index, after.index);
@@ -82,13 +82,16 @@ export function startedElection({ before, after }: Change): boolean {
   return before.role !== 'candidate' || after.currentTerm > before.currentTerm;
 }
 
-/** Whether the server has a new snapshot. If its term is unknown, the log is only known after it. */
+/**
+ * Whether the server has a new snapshot. One with an unknown term doesn't count, because it only marks where the known
+ * part of the log begins.
+ */
 export function hasNewSnapshot({ before, after }: Change): boolean {
   const last = after?.snapshot?.last;
   return before !== null && last !== undefined && last.term > 0 && last.index > (before.snapshot?.last.index ?? 0);
 }
 
-/** What becomes of a client's request in a step; null if that is about none. */
+/** What happens to a client's request in a transition, or null if it neither finishes nor retries one. */
 export function clientRequestUpdate({ kind, events }: RequestStep): ClientRequestUpdate | null {
   const all = events as AnyTransition['events'];
   const answer = all.find((event) => event.type === 'return');

@@ -19,7 +19,7 @@ export interface TransitionExplanation {
   readonly at: Microseconds;
   readonly topic: ExplanationTopic;
   readonly facts: TransitionFacts;
-  /** The section of the paper, as in `RAFT_RULES`; null if no rule applies. */
+  /** The section of the paper, as in `RAFT_RULES`, or null if no rule applies. */
   readonly section: string | null;
   /** All rules that fired, in order. */
   readonly rules: readonly RuleId[];
@@ -55,13 +55,13 @@ const TOPICS_WITH_COUNTS: ReadonlySet<ExplanationTopic> = new Set([
   'refuseSecondChange',
 ]);
 
-/** @param topic by default, the most important rule that fired */
+/** @param topic defaults to the most important rule that fired */
 export function explainTransition(
   trace: RaftTrace,
   transition: Transition,
   topic = explanationTopicOf(transition),
 ): TransitionExplanation {
-  // The cluster is valid only until the next call, and the steps below make more calls.
+  // Copy the cluster, because the result of `clusterAt` is valid only until the next call, and the steps below call it.
   const cluster = cloneRaftCluster(clusterAt(trace, transition.at));
   const seen = transitionFacts(transition, topic, cluster, trace.run);
   const facts = { ...seen, ...factsFromEarlierTransitions(trace, transition, topic, cluster) };

@@ -1,4 +1,4 @@
-/** The rounds of a protocol, such as "S1 asks everybody". Most of its events are part of one. */
+/** Finds the rounds of a protocol, such as "S1 asks everybody". Most of its events are part of a round. */
 import type { AnyTransition, Microseconds } from '../../sim';
 import { findTransitionBefore } from '../find-transitions';
 import type { ProtocolKit } from '../protocol-kit';
@@ -25,7 +25,9 @@ export function isManualRequest(
   });
 }
 
-/** The round that a transition starts or ends, or its action or that action's result; null within a round. */
+/**
+ * An ID for what a transition starts or ends, which is a round, an action, or a request. Null in the middle of a round.
+ */
 export function roundEventIdOf(trace: Trace, { rules, action, ...step }: AnyTransition): string | null {
   const round = action?.type ?? rules.find((rule) => trace.kit.rounds.includes(rule));
   if (round !== undefined) return round;
@@ -46,10 +48,10 @@ export function isSameRound(trace: Trace, before: AnyTransition, next: AnyTransi
   return before.server !== next.server && before.after?.currentTerm === next.after?.currentTerm;
 }
 
-/** Limits the search: a round never ends if everybody keeps asking a crashed server. */
+/** Limits the search, because a round never ends if the servers keep asking a crashed one. */
 const MAX_ROUND_EVENTS = 40;
 
-/** The latest key moment, or the latest event that began or ended a round; null if nothing has happened yet. */
+/** The latest key moment or event that began or ended a round, or null if nothing has happened yet. */
 export const latestRoundEventAt = (trace: Trace, time: Microseconds): AnyTransition | null =>
   findTransitionBefore(trace, time + 1, (step) => roundEventIdOf(trace, step) !== null || isMarkAt(trace, step, time));
 
@@ -60,7 +62,7 @@ function isMarkAt({ kit, spans }: Trace, step: AnyTransition, time: Microseconds
   return rolePeriodAt(spans[step.server - 1], time)?.role === 'candidate';
 }
 
-/** What began the round at an instant; null if nothing has happened yet. */
+/** The transition that began the round in progress at `time`, or null if nothing has happened yet. */
 export function roundStartAt(trace: Trace, time: Microseconds): AnyTransition | null {
   const events: AnyTransition[] = [];
   findTransitionBefore(trace, time + 1, (event) => {

@@ -134,8 +134,8 @@ function dutyFacts(transition: Transition, topic: ExplanationTopic, host: Server
 }
 
 /**
- * Why another election may not help, if so: the server reaches too few others, too many have newer logs, or no candidate
- * gets ahead of the others by as long as a message takes.
+ * Why another election may not help, if there's a reason. The server may reach too few others, too many may have newer
+ * logs, or the timeouts may differ by less than a message's latency.
  */
 function defeat(
   configuration: Configuration,
@@ -171,7 +171,7 @@ function tally(
   };
 }
 
-/** A rule without which the leader counts servers that do not have the entry on disk; empty if all have it. */
+/** The disabled rule that let the leader count servers that don't have the entry on disk, or '' if they all have it. */
 function wrongCount(
   { options, log, commitIndex }: RaftServer,
   counted: readonly ServerId[],
@@ -213,20 +213,25 @@ function sentFacts(packets: readonly Packet[], topic: ExplanationTopic): Partial
   return { others: [...others].sort((a, b) => a - b), index, from: Number.isFinite(from) ? from : 0 };
 }
 
-/** The leader's next attempt for the server that rejected its request. */
+/** The index from which the leader will next send entries to the server that rejected its request. */
 function triedIndex({ events, flight }: Transition, { nextIndex }: RaftServer): number {
   const sent = events.find((event) => event.type === 'send')?.flight.packet;
   if (sent?.type === 'AppendEntries') return sent.prevLogIndex + 1;
   return nextIndex[flight?.packet.from ?? 0] ?? 0;
 }
 
-/** The conflicting term; 0: the other log is too short and ends at lastIndex. */
+/**
+ * Facts from a rejection's conflict hint. A term of 0 means that the follower's log is too short and ends at
+ * `lastIndex`.
+ */
 function hintFacts({ flight }: Transition): PartialTransitionFacts {
   const hint = flight?.packet.type === 'AppendEntriesResponse' ? flight.packet.conflict : null;
   return hint === null ? {} : { otherTerm: hint.term, lastIndex: hint.term === 0 ? hint.index - 1 : 0 };
 }
 
-/** Why a pre-vote was denied: because of a current leader, else the log, else the term. */
+/**
+ * Why a pre-vote was denied. The possible reasons are a current leader, the log, and the term, checked in that order.
+ */
 function refusalReason({ flight }: Transition, server: RaftServer): RuleReason {
   const packet = flight?.packet;
   if (packet?.type !== 'PreVote') return '';
@@ -239,7 +244,7 @@ function secondChangeReason({ catchUp, configuration }: RaftServer): RuleReason 
   return configuration.next === null ? 'pending' : 'joint';
 }
 
-/** The client that got an answer. It may not be that of the first applied entry. */
+/** The client that got an answer, which isn't necessarily the client of the first applied entry. */
 function answeredFacts(transition: Transition, host: ServerHost): PartialTransitionFacts {
   for (const packet of packetsOf(transition, host)) {
     if (packet.type !== 'ClientResponse' || packet.answer.type !== 'done') continue;
@@ -299,7 +304,7 @@ function difference(before: RaftOptions, after: RaftOptions): readonly OptionCha
     if (on === before.off.includes(rule)) changes.push({ type: 'rule', rule, on });
   }
   for (const flag of BOOLEAN_OPTIONS) {
-    // Some are absent while they are off.
+    // Some options are absent while they're off.
     const on = after[flag] === true;
     if ((before[flag] === true) !== on) changes.push({ type: 'flag', flag, on });
   }

@@ -20,9 +20,12 @@ export interface ScreenReaderAnnouncement {
   readonly handover: { readonly from: ServerId; readonly to: ServerId; readonly failed: boolean } | null;
   /** New servers that are catching up. */
   readonly learners: readonly ServerId[];
-  /** A leader abandoned servers that could not catch up. */
+  /** Whether a leader gave up on servers that couldn't catch up. */
   readonly gaveUp: boolean;
-  /** The latest configuration appended by a leader. `next`: the new half of a joint one, otherwise empty. */
+  /**
+   * The latest configuration that a leader appended. `next` is the new half of a joint configuration, and is otherwise
+   * empty.
+   */
   readonly configuration: { readonly voters: readonly ServerId[]; readonly next: readonly ServerId[] } | null;
   /** Servers that returned to an earlier configuration. */
   readonly rolledBack: readonly ServerId[];
@@ -110,7 +113,7 @@ function steppingDown(
   return { steppedDown: including(said.steppedDown, server) };
 }
 
-/** Changes of members, snapshots and transfers, recognized by the server's rules. */
+/** What to announce about membership changes, snapshots, and transfers, based on the rules that fired. */
 function memberChange(
   said: ScreenReaderAnnouncement,
   server: ServerId,
@@ -128,7 +131,7 @@ function memberChange(
       case 'leaveJoint':
         if (after?.configuration !== undefined) {
           const { voters, next } = after.configuration;
-          // Voters are no longer catching up.
+          // The learners have become voters, so they're no longer catching up.
           change({ configuration: { voters, next: next ?? [] }, learners: [] });
         }
         break;

@@ -22,7 +22,10 @@ export const asTransitionCause = (transition: Transition): TransitionCause => ({
   topic: explanationTopicOf(transition),
 });
 
-/** The chain of causes back to a timer or an outside action, without those that only pass a message on. */
+/**
+ * The chain of causes back to a timer or an outside action, leaving out the disk writes and waits that only delay a
+ * message.
+ */
 export function causeChainOf(trace: RaftTrace, transition: Transition): readonly Transition[] {
   const chain: Transition[] = [];
   for (const cause of causalChain(trace, transition.seq)) {
@@ -32,7 +35,7 @@ export function causeChainOf(trace: RaftTrace, transition: Transition): readonly
   return chain;
 }
 
-/** The transitions of the preceding time, up to and including this one. */
+/** The transitions in the last `lookback` microseconds, up to and including this one. */
 export function recentTransitions(trace: RaftTrace, { at }: Transition, lookback = LOOKBACK): readonly Transition[] {
   return transitionsBetween(trace, at - lookback, at);
 }
@@ -53,7 +56,7 @@ export function lastRuleFiring(
 
 export const LEADERSHIP_TRANSFER_RULES: readonly RuleId[] = ['yieldToPriority', 'beginTransfer'];
 
-/** The transition in which the same server started this by one of the rules; null if it cannot be found. */
+/** The earlier transition in which the same server fired one of these rules, or null if there isn't one. */
 export function findInitiatingTransition(
   trace: RaftTrace,
   transition: Transition,

@@ -30,7 +30,7 @@ export function serverChangeFacts(
   return logFacts(transition, topic, before, after, options) ?? otherFacts(transition, topic, before, after, options);
 }
 
-/** Topics about logs, commits and snapshots; null for others. */
+/** The facts for topics about logs, commits, and snapshots. Returns null for other topics. */
 function logFacts(
   transition: Transition,
   topic: ExplanationTopic,
@@ -99,7 +99,7 @@ function grownFacts(transition: Transition): PartialTransitionFacts {
   return grown === null ? {} : { from: grown.from, index: grown.to, count: grown.to - grown.from + 1 };
 }
 
-/** Entries were accepted although the preceding log does not match. */
+/** Blames the disabled consistency check if entries were accepted although the preceding entry doesn't match. */
 function uncheckedAppend({ flight }: Transition, before: ServerSummary): DisabledRuleEffect {
   if (flight?.packet.type !== 'AppendEntries') return '';
   const { prevLogIndex, prevLogTerm } = flight.packet;
@@ -180,7 +180,7 @@ function otherFacts(
   }
 }
 
-/** How long the disk write takes that began in a transition; 0 if none did. */
+/** The duration of the disk write that began in a transition, or 0 if none did. */
 export function diskWriteDuration({ at, events }: Transition): Microseconds {
   const write = events.find((event) => event.type === 'write');
   return write === undefined ? 0 : write.doneAt - at;
@@ -198,7 +198,7 @@ function isStale({ flight }: Transition, { log }: ServerSummary): boolean {
   return !isUpToDate(packet.lastLogTerm, packet.lastLogIndex, log);
 }
 
-/** The rule that should have prevented the vote: it was already given, or the candidate's log is less up to date. */
+/** The disabled rule that would have prevented a vote, because it was already cast or the candidate's log is behind. */
 function wrongVote(transition: Transition, before: ServerSummary, options: RaftOptions): DisabledRuleEffect {
   const packet = transition.flight?.packet;
   if (packet?.type !== 'RequestVote') return '';
@@ -209,7 +209,7 @@ function wrongVote(transition: Transition, before: ServerSummary, options: RaftO
   return isRuleDisabled(options, 'lengthOnly') ? 'lengthOnly' : 'lastTermOnly';
 }
 
-/** The rule that should have prevented the membership change. */
+/** The disabled rule that would have prevented the membership change. */
 function wrongChange(before: ServerSummary, { voters }: Configuration, topic: ExplanationTopic): DisabledRuleEffect {
   const old = before.configuration.voters;
   const size = without(voters, old).length + without(old, voters).length;
@@ -219,7 +219,7 @@ function wrongChange(before: ServerSummary, { voters }: Configuration, topic: Ex
   return termAt(log, commitIndex) === currentTerm ? '' : 'configBeforeNoop';
 }
 
-/** The entry that added a configuration, or was deleted with it. */
+/** The index of the configuration entry that this transition appended or deleted. */
 function entryOfChange(transition: Transition): number {
   const { after } = transition;
   const grown = appendedIndexRange(transition);
@@ -227,7 +227,7 @@ function entryOfChange(transition: Transition): number {
   return lastConfiguration(added) || lastConfiguration(truncatedEntriesOf(transition)?.lost ?? []);
 }
 
-/** The index of the last configuration entry; 0 if there is none. */
+/** The index of the last configuration entry, or 0 if there's none. */
 function lastConfiguration(entries: readonly Entry[]): number {
   return entries.findLast(({ command }) => command.type === 'configuration')?.index ?? 0;
 }

@@ -1,4 +1,4 @@
-/** Finds the faults that made a server time out, which a chain of causes omits. For Raft, see `cause-chains.ts`. */
+/** Finds the failures that made a server time out, which a chain of causes omits. For Raft, see `cause-chains.ts`. */
 import type { ServerId } from '../../cluster-model';
 import {
   type AnyAction,
@@ -14,7 +14,7 @@ import { clusterAt, transitionByNumber, transitionsBetween } from '../trace-oper
 import type { KeyMoment, Trace } from '../trace-types';
 import { leaderSteppedDown } from './detect-server-changes';
 
-/** Longer than servers wait for each other. */
+/** How far back to look for the cause of a timeout. It's longer than servers wait for each other. */
 export const TIMEOUT_CAUSE_LOOKBACK: Microseconds = 2_000_000;
 
 /** What was known when a timer ran out: the state of all servers, the key moments, and every step of the last seconds. */
@@ -25,12 +25,15 @@ interface TimeoutContext {
   readonly recent: readonly AnyTransition[];
 }
 
-/** The crashes, cuts and lost messages that let a server's timer run out, in order of time; none for other steps. */
+/**
+ * The crashes, cuts, and lost messages that made a server's timer expire, in order of time. Empty if it's not a
+ * timeout.
+ */
 export function faultsBeforeTimeout(trace: Trace, timeout: AnyTransition): readonly AnyTransition[] {
   const { server, at, kind, seq } = timeout;
   if (server === null || (kind !== 'electionTimeout' && kind !== 'heartbeatTimeout')) return [];
   const set = transitionByNumber(trace, timeout.cause)?.action?.type;
-  // Somebody made it run out by hand.
+  // An action forced the timer to expire, so no failure is to blame.
   if (set !== undefined && ELECTION_TIMER_ACTION_TYPES.includes(set)) return [];
   const past = {
     trace,
@@ -45,7 +48,7 @@ export function faultsBeforeTimeout(trace: Trace, timeout: AnyTransition): reado
   return [...new Map(found.map((step) => [step.seq, step])).values()].sort((a, b) => a.seq - b.seq);
 }
 
-/** The restart after a crash, or the healing after a cut, if it came before a later transition. */
+/** The restart after a crash, or the healing after a cut, if it came before transition number `before`. */
 export function findRecoveryFromFault(
   trace: Trace,
   { action, seq }: AnyTransition,
@@ -80,7 +83,10 @@ function unheard(past: TimeoutContext, server: ServerId): readonly AnyTransition
     .filter(({ action }) => action !== null && others.some((other) => actionCutsLink(action, server, other)));
 }
 
-/** If the kit has no `awaits`, a server waits for the sender of the message that set its timer. */
+/**
+ * The servers that `server` is waiting for. If the kit has no `awaits`, that's the sender of the message that set its
+ * timer.
+ */
 function awaitedBy({ trace, cluster }: TimeoutContext, server: ServerId): readonly ServerId[] {
   const host = cluster.hosts[server - 1];
   if (trace.kit.awaits !== undefined) return trace.kit.awaits(host, cluster);
@@ -89,7 +95,8 @@ function awaitedBy({ trace, cluster }: TimeoutContext, server: ServerId): readon
 }
 
 /**
- * When the last message that reached `to` was sent; if there is none, when `from` last came back or the network healed.
+ * When `from` sent the last message that reached `to` or, if there's none, when it last came back or the network
+ * healed.
  */
 function lastContact({ marks, recent }: TimeoutContext, from: ServerId, to: ServerId): Microseconds {
   const heard = recent.findLast(
@@ -135,7 +142,7 @@ function silences(action: AnyAction, from: ServerId, to: ServerId): boolean {
   ].some(([a, b]) => actionCutsLink(action, a, b) || (action.type === 'hold' && action.from === a && action.to === b));
 }
 
-/** Whether an action keeps the messages of one server from another. */
+/** Whether an action keeps the messages from one server from reaching another. */
 export function actionCutsLink(action: AnyAction, from: ServerId, to: ServerId): boolean {
   if (action.type === 'isolate') return action.server === from || action.server === to;
   if (action.type === 'cut') return action.from === from && action.to === to;

@@ -2,7 +2,7 @@
 import type { RuleId } from '../../raft';
 import type { ActionType, Microseconds } from '../../sim';
 
-/** Changes in a recording, whichever rule fired. */
+/** The topics for recordings. They name what changed, because a recording doesn't say which rules fired. */
 export type RecordingExplanationTopic =
   | 'sawLeader'
   | 'sawCandidate'
@@ -18,7 +18,7 @@ export type RecordingExplanationTopic =
   | 'sawReceive'
   | 'sawTick';
 
-/** Events without a rule. A restart has a rule. */
+/** The topics for events that aren't rules. Restarts aren't here, because they fire a rule. */
 type EventTopic =
   | RecordingExplanationTopic
   | Exclude<ActionType, 'restart' | 'inGroup'>
@@ -31,19 +31,21 @@ type EventTopic =
   | 'clientRetries'
   | 'clientGivesUp'
   | 'clientDone'
-  /** A compare-and-set that found another value. */
+  /** A compare-and-swap found a different value. */
   | 'clientRefused'
   | 'clientRedirected'
   | 'clientIgnores'
   /** A leader answered a read that bypasses the log without confirming its leadership. */
   | 'answersUnchecked'
-  /** A pre-vote request of an older term got no response because that rule is broken. */
+  /** A pre-vote request from an older term got no response, because that rule is turned off. */
   | 'dropsPreVote'
-  /** Only as a step: the last response that a leader received from a server before it lost the majority. */
+  /**
+   * The last response that a leader received from a server before it lost its majority. Used only in chains of causes.
+   */
   | 'lastAnswer'
-  /** Only as a step: the last message from the leader before a server's timer expired. */
+  /** The last message from the leader before a server's timer expired. Used only in chains of causes. */
   | 'lastHeard'
-  /** Only as a step: the disk write during which a leader could send nothing. */
+  /** A disk write during which the leader couldn't send anything. Used only in chains of causes. */
   | 'slowWrite'
   | 'quiet';
 
@@ -251,7 +253,7 @@ export const TOPIC_HOLD_DURATIONS: { readonly [T in ExplanationTopic]?: Microsec
   sawSnapshot: 60_000,
   sawRestart: 100_000,
   appendEntries: 0,
-  // Negative: this is routine, and becomes the headline only if there is nothing else to say.
+  // The duration is negative because this is routine, and should be the headline only if there's nothing else to say.
   keepEntries: -300_000,
   countVote: 0,
   countPreVote: 0,

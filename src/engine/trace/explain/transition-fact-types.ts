@@ -22,23 +22,26 @@ export interface TransitionFacts {
   readonly other: ServerId;
   /** The recipients. */
   readonly others: readonly ServerId[];
-  /** The server's term afterwards, and before. */
+  /** The server's term after the transition, and before it. */
   readonly term: Term;
   readonly oldTerm: Term;
   /** The term of the message, or of the entry that it names. */
   readonly otherTerm: Term;
   /** The term for which a pre-vote is asked. */
   readonly nextTerm: Term;
-  /** The entry concerned; of several, the last and the first. */
+  /** The index of the entry concerned. If there are several, `index` is the last and `from` is the first. */
   readonly index: number;
   readonly from: number;
   readonly count: number;
   readonly majority: number;
   /** How many servers vote, which is the length of `voters`. */
   readonly servers: number;
-  /** Who voted for the server, stores the entry, or has answered. */
+  /** The servers that voted for this one, store the entry, or have responded, depending on the topic. */
   readonly members: readonly ServerId[];
-  /** The configuration that the server counts by, or that a change introduces. For a joint one, its old half. */
+  /**
+   * The configuration that the server uses for majorities, or that a change introduces. If it's joint, this is the old
+   * half.
+   */
   readonly voters: readonly ServerId[];
   /** The new half of a joint configuration. `count` and `majority` refer to the old half. */
   readonly nextVoters: readonly ServerId[];
@@ -53,7 +56,7 @@ export interface TransitionFacts {
   /** The priorities of the target and of the server itself. */
   readonly priority: number;
   readonly ownPriority: number;
-  /** The last entry in the server's snapshot. */
+  /** The index of the last entry in the server's snapshot. */
   readonly base: number;
   readonly votedFor: ServerId;
   readonly leader: ServerId;
@@ -63,7 +66,10 @@ export interface TransitionFacts {
   /** The last entry of the candidate's log. */
   readonly lastIndex: number;
   readonly lastTerm: Term;
-  /** The last entry of the server's own log, or the term of its entry at the requested index; -1 if it has none. */
+  /**
+   * The last entry of the server's own log. For a consistency check, `ownTerm` is instead the term of its entry at the
+   * requested index, or -1 if it has none.
+   */
   readonly ownIndex: number;
   readonly ownTerm: Term;
   readonly client: number;
@@ -72,12 +78,12 @@ export interface TransitionFacts {
   /** The key of a read that bypasses the log. */
   readonly key: string;
   readonly message: Packet['type'];
-  /** The message is an AppendEntries without entries. */
+  /** Whether the message is an AppendEntries without entries. */
   readonly heartbeat: boolean;
   readonly reason: MessageLossReason;
   readonly because: RuleReason;
   readonly broken: DisabledRuleEffect;
-  /** A reader makes some decisions in this run, so Raft's rules do not tell what comes next. */
+  /** Whether the reader makes some decisions in this run, so that Raft's rules don't predict what comes next. */
   readonly hasDecisions: boolean;
   /** The decision that went against Raft's rules. */
   readonly decision: DecisionAnswer | null;
@@ -94,35 +100,37 @@ export interface TransitionFacts {
 /** Why a rule applied, where there are several possible reasons. */
 export type RuleReason =
   | ''
-  /** For an election: the timer, a timer expired by the user, pre-votes of a majority, or a leadership transfer. */
+  /** An election was started by the timer, by the user expiring the timer, or by pre-votes from a majority. */
   | 'timer'
   | 'forced'
   | 'preVotes'
-  /** For a denied pre-vote: a current leader, a stale log, or a term that is over. */
+  /** A pre-vote was denied because of a current leader, a stale log, or a term that's over. */
   | 'leader'
   | 'log'
   | 'term'
-  /** For a denied vote: the remaining servers are too few for a majority. */
+  /** After a denied vote, the remaining servers are too few for a majority. */
   | 'lost'
-  /** For a repeated election: too few servers are reachable to win. If too many have newer logs, it is 'log'. */
+  /**
+   * An election is repeated because too few servers are reachable. If too many have newer logs, the reason is 'log'.
+   */
   | 'minority'
-  /** For a repeated election: the servers' timeouts differ by less than a message takes. */
+  /** An election is repeated because the servers' timeouts differ by less than a message's latency. */
   | 'tie'
-  /** For a server that starts no election: its priority is 0, or it is no voter. */
+  /** A server doesn't start an election because its priority is 0, or because it isn't a voter. */
   | 'priority'
   | 'member'
-  /** For a rejected change: new servers are catching up, the configuration is joint, or its entry is uncommitted. */
+  /** A change is rejected because new servers are catching up, or the configuration is joint or uncommitted. */
   | 'catchUp'
   | 'joint'
   | 'pending'
-  /** For a request without effect: the server is down, is no leader, or has nothing to do. */
+  /** A request has no effect because the server is down, isn't the leader, or has nothing to do. */
   | 'down'
   | 'notLeader'
   | 'idle'
-  /** For a client that retries: the user chose the server, so the client switches only on a redirect. */
+  /** A client retries the same server because the user chose it, so it only switches on a redirect. */
   | 'named';
 
-/** The broken rule that made a difference, so that the usual reason does not apply. */
+/** The disabled rule that changed the outcome, so that the usual explanation doesn't apply. */
 export type DisabledRuleEffect = '' | RuleSwitch;
 
 export type PartialTransitionFacts = { -readonly [Name in keyof TransitionFacts]?: TransitionFacts[Name] };
@@ -213,7 +221,7 @@ export function describeOperation(operation: Operation): string {
   }
 }
 
-/** A rule that was broken or restored, or an option with a new value. */
+/** A rule that was turned off or on, or an option with a new value. */
 export type OptionChange =
   | { readonly type: 'rule'; readonly rule: RuleSwitch; readonly on: boolean }
   | { readonly type: 'flag'; readonly flag: BooleanOption; readonly on: boolean }

@@ -26,14 +26,14 @@ import { userDecisionFacts } from './user-decision-facts';
 
 export type { TransitionFacts } from './transition-fact-types';
 
-/** Topics that promise a client a lasting result. Many broken rules make that untrue. */
+/** The topics that promise a client a lasting result. Many disabled rules make that promise untrue. */
 const CLIENT_REPLY_TOPICS: ReadonlySet<ExplanationTopic> = new Set(['clientDone', 'respondAfterApply']);
 
 /**
- * The facts of a transition for a topic.
+ * The facts about a transition for a topic.
  *
- * @param cluster the cluster right after it; its hosts say who voted and who stores an entry
- * @param run needed to tell which options an action changed, and what a reader decided
+ * @param cluster the cluster right after the transition, which shows who voted and who stores an entry
+ * @param run needed to work out which options an action changed, and what the reader decided
  */
 export function transitionFacts(
   transition: Transition,

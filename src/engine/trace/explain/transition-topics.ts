@@ -42,7 +42,10 @@ export function explanationTopicOf(transition: Transition): ExplanationTopic {
 
 const RANK = /* @__PURE__ */ new Map(/* @__PURE__ */ EXPLANATION_TOPIC_PRIORITY.map((rule, rank) => [rule, rank]));
 
-/** Called for thousands of transitions several times a second, so rules are looked up by rank instead of searched. */
+/**
+ * The highest-priority rule. This runs for thousands of transitions several times a second, so it looks up ranks
+ * instead of searching the list.
+ */
 function mostImportant(rules: readonly RuleId[]): RuleId | undefined {
   let best: RuleId | undefined;
   let least = Number.POSITIVE_INFINITY;
@@ -55,7 +58,7 @@ function mostImportant(rules: readonly RuleId[]): RuleId | undefined {
   return best;
 }
 
-/** The rule that followed from a request describes it best, if there is one. */
+/** The topic of an action. If the action made a rule fire, that rule describes it best. */
 function topicOfAction(type: Exclude<ActionType, 'inGroup'>, rules: readonly RuleId[]): ExplanationTopic {
   switch (type) {
     case 'restart':
@@ -70,7 +73,7 @@ function topicOfAction(type: Exclude<ActionType, 'inGroup'>, rules: readonly Rul
   }
 }
 
-/** For a server that did something that only a broken rule allows. */
+/** The topic for a step that fired no rule, which happens when a disabled rule lets a server skip a check. */
 function topicWithoutRule({ kind, flight, after }: Transition): ExplanationTopic {
   if (kind !== 'deliver' || flight === null) return 'quiet';
   const { packet } = flight;
@@ -93,11 +96,11 @@ function topicOfClient({ kind, events, flight }: Transition): ExplanationTopic {
 
 /** A topic held at least this long replaces the headline at once if it concerns the same server. */
 const MIN_HOLD_TO_REPLACE: Microseconds = 100_000;
-/** The same for the user's actions, on any server. */
+/** A user's action whose topic is held at least this long replaces the headline at once, on any server. */
 const BY_HAND: Microseconds = 60_000;
 
 /**
- * The transition that a reader would call "what just happened"; null if all are trivial.
+ * The transition that a reader would call "what just happened", or null if they're all trivial.
  *
  * @param trace if given, the outcome of a request that the user sent replaces the headline at once
  */
@@ -124,7 +127,7 @@ export function mostNotableTransition(
   return best;
 }
 
-/** How far to look back for the headline, in virtual time. In steps, because it is usually recent. */
+/** How far to look back for the headline, in virtual time. The search widens in stages, because it's usually recent. */
 const FARTHEST: Microseconds = 20_000_000;
 const LOOKBACK: readonly Microseconds[] = [500_000, 4_000_000, FARTHEST];
 
@@ -132,10 +135,10 @@ const LOOKBACK: readonly Microseconds[] = [500_000, 4_000_000, FARTHEST];
 const OWN_HOLD: Microseconds = 300_000;
 
 /**
- * What just happened at an instant; after a long quiet period, the last notable event before it. Null if nothing
- * notable has happened yet.
+ * What just happened at `time` or, after a long quiet period, the last notable event before it. Null if nothing notable
+ * has happened yet.
  *
- * @param server only events that concern this server, its own actions first; null: all
+ * @param server if given, only events that concern this server count, and its own actions take priority
  */
 export function mostNotableTransitionAt(
   trace: RaftTrace,
@@ -160,7 +163,7 @@ export function mostNotableTransitionAt(
 
 type ClientCommand = Extract<Command, { readonly type: 'client' }>;
 
-/** What happens to every request. */
+/** The topics that every request goes through. */
 const ROUTINE: ReadonlySet<ExplanationTopic> = new Set<ExplanationTopic>([
   'acceptCommand',
   'commitByCounting',
@@ -170,14 +173,14 @@ const ROUTINE: ReadonlySet<ExplanationTopic> = new Set<ExplanationTopic>([
 
 export const isRoutineTransition = (transition: Transition): boolean => ROUTINE.has(explanationTopicOf(transition));
 
-/** Whether it tells what became of a request that somebody sent from outside. */
+/** Whether a transition is about the progress of a request that the user sent. */
 export function concernsManualRequest(trace: RaftTrace, transition: Transition): boolean {
   const request =
     clientRequestUpdate(transition) ?? (isRoutineTransition(transition) ? clientCommandIn(transition) : null);
   return request !== null && isManualRequest(trace, request);
 }
 
-/** What a client asked for that a server took or committed in a step. */
+/** The client command that a server received or committed in a transition, or null. */
 export function clientCommandIn(transition: Transition): ClientCommand | null {
   const packet = transition.flight?.packet;
   if (packet?.type === 'ClientRequest') return packet.command;
@@ -187,7 +190,7 @@ export function clientCommandIn(transition: Transition): ClientCommand | null {
   return command?.type === 'client' ? command : null;
 }
 
-/** The server's own action shortly before or after `found`; null if it did nothing notable. */
+/** The server's own action shortly before or after `found`, or null if it did nothing notable. */
 function ownHeadline(trace: RaftTrace, found: Transition, time: Microseconds, server: ServerId): Transition | null {
   if (found.server === server) return found;
   return mostNotableTransition(
@@ -222,13 +225,13 @@ function leaderTopic(transition: Transition): RecordingExplanationTopic | 'quiet
   return changeOf(transition) ?? inputOf(transition);
 }
 
-/** The input that changed nothing. */
+/** The topic for an input that changed nothing. */
 function inputOf({ kind, flight }: Transition): RecordingExplanationTopic | 'quiet' {
   if (kind === 'heartbeatTimeout') return 'sawTick';
   return kind === 'deliver' && flight !== null ? 'sawReceive' : 'quiet';
 }
 
-/** Changes that are possible in any role. */
+/** The topic for a change that's possible in any role, or null if there's none. */
 function changeOf(transition: Transition): RecordingExplanationTopic | null {
   const { before, after } = transition;
   if (before === null || after === null) return null;

@@ -4,11 +4,11 @@ import type { Trace } from '../trace-types';
 import { findRecoveryFromFault, TIMEOUT_CAUSE_LOOKBACK } from './timeout-causes';
 
 /**
- * Context that a chain of causes omits after crashes: what the chain's last server had decided and how, the crashes,
- * and the last step of each restarted server. Most informative first.
+ * The context that a chain of causes omits after crashes, with the most informative first. That's what the chain's last
+ * server had decided and how, the crashes, and the last step of each restarted server.
  *
- * @param chain newest first
- * @param isTold whether a step has a text
+ * @param chain the chain of causes, newest first
+ * @param isTold whether a step has a caption
  */
 export function transitionsAroundCrashes(
   trace: Trace,
@@ -17,7 +17,7 @@ export function transitionsAroundCrashes(
 ): readonly AnyTransition[] {
   const [last] = chain;
   if (last === undefined) return [];
-  // Earlier faults matter only if the chain includes a timeout or restart.
+  // Earlier failures matter only if the chain includes a timeout or restart.
   const hasWaited = chain.some(({ kind, action }) => kind.endsWith('Timeout') || action?.type === 'restart');
   const since = hasWaited ? last.at - TIMEOUT_CAUSE_LOOKBACK : chain[chain.length - 1].at;
   const recent = transitionsBetween(trace, since, last.at).filter(({ seq }) => seq < last.seq);

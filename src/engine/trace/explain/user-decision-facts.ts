@@ -1,4 +1,4 @@
-/** Facts about decisions that a reader, or a reader's function, made in the place of a server. */
+/** Facts about the decisions that the reader, or the reader's code, made for a server. */
 import { termAt } from '../../cluster-model';
 import type { Run, Transition } from '../../sim';
 import type { PartialTransitionFacts } from './transition-fact-types';
@@ -12,7 +12,10 @@ export function userDecisionFacts(transition: Transition, topic: ExplanationTopi
   return { hasDecisions: true, ...(topic === 'overruled' ? overruledFacts(transition, run) : {}) };
 }
 
-/** `from` and `count`: the entries that were deleted without need. `index`: a conflicting entry that was kept. */
+/**
+ * Facts about an overridden decision. `from` and `count` give the entries that were deleted needlessly, and `index`
+ * gives a conflicting entry that was kept.
+ */
 function overruledFacts({ at, server, before, flight }: Transition, { actions }: Run): PartialTransitionFacts {
   // A decision is recorded right before the step that it is for.
   const action = actions.findLast(

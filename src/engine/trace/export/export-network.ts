@@ -13,7 +13,7 @@ export class PartitionTraceWriter {
   private groups: string | null = null;
   private cuts: readonly string[] = [];
 
-  /** The lines that lead from the network written last to this one. */
+  /** The lines that describe how the network has changed since it was last written. */
   changes(cluster: NetworkedCluster): JsonFields[] {
     const { network, hosts } = cluster;
     const groups = effectiveGroups(cluster);

@@ -1,4 +1,4 @@
-/** Servers, logs and commands in the format raft-trace/1. */
+/** Serializes servers, logs, and commands in the raft-trace/1 format. */
 import {
   type Command,
   type Configuration,
@@ -14,10 +14,10 @@ import type { ServerHost } from '../../sim';
 
 export type JsonFields = Record<string, unknown>;
 
-/** Server ids in the format. */
+/** A server's ID in an exported trace. */
 export const exportedServerId = (id: ServerId): string => `S${id}`;
 
-/** All fields except the log. Votes include those of an election, but not pre-votes. */
+/** All of a server's fields except the log. `votesGranted` doesn't include pre-votes. */
 export function serverStateJsonWithoutLog({ server, electionAt }: ServerHost, tellsDeadline: boolean): JsonFields {
   const leads = server.role === 'leader';
   const collects = leads || server.role === 'candidate';
@@ -58,7 +58,7 @@ export function stringifyFields(state: JsonFields): Map<string, string> {
   return new Map(Object.entries(state).map(([key, value]) => [key, JSON.stringify(value)]));
 }
 
-/** Truncate from this index on, then append. */
+/** The change from one log to another, which means truncating from index `from` on and then appending. */
 export function logDeltaJson(before: Log, after: Log): JsonFields {
   let kept = Math.min(before.index, after.index);
   while (kept > 0 && entryAt(before, kept) !== entryAt(after, kept)) kept--;
@@ -84,7 +84,7 @@ export function configurationJson({ voters, next }: Configuration): unknown {
     : { old: voters.map(exportedServerId), new: next.map(exportedServerId) };
 }
 
-/** An operation in the format. Reads that bypass the log are written as gets, which is what clients see. */
+/** An operation in an exported trace. Reads that bypass the log are written as gets, which is what clients see. */
 export function operationJson(operation: Operation): JsonFields {
   switch (operation.type) {
     case 'read':
