@@ -1,6 +1,6 @@
 /** General helpers: assertions, results, seeded random numbers, digests. */
 
-/** Thrown when the program contradicts itself. Invalid input from outside gives a `Result` instead. */
+/** Thrown when one of the program's invariants is violated. Invalid input from outside gives a `Result` instead. */
 export class AssertionError extends Error {
   override readonly name = 'AssertionError';
 }
@@ -28,7 +28,7 @@ export function clamp(value: number, low = 0, high = 1): number {
   return value < high ? value : high;
 }
 
-/** A copy of a list. Most lists of a cluster are empty, and a new list is much faster than copying an empty one. */
+/** Copies an array. Most of a cluster's arrays are empty, and creating a new one is much faster than slicing those. */
 export function copyArray<Element>(list: readonly Element[]): Element[] {
   return list.length === 0 ? [] : list.slice();
 }
@@ -45,7 +45,7 @@ export function groupBy<Element, Key>(all: Iterable<Element>, keyOf: (element: E
   return groups;
 }
 
-/** How many elements at the beginning of an ordered list pass a test. */
+/** Counts the elements that pass a test, using binary search. They must all come before the ones that don't. */
 export function countLeadingMatches<Element>(all: readonly Element[], passes: (element: Element) => boolean): number {
   let [low, high] = [0, all.length];
   while (low < high) {
@@ -75,8 +75,8 @@ export function seededRandom(seed: number, stream: number, n: number): number {
 }
 
 /**
- * The n-th number of a stream, uniform over the integers in [low, high]; `low` if the interval has at most one. The
- * bias is below (high - low) / 2^32.
+ * The n-th number of a stream, uniform over the integers in [low, high], or `low` if that range is empty. The bias is
+ * below (high - low) / 2^32.
  */
 export function seededRandomBetween(seed: number, stream: number, n: number, low: number, high: number): number {
   const width = high - low + 1;

@@ -46,7 +46,7 @@ describe.each(Object.entries(STEPS))('steps by %s', (_name, step) => {
     fc.assert(
       fc.property(arbitraryRun(), fc.integer({ min: 0, max: 600 * MS }), (run, from) => {
         const trace = createTrace(run);
-        // Most of the way is simulated already, its end perhaps not.
+        // Simulate most of the way in advance, but perhaps not to the end.
         extendTrace(trace, from + 500 * MS);
         const forth = walk(trace, from, 1, step, 8);
         const last = forth.at(-1);

@@ -23,7 +23,7 @@ export interface RpcExchange {
   readonly to: ServerId;
 }
 
-/** The phases of an exchange. `lost`: the request or the response never arrives. */
+/** The phases of an exchange. `lost` means that the request or the response never arrives. */
 type ExchangePhase = 'sent' | 'arrived' | 'answered' | 'lost';
 
 /** The exchange to which a message belongs. */
@@ -35,7 +35,7 @@ export function rpcExchangeOfMessage({
   return positive !== null ? { from: to, to: from } : { from, to };
 }
 
-/** A message between servers with what it looks like; null for the messages of clients. */
+/** The endpoints and appearance of a message between servers, or null for a client's message. */
 function seen(kit: ProtocolKit, { packet }: Flight<AnyProtocolTypes>): (RpcExchange & MessageAppearance) | null {
   return isServerToServerPacket(packet) ? { ...kit.appearanceOf(packet), from: packet.from, to: packet.to } : null;
 }
@@ -47,7 +47,7 @@ export function rpcExchangePhaseOf(
   exchange: RpcExchange,
 ): ExchangePhase | null {
   const { kind, flight, events } = transition;
-  /** Null: it belongs to another exchange. */
+  /** Whether a message is a response in this exchange, or null if it belongs to a different exchange. */
   const isAnswer = (one: Flight<AnyProtocolTypes>): boolean | null => {
     const message = seen(kit, one);
     if (message === null) return null;
@@ -66,7 +66,7 @@ export function rpcExchangePhaseOf(
 /**
  * The first exchange that a transition belongs to, or null.
  *
- * @param server only exchanges of this server; null: all
+ * @param server if given, only this server's exchanges count
  */
 export function rpcExchangeOfTransition(
   kit: ProtocolKit,
@@ -84,7 +84,7 @@ export function rpcExchangeOfTransition(
   return null;
 }
 
-/** The next phase of an exchange, or the previous one with direction -1; null if there is none. */
+/** The next phase of an exchange, or the previous one if `direction` is -1. Null if there's none. */
 export function findAdjacentRpcPhase(
   trace: Trace,
   time: Microseconds,
@@ -94,7 +94,7 @@ export function findAdjacentRpcPhase(
   return step(trace, time, direction, (transition) => rpcExchangePhaseOf(trace.kit, transition, exchange) !== null);
 }
 
-/** The nearest exchange in a direction, if none is selected; null if there is none. */
+/** The nearest exchange in a direction, for when none is selected. Null if there's none. */
 export function nearestRpcExchange(
   trace: Trace,
   time: Microseconds,
@@ -109,7 +109,7 @@ export function nearestRpcExchange(
   return found === null ? null : rpcExchangeOfTransition(trace.kit, found, server);
 }
 
-/** The next event at a server, or the previous one with direction -1; null if there is none. */
+/** The next event at a server, or the previous one if `direction` is -1. Null if there's none. */
 export function findAdjacentServerTransition(
   trace: Trace,
   time: Microseconds,

@@ -1,4 +1,4 @@
-/** Searches the past and the future of an instant without extending the trace unnecessarily. */
+/** Searches for transitions before and after a given time, without extending the trace unnecessarily. */
 import { type AnyProtocolTypes, type AnyTransition, isServerToServerPacket, type Microseconds, SECOND } from '../sim';
 import { causalChain, extendTrace, forkTrace, isImportedRecording, transitionsBetween } from './trace-operations';
 import type { KeyMoment, Trace } from './trace-types';
@@ -36,7 +36,7 @@ export function searchBeyondHorizon<Found>(
   return null;
 }
 
-/** What a server sent; null if it sent no such message then. */
+/** The message with this flight key that a server sent at this time, or null if there's none. */
 export function findSentMessage(trace: Trace, key: number, at: Microseconds): AnyProtocolTypes['message'] | null {
   for (const { events } of transitionsBetween(trace, at - 1, at)) {
     for (const event of events) {
@@ -47,7 +47,7 @@ export function findSentMessage(trace: Trace, key: number, at: Microseconds): An
   return null;
 }
 
-/** What made a server send a message, which may then have waited for its disk; null if that is unknown. */
+/** The transition that made a server send a message, skipping any disk write that delayed it. Null if it's unknown. */
 export function transitionThatSent(
   trace: Trace,
   { id }: AnyProtocolTypes['message'],
@@ -60,7 +60,7 @@ export function transitionThatSent(
   return causalChain(trace, sending.seq).find(({ kind }) => kind !== 'diskWrite') ?? null;
 }
 
-/** The first matching transition after a time; null if `searchBeyondHorizon` gives up. */
+/** The first matching transition after a time, or null if `searchBeyondHorizon` gives up. */
 export function findTransitionAfter(
   trace: Trace,
   time: Microseconds,

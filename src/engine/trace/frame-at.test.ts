@@ -256,7 +256,7 @@ describe('echoes', () => {
     const initial = [[1], [1, 2], [1], [1], [1]].map((log) => ({ currentTerm: 2, votedFor: null, log }));
     const frame = calm(110, [[30, write]], { initial, options: { noop: true } });
 
-    // S2 first rejects, then replaces its entry of term 2 by the leader's entry of term 3.
+    // S2 first rejects the request, then replaces its entry from term 2 with the leader's entry from term 3.
     expect(echoes(frame, 'truncate')).toMatchObject([{ server: 2, entries: [{ index: 2, term: 2 }] }]);
     expect(echoes(frame, 'append').filter((echo) => 'server' in echo && echo.server === 2)[0]).toMatchObject({
       from: 2,

@@ -44,7 +44,7 @@ export function frameAt(trace: Trace, time: Microseconds): Frame {
     servers,
     messages: viewMessages(kit, cluster, time),
     eventHighlights: eventHighlightsOf(kit, cluster, recent, time),
-    // Lazy: only paused pictures read them, so playback does not pay for them.
+    // This is lazy because only paused pictures read the decisions, so playback shouldn't pay for them.
     get decisions() {
       decisions ??= decisionsIn(kit, recent, servers);
       return decisions;
@@ -107,7 +107,10 @@ export function serverViewsAt(
   });
 }
 
-/** The timers and disk writes of a frame, read at another time. Nothing else of its servers changes until the next transition. */
+/**
+ * A frame's timers and disk writes at a different time. Nothing else about its servers changes until the next
+ * transition.
+ */
 export function serverClocksAt(trace: Trace, { time: at, servers }: Frame, time: Microseconds): ServerClocks[] {
   const { hosts } = clusterAt(trace, at);
   return servers.map((server) => ({
@@ -121,7 +124,7 @@ export function serverClocksAt(trace: Trace, { time: at, servers }: Frame, time:
 
 export interface ServerClocks extends Pick<ServerView, 'timer' | 'writing'> {
   readonly server: ServerView;
-  /** How long a write takes at most, and what is sent when this one is done. */
+  /** The longest that a disk write takes. `outbox` holds what will be sent when the current one is done. */
   readonly diskTime: Microseconds;
   readonly outbox: Readonly<ServerHost<AnyProtocolTypes>['outbox']>;
 }
@@ -137,7 +140,7 @@ function viewServer(
   time: Microseconds,
 ): ServerView {
   const own = kit.viewOf(host, cluster, time);
-  // Spreading it into a new object is slower, and this happens in every frame.
+  // Spreading into a new object is slower, and this runs on every frame.
   return Object.assign(own, {
     id: host.id,
     name: names?.[host.id - 1] ?? `S${host.id}`,
@@ -194,7 +197,7 @@ function pushView(
   if (view !== null) views.push(view);
 }
 
-/** Null for the messages of clients, which are not drawn. */
+/** The view of a message between servers. Returns null for clients' messages, which aren't drawn in flight. */
 function viewMessage(
   kit: ProtocolKit,
   cluster: AnyCluster,

@@ -27,7 +27,7 @@ export interface Frame {
   readonly messages: readonly MessageView[];
   /** Events of the last EVENT_HIGHLIGHT_DURATION, oldest first. */
   readonly eventHighlights: readonly EventHighlight[];
-  /** What running servers decided in that time, since the last action from outside; oldest first. */
+  /** What running servers decided in the last EVENT_HIGHLIGHT_DURATION and since the last action, oldest first. */
   readonly decisions: readonly DecisionView[];
   readonly network: Readonly<NetworkState>;
   readonly clients: readonly Readonly<SimulatedClient<AnyProtocolTypes>>[];
@@ -40,7 +40,7 @@ export interface Frame {
   readonly wiped: readonly ServerId[];
   /** The initial voters, in ascending order. */
   readonly firstVoters: readonly ServerId[];
-  /** The index at which logs begin. Above 1, a snapshot that no server took stands for what is before it. */
+  /** The index at which the logs begin. If it's above 1, the earlier entries are in an initial snapshot. */
   readonly firstIndex: LogIndex;
 }
 
@@ -49,16 +49,16 @@ export type AnyProtocolOptions = Partial<Omit<RaftOptions, 'off'>> & {
   readonly mode?: string | null;
 };
 
-/** A server: what the simulator knows of it, and what its protocol shows. */
+/** A server's view, which combines what the simulator knows about it with what its protocol shows. */
 export interface ServerView extends ProtocolServerView {
   readonly id: ServerId;
   /** S1, S2 and so on, unless the run has names of its own. */
   readonly name: string;
   readonly status: HostStatus;
-  /** The running timer; null if crashed. */
+  /** The running timer, or null if the server has crashed. */
   readonly timer: TimerView | null;
   readonly isolated: boolean;
-  /** Progress of the current disk write, 0 to 1; null if there is none. */
+  /** The progress of the current disk write from 0 to 1, or null if there's none. */
   readonly writing: number | null;
   /** Number of arrived messages waiting to be handled. */
   readonly waiting: number;
@@ -68,10 +68,10 @@ export interface ServerView extends ProtocolServerView {
   readonly clockOffset: Microseconds;
 }
 
-/** What a protocol shows of a server. Raft has all of it; the others use defaults for what they lack. */
+/** What a protocol shows of a server. Raft has all of these fields, and other protocols use defaults for the rest. */
 export interface ProtocolServerView {
   readonly role: Role;
-  /** Its number: a term, a ballot or an epoch; 0 if it has none. */
+  /** The server's term, ballot, or epoch, or 0 if the protocol has none. */
   readonly term: Term;
   readonly votedFor: ServerId | null;
   /** The term's leader, if this server knows it. */
@@ -82,46 +82,49 @@ export interface ProtocolServerView {
   readonly log: Log;
   /** The contents of its disk. */
   readonly durable: Readonly<PersistentState>;
-  /** For candidates, precandidates and leaders, the vote of each server as they know it; otherwise null. */
+  /** Each server's vote as far as this candidate, precandidate, or leader knows. Null for other roles. */
   readonly votes: readonly VoteState[] | null;
   /** Votes needed for a majority. */
   readonly majority: number;
-  /** The latest configuration it knows, committed or not, and the index of its entry; 0 for the initial one. */
+  /** The latest configuration that the server knows, committed or not. Its index is 0 if it's the initial one. */
   readonly configuration: Configuration;
   readonly configurationIndex: LogIndex;
-  /** `learner`: catching up before it votes. `spare`: in no configuration that it or a leader knows. */
+  /** A `learner` is catching up before it votes. A `spare` isn't in any configuration that it or a leader knows. */
   readonly membership: MembershipKind;
-  /** The last index covered by its snapshot, after which the log starts. 0: no snapshot. */
+  /** The last index in the server's snapshot, after which the log starts, or 0 if it has no snapshot. */
   readonly base: LogIndex;
-  /** For leaders: the target of a transfer, servers catching up, and the number of waiting reads. Otherwise null. */
+  /** A leader's transfer target, learners, and waiting reads. Null for other roles. */
   readonly leaderActivity: LeaderActivityView | null;
-  /** For leaders, indexed by ServerId; otherwise null. */
+  /** A leader's progress for each follower, indexed by ServerId. Null for other roles. */
   readonly nextIndex: readonly LogIndex[] | null;
   readonly matchIndex: readonly LogIndex[] | null;
   /** The contents of the state machine. */
   readonly values: ReadonlyMap<string, string>;
-  /** Those of its snapshot, if they are known. */
+  /** The contents of the server's snapshot, if they're known. */
   readonly snapshotValues?: ReadonlyMap<string, string>;
   /** The label of its state, such as "preparing". */
   readonly stateLabel: ServerStateLabel;
   /**
-   * The number below which it has promised to ignore others; 0 before its first promise; null if its protocol has none.
+   * The ballot or epoch below which the server has promised to ignore requests. It's 0 before the first promise, and
+   * null if the protocol has no promises.
    */
   readonly promisedNumber: number | null;
-  /** What the entries of its log are, where that is not a matter of term and commitIndex; null for Raft. */
+  /**
+   * How to show each log entry, in protocols where that doesn't follow from its term and commitIndex. Null for Raft.
+   */
   readonly stored: { get(entry: Entry): StoredStateView | undefined } | null;
 }
 
-/** A key of the protocol's texts, with the numbers in the sentence. */
+/** A key into the protocol's texts, and the numbers to fill in. */
 export interface ServerStateLabel {
   readonly state: string;
   readonly numbers: readonly (number | string)[];
 }
 
 export interface StoredStateView {
-  /** A short label on the entry, such as its ballot or outcome; may be empty. A number also sets its colour. */
+  /** A short label on the entry, such as its ballot or outcome, which may be empty. A number also sets its color. */
   readonly note: string;
-  /** It may still change, is decided, or was given up. */
+  /** Whether the entry may still change (`open`), is decided (`sure`), or was aborted (`void`). */
   readonly look: 'open' | 'sure' | 'void';
 }
 
@@ -131,17 +134,20 @@ export interface LeaderActivityView {
   readonly transferTo: ServerId | null;
   readonly catchUp: LearnerCatchUp | null;
   readonly readsWaiting: number;
-  /** Whether it may answer reads without asking a majority (D§6.4.1). */
+  /** Whether the leader may answer reads without asking a majority (D§6.4.1). */
   readonly hasLease: boolean;
-  /** When its lease runs out unless it is renewed; 0 if it has none. */
+  /** When the lease runs out unless it's renewed, or 0 if there's no lease. */
   readonly leaseEndsAt: Microseconds;
-  /** Who has confirmed it since the oldest waiting read came; if none waits, the last majority that did. */
+  /**
+   * The servers that have confirmed the leader since the oldest waiting read arrived. If no read is waiting, the last
+   * majority that did.
+   */
   readonly confirmedBy: readonly ServerId[];
 }
 
 export interface TimerView {
   readonly kind: 'election' | 'heartbeat';
-  /** 0 if it expired while the process was paused. */
+  /** The time left, which is 0 if the timer expired while the process was paused. */
   readonly remaining: Microseconds;
   readonly total: Microseconds;
   /** remaining / total, 0 to 1. */
@@ -159,27 +165,29 @@ export interface MessageView extends MessageAppearance {
   readonly to: ServerId;
   /** 0 at the sender, 1 at the receiver. */
   readonly progress: number;
-  /** `held`: at the end of a blocked link. `waiting`: arrived but not handled yet. */
+  /** A `held` message is at the end of a blocked link. A `waiting` one has arrived but hasn't been handled yet. */
   readonly phase: 'flying' | 'held' | 'waiting';
-  /** Why it will be lost, if a reader may know in advance: only cuts show. */
+  /** Why the message will be lost. Only cuts are shown, because the reader can't foresee a random loss. */
   readonly dropReason: 'cut' | null;
-  /** Where a cut will stop it, 0 to 1; 1 if nothing will. */
+  /** How far the message gets before a cut stops it, from 0 to 1. It's 1 if nothing will stop it. */
   readonly end: number;
   readonly sentAt: Microseconds;
   readonly arrivesAt: Microseconds;
-  /** It says only that its sender leads. */
+  /** Whether the message only asserts its sender's leadership. */
   readonly heartbeat: boolean;
-  /** It changes little for its receiver. */
+  /** Whether the message hardly affects its receiver. */
   readonly minor: boolean;
 }
 
 /** How long the highlight of an event is visible, in virtual time. */
 export const EVENT_HIGHLIGHT_DURATION: Microseconds = 200_000;
 
-/** How long a delivery is visible, in virtual time. Shorter, because there are many. */
+/**
+ * How long a delivery is highlighted, in virtual time. It's shorter than other highlights because there are so many.
+ */
 export const DELIVERY_HIGHLIGHT_DURATION: Microseconds = 20_000;
 
-/** `age`: virtual time since the event, 0 to EVENT_HIGHLIGHT_DURATION. */
+/** A recent event to highlight. `age` is the virtual time since the event, up to EVENT_HIGHLIGHT_DURATION. */
 export type EventHighlight = { readonly age: Microseconds; readonly seq: number } & (
   | { readonly type: 'lost'; readonly message: MessageView; readonly reason: MessageLossReason }
   | { readonly type: 'delivered'; readonly message: MessageView }
@@ -191,5 +199,5 @@ export type EventHighlight = { readonly age: Microseconds; readonly seq: number 
   | { readonly type: 'commit'; readonly server: ServerId; readonly from: LogIndex; readonly to: LogIndex }
 );
 
-/** Virtual time per real time, unless the reader chooses a speed. */
+/** The default playback speed, as virtual time divided by real time. */
 export const DEFAULT_PLAYBACK_RATE = 1 / 20;

@@ -1,14 +1,13 @@
 /** How a picture shows a message of any protocol. */
 import type { Entry, LogIndex, MessageSymbol, ServerId, Term } from '../cluster-model';
 
-/** How a message looks. */
 export interface MessageAppearance {
   readonly mark: MessageSymbol;
-  /** For answers, whether they are positive; null for requests. */
+  /** Whether a response is positive. Null for a request. */
   readonly positive: boolean | null;
   /** Terms of the entries that it carries. */
   readonly terms: readonly number[];
-  /** Whom a vote is for, if not its sender. */
+  /** The server that a vote is for, if that isn't its sender. */
   readonly candidate?: ServerId;
 }
 

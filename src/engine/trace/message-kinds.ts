@@ -3,7 +3,7 @@ import type { MessageSymbol } from '../cluster-model';
 import { type AnyProtocolTypes, type ClientResponse, isServerToServerPacket, type Packet } from '../sim';
 import type { ProtocolKit } from './protocol-kit';
 
-/** A request and its answer are one kind. Heartbeats are a kind of their own. */
+/** A request and its response are the same kind. Heartbeats are a separate kind from `append`. */
 export type ServerMessageKind = 'vote' | 'prevote' | 'handover' | 'append' | 'snapshot' | 'read' | 'heartbeat';
 
 /** Includes messages between clients and servers. */
@@ -30,13 +30,13 @@ const KINDS: Readonly<Record<MessageSymbol, ServerMessageKind>> = {
 /** How a message looks in a time diagram. */
 interface FlightLook {
   readonly kind: FlightKind;
-  /** Whether an answer is positive; null for requests. */
+  /** Whether a response is positive. Null for a request. */
   readonly positive: boolean | null;
   /** How many entries it carries. */
   readonly entries: number;
 }
 
-/** @param heartbeats ids of heartbeats; their responses count as heartbeats too */
+/** @param heartbeats the IDs of heartbeat messages, so that their responses count as heartbeats too */
 export function flightAppearance(
   kit: ProtocolKit,
   packet: Packet<AnyProtocolTypes>,

@@ -3,7 +3,7 @@ import type { Entry } from '../cluster-model';
 /** How many log entries are searched for a running operation. */
 const LOOK_BACK = 64;
 
-/** The index of the operation near the end of the log; 0 if it is not there. */
+/** The index of the operation if it's near the end of the log, or 0 if it isn't. */
 export function logIndexOfOperation(log: Entry, client: number, serial: number): number {
   let entry: Entry | null = log;
   for (let i = 0; i < LOOK_BACK && entry !== null; i++, entry = entry.previous) {

@@ -27,28 +27,28 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   start(run: P['run']): SimulatedCluster<P>;
   /** An independent copy that shares immutable parts. */
   copy(cluster: SimulatedCluster<P>): SimulatedCluster<P>;
-  /** A fingerprint. Equal digests mean equal histories. */
+  /** A hash of the cluster's state. Clusters with equal hashes had the same history. */
   digest(cluster: SimulatedCluster<P>): string;
   /** The protocol's own part of a server's view. The simulator adds timers, disk writes and the like. */
   viewOf(host: ServerHost<P>, cluster: SimulatedCluster<P>, time: Microseconds): ProtocolServerView;
   /**
-   * What a server decided when it handled a message or a timer; null if nothing.
+   * What a server decided when it handled a message or a timer, or null if it decided nothing.
    *
-   * @param view that server now, which may be a little later
+   * @param view the server's current view, which may be from slightly after the transition
    */
   decisionOf?(transition: Transition<P>, view: ProtocolServerView): ProtocolDecision | null;
   /** The entries that a server deleted, for protocols whose transitions carry no `log`. */
   deletedIn?(transition: Transition<P>): readonly Entry[] | undefined;
-  /** The indexes by which a server's log grew, for the same protocols. */
+  /** The indexes that were added to a server's log, for protocols whose transitions carry no `log`. */
   appendedIn?(transition: Transition<P>): { readonly from: number; readonly to: number } | undefined;
   /** Whether clients write automatically in a new cluster. Otherwise, the cluster is idle until the user writes. */
   readonly clientsWrite?: boolean;
-  /** Whether a new cluster starts in a way that is easy to follow. Default: always. */
+  /** Whether a new cluster starts in a way that's easy to follow. If absent, it always does. */
   hasCleanStart?(run: P['run']): boolean;
   /** The servers that vote at first, in ascending order. */
   firstVoters(run: P['run']): readonly ServerId[];
   appearanceOf(message: P['message']): MessageAppearance;
-  /** Null for a message that the picture labels with `summarizeRequest`, and for its response. */
+  /** A message's label. Null for a request that the picture labels with `summarizeRequest`, and for its response. */
   labelOf(message: P['message']): MessageLabel | null;
   /** Whether the leader's messages in this transition confirm its leadership for a read. */
   confirmsRead?(transition: Transition<P>): boolean;
@@ -61,13 +61,13 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   awaits?(host: ServerHost<P>, cluster: SimulatedCluster<P>): readonly ServerId[];
   /** The fields of a message, for the inspector. */
   fieldsOf(message: P['message']): readonly MessageField[];
-  /** Whether a message changes little for its receiver, so that others stand out. */
+  /** Whether a message hardly affects its receiver, in which case the picture de-emphasizes it. */
   isMinor?(message: P['message'], receiver: ServerHost<P>, cluster: SimulatedCluster<P>): boolean;
-  /** What a trace shows of a server; Raft has a format of its own. */
+  /** A server's state in an exported trace. Raft has its own format instead. */
   stateOf?(host: ServerHost<P>): Readonly<Record<string, unknown>>;
   /** Loads the safety monitor, lazily if it is large. */
   loadMonitor(): Promise<TraceObserverFactory<P>>;
-  /** For user protocols: the time up to which the run has been recorded. */
+  /** The time up to which a user protocol's run has been recorded. */
   knownUntil?(run: P['run']): Microseconds;
   /** The ids of the safety properties that apply to a run. */
   safetyPropertiesOf(run: P['run']): readonly string[];
@@ -75,7 +75,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   readonly actions: readonly string[];
   /** Generic actions that have no effect in this protocol. */
   readonly idle?: readonly string[];
-  /** Why an action is refused now; null if it is not. Called only for servers that exist. */
+  /** Why an action isn't possible right now, or null if it is. It's only called for servers that exist. */
   refuse?(cluster: SimulatedCluster<P>, action: P['action']): ActionRefusalReason | null;
   /** The decision that means "aborted", in protocols that can abort. */
   readonly refusal?: string;
@@ -85,7 +85,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   readonly messages: readonly string[];
   /** The numeric fields of a server that breakpoints can compare. */
   readonly numbers: readonly string[];
-  /** Whether nothing works before its servers have found a leader. */
+  /** Whether the servers must elect a leader before they can handle requests. */
   readonly needsLeader: boolean;
   readonly roles: readonly Role[];
   /** Whether servers are labeled with Raft's role names. */
@@ -98,9 +98,9 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   readonly switches: readonly string[];
   /** The switches grouped by topic, for protocols that have many. */
   readonly topics?: Readonly<Record<string, readonly string[]>>;
-  /** Ways in which the protocol can run, beside the usual one. */
+  /** The protocol's alternative modes, besides the default one. */
   readonly modes: readonly string[];
-  /** The rules that mark rounds for the narrator. Empty: events are narrated by weight, with causes. */
+  /** The rules that mark rounds for the narrator. If it's empty, events are narrated by weight, with their causes. */
   readonly rounds: readonly string[];
 }
 
@@ -110,7 +110,7 @@ export interface AnySafetyMonitor extends TraceObserver {
   violations(): readonly Violation<string>[];
   /** How many checks have run, if the monitor counts them. */
   counts?(): SafetyCheckCounts;
-  /** What clients have seen so far, if it checks that. Read or copy it, but do not change it. */
+  /** The clients' history so far, if the monitor checks it. Read or copy it, but don't change it. */
   history?(): ClientHistoryChecker;
 }
 

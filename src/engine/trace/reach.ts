@@ -5,7 +5,7 @@ import type { Frame, ServerView } from './frame-types';
 
 export const isUp = ({ status }: ServerView): boolean => status === 'up';
 
-/** Newest first. */
+/** The leaders that haven't crashed, starting with the highest term. */
 export const leadersOf = ({ servers }: Frame): ServerView[] =>
   servers.filter(({ role, status }) => role === 'leader' && status !== 'crashed').sort((a, b) => b.term - a.term);
 
@@ -23,7 +23,7 @@ export const hasMajority = ({ servers }: Frame, { configuration }: ServerView, c
 export const reachesMajority = (frame: Frame, from: ServerView, counts = isUp): boolean =>
   isUp(from) && hasMajority(frame, from, (other) => counts(other) && talksTo(frame, from.id, other.id));
 
-/** The leader that reaches a majority of servers which know of no newer term. */
+/** The leader that can reach a majority of servers that don't know of a newer term. */
 export const ableLeaderOf = (frame: Frame): ServerView | undefined =>
   leadersOf(frame).find((one) => reachesMajority(frame, one, (other) => isUp(other) && other.term <= one.term));
 

@@ -1,7 +1,7 @@
 import type { LogIndex, ServerId } from '../cluster-model';
 import type { Microseconds } from '../sim';
 
-/** The parts of the picture that can be left out. Without `indexes`, a leader's empty entries are left out, too. */
+/** The parts of the picture that can be hidden. Hiding `indexes` also hides leaders' no-op entries. */
 export const STAGE_PARTS = [
   'logs',
   'terms',
@@ -23,7 +23,7 @@ export const STAGE_PARTS = [
 
 export type StagePart = (typeof STAGE_PARTS)[number];
 
-/** Who is drawn. The others are left out of the picture. */
+/** The servers to draw, and whether to draw the client. Everything else is left out of the picture. */
 export interface StepFocus {
   readonly servers: readonly ServerId[];
   readonly client?: boolean;
@@ -41,18 +41,18 @@ export interface StepSubject {
   readonly servers?: readonly ServerId[];
   /** Exactly these cells are highlighted in pictures that show the logs. */
   readonly cells?: readonly LogCellRange[];
-  /** No cell is dimmed. */
+  /** Whether to keep every cell undimmed. */
   readonly allLogs?: boolean;
   /** Draws the disks of `servers`. */
   readonly disk?: boolean;
   /** Draws the client, with its latest request or reply. */
   readonly client?: boolean;
-  /** Timers and heartbeats are dimmed unless a step is about them. */
+  /** Whether the step is about timers or heartbeats, which are otherwise dimmed. */
   readonly timers?: boolean;
   readonly heartbeats?: boolean;
   /**
-   * When the event happened that the step is about. The step's final picture shows only the messages that were sent or
-   * ended since then; all messages if `messages` is true, and none if it is false.
+   * The time of the event that the step is about. The step's final picture shows only the messages that were sent or
+   * ended since then. Setting `messages` to true shows all messages instead, and false shows none.
    */
   readonly since?: Microseconds;
   readonly messages?: boolean;
@@ -60,17 +60,17 @@ export interface StepSubject {
   readonly untold?: readonly number[];
   /** Labels each server's bar with its commitIndex. */
   readonly commitIndex?: boolean;
-  /** Shows from where the leader sends entries to each follower. */
+  /** Shows the leader's nextIndex for each follower. */
   readonly nextIndex?: boolean;
-  /** The key whose value stands out, in place of those that have just changed. */
+  /** The key whose value to highlight, instead of the ones that have just changed. */
   readonly key?: string;
-  /** Shows the number that its client gave each command. */
+  /** Shows each command's client serial number. */
   readonly serials?: boolean;
-  /** Drawn in place of the latest verdict. */
+  /** A claim to draw instead of the latest verdict. */
   readonly claim?: StepClaim;
 }
 
-/** The servers that hold the entry which `server` has at `index`. */
+/** Stands for all the servers that hold the entry that `server` has at `index`. */
 interface Holders {
   readonly server: ServerId;
   readonly index: LogIndex;
@@ -78,11 +78,14 @@ interface Holders {
 
 /** What a sentence says about the state of the cluster. The picture works it out from the cluster, and draws it. */
 export type StepClaim =
-  /** How many hold an entry, and whether they are a majority. */
+  /** How many servers hold an entry, and whether they're a majority. */
   | ({ readonly type: 'copies' } & Holders)
-  /** Two groups, of holders or of a candidate's voters, and the servers that are in both. */
+  /** Two groups, each an entry's holders or a candidate's voters, and the servers that are in both. */
   | { readonly type: 'overlap'; readonly of: readonly (Holders | { readonly candidate: ServerId })[] }
-  /** The members that each of these servers goes by, and how many of them run, voted for it, or store an entry. */
+  /**
+   * Each of these servers' configurations, and how many of its members are running, voted for that server, or store an
+   * entry.
+   */
   | { readonly type: 'members'; readonly of: readonly ServerId[]; readonly count?: 'running' | 'votes' | LogIndex }
   /** Whether a server's log is more up to date than those of others. */
   | { readonly type: 'lastEntries'; readonly server: ServerId; readonly others: readonly ServerId[] };

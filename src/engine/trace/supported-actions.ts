@@ -1,7 +1,7 @@
 import { WORLD_ACTION_TYPES } from '../sim';
 import type { ProtocolKit } from './protocol-kit';
 
-/** Whether there is such an action in runs of a protocol. */
+/** Whether a protocol supports actions of this type. */
 export const protocolSupportsAction = (
   { actions, idle = [] }: Pick<ProtocolKit, 'actions' | 'idle'>,
   type: string,

@@ -4,7 +4,7 @@ import type { AnyProtocolTypes, ProtocolTypes, SimulatedCluster, Transition } fr
 export interface TraceObserver<P extends ProtocolTypes = AnyProtocolTypes> {
   /** Receives the next transition and the cluster after it. */
   observe(transition: Transition<P>, cluster: SimulatedCluster<P>): unknown;
-  /** An independent copy, at little cost; null if it has to see the whole past again. */
+  /** Returns a cheap independent copy, or null if the observer can't be copied and must replay the whole run. */
   clone(): TraceObserver<P> | null;
 }
 

@@ -109,7 +109,7 @@ describe('transitions', () => {
         const [after, upTo] = [Math.min(a, b), Math.max(a, b)];
         const expected = transitionsOf(run, upTo).filter(({ at }) => at > after);
         const trace = traceOf(run);
-        // The first call records only this part, the second everything around it.
+        // The first call records only this part, and the second records the whole segments around it.
         for (let i = 0; i < 2; i++)
           expect(stringifyState(transitionsBetween(trace, after, upTo))).toBe(stringifyState(expected));
       }),

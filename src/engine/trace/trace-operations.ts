@@ -26,9 +26,12 @@ import type { Trace, TraceCache, TraceObserverState, TraceSource } from './trace
 const INTERVAL = 2000;
 /** Above this number, every other keyframe is dropped, so memory stays bounded however long a page runs. */
 const KEYFRAMES_MAX = 3000;
-/** An observer is copied with every fourth keyframe only, because it holds more state than a cluster. */
+/** The observer is copied only at every fourth keyframe, because it holds more state than a cluster. */
 const COPIES = 4;
-/** Beyond this many keyframes back, every other copy is dropped. An hour of history stays within 20 MB in a browser. */
+/**
+ * Beyond this many keyframes back, every other copy of the observer is dropped, which keeps an hour of history under 20
+ * MB.
+ */
 const FAR = 128;
 /** Maximum number of cached segments of past transitions. */
 const SEGMENTS_MAX = 6;
@@ -44,7 +47,7 @@ export function createTrace(run: AnyRun, createCompanion: TraceObserverFactory<n
   return createTraceFromSource(protocolKitOf(run) as ProtocolKit<never>, run as never, null, createCompanion);
 }
 
-/** @param recording where the transitions come from; null: the run is simulated */
+/** @param recording the source of the transitions, or null to simulate the run */
 export function createTraceFromSource<P extends ProtocolTypes>(
   kit: ProtocolKit<P>,
   run: P['run'],
@@ -91,9 +94,9 @@ function simulationOf<P extends ProtocolTypes>(kit: ProtocolKit<P>, run: P['run'
 }
 
 /**
- * Simulates a run without keeping its past.
+ * Simulates a run without keeping its history.
  *
- * @param from what an earlier call has returned, to go on from there; by default the start of the run
+ * @param from the result of an earlier call to continue from, or null to start at the beginning
  */
 export function simulateRun(
   run: AnyRun,
@@ -138,7 +141,7 @@ function show<P extends ProtocolTypes>(
   source.advance(cluster, until, (transition) => companion.observe(transition, cluster));
 }
 
-/** A copy of the observer at a keyframe; null if there is none. */
+/** A copy of the observer at a keyframe, or null if there's none. */
 function companionOf<P extends ProtocolTypes>(trace: Trace<P>, k: number): TraceObserverState<P> | null {
   const { kit, source, keyframes, companions } = trace;
   const copied = companions.findLastIndex((companion, i) => i <= k && companion !== null);
@@ -257,7 +260,9 @@ export function transitionsBetween<P extends ProtocolTypes>(
   return found;
 }
 
-/** The part of a segment between two times, or all of it when it is requested again. */
+/**
+ * The part of a segment between two times. The second time a segment is requested, all of it is returned and cached.
+ */
 function partOf<P extends ProtocolTypes>(
   trace: Trace<P>,
   k: number,
@@ -295,7 +300,7 @@ export function transitionBefore<P extends ProtocolTypes>(trace: Trace<P>, time:
   return transitionAt(trace, time - 1);
 }
 
-/** The first transition after a time, simulated if necessary; null if there will be none. */
+/** The first transition after a time, simulated if necessary, or null if there won't be one. */
 export function transitionAfter<P extends ProtocolTypes>(trace: Trace<P>, time: Microseconds): Transition<P> | null {
   extendTrace(trace, time);
   if (time >= trace.head.time) {
@@ -348,7 +353,7 @@ function addKeyframe<P extends ProtocolTypes>(trace: Trace<P>, cluster: Simulate
   }
   trace.tail = [];
   if (trace.keyframes.length <= KEYFRAMES_MAX) return;
-  // The number of keyframes is odd here, so those that remain have even indexes, like the copies.
+  // The number of keyframes is odd here, so the ones that remain have even indexes, like those with observer copies.
   const newest = trace.keyframes.length - 1;
   const isKept = (_: unknown, i: number) => i === 0 || (newest - i) % 2 === 0;
   trace.keyframes = trace.keyframes.filter(isKept);

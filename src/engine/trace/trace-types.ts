@@ -1,6 +1,6 @@
 /**
- * A Trace is a run with its simulated past. It stores a copy of the cluster at regular intervals; any other instant is
- * simulated from the copy before it. This keeps the whole history at little cost.
+ * A Trace is a run with its simulated history. It stores a copy of the cluster, called a keyframe, at regular
+ * intervals, and simulates any other time from the keyframe before it. This keeps the whole history at little cost.
  */
 
 import type { Role, ServerId, Term } from '../cluster-model';
@@ -21,13 +21,13 @@ import type { TraceObserver, TraceObserverFactory } from './trace-observer';
 export interface Trace<P extends ProtocolTypes = AnyProtocolTypes> {
   /** The protocol of its servers. */
   readonly kit: ProtocolKit<P>;
-  /** For a recording, only its servers and the actions from outside. */
+  /** The run. For a recording, it holds only the servers and the actions from outside. */
   readonly run: P['run'];
   /** Produces the transitions. */
   readonly source: TraceSource<P>;
-  /** Simulated up to this time. Increased by `extendTrace`. */
+  /** The time up to which the run has been simulated. `extendTrace` increases it. */
   horizon: Microseconds;
-  /** The cluster at the horizon. Changes in place, so callers get copies. */
+  /** The cluster at the horizon. It's mutated in place, so copy it to keep it. */
   head: SimulatedCluster<P>;
   /** Copies of the cluster in order of time, starting with the initial one. Never changed. */
   keyframes: SimulatedCluster<P>[];
@@ -35,7 +35,7 @@ export interface Trace<P extends ProtocolTypes = AnyProtocolTypes> {
   interval: number;
   /** The status, role and term of each server over the whole past, in order of time; index 0 is S1. */
   spans: ServerRolePeriod[][];
-  /** Key moments in order of time. Commits are too many to be included. */
+  /** The key moments, in order of time. Commits aren't included, because there are too many. */
   marks: KeyMoment[];
   /** The transitions since the last keyframe. */
   tail: Transition<P>[];
@@ -56,24 +56,23 @@ export type RaftTrace = Trace<RaftTypes>;
 
 /** Where transitions come from: a simulated run, or a recording of another Raft implementation. */
 export interface TraceSource<P extends ProtocolTypes = AnyProtocolTypes> {
-  /** Describes a recording; null for a simulation. */
+  /** The recording's details, or null for a simulation. */
   readonly origin: RecordingOrigin | null;
-  /** The end of a recording; Infinity for a simulation. */
+  /** The end of a recording, or Infinity for a simulation. */
   readonly end: Microseconds;
-  /** How far it can be simulated now: Infinity, unless a worker is still recording user code. */
+  /** How far the run can be simulated right now, which is Infinity unless a worker is still recording user code. */
   readonly known: Microseconds;
   /** The cluster before its first transition. */
   start(): SimulatedCluster<P>;
   /** Like `advanceCluster` in sim. */
   advance(cluster: SimulatedCluster<P>, until: Microseconds, observe?: TransitionObserver<P> | null): void;
-  /** The time of the next transition; Infinity if there is none. */
+  /** The time of the next transition, or Infinity if there's none. */
   nextTime(cluster: SimulatedCluster<P>): Microseconds;
 }
 
-/** Describes a recording. */
 export interface RecordingOrigin {
   readonly format: 'trace' | 'logs';
-  /** File name; null if it was pasted. */
+  /** The file's name, or null if the recording was pasted. */
   readonly name: string | null;
   /** The recording's names for the servers; index 0 is S1. */
   readonly nodes: readonly string[];
@@ -82,7 +81,10 @@ export interface RecordingOrigin {
   readonly remarks: readonly RecordingCaveat[];
 }
 
-/** A gap or contradiction: how often it occurs, and the first line where it does; 0 for the whole recording. */
+/**
+ * A kind of gap or contradiction, how often it occurs, and its first line, which is 0 if it affects the whole
+ * recording.
+ */
 export interface RecordingCaveat {
   readonly type: RecordingCaveatType;
   readonly count: number;
@@ -94,15 +96,15 @@ export const RECORDING_CAVEAT_TYPES = [
   'receivedUnsent',
   /** A message was received more often than it was sent or duplicated. */
   'receivedTwice',
-  /** What became of a message is missing. */
+  /** The recording doesn't say what happened to a message. */
   'fateUnknown',
-  /** Timestamps go back; the order of the lines counts. */
+  /** Timestamps go backward, so the order of the lines is used instead. */
   'timeGoesBack',
   /** Lines of an unknown kind that name no server. */
   'kindUnknown',
   /** A crashed server acts. */
   'actsCrashed',
-  /** Entries lack their commands. */
+  /** The entries' commands are missing. */
   'noCommands',
   /** Disk writes are missing. */
   'noDisk',
@@ -142,7 +144,7 @@ export interface ServerRolePeriod {
   readonly role: Role;
   readonly term: Term;
   readonly from: Microseconds;
-  /** Infinity while it lasts. */
+  /** Infinity if the period hasn't ended. */
   to: Microseconds;
 }
 
@@ -170,7 +172,7 @@ export type KeyMomentType =
   | 'members'
   /** A server took a snapshot on request, or installed its leader's. */
   | 'snapshot'
-  /** Options or broken rules changed. */
+  /** An option changed, or a rule was turned off or on. */
   | 'rules';
 
 export interface KeyMoment {

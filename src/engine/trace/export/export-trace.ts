@@ -34,14 +34,14 @@ import {
   stringifyFields,
 } from './export-state';
 
-/** Passes each line to `write`, without a line break: the header and all transitions up to `until`. */
+/** Exports the header and all transitions up to `until`. `write` receives each line without a line break. */
 export function exportTrace(run: Run, until: Microseconds, write: (line: string) => void): void {
   createRaftTraceExporter(run, write)(until);
 }
 
 /**
- * The same in slices, for callers that must not block. Writes the header and returns a function that continues up to a
- * time.
+ * Like `exportTrace`, but incremental, for callers that must not block. Writes the header, and returns a function that
+ * exports up to a given time.
  */
 export function createRaftTraceExporter(run: Run, write: (line: string) => void): (until: Microseconds) => void {
   const cluster = createRaftCluster(run);
@@ -63,12 +63,12 @@ class Exporter {
   private readonly write: (line: JsonFields) => void;
   private readonly lastWritten: LastWritten[];
   /**
-   * Deadlines let others check election timers. They are omitted if the user moved timers, which would look like a
-   * fault.
+   * Whether to write timer deadlines, which let other tools check election timers. They're omitted if the user moved
+   * timers, which would look like a bug.
    */
   private readonly writesDeadlines: boolean;
   private readonly network = new PartitionTraceWriter();
-  /** Servers that won by their own vote alone. They lead once it is on disk. */
+  /** The servers that won by their own vote alone. Each becomes the leader once that vote is on disk. */
   private readonly alone = new Set<ServerId>();
   /** The copies of each duplicated message still in transit, and whether one has arrived. */
   private readonly copies = new Map<number, { left: number; arrived: boolean }>();
@@ -134,7 +134,7 @@ class Exporter {
         }
         return;
       default:
-        // The events of the transition say the rest.
+        // The transition's events cover everything else.
         return;
     }
   }
@@ -142,7 +142,7 @@ class Exporter {
   private actionLines(transition: Transition, host: ServerHost | null): void {
     const { action } = transition;
     if (action === null) return;
-    // A recording has no line for a lost disk: it shows a server that restarts with nothing.
+    // The format has no line for a lost disk, so show a server that restarts empty.
     const restartsEmpty = action.type === 'wipe' && host?.status === 'up';
     if (host !== null && (restartsEmpty || transition.before?.status !== transition.after?.status)) {
       if (action.type === 'crash' || restartsEmpty) {
@@ -244,7 +244,7 @@ class Exporter {
     this.line(transition, { node, kind: 'persist' });
   }
 
-  /** The start of the log moved, so its remaining entries are written again. */
+  /** Writes a snapshot. It moves the start of the log, so the remaining entries are written again. */
   private snapshotLine(
     transition: Transition,
     host: ServerHost,
@@ -301,10 +301,7 @@ class Exporter {
     this.write({ t: transition.at / 1000, ...line });
   }
 
-  /**
-   * The state after the transition, as far as it differs from the last one written. Applied entries have their own
-   * lines.
-   */
+  /** The parts of the server's state that differ from what was last written. Applied entries have their own lines. */
   private changedState(transition: Transition, host: ServerHost, elected = false): JsonFields {
     const lastWritten = this.lastWritten[host.id - 1];
     const state: JsonFields = {};
@@ -341,7 +338,7 @@ class Exporter {
 
 // The header: the first line of raft-trace/1, which describes the whole run.
 
-/** Features that hold throughout the run. Those switched during the run are omitted. */
+/** The features that are on throughout the run. Any that are toggled during the run are omitted. */
 function featuresOf(run: Run): JsonFields {
   const all = allOptions(run);
   const preVote = all.every((options) => options.preVote);
