@@ -100,7 +100,10 @@ export interface TransitionFacts {
 /** Why a rule applied, where there are several possible reasons. */
 export type RuleReason =
   | ''
-  /** An election was started by the timer, by the user expiring the timer, or by pre-votes from a majority. */
+  /**
+   * An election was started by the timer, by the user expiring the timer, or by pre-votes from a majority. After a
+   * leadership transfer, the reason is 'leader'.
+   */
   | 'timer'
   | 'forced'
   | 'preVotes'
