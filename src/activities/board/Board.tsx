@@ -22,17 +22,17 @@ import { useAdvice, useFewest } from './usePuzzleSearch';
 interface BoardProps {
   readonly state: PuzzleState;
   readonly dispatch: (action: PuzzleAction) => void;
-  /** The first puzzle shows the first move of its solution to teach the gesture. */
+  /** Whether this is the first puzzle, which shows the first move of its solution to teach the gesture. */
   readonly isFirst?: boolean;
   /** Replaces the help text below the caption. */
   readonly notice?: string;
-  /** The address of the step that teaches the rule. */
+  /** A link to the step that teaches the puzzle's rule. */
   readonly lessonAddress?: string;
   /** The winning moves for each solved puzzle (empty if not saved), replayed after giving up on the last puzzle. */
   readonly wins?: Readonly<Record<string, string>>;
   /** Where the main button leads at the end. By default it starts over. */
   readonly end?: { readonly label: string; go(): void };
-  /** At the end of the row of controls. */
+  /** Shown at the end of the row of controls. */
   readonly children?: ReactNode;
   readonly layOut: (scene: ReactNode, controls: ReactNode) => ReactNode;
 }

@@ -1,4 +1,4 @@
-/** What the player takes hold of, laid over a stage: each server, and a + behind each leader's log. */
+/** The controls that are drawn over the stage: a drag handle on each server, and a + button after each leader's log. */
 import './board-handles.css';
 import { type KeyboardEvent, type ReactNode, useRef } from 'react';
 import { type BoardMove, talkKindOf } from '../../engine/board';
@@ -18,16 +18,18 @@ import { writeHandleBox } from './write-handle-box';
 export interface BoardHandlesProps {
   readonly layout: StageLayout;
   readonly columns: LogColumns;
-  /** What the stage draws. No + covers its words. */
+  /** The stage's marks, which the + buttons need to avoid covering a label. */
   readonly marks: readonly Mark[];
   readonly hosts: readonly ServerHost[];
   readonly gesture: BoardGesture;
-  /** False where a click on a server, or behind a log, already means something else. Dragging works everywhere. */
+  /** Set these to false if clicking a server or the end of a log already does something else. Dragging always works. */
   readonly hasTaps?: boolean;
   readonly hasWrites?: boolean;
   /** A move to suggest. */
   readonly guide?: BoardMove | null;
-  /** The logs are changing, so no + is drawn. It keeps the focus. */
+  /**
+   * Whether a move is being animated. The + buttons then become invisible but stay in place, so they keep the focus.
+   */
   readonly isPlaying?: boolean;
 }
 
@@ -121,7 +123,7 @@ interface HandleProps {
   readonly label: string;
   readonly isPressed?: boolean;
   readonly onPress: () => void;
-  /** The pointer or the focus has come, or gone. */
+  /** Called when the pointer or the focus enters or leaves the handle. */
   readonly onPoint?: (isOver: boolean) => void;
   readonly children: ReactNode;
 }
@@ -134,7 +136,7 @@ function Handle({ label, isPressed, onPress, onPoint, children }: HandleProps) {
       tabIndex={0}
       aria-label={label}
       aria-pressed={isPressed}
-      // After a click, the keys of a presenter's remote still go through the slides.
+      // A click must not take the focus, so that a presenter's remote still changes the slides.
       onMouseDown={(event) => event.preventDefault()}
       onClick={(event) => {
         event.stopPropagation();

@@ -1,21 +1,23 @@
-/** The board in the reader's frame: a line above, the stage beside the moves, one sentence, and a quiet line. */
+/**
+ * The board's layout: the task at the top, the stage beside the list of moves, and then a caption and a line of help.
+ */
 import '../reader/reader.css';
 import './board.css';
 import type { ReactNode } from 'react';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
 
 interface BoardSceneProps {
-  /** A rule is off. */
+  /** Whether one of Raft's rules is turned off. */
   readonly isNotRaft?: boolean;
   readonly task: ReactNode;
   readonly stage: ReactNode;
   readonly moves?: ReactNode;
-  /** On a phone, the moves take the place of the stage. */
+  /** Whether the list of moves replaces the stage on a phone. */
   readonly hasList?: boolean;
   readonly sentence: ReactNode;
-  /** The sentence changes too often to be read aloud. */
+  /** Whether the caption changes too often for a screen reader to announce it. */
   readonly isBusy?: boolean;
-  /** Below the sentence. */
+  /** Shown below the caption. */
   readonly children: ReactNode;
 }
 
@@ -46,7 +48,7 @@ export function BoardScene({ isNotRaft, task, stage, moves, hasList, sentence, i
   );
 }
 
-/** @param end at the end of the row */
+/** The board's row of controls. `end` is shown at the end of the row. */
 export function BoardControls({ children, end }: { readonly children: ReactNode; readonly end: ReactNode }) {
   const { pages } = useTexts();
   return (

@@ -1,4 +1,4 @@
-/** A game that plays by itself, with its moves in words. */
+/** Replays a game automatically, and lists each move as it's played. */
 import type { ReactNode } from 'react';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
 import { SentenceText } from '../../steps/SentenceText';
@@ -14,7 +14,7 @@ interface GameReplayProps {
   readonly state: PuzzleState;
   readonly isNotRaft?: boolean;
   readonly task: ReactNode;
-  /** Below the sentence, once the game is over. */
+  /** Shown below the caption once the game is over. */
   readonly children: ReactNode;
 }
 

@@ -4,7 +4,7 @@ import { BOARD_TEXTS, useTexts } from '../../i18n';
 
 interface MoveListProps {
   readonly moves: readonly string[];
-  /** The number of the move on stage, from 1. */
+  /** The number of the move on stage, starting at 1. */
   readonly current: number;
   readonly onPick?: (number: number) => void;
 }

@@ -1,31 +1,34 @@
-/** The positions of a game as steps, so that the stage plays a move like any other step. */
+/** Converts a game's positions to steps, so that the stage can animate a move like any other step. */
 import { type Position, type Puzzle, withheldSince } from '../../engine/board';
 import type { StagePart } from '../../engine/trace/step-subject';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import { SILENCE, type Step, type StepPicture } from '../../steps/step';
 
 export interface BoardStep extends Step {
-  /** The columns of the logs, with one for the next write. */
+  /** The number of log columns to draw, including one for the next write. */
   readonly entries: number;
 }
 
-/** Room for this many entries is kept from the start, so that the first writes move nothing. */
+/** Reserving this many columns from the start keeps the first writes from shifting the layout. */
 const LEAST_COLUMNS = 3;
 
-/** What a leader has noted about its followers, where the player needs it to foresee a move. */
+/** Which of the leader's per-follower indexes to draw, if the player needs one to predict the result of a move. */
 function decisivePointer({ hosts }: Position): StepPicture['onlyPointer'] {
   const { configuration, options } = hosts[0].server;
-  // With the check, a leader finds the right nextIndex within a move.
+  // nextIndex only matters without the consistency check. With it, a leader finds the right value within one move.
   if (options.off.includes('noConsistencyCheck')) return 'nextIndex';
-  // If one follower makes a majority, each confirmation is counted at once.
+  // If the leader and one follower make a majority, an acknowledgment counts at once, so matchIndex isn't needed.
   const most = options.off.includes('quorumHalf') ? 4 : 3;
   return configuration.voters.length > most ? 'matchIndex' : undefined;
 }
 
-/** The board has no clock, and its sentence gives the reasons. The puzzle's own lines may show or hide more. */
+/**
+ * Chooses what the stage shows for a puzzle. By default it hides timers and verdicts, because the board has no clock
+ * and its caption explains each move. The puzzle's scenario can override this.
+ */
 export function pictureOfPuzzle({ lesson, task, goal, start }: Puzzle): StepPicture {
   const isElectionOnly = goal === 'electionSafety' && start.hosts.every(({ server }) => server.log.index === 0);
-  // Behind the logs stands only the + of a leader.
+  // Leave the space after the logs free for the leader's + button.
   const without: StagePart[] = ['timers', 'clock', 'keys', 'verdicts', 'values', isElectionOnly ? 'logs' : 'tallies'];
   if (goal !== 'linearizability') without.push('client');
   const usual: StepPicture = {
@@ -37,10 +40,10 @@ export function pictureOfPuzzle({ lesson, task, goal, start }: Puzzle): StepPict
   return stepsOfLesson(lesson, { usual: () => usual }).find(({ line }) => line === task.line)?.picture ?? usual;
 }
 
-/** All steps get the run of the last position, since only steps of one run are played from one to the next. */
+/** Every step uses the last position's run, because the stage only animates between steps of the same run. */
 export function stepsOfPositions(positions: readonly Position[], picture: StepPicture): BoardStep[] {
   const { run } = positions[positions.length - 1];
-  // The stage shows lost messages only for a moment, so those of much earlier moves need not be listed.
+  // The stage shows a dropped message only briefly, so there's no need to hide the ones from much earlier moves.
   const untold = withheldSince(run, positions[0].time - 1_000_000);
   return positions.map(({ time, hosts }, i) => ({
     id: String(i),

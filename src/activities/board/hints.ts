@@ -36,7 +36,7 @@ export function nextHint({ hint, seen, advice }: Hints, { task, isDare }: Puzzle
 export const needsAdvice = ({ hint, advice }: Hints): boolean =>
   advice === null && (hint?.type === 'words' || hint?.type === 'searching');
 
-/** @param advice null: the search could not be started */
+/** Adds the search result to the hints. `advice` is null if the search couldn't start. */
 export function withAdvice({ hint, seen }: Hints, advice: Advice | null): Hints {
   if (hint?.type !== 'searching') return { hint, seen, advice };
   return { hint: advice === null ? { type: 'failed' } : hintOf(advice), seen, advice };

@@ -37,7 +37,7 @@ export interface PuzzleState extends Hints {
 
 export type PuzzleAction =
   | { readonly type: 'move'; readonly move: BoardMove }
-  /** Keeps only the first moves. */
+  /** Takes back every move after the first `moves`. */
   | { readonly type: 'back'; readonly moves: number }
   | { readonly type: 'hint' }
   /** The search result for `game`. `advice` is null if the search couldn't start. */
@@ -46,7 +46,7 @@ export type PuzzleAction =
 
 const NO_HINTS: Hints = { hint: null, seen: 0, advice: null };
 
-/** @param from the positions that the stage plays through before the end of the game */
+/** @param from the positions to animate through before showing the game's final position */
 function stateAfter(puzzle: Puzzle, game: Game, hints: Hints, from: readonly Position[] = []): PuzzleState {
   const end = positionOf(puzzle, game);
   const violation = winOf(puzzle, game);
@@ -57,7 +57,7 @@ function stateAfter(puzzle: Puzzle, game: Game, hints: Hints, from: readonly Pos
   const way = from.length === 0 && shown?.harm.type === 'deleted' ? [before] : from;
   const steps = stepsOfPositions([...way, end, ...(shown?.playedOn ? [shown.playedOn.position] : [])], picture);
   if (shown !== null && shown.harm.type !== 'lost' && shown.harm.type !== 'deleted') {
-    // The red line below the picture names what is broken. A deleted word has a red mark of its own.
+    // Show the red line that names the violation. A lost or deleted entry doesn't need it, because it has a red mark.
     const without = picture.without?.filter((part) => part !== 'verdicts');
     steps.push({ ...(steps.pop() as BoardStep), picture: { ...picture, without } });
   }
@@ -68,7 +68,7 @@ function stateAfter(puzzle: Puzzle, game: Game, hints: Hints, from: readonly Pos
 export const openPuzzle = (puzzle: Puzzle, moves: readonly (BoardMove | null)[]): PuzzleState =>
   stateAfter(puzzle, replay(puzzle, moves), NO_HINTS);
 
-/** The stage plays the whole game, from its start. */
+/** Returns a state in which the stage replays the whole game from the start. */
 export function watchGame(puzzle: Puzzle, moves: readonly (BoardMove | null)[]): PuzzleState {
   const game = replay(puzzle, moves);
   return stateAfter(puzzle, game, NO_HINTS, [puzzle.start, ...game].slice(0, -1));

@@ -99,7 +99,11 @@ function hintInWords(hint: Hint, state: PuzzleState, texts: BoardTexts): string 
   }
 }
 
-/** The line below the sentence, before a win. @param guide the move with which the first puzzle teaches the gesture */
+/**
+ * The line of help below the caption, until the player wins.
+ *
+ * @param guide the move that the first puzzle suggests to teach the gesture
+ */
 export function asideOf(state: PuzzleState, guide: BoardMove | null, isOver: boolean, texts: BoardTexts): string {
   const { puzzle, game, hint } = state;
   const { hosts } = positionOf(puzzle, game);

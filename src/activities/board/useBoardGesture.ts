@@ -1,4 +1,4 @@
-/** The board's one gesture: from one server to another, by a drag, by two taps, or by keys. */
+/** Tracks the gesture that makes a move: going from one server to another by dragging, tapping twice, or using keys. */
 import { useState } from 'react';
 import type { BoardMove } from '../../engine/board';
 import type { ServerId } from '../../engine/cluster-model';

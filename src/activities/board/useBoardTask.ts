@@ -1,4 +1,4 @@
-/** Asks the board's search in a worker. */
+/** Runs one of the board's searches in a worker. */
 import { useEffect, useState } from 'react';
 import type { BOARD_TASKS } from '../../engine/board/search/board-tasks';
 import type { RunningJob, WorkerPool } from '../../workers';
@@ -9,17 +9,17 @@ type BoardTask = keyof typeof BOARD_TASKS;
 export interface TaskState<N extends BoardTask> {
   readonly progress?: WorkerTaskProgress<N>;
   readonly output?: WorkerTaskOutput<N>;
-  /** Its code could not be loaded. */
+  /** Whether the search's code failed to load. */
   readonly hasFailed?: boolean;
 }
 
 let pool: WorkerPool | undefined;
 
 /**
- * Another input ends the search for the last one.
+ * Runs a search, and cancels it if the input changes.
  *
- * @param input null: nothing is asked
- * @param waitMs before it begins, for an input that changes with each key
+ * @param input null runs no search
+ * @param waitMs the delay before the search starts, for an input that changes with every keystroke
  */
 export function useBoardTask<N extends BoardTask>(task: N, input: WorkerTaskInput<N> | null, waitMs = 0): TaskState<N> {
   const asked = input && JSON.stringify(input);

@@ -1,4 +1,4 @@
-/** Plays a few steps in a row, at the pace of a game. */
+/** Plays a few steps in a row, faster than a tour would, to animate the moves of a game. */
 import { useLayoutEffect, useState, useSyncExternalStore } from 'react';
 import { clamp } from '../../engine/utils';
 import type { Step } from '../../steps/step';
@@ -11,7 +11,7 @@ import { hurried } from '../reader/hurried';
 
 export interface Clip<S extends Step> {
   readonly steps: readonly S[];
-  /** It goes from the last step to the first. */
+  /** Whether the clip plays backward, from the last step to the first. */
   readonly isRewind?: boolean;
 }
 
@@ -19,13 +19,13 @@ export interface Clip<S extends Step> {
 export const MOVE_MS = 1100;
 const MOST_SPEED = 4;
 
-/** What each beat, such as a win or a commit, adds to that. */
+/** The extra time for each labeled change in a move, such as an election win or a commit. */
 const BEAT_MS = 350;
 
 const speedOf = ({ duration, holds }: StepAnimation): number =>
   clamp(duration / (MOVE_MS + holds.length * BEAT_MS), 1, MOST_SPEED);
 
-/** `index` is the step that was reached last. The player is null in the first render. */
+/** Plays a clip. In the result, `index` is the last step reached, and `player` is null during the first render. */
 export function useClip<S extends Step>(clip: Clip<S>) {
   const store = useAppStore();
   const [started, setStarted] = useState<{ clip: Clip<S>; player: StepPlayer<S> } | null>(null);
@@ -44,7 +44,7 @@ export function useClip<S extends Step>(clip: Clip<S>) {
       else player.next();
     };
     let isOver = false;
-    // Not from within the player's own call.
+    // Defer this, so that the player isn't called again while it's still notifying its listeners.
     const later = () => queueMicrotask(() => isOver || goOn());
     player.subscribe(later);
     player.progress.subscribe(later);

@@ -1,16 +1,16 @@
-/** Dragging from one server to another. It listens on the whole stage, so a click still reaches what lies under it. */
+/** Handles dragging from one server to another. It listens on the whole stage, so it doesn't block clicks. */
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { distance, type Point } from '../../picture/primitives/geometry';
 import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import type { BoardGesture } from './useBoardGesture';
 
-/** A press that moves less than this is a tap. In the stage's pixels. */
+/** A press that moves less than this many stage pixels counts as a tap. */
 const LEAST_DRAG = 10;
 
 export const reachOf = ({ r }: StageLayout): number => Math.max(22, r + 5);
 
-/** In rows, a drag may end anywhere on a server's row. */
+/** Finds the server at a point. When the stage is arranged in rows, a drag can end anywhere on a server's row. */
 function serverAt(layout: StageLayout, among: readonly ServerId[], point: Point, isEnd: boolean): ServerId | null {
   const isRow = isEnd && layout.arrangement === 'rows';
   const gapTo = (id: ServerId) => {
@@ -40,7 +40,7 @@ export function useServerDrag(group: RefObject<SVGGElement | null>, draggable: D
     if (!svg) return;
     let press: { readonly from: ServerId; readonly at: Point; isDrag: boolean } | null = null;
     const pointOf = ({ clientX, clientY }: PointerEvent): Point => {
-      // WebKit's `getScreenCTM` ignores CSS zoom, which slides use. The frame of the stage is measured instead.
+      // WebKit's `getScreenCTM` ignores CSS zoom, which slides use, so measure the stage's bounds instead.
       const { left, top, width } = group.current?.firstElementChild?.getBoundingClientRect() ?? new DOMRect();
       const scale = latest.current.layout.size.width / width;
       return { x: (clientX - left) * scale, y: (clientY - top) * scale };

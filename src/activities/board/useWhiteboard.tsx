@@ -1,4 +1,4 @@
-/** The board on a stage that shows somebody's own cluster: in the editor, and on a slide. */
+/** Lets an author or presenter make the board's moves on any cluster, in the editor or on a slide. */
 import type { ReactNode } from 'react';
 import { type PlayedMove, type Position, playMove, spellingOf, withheldSince } from '../../engine/board';
 import type { ScenarioError } from '../../engine/scenario-text';
@@ -16,13 +16,13 @@ import { useBoardGesture } from './useBoardGesture';
 import { MOVE_MS } from './useClip';
 
 interface WhiteboardOptions extends Pick<BoardHandlesProps, 'hasTaps' | 'hasWrites'> {
-  /** Of the lines and the written words. */
+  /** The language of the scenario lines that the moves generate, and of the values that they write. */
   readonly language: string;
   readonly onMove: (played: PlayedMove, from: Position) => void;
   readonly onRefused?: (error: ScenarioError) => void;
 }
 
-/** @param position null: no move can be made now */
+/** @param position the current position, or null if no move can be made right now */
 export function useWhiteboard(
   position: Position | null,
   { language, onMove, onRefused, ...handles }: WhiteboardOptions,
@@ -42,9 +42,9 @@ export function useWhiteboard(
         <BoardHandles layout={layout} columns={columns} marks={marks} hosts={hosts} gesture={gesture} {...handles} />
       ),
     gesture,
-    /** What the gesture will do; null if none has begun. */
+    /** A description of what the gesture will do, or null if no gesture has started. */
     words: isBegun ? gestureInWords(gesture, hosts, texts) : null,
-    /** The moves of a server, for a page on which a tap opens its menu. */
+    /** A server's moves as menu items, for pages where tapping a server opens its menu. */
     itemsOf: (server: number): MenuItem[] => {
       if (hosts[server - 1]?.status !== 'up') return [];
       const talks = hosts.flatMap(({ id }) => (id === server ? [] : ({ type: 'talk', from: server, to: id } as const)));
@@ -57,17 +57,17 @@ export function useWhiteboard(
   };
 }
 
-/** Plays the move between two instants of the run on stage. */
+/** Animates a move by playing the current run from `from` to `until`. */
 export function playOnStage(store: AppStore, from: Microseconds, until: Microseconds): void {
   seekSynchronously(store, store.isMotionReduced() ? until : from);
   if (!store.isMotionReduced())
     store.playTo({ until, rate: Math.min(MAX_RATE, (until - from) / MILLISECOND / MOVE_MS), passesViolations: true });
 }
 
-/** Any faster, and the stage leaves out the effects. */
+/** At higher playback rates, the stage leaves out its effects. */
 const MAX_RATE = 0.05;
 
-/** Draws only the messages that the player has let through since an instant. */
+/** Hides the messages that the player's moves have dropped after `since`, so that only delivered ones are drawn. */
 export const subjectOfMoves = (run: Run, since: Microseconds): StepSubject => ({
   untold: withheldSince(run, since),
   heartbeats: true,

@@ -1,10 +1,10 @@
-/** The moves of the reader's latest win in each puzzle, for the end of the last one. */
+/** Saves the moves of the reader's latest win in each puzzle, so that the last puzzle's ending can replay them. */
 import { isRecord } from '../../engine/utils';
 import { storedJson } from '../../store/browser-storage';
 
 const stored = storedJson('raftarium.games', (saved) => (isRecord(saved) ? saved : {}));
 
-/** For each of these puzzles its moves, as in an address; empty if they were not kept. */
+/** The winning moves for each of these puzzles, in URL format. The string is empty if the moves weren't saved. */
 export function wonGames(solved: readonly string[]): Readonly<Record<string, string>> {
   const saved = stored.load();
   return Object.fromEntries(solved.map((id) => [id, typeof saved[id] === 'string' ? saved[id] : '']));

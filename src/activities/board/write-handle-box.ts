@@ -3,13 +3,13 @@ import { boxOfMark } from '../../picture/marks/mark-box';
 import { type Box, boxesOverlap } from '../../picture/primitives/geometry';
 import type { StagePicture } from '../../picture/stage/scene/stage-scene';
 
-/** Between a + and a word that it gives way to. */
+/** The gap between a + button and a label that it has moved to avoid. */
 const MARGIN = 8;
 const MIN_WIDTH = 24;
 
 /**
- * Where a leader's + stands: behind its log, or behind a word that stands there, such as "committed". If that place is
- * taken, too, it stands below the word.
+ * Places a leader's + button after its log. If a label such as "committed" is in the way, the button goes after the
+ * label, or below it if that spot is taken too.
  */
 export function writeHandleBox(
   { layout, columns, marks }: Pick<StagePicture, 'layout' | 'columns' | 'marks'>,
@@ -18,10 +18,10 @@ export function writeHandleBox(
 ): Box {
   const { x, y, align } = layout.seats[id - 1].log;
   const height = layout.logs?.cellHeight ?? 0;
-  // It covers the blank cell that stands for an empty log.
+  // If the log is empty, the button covers the blank placeholder cell.
   const wanted = lastIndex === 0 ? Math.max(height, columns.width(1)) : height;
   const left = x + (1 - align) * columns.left(lastIndex + 1);
-  // At the edge of a narrow stage it shrinks, so that it isn't clipped.
+  // At the edge of a narrow stage, the button shrinks so that it isn't clipped.
   const width = Math.min(wanted, Math.max(MIN_WIDTH, layout.size.width - left - 1));
   const usual = { x: Math.min(left, layout.size.width - width - 1), y: y - height / 2, width, height };
   const boxes = marks.flatMap((mark) => {

@@ -6,7 +6,7 @@ import type { ChallengeTextFormatter } from './challenge-text-formatter';
 interface AnswerChoiceContentProps {
   readonly choice: AnswerChoice;
   readonly wording: ChallengeTextFormatter;
-  /** Set if the picture shows words in place of commands. */
+  /** Maps a command to the word that the picture shows for it. Omitted if the picture shows commands. */
   readonly wordOf?: ((command: string) => string) | undefined;
 }
 

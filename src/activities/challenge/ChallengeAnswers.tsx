@@ -1,4 +1,4 @@
-/** The answers of a challenge: as buttons while a part is open, and as a line once they are given. */
+/** Shows a challenge's answers, as buttons while a question is open and as a line of text once it's answered. */
 import { useState } from 'react';
 import {
   type ChallengeQuestionPart,
@@ -18,7 +18,7 @@ interface PartProps {
   readonly wordOf: ((command: string) => string) | undefined;
 }
 
-/** One press answers, unless several choices may be right. */
+/** The buttons for an unanswered question. One click answers it, unless more than one choice can be right. */
 export function OpenPart({ part, onAnswer, ...words }: PartProps & { onAnswer(chosen: ChosenAnswerIndexes): void }) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const [ticked, setTicked] = useState<ChosenAnswerIndexes>([]);
@@ -56,7 +56,7 @@ export function Answer({ part, chosen, ...words }: PartProps & { readonly chosen
   ));
 }
 
-/** The right answer, beside the reader's if that was another. */
+/** Shows the correct answer, next to the reader's answer if that was wrong. */
 export function PartResult({ chosen, ...props }: PartProps & { readonly chosen: ChosenAnswerIndexes | undefined }) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { part, wording } = props;

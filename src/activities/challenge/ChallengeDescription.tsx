@@ -5,7 +5,10 @@ import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import { logCommandLabel } from '../../picture/logs/entry-labels';
 import { serverNotesAt } from './server-notes';
 
-/** For screen readers, what the answer depends on and the description of a cluster leaves out: whole logs, and times. */
+/**
+ * Gives screen readers the details that the answer depends on but the usual description of a cluster leaves out, namely
+ * the complete logs and the times.
+ */
 export function ChallengeDescription({
   situation,
   frame,
@@ -13,7 +16,7 @@ export function ChallengeDescription({
 }: {
   readonly situation: ChallengeInstance;
   readonly frame: Frame;
-  /** Set if the picture shows words in place of commands. */
+  /** Maps a command to the word that the picture shows for it. Omitted if the picture shows commands. */
   readonly wordOf?: ((command: string) => string) | undefined;
 }) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);

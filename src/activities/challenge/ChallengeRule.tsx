@@ -4,11 +4,11 @@ import { CHALLENGE_LIST_TEXTS, EXPLANATION_TEXTS, useLocalizedResource, useTexts
 import { PaperCitation } from '../../views/why/PaperCitation';
 
 interface ChallengeRuleProps extends Pick<ChallengeInstance, 'rule' | 'section'> {
-  /** The rule of another protocol than Raft. */
+  /** The text of the rule, for protocols other than Raft. */
   readonly text?: string | undefined;
 }
 
-/** The rule that decides, and where it is written. */
+/** Shows the rule that determines the answer, and cites its source. */
 export function ChallengeRule({ rule, section: other, text }: ChallengeRuleProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { citation, common } = useTexts();

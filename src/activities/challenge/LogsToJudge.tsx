@@ -8,23 +8,23 @@ import { Marked } from '../exercise/ExerciseFrame';
 import { AnswerChoiceContent } from './AnswerChoiceContent';
 import type { ChallengeTextFormatter } from './challenge-text-formatter';
 
-/** By the place of a choice: whether the reader takes it for possible. */
+/** Whether the reader thinks that each log is possible, keyed by the choice's index. */
 export type Judgements = Readonly<Record<number, boolean>>;
 
 interface LogsToJudgeProps {
   readonly part: ChallengeQuestionPart;
   readonly facts: ChallengeInstance['facts'];
-  /** The cluster of the question. */
+  /** The cluster that the question is about. */
   readonly frame: Frame;
   readonly wording: ChallengeTextFormatter;
   readonly judged: Judgements;
-  /** Null once the answer is given. */
+  /** Null once the reader has answered. */
   readonly onJudge: ((judged: Judgements) => void) | null;
-  /** Null until the answer is known. */
+  /** Null until the answer has been revealed. */
   readonly onWatch: ((stretch: RunSegment) => void) | null;
 }
 
-/** The picture of a question about logs that may or may not exist. They stand below the leader's, cell under cell. */
+/** The picture for a question about which logs are possible. Each log is lined up below the leader's. */
 export function LogsToJudge({ part, facts, frame, wording, judged, onJudge, onWatch }: LogsToJudgeProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const leaders = frame.servers.filter(({ role }) => role === 'leader');

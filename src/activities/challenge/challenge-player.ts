@@ -1,13 +1,13 @@
-/** Runs a challenge: the run stands still until the reader has answered, and then plays to the decisive moment. */
+/** Runs a challenge. The run stays paused until the reader answers, and then plays to the decisive moment. */
 import type { RunSegment } from '../../content/challenges/challenge-builders';
 import type { AppStore } from '../../store';
 import { createExercisePlayer, type ExercisePhase, type ExercisePlayer } from '../exercise/exercise-player';
 import { outcomeSteps, type PosedChallenge, questionStep } from './challenge-steps';
 
 export interface ChallengePlayer extends ExercisePlayer {
-  /** The answer is given, but the run waits. */
+  /** Locks in the answer without playing the outcome yet. */
   lock(): void;
-  /** Back to the question, also after the outcome. */
+  /** Returns to the question, even after the outcome has played. */
   ask(): void;
   /** Plays the outcome, or an example of one of the choices. */
   watch(stretch?: RunSegment): void;
@@ -16,7 +16,7 @@ export interface ChallengePlayer extends ExercisePlayer {
 export function createChallengePlayer(store: AppStore, posed: PosedChallenge): ChallengePlayer {
   const { player, set, show, play } = createExercisePlayer<{ phase: ExercisePhase }>(store);
   const { play: outcome } = posed.situation;
-  // With the outcome among its steps, the question has the same columns.
+  // Including the outcome step gives the question's picture the same log columns as the outcome's.
   const ask = () => show([questionStep(posed), outcomeSteps(posed, outcome)[1]], { phase: 'predict' });
   ask();
   return {

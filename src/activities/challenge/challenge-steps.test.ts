@@ -55,7 +55,7 @@ test.each(CHALLENGES.map(({ id }) => id))('in %s, entries that are drawn as word
     const requests = new Set(writes.map(({ client, serial }) => `${client} ${serial}`));
     const words = new Set(writes.map(({ value }) => challengeListTexts.values[Number(value) - 1] ?? value));
     expect(words.size).toBe(requests.size);
-    // A choice that names a command would not follow a changed value.
+    // A choice that names a command would be wrong if the drawn run had different values.
     const namesCommands = /←/.test(JSON.stringify(situation.parts));
     expect(namesCommands && steps[0].run !== situation.play.run).toBe(false);
   }

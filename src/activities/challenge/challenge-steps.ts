@@ -46,7 +46,7 @@ function pictureOf({ id, logs, client, situation }: PosedChallenge): StepPicture
     ({ action }) => action.type !== 'clientRequest' || action.operation.type === 'put',
   );
   const keys = !protocolKitOf(run).hasRoles || !hasOnlyWrites || stated.some((fact) => 'text' in fact);
-  // The first tour does without indexes and empty entries.
+  // The first tour doesn't show indexes or empty entries.
   const indexes = coreTopicOf(id)?.challenges[id].chapter !== TOURS[0].id || 'entry' in facts;
   const needs = {
     logs,
@@ -90,7 +90,7 @@ function idleMessagesAt(step: Step): number[] {
   return journeys.filter((one) => !told.includes(one)).map(({ flight }) => flight.key);
 }
 
-/** Tallies show the configuration, and who a restarted server had voted for. */
+/** Whether the picture needs tallies, which show the configuration and who a restarted server voted for. */
 const needsCounts = ({ logs, situation: { run, instant } }: PosedChallenge): boolean =>
   run.actions.some(
     ({ at, action: { type } }) => at <= instant && (type === 'changeMembers' || (type === 'restart' && !logs)),
@@ -107,10 +107,10 @@ export function questionStep(posed: PosedChallenge): Step {
   };
 }
 
-/** The messages of a longer stretch would only flicker. */
+/** In a segment longer than this, messages are hidden because they would only flicker. */
 const LONGEST_WITH_MESSAGES = 2 * SECOND;
 
-/** The first and the last picture of a stretch that shows the answer. */
+/** The first and last steps of the segment that shows the answer. */
 export function outcomeSteps(posed: PosedChallenge, { run: played, from, until }: RunSegment): [Step, Step] {
   const picture = pictureOf(posed);
   const run = drawnRun(played, picture);

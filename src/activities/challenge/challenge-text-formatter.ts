@@ -11,14 +11,17 @@ import { type ChallengeListTexts, type ChallengeTexts, fillCaptionPlaceholders, 
 
 /** The texts needed to describe a situation. */
 export interface ChallengeTextFormatter {
-  /** Begins with the protocol unless that is Raft: the answer depends on it. Ends with what differs from the chapters. */
+  /**
+   * The full question. It starts with the protocol's name, unless that's Raft, and ends with any assumptions that
+   * differ from the chapters.
+   */
   readonly question: string;
-  /** The two parts of the question: how things stand, and what else is assumed. */
+  /** The two halves of `question`: the state of the cluster, and the additional assumptions. */
   readonly situation: string;
   readonly conditions: readonly string[];
-  /** What a part asks. */
+  /** The question for one part of the challenge. */
   part(part: ChallengeQuestionPart): string;
-  /** A text of the challenge with its values filled in. */
+  /** Fills in the placeholders in one of the challenge's texts. */
   fill(template: string): string;
   choice(choice: AnswerChoice): string;
   /** The answer in one line. */
@@ -83,11 +86,11 @@ function rangeText(from: number, to: number | null, { choices }: ChallengeListTe
   return from === 0 ? choices.atMost(to) : choices.span(from, to);
 }
 
-/** What else the reader can try. */
+/** The suggestion for what the reader can try after a challenge. */
 export const challengeFollowUpText = (
   { change }: ChallengeTexts,
   { outcome, ask = 'ask' }: ChallengeInstance,
 ): string => change[outcome] ?? change[ask] ?? change.ask;
 
-/** An explanation begins with the sentence that decides. The rest waits behind "Why?". */
+/** An explanation starts with its key sentence. The rest is hidden until the reader selects "Why?". */
 export const firstSentenceOf = (text: string): string => /^.+?(?:\.(?= )|。)/.exec(text)?.[0] ?? text;

@@ -14,7 +14,7 @@ import { type Prediction, useChallenge } from './useChallenge';
 
 enableReactAct();
 
-/** What a challenge of two parts reports, if each part is answered rightly or wrongly. */
+/** The results that a two-part challenge reports, given whether each part is answered correctly. */
 async function resultOf(...areRight: boolean[]): Promise<boolean[]> {
   const entry = findChallenge('long-log');
   assert(entry !== null, 'the challenge exists');

@@ -1,7 +1,7 @@
 import type { ChallengeCatalogueEntry } from '../../content/challenges';
 import { type Language, loadChallengeTexts } from '../../i18n';
 
-/** A challenge with its words. */
+/** Loads a challenge along with its texts. */
 export async function loadChallenge(entry: ChallengeCatalogueEntry, language: Language) {
   const [challenge, words] = await Promise.all([entry.load(), loadChallengeTexts(language, entry.topic)]);
   return { challenge, words: words[entry.id] };

@@ -1,10 +1,10 @@
-/** What a challenge writes beside its servers: the time left on a timer, or that of a round trip. */
+/** The notes that a challenge shows beside its servers: the time left on a timer, or a round-trip time. */
 import type { ChallengeInstance, ChallengeServerAnnotation } from '../../content/challenges';
 import { MILLISECOND } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { type ChallengeListTexts, formatInstant, useTexts } from '../../i18n';
 
-/** The notes of the servers in one frame. */
+/** The note for each server in a frame. */
 export function serverNotesAt(
   notes: ChallengeServerAnnotation | undefined,
   frame: Frame,
@@ -15,7 +15,7 @@ export function serverNotesAt(
   return serverNoteValues(notes, frame).map((value) => (value === null ? null : word(value)));
 }
 
-/** Notes without their unit: a small picture has no room for it, and the question names it. */
+/** Round-trip times without their unit, for small pictures. The question states the unit. */
 export function shortServerNotes({ notes }: Pick<ChallengeInstance, 'notes'>): readonly (string | null)[] | null {
   if (notes?.type !== 'roundTrips') return null;
   return notes.values.map((value) => (value === null ? null : formatInstant(value * MILLISECOND)));
@@ -33,7 +33,7 @@ export function serverNoteValues(
   );
 }
 
-/** The notes of the servers as a list, if the stage is too small for them. */
+/** Lists the servers' notes, for when they don't fit on the stage. */
 export function ServerNoteList({ notes }: { readonly notes: readonly (string | null)[] }) {
   const { server } = useTexts().common;
   return (

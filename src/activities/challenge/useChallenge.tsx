@@ -1,4 +1,4 @@
-/** A challenge as an exercise: its parts are asked one by one, then the run plays, and the sentence explains it. */
+/** Runs a challenge as an exercise. It asks each part in turn, plays the run, and then explains the result. */
 import { type ReactNode, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { ANSWER_CONFIDENCES, type AnswerConfidence, type ChosenAnswerIndexes } from '../../content/challenges';
 import { isSameAnswer, type RunSegment } from '../../content/challenges/challenge-builders';
@@ -24,7 +24,7 @@ import { type Judgements, LogsToJudge } from './LogsToJudge';
 import { runAddress } from './run-address';
 import { serverNotesAt } from './server-notes';
 
-/** The choices of each part. */
+/** The choices that the reader selected for each part. */
 export type ChallengeAnswers = readonly ChosenAnswerIndexes[];
 
 export interface Prediction {
@@ -33,7 +33,7 @@ export interface Prediction {
   readonly isRight: boolean;
 }
 
-/** A poll of a class, in which the run waits for the lecturer. */
+/** The state of a class poll, in which the outcome doesn't play until the instructor reveals it. */
 export interface ChallengePoll {
   readonly isOpen: boolean;
   readonly isShown: boolean;
@@ -59,7 +59,7 @@ interface ChallengeOptions {
   /** The buttons after the result. */
   readonly end?: ExerciseAction | undefined;
   readonly another?: ExerciseAction | undefined;
-  /** Opens an address of the site. */
+  /** Navigates to a link within the site. */
   readonly open?: (address: string) => void;
   readonly onPredict?: ((prediction: Prediction) => void) | undefined;
   /** Called once, when the outcome of a prediction is known. */
@@ -98,7 +98,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
 
   const reveal = () => {
     player.watch();
-    // Logs that are judged have no outcome to watch, only examples.
+    // A question about possible logs has no outcome to play, only examples.
     if (table) player.skip();
   };
   const answer = (chosen: ChosenAnswerIndexes) => {
@@ -259,7 +259,7 @@ function headline(right: number, count: number, confidence: AnswerConfidence, co
   return confidence === 'certain' ? `${said} ${contents.overconfident}` : said;
 }
 
-/** What the pictures of a challenge need in the reader's language. */
+/** Builds the localized notes and labels for a challenge's pictures. */
 function usePicture(posed: PosedChallenge, contents: ChallengeListTexts) {
   return useMemo(() => {
     const step = questionStep(posed);
@@ -272,7 +272,7 @@ function usePicture(posed: PosedChallenge, contents: ChallengeListTexts) {
     return {
       frame,
       wordOf: words && ((command: string) => words[command.split('←')[1]] ?? command),
-      // Once timers run, their rims tell what is left.
+      // Time-left notes only appear on the question. Once the timers run, their rings show the time left.
       viewOf: (id: string) => ({ words, notes: id === step.id || kind?.type === 'roundTrips' ? notes : undefined }),
     };
   }, [posed, contents]);

@@ -15,7 +15,7 @@ interface ChapterFiguresProps extends Omit<ProtocolComparisonProps, 'runs' | 'ea
   };
 }
 
-/** What a step shows in place of the stage. */
+/** Renders the figure that replaces the stage in some steps. */
 export function ChapterFigures({ step, comparisons = LAZY_COMPARISONS, ...layout }: ChapterFiguresProps) {
   const { figure, together } = step;
   if (figure === undefined) return together && <comparisons.Runs {...together} {...layout} />;

@@ -4,14 +4,14 @@ import { useAppStore } from '../../store';
 import { useLatest } from '../../ui/useLatest';
 
 interface PastProps {
-  /** The centre of each lane, in pixels. */
+  /** The y coordinate of each lane's center, in pixels. */
   readonly lanes: readonly number[];
   readonly axis: TimeAxis;
   readonly names: readonly string[];
   readonly children: ReactNode;
 }
 
-/** Lanes with their names. What is in them is revealed up to the play head. */
+/** Draws labeled lanes and reveals their content up to the play head. */
 export function LanesUpToPlayhead({ names, lanes, axis, children }: PastProps) {
   return (
     <>
@@ -28,7 +28,10 @@ export function LanesUpToPlayhead({ names, lanes, axis, children }: PastProps) {
   );
 }
 
-/** Hides what is right of the play head. A window slides, and its content slides back: that needs no repaint. */
+/**
+ * Hides everything to the right of the play head. It slides a clipping window one way and its content the other way,
+ * which needs no repaint.
+ */
 function UpToPlayhead({ axis, children }: Pick<PastProps, 'axis' | 'children'>) {
   const frame = useRef<SVGGElement>(null);
   const content = useRef<SVGGElement>(null);
@@ -46,8 +49,8 @@ function UpToPlayhead({ axis, children }: Pick<PastProps, 'axis' | 'children'>) 
 }
 
 /**
- * Calls back with the play head's position in pixels, now and when it changes; outside React because it changes
- * constantly.
+ * Calls `move` with the play head's position in pixels, now and whenever it changes. This bypasses React because the
+ * position changes constantly.
  */
 export function usePlayheadPosition(axis: TimeAxis, move: (x: number) => void): void {
   const store = useAppStore();

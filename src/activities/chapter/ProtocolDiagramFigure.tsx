@@ -13,7 +13,7 @@ import { ScrollRightButton, useSize } from '../../ui';
 import { diagramMessagePath, layoutProtocolDiagram, type ProtocolDiagramLayout } from './diagram-layout';
 import './protocol-diagram.css';
 
-/** Narrower drawings would cut off words, so they scroll sideways instead, in pixels. */
+/** The minimum width in pixels. A narrower diagram would cut off its labels, so it scrolls sideways instead. */
 const WIDTH_MIN = 600;
 
 interface DrawingProps {
@@ -97,11 +97,11 @@ interface PartProps {
   readonly say: (key: string | undefined) => string | null;
 }
 
-/** Who leads or asks has the hue of its ballot or epoch. All others are grey. */
+/** A process that's leading or asking gets the hue of its ballot or epoch. The others are gray. */
 const hueOf = (period?: DiagramLanePeriod): number =>
   period?.state === 'leads' || period?.state === 'asks' ? (period.number ?? 1) : 0;
 
-/** An answer has the hue of whoever asked. */
+/** A message gets its sender's hue. If the sender is gray, as it is for a reply, the message gets its receiver's. */
 function hueOfMessage({ lanes }: ProtocolDiagram, { from, to, sent }: DiagramMessage): number {
   const at = (lane: string) =>
     hueOf(lanes.find(({ name }) => name === lane)?.spans.findLast((period) => period.from <= sent));
@@ -188,7 +188,7 @@ function SpanText(props: {
   );
 }
 
-/** Marks where the partition stops a message. */
+/** The y coordinate at which the partition stops a message, or null if it doesn't. */
 function cutYBetween(
   { lanes, cut }: ProtocolDiagram,
   layout: ProtocolDiagramLayout,
@@ -244,7 +244,7 @@ function Message({ line, hue, layout, text, cutY }: MessageProps) {
   );
 }
 
-/** A crash or a decision. */
+/** Marks a crash or a decision. */
 function Sign({
   mark,
   layout,

@@ -14,7 +14,7 @@ import { loadFailureStory } from './assemble-failure';
 const RULES = Object.keys(FAILURE_OUTLINES) as FailureRule[];
 const runOf = ({ run }: Step) => run as Run;
 
-/** A violation of safety, or a cluster whose servers have all tried and failed to become the leader. */
+/** Whether safety has been violated, or every running server has tried and failed to become the leader. */
 function isDamaged(step: Step): boolean {
   const up = clusterAt(createTrace(runOf(step)), step.time).hosts.filter(({ status }) => status !== 'crashed');
   const candidates = listingStepsBetween(createTrace(runOf(step)), 0, step.time).flatMap(({ after }) =>
@@ -47,7 +47,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
       expect(isDamaged(on.at(-1)!)).toBe(false);
       expect(narratedStep(steps, { index: harm - 1, goal: harm })).toBe(steps[harm]);
 
-      // The line is skipped in the step that the stop looks back on, or in the one that follows it.
+      // The disabled line must be skipped either in the step just before the stop or in the one just after it.
       const at = off.indexOf(stop);
       const around = listingStepsBetween(createTrace(runOf(stop)), off[at - 2]?.time ?? 0, off[at + 1].time);
       expect(around.some((step) => needsRule(step, rule))).toBe(true);

@@ -1,4 +1,4 @@
-/** Assembles the story of what goes wrong without a line of the pseudocode, from the steps of lessons. */
+/** Uses steps from existing lessons to assemble a story about what goes wrong without one line of the pseudocode. */
 import { FAILURE_OUTLINES, type FailureOutline, type FailureRule } from '../../content/failure-stories';
 import { failureStoryId } from '../../content/tours/catalogue';
 import { parseSentence } from '../../engine/scenario-text/syntax/sentences';
@@ -40,7 +40,7 @@ export async function loadFailureStory(language: Language, id: string): Promise<
   };
 }
 
-/** A short story has no questions, parts, or invitations, and shows its line throughout. */
+/** Strips a step of its question, part, and invitation, and makes it show the rule's line of pseudocode. */
 function plainStep(
   { id, run, time, sentence, about, picture, voice }: Step,
   caption: string | undefined,

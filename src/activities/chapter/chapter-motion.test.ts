@@ -32,7 +32,7 @@ test.each(sampleUnlessFull(['log-replication', 'partition'], 1))(
       for (let frame = 0; frame * 20 < animation.duration; frame++) {
         const marks = played(frame * 20);
         if (frame % 17 !== 16) continue;
-        // A copy of the run has a trace of its own, of which nothing is remembered.
+        // A copy of the run gets a new trace, so nothing is cached for it.
         const run = { ...step.run };
         const copies = steps.map((other) => (other.run === step.run ? { ...other, run } : other));
         const alone = filmOf({ ...animation, from: copies[i], to: copies[i + 1] }, copies, LAPTOP_STAGE);

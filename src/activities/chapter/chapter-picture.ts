@@ -10,7 +10,7 @@ import type { StagePart } from '../../picture/stage/stage-view';
 import type { StepPicture } from '../../steps/step';
 import { pictureOfRun } from '../../steps/step-stage';
 
-/** The symbols that no caption has introduced up to a step. */
+/** The symbols that no caption has introduced by the step at `index`. */
 function unintroducedSymbolsAt(
   { knows = TEACHABLE_PICTURE_SYMBOLS, acts }: Chapter,
   index: number,
@@ -29,7 +29,7 @@ const PARTS_OF_SYMBOL: Readonly<Record<TeachablePictureSymbol, readonly StagePar
   term: ['terms', 'verdicts'],
 };
 
-/** Words get their labels where the language is known. */
+/** Chooses what the stage shows for a step. `words` is left empty, and `stepsOfChapter` adds the localized labels. */
 export function pictureOfChapterStep(chapter: Chapter, { step, act, index }: LocatedStep): StepPicture {
   const stage = step.stage ?? chapter.stage;
   const hasLogs = chapter.logs || chapter.words === true || stage !== undefined;

@@ -30,7 +30,7 @@ test('a committed entry is solid everywhere, and the bars show which servers kno
   expect(new Set(await barsAt('same')).size).toBe(1);
 });
 
-/** The words of each message between servers, those without any first. */
+/** The text on each message between servers, sorted so that unlabeled messages come first. */
 async function messagesAt(chapter: string, step: string, about = {}): Promise<string[]> {
   const parts = (await marksAt(chapter, step, about)).filter(
     ({ key, type }) => /^(message|carried|check) /.test(key) && type !== 'box',
@@ -39,7 +39,7 @@ async function messagesAt(chapter: string, step: string, about = {}): Promise<st
   return messages.map(([, marks]) => wordsOf(marks).join(', ')).sort();
 }
 
-/** Of a broadcast in a ring, one has words. */
+/** In a ring, only one of a broadcast's four messages is labeled. */
 const toFour = (words: string) => ['', '', '', words];
 
 test('in rows, an entry travels to each follower over its column, after the check', async () => {

@@ -5,7 +5,7 @@ import { estimateTextWidth, roundToTenth } from '../../picture/primitives/geomet
 export interface ProtocolDiagramLayout {
   readonly width: number;
   readonly height: number;
-  /** The centre of the circle with a lane's name. */
+  /** The x coordinate of the center of the circle that holds a lane's name. */
   readonly nameX: number;
   readonly r: number;
   /** Whether the roles fit next to the circles. */
@@ -54,7 +54,7 @@ interface MessagePath {
   readonly text: { readonly x: number; readonly y: number; readonly anchor: 'start' | 'end' };
 }
 
-/** The fraction of its way that a lost message travels. */
+/** The fraction of the distance that a lost message travels. */
 const LOST_AT = 0.62;
 /** The gap between a message and the lane, in pixels. */
 const GAP = 5;

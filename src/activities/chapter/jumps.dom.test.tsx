@@ -43,7 +43,7 @@ test('a jump between clusters of different sizes never shows a step with the oth
   expect(described).toContain('config');
   act(() => player.goTo(small));
   expect(description()).not.toContain('config');
-  // The step of another window arrives before its run.
+  // In a synchronized window, the step arrives before its run.
   act(() => player.follow({ index: large, goal: null }));
   expect(description()).not.toContain('config');
   act(() => player.goTo(large));

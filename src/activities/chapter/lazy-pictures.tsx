@@ -1,4 +1,4 @@
-/** Lazy pictures that replace the cluster in some chapters. */
+/** Lazy-loaded pictures that replace the cluster in some chapters. */
 import type { ReactNode } from 'react';
 import { lazyComponent } from '../../store/loading/lazy-component';
 

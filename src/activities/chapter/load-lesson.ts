@@ -5,13 +5,16 @@ import { createLazyCache } from '../../i18n/lazy-cache';
 import { storyOfLesson } from '../../steps/lesson-story';
 import type { Story } from '../../steps/step';
 
-/** Built pages and embeds get them compiled (`src/build/compiled-tours-plugin.ts`), and all else gets their text. */
+/**
+ * Built pages and embeds get the lessons precompiled (see `src/build/compiled-tours-plugin.ts`). Everything else gets
+ * their source text.
+ */
 const FILES = import.meta.glob<string | Lesson>('../../content/tours/*.raft', {
   query: '?raw&compiled',
   import: 'default',
 });
 
-/** By id. In English if the language lacks it. */
+/** The compiled lessons, by ID. Falls back to English if there's no translation. */
 export const COMPILED_TOURS = createLazyCache(async (language, id = ''): Promise<Lesson> => {
   const fileIn = (folder: string) => FILES[`../../content/tours/${id}.${folder}.raft`];
   const file = await (fileIn(languageFolder(language)) ?? fileIn('en'))();

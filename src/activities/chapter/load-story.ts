@@ -1,4 +1,4 @@
-/** Loads the steps of a story, which is a tour, a ready-made lecture, the story of a failure, or a chapter. */
+/** Loads the steps of a story, which is a tour, a ready-made lecture, a failure story, or a chapter. */
 
 import { chapterTextsId, findChapter } from '../../content/chapters/catalogue';
 import { isFailureStory, isReadyLecture, isTour } from '../../content/tours/catalogue';
@@ -35,6 +35,6 @@ export const STORY_CACHE = createLazyCache(async (language, key = ''): Promise<S
   };
 });
 
-/** Null if there is no such story. Rejects when loading fails. */
+/** Resolves to null if there's no such story, and rejects if loading fails. */
 export const loadStory = (language: Language, id: string, stepId: string | null = null): Promise<Story | null> =>
   STORY_CACHE.load(language, storyKeyOf(id, stepId));

@@ -2,7 +2,7 @@ import { joinExcerpts } from '../../engine/scenario-text/excerpt';
 import type { TextStep } from '../../steps/scenario-steps';
 import { byTour, type TourPart } from './tour-parts';
 
-/** Some parts of the tours, as a lesson of their own. */
+/** Joins parts of the tours into the source text of a standalone lesson. */
 export const textOfParts = (name: string, parts: readonly TourPart[]): string =>
   joinExcerpts(
     name,

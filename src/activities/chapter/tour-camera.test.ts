@@ -7,7 +7,7 @@ import type { StagePicture } from '../../picture/stage/scene/stage-scene';
 import { LAPTOP_STAGE, PHONE_STAGE, stepsOfChapter, stillsOfChapter } from '../../testing/pictures/chapter-films';
 import { titleOf } from '../../testing/wording';
 
-/** In pixels of the screen. */
+/** The largest movement that a reader wouldn't notice, in screen pixels. */
 const UNNOTICED = 2;
 
 function placesIn({ layout: { seating, seats, r, size }, viewBox }: StagePicture): number[] {
@@ -19,7 +19,10 @@ function placesIn({ layout: { seating, seats, r, size }, viewBox }: StagePicture
   ]);
 }
 
-/** Servers may make room for one that joins, change their seats for a cut, or go to their roles. */
+/**
+ * Whether the servers move or resize between two pictures. It doesn't count if they make room for a new server, regroup
+ * for a partition, or are arranged by role.
+ */
 function cameraMoves(before: StagePicture, after: StagePicture): boolean {
   if (before.layout.arrangement !== after.layout.arrangement) return true;
   if (after.layout.arrangement === 'roles' || before.layout.seating.join() !== after.layout.seating.join())
@@ -40,7 +43,7 @@ async function movesOf(tour: string, size: Size) {
   return moves;
 }
 
-/** Each of these changes the arrangement. */
+/** The expected camera moves, each of which changes the arrangement. */
 const MOVES: Readonly<Record<string, Record<string, string[]>>> = {
   tour: { [titleOf('tour/machines')]: ['machines'], [titleOf('tour/three-roles')]: ['three-roles'] },
   'tour-2': {},

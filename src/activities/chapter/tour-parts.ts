@@ -1,4 +1,4 @@
-/** The parts of all tours, in the order of the path. */
+/** The parts of all the tours, in course order. */
 
 import { TOURS } from '../../content/tours/catalogue';
 import { createLazyCache } from '../../i18n';
@@ -29,6 +29,6 @@ export const TOUR_PARTS = createLazyCache(async (language): Promise<readonly Tou
 
 export const minutesOf = (parts: readonly TourPart[]): number => parts.reduce((sum, { minutes }) => sum + minutes, 0);
 
-/** A list for each tour. */
+/** Groups parts by their tour. */
 export const byTour = (parts: readonly TourPart[]): readonly (readonly TourPart[])[] =>
   [...new Set(parts.map(({ tour }) => tour))].map((tour) => parts.filter((part) => part.tour === tour));

@@ -18,7 +18,7 @@ interface DareEndingProps {
   readonly wins: Readonly<Record<string, string>>;
   readonly proofAddress?: string;
   readonly onKeepTrying: () => void;
-  /** At the end of the row of controls. */
+  /** Shown at the end of the row of controls. */
   readonly children: ReactNode;
   readonly layOut: (scene: ReactNode, controls: ReactNode) => ReactNode;
 }

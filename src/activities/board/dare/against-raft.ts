@@ -2,8 +2,8 @@ import type { BoardMove, Puzzle } from '../../../engine/board';
 import { type PuzzleState, puzzleReducer, watchGame } from '../puzzle-state';
 
 /**
- * A win once more, up to the move that Raft stops, or to its harm if no rule was off. The author's solution stands in
- * for moves that do not win.
+ * Replays a winning game up to the move that Raft would stop, or to the violation if no rule was off. Uses the author's
+ * solution if `moves` doesn't win.
  */
 export function againstRaft(
   puzzle: Puzzle,

@@ -1,4 +1,4 @@
-/** The search through every short game, with all rules on or with the rule of one puzzle off. */
+/** Searches every short game for a violation, either with all rules on or with one puzzle's rule turned off. */
 import { type ReactNode, useMemo, useState } from 'react';
 import type { Puzzle, SearchProgress } from '../../../engine/board';
 import { BOARD_TEXTS, type BoardTexts, PUZZLE_TEXTS, useTexts } from '../../../i18n';
@@ -11,12 +11,12 @@ import { watchGame } from '../puzzle-state';
 import { useBoardTask } from '../useBoardTask';
 import { DepthChart } from './DepthChart';
 
-/** A rule is named by the puzzle that switches it off. */
+/** Each rule is identified by the ID of the puzzle that turns it off. */
 type Rule = keyof BoardTexts['dare']['rules'];
 
-/** Deep enough for an election and Figure 8 after it, and small enough for a phone's memory. */
+/** These bounds are deep enough for an election followed by Figure 8, and small enough for a phone's memory. */
 const EVERY_GAME = { moves: 9, words: 2, reads: 1, positions: 5_000_000 };
-/** With a rule off, any number of words may be written. */
+/** With a rule off, there's no limit on the number of writes or reads. */
 const ONE_PUZZLE = { moves: EVERY_GAME.moves, positions: EVERY_GAME.positions };
 
 const NOT_BEGUN: SearchProgress = { counts: [], covered: 0 };
@@ -28,7 +28,7 @@ export function useEveryGame(dare: Puzzle, proofAddress: string | undefined, onK
   const all = useTexts(PUZZLE_TEXTS);
   const { dare: texts, failed } = useTexts(BOARD_TEXTS);
   const [rule, setRule] = useState<Rule | null>(null);
-  /** Unless it runs, how far the search with all rules on has come. */
+  /** The saved progress of the search with all rules on, or null once the reader starts that search. */
   const [kept, setKept] = useState<SearchProgress | null>(NOT_BEGUN);
   const raft = useBoardTask('searchPuzzle', kept === null ? { text: dare.lesson.text, bounds: EVERY_GAME } : null);
   const puzzle = useMemo(() => rule && builtInPuzzle(rule, all, language), [rule, all, language]);

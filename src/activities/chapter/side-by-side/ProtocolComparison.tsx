@@ -18,13 +18,13 @@ export interface ProtocolComparisonProps {
   readonly runs: readonly SideBySideRun[];
   /** A caption for each protocol, by its id. */
   readonly each: Readonly<Record<string, string>>;
-  /** The instant to show; by default the play head's. */
+  /** The time to show. Defaults to the play head. */
   readonly at?: Microseconds;
   /** Opens a run in the sandbox. Without it, the names are plain text. */
   readonly onOpen?: (run: SideBySideRun) => void;
 }
 
-/** Several protocols under the same fault, each with the reply that its client got. */
+/** Shows several protocols facing the same failure, each with the reply that its client got. */
 export function ProtocolComparison({ runs, each, at, onOpen }: ProtocolComparisonProps) {
   const words = useTexts(PROTOCOL_TEXTS);
   return (
@@ -67,7 +67,10 @@ interface OneProps extends Pick<ProtocolComparisonProps, 'at'> {
   readonly children: ReactNode;
 }
 
-/** Only what all protocols have, so that their clusters look alike. At rest, messages would hide the small servers. */
+/**
+ * Shows only what all the protocols have in common, so that their clusters look alike. Messages are hidden while
+ * paused, because they would cover the small servers.
+ */
 export function comparedViewOf({ actions }: SideBySideRun['run']): StageView {
   const slow = actions.flatMap(({ action }) => (action.type === 'setDisk' ? action.server : []));
   return {
@@ -99,7 +102,7 @@ function ComparedRun({ run: { run, shift }, at, words, name, caption, children }
   );
 }
 
-/** What a client has been told. */
+/** Shows the status of the client's latest request. */
 function Request({ source, words }: { readonly source: FrameSource; readonly words: ProtocolTexts }) {
   const { clients, time } = useThrottledFrame(source);
   const request = lastClientRequestAt(clients, time);

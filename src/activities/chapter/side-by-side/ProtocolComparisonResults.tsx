@@ -14,11 +14,11 @@ export interface ProtocolComparisonResultsProps extends Pick<ProtocolComparisonP
   readonly captions: ChapterCaptions;
 }
 
-/** The outcome of the request under each fault, read from the runs. */
+/** A table of the request's outcome for each protocol and failure, computed from the runs. */
 export function ProtocolComparisonResults({ chapter, positions, captions, onOpen }: ProtocolComparisonResultsProps) {
   const columns = useMemo(() => verdictsOf(chapter, positions), [chapter, positions]);
   const { requests } = useTexts(PROTOCOL_TEXTS);
-  // The last act's fault is the one on stage.
+  // The last act has the failure that's currently on stage.
   const runs = sideBySideRunsOfAct(chapter.acts[chapter.acts.length - 1]);
   return (
     <div className="beside">

@@ -11,7 +11,7 @@ import { comparedViewOf } from './ProtocolComparison';
 
 const english = loadAllTextsSync('en');
 const inProtocol = await LAZY_PROTOCOL_TEXT_ADAPTER.load('en');
-/** Virtual microseconds in a real millisecond, at the usual speed. */
+/** Virtual microseconds per real millisecond, at the usual speed. */
 const RATE = 50;
 
 test.each([
