@@ -1,4 +1,4 @@
-/** The editor for code: completion for what a function gets, and errors at their line. */
+/** The code editor, which completes the fields of a function's parameters and shows errors on their lines. */
 import { autocompletion, type CompletionContext } from '@codemirror/autocomplete';
 import { javascript } from '@codemirror/lang-javascript';
 import { type Diagnostic, linter } from '@codemirror/lint';
@@ -7,9 +7,9 @@ import { syntaxErrorOffset } from '../../user-code/rules';
 import { TextEditor, type TextEditorProps } from './TextEditor';
 
 export interface CodeEditorProps extends TextEditorProps {
-  /** What can be completed, with its meaning. */
+  /** The names to offer as completions, each with its description. */
   readonly fields: Readonly<Record<string, string>>;
-  /** Describes an error in the syntax. `fault` is one that showed when the code ran. */
+  /** Returns the message for a syntax error. Runtime errors are passed in `fault` instead. */
   readonly syntaxError: (line: number) => string;
 }
 

@@ -15,12 +15,12 @@ interface TaskProps {
   readonly onChange: (source: string) => void;
   readonly onJudged?: (isRight: boolean) => void;
   readonly Editor: ComponentType<CodeEditorProps>;
-  /** Trusted code runs at once; code from a link waits for a click. */
+  /** Whether the code runs immediately. Code from a link is untrusted, so it waits for a click. */
   readonly isTrusted: boolean;
   readonly head: ReactNode;
-  /** After a right answer. */
+  /** Shown after a correct answer. */
   readonly next: ReactNode;
-  /** A panel with the proof of the violation is available. */
+  /** Whether the page has a panel that shows the proof of a violation. */
   readonly hasProof?: boolean;
 }
 
@@ -85,7 +85,7 @@ export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isT
   );
 }
 
-/** On phones it is below the code. */
+/** Scrolls to the stage, which is below the code on phones. */
 const showStage = () => document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
 
 /** The function's parameters, and the rule from the paper. */

@@ -1,4 +1,4 @@
-/** The editor, for any language: completion, and an error at its line. */
+/** A text editor for any language. It supports completion and shows an error on its line. */
 import { acceptCompletion } from '@codemirror/autocomplete';
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import { setDiagnostics } from '@codemirror/lint';
@@ -12,13 +12,13 @@ import { changedRange } from './changed-range';
 
 export interface TextEditorProps {
   readonly label: string;
-  /** How to leave it by keyboard; only screen readers say it. */
+  /** Tells screen reader users how to leave the editor with the keyboard. */
   readonly hint?: string;
   readonly source: string;
   readonly onChange: (source: string) => void;
-  /** The user has typed, or moved the cursor. Lines count from 1. */
+  /** Called when the user types or moves the cursor. Line numbers start at 1. */
   readonly onCursor?: (line: number) => void;
-  /** The cursor goes to this line whenever it is a new object. The focus stays where it is. */
+  /** Passing a new object moves the cursor to this line, without moving the focus. */
   readonly goTo?: { readonly line: number };
   readonly fault: { readonly line: number; readonly text: string } | null;
 }
@@ -48,7 +48,7 @@ const EDITOR_THEME = [
 /** Marks a change that came from the `source` prop, and was not typed. */
 const GIVEN = Transaction.remote.of(true);
 
-/** @param props.language called once */
+/** @param props.language returns the CodeMirror extension for the language, and is called only once */
 export function TextEditor(props: TextEditorProps & { readonly language: () => Extension }) {
   const { label, hint, source, goTo, fault } = props;
   const box = useRef<HTMLDivElement>(null);

@@ -1,4 +1,4 @@
-/** What the reader's code has printed in the run on stage, up to the play head. */
+/** Shows what the reader's code has printed in the current run, up to the play head. */
 import { useCallback, useEffect, useRef } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { countLeadingMatches } from '../../engine/utils';
@@ -8,7 +8,7 @@ import type { ConsoleLine } from '../../user-code/rules';
 
 interface ConsoleProps {
   readonly label: string;
-  /** In order of time. */
+  /** The printed lines, oldest first. */
   readonly lines: readonly ConsoleLine[];
 }
 

@@ -41,7 +41,7 @@ export function UserFunctionOutcomeMessage({ id, result, texts, next, hasProof, 
     if (isTwice) store.dismissNotice();
   }, [isTwice, store]);
   const box = useRef<HTMLDivElement>(null);
-  // Below a long function, a verdict would be out of sight.
+  // Scroll to the verdict, which would otherwise be off screen below a long function.
   useEffect(() => {
     if (result === null || result.type === 'playing' || result.type === 'searching') return;
     box.current?.scrollIntoView({ block: 'nearest' });

@@ -1,4 +1,4 @@
-/** The smallest change that makes one text of another. */
+/** The smallest single replacement that turns `before` into `after`. */
 export function changedRange(before: string, after: string): { from: number; to: number; insert: string } {
   const shorter = Math.min(before.length, after.length);
   let from = 0;

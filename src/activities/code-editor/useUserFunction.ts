@@ -16,9 +16,9 @@ import { validateFuzzResult } from './validate-worker-output';
 const RUNS = 1000;
 
 /**
- * Runs the code: in the cluster on stage, or in a thousand others.
+ * Runs the reader's function, either in the cluster on stage or in a thousand random runs.
  *
- * @param isTrusted it plays at once; code from a link waits for a click
+ * @param isTrusted whether to play immediately. Code from a link is untrusted, so it waits for a click.
  */
 export function useUserFunction(written: UserFunctionSource, isTrusted: boolean, onJudged: (isRight: boolean) => void) {
   const store = useAppStore();
@@ -41,7 +41,7 @@ export function useUserFunction(written: UserFunctionSource, isTrusted: boolean,
     void cluster.play(written).then((started) => started && setResult({ type: 'playing', ...started }));
   // biome-ignore lint/correctness/useExhaustiveDependencies: once, when the page opens.
   useEffect(() => {
-    // The stage may still have the run of the page before.
+    // The stage may still show the previous page's run.
     store.openRun(userFunctionDemoRun(written.id), 0);
     store.setAuto(true);
     if (isTrusted) play();
@@ -51,7 +51,7 @@ export function useUserFunction(written: UserFunctionSource, isTrusted: boolean,
     setJob(null);
     setResult(null);
   };
-  // A verdict on the earlier text would be taken for one on the new text.
+  // Stop the search when the code changes, or its verdict would seem to be about the new code.
   // biome-ignore lint/correctness/useExhaustiveDependencies: when the text changes.
   useEffect(() => {
     if (job !== null) stop();

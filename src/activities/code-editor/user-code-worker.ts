@@ -12,7 +12,7 @@ const STARTUP_TIMEOUT_MS = 20_000;
 const STUCK = 'stuck';
 const UNLOADED = 'unloaded';
 
-/** What ended the worker: a call of user code, a frame that did not load, or something else. */
+/** Works out why the worker stopped: user code got stuck, the frame didn't load, or something else (`lost`). */
 export const userCodeWorkerFaultOf = ({ message }: Error): UserCodeError | 'lost' =>
   message === STUCK || message === UNLOADED ? { type: message, line: null, detail: '' } : 'lost';
 
@@ -87,5 +87,5 @@ function framedPort(): WorkerPort {
   };
 }
 
-/** Code that got stuck once would do so again. */
+/** Creates a pool of one worker that never retries a job, because code that got stuck once would get stuck again. */
 export const createUserCodeWorker = (): WorkerPool => createWorkerPool(1, framedPort, 1);

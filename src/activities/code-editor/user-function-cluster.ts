@@ -1,4 +1,4 @@
-/** Plays a cluster whose servers decide by the reader's function, whatever the reader does to it. */
+/** Plays a cluster whose servers make their decisions with the reader's function, even after the reader intervenes. */
 import { type Microseconds, type Run, SECOND } from '../../engine/sim';
 import type { AppState, AppStore } from '../../store';
 import {
@@ -21,7 +21,7 @@ import {
 const LOOKAHEAD = 10 * SECOND;
 const NEAR = 4 * SECOND;
 
-/** Why the function is no longer called. `lost`: the worker ended without an answer. */
+/** Why the function is no longer being called. `lost` means that the worker stopped without answering. */
 export type UserFunctionFault = UserCodeFailedResult | { readonly type: 'lost' };
 
 export function toUserFunctionFault(error: Error): UserFunctionFault {
@@ -31,7 +31,7 @@ export function toUserFunctionFault(error: Error): UserFunctionFault {
 
 interface Listeners {
   onFault(fault: UserFunctionFault): void;
-  /** All that the function prints in the run on stage. */
+  /** Called with everything that the function prints in the current run. */
   onPrinted(lines: readonly ConsoleLine[]): void;
 }
 
@@ -39,11 +39,11 @@ interface Listeners {
 type StartResult = { readonly call: UserFunctionCallReport | null } | null;
 
 export interface UserFunctionCluster {
-  /** Plays a fresh cluster, or a run, with this function from now on. Resolves to null if it could not. */
+  /** Plays a new cluster, or the given run, with this function. Resolves to null if it couldn't start. */
   play(written: UserFunctionSource, run?: Run, from?: Microseconds): Promise<StartResult>;
-  /** Puts a cluster on stage that has not begun. Nothing of an earlier function is left. */
+  /** Shows a new cluster that hasn't started yet, discarding everything from the previous function. */
   reset(written: UserFunctionSource): void;
-  /** Has the worker simulate ahead of the play head. Returns a function that ends it. */
+  /** Keeps the worker simulating ahead of the play head. Returns a function that stops it. */
   start(): () => void;
 }
 
@@ -59,7 +59,7 @@ export function createUserFunctionCluster(
   { onFault, onPrinted }: Listeners,
 ): UserFunctionCluster {
   let written: UserFunctionSource | null = null;
-  /** The run that the worker recorded last, and up to which instant. */
+  /** The run that the worker recorded last, and the time up to which it's recorded. */
   let told: { readonly run: unknown; readonly until: Microseconds } = { run: null, until: 0 };
   let turn = 0;
 

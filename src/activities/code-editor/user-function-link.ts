@@ -1,4 +1,4 @@
-/** Links that hold a function. */
+/** Links that contain the source of a reader's function. */
 import { compressUserCode } from '../../engine/share/compress-text';
 import type { UserFunctionId } from '../../user-code/rules';
 

@@ -13,10 +13,10 @@ import {
   type UserFunctionCallReport,
 } from '../../user-code/rules';
 
-/** No search ends later, in virtual time. */
+/** An upper bound on the virtual time at which a search can end. */
 const LATEST = 600 * SECOND;
 
-/** The run, or null if it is none. */
+/** Returns the run, or null if it's invalid. */
 export function validateRunFromWorker(run: Run): Run | null {
   const found = runFromJson(JSON.stringify(run));
   return found.ok ? found.value : null;

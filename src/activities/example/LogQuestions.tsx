@@ -11,9 +11,9 @@ import type { AnswerSearch } from './useLogAnswers';
 interface LogQuestionsProps {
   readonly table: LogTable;
   readonly search: AnswerSearch;
-  /** Lights the entry that the reader has chosen. */
+  /** Highlights the entry that the reader has selected. */
   readonly onPoint: (subject: StepSubject) => void;
-  /** Plays a proof, which is a scenario's text. */
+  /** Plays a proof, given as the text of a scenario. */
   readonly onPlay: (text: string) => void;
 }
 
@@ -82,7 +82,7 @@ interface FatesProps extends Pick<LogQuestionsProps, 'onPoint'> {
   readonly proof: (label: string, title: string, story: ProofStory) => ReactNode;
 }
 
-/** All entries by their fate, and the reason for one of them. */
+/** Lists the entries grouped by what can happen to them, and explains the selected one. */
 function Fates({ entries, onPoint, proof }: FatesProps) {
   const texts = useTexts(ANSWER_TEXTS);
   const words = useTexts(EXAMPLE_TEXTS).answers;

@@ -7,11 +7,11 @@ import { TextEditor, type TextEditorProps } from '../code-editor/TextEditor';
 import { completionsOf, ruleOfLine } from './completions';
 
 export interface ScenarioEditorProps extends TextEditorProps {
-  /** Of the servers, for completion. */
+  /** The servers' names, for completion. */
   readonly names: readonly string[];
 }
 
-/** Colours what the audience reads, dims what only the lecturer does, and leaves what the cluster does plain. */
+/** Colors the lines that the audience reads and dims the instructor's notes. The cluster's actions stay plain. */
 const SCENARIO_LANGUAGE = StreamLanguage.define({
   token(stream) {
     const type = stream.match(/^\s*#/)

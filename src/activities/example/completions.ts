@@ -1,4 +1,4 @@
-/** How a line of a scenario can go on. */
+/** Suggests completions for a line of a scenario. */
 import {
   CLAUSE_EXAMPLES,
   LESSON_EXAMPLES,
@@ -9,7 +9,7 @@ import {
 } from '../../engine/scenario-text';
 
 export interface LineCompletions {
-  /** The column at which they replace what is typed. */
+  /** The column at which a completion starts replacing the typed text. */
   readonly from: number;
   readonly options: readonly string[];
 }
@@ -32,7 +32,7 @@ export function completionsOf(typed: string, names: readonly string[], spelling:
   const fitting = (one: Spelling) =>
     castWith(comma < 0 ? LINES : clauses, one, names).filter((option) => bare(option).startsWith(bare(part)));
   const both = [fitting(spelling), fitting(spelling === 'en' ? 'zh' : 'en')];
-  // Enter takes a suggestion, so a line that is complete gets none.
+  // Enter accepts a suggestion, so don't offer any for a line that's already complete.
   const isComplete = both.flat().some((option) => bare(option) === bare(part));
   return { from, options: isComplete ? [] : (both.find((options) => options.length > 0) ?? []) };
 }

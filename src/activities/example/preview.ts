@@ -1,4 +1,4 @@
-/** What an editor shows of a text while it is being typed. */
+/** Builds the editor's preview of a scenario while it's being typed. */
 import { type NotApplicable, tableOfFrame } from '../../engine/log-questions';
 import {
   compileLesson,
@@ -17,7 +17,7 @@ import { stepsBehindTurn } from '../../steps/turns';
 export interface PreviewStep extends TextStep {
   /** The first line at which the cursor selects this step, if that is above its sentence. */
   readonly from?: number;
-  /** The step shows the table as typed, before any other line is carried out. It exists only in the editor. */
+  /** Set if the step shows the table as typed, before any other line runs. Such a step exists only in the editor. */
   readonly isTable?: true;
 }
 
@@ -28,7 +28,7 @@ export interface ScenarioPreview {
 }
 
 export interface ReadText {
-  /** If a line cannot be carried out, the preview ends before it. Null if the text cannot be parsed. */
+  /** If a line can't be executed, the preview ends just before it. Null if the text can't be parsed. */
   readonly preview: ScenarioPreview | null;
   readonly error: ScenarioError | null;
 }
@@ -73,7 +73,7 @@ export const stepIndexOfLine = (steps: readonly PreviewStep[], line: number): nu
     steps.findLastIndex((step) => firstLineOf(step) <= line),
   );
 
-/** The same, where the line may belong to a wrong option or to a second case. */
+/** Like `stepIndexOfLine`, but also finds the steps of a question's wrong options and of its second case. */
 export function placeOfLine(
   steps: readonly PreviewStep[],
   line: number,
@@ -89,7 +89,10 @@ export function placeOfLine(
   return passed.sort((a, b) => b.from - a.from)[0] ?? { index, step: steps[index] };
 }
 
-/** What the questions are about at a step. A typed table leaves terms and votes open; a cluster that has run does not. */
+/**
+ * The log table that the questions are about at a step. A table that's still as typed can leave terms and votes
+ * unspecified, but one taken from a running cluster can't.
+ */
 export function tableAtStep(step: TextStep): LogTable | NotApplicable {
   const { table: typed, tableAt } = step.scene;
   const table = tableOfFrame(frameAt(traceOfStep(step), step.time));

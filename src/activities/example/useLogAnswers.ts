@@ -1,11 +1,11 @@
-/** Asks the three questions about a table in a worker. */
+/** Answers the three questions about a log table, using a worker. */
 import { useEffect, useState } from 'react';
 import { type LogAnswers, SEARCH_EFFORT } from '../../engine/log-questions';
 import type { LogTable } from '../../engine/scenario-text';
 import type { RunningJob, WorkerPool } from '../../workers';
 
 export type AnswerSearch =
-  /** `share`: of the whole effort, 0 to 1; null until the search turns out to be a long one. */
+  /** `share` is the search's progress from 0 to 1. It's null until the search turns out to be a long one. */
   | { readonly phase: 'searching'; readonly share: number | null; stop(): void }
   | { readonly phase: 'done'; readonly answers: LogAnswers }
   | { readonly phase: 'stopped' | 'failed'; again(): void };
@@ -14,10 +14,10 @@ type Outcome = LogAnswers | number | 'stopped' | 'failed';
 
 let pool: WorkerPool | undefined;
 
-/** Typing makes a new table with each key. */
+/** The delay before a search starts, because every keystroke makes a new table. */
 const WAIT_MS = 120;
 
-/** Null without a table. A new table ends the search for the last one. */
+/** Searches for the answers, and cancels the search if the table changes. Returns null if there's no table. */
 export function useLogAnswers(table: LogTable | null): AnswerSearch | null {
   const asked = table === null ? null : JSON.stringify(table);
   const [latest, setLatest] = useState<{ readonly asked: string; readonly outcome: Outcome } | null>(null);
@@ -53,7 +53,7 @@ export function useLogAnswers(table: LogTable | null): AnswerSearch | null {
     : { phase: 'done', answers: outcome };
 }
 
-/** Why the table cannot happen; null if it can, or while that is not known. */
+/** Why the table is impossible, or null if it's possible or the search hasn't finished. */
 export function impossibilityIn(search: AnswerSearch | null) {
   return search?.phase === 'done' && search.answers.possible.answer === 'no' ? search.answers.possible : null;
 }

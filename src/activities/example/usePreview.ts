@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
 import { previewOf, type ScenarioPreview } from './preview';
 
-/** The picture of a text that is being typed. While the text cannot be read, the last good one stays. */
+/** Previews a scenario as it's being typed. While the text can't be parsed, the last good preview stays. */
 export function usePreview(text: string) {
   const errors = useTexts(SCENARIO_ERROR_TEXTS);
   const { preview, error } = useMemo(() => previewOf(text), [text]);

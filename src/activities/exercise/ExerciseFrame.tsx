@@ -1,4 +1,4 @@
-/** A challenge or a level in the reader's frame: the picture, one sentence, and the answers in place of Next. */
+/** Lays out a challenge or a level like a tour, with a picture, a caption, and the answers in place of Next. */
 import '../../steps/step-question.css';
 import '../reader/reader.css';
 import './exercise.css';
@@ -13,7 +13,7 @@ export interface ExerciseAction {
   go(): void;
 }
 
-/** What an exercise shows at the moment. Its page, an embed or another page lays it out. */
+/** What an exercise is currently showing. The page or embed that hosts the exercise decides on the layout. */
 export interface ExerciseView {
   /** A key that changes whenever the buttons do. */
   readonly moment: string;
@@ -23,7 +23,7 @@ export interface ExerciseView {
   readonly longest: string;
   /** Secondary text below the caption. */
   readonly aside?: ReactNode;
-  /** An open question. */
+  /** The answer buttons, while a question is open. */
   readonly answers?: ReactNode;
   /** The primary button and an optional secondary one. */
   readonly next?: ExerciseAction | null;
@@ -63,7 +63,7 @@ export function ExerciseScene({ exercise }: { readonly exercise: ExerciseView })
   );
 }
 
-/** @param children at the end of the row */
+/** The exercise's row of controls. `children` are shown at the end of the row. */
 export function ExerciseControls({
   exercise,
   children,
@@ -125,7 +125,7 @@ export function ExerciseMenu({ items }: Pick<ExerciseView, 'items'>) {
 
 interface OpenQuestionProps {
   readonly label: string;
-  /** The sentence above is the question, so it is not repeated. */
+  /** Whether the caption above already asks the question, so that it isn't repeated here. */
   readonly isSaid?: boolean;
   /** A button that confirms several answers. */
   readonly confirm?: ReactNode;
@@ -143,7 +143,7 @@ export function OpenQuestion({ label, isSaid = false, confirm, children }: OpenQ
   );
 }
 
-/** An answer with a tick or a cross. */
+/** An answer with a check mark or a cross. */
 export function Marked({ isRight, children }: { readonly isRight: boolean; readonly children: ReactNode }) {
   return (
     <span className={`exercise-mark${isRight ? '' : ' is-wrong'}`}>

@@ -1,4 +1,4 @@
-/** What the players of challenges and levels share: a state, and an animation that is played like a step of a tour. */
+/** The code shared by the challenge and level players, which holds their state and animates like a step of a tour. */
 import type { Microseconds } from '../../engine/sim';
 import type { Step } from '../../steps/step';
 import { planAnimation } from '../../steps/step-animation';
@@ -12,16 +12,16 @@ export type ExercisePhase = 'predict' | 'locked' | 'running' | 'revealed';
 export interface ExercisePlayer<State = unknown> {
   state(): State & { readonly phase: ExercisePhase; readonly steps: StepPlayer };
   subscribe(listener: () => void): () => void;
-  /** The latest instant that the reader may see. */
+  /** The latest time that the reader is allowed to see. */
   seenUntil(): Microseconds;
   /** Jumps to the end of the animation that is playing. */
   skip(): void;
-  /** After the outcome: plays it again. */
+  /** Replays the outcome. */
   watch(): void;
   dispose(): void;
 }
 
-/** Longer animations are played faster, in real milliseconds. */
+/** Animations longer than this many real milliseconds are sped up to fit. */
 const LONGEST_ANIMATION_MS = 7000;
 
 export function createExercisePlayer<State extends { readonly phase: ExercisePhase }>(store: AppStore) {

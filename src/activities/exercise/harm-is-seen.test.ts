@@ -1,4 +1,7 @@
-/** A wrong answer stops where its harm can be seen: in turns, figures and levels, on a laptop and on a phone. */
+/**
+ * Checks that a wrong answer stops at a picture that shows what went wrong. It covers tour questions, figures, and
+ * levels, on a laptop and on a phone.
+ */
 import { describe, expect, test } from 'vitest';
 import { allLevelDecisions, levelRunWithAnswers, withLevelAnswer } from '../../content/levels/judge-decisions';
 import { LEVELS } from '../../content/levels/levels';
@@ -22,7 +25,7 @@ import { clusterStep, decisionStep } from '../level/level-steps';
 
 const { stage: texts } = loadAllTextsSync('en');
 
-/** What a picture of harm fails to show. */
+/** Lists what the picture of a wrong answer's outcome fails to show. */
 function unseenIn(still: StageMoment, size: Size): string[] {
   const { trace, time, view } = still;
   const broken = violationAt(trace, time);
@@ -39,7 +42,7 @@ function unseenIn(still: StageMoment, size: Size): string[] {
   const index = Math.max(...broken.proof.map((step) => step.index));
   const [one, other] = broken.servers.map((id) => servers[id - 1]);
   const isSame = one !== other && entryAt(one.log, index) === entryAt(other.log, index);
-  // A leader that lacks an entry may have had it deleted since, which then stands beside the row.
+  // If the leader's entry was deleted later, the picture shows it beside the row, so the logs needn't differ.
   const needsDifference = broken.property === 'leaderCompleteness' ? !hasMark(/ deleted$/) : index > 0;
   if (isSame && needsDifference) faults.push(`entry ${index} is the same on both`);
   if (broken.property === 'electionSafety' && (one.role !== 'leader' || other.role !== 'leader'))
@@ -63,7 +66,7 @@ const faultsOf = (harms: ReturnType<typeof harmsOf>, sizesOf: (still: StageMomen
 
 const ofPage = () => [LAPTOP_STAGE, PHONE_STAGE];
 
-/** The narrow one is a column of text on a phone of 390 pixels. */
+/** The sizes of a figure. The narrow one fits a column of text on a 390-pixel phone. */
 const ofFigure = ({ trace, view }: StageMoment) =>
   [USUAL_WIDTH, 342].map((width) => ({ width, height: stageHeightOf(trace.run.config.servers, view.arrangement) }));
 

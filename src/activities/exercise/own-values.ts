@@ -1,10 +1,10 @@
-/** Where an exercise hides keys, an entry is drawn as the word for its value. Different entries need different words. */
+/** When an exercise hides keys, each entry is drawn as the word for its value, so entries need distinct values. */
 import type { Operation } from '../../engine/cluster-model';
 import type { AnyRun, RecordedAction, Run } from '../../engine/sim';
 
 const known = new WeakMap<AnyRun, AnyRun>();
 
-/** The same course, but every entry of the table and every repeated write has a value of its own. */
+/** Returns the same run, but with a distinct value for every initial entry and every repeated write. */
 export function withOwnValues(run: AnyRun): AnyRun {
   const changed = known.get(run) ?? renumbered(run as Run);
   known.set(run, changed);

@@ -1,4 +1,4 @@
-/** A main challenge of a tour uses only what has been taught by the end of that tour. */
+/** Checks that a tour's main challenges use only what has been taught by the end of that tour. */
 import { describe, expect, test } from 'vitest';
 import { challengeInstanceOf, findChallenge } from '../../content/challenges';
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
@@ -21,7 +21,7 @@ import { clusterStep, decisionStep } from '../level/level-steps';
 
 const texts = loadAllTextsSync('en');
 
-/** The words of the glossary that are not found by their ids. */
+/** Patterns for the glossary terms that can't be found by searching for their IDs. */
 const FORMS: Readonly<Record<string, string>> = {
   'no-op': 'no-op|empty entr',
   index: 'index|entry\\s\\d',
@@ -29,7 +29,7 @@ const FORMS: Readonly<Record<string, string>> = {
 };
 const IN_NO_TOUR = ['lease', 'pre-vote', 'check-quorum'];
 
-/** The words in a text that come after this tour. */
+/** The terms in a text that aren't taught until after this tour, if at all. */
 function untaughtIn(text: string, tour: string): string[] {
   const place = (id: string) => TOURS.findIndex((one) => one.id === id);
   const later = Object.keys(GLOSSARY_TERMS).filter((term) => place(GLOSSARY_TERMS[term].chapter) > place(tour));
@@ -47,7 +47,7 @@ function wordsDrawnIn(steps: readonly Step[]): string[] {
     );
 }
 
-/** All that the first variants of a challenge say and draw. */
+/** All the text that the first few variants of a challenge show, including the text in their pictures. */
 async function wordsOfChallenge(id: string): Promise<string> {
   const entry = findChallenge(id);
   if (entry === null) throw new Error(`there is no challenge ${id}`);

@@ -1,4 +1,4 @@
-/** A decision in a class that plays the servers: its facts as a table, and its verdict. */
+/** Shows a decision during a class role-play, with a table of the relevant facts and then the verdict. */
 import './level.css';
 import { useEffect, useRef } from 'react';
 import {
@@ -21,7 +21,7 @@ interface AskProps {
   readonly onDecide: (answer: PendingLevelDecision['choices'][number]) => void;
 }
 
-/** What the message says beside what is on the reader's disk, and the answers. */
+/** Shows the message's fields next to the state on the reader's disk, followed by the answer buttons. */
 export function LevelDecisionPrompt({ due, given, onDecide }: AskProps) {
   const words = useTexts(LEVEL_TEXTS);
   const texts = useTexts();
@@ -85,7 +85,7 @@ interface LastLevelDecisionProps extends JudgedLevelDecision {
   readonly text?: string;
 }
 
-/** The last decision, followed by its mistake, or by the rule that makes it right. */
+/** Shows the last decision, followed by the mistake in it or the rule that makes it correct. */
 export function LastLevelDecision({ text, ...made }: LastLevelDecisionProps) {
   const { due, isRight } = made;
   const words = useTexts(LEVEL_TEXTS);

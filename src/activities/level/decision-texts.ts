@@ -1,4 +1,4 @@
-/** What a decision is about, as a question and a small table: the message beside the reader's own disk. */
+/** Describes a decision as a question and a small table that compares the message with the reader's disk. */
 
 import {
   type JudgedLevelDecision,
@@ -104,7 +104,7 @@ export function decisionPromptContent(
 const voted = ({ disk }: PendingLevelDecision, { facts }: LevelTexts): string =>
   disk.votedFor === null ? facts.none : facts.voted(disk.votedFor, disk.currentTerm);
 
-/** The table as lines, for where there is no room for one. */
+/** Converts the table to lines of text, for layouts that have no room for a table. */
 export function decisionPromptLines(
   { head, rows, note }: DecisionPromptContent,
   { common }: Pick<Texts, 'common'>,
@@ -117,7 +117,7 @@ export function decisionPromptLines(
   return head.slice(1).map((who, i) => common.labelled(who, said(rows.map(([name, ...cells]) => [name, cells[i]]))));
 }
 
-/** An answer as the text of its button. */
+/** The label of an answer's button. */
 export function decisionAnswerText(
   { decision, disk, server }: PendingLevelDecision,
   answer: unknown,
@@ -138,13 +138,13 @@ export function judgedDecisionText({ due, answer }: JudgedLevelDecision, { did }
   return did[due.decision](answer as boolean, from);
 }
 
-/** The mistake in a wrong answer; undefined if there are no words for it. */
+/** Describes the mistake in a wrong answer. Returns undefined if there's no text for it. */
 function mistakeIn({ due, answer }: JudgedLevelDecision, { because }: LevelTexts): string | undefined {
   if (due.decision === 'commitEntries' && Number(answer) < due.raftAnswer.answer) return because.notCommitted;
   return because[ruleBehindDecision(due) as keyof LevelTexts['because']];
 }
 
-/** The mistake, or the rule that asks for the answer. */
+/** Describes the mistake in a wrong answer, or else the rule that calls for the correct one. */
 export function decisionReasonText(made: JudgedLevelDecision, words: LevelTexts, { rules }: ExplanationTexts): string {
   const mistake = made.isRight ? undefined : mistakeIn(made, words);
   return mistake === undefined ? rules[ruleBehindDecision(made.due)].neutral : words.mistake(mistake);
@@ -168,7 +168,7 @@ export function mistakeConsequenceText(harm: MistakeConsequence, made: JudgedLev
   }
 }
 
-/** What the reader's server knows, and the picture does not show. */
+/** The facts that the reader's server knows but the picture doesn't show. */
 export function undrawnFactsOf(due: PendingLevelDecision, { facts, known }: LevelTexts): readonly string[] {
   const { disk, server } = due;
   const { voters, next } = server.configuration;

@@ -1,4 +1,4 @@
-/** Runs a level: plays to the next decision that is up to the reader, and goes on with the answer. */
+/** Runs a level. It plays until the reader has to make a decision, and then continues with their answer. */
 import {
   type JudgedLevelDecision,
   judgedLevelDecisions,
@@ -29,13 +29,13 @@ interface LevelState {
 
 export interface LevelPlayer extends ExercisePlayer<LevelState> {
   decide(answer: PendingLevelDecision['choices'][number]): void;
-  /** Takes back the last decision, which is due again. */
+  /** Undoes the last decision, so that the reader has to make it again. */
   takeBack(): void;
 }
 
 export function createLevelPlayer(store: AppStore, level: BeAServerLevel): LevelPlayer {
   const { player, play } = createExercisePlayer<LevelState>(store);
-  /** Plays from the last of these answers to what follows it. */
+  /** Plays from the last of these answers to the next decision, the consequence of a mistake, or the end. */
   const playOn = (answers: LevelAnswers) => {
     const run = levelRunWithAnswers(level, answers);
     const made = judgedLevelDecisions(level, answers);

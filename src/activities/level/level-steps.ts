@@ -1,4 +1,4 @@
-/** The pictures of a level: a decision shows the servers that it is between, and only the message that it is about. */
+/** The pictures of a level. A decision's picture shows only the servers and the message that it involves. */
 import type { PendingLevelDecision } from '../../content/levels/judge-decisions';
 import { type BeAServerLevel, USER_PLAYED_SERVER_ID } from '../../content/levels/level-types';
 import type { MistakeConsequence } from '../../content/levels/mistake-consequences';
@@ -22,7 +22,10 @@ function pictureOf(level: BeAServerLevel, hasCounts: boolean): StepPicture {
   return { arrangement: hasLogs ? 'rows' : 'ring', without, you, hidesIdleLinks: true };
 }
 
-/** The cluster without messages. After a mistake that breaks a log, only the servers whose logs show it. */
+/**
+ * A step that shows the cluster without messages. If a mistake violated a property of the logs, it focuses on the
+ * servers involved.
+ */
 export function clusterStep(
   level: BeAServerLevel,
   run: Run,
@@ -51,7 +54,7 @@ export function decisionStep(level: BeAServerLevel, run: Run, due: PendingLevelD
   const arrivals = journeys.flatMap(({ flight, end }) => (end || flight.packet.to !== you ? [] : flight.arrivesAt));
   return {
     ...step,
-    // A count would give the answer away.
+    // A tally would give away the answer.
     picture: { ...pictureOf(level, false), focus: servers && { servers }, isVeiled: !isRequest },
     about: {
       since: Math.min(due.at, ...arrivals),

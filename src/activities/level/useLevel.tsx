@@ -1,4 +1,4 @@
-/** A level of "Be a server" as an exercise: a decision, what comes of it, and the next one. */
+/** Runs a level of "Be a server" as an exercise, which alternates between decisions and their results. */
 import { useState, useSyncExternalStore } from 'react';
 import { ruleBehindDecision } from '../../content/levels/judge-decisions';
 import type { BeAServerLevel } from '../../content/levels/level-types';
@@ -18,7 +18,7 @@ import {
 } from './decision-texts';
 import type { LevelPlayer } from './level-player';
 
-/** @param end the button after the level is passed */
+/** @param end the button to show once the reader has passed the level */
 export function useLevel(level: BeAServerLevel, player: LevelPlayer, end: ExerciseAction | undefined): ExerciseView {
   const texts = useTexts();
   const words = useTexts(LEVEL_TEXTS);
@@ -27,7 +27,7 @@ export function useLevel(level: BeAServerLevel, player: LevelPlayer, end: Exerci
   const [explained, setExplained] = useState<unknown>(null);
   const view = {
     words: Object.fromEntries(values.map((word, i) => [i + 1, word])),
-    // What happened on the way to a question is not its subject.
+    // While a question is open, hide the labels for the changes that led up to it.
     ...(phase === 'predict' && { playedFrom: undefined }),
   };
   const last = made.at(-1);

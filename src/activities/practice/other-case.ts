@@ -8,15 +8,17 @@ import {
   withTable,
 } from '../../engine/scenario-text';
 
-/** Without A and I, which are English words, and without X, the key of every command. */
+/**
+ * The letters for server names. A and I are left out because they're English words, and X is the key in every command.
+ */
 const NAMES = ['BCDEFGHJK', 'PQRSTUVWY', 'KLMNPQRST'];
 
 /**
- * Successive numbers give different cases. The servers change rows only if the simulation then goes as before: messages
- * that arrive at the same instant are delivered in the order of the rows.
+ * Returns a different variation for each successive number. The servers only change rows if that doesn't change the
+ * outcome, which it can because simultaneous messages are delivered in row order.
  *
- * @param text a lesson of one scene, whose servers are S1, S2 and so on
- * @param number from 1
+ * @param text a lesson with one scene, whose servers are S1, S2, and so on
+ * @param number which variation, starting at 1
  */
 export function otherCaseOf(text: string, number: number, language: string): string {
   const parsed = parseLesson(text);
@@ -42,7 +44,7 @@ function withOtherWords(text: string, number: number, language: string): string 
   return text.replace(anyUsed, (word) => unused[(used.indexOf(word) + number) % unused.length]);
 }
 
-/** @param rowOf where a server goes, with both rows counted from 0 */
+/** Reorders and renames the servers. `rowOf` maps a server's old row to its new one, counting from 0. */
 function withRows(text: string, rowOf: (row: number) => number, names: string): string {
   const parsed = parseLesson(text);
   if (!parsed.ok) return text;

@@ -4,10 +4,10 @@ import { Button } from '../../ui';
 import { downloadBlob } from '../../ui/download';
 import { type OpeningResult, openProgressFile, progressFileText } from './progress-file';
 
-/** No file of progress is larger, in bytes. */
+/** Files larger than this many bytes are rejected, because no progress file is that big. */
 const MAX_FILE_SIZE = 5_000_000;
 
-/** Saves all progress as a file, and opens such a file. */
+/** Buttons to save all progress to a file and to load it again. */
 export function ProgressFileButtons() {
   const texts = useTexts(PROGRESS_TEXTS).file;
   const input = useRef<HTMLInputElement>(null);

@@ -1,4 +1,4 @@
-/** All puzzles, from the easiest to the hardest, with those ticked that the reader has solved. */
+/** Lists all the puzzles from easiest to hardest, with a check mark on the ones that the reader has solved. */
 import './puzzle-row.css';
 import { PUZZLES } from '../../content/puzzles';
 import { PROGRESS_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
@@ -6,7 +6,7 @@ import { puzzleAddress } from '../../store/route';
 import { Icon } from '../../ui';
 import { solvedPuzzles } from './solved-puzzles';
 
-/** The first line of its text. Lists do without the parser. */
+/** Takes a puzzle's title from its first line, so that lists don't have to load the parser. */
 export const puzzleTitleOf = (text: string): string => text.slice('# '.length, text.indexOf('\n'));
 
 export function PuzzleRow() {

@@ -12,7 +12,7 @@ export interface CourseExercise {
   /** `KIND/ID`, which identifies the exercise in the practice record and in URLs. */
   readonly key: string;
   readonly part: CoursePart;
-  /** The step that teaches this exercise is optional, so the reader may have skipped it. */
+  /** Whether the step that teaches this exercise is optional, so that the reader may have skipped it. */
   readonly isAside?: boolean;
 }
 

@@ -18,7 +18,7 @@ export const progressFileText = (): string =>
 
 export type OpeningResult = 'opened' | 'notProgress' | 'newer' | 'notSaved';
 
-/** Adds a file's progress to that on this device. */
+/** Merges a file's progress into the progress on this device. */
 export function openProgressFile(text: string): OpeningResult {
   const file = parseJson(text);
   if (!isRecord(file) || typeof file.version !== 'number' || !isRecord(file.answers)) return 'notProgress';
@@ -52,7 +52,7 @@ function joined<Value>(
   return { ...own, ...Object.fromEntries(chosen) };
 }
 
-/** The later attempt counts. Of two different explanations, both texts are kept. */
+/** Merges two practice records. The later attempt wins, and if two written answers differ, both texts are kept. */
 const merged = (own: PracticeRecord, other: PracticeRecord): PracticeRecord => ({
   ...other,
   ...own,

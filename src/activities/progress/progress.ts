@@ -4,7 +4,7 @@ import { loadPractice, type PracticeRecord } from './practice-record';
 import { loadReadingProgress, type ReadingProgress } from './reading-progress';
 import { solvedPuzzles } from './solved-puzzles';
 
-/** All that this device keeps of what the reader has learnt. */
+/** Everything that this device has saved about the reader's progress. */
 export interface Progress {
   readonly reading: ReadingProgress;
   readonly answers: SavedAnswers;
@@ -19,5 +19,5 @@ export const loadProgress = (answers = getChallengeProgressStore().getState().an
   practice: loadPractice(),
 });
 
-/** Read from storage in each render. */
+/** Reads the progress from storage on every render. */
 export const useProgress = (): Progress => loadProgress(useChallengeProgress().answers);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isLastChapterStep, loadReadingProgress, saveReadingStep } from './reading-progress';
 
-/** A storage with this text in it. */
+/** A fake storage that holds this text. */
 function storageOf(text: string | null) {
   let kept = text;
   return {

@@ -5,14 +5,14 @@ import { type StorageArea, storedJson } from '../../store/browser-storage';
 import { READING_KEY } from '../../store/stored-keys';
 
 export interface ReadingPosition {
-  /** The id of the step. Saved progress has it under this name. */
+  /** The step's ID. The field is called `cue` because saved progress uses that name. */
   readonly cue: string;
-  /** From 1. */
+  /** The step's number, starting at 1. */
   readonly step: number;
 }
 
 export interface ReadingProgress {
-  /** The chapter that was read last; null: none yet. */
+  /** The most recently read chapter, or null if there's none yet. */
   readonly last: string | null;
   readonly places: Readonly<Record<string, ReadingPosition>>;
 }
@@ -23,7 +23,7 @@ const stored = storedJson(READING_KEY, readingProgressOf);
 
 export const loadReadingProgress = stored.load;
 
-/** The valid parts of what was saved. */
+/** Builds the reading progress from saved data, dropping anything invalid. */
 export function readingProgressOf(saved: unknown): ReadingProgress {
   if (!isRecord(saved) || typeof saved.last !== 'string' || !isRecord(saved.places)) return NOTHING;
   return { last: saved.last, places: Object.fromEntries(Object.entries(saved.places).filter(hasPosition)) };

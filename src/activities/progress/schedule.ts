@@ -20,13 +20,13 @@ export interface Attempts {
 /** The number of days until the next review, after each successive correct answer. */
 const INTERVALS = [1, 3, 7, 14];
 
-/** The midnight that begins a later day. */
+/** The start of the day that's `days` days after `time`. */
 export function daysAfter(time: number, days: number): number {
   const date = new Date(time);
   return new Date(date.getFullYear(), date.getMonth(), date.getDate() + days).getTime();
 }
 
-/** 0 for today, and 1 for tomorrow. */
+/** The number of calendar days from `now` to `time`, so 0 means today and 1 means tomorrow. */
 export const daysUntil = (time: number, now: number): number =>
   Math.round((daysAfter(time, 0) - daysAfter(now, 0)) / 86_400_000);
 
@@ -37,7 +37,10 @@ const lastMissOf = (attempts: Attempts | undefined) =>
 export const isMissed = (attempts: Attempts | undefined): boolean =>
   lastMissOf(attempts) !== undefined && (attempts?.rights ?? 0) < 2;
 
-/** A miss is due at once. After a skip it is due tomorrow, and also after a right answer on the day of the miss. */
+/**
+ * Records an attempt and schedules the next one. After a wrong answer, the exercise is due immediately. After a skip,
+ * or a correct answer on the same day as a wrong one, it's due tomorrow.
+ */
 export function withAttempt(before: Attempts | undefined, result: AttemptResult, now: number): Attempts {
   const { count = 0, rights = 0, due = now } = before ?? {};
   if (result === 'wrong') return { count: count + 1, at: now, result, rights: 0, due: now };
