@@ -6,7 +6,7 @@ import { wonGames } from '../board/won-games';
 
 const stored = storedJson('raftarium.puzzles', solvedPuzzlesOf);
 
-/** The valid parts of what was saved. */
+/** Reads the solved puzzles from saved data, dropping anything invalid. */
 export function solvedPuzzlesOf(saved: unknown): Readonly<Record<string, number>> {
   const entries = Object.entries(isRecord(saved) ? saved : {});
   return Object.fromEntries(entries.filter((entry): entry is [string, number] => typeof entry[1] === 'number'));

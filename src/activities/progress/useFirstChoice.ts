@@ -2,7 +2,10 @@ import { useEffect, useEffectEvent, useSyncExternalStore } from 'react';
 import type { StepPlayer } from '../../steps/step-player';
 import type { AttemptResult } from './schedule';
 
-/** Reports the first choice in each turn. Later ones do not count, because the reader has seen an outcome. */
+/**
+ * Reports the reader's first choice for each question. Later choices don't count, because the reader has already seen
+ * an outcome.
+ */
 export function useFirstChoice(player: StepPlayer, onChoice: (stepId: string, result: AttemptResult) => void): void {
   const { turn } = useSyncExternalStore(player.subscribe, player.position);
   const stepId = turn?.phase === 'first' && turn.tried.length === 1 ? player.steps[turn.index].id : null;

@@ -5,9 +5,9 @@ import type { AttemptResult } from './schedule';
 import { saveSolvedPuzzle } from './solved-puzzles';
 
 /**
- * Records the win of a puzzle. One whose moves the hints have dictated is not solved, and comes back.
+ * Records a win. If the hints revealed a move, the puzzle doesn't count as solved and comes up again in practice.
  *
- * @param id null if a win is not the reader's own solution of a built-in puzzle
+ * @param id the built-in puzzle's ID, or null if a win shouldn't count as the reader's solution
  */
 export function usePuzzleResult(id: string | null, state: PuzzleState, onResult?: (result: AttemptResult) => void) {
   const [wasShownMove, setShownMove] = useState(false);

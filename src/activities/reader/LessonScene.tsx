@@ -1,4 +1,6 @@
-/** A step of a tour, a chapter or a typed lesson: one large picture, one sentence below it, and what the reader may do. */
+/**
+ * Shows a step of a tour, a chapter, or a custom lesson as a large picture, a caption, and any prompt for the reader.
+ */
 import { narratedStep } from '../../steps/turns';
 import './reader.css';
 import { type ComponentType, type ReactNode, useSyncExternalStore } from 'react';
@@ -21,19 +23,19 @@ interface LessonSceneProps extends Pick<LiveStageProps, 'view'> {
   readonly player: StepPlayer;
   readonly word: string;
   readonly onWord: (word: string) => void;
-  /** In place of the plain stage. */
+  /** Replaces the default stage. */
   readonly picture?: ReactNode;
-  /** Writes the sentence, for a page that explains its words. */
+  /** Renders the caption, for a page that explains the terms in it. */
   readonly Words?: ComponentType<{ readonly sentence: Sentence }>;
-  /** The steps that have a layout of their own. Their sentences do not set the size of the others. */
+  /** Whether a step has a special layout. The captions of such steps don't affect the size of the others. */
   readonly isApart?: (step: Step) => boolean;
-  /** Above the sentence. */
+  /** Shown above the caption. */
   readonly above?: ReactNode;
-  /** Below the sentence. */
+  /** Shown below the caption. */
   readonly children?: ReactNode;
 }
 
-/** A story with a sentence of more letters than this gets smaller type. A Chinese character counts as three. */
+/** A story gets a smaller font if any caption has more characters than this. A Chinese character counts as three. */
 const SHORT_SENTENCE = 110;
 
 const widthOf = (text: string) => text.replace(/\p{Script=Han}/gu, '  ').length;
@@ -72,7 +74,7 @@ export function LessonScene(props: LessonSceneProps) {
   };
   const { hint, ...handlers } = useInvitation(player, goOn);
   const [pointed, point] = usePointing(step);
-  // An explanation could give away the answer to a question, and a lesson in its own words has no use for ours.
+  // An explanation could give away a question's answer, and it's no use in a language that the site doesn't support.
   const explains = position.goal === null && !question && hint === undefined && !voice?.isForeign;
   const usual = <Words sentence={{ ...sentence, spans }} />;
   return (
@@ -128,7 +130,7 @@ export function LessonScene(props: LessonSceneProps) {
               autoComplete="off"
               enterKeyHint="send"
               onChange={({ target }) => onWord(target.value)}
-              // No form: a sandboxed frame may not submit one.
+              // This isn't a form, because a sandboxed frame may not be allowed to submit one.
               onKeyDown={(event) => {
                 if (event.key !== 'Enter' || event.nativeEvent.isComposing) return;
                 event.preventDefault();

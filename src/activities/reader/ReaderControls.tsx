@@ -13,9 +13,9 @@ import { Button, Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
 interface ReaderControlsProps {
   readonly player: StepPlayer;
   readonly autoplay: Autoplay;
-  /** What follows the last step. */
+  /** The button that replaces Next on the last step. */
   readonly end: { readonly label: string; go(): void };
-  /** `end` follows already this step. */
+  /** Whether to offer `end` at the current step, even if it isn't the last one. */
   readonly isEnd?: boolean;
   /** Shown at the end of the row, unless a question's answers need the space. */
   readonly children?: ReactNode;
@@ -123,7 +123,7 @@ export function ReaderMenu({ player, autoplay, items }: ReaderMenuProps) {
   );
 }
 
-/** The parts of a story, with a mark at the current one. */
+/** Menu items for the parts of a story, with the current part checked. */
 export function partItems({ steps, position, goTo }: StepPlayer): Extract<MenuItem, { type: 'item' }>[] {
   const current = steps.slice(0, toldStepIndex(position()) + 1).findLastIndex(({ part }) => part);
   return steps.flatMap(({ id, part }, i) =>
@@ -131,7 +131,7 @@ export function partItems({ steps, position, goTo }: StepPlayer): Extract<MenuIt
   );
 }
 
-/** A reader who only watches gets this long to make a prediction, in real milliseconds. */
+/** How long autoplay waits for the reader to make a prediction, in real milliseconds. */
 const GUESSING_MS = 3000;
 
 export type Autoplay = ReturnType<typeof useAutoplay>;

@@ -1,6 +1,6 @@
 import type { StepPlayback } from '../../steps/step';
 
-/** A playback on which moves take less real time, by the factor `speed`. */
+/** Wraps a playback so that its animations run `speed()` times as fast. */
 export const hurried = (playback: StepPlayback, speed: () => number): StepPlayback => ({
   ...playback,
   animate: (step) => playback.animate((passed) => step(passed * speed())),

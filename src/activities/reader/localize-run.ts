@@ -1,7 +1,7 @@
 import type { Operation } from '../../engine/cluster-model';
 import type { AnyRun, Run } from '../../engine/sim';
 
-/** The run with its stored values translated. Nothing else about it changes. */
+/** Returns the run with its written values translated, and nothing else changed. */
 export function localizeRunValues(run: AnyRun, words: Readonly<Record<string, string>>): AnyRun {
   const local = (operation: Operation): Operation =>
     operation.type === 'put' && Object.hasOwn(words, operation.value)

@@ -17,14 +17,17 @@ export function runToTakeOver(
   return { run: { ...worded, actions: worded.actions.filter(({ at }) => at <= time) }, time };
 }
 
-/** An election can't be followed without these. */
+/** The parts of the picture that a reader needs in order to follow an election. */
 const NEEDED: readonly StagePart[] = ['messages', 'roles', 'terms', 'timers', 'unknown'];
 const NEEDED_FOR_A_WRITE: readonly StagePart[] = ['logs', 'client'];
 
 const requestsUntil = ({ actions }: AnyRun, time = Number.POSITIVE_INFINITY) =>
   actions.filter(({ at, action }) => at <= time && action.type === 'clientRequest').length;
 
-/** Someone who takes over a step keeps its picture, and gains only what it takes to see the effects of their actions. */
+/**
+ * The parts that stay hidden after the reader takes over a step. The picture stays the same, except for what's needed
+ * to see the effects of their actions.
+ */
 export function hiddenAfterTakeOver({ picture, run, time }: Step, taken: AnyRun): readonly StagePart[] {
   const needed = requestsUntil(taken) > requestsUntil(run, time) ? [...NEEDED, ...NEEDED_FOR_A_WRITE] : NEEDED;
   return picture?.without?.filter((part) => !needed.includes(part)) ?? [];

@@ -16,7 +16,7 @@ interface Invitation extends Pick<LiveStageProps, 'onSelect' | 'onCut' | 'overla
 const frameOf = (step: Step) => frameAt(traceOfStep(step), step.time);
 const textOf = (groups: readonly (readonly ServerId[])[]) => groups.map(String).sort().join(' ');
 
-/** Lets the reader do on the stage what the next step begins with. */
+/** Lets the reader start the next step by crashing a server or drawing a partition. */
 export function useInvitation({ steps, position }: StepPlayer, onDone: () => void): Invitation {
   const { common } = useTexts();
   const texts = useTexts(TOUR_TEXTS);
@@ -33,7 +33,7 @@ export function useInvitation({ steps, position }: StepPlayer, onDone: () => voi
       onSelect: (target) => target?.type === 'server' && victims.includes(target.id) && onDone(),
     };
   }
-  // Only a ring has space to draw a cut through. In rows, the reader cuts with the button.
+  // Only a ring has room to draw a partition. In rows, the reader uses the button instead.
   if (step.invites !== 'cut' || step.picture?.arrangement !== 'ring') return {};
   const { network } = frameOf(next);
   const sides = partitionGroups(network);

@@ -3,7 +3,7 @@ import { useAppStore } from '../../store';
 import { type OwnTextsProps, ProtocolTextsProvider } from '../../store/texts/ProtocolTextsProvider';
 import { LazyUserProtocolRunner } from './LazyUserProtocolRunner';
 
-/** Provides texts in the wording of the current run's protocol, and runs it if a reader wrote it. */
+/** Provides the texts for the current run's protocol. If the protocol is user-written, this also runs its code. */
 export function CurrentProtocolTextsProvider({ children, first }: OwnTextsProps) {
   const store = useAppStore();
   // Pages open their run during render, when other components must not be updated.

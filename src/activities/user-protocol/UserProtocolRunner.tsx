@@ -30,7 +30,7 @@ export function UserProtocolRunner() {
       thread.close();
     };
   }, [store, runs]);
-  // The editor page shows this beside the code.
+  // The editor page shows the consent prompt and errors beside the code, so it needs no dialog.
   if (window.location.hash.startsWith('#write') || (runs && fault === null)) return null;
   const read = () => {
     window.location.hash = `#write=own&code=${code}`;

@@ -10,11 +10,14 @@ import { userCodeWorkerFaultOf } from '../code-editor/user-code-worker';
 import type { UserProtocolFault } from './draft-and-consent';
 import { validateUserProtocolWorkerOutput } from './validate-worker-output';
 
-/** How far ahead of the play head to record, and when to record more: a video needs the next eight seconds. */
+/**
+ * How far ahead of the play head to record, and how close it can get before recording more. Exporting a video needs the
+ * next eight seconds.
+ */
 const LOOKAHEAD = 12 * SECOND;
 const NEAR = 8 * SECOND;
 
-/** Returns a function that ends it. */
+/** Starts recording, and returns a function that stops it. */
 export function runUserProtocolInStore(
   store: AppStore,
   thread: WorkerPool,
@@ -33,7 +36,10 @@ export function runUserProtocolInStore(
     return error;
   };
 
-  /** What needs further recording. Only the current run's code has the reader's consent. */
+  /**
+   * The next run that needs more recording. Only runs with the current run's code qualify, because that's the code that
+   * the reader has allowed.
+   */
   const nextOf = ({ session: { run, branches }, view }: AppState): AnyRun | undefined => {
     const time = store.goal() ?? store.time();
     const beside = branches.filter(({ id }) => id === view.comparedTo).map((branch) => branch.run);
@@ -48,7 +54,7 @@ export function runUserProtocolInStore(
 
   const follow = () => {
     const { run, trace } = store.getState().session;
-    // Undoing an early action returns to a run from before its start was recorded.
+    // Undoing an early action can restore a trace that was built before the start of the run had been recorded.
     if (trace.horizon === 0 && recordedCallsOf(run).until >= 0 && !hasServerStarted(trace.head.hosts[0] as never))
       store.amend(run);
     const next = isBusy ? undefined : nextOf(store.getState());
@@ -57,7 +63,7 @@ export function runUserProtocolInStore(
     const go = (fault: UserProtocolFault | null) => {
       isBusy = false;
       if (fault !== null) ended.add(next);
-      // The reader may have gone on meanwhile.
+      // The reader may have changed the run in the meantime.
       if (store.getState().session.run !== run) follow();
       else {
         store.amend(run);

@@ -15,7 +15,7 @@ import { isUserCodeError } from '../code-editor/validate-worker-output';
 const MAX_DEPTH = 24;
 const LONGEST = 50_000;
 
-/** Whether a value consists of arrays, plain objects, strings and numbers. Each object is visited once. */
+/** Returns a function that checks whether a value is plain JSON-like data. It visits each object only once. */
 function plainChecker(): (value: unknown, depth?: number) => value is JsonLikeValue {
   const known = new WeakSet<object>();
   const isPlain = (value: unknown, depth = 0): value is JsonLikeValue => {
