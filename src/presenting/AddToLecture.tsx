@@ -1,4 +1,4 @@
-/** “Add to a lecture”, offered in a chapter, at a challenge and in the sandbox. */
+/** The “Add to a lecture” forms, which are offered in a chapter, in a challenge, and in the sandbox. */
 import '../views/layout/panels.css';
 import { type ReactNode, useState } from 'react';
 import { LECTURE_LIMITS, type LectureStep } from '../engine/share/lecture-file';
@@ -117,7 +117,7 @@ function AddToLectureForm({ offers, onClose }: ChoosingProps) {
   const [said, say] = useState('');
   const [added, setAdded] = useState<{ readonly id: string; readonly label: string } | null>(null);
   const { label, steps: loadSteps } = offers[what];
-  /** The confirmation stays until the selection changes. */
+  /** Whether to show the confirmation, which stays until the selection changes. */
   const isAdded = added !== null && added.id === where && added.label === label;
   const add = async () => {
     const steps = await loadSteps();
@@ -158,7 +158,7 @@ function AddToLectureForm({ offers, onClose }: ChoosingProps) {
         onChange={setWhere}
       />
       <div className="wrap">
-        {/* One button, so that it keeps the focus. */}
+        {/* A single button, so that it keeps the focus. */}
         <Button type={isAdded ? 'button' : 'submit'} variant="primary" onClick={isAdded ? onClose : undefined}>
           {isAdded ? texts.goOn : texts.addLink}
         </Button>

@@ -2,7 +2,7 @@ import './class-poll.css';
 import { CLASS_POLL_TEXTS, useTexts } from '../i18n';
 import { useLecturerState } from './sync/lecturer-client';
 
-/** Tells the lecturer that the class cannot be reached, is not stored, or has suspicious answers. */
+/** Warns the instructor if the class is unreachable, its answers aren't being saved, or there are suspiciously many. */
 export function ClassConnectionWarning() {
   const words = useTexts(CLASS_POLL_TEXTS);
   const desk = useLecturerState();

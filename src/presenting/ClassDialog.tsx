@@ -5,14 +5,14 @@ import { useLecturerState } from './sync/lecturer-client';
 
 interface ClassDialogProps {
   readonly title: string;
-  /** What `raftarium class` presents. */
+  /** The file to pass to `raftarium class`. */
   readonly file: { readonly text: string; readonly ending: 'raft' | 'lecture.json' };
-  /** The address of the same content as a lecture. */
+  /** The URL hash that presents the same content as a lecture. */
   readonly address: string;
   readonly onClose: () => void;
 }
 
-/** How phones come to answer a lecture. */
+/** Explains how to run a class, in which students answer a lecture's questions on their phones. */
 export function ClassDialog({ title, file, address, onClose }: ClassDialogProps) {
   const { hall, present } = useTexts(TEACH_PAGE_TEXTS);
   const isRunning = useLecturerState()?.outage === null;

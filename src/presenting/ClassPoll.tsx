@@ -1,4 +1,4 @@
-/** Asks the class a question of a lecture: by phone, or by counting hands. Then shows who thinks what. */
+/** Polls the class on a lecture's question, by phone or by a show of hands, and shows the results. */
 import './class-poll.css';
 import { useEffect, useState } from 'react';
 import { CLASS_POLL_TEXTS, type ClassPollTexts, useTexts } from '../i18n';
@@ -17,13 +17,13 @@ interface HallProps {
   readonly poll: ClassPollQuestion;
   /** The slide's default lines, shown while there are no votes. */
   readonly lines: readonly string[];
-  /** The answer is revealed: bars mark it, and phones show the run. */
+  /** Whether the answer has been revealed, so that the bars mark it and the phones show the run. */
   readonly isRevealed: boolean;
-  /** The wrong option whose harm is on stage. */
+  /** The index of the wrong option whose outcome is on the stage. */
   readonly played?: number;
 }
 
-/** The audience sees these texts, so a lesson's own labels replace them. */
+/** The poll's texts. The audience sees them, so a lesson's own labels replace them. */
 function usePollWords(): ClassPollTexts {
   const words = useTexts(CLASS_POLL_TEXTS);
   const { labels = {}, isForeign = false } = useToldSlideStep().voice ?? {};
@@ -38,7 +38,7 @@ function usePollWords(): ClassPollTexts {
   return { ...words, ask, hands, show, ...(isForeign && signs) };
 }
 
-/** What there is to choose from, or who chose what. */
+/** Shows the options, or the results once the class has voted. */
 export const ClassPoll = (props: HallProps) => (
   <LoadBoundary fallback={() => <SlideLines lines={props.lines} />}>
     <HallContent {...props} />
@@ -123,7 +123,7 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
   );
 }
 
-/** Buttons that play each option of a turn, for an audience that calls out its choice. */
+/** Buttons that play each option of a `turn` question, for an audience that calls out its choice. */
 function PlayOptionButtons({ poll, words }: Pick<BarsProps, 'poll' | 'words'>) {
   const session = useLectureSession();
   const { place, improvised } = useLectureState();
@@ -149,7 +149,7 @@ interface BarsProps extends Pick<HallProps, 'poll' | 'isRevealed'> {
   readonly words: ClassPollTexts;
 }
 
-/** How many chose what; two votes side by side. */
+/** A bar chart of the votes. If there were several rounds, the last two are shown side by side. */
 function Bars({ poll, rounds, isRevealed, wrong, words }: BarsProps) {
   const shown = rounds.slice(-2);
   return (
@@ -204,7 +204,7 @@ interface HandCountFormProps extends Pick<BarsProps, 'poll' | 'words'> {
   readonly onDone: (tally: PollTally) => void;
 }
 
-/** Without a network the lecturer types the hands that they counted. */
+/** A form in which the instructor types the results of a show of hands, for when there's no network. */
 function HandCountForm({ poll, words, onDone }: HandCountFormProps) {
   return (
     <form

@@ -6,7 +6,10 @@ import { QrCode } from './qr/QrCode';
 import { readerAddressOf } from './qr/step-address';
 import { displayUrl, useLecturerState } from './sync/lecturer-client';
 
-/** A QR code with which the audience can open this step, or off script this instant. In a class they join it, which shows the same. */
+/**
+ * A QR code that opens this step or, if the instructor has gone off script, the current state. During a class, it joins
+ * the class instead, which shows the same thing.
+ */
 export function LectureQrOverlay() {
   const words = useTexts(LECTURE_TEXTS);
   const room = useLecturerState()?.address;

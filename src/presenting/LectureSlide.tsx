@@ -90,7 +90,7 @@ function StepButtons() {
   );
 }
 
-/** On phones held sideways and on tablets: a button at each edge, beside the slide. */
+/** Previous and next buttons on either side of the slide, for tablets and for phones in landscape. */
 function EdgeStepButtons() {
   const { controls } = useLectureSession();
   const { actions } = useTexts(LECTURE_TEXTS);
@@ -205,7 +205,7 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
   );
 }
 
-/** The length of a caption; a CJK character counts as two letters. */
+/** Classifies a caption by its length. A CJK character counts as two letters. */
 function lengthOf(caption: string): 'usual' | 'long' | 'longest' {
   const width = [...caption].reduce((sum, character) => sum + (character > '\u2e7f' ? 2 : 1), 0);
   if (width > 190) return 'longest';

@@ -1,4 +1,4 @@
-/** What a step of a lecture shows, on paper. */
+/** Draws the picture for a lecture's step in print. */
 import { lazy } from 'react';
 import { ChapterFigures } from '../activities/chapter/ChapterFigures';
 import { protocolIdOf } from '../engine/protocols/kit-registry';
@@ -18,7 +18,7 @@ const Results = lazy(async () => ({
   default: (await import('../activities/chapter/side-by-side/ProtocolComparisonResults')).ProtocolComparisonResults,
 }));
 
-/** A still of the stage, or a frame of a film. */
+/** A still of the stage, or one frame of a video. */
 export type StepStill = Pick<StageProps, 'trace' | 'time' | 'view' | 'animation' | 'groups'>;
 
 interface PrintedStepPictureProps {
@@ -30,9 +30,11 @@ interface PrintedStepPictureProps {
 }
 
 const WIDTH = 330;
-/** A smaller picture is laid out at this width, and then reduced. In a handout, its smallest words keep 7.5 points. */
+/**
+ * A smaller picture is laid out at this width and then scaled down, which keeps a handout's text at 7.5 points or more.
+ */
 const LEAST_WIDTH = 390;
-/** The state diagram overlaps itself if it is laid out any lower than this. */
+/** The state diagram overlaps itself if it's laid out any shorter than this. */
 const ROLES_HEIGHT = 310;
 const HEIGHT_BY_WIDTH = 0.82;
 
@@ -74,12 +76,12 @@ function Picture({
   );
 }
 
-/** The line below a picture that says that a rule is off. */
+/** The height of the line below a picture that says that a rule is off. */
 const NOTE_HEIGHT = 18;
 
 /**
- * @param steps those of the whole lecture
- * @param motion how far the animation to the step has come, in a film
+ * @param steps all the steps of the lecture
+ * @param motion the progress of the animation to this step, in a video
  */
 export function stillOfSlide(
   step: SlideStep,

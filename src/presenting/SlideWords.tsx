@@ -20,13 +20,16 @@ export const SlideTask = ({ task }: Pick<SlideStep, 'task'>) =>
 
 interface SlideWordsProps {
   readonly step: SlideStep;
-  /** Before the sentence. */
+  /** Shown before the sentence. */
   readonly number?: ReactNode;
-  /** In place of the lines. */
+  /** Shown instead of the step's `lines`. */
   readonly children?: ReactNode;
 }
 
-/** Sentence, question and choices, on the projector, on a slide and on paper. An answer comes after its question. */
+/**
+ * A slide's sentence, question, and options, for the projector, exported slides, and handouts. An answer comes after
+ * its question.
+ */
 export function SlideWords({ step, number, children = <SlideLines lines={step.lines} /> }: SlideWordsProps) {
   const answered = answeredQuestionOf(step);
   const question = answered ?? step.asks;

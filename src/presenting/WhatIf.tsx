@@ -1,4 +1,4 @@
-/** "What if?" on a slide: the lecturer makes a move, or in a scenario's lecture changes a log, and the slide answers. */
+/** "What if?" on a slide. The instructor makes a move, or edits a log in a scenario, and the slide shows the result. */
 import { useMemo } from 'react';
 import { withoutUsualTerms } from '../activities/example/table-edits';
 import { useLogAnswers } from '../activities/example/useLogAnswers';
@@ -13,7 +13,7 @@ import { useLecturePermissions, useLectureState } from './lecture-hooks';
 import type { SlideStep } from './plan/lecture-plan';
 import { useSlideBoard } from './useSlideBoard';
 
-/** The logs on stage as a table; null during playback, or if a table cannot express the cluster's state. */
+/** The logs on the stage as a table. Null during playback, or if a table can't express the cluster's state. */
 function usePausedTable(): LogTable | null {
   const { run, trace } = useAppState(({ session }) => session);
   const time = useAppState(({ playback }) => (playback.playing ? null : playback.time));
@@ -65,7 +65,7 @@ export function WhatIfStage(props: LiveStageProps<SlideStep>) {
   );
 }
 
-/** The three answers about the changed table, short enough for a slide. */
+/** The answers to the three log questions about the edited table, shortened to fit on a slide. */
 export function WhatIfAnswers() {
   const texts = useTexts(ANSWER_TEXTS);
   const words = useTexts(EXAMPLE_TEXTS).whatIf;

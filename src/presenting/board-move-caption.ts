@@ -1,6 +1,6 @@
 /**
- * The words of a move that the lecturer has made on a slide. They travel in the run, as a bookmark at the end of the
- * move, so the audience's window and a reload show them, too.
+ * The captions for a move that the instructor has made on a slide. They're stored in the run, as a bookmark at the end
+ * of the move, so that they also appear in the audience's window and after a reload.
  */
 
 import { type AnyRun, type Bookmark, type Microseconds, withBookmarks } from '../engine/sim';
@@ -10,14 +10,17 @@ import { useLectureState } from './lecture-hooks';
 export const withMoveCaption = (run: AnyRun, at: Microseconds, name: string, caption: string): AnyRun =>
   withBookmarks(run, [{ at, name, caption, notes: '' }]);
 
-/** The timers stand still up to the end of a move, and no further. */
+/**
+ * The bookmark of the run's latest move, if any. It's recognizable because the timers are stopped exactly until its
+ * time.
+ */
 function moveOf({ bookmarks, config, actions }: AnyRun): Bookmark | undefined {
   const [mark] = bookmarks ?? [];
   const isMove = mark !== undefined && config.timerStops?.at(-1)?.to === mark.at + 1;
   return isMove && actions.every(({ at }) => at <= mark.at) ? mark : undefined;
 }
 
-/** What the move does, and once it has played what came of it. Null if the slide shows no move. */
+/** Describes the move while it plays, and its outcome afterward. Null if the slide isn't showing a move. */
 export function useMoveCaption(): string | null {
   const { improvised } = useLectureState();
   return useAppState(({ session, playback }) => {

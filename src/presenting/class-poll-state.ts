@@ -8,7 +8,9 @@ import type { ClassPollQuestion } from './poll';
 import { type ActivePollQuestion, LOOK_MAX, OWN_POLL_LIMITS, type OwnPollWording } from './sync/class-messages';
 import { type LecturerState, sendPhoneDisplayState, useLecturerState } from './sync/lecturer-client';
 
-/** What the class has been asked, and its votes so far: by phone, or else by hand. */
+/**
+ * The state of a poll and its votes so far. Votes by phone are used if there are any, and otherwise the show of hands.
+ */
 export function classPollStateOf(
   poll: ClassPollQuestion,
   slide: ProjectedRunState,
@@ -18,13 +20,13 @@ export function classPollStateOf(
   const { question, parts } = poll;
   const asked = desk?.steering.question?.id === question ? desk.steering.question : null;
   const begun = desk?.votes[question] ?? [];
-  // A round without an answer was no vote, and may be held again.
+  // A round that nobody answered doesn't count, so it can be held again.
   const votes = begun.filter(({ answered }) => answered > 0);
   const steerTo = (change: Pick<ActivePollQuestion, 'round' | 'isOpen' | 'isShown'>) => {
     const sizes = parts.map(({ choices }) => choices.length);
     const next = { id: question, parts: sizes, ...change, wording: wordingOf(poll, change.isShown) };
     const tell = async () => {
-      // Phones draw the run of a challenge by themselves.
+      // Phones already have a challenge's run, so only a custom question needs to send one.
       const look = poll.text === undefined ? null : await writeLook(slide);
       await sendPhoneDisplayState({ question: next, look: look !== null && look.length <= LOOK_MAX ? look : null });
     };
@@ -35,13 +37,13 @@ export function classPollStateOf(
     answered: begun.at(-1)?.answered ?? 0,
     isByPhone: votes.length > 0,
     rounds: votes.length > 0 ? votes.map(({ tally }) => tally) : (hands[question] ?? []),
-    /** Asks for the first time, or once more. */
+    /** Opens a new round of voting. */
     ask: () => steerTo({ round: votes.length + 1, isOpen: true, isShown: false }),
     close: (isShown: boolean) => steerTo({ round: begun.length, isOpen: false, isShown }),
   };
 }
 
-/** Phones get the right answer only when it is told. */
+/** A custom question's text for the phones. It includes the right answer only once that has been revealed. */
 function wordingOf(
   { text, parts: [{ choices, answer }] }: ClassPollQuestion,
   isShown: boolean,
@@ -56,12 +58,13 @@ function wordingOf(
 }
 
 /**
- * In a class, Next first closes the QR code. At a question it opens the vote, then shows the bars, and only then goes
- * on. At a turn it plays the option that the audience chose, by phone or by a show of hands.
+ * Lets a presenter's remote run a poll. During a class, Next first closes the QR code. At a question, it opens the
+ * vote, then shows the results, and only then moves on. At a `turn` question, it plays the option that the audience
+ * chose.
  */
 export function usePollRemoteControl(session: LectureSession): void {
   const desk = useLecturerState();
-  /** A vote is played once, however often the lecturer goes back. */
+  /** Each vote's outcome is played only once, no matter how often the instructor goes back. */
   const playedVotes = useRef(new Set<string>());
   useLayoutEffect(() => {
     // An unreachable class server must not block the lecture.

@@ -1,4 +1,4 @@
-/** Hooks for an idle lecturer: hide the pointer, and keep the screen on. */
+/** Hooks that hide the pointer and keep the screen on while the instructor isn't touching the computer. */
 import { useEffect, useState } from 'react';
 
 /** The pointer hides after this many milliseconds without movement. */

@@ -1,7 +1,6 @@
 import { DOWNLOAD_TEXTS, TEACH_PAGE_TEXTS } from '../i18n';
 import { lazyComponent } from '../store/loading/lazy-component';
 
-// The forms of “Add to a lecture”.
 const loadForms = () => import('./AddToLecture');
 
 export const LazyAddChapterStepToLecture = lazyComponent(async () => (await loadForms()).AddChapterStepToLecture);

@@ -41,7 +41,7 @@ const STEP_ID = /^[\p{L}\d-]{1,60}$/u;
 const SCENARIO = /^[a-z0-9/-]{1,120}$/;
 const RUN = /^[\w-]+$/;
 
-/** Returns null if the address names no lecture. Other invalid fields are ignored. */
+/** Parses a lecture's URL hash. Returns null if it doesn't name a lecture, and ignores other invalid fields. */
 export function parseLectureAddress(hash: string): LectureAddress | null {
   if (hash.length > 2 * RUN_LIMITS.link) return null;
   const fields = new URLSearchParams(hash.replace(/^#/, ''));

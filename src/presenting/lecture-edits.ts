@@ -11,7 +11,7 @@ export interface StepWords {
   readonly notes?: string;
 }
 
-/** Empty texts and durations are omitted, so that equal lectures have equal links. */
+/** Edits a step's text and duration. Empty values are omitted, so that equal lectures have equal links. */
 export function withEditedLectureStep(lecture: Lecture, place: number, words: StepWords): Lecture {
   const { minutes, caption, notes, ...step } = { ...lecture.steps[place], ...words };
   const next = {

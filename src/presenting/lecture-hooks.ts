@@ -1,4 +1,4 @@
-/** React hooks for lectures: session, shortcuts, idle pointer, wake lock and title. */
+/** React hooks for a lecture's session, current step, keyboard shortcuts, and document title. */
 
 import { createContext, useContext, useEffect, useLayoutEffect, useSyncExternalStore } from 'react';
 import { LECTURE_TEXTS, useTexts } from '../i18n';
@@ -23,7 +23,7 @@ export function useLectureState(): LectureState {
   return useSyncExternalStore(session.subscribe, session.state);
 }
 
-/** The step at the current instant. */
+/** The step at the play head. */
 interface CurrentStep {
   /** Null before the first step of the run. */
   readonly step: SlideStep | null;
@@ -75,7 +75,7 @@ const AllowsContext = createContext<(id: string) => boolean>(always);
 
 export const LecturePermissionsProvider = AllowsContext.Provider;
 
-/** Whether an action is allowed here. */
+/** Returns a function that says whether an action is allowed here. */
 export const useLecturePermissions = () => useContext(AllowsContext);
 
 /**

@@ -36,7 +36,7 @@ afterEach(() => {
   for (const session of open.splice(0)) session.dispose();
 });
 
-/** A window opened at an address, with the history state that the browser restored. */
+/** Opens a lecture window at a URL, with the history state that the browser restored. */
 function begin(plan: LecturePlan, address: string, { kept = null as unknown, reduced = false } = {}) {
   const { store, page } = createFakeEnvironment({ hash: '#seed=0&t=0.001', reduced });
   const around = { state: kept, address, windows: [] as string[] };
@@ -62,7 +62,7 @@ function begin(plan: LecturePlan, address: string, { kept = null as unknown, red
   );
   open.push(session);
   const digest = () => hashStoreState(store);
-  /** Reloads: only the address and its history state survive. */
+  /** Simulates a reload, which only the URL and the history state survive. */
   const reload = () => begin(plan, around.address, { kept: around.state });
   return { store, page, session, digest, around, reload, index: () => session.state().place.index };
 }
@@ -112,7 +112,7 @@ describe('with the four buttons of a remote', () => {
     const arrive = () => {
       while (lecture.session.state().place.goal !== null) lecture.page.pass(100);
     };
-    // A move to a step of another run is not played: it jumps there at once.
+    // Moving to a step in a different run jumps there immediately instead of playing.
     const isPlayed = (n: number) => plan.steps[n].run === plan.steps[n - 1].run;
     for (let n = 1; n < plan.steps.length; n++) {
       lecture.session.controls.next();

@@ -1,6 +1,6 @@
 /**
- * A running lecture: its position, its overlays, and its sync with other windows. A reload restores the position from
- * the address, and the rest from the history state or another window.
+ * A running lecture, with its position, its overlays, and its sync with other windows. A reload restores the position
+ * from the URL, and the rest from the history state or another window.
  */
 
 import { type AnyRun, MILLISECOND, type Microseconds, type Run, withBookmarks } from '../engine/sim';
@@ -73,7 +73,7 @@ export interface LectureEnvironment {
   readonly onEnd?: (direction: -1 | 1) => void;
   /** Opens another chapter in this window, passing along the history state. */
   readonly openChapter?: (address: string, state: unknown) => void;
-  /** Adds a listener for leaving or reloading the page; returns a function that removes it. */
+  /** Adds a listener for leaving or reloading the page, and returns a function that removes it. */
   readonly onLeave: (listener: () => void) => () => void;
 }
 
@@ -413,7 +413,7 @@ export class LectureSession {
     this.player.look();
   };
 
-  /** Moves the laser pointer; null hides it. */
+  /** Moves the laser pointer, or hides it if `laser` is null. */
   readonly point = (laser: SlidePoint | null) => {
     if (laser !== null && this.store.now() - this.laserAt < LASER_INTERVAL) return;
     this.laserAt = this.store.now();
@@ -474,7 +474,7 @@ function firstPlace({ steps }: LecturePlan, { now, ...address }: LectureAddress,
   return { index, time: isReached ? time : null, now: improvised?.ok ? improvised.value : null };
 }
 
-/** A step id in the address that stands for the last step. */
+/** The step ID that stands for the last step in a URL. */
 const END = 'end';
 
 const readChapter = (value: unknown) =>

@@ -9,13 +9,16 @@ export interface LectureOverlayState {
   /** The id of the enlarged server, or null. */
   readonly focus: number | null;
   readonly qr: boolean;
-  /** The hands that were counted, by question: one tally a vote. */
+  /** The show-of-hands results for each question, with one tally per round. */
   readonly hands: Readonly<Record<string, readonly PollTally[]>>;
 }
 
 export const NO_LECTURE_OVERLAYS: LectureOverlayState = { black: false, focus: null, qr: false, hands: {} };
 
-/** The units of a slide, whatever its proportions, so that windows of different shapes agree on a point. */
+/**
+ * A slide's coordinate system, which is the same for any proportions so that differently shaped windows agree on a
+ * point.
+ */
 export const SLIDE_UNITS = { width: 1000, height: 562 };
 
 export type SlidePoint = readonly [x: number, y: number];
@@ -25,7 +28,7 @@ export const MAX_PEN_STROKES = 200;
 export const MAX_STROKE_POINTS = 600;
 
 export interface LectureTimer {
-  /** The start of the lecture, in milliseconds since 1970; null: not started. */
+  /** When the lecture started, in milliseconds since 1970, or null if it hasn't. */
   readonly since: number | null;
 }
 

@@ -14,7 +14,7 @@ import { sendPhoneDisplayState, useLecturerState } from './sync/lecturer-client'
 /** How often phones are updated while the projector plays, in milliseconds. */
 export const PHONE_UPDATE_INTERVAL_MS = 1000;
 
-/** What a phone shows of a step. It gets neither notes nor answers. */
+/** What a phone shows of a step, which includes neither notes nor answers. */
 export interface ProjectedStep extends Pick<Step, 'sentence' | 'voice'> {
   readonly view: StageView;
 }
@@ -23,7 +23,7 @@ export interface ProjectedStep extends Pick<Step, 'sentence' | 'voice'> {
 export interface ProjectedRunState {
   readonly run: AnyRun;
   readonly time: Microseconds;
-  /** Absent while the lecturer improvises. */
+  /** Absent while the instructor has gone off script. */
   readonly step?: ProjectedStep;
 }
 
@@ -41,8 +41,8 @@ export async function writeLook({ run, time, step }: ProjectedRunState): Promise
 }
 
 /**
- * The JSON is trusted, since sending it needs the lecturer's key. It lacks `wording`, a function, which is rebuilt
- * here.
+ * Parses a projected step. The JSON is trusted, since sending it requires the instructor's key. It omits `wording`,
+ * which is a function, so that's rebuilt here.
  */
 async function parseStep(json: string | null): Promise<ProjectedStep | undefined> {
   if (json === null) return undefined;
@@ -51,7 +51,7 @@ async function parseStep(json: string | null): Promise<ProjectedStep | undefined
   return { ...step, view: { ...step.view, wording } };
 }
 
-/** Null if it cannot be read. */
+/** Parses the URL hash that the projector sent. Returns null if it's invalid. */
 export async function parseProjectedRunState(address: string): Promise<ProjectedRunState | null> {
   if (!(await preloadForAddress(address))) return null;
   const fields = new URLSearchParams(address.slice(1));
@@ -60,7 +60,7 @@ export async function parseProjectedRunState(address: string): Promise<Projected
   return run?.ok ? { run: run.value, time, step: await parseStep(fields.get('step')) } : null;
 }
 
-/** Shows the stage on all phones, now and whenever it changes. Returns how to end that. */
+/** Shows the stage on all phones, now and whenever it changes. Returns a function that stops mirroring. */
 export function mirrorToPhones(
   store: AppStore,
   steering: Omit<PhoneDisplayState, 'look'>,
@@ -89,9 +89,10 @@ export function mirrorToPhones(
 }
 
 /**
- * Phones follow a lecture, unless a question is asked.
+ * Mirrors a lecture to the class's phones, except while they're being polled.
  *
- * @param leads whether they follow this window; the presenter's shows the same
+ * @param leads whether the phones follow this window. It's false in the presenter view, which would send the same
+ * thing.
  */
 export function usePhoneMirroring(leads: boolean): void {
   const { steps } = useLectureSession().plan;
@@ -107,7 +108,7 @@ export function usePhoneMirroring(leads: boolean): void {
     if (!hasClass || isAsked) return undefined;
     const step = improvised ? undefined : projectionOf(slide, steps).step;
     if (showsRun) return mirrorToPhones(store, { question: null }, step);
-    // The run would give the answer away, or is not on the projector.
+    // Don't show the run, because it would give the answer away or isn't on the projector.
     sendPhoneDisplayState({ question: null, look: null }).catch(() => undefined);
     return undefined;
   }, [store, hasClass, isAsked, showsRun, improvised, slide, steps]);

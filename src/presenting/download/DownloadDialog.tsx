@@ -1,4 +1,4 @@
-/** All that can be taken away from a lecture or a lesson, by its purpose. */
+/** The dialog that offers every download of a lecture or lesson, grouped by purpose. */
 import './download.css';
 import { DOWNLOAD_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { handoutAddress, sheetAddress, slidesAddress } from '../../store/route';
@@ -8,13 +8,13 @@ import { PostDownloads } from './PostDownloads';
 import { SlideDownloads } from './SlideDownloads';
 
 interface DownloadDialogProps {
-  /** Of the lecture, from `#` on. */
+  /** The URL hash of the lecture. */
   readonly address: string;
-  /** A post begins with the part of this step. */
+  /** The step whose part is selected by default for exporting as an image or video. */
   readonly stepId?: string | null;
-  /** It consists of parts of the tours. */
+  /** Whether the lecture is made of parts of the tours, so that its notes are built in and safe to include. */
   readonly hasOurNotes?: boolean;
-  /** Offers only images and videos. */
+  /** Whether to offer only images and videos. */
   readonly isForPost?: boolean;
   readonly onClose: () => void;
 }

@@ -50,7 +50,7 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
   const studio = useRef<HTMLDivElement>(null);
   const [shot, setShot] = useState<Shot | null>(null);
   const [said, say] = useState('');
-  // Slides are often put on the web, and a lecturer's own notes may be private.
+  // Slides are often posted online, and an instructor's own notes may be private.
   const [withNotes, setWithNotes] = useState(hasOurNotes);
   const aboutNotes = withNotes ? texts.hasNotes : texts.hasNoNotes;
   const [isWhole, setWhole] = useState(false);

@@ -10,7 +10,7 @@ import { type PostPart, postPartsOf } from '../post/post-steps';
 export interface DownloadPlans {
   readonly lecture: LecturePlan;
   readonly parts: readonly PostPart[];
-  /** It is a tour or a chapter, whose notes are no secret. */
+  /** Whether the lecture is a built-in tour or chapter, whose notes aren't private. */
   readonly isOurs: boolean;
 }
 
@@ -25,7 +25,10 @@ export async function loadDownloadPlans(language: Language, address: string): Pr
   return { lecture: plan, parts, isOurs: place.source.type === 'chapter' };
 }
 
-/** A post takes the place of a figure, so it follows the `figure` lines of its text, which slides ignore. */
+/**
+ * Applies the scenario's `figure` lines, which slides ignore, because an exported image or video stands in for a
+ * figure.
+ */
 function asFigure(plan: LecturePlan): LecturePlan {
   const text = plan.steps.find(({ run }) => run.text !== undefined)?.run.text;
   const lesson = text === undefined ? null : compileLesson(text);

@@ -1,4 +1,4 @@
-/** Generates captions for instants that have none. */
+/** Generates captions for the moments in a run that have none. */
 import { findProtocolViolations } from '../../engine/protocols/find-violations';
 import { protocolIdOf, protocolKitOf } from '../../engine/protocols/kit-registry';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
@@ -21,7 +21,7 @@ import { violationSentence } from '../../store/texts/violation-text';
 import { loadNarrator } from '../../views/explain/load-narrator';
 import { distinctNamedInstants, type NamedInstant } from './lecture-plan';
 
-/** For an instant of a run: a sentence such as why an entry is committed; empty if nothing notable has happened. */
+/** Returns a caption for a time in a run, such as why an entry is committed. Empty if nothing notable has happened. */
 type DescribeInstant = (time: Microseconds) => string;
 
 /** Rejects when loading the texts fails. */
@@ -39,7 +39,7 @@ export async function loadAutoCaptioner(run: AnyRun, language: Language): Promis
   };
 }
 
-/** Names the key moments of a run: by their event if it is narrated in rounds, else by kind, such as "election". */
+/** Names a run's key moments by their kind, such as "election", or by their event if the run is narrated in rounds. */
 async function loadMomentNames(run: AnyRun, language: Language): Promise<(mark: KeyMoment) => string | undefined> {
   const { marks } = await EMBED_TEXTS.load(language);
   if (!isNarratedInRounds(protocolKitOf(run))) return ({ type }) => marks[type];

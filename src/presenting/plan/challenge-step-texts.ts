@@ -1,4 +1,4 @@
-/** What a lecture says of a challenge: first the question with its choices, then what happened. */
+/** A challenge's text in a lecture, which is first the question and its choices, and then what happened. */
 
 import { createChallengeTextFormatter } from '../../activities/challenge/challenge-text-formatter';
 import type { ChallengeInstance, ChallengeQuestionPart } from '../../content/challenges';

@@ -338,7 +338,7 @@ describe('the lectures of this device', () => {
     expect(createSavedLectureStore(storage).getState()).toEqual([
       { id, changed: expect.any(Number), origin: null, lecture: empty },
     ]);
-    // Another format altogether.
+    // The stored data is in an unknown format.
     storage.setItem('raftarium.lectures', '{"version":2}');
     shelf.add(empty);
     expect([storage.getItem('raftarium.lectures'), shelf.isSaved()]).toEqual(['{"version":2}', false]);
