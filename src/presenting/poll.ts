@@ -1,8 +1,11 @@
-/** A question of a lecture, as the class votes on it. */
+/** A lecture's question that the class can vote on. */
 export interface ClassPollQuestion {
   /** The challenge and its variant, as in `healing.2`. */
   readonly question: string;
-  /** The words of a lecturer's own question, which has one part. Phones know those of a challenge. */
+  /**
+   * The text of an instructor's custom question, which has one part. A challenge has none, because phones know its
+   * text.
+   */
   readonly text?: string;
   readonly parts: readonly PollPart[];
 }
@@ -15,9 +18,10 @@ interface PollPart {
 }
 
 /**
- * The lengths of the bars of a part in each round, up to 1. Fewer may vote the second time, so they compare shares.
+ * The lengths of one part's bars in each round, from 0 to 1. They show shares instead of counts, because fewer students
+ * may vote the second time.
  *
- * @param rounds how many chose each place
+ * @param rounds the number of votes for each choice, in each round
  */
 export function pollBarLengths(rounds: readonly (readonly number[])[]): readonly (readonly number[])[] {
   const shares = rounds.map((counts) => {

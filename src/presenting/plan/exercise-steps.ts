@@ -1,4 +1,4 @@
-/** A code exercise in a lecture: the class looks for the bug in the initial code, then sees what it does. */
+/** The slides for a code exercise. The class looks for the bug in the starter code, and then sees what it causes. */
 
 import { findViolations } from '../../engine/invariants/safety-monitor';
 import { decodeRun } from '../../engine/share/run-link';
@@ -10,9 +10,9 @@ import { violationSentence } from '../../store/texts/violation-text';
 import type { UserFunctionExercise } from '../../user-code/rules/exercises';
 import type { SlideStep } from './lecture-plan';
 
-/** At least so long before something breaks, in virtual time. */
+/** The question's slide is at least this long before the violation, in virtual time. */
 const BEFORE = 0.05 * SECOND;
-/** All of these runs have gone wrong by then. */
+/** Every exercise's buggy run has violated a property by this time. */
 const END = 6 * SECOND;
 
 export async function slideStepsOfExercise(

@@ -18,17 +18,17 @@ export interface SlideStep extends Step {
   readonly ruleCode?: readonly RuleCode[];
   /** On a text slide, shows the lines of the sentence as a list. */
   readonly isList?: true;
-  /** A text slide of the pseudocode, which is set in small type and keeps its indentation. */
+  /** Marks a text slide of pseudocode, which is set in small type and keeps its indentation. */
   readonly isCode?: true;
   /** The presenter's notes; may be empty. */
   readonly notes: string;
   /** The part of the lecture that this slide belongs to. */
   readonly inPart?: { readonly title: string; readonly notes: string };
-  /** The slide isn't a key step, so short handouts and decks omit it. */
+  /** Whether the slide isn't a key step, so that short handouts and decks omit it. */
   readonly isMinor?: boolean;
-  /** The instructor can skip it if time is short. */
+  /** Marks a slide that the instructor can skip if time is short. */
   readonly isOptional?: true;
-  /** The slide comes from a story that already has a summary, so no summary is generated. */
+  /** Marks a slide from a story that already has a summary, so that none is generated. */
   readonly isSummarized?: true;
   /** The slide's title in lists of slides. */
   readonly name: string;
@@ -47,7 +47,7 @@ export interface SlideStep extends Step {
   readonly lines?: readonly string[];
   /** What the class can vote on. */
   readonly poll?: ClassPollQuestion;
-  /** The step asks what will happen, and the next one answers. */
+  /** Marks a step that asks what will happen, which the next step answers. */
   readonly isQuestion?: true;
   /** The index of the wrong option whose outcome this slide shows. */
   readonly played?: number;
@@ -115,7 +115,7 @@ export const keyStepsOf = (steps: readonly SlideStep[]): readonly SlideStep[] =>
 /** Whether the step's picture is too wide to have text beside it. */
 export const stepNeedsFullWidth = (step: SlideStep): boolean => !showsStage(step);
 
-/** For a handout or a video, which have no speaker, the speech continues the caption. */
+/** Appends the step's `speech` to its caption, for a handout or a video, where nobody says it aloud. */
 export function withSpeechInCaption(step: SlideStep): SlideStep {
   const { sentence, speech, isList } = step;
   if (speech === undefined) return step;
@@ -148,7 +148,7 @@ export interface LecturePlan {
   /** The previous and next chapters. */
   readonly before?: string;
   readonly next?: { readonly id: string; readonly title: string };
-  /** The address where the lecture is edited, for the back link. */
+  /** The URL hash of the lecture's editor, for the back link. */
   readonly home?: string;
 }
 
@@ -201,7 +201,7 @@ export function lecturePlanOfBookmarks(
   return { title, steps };
 }
 
-/** The plan of a run without bookmarks: its key moments are the steps. */
+/** The plan of a run without bookmarks, which uses its key moments as the steps. */
 export function lecturePlanOfKeyMoments(run: AnyRun, title: string, moments: readonly NamedInstant[]): LecturePlan {
   return { title, steps: moments.map((moment, i) => createSlideStep(run, moment, i, moment.caption)) };
 }
@@ -234,7 +234,7 @@ export function upgradeStepAddress(steps: readonly SlideStep[], address: StepAdd
   return address;
 }
 
-/** The latest step at or before an instant, else the first one. */
+/** The index of the latest step at or before `time`, or 0 if there's none. */
 export function slideIndexAt(steps: readonly SlideStep[], time: Microseconds): number {
   const reached = steps.filter((step) => step.run === steps[0].run && step.time <= time);
   return reached.length === 0

@@ -1,4 +1,4 @@
-/** A level of "Be a server" in a lecture: each decision as a question to the class, then what Raft decides. */
+/** The slides for a level of "Be a server". Each decision is a question to the class, followed by what Raft decides. */
 
 import { decisionAnswerText, decisionPromptContent, decisionPromptLines } from '../../activities/level/decision-texts';
 import { allLevelDecisions, ruleBehindDecision } from '../../content/levels/judge-decisions';
@@ -40,7 +40,7 @@ export async function slideStepsOfLevel(
         ...base,
         id: `${name}-answer`,
         time: (all[i + 1]?.at ?? until + 1) - 1,
-        // Shows only the reader's server's decision: another's could give the next answer away.
+        // Show only the decision of the reader's server, because another server's could give away the next answer.
         point: () => ({ type: 'server', id: USER_PLAYED_SERVER_ID }),
         sentence: plainSentence(rule),
         lines: [answer],

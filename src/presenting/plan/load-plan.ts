@@ -1,4 +1,4 @@
-/** Finds what an address presents: a chapter, a saved lecture, or a run. */
+/** Loads the plan that a URL refers to, which can be a chapter, a saved lecture, or a run. */
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import type { Microseconds } from '../../engine/sim';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
@@ -70,7 +70,7 @@ async function findPlan(
   if ((run.value.bookmarks ?? []).length > 0) {
     const plan = lecturePlanOfBookmarks(run.value, words.own, name);
     const happened = await loadAutoCaptioner(run.value, texts.language);
-    // Slides generate missing captions live; a handout needs them in advance.
+    // Slides generate missing captions live, but a handout needs them in advance.
     const steps = plan.steps.map((step) =>
       step.explains ? { ...step, sentence: plainSentence(happened(step.time)) } : step,
     );

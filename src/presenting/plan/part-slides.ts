@@ -1,12 +1,14 @@
-/** What makes a part a unit in a lecture: its name on each slide, its key steps, its opening and its rule. */
+/**
+ * Gives each part of a lecture its structure: its title on every slide, its key steps, and its opening and rule slides.
+ */
 import { type Language, LECTURE_TEXTS } from '../../i18n';
 import { partsOf, withOpenings } from '../../steps/parts';
 import { type DeckList, plainSentence, type Story } from '../../steps/step';
 import { type LecturePlan, type SlideStep, textSlideOf } from './lecture-plan';
 
 /**
- * Tells each slide its part. If the part names key steps, all others are minor, except its first turn and the answers to
- * the questions that are kept.
+ * Records each slide's part. If a part marks key steps, its other steps are minor, except for its first `turn` question
+ * and the answers to the questions that are kept.
  */
 export function withParts(slides: readonly SlideStep[]): readonly SlideStep[] {
   const inParts = partsOf(slides).flatMap(({ steps }) => {
@@ -72,9 +74,11 @@ export const withFrameSlides = (slides: readonly SlideStep[], ruleHeading: strin
 const RULES_ON_A_SLIDE = 3;
 
 /**
- * Puts each part between its opening and its rule. Several parts get a title slide, and end with their rules.
+ * Puts each part between its opening slide and its rule slide. A lecture with several parts also gets a title slide and
+ * ends with a summary of their rules.
  *
- * @param groups the slides of each step of a lecture; `isWhole` if they are whole parts, and not a single step of one
+ * @param groups the slides for each step of the lecture. `isWhole` is true for whole parts, and false for a single
+ * step.
  */
 export async function withOpeningsAndRules(
   title: string,

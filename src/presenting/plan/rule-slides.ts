@@ -1,4 +1,4 @@
-/** Gives the rule slides of our own lectures the pseudocode that implements their rules. */
+/** Adds the pseudocode that implements a rule to its slide, in the built-in lectures. */
 import { loadTour } from '../../activities/chapter/load-lesson';
 import { ruleCodeOf } from '../../activities/chapter/rule-code';
 import { partWithStep } from '../../content/course';

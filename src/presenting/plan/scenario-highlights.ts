@@ -14,7 +14,7 @@ import { instantWithCaption, loadTextsForProtocol } from './auto-captions';
 
 type ById<Words> = Readonly<Record<string, Words | undefined>>;
 
-/** Null if the run has gone another way before the scenario makes its point. */
+/** Loads a scenario's highlights. Returns null if the run diverges from the scenario before its climax. */
 export async function loadLectureScenarioHighlights(
   id: string,
   trace: Trace,
@@ -44,7 +44,7 @@ export async function loadLectureScenarioHighlights(
 const linkUpTo = (run: AnyRun, time: Microseconds): string =>
   encodeAnyRun({ ...run, actions: run.actions.filter(({ at }) => at <= time) });
 
-/** The first step in which each rule applies, and in which a client asks again. */
+/** The first transition in which each rule fires, and the first in which a client retries. */
 function firstOfTheirKind(steps: readonly AnyTransition[]): readonly AnyTransition[] {
   const seen = new Set<string>();
   return steps.filter((step) => {

@@ -1,26 +1,29 @@
-/** A post as SVG: one numbered picture, or the frames of a film. Both are cut to what is drawn. */
+/**
+ * Draws a post as SVG, either as one picture with numbered steps or as the frames of a video. Both are cropped to their
+ * content.
+ */
 import type { ReactNode } from 'react';
 import type { SentenceSpan } from '../../engine/scenario-text';
 import { around, type Drawing, fileOf, layOut, lineAt, linesOf, viewsOf } from '../../figure/draw-stills';
 import type { Box } from '../../picture/primitives/geometry';
 import { framesOfPost, openingOf, type Post, type PostStill, stillsOfPost } from './post-stills';
 
-/** The room of one picture. Posts are read on phones, too. */
+/** The width of one step's picture. It's small because posts are read on phones too. */
 const WIDTH = { alone: 520, paired: 440 };
-/** A lost entry falls out of its row, and is named there. What stays empty is cut off. */
+/** Extra room for a lost entry, which falls out of its row and gets a label. Any room that isn't used is cropped. */
 const HARM_ROOM = 110;
-/** More steps stand in two columns. */
+/** With more steps than this, the picture has two columns. */
 const MAX_IN_ONE_COLUMN = 3;
 const MARGIN = 20;
 const GAP = 32;
-/** The room of a step's number. */
+/** The space for a step's number. */
 const INDENT = 30;
 const SERIF = "'Source Serif 4', 'Raftarium Arrows', 'Noto Serif CJK SC', 'Songti SC', SimSun, serif";
 const VOICE = { font: 18, leading: 25 };
-/** `linesOf` measures a smaller and narrower type. */
+/** How much wider captions are than `linesOf` estimates, because it assumes smaller and narrower type. */
 const VOICE_WIDTH = 1.24;
 
-/** Something to draw below the block before it. */
+/** A piece of the drawing. Blocks are stacked vertically. */
 interface Block {
   readonly height: number;
   readonly drawn: ReactNode;
@@ -39,7 +42,7 @@ const stacked = (blocks: readonly Block[]): Block =>
     NOTHING,
   );
 
-/** The narrator's words. */
+/** A block of caption text, wrapped to `width`. */
 function wordsOf(spans: readonly SentenceSpan[], width: number, colour = 'var(--ink)'): Block {
   const text = spans.map((span) => span.text).join('');
   const isBold = spans.flatMap((span) => Array<boolean>(span.text.length).fill(span.bold === true));
@@ -80,7 +83,7 @@ const laidOut = (still: PostStill, { texts }: Post, width: number) =>
     still.view.arrangement === 'rows' ? HARM_ROOM : 0,
   );
 
-/** What lies in `box`, in the middle of `width`. */
+/** The part of the stage inside `box`, centered in `width`. */
 const stageOf = ({ marks }: ReturnType<typeof layOut>, box: Box, width: number): Block => ({
   height: box.height,
   drawn: moved(Math.round((width - box.width) / 2) - box.x, -box.y, viewsOf(marks)),
@@ -98,7 +101,7 @@ function sheetOf({ drawn, height }: Block, width: number, still: PostStill, post
   return fileOf(moved(MARGIN, MARGIN, drawn), { ...size, still }, options);
 }
 
-/** Several steps stand between the part's opening and its rule. One step is its picture alone. */
+/** Draws the numbered steps between the part's opening and its rule. A single step is drawn as just its picture. */
 export function drawNumberedPicture(post: Post, fontFaces: string): Drawing {
   const stills = stillsOfPost(post);
   const last = stills[stills.length - 1];
@@ -116,7 +119,7 @@ export function drawNumberedPicture(post: Post, fontFaces: string): Drawing {
     const number = viewsOf([lineAt(0, VOICE.font, String(i + 1), { font: 20, look: 'strong' })]);
     return { height: Math.max(VOICE.leading, words.height), drawn: [number, moved(INDENT, 0, words.drawn)] };
   });
-  // The steps of a scene are cut alike at the sides, and those of a row at the top, so that servers stay in line.
+  // Crop a scene's steps equally at the sides, and a row's steps equally at the top, so that the servers line up.
   const boxOf = (i: number, row: readonly number[]): Box => {
     const alike = (j: number) =>
       stills[j].trace === stills[i].trace && stills[j].view.arrangement === stills[i].view.arrangement;
@@ -148,7 +151,7 @@ export function drawNumberedPicture(post: Post, fontFaces: string): Drawing {
   return sheetOf(picture, width, last, post, fontFaces);
 }
 
-/** The frames of a film, all of one size. Each is drawn when it is asked for. */
+/** The frames of a video, which are all the same size. Each is drawn on demand. */
 export function drawFilm(post: Post, frameMs: number, fontFaces: string) {
   const frames = framesOfPost(post, frameMs);
   // Every fifth frame is enough to find the box that holds all moving marks.

@@ -20,7 +20,9 @@ const MAX_PIXELS = 16_000_000;
 
 const FONT_LOAD_MS = 200;
 
-/** The first image that uses a font may be drawn before the font is decoded, and no event tells when it is. */
+/**
+ * Warms up the fonts. The first image that uses a font may be drawn before it's decoded, and no event says when it is.
+ */
 async function preloadFonts(fontFaces: string): Promise<void> {
   const texts = [
     "400 9px 'Source Serif 4'",
@@ -33,7 +35,7 @@ async function preloadFonts(fontFaces: string): Promise<void> {
   await new Promise((done) => setTimeout(done, FONT_LOAD_MS));
 }
 
-/** Null if cancelled. */
+/** Renders a post in the given format. Returns null if the export is canceled. */
 export async function postFile(
   post: Post,
   format: PostFormat,

@@ -16,7 +16,7 @@ export interface PostPart {
   readonly steps: readonly SlideStep[];
 }
 
-/** Steps before the first heading are a part, too. */
+/** Splits a lecture into parts. Any steps before the first heading count as a part too. */
 export function postPartsOf({ title, steps: all }: LecturePlan): readonly PostPart[] {
   const named = partsOf(all);
   const before = all.slice(0, named.length === 0 ? undefined : all.indexOf(named[0].steps[0]));
@@ -27,7 +27,10 @@ export function postPartsOf({ title, steps: all }: LecturePlan): readonly PostPa
   });
 }
 
-/** The part with this step, or else the first that shows the servers' roles, since an introduction shows no Raft yet. */
+/**
+ * The part that contains this step, or else the first one that shows roles, since an introduction doesn't show Raft
+ * yet.
+ */
 export const defaultPartOf = (parts: readonly PostPart[], stepId?: string | null): PostPart =>
   parts.find(({ steps }) => steps.some(({ id }) => id === stepId)) ??
   parts.find(({ steps }) => steps.some(({ picture }) => !picture?.without?.includes('roles'))) ??

@@ -14,26 +14,28 @@ import { MAX_QR_LENGTH, QrCode } from './QrCode';
 
 const timeOf = (frame: Frame) => frame.time;
 
-/** Longer addresses are shortened in the text, because nobody types them. */
+/** Longer URLs are truncated in the text below the code, because nobody would type them. */
 const LETTERS_MOST = 160;
 
 interface CurrentStateQrCodeProps {
   readonly tooLong: string;
-  /** From `#` on, and at most this long. Without one, the code has that of the run on stage. */
+  /**
+   * Returns the URL hash to encode, with at most `most` characters. By default, the code links to the run on the stage.
+   */
   readonly address?: (most: number) => string | null;
 }
 
-/** A QR code of the current instant, with its address as text. Hidden during playback. */
+/** A QR code that links to the current state, with its URL as text. It's hidden during playback. */
 export function CurrentStateQrCode({ tooLong, address }: CurrentStateQrCodeProps) {
   const run = useAppState((state) => state.session.run);
   const playing = useAppState((state) => state.playback.playing);
   const time = useFrameSelector(timeOf);
   const [known, setPage] = useState(() => publicPageUrl());
-  // Phones that are in the room have its address.
+  // During a class, use the class server's URL, which the phones in the room can reach.
   const room = useLecturerState()?.address;
   const page = (room === undefined ? null : toPublicUrl(new URL('.', room).href)) ?? known;
   useEffect(() => {
-    // The presenter may have entered the address in the other window.
+    // The presenter may have entered the public URL in the other window.
     const onStorage = () => setPage(publicPageUrl());
     window.addEventListener('storage', onStorage);
     return () => window.removeEventListener('storage', onStorage);
@@ -50,7 +52,7 @@ export function CurrentStateQrCode({ tooLong, address }: CurrentStateQrCodeProps
   );
 }
 
-/** Asks for the public address when the page is opened from a file or localhost. */
+/** Asks for the site's public URL when the page is opened from a file or from localhost. */
 export function PublicUrlPrompt({ onKnown }: { readonly onKnown: () => void }) {
   const words = useTexts(LECTURE_TEXTS);
   const id = useId();

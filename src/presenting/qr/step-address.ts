@@ -1,4 +1,4 @@
-/** The address of a step of a lecture, for the audience. */
+/** Builds the link that opens a lecture's step for the audience. */
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson } from '../../engine/scenario-text';
 import { joinExcerpts } from '../../engine/scenario-text/excerpt';
@@ -8,14 +8,14 @@ import { stepsOfLesson } from '../../steps/scenario-steps';
 import { chapterAddress } from '../../store/route';
 import type { SlideStep } from '../plan/lecture-plan';
 
-/** Lines that a single scene can do without. */
+/** The keywords of the lines that describe a whole part, which a single scene doesn't need. */
 const OF_THE_PART = ['opening', 'rule', 'exercise'];
 
 /**
- * The address that opens the step in the reader. If the whole lesson is too long, it holds only the step's scene. Null
+ * The URL hash that opens the step in the reader. If the whole lesson is too long, it holds only the step's scene. Null
  * if the step belongs to no story, or if even the scene is too long.
  *
- * @param most the maximum length of the address
+ * @param most the maximum length of the hash
  */
 export function readerAddressOf({ origin, run }: Pick<SlideStep, 'origin' | 'run'>, most: number): string | null {
   if (origin === undefined) return null;
@@ -37,7 +37,7 @@ export function readerAddressOf({ origin, run }: Pick<SlideStep, 'origin' | 'run
   if (direct !== null || step === undefined) return direct;
   const ofScene = steps.filter(({ scene }) => scene === step.scene);
   const at = ofScene.indexOf(step);
-  // Of a long scene, this step and the next may still fit, without the sentences that lead up to them.
+  // If the whole scene is too long, try just this step and the next, without the captions that lead up to them.
   for (const kept of [ofScene, ofScene.slice(at, at + 2)]) {
     const excerpt = joinExcerpts(title ?? '', [{ text, steps: kept.flatMap(({ line }) => line ?? []) }]);
     const told = excerpt.split('\n').filter((line) => !OF_THE_PART.includes(stepLineOf(line)?.keyword ?? ''));

@@ -11,23 +11,23 @@ import { isLongCaption } from './reveal-deck';
 /** Slides are laid out at 640 × 360 and exported at this multiple of that size. */
 export const SLIDE_PIXEL_RATIO = 3;
 
-/** The width at which a picture is drawn before it is doubled, like the live cluster that covers it. */
+/** The width at which a picture is laid out, to match the live cluster that covers it in a deck. */
 const WIDTH = 588;
 
-/** Narrow enough that the logs stand below a ring, and not beside it. */
+/** Narrow enough that the logs go below the ring instead of beside it. */
 const BARE_WIDTH = 500;
 
 interface SlidePictureProps {
   readonly ref?: Ref<HTMLDivElement>;
   readonly step: SlideStep;
   readonly still: StepStill;
-  /** Only the picture, for a program that sets the words itself. */
+  /** Whether to draw only the picture, for a program that lays out the text itself. */
   readonly isBare?: boolean;
-  /** Called when all parts are there. */
+  /** Called when everything has rendered. */
   readonly onDrawn?: () => void;
 }
 
-/** A step as it stands on a slide: the cluster beside what there is to say. */
+/** A step laid out as a slide, with the cluster beside its text. */
 export function SlidePicture({ ref, step, still, isBare, onDrawn }: SlidePictureProps) {
   const section = step.inPart?.title;
   const title = section && section !== step.heading && <div className="slide-picture__title">{section}</div>;

@@ -1,11 +1,12 @@
-/** The slides of a deck that cannot play. */
+/** Lists the slides of a static deck, which can't play animations. */
 import { stepsInTurn } from '../../steps/turns';
 import { keyStepsOf, type SlideStep, slideNumberOf } from '../plan/lecture-plan';
 import { readerAddressOf } from '../qr/step-address';
 
 /**
- * A turn becomes its question, the outcome of each wrong option, and its answer. `among` holds the steps around a slide.
- * `number` is the slide's number in the lecture and the handout, which have no outcomes, so those get “24a” and so on.
+ * Expands each `turn` question into the question, the outcome of each wrong option, and the answer. `among` holds the
+ * steps around a slide. `number` is its number in the lecture and the handout, which don't have the outcomes, so those
+ * get “24a” and so on.
  */
 export function deckStepsOf(steps: readonly SlideStep[], isWhole: boolean) {
   const all = isWhole ? steps : keyStepsOf(steps);
@@ -23,7 +24,10 @@ export function deckStepsOf(steps: readonly SlideStep[], isWhole: boolean) {
 /** Office limits a link to about this many characters. */
 const LONGEST_URL = 2000;
 
-/** Where a slide plays in the reader. A part's opening leads to its first step, and so does a rule without code. */
+/**
+ * The URL of a slide's interactive version. An opening slide links to its part's first step, as does a rule without
+ * code.
+ */
 export function liveUrlOf(step: SlideStep, all: readonly SlideStep[], site: string): string | null {
   if (step.ruleCode) return site + step.ruleCode[0].link.address;
   const shown = step.origin ? step : step.inPart && all.find(({ inPart, origin }) => origin && inPart === step.inPart);

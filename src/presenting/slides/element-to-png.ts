@@ -1,4 +1,4 @@
-/** Draws a part of the page as pixels. The browser lays it out again inside an SVG, with the styles of the page. */
+/** Renders an element as a PNG, by having the browser lay it out again inside an SVG with the page's styles. */
 const XML = 'http://www.w3.org/2000/svg';
 
 const fonts = new Map<string, Promise<string>>();
@@ -7,7 +7,7 @@ const fonts = new Map<string, Promise<string>>();
 function within(address: string): Promise<string> {
   const known = fonts.get(address) ?? (address.startsWith('data:') ? Promise.resolve(address) : read(address));
   fonts.set(address, known);
-  // Another try loads it again.
+  // Forget a failure, so that the next attempt loads the file again.
   known.catch(() => fonts.delete(address));
   return known;
 }
@@ -22,7 +22,7 @@ async function read(address: string): Promise<string> {
   });
 }
 
-/** All style rules of the page, with its fonts inside. */
+/** All of the page's style rules, with their fonts inlined. */
 async function rulesOfPage(): Promise<string[]> {
   const rules = [...document.styleSheets].flatMap((sheet) =>
     [...sheet.cssRules].map((rule) => ({ text: rule.cssText, home: sheet.href ?? document.baseURI })),
@@ -39,9 +39,9 @@ export const fontFacesOfPage = async (): Promise<string> =>
   (await rulesOfPage()).filter((rule) => rule.startsWith('@font-face')).join('\n');
 
 /**
- * A PNG of an element, in the light theme. Rejects if a font cannot be loaded.
+ * A PNG of an element, in the light theme. Rejects if a font can't be loaded.
  *
- * @param scale pixels for each pixel of the layout
+ * @param scale the number of image pixels per CSS pixel
  */
 export async function pngOfElement(element: HTMLElement, scale: number): Promise<Uint8Array> {
   const size = { width: element.offsetWidth * scale, height: element.offsetHeight * scale };
@@ -56,7 +56,7 @@ export async function pngOfElement(element: HTMLElement, scale: number): Promise
   // Lazy chunks bring their own styles, so each picture collects them again.
   sheet.textContent = (await rulesOfPage()).join('\n');
   const copy = element.cloneNode(true) as HTMLElement;
-  // On the page it may stand outside of the window.
+  // On the page, the element may be positioned off screen.
   copy.style.position = 'static';
   // Safari does not apply a viewBox to the positioned parts of a foreignObject, so CSS scales them.
   copy.style.transform = `scale(${scale})`;

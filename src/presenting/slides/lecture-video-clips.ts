@@ -8,9 +8,9 @@ import type { SlideStep } from '../plan/lecture-plan';
 
 export interface LectureVideoClip {
   readonly step: SlideStep;
-  /** The number of video frames for which it is shown. */
+  /** How many video frames the clip lasts. */
   readonly frames: number;
-  /** How far the animation to the step has come; undefined while it holds. */
+  /** The progress of the animation to the step, or undefined while the step is held. */
   readonly motion?: StepMotion<SlideStep> | null;
 }
 
@@ -28,7 +28,7 @@ export function lectureVideoClipsOf(steps: readonly SlideStep[]): readonly Lectu
 /** The animation from one step to the next, as clips of one frame each. */
 function wayTo(next: SlideStep, step: SlideStep): readonly LectureVideoClip[] {
   const animation = planAnimation(step, next);
-  // An answer waits until the run has given it.
+  // Keep showing the question until the animation has revealed the answer.
   const said = step.isQuestion && animation.segments.length > 0 ? step : next;
   return Array.from({ length: Math.ceil(animation.duration / VIDEO_FRAME_MS) }, (_, frame) => {
     const { time, motion } = sampleAnimation(animation, frame * VIDEO_FRAME_MS);

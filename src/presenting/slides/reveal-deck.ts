@@ -1,4 +1,4 @@
-/** A lecture as slides for reveal.js: a page that opens from its folder, without a server. */
+/** Exports a lecture as a reveal.js deck, which opens from its folder without a server. */
 
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import type { Sentence } from '../../engine/scenario-text';
@@ -17,14 +17,16 @@ import {
 } from '../plan/lecture-plan';
 import template from './deck.html?raw';
 
-/** The picture of a slide, in the folder of the deck. */
+/** The path of a slide's picture in the deck's folder. */
 export const slideImageName = (place: number): string => `pictures/${String(place + 1).padStart(2, '0')}.png`;
 
-/** Longer captions get smaller letters. A CJK character counts as two. */
+/** Whether a caption is long enough to need smaller type. A CJK character counts as two. */
 export const isLongCaption = ({ sentence, asks }: SlideStep): boolean =>
   [...sentence.text, ...(asks?.text ?? '')].reduce((sum, character) => sum + (character > '\u2e7f' ? 2 : 1), 0) > 130;
 
-/** Also without the notes in bookmarks and texts, which live clusters would carry in their addresses. */
+/**
+ * Removes the slides' notes, and also those in bookmarks and lesson sources, which would leak into the embeds' URLs.
+ */
 export const withoutAnyNotes = (plan: LecturePlan): LecturePlan => ({
   ...plan,
   steps: plan.steps.map((step) => ({
@@ -34,7 +36,7 @@ export const withoutAnyNotes = (plan: LecturePlan): LecturePlan => ({
   })),
 });
 
-/** @param isLive whether the folder has what live clusters need */
+/** @param isLive whether the folder includes the files that live clusters need */
 export function revealDeckHtml(
   { title, steps }: Pick<LecturePlan, 'title' | 'steps'>,
   language: Language,
@@ -83,7 +85,7 @@ const htmlOf = ({ spans }: Sentence): string =>
     })
     .join('');
 
-/** The embed address for a slide. It is scaled by two, so that no text is below 24 pixels. */
+/** The URL of a slide's embed. It's scaled by two, so that no text is smaller than 24 pixels. */
 function liveAddress({ run, group = 1, time, picture, origin }: SlideStep, language: Language): string {
   const address = embedRelativeUrl({
     ...(origin?.story ? { story: origin.story } : { run: encodeAnyRun(runOfRaftGroup(run, group)) }),

@@ -1,25 +1,28 @@
-/** Mends what pptxgenjs writes against the standard, for which PowerPoint offers to repair a file. */
+/** Fixes the invalid XML that pptxgenjs writes, which would make PowerPoint offer to repair the file. */
 import { strFromU8, strToU8, unzipSync, type Zippable, zipSync } from 'fflate';
 
 const PARAGRAPH = /<a:p>.*?<\/a:p>/gs;
 const PROPERTIES = /<a:pPr\b[^>]*?(?:\/>|>.*?<\/a:pPr>)/gs;
 const OVERRIDE = /<Override [^>]*?PartName="\/([^"]+)"[^>]*\/>/g;
 
-/** It writes a paragraph's properties before each of its runs, but they may only stand first. */
+/** pptxgenjs repeats a paragraph's properties before each text run, but they're only allowed at the start. */
 const withFirstPropertiesOnly = (paragraph: string) =>
   paragraph.replace(PROPERTIES, (properties, at) => (at === '<a:p>'.length ? properties : ''));
 
-/** The size of its bullets is the default, in a form that the standard's schema does not know. */
+/** Also removes the bullet size, which is just the default but in a form that the schema doesn't allow. */
 const mended = (xml: string) =>
   xml.replace(PARAGRAPH, withFirstPropertiesOnly).replaceAll('<a:buSzPct val="100000"/>', '');
 
-/** `notesMasterIdLst` stays in its wrong place: the library's source warns that PowerPoint needs it there. */
+/**
+ * Repairs a file. `notesMasterIdLst` stays in the wrong place, because pptxgenjs's source warns that PowerPoint needs
+ * it there.
+ */
 export function withValidXml(pptx: Uint8Array): Uint8Array {
   const parts = unzipSync(pptx);
   const zip: Zippable = {};
   for (const [name, bytes] of Object.entries(parts)) {
     if (name.endsWith('/')) continue;
-    // It declares a slide master for each slide, but writes only one.
+    // pptxgenjs declares a slide master for each slide, but writes only one.
     if (name === '[Content_Types].xml')
       zip[name] = strToU8(strFromU8(bytes).replace(OVERRIDE, (override, part) => (part in parts ? override : '')));
     else if (name.endsWith('.xml')) zip[name] = strToU8(mended(strFromU8(bytes)));

@@ -1,4 +1,4 @@
-/** Packs slides and pictures of a lecture for the lecturer's own computer. */
+/** Zips a lecture's slides and pictures for use on the instructor's own computer. */
 import { type ZipEntry, zipFiles } from '../../engine/share/zip';
 import type { Language } from '../../i18n';
 import sans from '../../ui/fonts/source-sans-3.woff2?url';
@@ -45,7 +45,7 @@ export async function zipRevealDeck(
   return { zip: zipFiles(files), isLive: live !== null };
 }
 
-/** Without them the deck still works, in the computer's own fonts. */
+/** Loads the fonts for the deck. If they're missing, it still works with the system's fonts. */
 async function loadFonts(): Promise<readonly ZipEntry[]> {
   const bytesOf = async (address: string) => new Uint8Array(await (await fetch(address)).arrayBuffer());
   return [
@@ -55,14 +55,14 @@ async function loadFonts(): Promise<readonly ZipEntry[]> {
   ];
 }
 
-/** The embed with all its files, which also runs from a folder. */
+/** Loads the embed and all its files, so that it can run from the deck's folder. */
 async function loadLive(): Promise<readonly ZipEntry[]> {
   const [{ default: styles }, page, names] = await Promise.all([
     import('./live.css?raw'),
     textOf('embed.html'),
     textOf('embed-files.json'),
   ]);
-  // Workers are left out: they do not run from `file://`.
+  // Workers are left out, because they don't run from `file://`.
   const chunks = JSON.parse(names).filter((name: string) => name.startsWith('embed/'));
   const files = ['embed-start.js', 'licences.txt', ...chunks].map(
     async (name: string) => [`raftarium/${name}`, await textOf(name)] as const,

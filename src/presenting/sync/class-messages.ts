@@ -1,16 +1,16 @@
 /** The messages between the class server, the phones and the lecture, and their validation. */
 import { isRecord } from '../../engine/utils';
 
-/** A lecturer's own question, which has one part. */
+/** The text of an instructor's custom question, which has one part. */
 export interface OwnPollWording {
   readonly text: string;
   readonly choices: readonly string[];
   readonly isMultiple: boolean;
-  /** The indexes of the right choices; absent until they are told. */
+  /** The indexes of the right choices. Absent until they're revealed. */
   readonly answer?: readonly number[];
 }
 
-/** In characters. Longer words are cut on phones and in the table of answers. */
+/** In characters. Longer texts are truncated on phones and in the table of answers. */
 export const OWN_POLL_LIMITS = { text: 1000, choice: 200 } as const;
 
 /** A question to the class. */
@@ -19,12 +19,12 @@ export interface ActivePollQuestion {
   readonly id: string;
   /** How many choices each part has. */
   readonly parts: readonly number[];
-  /** From 1; the class may vote again after a discussion. */
+  /** The round of voting, counting from 1. The class may vote again after a discussion. */
   readonly round: number;
   readonly isOpen: boolean;
-  /** Phones may show the outcome of the run. */
+  /** Whether phones may show the run's outcome. */
   readonly isShown: boolean;
-  /** The server whose group is asked; by default all are. */
+  /** The server whose group of students is asked. By default, the whole class is. */
   readonly server?: number;
   readonly wording?: OwnPollWording;
 }
@@ -32,9 +32,9 @@ export interface ActivePollQuestion {
 /** What the phones show. */
 export interface PhoneDisplayState {
   readonly question: ActivePollQuestion | null;
-  /** The run and instant on the projector, as a link from `#` on; null if there is none. */
+  /** The URL hash for the run and time on the projector, or null if there's none. */
   readonly look: string | null;
-  /** How many groups play the servers of a cluster; by default there are none. */
+  /** How many groups of students are playing the servers of a cluster. By default, there are none. */
   readonly groups?: number;
 }
 
@@ -44,38 +44,38 @@ export type PollBallot = readonly (readonly number[])[];
 /** The vote count for each option of each part. */
 export type PollTally = readonly (readonly number[])[];
 
-/** What came of one round. */
+/** The result of one round of voting. */
 export interface PollRoundResult {
   readonly answered: number;
   readonly tally: PollTally;
 }
 
-/** What the lecturer sees. */
+/** The counts that the instructor sees. */
 export interface PollCounts {
   readonly phones: number;
   /** How many phones play each server, from S1 on. */
   readonly groups: readonly number[];
   /** The rounds of each question so far, by its `id`. */
   readonly votes: Readonly<Record<string, readonly PollRoundResult[]>>;
-  /** The lecturer's own questions so far, by `id`. */
+  /** The instructor's custom questions so far, by `id`. */
   readonly wordings?: Readonly<Record<string, OwnPollWording>>;
-  /** Set if the current vote has more answers than its phones explain. */
+  /** Set if the current round has more answers than the number of phones can account for. */
   readonly surplus: { readonly answers: number; readonly phones: number } | null;
 }
 
-/** Why answers are not stored. While the file is not written, the class goes on in memory. */
+/** Why answers aren't being stored. If the file can't be written, the class continues in memory. */
 export type StorageTrouble = 'redisAway' | 'redisFull' | 'notWritten';
 
-/** What the server tells the lecturer. */
+/** The state that the class server sends to the instructor. */
 export interface ServerToLecturerMessage extends PollCounts {
   readonly steering: PhoneDisplayState;
-  /** What phones open. */
+  /** The URL that phones open to join. */
   readonly address: string;
   readonly isRedisDown: boolean;
   readonly trouble: StorageTrouble | null;
 }
 
-/** Names one vote on one question. */
+/** A key that identifies one round of one question. */
 export const pollRoundKey = (question: ActivePollQuestion | null): string | null =>
   question && `${question.id} ${question.round}`;
 
@@ -139,7 +139,7 @@ export function parsePollBallot(value: unknown, { parts }: Pick<ActivePollQuesti
   return fits ? (value as PollBallot) : null;
 }
 
-/** The server that a phone plays, or 0. */
+/** Whether a value is the ID of a server that a phone can play, or 0 for none. */
 export const isPhoneServerId = (value: unknown): value is number => value === 0 || isCount(value, MAX_CLASS_SERVERS);
 
 /** Phones generate their own random names, which other phones never see. */
