@@ -1,4 +1,4 @@
-/** "What if S2 asked first?": the lecturer moves on the cluster that the slide shows. */
+/** Lets the instructor make board moves on a slide's cluster, to answer questions like "What if S2 asked first?" */
 import { useMemo } from 'react';
 import { moveInWords } from '../activities/board/puzzle-words';
 import { ServerActions } from '../activities/board/ServerActions';
@@ -13,7 +13,7 @@ import { useAppState, useAppStore } from '../store';
 import { useMoveCaption, withMoveCaption } from './board-move-caption';
 import { useToldSlideStep } from './lecture-hooks';
 
-/** Null during playback. */
+/** The board position at the play head, or null during playback. */
 function usePausedPosition(): Position | null {
   const trace = useAppState(({ session }) => session.trace) as RaftTrace;
   const time = useAppState(({ playback }) => (playback.playing ? null : Math.floor(playback.time)));
@@ -23,7 +23,7 @@ function usePausedPosition(): Position | null {
   );
 }
 
-/** @param isAllowed by the page that embeds the lecture */
+/** @param isAllowed whether the page that embeds the lecture allows moves */
 export function useSlideBoard(isAllowed: boolean) {
   const store = useAppStore();
   const { language } = useTexts();
@@ -40,7 +40,7 @@ export function useSlideBoard(isAllowed: boolean) {
   const editsTable = run.text !== undefined && task === undefined && !hasMoved;
   const board = useWhiteboard(isAllowed ? position : null, {
     language: step.voice?.language ?? language,
-    // Elsewhere a click on a server selects it, as in every lecture.
+    // Outside a puzzle, clicking a server selects it, as in every lecture.
     hasTaps: task !== undefined,
     hasWrites: !editsTable,
     onMove: ({ run: next, time, move, outcome }, from) => {

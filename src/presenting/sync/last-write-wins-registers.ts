@@ -10,7 +10,7 @@ import {
   type SyncMessage,
 } from './sync-message';
 
-/** Validates the value of a register: returns it, or undefined if it is invalid. */
+/** Validates a register's value. Returns the value, or undefined if it's invalid. */
 export type SyncValueParser = (value: unknown) => unknown;
 
 interface Received {
@@ -20,7 +20,7 @@ interface Received {
   readonly answers: readonly SyncMessage[];
 }
 
-/** More than the playing window sends in a day. */
+/** How far a user's write advances the timestamp. It's more than the number of updates that playback sends in a day. */
 const UPDATES_MOST = 2 ** 20;
 
 const NOTHING: Received = { changed: [], answers: [] };
@@ -31,7 +31,7 @@ export class LastWriteWinsRegisters {
   private readonly readers: Readonly<Record<string, SyncValueParser>>;
   private count = 0;
 
-  /** @param readers one for each register; others are ignored */
+  /** @param readers a parser for each register. Registers without a parser are ignored. */
   constructor(id: string, readers: Readonly<Record<string, SyncValueParser>>) {
     this.id = id;
     this.readers = readers;
@@ -47,7 +47,7 @@ export class LastWriteWinsRegisters {
     return this.write(values);
   }
 
-  /** The same for changes that are not the user's, such as the passing of time. */
+  /** Like `set`, but for changes that the user didn't make, such as the passing of time. */
   update(values: Readonly<Record<string, unknown>>): SyncMessage {
     this.count++;
     return this.write(values);
@@ -66,13 +66,13 @@ export class LastWriteWinsRegisters {
     return this.messageWith(names);
   }
 
-  /** The version of each register. */
+  /** A message that lists the version of each register. */
   have(): SyncMessage {
     const stamps = Object.fromEntries([...this.registers].map(([name, { stamp }]) => [name, stamp]));
     return { raftarium: 1, type: 'sync:have', stamps };
   }
 
-  /** Applies any message. */
+  /** Applies an untrusted message, and ignores it if it's invalid. */
   receive(data: unknown): Received {
     const message = parseSyncMessage(data);
     if (message?.type === 'sync:set') return this.merge(message.registers);
@@ -98,7 +98,7 @@ export class LastWriteWinsRegisters {
     return { changed, answers: older.length === 0 ? [] : [this.messageWith(older)] };
   }
 
-  /** Sends what the peer lacks, and asks for what is missing here. */
+  /** Replies with the registers that the peer is missing, and asks for the ones that are missing here. */
   private compare(stamps: Readonly<Record<string, LamportTimestamp>>): Received {
     const newer = [...this.registers].filter(([name, { stamp }]) => isNewerTimestamp(stamp, stamps[name]));
     const lacks = Object.entries(stamps).some(

@@ -1,4 +1,7 @@
-/** The lecturer's side of a class: what is asked, and how many have answered. Without a class it is never connected. */
+/**
+ * The instructor's connection to a class, which sends questions and receives the counts. It connects only if there's a
+ * class.
+ */
 import { useSyncExternalStore } from 'react';
 import { loadText, storeText } from '../../store/browser-storage';
 import type { PhoneDisplayState, ServerToLecturerMessage } from './class-messages';
@@ -7,7 +10,7 @@ import { subscribeToSharedEventStream } from './shared-event-stream';
 
 /** The latest state from the server. */
 export interface LecturerState extends ServerToLecturerMessage {
-  /** Why this state may be outdated and the class cannot be asked now; null while the connection works. */
+  /** Why this state may be outdated and the class can't be polled right now. Null while the connection works. */
   readonly outage: 'away' | 'gone' | 'redisAway' | 'redisFull' | null;
 }
 
@@ -26,13 +29,16 @@ const set = (next: LecturerState | null) => {
   for (const listener of listeners) listener();
 };
 
-/** Remembers the lecturer's key, so that lectures in this browser ask the class. */
+/** Saves the instructor's key, so that lectures in this browser can poll the class. */
 export function saveLecturerKey(key: string): void {
   storeText(KEY, key);
   connect(key);
 }
 
-/** The address of the lecturer's page. It is projected, so it contains the key only if that cannot be saved. */
+/**
+ * The URL hash of the instructor's page. That page is projected, so the hash includes the key only if it couldn't be
+ * saved.
+ */
 export const lecturerPageAddress = (code: string, key: string, groups = false): string =>
   `#class=${code}&key${savedLecturerKey() === key ? '' : `=${key}`}${groups ? '&groups' : ''}`;
 
@@ -46,7 +52,7 @@ function connect(key: string | null): void {
       const outage = why === 'gone' ? why : 'away';
       // A new class may have been opened in another tab.
       if (outage === 'gone') connect(savedLecturerKey());
-      // A key left from an earlier class causes no warning.
+      // A key that's left over from an earlier class shouldn't cause a warning.
       if (state !== null && state.outage !== outage) set({ ...state, outage });
     },
   );
@@ -59,22 +65,22 @@ async function request(key: string, what: string, init?: RequestInit): Promise<s
   return response.text();
 }
 
-/** Rejects if the phones were not told. */
+/** Sets what the phones show. Rejects if the request fails. */
 export async function sendPhoneDisplayState(steering: PhoneDisplayState): Promise<void> {
   if (connection === null || state === null) return;
   await request(connection.key, 'steer', { method: 'POST', body: JSON.stringify(steering) });
 }
 
-/** All answers, as the server writes them. */
+/** Downloads all the answers as CSV. */
 export const loadClassAnswers = (key: string): Promise<string> => request(key, 'answers.csv');
 
 /** The file that `raftarium class` was started with. */
 export const loadLectureFile = (key: string): Promise<string> => request(key, 'lecture.json');
 
-/** An address as one types it. */
+/** A URL without its scheme, as someone would type it. */
 export const displayUrl = (address: string): string => address.replace(/^https?:\/\//, '');
 
-/** The class of this browser; null if there is none. */
+/** The state of this browser's class, or null if there's none. */
 export function useLecturerState(): LecturerState | null {
   return useSyncExternalStore(subscribe, () => state);
 }

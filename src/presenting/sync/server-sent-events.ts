@@ -1,12 +1,15 @@
 /**
- * Follows server-sent events, and comes back after any failure. `EventSource` gives up after a 502, does not tell that
- * from a 404, and does not notice a connection that has died silently.
+ * Subscribes to server-sent events, and reconnects after any failure. `EventSource` isn't enough, because it gives up
+ * after a 502, can't tell that from a 404, and doesn't notice a connection that has died silently.
  */
 
 /** The interval of the server's keepalive, in milliseconds. Some networks close silent connections. */
 export const SSE_KEEPALIVE_MS = 15_000;
 
-/** `away`: the server does not answer, or cannot now. `gone`: it has no such stream. `busy`: it admits nobody now. */
+/**
+ * `away` means that the server is unavailable, `gone` that it has no such stream, and `busy` that it isn't accepting
+ * more clients right now.
+ */
 export type DisconnectReason = 'away' | 'gone' | 'busy';
 
 const REASON_OF_STATUS: Readonly<Record<number, DisconnectReason>> = { 404: 'gone', 429: 'busy' };

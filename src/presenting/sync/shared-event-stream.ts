@@ -1,6 +1,7 @@
 /**
- * One event stream for all tabs, because a browser opens only six connections to a host. The tab that took the stream
- * last passes it on, and another takes it when that one falls silent. Web Locks would do, but need HTTPS.
+ * Shares one event stream among all tabs, because a browser opens only six connections to a host. The tab that claimed
+ * the stream last relays it, and another takes over if that one goes silent. Web Locks would work too, but require
+ * HTTPS.
  */
 import { type DisconnectReason, type EventStream, subscribeToEventStream } from './server-sent-events';
 
@@ -9,7 +10,7 @@ const TAKE_OVER_AFTER_MS = 3000;
 
 type News<Message> = { readonly message: Message } | { readonly why: DisconnectReason };
 
-/** `claim`: the highest keeps the stream; null when a tab gives it up. */
+/** A message between tabs. The tab with the highest `claim` keeps the stream, and a null claim gives it up. */
 interface Relay<Message> {
   readonly claim: number | null;
   readonly news?: News<Message>;

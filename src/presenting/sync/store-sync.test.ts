@@ -57,7 +57,7 @@ function two() {
 
 test.each(NON_RAFT_PROTOCOL_IDS)('a window follows to a run of %s, which it has not loaded', async (id) => {
   const { wire, a, b } = two();
-  // Sends the run as a window would that has loaded the protocol.
+  // Send the run as if from a window that has loaded the protocol.
   const text = encodeAnyRun(emptyRun(id, 7, 5));
   a.sync.set({ run: { run: text, group: 1 } });
   wire.flow();

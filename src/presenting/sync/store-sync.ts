@@ -1,5 +1,5 @@
 /**
- * Keeps run, instant, playback and selection in sync between windows. The playing window broadcasts the time, and any
+ * Keeps the run, time, playback, and selection in sync between windows. The playing window broadcasts the time, and any
  * user action overrides it. A new window's initial state has the lowest priority.
  */
 
@@ -21,9 +21,9 @@ interface RunShown {
 export interface SyncedPlayhead {
   readonly time: Microseconds;
   readonly playing: boolean;
-  /** Virtual time per real time. */
+  /** The playback speed, as virtual time divided by real time. */
   readonly rate: number;
-  /** Automatic speed is on. */
+  /** Whether automatic speed is on. */
   readonly auto: boolean;
 }
 
@@ -33,7 +33,7 @@ export interface AlreadyLoadedRun {
   readonly scenario: string | null;
 }
 
-/** The registers synced here; a window may add more. */
+/** Parsers for the registers that this file syncs. A window may add more. */
 export const STORE_SYNC_PARSERS: Readonly<Record<'run' | 'time' | 'selection', SyncValueParser>> = {
   run: (value) => {
     if (!isRecord(value) || typeof value.run !== 'string' || !isNumber(value.group, 1, RUN_LIMITS.groups))
@@ -67,11 +67,11 @@ const TOLERANCE = 40;
 /** Take over the lead when the playing window has been silent for this long, in real milliseconds. */
 const TAKEOVER_TIMEOUT_MS = 300;
 export interface StoreSync {
-  /** Whether this window leads playback; otherwise it follows. */
+  /** Whether this window drives playback, as opposed to following another. */
   drivesPlayback(): boolean;
   /** Everything shown here, as sent to other windows. */
   shown(): Readonly<Record<'run' | 'time' | 'selection', unknown>>;
-  /** Runs a function whose changes are not sent. Afterwards the store returns to the shared state. */
+  /** Runs a function without sending its changes. Afterward, the store returns to the shared state. */
   quietly(work: () => void): void;
   end(): void;
 }
@@ -151,8 +151,8 @@ export function syncStoreAcrossWindows(
     }
     if (changed.includes('time') && !store.getState().playback.playing) sync.announce();
   };
-  // Sends in each frame, even if the time is unchanged, so that others do not take over while this window waits before
-  // a step.
+  // Send on every frame, even if the time hasn't changed, so that other windows don't take over while this one pauses
+  // before a step.
   let stopSending = () => {};
   const sendWhilePlaying = () => {
     stopSending();

@@ -23,9 +23,12 @@ export type SyncMessage =
       readonly type: 'sync:set';
       readonly registers: Readonly<Record<string, LastWriteWinsValue>>;
     }
-  /** The version of each register here. Peers send what is missing and ask for what they lack. */
+  /**
+   * The sender's version of each register. Peers reply with any newer values, and ask for the ones that they're
+   * missing.
+   */
   | { readonly raftarium: 1; readonly type: 'sync:have'; readonly stamps: Readonly<Record<string, LamportTimestamp>> }
-  /** A heartbeat. `digest`: of the paused state, to compare what is shown. */
+  /** A heartbeat. `digest` is a hash of the paused state, so that windows can tell whether they show the same thing. */
   | {
       readonly raftarium: 1;
       readonly type: 'sync:here';

@@ -15,7 +15,7 @@ export interface WindowChannel {
 const DISCOVERY_INTERVAL_MS = 1000;
 const WINDOWS_MOST = 200;
 
-/** Null when no other window is reachable, as in a frame with an opaque origin. */
+/** Opens a channel. Returns null if no other window is reachable, as in a frame with an opaque origin. */
 export function openWindowChannel(name: string): WindowChannel | null {
   // Tests have BroadcastChannel but no window.
   const hasWindow = typeof window !== 'undefined';
@@ -49,7 +49,10 @@ function openChannel(name: string, hear: (data: unknown) => void): BroadcastChan
   }
 }
 
-/** The channel and `postMessage` may deliver the same message; the second one changes nothing. */
+/**
+ * Connects to related windows with `postMessage`. A message may also arrive by BroadcastChannel, but duplicates are
+ * harmless.
+ */
 function openDirect(name: string, hear: (data: unknown) => void): Pick<WindowChannel, 'post' | 'close'> {
   const { origin } = window;
   const others = new Set<Window>();
@@ -72,7 +75,7 @@ function openDirect(name: string, hear: (data: unknown) => void): Pick<WindowCha
     if (isRecord(data.message) && data.message.type === 'sync:bye') others.delete(source as Window);
   };
   window.addEventListener('message', onMessage);
-  // Their origins are not known yet; only windows of ours answer.
+  // We don't know the other windows' origins yet, so the greeting is empty, and only Raftarium's windows answer it.
   const greet = () => {
     for (const other of beyondOpeners()) if (!others.has(other)) say(other, null, '*');
   };

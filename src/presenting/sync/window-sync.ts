@@ -21,11 +21,14 @@ export interface WindowSync {
   value(name: string): unknown;
   /** Writes registers and sends them at once. */
   set(values: Readonly<Record<string, unknown>>): void;
-  /** The same for changes that are not the user's, such as the passing of time. */
+  /** Like `set`, but for changes that the user didn't make, such as the passing of time. */
   update(values: Readonly<Record<string, unknown>>): void;
   /** Like `set`, but only for unknown registers and with the lowest priority. */
   offer(values: Readonly<Record<string, unknown>>): void;
-  /** Calls the listener with the registers that others changed; with none when a window joins or leaves. */
+  /**
+   * Calls the listener with the registers that other windows changed, or with an empty list when a window joins or
+   * leaves.
+   */
   subscribe(listener: (changed: readonly string[]) => void): () => void;
   /** The other windows by name. */
   peers(): ReadonlyMap<string, SyncPeer>;
@@ -51,13 +54,13 @@ const ANNOUNCE_INTERVAL_MS = 1000;
 /** A window is gone after this long without a message: browsers may run timers of hidden windows only once a minute. */
 const PEER_TIMEOUT = 70_000;
 
-/** The protocol of the run in a message, if this window has not loaded it yet: a run can be read only then. */
+/** The protocol of the run in a message, if this window still has to load it in order to decode the run. */
 function missingProtocol(data: unknown): string | null {
   const message = parseSyncMessage(data);
   const shown = message?.type === 'sync:set' ? message.registers.run?.value : null;
   if (!isRecord(shown) || typeof shown.run !== 'string') return null;
   const protocol = protocolInLink(shown.run) ?? DEFAULT_PROTOCOL;
-  // User protocols are not loaded here: they need the reader's consent.
+  // User protocols aren't loaded here, because they need the reader's consent.
   return protocol === 'own' || findProtocolKit(protocol) !== null ? null : protocol;
 }
 

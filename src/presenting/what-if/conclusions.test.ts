@@ -18,7 +18,9 @@ import { loadStoryPlan } from '../plan/story-plan';
 import { captionOfMoment } from './moment-caption';
 import { momentsOf } from './what-if';
 
-/** The slides by the write that they're about. These are model-labelled, from the captions and pictures. */
+/**
+ * The slides, grouped by the write that they're about. A language model labeled them from the captions and pictures.
+ */
 const SLIDES_ABOUT = {
   tea: 'copies log confirm committed answer commits steps-down overwritten roles kept 2-longest-again 2-last-term 2-restriction 2-uncopied 2-returns 2-counted 2-rival-returns 2-rival-wins 2-figure-8 2-not-committed 2-own-term 2-rival-refused 2-disk-first',
   milk: 'disagree users enough machines what-if silence split first lacks refused wins stuck 2-prev-log 2-log-matching 2-repair 2-no-holes 2-match-index 2-on-majority',

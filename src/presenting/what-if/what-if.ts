@@ -20,7 +20,10 @@ export const takesMoves = ({ kit, run, source }: Trace): boolean =>
   (run.config.groups ?? 1) === 1 &&
   run.config.code === undefined;
 
-/** Scripted actions and moves on the board happen before the timers start running freely. */
+/**
+ * The instructor's own actions. This leaves out scripted actions and board moves, which happen before the timers run
+ * freely.
+ */
 function ownActions({ actions, config }: Run, { run, time }: Step): Run['actions'] {
   const freeFrom = config.timerStops?.at(-1)?.to ?? 0;
   const isScripted = (at: Microseconds) => at <= time && run.actions.some((one) => one.at === at);
@@ -53,7 +56,10 @@ export function nextConsequence(run: Run, slide: Step, slides: readonly Step[], 
   return until === undefined ? null : { run: next, until };
 }
 
-/** A lesson fixes timeouts to script its story. Left that way, two candidates could tie forever. */
+/**
+ * Actions that restore the default timing. A lesson fixes timeouts to script its story, so two candidates could tie
+ * forever.
+ */
 function unscriptedTiming(run: Run, slide: Step): Action[] {
   if (run.config.timerStops === undefined || ownActions(run, slide).some(isSetting)) return [];
   return usualTimes(
