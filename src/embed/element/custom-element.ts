@@ -1,6 +1,6 @@
 /**
- * The custom element `<raftarium-embed>`. Its content is a poster, and the frame is loaded when needed. Its attributes
- * are the parameters of `embed.html`; its methods are the commands of the message API.
+ * The custom element `<raftarium-embed>`. It shows its children as a poster until the iframe is needed. Its attributes
+ * are the parameters of `embed.html`, and its methods are the commands of the message API.
  */
 
 import { defaultEmbedSize } from '../../engine/share/embed-size';
@@ -30,10 +30,10 @@ const STYLE = [
   '.poster,.ready .poster{position:static;display:block;height:auto;visibility:visible}}',
 ].join('');
 
-/** The folder of `embed.html`, unless the attribute `base` is set. */
+/** The default location of `embed.html`, used unless the element has a `base` attribute. */
 let home = '';
 
-/** There is no HTMLElement on a server. */
+/** `HTMLElement` doesn't exist during server-side rendering. */
 const Element = typeof HTMLElement === 'undefined' ? (class {} as typeof HTMLElement) : HTMLElement;
 
 class RaftariumEmbed extends Element {
@@ -146,7 +146,7 @@ class RaftariumEmbed extends Element {
     );
   }
 
-  /** Adds a button over the poster. */
+  /** Adds a play button over the poster. */
   #offer(): void {
     const button = document.createElement('button');
     button.setAttribute('aria-label', this.getAttribute('title') ?? 'Raftarium');
@@ -209,7 +209,7 @@ for (const type of EMBED_COMMANDS) {
   });
 }
 
-/** @param base an address in the folder of `embed.html` */
+/** @param base any URL in the folder that contains `embed.html` */
 export function defineEmbedElement(base: string): void {
   home = base;
   if (customElements.get('raftarium-embed') === undefined) customElements.define('raftarium-embed', RaftariumEmbed);

@@ -1,8 +1,8 @@
 const DARK = '(prefers-color-scheme: dark)';
 
 /**
- * Whether the page is dark behind an element: from its `color-scheme`, or from the background colour, because many
- * pages declare none.
+ * Whether the page is dark behind an element. Uses the `color-scheme` if there is one, but many pages don't declare it,
+ * so this falls back to the background color.
  */
 export function isOnDarkBackground(element: Element): boolean {
   const scheme = getComputedStyle(element).colorScheme;

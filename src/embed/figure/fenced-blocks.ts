@@ -4,14 +4,14 @@
  */
 import { slideOf } from '../../figure/slides';
 
-/** Tools name the language on the code, on the `pre`, or on a wrapper. */
+/** Markdown tools mark a block's language on the `code` element, the `pre`, or a wrapper. */
 const NAMED = '.raft, .language-raft, .lang-raft, [data-language="raft"], [data-lang="raft"]';
 const NAMED_AROUND = '.language-raft, [data-language="raft"], .highlight.raft, .highlight-raft';
 
 /** A first-line comment that identifies a block when the Markdown tool drops its language. */
 const MARKED = /^\s*\/\/ *raft *(?:\n|$)/;
 
-/** What highlighters put around a block. It has a border or background of its own, so it is hidden with the block. */
+/** The wrappers that syntax highlighters put around a block. They have borders or backgrounds, so we hide them too. */
 const WRAPPER =
   '.highlight, .highlight-raft, .highlighter-rouge, .sourceCode, .expressive-code, .slidev-code-wrapper, .theme-code-block, div.language-raft';
 
@@ -88,7 +88,7 @@ function scenarioIn(block: Element): string | null {
   return isNamed || MARKED.test(text) ? text : null;
 }
 
-/** Whether there is nothing to read or see in a node, apart from the block. */
+/** Whether a node has no visible content other than the block. */
 function holdsOnly(block: Element, node: Node): boolean {
   if (node === block || node.nodeType === Node.COMMENT_NODE) return true;
   if (!isElement(node)) return node.textContent?.trim() === '';
@@ -145,7 +145,7 @@ export function showFencedBlocks(root: ParentNode): void {
     if (text === null) continue;
     const frame = frameOf(block);
     const next = frame.nextElementSibling;
-    // A page that copies a block, as reveal.js does for its PDF, copies the figure, too.
+    // If the page cloned the block, as reveal.js does for PDF export, it cloned the figure too, so reuse that.
     const copy = next !== null && stale.has(next) && next.getAttribute('text') === text ? next : null;
     const known = figureOfBlock.get(block);
     const figure = known && stale.has(known) ? known : (copy ?? createFigureFor(block));

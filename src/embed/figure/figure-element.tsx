@@ -1,4 +1,4 @@
-/** The custom element `<raftarium-figure>`. Its content or its attribute `text` is a scenario's text. */
+/** The custom element `<raftarium-figure>`, which takes its scenario from its content or its `text` attribute. */
 import { createRoot, type Root } from 'react-dom/client';
 import { FigureBoundary, FigureView, type KeptPlayer } from '../../figure/FigureView';
 import { figureRootOf } from '../../figure/figure-styles';
@@ -6,7 +6,7 @@ import type { SiteProps } from '../../figure/SandboxLink';
 import { figureTextsIn } from '../../i18n/figure-texts';
 import { sourceTextOf } from './fenced-blocks';
 
-/** An element's own `base` attribute takes precedence. */
+/** Defines the element. An element's `base` attribute overrides the `base` given here. */
 export function defineFigureElement({ base, likelyBase }: SiteProps): void {
   customElements.define(
     'raftarium-figure',
@@ -14,7 +14,7 @@ export function defineFigureElement({ base, likelyBase }: SiteProps): void {
       static observedAttributes = ['lang', 'base', 'text'];
 
       #root: Root | null = null;
-      /** A figure that is moved stays at its step. */
+      /** Preserves the figure's current step when the element is moved in the DOM. */
       readonly #kept: KeptPlayer = {};
       /**
        * Renders again when the content changes, since it may be parsed after the element is created. Ignores changes by

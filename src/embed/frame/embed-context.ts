@@ -12,7 +12,7 @@ export function useEmbedModel(): EmbedModel {
   return embed;
 }
 
-/** Selects a part of the embed's state. It must be a primitive or keep its identity. */
+/** Selects part of the embed's state. The selector must return a primitive or a stable reference. */
 export function useEmbedState<Part>(select: (state: EmbedState) => Part): Part {
   const embed = useEmbedModel();
   return useSyncExternalStore(embed.subscribe, () => select(embed.state()));
@@ -20,7 +20,7 @@ export function useEmbedState<Part>(select: (state: EmbedState) => Part): Part {
 
 const NONE = { index: 0, goal: null };
 
-/** The position in the chapter and its target; the start if there is no chapter. */
+/** The current step and target in the chapter, or the starting position if there's no chapter. */
 export function useChapterPosition() {
   const player = useEmbedState((state) => state.player);
   return useSyncExternalStore(player?.subscribe ?? subscribeToNothing, player?.position ?? (() => NONE));

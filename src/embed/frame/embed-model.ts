@@ -1,4 +1,4 @@
-/** The state of an embed beside its run: current options, opened content, and playback. */
+/** An embed's state apart from its run: the current options, the loaded content, and playback. */
 
 import { createStore } from 'zustand/vanilla';
 import type { ExercisePlayer } from '../../activities/exercise/exercise-player';
@@ -33,7 +33,7 @@ export function createEmbedModel(
   let emit: EmbedModel['emit'] = () => undefined;
   const failed = new Set<string>();
   let shown = store.getState().session.run;
-  /** A chapter switches runs by itself, which does not count as a change. */
+  /** Whether the reader has left the run unchanged. It doesn't count when a chapter switches runs by itself. */
   const isUntouched = () => {
     const { run } = store.getState().session;
     return run === shown || (state().player?.steps.some((step) => step.run === run) ?? false);
@@ -111,7 +111,7 @@ export function createEmbedModel(
   return embed;
 }
 
-/** Starts the chapter or the bookmarks, at the step or instant that the options name. */
+/** Creates the player for the chapter or the bookmarks, at the step or time that the options specify. */
 function startStepPlayer(
   store: AppStore,
   { story, bookmarks, time }: EmbedContent,

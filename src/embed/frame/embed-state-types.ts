@@ -1,4 +1,4 @@
-/** The state of an embed beside its run, and what can be done with it. */
+/** The types for an embed's state apart from its run, and for the operations on it. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { ExercisePlayer } from '../../activities/exercise/exercise-player';
 import type { EmbedOptions } from '../../engine/share/embed-options';
@@ -14,9 +14,9 @@ export interface EmbedState {
   readonly player: StepPlayer | null;
   /** Runs the challenge; null if there is none. */
   readonly exercisePlayer: ExercisePlayer | null;
-  /** Autoplay stopped after five seconds, and waits for the reader. */
+  /** Whether autoplay stopped after five seconds and is waiting for the reader. */
   readonly resting: boolean;
-  /** A download failed. */
+  /** Whether a download failed. */
   readonly missing: boolean;
   /** URL parameters that look like misspellings of known ones. */
   readonly misspelt: readonly string[];
@@ -36,7 +36,7 @@ export interface EmbedModel {
   set(fields: Partial<EmbedState>): void;
   /** Loads a variant of a challenge and shows it. Rejects if it cannot be loaded. */
   loadChallenge(challenge: string, seed: number): Promise<void>;
-  /** Shows other content, paused at its instant. */
+  /** Shows different content, paused at its starting time. */
   show(content: EmbedContent): void;
   /** Goes to the next or previous step, or key moment if there are no steps. Returns false if there is none. */
   step(direction: -1 | 1): boolean;
@@ -47,11 +47,11 @@ export interface EmbedModel {
   toggle(): void;
   /** The synced copies; null if the embed is not synced. */
   copies: SyncedEmbeds | null;
-  /** The lecture view is open and handles the keys. */
+  /** Whether the lecture view is open, in which case it handles the keyboard. */
   inLecture: boolean;
   /** Closes the lecture view, because the synced embeds have left it. */
   leaveLecture?: () => void;
-  /** The run is still the one that the options name. */
+  /** Whether the run is still the one that the options specify. */
   isUntouched(): boolean;
 }
 
@@ -63,12 +63,14 @@ export interface SyncedEmbeds {
   hasOthers(): boolean;
   /** Whether this embed has joined others and shows their state. */
   hasJoined(): boolean;
-  /** Changes the store without sending it. Afterwards the store shows the shared state. */
+  /** Changes the store without broadcasting the changes. Afterward, the store shows the shared state again. */
   quietly(work: () => void): void;
-  /** The address of the lecture that the others are in; null if they have left it, undefined if none was reported. */
+  /**
+   * The URL hash of the lecture that the others are in. Null if they've left it, and undefined if none was reported.
+   */
   lecture(): string | null | undefined;
   /** Moves all copies into a lecture, or out of it (null). */
   sendLecture(address: string | null): void;
-  /** Called when the position of the others arrives. */
+  /** Listeners that are called when the other embeds' position arrives. */
   readonly positionListeners: Set<() => void>;
 }

@@ -2,12 +2,14 @@ import { toldStepIndex } from '../../steps/step';
 import { chapterAddress } from '../../store/route';
 import type { EmbedModel } from './embed-state-types';
 
-/** The address of the full page, which is in the folder of the embed. */
+/** The URL of the full page, which is in the same folder as the embed. */
 export function fullPageUrl(hash: string): string {
   return new URL(`./${hash}`, window.location.href.replace(/[?#].*$/, '')).href;
 }
 
-/** The address of the same challenge, or of the same step in the reader. Null where only a run can say what is shown. */
+/**
+ * The URL hash that opens the same challenge or step on the full page. Null if the link has to encode the run instead.
+ */
 export function lessonAddressOf({ state, isUntouched }: EmbedModel): string | null {
   const { content, player } = state();
   const { challenge, story, what } = content;
@@ -19,6 +21,6 @@ export function lessonAddressOf({ state, isUntouched }: EmbedModel): string | nu
   );
 }
 
-/** The address of what the embed shows, on the full page. Null until it is known. */
+/** The URL hash that opens the embed's current content on the full page. Null until it's known. */
 export const fullPageUrlForEmbed = (embed: EmbedModel): string | null =>
   lessonAddressOf(embed) ?? embed.store.address();

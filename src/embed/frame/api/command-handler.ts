@@ -1,4 +1,4 @@
-/** Carries out the commands of a host. Rejects with a message when a command fails. */
+/** Runs the commands that a host page sends. A failed command rejects with an error message. */
 
 import { DEFAULT_PROTOCOL } from '../../../engine/protocols/default-protocol';
 import type { NonRaftProtocolId } from '../../../engine/protocols/protocol-registry';
@@ -23,7 +23,7 @@ import type { EmbedModel } from '../embed-state-types';
 import { fullPageUrl, lessonAddressOf } from '../full-page-url';
 import { describeClusterForScreenReader } from './describe-cluster';
 
-/** Carries out the command in a message, if there is one and its sender may give it, and replies. */
+/** Runs the command in a message, if it has one and the sender is allowed to give it, and then replies. */
 export function handleHostMessage(
   embed: EmbedModel,
   { data, origin }: MessageEvent,
@@ -52,14 +52,14 @@ export function handleHostMessage(
 /** The reason to refuse a command from this origin, or null. */
 function senderRefusal(from: string, only: string | null, changes: boolean): string | null {
   if (only !== null) return from === only ? null : 'This embed accepts commands from another origin only.';
-  // All sandboxes have the origin `null`, so equal ones may be different pages.
+  // Every sandboxed frame has the origin `null`, so a match on that doesn't mean it's the same site.
   const isOwn = from === window.location.origin && from !== 'null';
   return changes && !isOwn
     ? 'A page of another origin may not change the run unless the embed names it as its origin.'
     : null;
 }
 
-/** Commands about the shown instant. They wait until it is simulated. */
+/** Commands that depend on the current time. They wait until the simulation has reached it. */
 const ABOUT_NOW: readonly EmbedCommandType[] = [
   'getState',
   'getLink',
@@ -114,7 +114,7 @@ async function carryOut(embed: EmbedModel, command: EmbedCommand, host: HostPage
       return branch(embed, command.branch);
     case 'setTheme':
       embed.set({ options: { ...embed.state().options, theme: command.theme } });
-      // A lecture has its own theme until it ends.
+      // A lecture has its own theme, so the new one only applies once the lecture ends.
       return embed.inLecture ? undefined : store.setSettings({ theme: command.theme });
     case 'setLang':
       embed.set({ options: { ...embed.state().options, lang: command.lang } });
@@ -151,7 +151,7 @@ function refusalOf(embed: EmbedModel, { type }: EmbedCommand): string | null {
 
 const linkOf = async (embed: EmbedModel): Promise<string> => lessonAddressOf(embed) ?? embed.store.link();
 
-/** Embed code for this run at this instant, with the other options as they are. */
+/** The embed code for the current run and time, with the other options unchanged. */
 async function embedCode(embed: EmbedModel): Promise<string> {
   const { store, state } = embed;
   const hash = await linkOf(embed);
@@ -169,7 +169,7 @@ async function embedCode(embed: EmbedModel): Promise<string> {
     return iframeCode({ ...own, story, run, t: { type: 'cue', id: stepId }, from: first, to }, fullPageUrl(hash));
   }
   const t = { type: 'time', at: store.time() } as const;
-  // Some scenarios need only their name.
+  // If the link has no encoded run, the protocol and the scenario's name identify it.
   const named = { protocol: fields.get('protocol') as NonRaftProtocolId, scenario: fields.get('scenario') };
   const times = content.story === null ? { from, to } : { from: null, to: null };
   return iframeCode({ ...own, ...(run === null ? named : { run }), t, ...times }, fullPageUrl(hash));
@@ -184,7 +184,7 @@ async function seek(embed: EmbedModel, { to, play }: Extract<EmbedCommand, { typ
   }
   if (to.type === 'time') return void embed.store[play ? 'playIntoClimax' : 'seek'](to.at);
   if (!embed.goToStep(to.id)) {
-    // The step may belong to the chapter's other version, released or rewritten.
+    // The step may belong to a different version of the chapter, such as a retired one.
     const { what, story } = embed.state().content;
     const other = story && (await fetchEmbedContent({ ...what, t: to }));
     if (other?.fault !== null) throw new Error('There is no such cue.');
@@ -193,7 +193,7 @@ async function seek(embed: EmbedModel, { to, play }: Extract<EmbedCommand, { typ
   if (play) embed.state().player?.again();
 }
 
-/** Returns the number of steps made. */
+/** Steps forward or backward, and returns the number of steps taken. */
 function step({ store, step, state }: EmbedModel, { by, n }: Extract<EmbedCommand, { type: 'step' }>): number {
   const direction = n > 0 ? 1 : -1;
   if (by === 'cue' && state().player === null) throw new Error('There are no cues.');
@@ -264,7 +264,7 @@ function stateOf(embed: EmbedModel): unknown {
   };
 }
 
-/** The id of the step that was reached last; null before a run's first bookmark. */
+/** The ID of the last step reached, or null if there are no steps or the first bookmark is still ahead. */
 function stepIdOf({ store, state }: EmbedModel): string | null {
   const { player, content } = state();
   const step = player?.steps[player.position().index];
@@ -272,7 +272,7 @@ function stepIdOf({ store, state }: EmbedModel): string | null {
   return step === undefined || isAhead ? null : step.id;
 }
 
-/** The servers in Raft's terms, or in those of their own protocol. */
+/** Describes the servers' state, using Raft's fields or those of the run's protocol. */
 function serversOf(store: AppStore): object {
   const { kit } = store.getState().session.trace;
   if (kit.id !== DEFAULT_PROTOCOL) {
@@ -310,13 +310,14 @@ function iframeCode(options: Partial<EmbedOptions>, link: string): string {
   });
 }
 
-// A distant instant takes time to simulate. The reply is sent when it is ready.
-
-/** How much to simulate before yielding: virtual microseconds, real milliseconds. */
+/** The simulation advances `SLICE` virtual microseconds at a time, and yields after `BUDGET` real milliseconds. */
 const SLICE = 250_000;
 const BUDGET = 12;
 
-/** Resolves when the play head has reached its target. Frames move it too, while the embed is visible. */
+/**
+ * Resolves when the play head has reached its target, which can take a while if that's far ahead. It simulates by
+ * itself, because animation frames only move the play head while the embed is visible.
+ */
 async function arrival(store: AppStore): Promise<void> {
   for (let goal = store.goal(); goal !== null; goal = store.goal()) {
     const { trace } = store.getState().session;

@@ -5,7 +5,7 @@ import { protocolTextAdapterOf } from '../../../picture/texts/protocol-text-adap
 import type { AppStore } from '../../../store';
 import { describeStage } from '../../../views/screen-reader/describe-stage';
 
-/** What a store shows. Loads the words first. */
+/** Describes the cluster in a store, after loading the texts. */
 export async function describeClusterForScreenReader(store: AppStore, language: Language): Promise<string[]> {
   const { id } = store.getState().session.trace.kit;
   const [texts, speak] = await Promise.all([loadTexts(language), protocolTextAdapterOf(id)?.load(language)]);

@@ -19,7 +19,7 @@ interface Listener {
 }
 
 export interface HostPageBridge {
-  /** Sends an event to the host, and to others that have subscribed. */
+  /** Sends an event to the host page and to any other window that has subscribed. */
   emit(event: string, fields?: object): void;
   /** Sends a raw message to the host, such as a command for reveal.js. */
   post(message: unknown): void;
@@ -52,7 +52,7 @@ export function openHostPageBridge({ embed, root, destroy }: BridgeParts, inbox:
       else if (listeners.length < LISTENERS_MOST) listeners.push({ to, origin: where, events: new Set(events) });
     },
   });
-  // Most hosts never send a command.
+  // The command handler loads on demand, because most hosts never send a command.
   const onMessage = (event: MessageEvent) => {
     const from = event.source as Window | null;
     if (from === null || from === window) return;
@@ -83,7 +83,7 @@ function isWanted(events: ReadonlySet<string>, event: string): boolean {
   return events.has(event) || events.has('*') || events.has(event.replace(/:.*/, ':*'));
 }
 
-/** Sends the changes of the store as events. */
+/** Turns changes in the store into events for the host. */
 function watchStore(embed: EmbedModel, tell: HostPageBridge['emit']): () => void {
   const { store } = embed;
   let sentAt = Number.NEGATIVE_INFINITY;
@@ -123,7 +123,7 @@ function watchStore(embed: EmbedModel, tell: HostPageBridge['emit']): () => void
     let index = player.position().index;
     let { goal } = player.position();
     stopSteps = player.subscribe(() => {
-      // The first bookmark is reached without a change of index.
+      // Arriving at the first bookmark doesn't change the index, so check the goal too.
       const hasArrived = goal === player.position().index && player.position().goal === null;
       goal = player.position().goal;
       if (player.position().index === index && !hasArrived) return;
@@ -139,10 +139,9 @@ function watchStore(embed: EmbedModel, tell: HostPageBridge['emit']): () => void
   };
 }
 
-// Reports the preferred height to the host, in the formats that hosts understand.
-
 /**
- * Reports the height now and after each change. It depends on the width and the content, never on the current height.
+ * Reports the embed's preferred height to the host, now and whenever it changes. It depends on the width and the
+ * content, never on the current height.
  */
 function announceHeight(root: HTMLElement, post: (message: unknown) => void): () => void {
   let sent = 0;
@@ -206,7 +205,7 @@ function heightOfCaption(text: HTMLElement): number {
   return Math.max(NARROW_CAPTION_HEIGHT_PX, said + Number.parseFloat(paddingTop) + Number.parseFloat(paddingBottom));
 }
 
-/** The height of a challenge: the question is beside the pictures or below them. */
+/** The preferred height of a challenge, whose question is beside the pictures or, in a narrow frame, below them. */
 function challengeHeight(question: HTMLElement, width: number): number {
   const asked = question.firstElementChild?.scrollHeight ?? 0;
   return width < NARROW_EMBED_WIDTH ? PREFERRED_STAGE_HEIGHT + asked : Math.max(PREFERRED_STAGE_HEIGHT, asked);

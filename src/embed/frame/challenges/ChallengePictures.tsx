@@ -8,7 +8,7 @@ interface AskedPicturesProps {
   readonly stage: ReactNode;
 }
 
-/** The cluster beside an editor. */
+/** The cluster that's shown beside the code editor. */
 export function ChallengePictures({ stage }: AskedPicturesProps) {
   const texts = useTexts(EMBED_TEXTS);
   const servers = useAppState((state) => state.session.run.config.servers);

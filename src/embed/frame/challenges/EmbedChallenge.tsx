@@ -25,7 +25,10 @@ import { challengeAnswerEventPayload, challengePredictEventPayload, type Reporte
 
 const Level = lazy(async () => ({ default: (await import('./EmbedLevel')).EmbedLevel }));
 
-/** The texts of one challenge; null for a level of "Be a server", which reads its own. Rejects when loading fails. */
+/**
+ * Loads a challenge's texts, and rejects if that fails. Resolves to null for a level of "Be a server", which gets its
+ * texts elsewhere.
+ */
 async function loadTextsOfChallenge(language: Language, id: string): Promise<ChallengeTexts | null> {
   if (levelIdOfChallenge(id) !== null) {
     await Promise.all([CHALLENGE_LIST_TEXTS.load(language), LEVEL_TEXTS.load(language)]);
@@ -49,7 +52,7 @@ export interface EmbedChallengeProps {
 /** A challenge: the run is paused, the reader predicts, then the run plays and the prediction is compared with it. */
 export function EmbedChallenge(props: EmbedChallengeProps) {
   const { embed, challenge, fallback } = props;
-  // The host may load the same challenge again, which starts without answers.
+  // If the host loads the same challenge again, it must start over without answers.
   const [loads, setLoads] = useState({ challenge, count: 0 });
   if (loads.challenge !== challenge) setLoads({ challenge, count: loads.count + 1 });
   const { data: words, failed, retry } = useLocalizedResource(loadTextsOfChallenge, challenge.id);
@@ -113,7 +116,7 @@ function AskedChallenge({ embed, challenge, player, words }: AskedChallengeProps
       language: texts.language,
       responseTimeMs: times.current.thought,
       now: Date.now(),
-      // Available in secure contexts only.
+      // `randomUUID` is only available in secure contexts.
       uuid: globalThis.crypto?.randomUUID?.(),
     };
   };

@@ -30,7 +30,7 @@ export function EmbedCodeExercise({ embed, challenge }: EmbedCodeExerciseProps) 
   const next = USER_FUNCTION_EXERCISES[USER_FUNCTION_EXERCISES.indexOf(exercise) + 1];
   const change = (text: string) => {
     setSource(text);
-    // The full page opens with what the reader has written.
+    // Keep the reader's code in the link to the full page.
     const { content } = embed.state();
     const address = userFunctionAddress(exercise.id, text);
     embed.set({ content: { ...content, challenge: { ...challenge, address } } });

@@ -13,7 +13,7 @@ import { FullPageLink } from '../views/EmbedControlBar';
 /** The height that a challenge or a level requests from the host page, in pixels. */
 const HEIGHT = 560;
 
-/** From this width, a low frame has its words beside the picture. A narrower one scrolls. */
+/** At this width or more, a short frame shows the text beside the picture. A narrower one scrolls instead. */
 const LEAST_FLAT_WIDTH = 480;
 
 export function EmbedExercise({ title, exercise }: { readonly title: string; readonly exercise: ExerciseView }) {

@@ -13,7 +13,7 @@ interface LevelProps {
   readonly player: LevelPlayer;
 }
 
-/** A level of "Be a server", which leads on to the next. */
+/** A level of "Be a server", with a button that loads the next level. */
 export function EmbedLevel({ embed, level, player }: LevelProps) {
   const words = useTexts(LEVEL_TEXTS);
   const next = LEVELS.at(LEVELS.indexOf(level) + 1);

@@ -1,6 +1,6 @@
 import type { CodeEditorProps } from '../../../activities/code-editor/CodeEditor';
 
-/** The lightest editor, for embeds. */
+/** A plain text area, which keeps the embed smaller than the full code editor would. */
 export function PlainTextEditor({ label, source, onChange }: CodeEditorProps) {
   return (
     <textarea

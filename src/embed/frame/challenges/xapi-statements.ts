@@ -1,9 +1,9 @@
-/** What a reader predicted and what happened, for hosts: as plain fields, and as xAPI 1.0.3 statements. */
+/** Reports a reader's prediction and its outcome to the host page, as plain fields and as xAPI 1.0.3 statements. */
 
 import type { ChallengeQuestionPart } from '../../../content/challenges';
 import type { Language } from '../../../i18n';
 
-/** One part of the question, with its choices in words. */
+/** One part of the question, with its answers as text. */
 interface AnsweredPart {
   readonly part: Pick<ChallengeQuestionPart, 'id'>;
   readonly question: string;
@@ -23,7 +23,7 @@ export interface ReportedPrediction {
   readonly question: string;
   readonly confidence: string;
   readonly parts: readonly AnsweredPart[];
-  /** The folder of the page, with a trailing slash. Ids start with it. */
+  /** The URL of the page's folder, with a trailing slash. It's the prefix for xAPI IDs. */
   readonly base: string;
   readonly language: Language;
   /** Time from showing the question to locking the answer, in real milliseconds. */
@@ -82,7 +82,7 @@ export function puzzleWinEventPayload({ task, moves, fewest, link, ...won }: Won
   return { ...answer, moves: moves.length, fewest, link };
 }
 
-/** The reader is an anonymous account, which the host page replaces. */
+/** Builds an xAPI statement. The actor is an anonymous account, which the host page can replace with its user. */
 function statement(event: StatementKind, predicted: ReportedPrediction): object {
   const { base, language, parts, responseTimeMs, now, uuid } = predicted;
   const right = parts.filter(({ isRight }) => isRight).length;

@@ -18,13 +18,13 @@ import type { createBookmarkPlayer } from '../playback/bookmark-player';
 export type EmbedLoadErrorKind = 'run' | 'code' | 'scenario' | 'story' | 'step' | 'challenge';
 
 export interface EmbedStoryContent extends Story {
-  /** Loads it in another language; see `STORY_CACHE`. Empty for a typed lesson. */
+  /** The story's key in `STORY_CACHE`, for loading it in another language. Empty for a custom lesson. */
   readonly key: string;
   createPlayer(store: AppStore, drivesPlayback: () => boolean): StepPlayer;
   pressNext(player: StepPlayer): boolean;
 }
 
-/** The bookmarks in the shown part of a run, which are its steps. */
+/** The bookmarks in the visible part of a run, which serve as its steps. */
 export interface EmbedBookmarks {
   readonly steps: readonly Step[];
   readonly createPlayer: typeof createBookmarkPlayer;
@@ -33,7 +33,7 @@ export interface EmbedBookmarks {
 export interface EmbedExerciseIdentity {
   readonly id: string;
   readonly variant: number;
-  /** On the full page, from `#` on. */
+  /** The URL hash that opens this exercise on the full site. */
   readonly address: string;
 }
 
@@ -46,7 +46,7 @@ export interface EmbedLevelContent extends EmbedExerciseIdentity {
 /** A puzzle of the board, with the moves made so far. */
 export interface EmbedPuzzleContent extends EmbedExerciseIdentity {
   readonly puzzle: PuzzleLink;
-  /** Of a typed puzzle. */
+  /** The source text of a custom puzzle. */
   readonly text?: string;
 }
 
@@ -75,9 +75,9 @@ export interface EmbedContent {
   readonly run: AnyRun | null;
   readonly time: Microseconds;
   readonly scenario: string | null;
-  /** Where the part that is shown begins. */
+  /** The time at which the visible part of the run begins. */
   readonly from: Microseconds;
-  /** The end of the demonstration; null if the run goes on. */
+  /** The time at which the demonstration ends, or null if the run continues indefinitely. */
   readonly until: Microseconds | null;
   readonly story: EmbedStoryContent | null;
   readonly bookmarks: EmbedBookmarks | null;

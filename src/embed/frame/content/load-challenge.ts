@@ -1,4 +1,3 @@
-/** Loads challenges. */
 import { challengeVariantOfSeed } from '../../../content/challenges/variant-numbers';
 import { findPuzzle } from '../../../content/puzzles';
 import { type PuzzleLink, puzzleAddress } from '../../../store/route';
@@ -6,14 +5,14 @@ import type { EmbedContent, EmbedContentOptions } from './embed-content-types';
 
 const PUZZLE = 'puzzle-';
 
-/** The board opens the puzzle's run itself. */
+/** Adds a puzzle to the content. No run is needed, because the board opens the puzzle's run itself. */
 export const withPuzzle = (content: EmbedContent, puzzle: PuzzleLink, text?: string): EmbedContent => ({
   ...content,
   time: 0,
   challenge: { id: PUZZLE + puzzle.puzzle, variant: 1, address: puzzleAddress(puzzle), puzzle, text },
 });
 
-/** The first picture is the paused run. The question and its texts are loaded after it. */
+/** Loads only the paused run, which is enough for the first render. The question and its texts load later. */
 export async function fetchEmbedChallenge(
   plain: EmbedContent,
   id: string,

@@ -13,7 +13,7 @@ import { fetchEmbedContent, showEmbedContent } from './load-content';
 
 const MS = 1000;
 
-/** Opens this as an embed does. Captions are added to the list. */
+/** Opens these options the way an embed does. */
 async function shown(options: Partial<EmbedOptions>) {
   const whole = { ...EMBED_DEFAULTS, ...options };
   const content = await fetchEmbedContent(whole);
@@ -87,7 +87,7 @@ test('a trimmed run begins and ends with its part, and cannot be left', async ()
 test('late in a run, `t` counts beside `from`', async () => {
   const t = { type: 'time', at: 7048 * MS } as const;
   const { page, store } = await shown({ seed: 1, t, from: 7030 * MS });
-  // The clock of the test stands still within a frame, so a frame at the start of the seek is made by hand.
+  // The fake clock doesn't advance within a frame, so trigger a frame by hand at the start of the seek.
   store.move(page.now, false);
   for (let n = 0; n < 5; n++) page.pass(16);
   expect(store.time()).toBe(t.at);

@@ -1,4 +1,4 @@
-/** Loads what an embed shows: the run and the instant that its options name. */
+/** Loads the run and the starting time that an embed's options specify. */
 
 import { loadScenario } from '../../../content/load-scenario';
 import { DEFAULT_PROTOCOL } from '../../../engine/protocols/default-protocol';
@@ -29,7 +29,7 @@ export async function fetchEmbedContent(what: EmbedContentOptions, language = sh
   return content;
 }
 
-/** A run's steps are its bookmarks, or those of its scenario. Their numbers are their ids. */
+/** Turns a run's bookmarks, or the steps of its scenario, into the embed's steps. Their IDs are their numbers. */
 async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
   const { what, run, from, until } = content;
   if (what.run === null || run === null || (run.bookmarks ?? run.text) === undefined) return content;
@@ -63,8 +63,8 @@ async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
 }
 
 /**
- * Whether the story needs the reader's controls: one timeline cannot show several scenes, stored words, invitations to
- * act, or a language that we have no texts for.
+ * Whether the story needs the full reader's controls. A single timeline can't handle several scenes, entries drawn as
+ * words, invitations to act, or a language that we have no texts for.
  */
 const needsReader = ({ steps }: Story): boolean =>
   steps.some(
@@ -105,7 +105,7 @@ async function find(what: EmbedContentOptions, language: Language): Promise<Embe
     await (await import('../../../engine/protocols/load-detected-protocol')).loadDetectedProtocol(`#run=${what.run}`);
     const run = (await importLinkCodec()).decodeRun(what.run);
     if (!run.ok) return { ...plain, fault: 'run' };
-    // User code runs only after a click on the full page.
+    // Embeds never run user code. That takes a click on the full page.
     if (run.value.config.code !== undefined) return { ...plain, fault: 'code' };
     return { ...plain, run: run.value, fault: stepId === null ? null : 'step' };
   }
@@ -114,7 +114,7 @@ async function find(what: EmbedContentOptions, language: Language): Promise<Embe
   if (what.story !== null) return (await import('./load-story')).fetchEmbedStory(plain, what.story, language);
   const fault = stepId !== null || [what.from, what.to].some((at) => typeof at === 'string') ? 'step' : null;
   const name = qualifiedScenarioName(what.protocol, what.scenario);
-  // A protocol alone begins with its first scenario.
+  // If only a protocol is given, it opens with its first scenario, unless `servers` or `seed` asks for a new cluster.
   const isNew = what.scenario === null && (what.servers !== null || what.seed !== null);
   if (name === '' || isNew) return { ...plain, fault };
   const found = await loadScenario(name);
@@ -123,7 +123,7 @@ async function find(what: EmbedContentOptions, language: Language): Promise<Embe
   return { ...plain, run, time: time || start, scenario: id, until, fault };
 }
 
-/** A store that runs only while visible, stores nothing, and leaves the address alone. */
+/** Creates a store that runs only while the embed is visible, saves nothing, and never changes the URL. */
 export function createEmbedStore(visibility: EmbedVisibility, options: EmbedOptions, content: EmbedContent): AppStore {
   const base = browserEnvironment(undefined, null, null);
   const environment: StoreEnvironment = {
@@ -133,7 +133,7 @@ export function createEmbedStore(visibility: EmbedVisibility, options: EmbedOpti
     findScenario: (id) => (id === content.scenario && content.run !== null ? { run: content.run, climax: null } : null),
     isHidden: () => !visibility.isVisible(),
     onVisibility: visibility.onChange,
-    // The first picture does not need any of these.
+    // The first render needs neither of these, so they wait until the embed is visible.
     loadLinks: () => whenVisible(visibility).then(base.loadLinks),
     loadMonitor: (kit) => whenVisible(visibility).then(() => base.loadMonitor(kit)),
   };
@@ -144,13 +144,15 @@ export function createEmbedStore(visibility: EmbedVisibility, options: EmbedOpti
   return store;
 }
 
-/** Nothing says what to show, so it is a new cluster in which only the reader writes. */
+/**
+ * Whether the options don't specify what to show. The embed then gets a new cluster in which only the reader writes.
+ */
 export const isUnnamedCluster = (
   { servers, seed }: Pick<EmbedOptions, 'servers' | 'seed'>,
   { run, what }: EmbedContent,
 ): boolean => (run ?? what.servers ?? servers ?? what.seed ?? seed) === null;
 
-/** Shows the content, paused at its instant. */
+/** Shows the content, paused at its starting time. */
 export function showEmbedContent(
   store: AppStore,
   { servers, seed, speed, loop }: EmbedOptions,
@@ -173,7 +175,7 @@ export function showEmbedContent(
   if (loop !== null && content.challenge === null) store.setLoop(loop.from, loop.to);
 }
 
-/** Resolves after the first visible picture, when the browser is idle. */
+/** Resolves shortly after the embed becomes visible, which leaves time for the first render. */
 function whenVisible(visibility: EmbedVisibility): Promise<void> {
   return new Promise((done) => {
     const rest = () => setTimeout(done, 100);

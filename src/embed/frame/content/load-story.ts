@@ -12,21 +12,21 @@ import { embeddedSteps } from './step-range';
 export async function fetchEmbedStory(plain: EmbedContent, id: string, language: Language): Promise<EmbedContent> {
   const { t } = plain.what;
   const entry = findChapter(id);
-  // An address with a time refers to the chapter's retired version, whose cache key is the chapter's id.
+  // A link with a time refers to the chapter's retired version, whose cache key is the chapter's ID.
   const key = entry?.released && plain.time > 0 ? id : storyKeyOf(id, t.type === 'cue' ? t.id : null);
   if (key === '' || entry?.together) return { ...plain, fault: 'story' };
   const story = await STORY_CACHE.load(language, key);
   return story === null ? { ...plain, fault: 'story' } : withStory(plain, story, key);
 }
 
-/** @param usual the index of the first step, unless the options name one */
+/** @param usual the index of the step to start at, if the options don't specify one */
 export function withStory(plain: EmbedContent, story: Story, key = '', usual = 0): EmbedContent {
   const { t, word } = plain.what;
   const all = stepsWithWord(story, word ?? '');
   const range = embeddedSteps(story, all, plain.what);
   const steps = range ?? all;
   const wanted = t.type === 'cue' ? t.id : all[usual].id;
-  // An embed that begins with a part begins with its opening.
+  // If the embed starts at the beginning of a part, show that part's opening screen first.
   const named = steps[0].standsAt === wanted ? 0 : steps.findIndex(({ id }) => id === wanted);
   const first = Math.max(0, named);
   const { run, time, scenario = null } = steps[first];

@@ -1,9 +1,12 @@
 import { closestSpelling } from '../../../engine/spelling-suggestions';
 import { EMBED_PARAMETER_NAMES } from '../../protocol/embed-client';
 
-/** The element has these beside the parameters of `embed.html`. */
+/** The parameters of `embed.html`, plus the attributes that only the custom element has. */
 const NAMES: readonly string[] = [...EMBED_PARAMETER_NAMES, 'load', 'base', 'width', 'height'];
 
-/** The name that an unknown one was meant to be, or null. Hosts add names of their own, such as `id`, `v` or `class`. */
+/**
+ * The parameter that an unknown name is probably a misspelling of, or null. Short names are ignored, because hosts add
+ * their own, such as `id` or `v`.
+ */
 export const suggestParameterName = (name: string): string | null =>
   name.length < 4 || NAMES.includes(name) ? null : closestSpelling(name, NAMES);

@@ -3,7 +3,7 @@ import { NON_RAFT_PROTOCOL_LOADERS } from '../../../engine/protocols/protocol-re
 import { type Language, PROTOCOL_STAGE_TEXTS } from '../../../i18n';
 import type { ProtocolTextAdapter } from '../../../picture/texts/protocol-text-adapter';
 
-/** Undefined for Raft, or if it cannot be loaded. */
+/** Resolves to undefined for Raft, or if the texts can't be loaded. */
 export async function preloadProtocolTexts(
   language: Language,
   protocol: string,

@@ -3,8 +3,8 @@ import { withOpenings } from '../../../steps/parts';
 import type { Step, Story } from '../../../steps/step';
 
 /**
- * The steps between `from` and `to`, where these name steps; null if there are no such steps. Without `from`, a range
- * that ends at a step begins at `t`.
+ * The steps from `from` to `to`, if those options name steps, or null if there's no such range. If only `to` names a
+ * step, the range begins at `t`.
  */
 export function stepsInRange<S extends Step>(
   steps: readonly S[],
@@ -19,7 +19,10 @@ export function stepsInRange<S extends Step>(
   return steps.slice(first, last + (steps[last].question ? 2 : 1));
 }
 
-/** The steps of a story that an embed shows. The parts of an excerpt, and those of a typed lesson, stand alone. */
+/**
+ * The steps of a story that an embed shows. In an excerpt or a custom lesson, each part gets its opening and its rule
+ * so that it can stand alone.
+ */
 export function embeddedSteps(
   { id }: Pick<Story, 'id'>,
   steps: readonly Step[],

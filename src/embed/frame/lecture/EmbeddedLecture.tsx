@@ -1,4 +1,4 @@
-/** A lecture in an embed, on the embed's store. */
+/** A lecture inside an embed, which shares the embed's store. */
 import { RUN_LIMITS } from '../../../engine/share/run-limits';
 import { type AnyRun, type Bookmark, withBookmarks } from '../../../engine/sim';
 import { BOOKMARK_TEXTS, type Texts } from '../../../i18n';
@@ -23,15 +23,18 @@ import '../../../presenting/lecture.css';
 import { loadStoryPlan, planOfStory } from '../../../presenting/plan/story-plan';
 import type { Story } from '../../../steps/step';
 
-/** The lecture to open: a story, else the run on stage with these moments as steps if it has no bookmarks. */
+/**
+ * Describes the lecture to open. Without a story, it presents the current run, using `moments` as its steps if the run
+ * has no bookmarks.
+ */
 export interface EmbeddedLectureRequest {
   readonly story: Story | null;
   readonly stepId: string | null;
   readonly title: string;
   readonly moments: readonly NamedInstant[];
-  /** The address of a lecture in progress, which replaces the fields above; null: none. */
+  /** The URL hash of a lecture in progress, which overrides the fields above. Null if there's none. */
   readonly source: string | null;
-  /** The address before a reload, or null to start at the current instant. */
+  /** The lecture's URL hash before a reload, or null to start at the current time. */
   readonly address: string | null;
 }
 
@@ -99,7 +102,7 @@ interface EmbeddedLectureProps {
   readonly onLeave: () => void;
 }
 
-/** The slide, with a button to leave that appears while the pointer moves, and stays on phones. */
+/** The slide, with an exit button that appears while the pointer is moving and is always visible on phones. */
 export function EmbeddedLecture({ session, allows, onLeave }: EmbeddedLectureProps) {
   const leave = useLeaveProps(session);
   const isIdle = useIdlePointer();

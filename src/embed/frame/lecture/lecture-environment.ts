@@ -17,7 +17,7 @@ export const readStoredLecture = () => stored().load('sessionStorage');
 
 export const clearStoredLecture = (): void => void stored().update(() => null, 'sessionStorage');
 
-/** How long the note that there is no lecturer window stays, in milliseconds. */
+/** How long to show the note that the instructor's window couldn't be opened, in milliseconds. */
 const NOTE_DURATION_MS = 8000;
 
 function say(text: string): void {
@@ -30,9 +30,9 @@ function say(text: string): void {
 }
 
 /**
- * The environment of a lecture in a frame.
+ * The environment for a lecture in a frame.
  *
- * @param noWindow explains why there is no lecturer window
+ * @param noWindow the message to show if the instructor's window can't be opened
  */
 export function embedLectureEnvironment(
   embed: EmbedModel,
@@ -50,14 +50,14 @@ export function embedLectureEnvironment(
       stored().update(() => ({ state, address }), 'sessionStorage');
     },
     openWindow: (address, name) => {
-      // Without an origin, the opened window could not follow this frame.
+      // If this frame has an opaque origin, the new window couldn't stay in sync with it.
       const opened =
         window.origin === 'null' ? null : window.open(fullPageUrl(address), name, 'popup,width=1200,height=760');
       if (opened === null) say(noWindow);
     },
     onEnd: (direction) => {
       navigateSlideDeck(hostDeck(embed), direction, direction > 0 ? 'PageDown' : 'PageUp');
-      // From here on the presenter's remote controls the deck.
+      // Return the focus to the host page, so that the presenter's remote controls the deck again.
       if (window.parent !== window) window.parent.focus();
     },
   };

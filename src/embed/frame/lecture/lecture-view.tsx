@@ -25,9 +25,9 @@ import { clearStoredLecture, embedLectureEnvironment, readStoredLecture } from '
 const JOIN_TIMEOUT_MS = 500;
 
 interface OpenLectureOptions {
-  /** The page was reloaded during the lecture. */
+  /** Whether the page was reloaded during the lecture. */
   readonly again?: boolean;
-  /** The address of a lecture that other embeds are already in. */
+  /** The URL hash of a lecture that other embeds are already in. */
   readonly along?: string;
 }
 
@@ -130,7 +130,7 @@ function show(embed: EmbedModel, session: LectureSession, within: (view: React.R
 /** The commands of a presenter's remote. */
 const REMOTE: readonly string[] = ['slideNext', 'slideBack', 'black', 'close'];
 
-/** Whether the steps of the lecture are those of the embed's chapter. */
+/** Whether the lecture has the same steps as the embed's chapter. */
 function tellsStory(embed: EmbedModel, { plan: { steps } }: LectureSession): boolean {
   const { player, content } = embed.state();
   return (
@@ -162,7 +162,7 @@ function keepInStep(embed: EmbedModel, session: LectureSession): () => void {
   };
 }
 
-/** Moves the embed to the lecture's instant, without the bookmarks that the lecture generated. */
+/** Moves the embed to the lecture's current time, and drops the bookmarks that the lecture generated. */
 function returnToEmbed(embed: EmbedModel, session: LectureSession): void {
   const { content } = embed.state();
   if (content.story !== null || embed.isUntouched() || session.state().improvised) return;

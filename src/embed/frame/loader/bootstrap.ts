@@ -1,4 +1,4 @@
-/** Runs first in `embed.html`, as a classic script: loads the embed, and shows a prerendered placeholder. */
+/** A classic script that runs first in `embed.html`. It loads the embed and shows a prerendered placeholder. */
 import './old-browser-warning';
 import { negotiateLanguage } from '../../../i18n/language';
 import { type PrerenderedEmbeds, showPrerendered } from '../../../store/loading/prerendered';
@@ -8,11 +8,14 @@ import { loadEmbedChunk, requireEmbedChunk } from './module-loader';
 /** Inserted by the build: the prerendered markup of new clusters. */
 declare const PRERENDERED: PrerenderedEmbeds | null;
 
-/** The parameters that allow a prerendered placeholder. Any other may change the first picture. */
+/** The parameters that are compatible with a prerendered placeholder. Any other could change the first render. */
 const PRERENDER_SAFE_PARAMETERS =
   'scenario servers seed lang theme allow autoplay hotkeys load motion origin speed'.split(' ');
 
-/** Wider frames have the caption beside the cluster; lower ones fold the views. */
+/**
+ * The placeholder only fits frames that are narrower than this width and at least this tall. Others use a different
+ * layout.
+ */
 const FRAME = { width: 520, height: 480 };
 
 /** The prerendered markup for these options; undefined if there is none. */

@@ -6,7 +6,7 @@
 interface Module {
   /** The scripts and style sheets that it imports. */
   readonly needs: readonly string[];
-  /** As in CommonJS, but for a module that is not loaded yet `require` returns a promise, like `import()`. */
+  /** Works like a CommonJS module, except that `require` returns a promise for a module that hasn't loaded yet. */
   readonly run: (require: (name: string) => unknown, exports: object) => void;
   exports?: object;
 }
@@ -69,7 +69,7 @@ export function requireEmbedChunk(file: string): object {
   return module.exports;
 }
 
-/** @param name as seen from another module, in the same folder */
+/** @param name the module's path, relative to another module in the same folder */
 function require(name: string): unknown {
   const file = name.replace('./', 'embed/');
   return loadedFiles.has(file) ? requireEmbedChunk(file) : loadEmbedChunk(file).then(() => requireEmbedChunk(file));
