@@ -1,4 +1,4 @@
-/** What readers may do, as the author allows. */
+/** Decides what readers may do, based on the permissions that the embed's author has granted. */
 import type { EmbedPermission } from '../../engine/share/embed-options';
 import type { AnyAction } from '../../engine/sim';
 import { type UiCommandId, uiCommandById } from '../../store';
@@ -42,7 +42,7 @@ const PERMISSION_BY_ACTION: Readonly<Record<Exclude<AnyAction['type'], 'inGroup'
   transfer: 'config',
   compact: 'config',
   setOptions: 'rules',
-  // It can break safety, which `crash` has never allowed.
+  // Wiping a disk can violate safety, which the `crash` permission has never allowed.
   wipe: 'rules',
   decide: 'rules',
 };

@@ -30,7 +30,7 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
   const inbox = openHostMessageQueue();
   const askDeck = listenToSlideVisibility(inbox);
   const fields = [...fieldsOf(window.location)];
-  // Without parameters, it is a running cluster.
+  // An embed without parameters shows a running cluster.
   const { options, faults } = parseEmbedOptions(fields.length === 0 ? [['autoplay', '1']] : fields, LANGUAGES);
   warn(faults);
   const language = negotiateLanguage(options.lang, navigator.languages);
@@ -96,7 +96,7 @@ const FAULTS: Readonly<Record<EmbedLoadErrorKind, string>> = {
   step: 'There is no such cue: the beginning is shown.',
 };
 
-/** If even the texts cannot be loaded, shows the same still picture as without scripts. */
+/** If even the texts can't be loaded, shows the static picture from the `<noscript>` element. */
 function showStill(root: HTMLElement): void {
   root.innerHTML = document.querySelector('noscript')?.textContent ?? '';
 }
@@ -131,10 +131,10 @@ function InLanguage({ initial, speak }: { readonly initial: Texts; readonly spea
   );
 }
 
-/** The parameters that pym.js adds to the address of every frame. */
+/** The parameters that pym.js adds to the URL of every frame. */
 const PYM_PARAMETERS = ['childId', 'initialWidth', 'parentTitle', 'parentUrl'];
 
-/** The parameters in the query, then those in the hash. */
+/** The parameters in the query string, followed by those in the hash. */
 function fieldsOf({ search, hash }: Location): [string, string][] {
   const fields = [...new URLSearchParams(search), ...new URLSearchParams(hash.slice(1))];
   return fields.filter(([name]) => !PYM_PARAMETERS.includes(name));
@@ -149,7 +149,7 @@ function warn(faults: readonly EmbedOptionError[]): void {
   console.warn(`Raftarium: ${all.join('; ')}.`);
 }
 
-/** The wheel scrolls the host page. The embed reacts to it only with a modifier key. */
+/** Leaves vertical scrolling to the host page. The embed only handles it while Ctrl or Shift is held. */
 function keepPageScrolling(): void {
   const onWheel = (event: WheelEvent) => {
     if (!event.ctrlKey && !event.shiftKey && Math.abs(event.deltaY) >= Math.abs(event.deltaX)) {

@@ -56,7 +56,7 @@ const OF_ACTIONS: { readonly [Type in AnyAction['type']]?: Kind } = {
   repair: 'repair',
 };
 
-/** All kinds of a transition, without duplicates. */
+/** The kinds of event that a transition produces, without duplicates. */
 export function clusterEventKinds(transition: AnyTransition): readonly Kind[] {
   const { action, rules, events } = transition;
   const kinds = new Set<Kind>();
@@ -72,7 +72,7 @@ export function clusterEventKinds(transition: AnyTransition): readonly Kind[] {
   return [...kinds];
 }
 
-/** A longer step of virtual time is a jump, and the events within it are not reported. In microseconds. */
+/** If the time advances by more than this many microseconds at once, it's a jump, and its events aren't reported. */
 const JUMP = 5_000_000;
 
 /** The embeds that already report cluster events. */

@@ -18,7 +18,7 @@ export type EmbedCommand =
   | {
       readonly type: 'play' | 'pause' | 'reset' | 'getState' | 'getLink' | 'getEmbedCode' | 'describe' | 'destroy';
     }
-  /** `play`: plays into the instant, and stops there. */
+  /** With `play`, the embed plays up to the target and stops there, instead of jumping. */
   | { readonly type: 'seek'; readonly to: EmbedInstant; readonly play?: true }
   | { readonly type: 'step'; readonly by: 'event' | 'key' | 'cue'; readonly n: number }
   | { readonly type: 'setSpeed'; readonly speed: EmbedOptions['speed'] }
@@ -38,13 +38,13 @@ type PageKey = (typeof PAGE_KEYS)[number];
 
 export type EmbedCommandType = EmbedCommand['type'];
 
-/** Commands that change or replace the run. Other origins may not send them. */
+/** Commands that change or replace the run. Another origin may only send them if the `origin` option names it. */
 const MUTATING_COMMANDS: readonly EmbedCommandType[] = ['act', 'load', 'reset', 'branch'];
 
 export const commandChangesRun = ({ type }: EmbedCommand): boolean => MUTATING_COMMANDS.includes(type);
 
 interface ParsedCommand {
-  /** Repeated in the reply; undefined if no reply is wanted. */
+  /** Echoed in the reply. Undefined if the sender wants no reply. */
   readonly id: string | number | undefined;
   readonly command: Result<EmbedCommand>;
 }
@@ -54,7 +54,7 @@ type Fields = Readonly<Record<string, unknown>>;
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** The messages of slide tools. */
+/** The messages that slide decks send when a slide is shown or hidden. */
 const SLIDES: Readonly<Record<string, 'play' | 'pause'>> = { 'slide:start': 'play', 'slide:stop': 'pause' };
 
 /** Parses a message. Null if it is not for an embed. */
@@ -139,7 +139,7 @@ const READERS: { readonly [Type in EmbedCommandType]: (fields: Fields) => Result
 
 const STEPS_MOST = 1000;
 
-/** Lists are written as in the options. */
+/** Joins an array of names with commas, the way that lists are written in the options. */
 function namesOf(names: unknown): unknown {
   return Array.isArray(names) && names.every((name) => typeof name === 'string') ? names.join() : names;
 }

@@ -2,10 +2,10 @@
 import type { EmbedOptionName, EmbedOptions } from '../../engine/share/embed-options';
 import type { UngroupedAction } from '../../engine/sim/run';
 
-/** Where a site has the files that `npx raftarium export public/raftarium` writes. */
+/** The default location of the files that `npx raftarium export public/raftarium` writes. */
 export const DEFAULT_EMBED_BASE = '/raftarium/';
 
-/** The parameters in the address of an embed. */
+/** The parameters in an embed's URL. */
 export const EMBED_PARAMETER_NAMES = (
   'protocol scenario story word challenge code run t from to servers seed autoplay loop speed controls views ' +
   'narration theme scale motion lang allow hotkeys sync role origin'
@@ -15,9 +15,9 @@ export const EMBED_PARAMETER_NAMES = (
 export interface EmbedCommands {
   play(): Promise<unknown>;
   pause(): Promise<unknown>;
-  /** Seeks to milliseconds of virtual time, or to a step of the chapter: `cue:` and its id. */
+  /** Seeks to a virtual time in milliseconds, or to a step of the chapter, given as `cue:` followed by its ID. */
   seek(t: number | string): Promise<unknown>;
-  /** Resolves with the number of steps made. */
+  /** Resolves with the number of steps taken. */
   step(fields?: { by?: 'event' | 'key' | 'cue'; n?: number }): Promise<unknown>;
   setSpeed(speed: EmbedOptions['speed']): Promise<unknown>;
   load(fields: {
@@ -35,7 +35,7 @@ export interface EmbedCommands {
   }): Promise<unknown>;
   reset(): Promise<unknown>;
   getState(): Promise<unknown>;
-  /** Resolves with the address of this run at this instant on the full page. */
+  /** Resolves with a link that opens this run at the current time on the full page. */
   getLink(): Promise<unknown>;
   getEmbedCode(): Promise<unknown>;
   /** Acts on the cluster, such as `{ type: 'crash', server: 2 }`. */
@@ -45,7 +45,7 @@ export interface EmbedCommands {
   setTheme(theme: EmbedOptions['theme']): Promise<unknown>;
   setLang(lang: string): Promise<unknown>;
   setViews(views: EmbedOptions['views'] | string): Promise<unknown>;
-  /** Resolves with the cluster in words. */
+  /** Resolves with a description of the cluster in sentences. */
   describe(): Promise<unknown>;
   screenshot(as?: 'svg' | 'png'): Promise<unknown>;
   /** Asks for more events, such as `['time', 'raft:leader']`. */
@@ -58,7 +58,9 @@ export const EMBED_COMMANDS = (
   'setTheme setLang setViews describe screenshot on press'
 ).split(' ') as (keyof EmbedCommands)[];
 
-/** The field for a command's argument. An argument that is an object holds the fields itself. */
+/**
+ * The message field that holds each command's argument. If the argument is an object, it supplies the fields itself.
+ */
 const FIELDS: Readonly<Record<string, string>> = {
   seek: 't',
   setSpeed: 'speed',
@@ -74,7 +76,7 @@ const FIELDS: Readonly<Record<string, string>> = {
 
 export function embedCommandPayload(type: string, argument: unknown): object {
   const isObject = typeof argument === 'object' && argument !== null && !Array.isArray(argument);
-  // An action is an object, too, but has a type.
+  // An action is also an object, but it has a `type` and goes in the `action` field.
   if (isObject && !(type === 'act' && 'type' in argument)) return argument;
   return FIELDS[type] === undefined ? {} : { [FIELDS[type]]: argument };
 }
@@ -86,10 +88,10 @@ interface PendingRequest {
   readonly reject: (error: Error) => void;
 }
 
-/** A frame that has loaded but is not ready after this time holds no embed. */
+/** If a frame isn't ready this long after it loads, we assume that it doesn't contain an embed. */
 const READY_TIMEOUT_MS = 5000;
 
-/** The embed in a frame. Commands wait until it is ready. */
+/** A client for the embed in a frame. It queues commands until the embed is ready. */
 export class EmbedClient {
   ready = false;
   readonly frame: HTMLIFrameElement;
@@ -98,7 +100,7 @@ export class EmbedClient {
   #count = 0;
   readonly #waiting = new Map<unknown, PendingRequest>();
 
-  /** @param onSilence receives the address of the page in the frame, if that does not answer */
+  /** @param onSilence called with the URL of the page in the frame if that page doesn't respond */
   constructor(frame: HTMLIFrameElement, address: string, onSilence: (page: string) => void) {
     const { origin, searchParams } = new URL(address);
     this.frame = frame;

@@ -28,7 +28,7 @@ test('a deck that starts its slide too early is heard once, from the window that
   filter.open(true);
   expect(heard).toHaveLength(1);
   expect(heard[0]).toMatchObject({ data: 'slide:start', source: deck });
-  // The deck repeats it when its speaker window opens.
+  // The deck repeats the message when its speaker window opens.
   send('slide:start');
   expect(heard).toHaveLength(1);
   send('slide:stop');

@@ -1,4 +1,4 @@
-/** Drops some messages of the host before anything else handles them. */
+/** Filters out some of the host's messages before anything else handles them. */
 
 import { type EmbedCommand, parseHostMessage } from './command-parser';
 import type { HostMessageQueue } from './host-message-queue';
@@ -23,9 +23,9 @@ export function refuseHostCommands(
 const SLIDES: readonly unknown[] = ['slide:start', 'slide:stop'];
 
 /**
- * A deck reports that its slide is shown, and reports it again when the speaker window opens. The repetition must not
- * restart playback, and neither must a first report to an embed that has joined others. The copy of the deck in the
- * speaker window (`isEcho`) is ignored.
+ * Filters a deck's slide messages. A deck reports that its slide is showing, and reports it again when the speaker
+ * window opens. That repeat must not restart playback, and neither may the first report if the embed has joined others.
+ * Messages from the copy of the deck in the speaker window (`isEcho`) are ignored.
  */
 export function filterHostMessages(
   inbox: HostMessageQueue,

@@ -12,7 +12,7 @@ export interface HostMessageQueue {
   open(answer: (event: MessageEvent) => void): () => void;
 }
 
-/** Messages wait, in order, until the embed can answer them. */
+/** Opens a queue that holds messages, in order, until the embed can handle them. */
 export function openHostMessageQueue(): HostMessageQueue {
   const guards = new Set<(event: MessageEvent) => boolean>();
   let waiting: MessageEvent[] = [];
@@ -42,7 +42,10 @@ export function openHostMessageQueue(): HostMessageQueue {
 
 const WAITING_MOST = 1000;
 
-/** The formats of our own API, AMP, Embedly and Observable (object and text), and pym.js if the host uses it. */
+/**
+ * The resize message in each format that hosts understand: ours, AMP's, Embedly's and Observable's (as an object and as
+ * text), and that of pym.js if the host uses it.
+ */
 export function iframeResizeMessages(height: number, { href, search }: Pick<Location, 'href' | 'search'>): unknown[] {
   const frame = { context: 'iframe.resize', height, src: href };
   const pym = new URLSearchParams(search).get('childId');

@@ -38,7 +38,7 @@ function textOf(children: ReactNode): string {
   return parts.join('');
 }
 
-/** A scenario's text as a figure in the page. It needs no other files, and renders its first still on a server. */
+/** Shows a scenario as a figure in the page. It needs no other files, and its first picture can be server-rendered. */
 export function Figure({ children, ...attributes }: FigureProps): ReactElement {
   const text = textOf(children).replace(/^\s*\n/, '');
   const [portal, setPortal] = useState<ShadowFigureProps['portal']>(null);

@@ -29,18 +29,18 @@ export { Figure, type FigureProps } from './Figure';
 
 /** The parameters of an embed. Times are in milliseconds of virtual time. */
 export interface RaftariumParameters {
-  /** Raft if omitted. */
+  /** Defaults to Raft. */
   readonly protocol?: NonNullable<EmbedOptions['protocol']>;
-  /** The run to show: one of these four, or else a new cluster. */
+  /** What to show. Set `scenario`, `story`, `challenge`, or `run`, or leave them all out for a new cluster. */
   readonly scenario?: string;
   readonly story?: string;
   readonly challenge?: string;
   readonly code?: string;
   /** The value of `run=` in a link. */
   readonly run?: string;
-  /** The first instant to show, or `cue:` and the id of a step of the chapter. */
+  /** The time to start at, or `cue:` followed by the ID of a step in the chapter. */
   readonly t?: number | string;
-  /** The part to show: times, or `cue:` and the ids of its first and last step. */
+  /** The range to show. `from` and `to` are each a time, or `cue:` followed by a step's ID. */
   readonly from?: number | string;
   readonly to?: number | string;
   readonly servers?: number;
@@ -83,7 +83,7 @@ export interface RaftariumEvents {
   /** Called at most four times per second. */
   readonly onTime?: (event: TimedEvent) => void;
   readonly onLink?: (event: TimedEvent & { readonly hash: string }) => void;
-  /** What happens in the cluster; `type` is `raft:leader`, `raft:commit` and so on. */
+  /** Reports events in the cluster. `type` is `raft:leader`, `raft:commit`, and so on. */
   readonly onRaft?: (
     event: TimedEvent & { readonly type: string; readonly server?: number | null; readonly term?: number | null },
   ) => void;
@@ -118,7 +118,7 @@ export const Raftarium: ForwardRefExoticComponent<RaftariumProps & RefAttributes
   const { width = usual.width, height = usual.height } = props;
   const fixed = addressOf(base, props, FIXED);
   const [shown, setShown] = useState(() => ({ fixed, address: withLive(base, props) }));
-  // React's way to derive state: it renders again before anything is shown.
+  // Setting state during render makes React render again before anything is painted.
   if (shown.fixed !== fixed) setShown({ fixed, address: withLive(base, props) });
   const { address } = shown;
 
@@ -197,7 +197,7 @@ export const Raftarium: ForwardRefExoticComponent<RaftariumProps & RefAttributes
         maxWidth: '100%',
         aspectRatio: `${width} / ${height}`,
         height: 'auto',
-        // No minimum if the author sets a height.
+        // There's no minimum height if the author sets a height.
         minHeight: usual.least(style?.height === undefined ? height : 0),
         border: 0,
         ...style,
@@ -226,7 +226,7 @@ function textOf(value: unknown): string | undefined {
   return Array.isArray(value) && value.length === 0 ? 'none' : String(value);
 }
 
-/** Calls the callback of an event: `onChallengeAnswer` for `challenge:answer`. */
+/** Calls the prop for an event, such as `onChallengeAnswer` for `challenge:answer`. */
 function callEventHandler(props: RaftariumProps, event: EmbedClientMessage): void {
   const type = String(event.type).replace(/^raft:.*/, 'raft');
   const name = `on${type.replace(/(?:^|:)(\w)/g, (_, letter: string) => letter.toUpperCase())}`;

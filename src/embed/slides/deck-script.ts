@@ -1,6 +1,6 @@
 /**
- * `embed-deck.js`, for slide decks. It passes the keys of a presenter's remote to the visible embed, without a click
- * inside, and back to the deck at the end of the story. It also gives embeds the theme of the deck.
+ * `embed-deck.js`, for slide decks. It forwards the keys of a presenter's remote to the visible embed, even if that
+ * doesn't have the focus, and back to the deck when the story ends. It also gives embeds the deck's theme.
  */
 import { isOnDarkBackground } from '../element/detect-dark-background';
 
@@ -26,7 +26,7 @@ const frames = (): HTMLIFrameElement[] =>
         frame instanceof HTMLIFrameElement && (frame.src || (frame.dataset.src ?? '')).startsWith(address),
     );
 
-/** Frames follow the host's `color-scheme`, which deck themes do not declare. */
+/** Sets each frame's `color-scheme`, which the embed follows but which deck themes don't declare. */
 function light(): void {
   for (const frame of frames()) {
     if (getComputedStyle(frame).colorScheme === 'normal')
@@ -35,7 +35,7 @@ function light(): void {
 }
 window.addEventListener('load', light);
 
-/** Safari's frames only know the preference of the reader's system. */
+/** In Safari, a frame only sees the system's color scheme, so it has to be sent the theme. */
 const isSafari = navigator.vendor.startsWith('Apple');
 
 function tellTheme(frame: HTMLIFrameElement): void {
@@ -54,11 +54,11 @@ function shownEmbed(): Window | null {
   return found?.contentWindow ?? null;
 }
 
-/** Keys that the deck handles unless an embed answers in time. */
+/** Key presses that are waiting for an embed's reply. The deck handles them if the reply doesn't come in time. */
 const waiting = new Map<string, { readonly timer: ReturnType<typeof setTimeout>; readonly key: string }>();
 let count = 0;
 
-/** Returns false if no embed is visible. */
+/** Sends a key to the visible embed. Returns false if there's none. */
 function press(key: string): boolean {
   const embed = shownEmbed();
   if (embed === null) return false;
@@ -127,10 +127,10 @@ window.addEventListener(
     if (asked !== undefined) {
       clearTimeout(asked.timer);
       waiting.delete(data.id);
-      // The embed may accept commands from another page only.
+      // The embed may reject the command if its `origin` option names another page. The deck then handles the key.
       if (!data.ok) turn(asked.key);
     }
-    // At its end an embed sends this twice, as an object and as text, so that any deck understands one of them.
+    // When its story ends, an embed sends this both as an object and as text, so that any deck understands one of them.
     if (method !== 'next' && method !== 'prev') return;
     event.stopImmediatePropagation();
     if (typeof data !== 'string') turn(method === 'next' ? 'PageDown' : 'PageUp');

@@ -7,7 +7,10 @@ import type { HostMessageQueue } from '../protocol/host-message-queue';
 const START = 'slide:start';
 const STOP = 'slide:stop';
 
-/** How long an answer may take, in milliseconds. Every embed on the slide receives the answer to any of them. */
+/**
+ * How long the deck may take to reply, in milliseconds. Each reply goes to every embed on the slide, so repeats within
+ * this time are dropped.
+ */
 const REPLY_WINDOW_MS = 5000;
 
 /**
@@ -19,7 +22,7 @@ const REPLY_WINDOW_MS = 5000;
 export function listenToSlideVisibility(inbox: HostMessageQueue): (embed: EmbedModel, bridge: HostPageBridge) => void {
   let isHeard = false;
   let startedAt = Number.NEGATIVE_INFINITY;
-  /** Going back to a slide whose chapter has finished shows its end. */
+  /** Whether the chapter has finished. Returning to its slide then shows the end instead of restarting playback. */
   let isOver = () => false;
   inbox.guard(({ data, timeStamp }) => {
     if (data !== START && data !== STOP) return false;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseSyncedPosition } from '../frame/sync/sync-embeds';
 import { detectSpeakerWindow } from './speaker-window';
 
-/** A window with frames, each of which holds a frame. */
+/** A fake speaker window whose frames are decks, each of which contains an embed's frame. */
 function speakerWith(decks: number, opener: unknown) {
   const speaker: Record<string, unknown> = { opener, length: decks };
   speaker.parent = speaker;

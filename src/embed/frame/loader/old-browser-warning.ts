@@ -20,7 +20,7 @@ function showMessage(): void {
   const note = document.createElement('p');
   note.id = 'old-browser';
   note.setAttribute('role', 'alert');
-  // Style sheets may be too new as well.
+  // The styles are inline, because an old browser may not understand the style sheets either.
   note.style.cssText = 'max-width:36em;margin:2em;font-size:18px;line-height:1.5';
   note.lang = isChinese ? 'zh-CN' : 'en';
   note.textContent = (isChinese ? chinese : english)(OLDEST_SUPPORTED_BROWSERS);

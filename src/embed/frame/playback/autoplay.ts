@@ -1,4 +1,6 @@
-/** Autoplay: only while the embed is visible, reduced motion is off, and no other embed is autoplaying. */
+/**
+ * Plays automatically, but only while the embed is visible, reduced motion is off, and no other embed is autoplaying.
+ */
 import type { EmbedModel } from '../embed-state-types';
 
 /** Without controls, automatic motion must stop within five seconds (WCAG 2.2.2). */
@@ -10,14 +12,14 @@ export function beginAutoplay(embed: EmbedModel): void {
   if (exercisePlayer !== null || options.role === 'preview') return;
   /** Aborting it releases the autoplay lock; null if the lock is neither held nor requested. */
   let turn: AbortController | null = null;
-  /** Playback was started by autoplay. */
+  /** Whether autoplay started the current playback. */
   let unasked = false;
-  /** The reader or the host has taken over, so autoplay is done. */
+  /** Whether the reader or the host has taken over, which ends autoplay. */
   let over = false;
   let played = 0;
   let since = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  /** The next change comes from autoplay, not from the reader. */
+  /** Whether the store is being changed by autoplay, as opposed to the reader. */
   let own = false;
   const doing = (work: () => void) => {
     own = true;
@@ -72,15 +74,15 @@ export function beginAutoplay(embed: EmbedModel): void {
     if (own || over) return;
     const turned = state.playback.playing !== before.playback.playing;
     const acted = state.session.revision !== before.session.revision || state.view.selection !== before.view.selection;
-    // The run pauses by itself at its end.
+    // This also ends autoplay when the run pauses by itself at its end.
     if (turned || acted) finish();
   });
   look();
 }
 
 /**
- * Starts once no other embed of this site holds the autoplay lock, and holds it until the signal aborts. Web Locks are
- * unavailable in sandboxed frames and without HTTPS: there each embed decides by itself.
+ * Calls `begin` once no other embed from this site holds the autoplay lock, and holds the lock until the signal aborts.
+ * In sandboxed frames and without HTTPS, Web Locks aren't available, so each embed decides by itself.
  */
 function awaitTurn(signal: AbortSignal, begin: () => void): void {
   const take = () =>

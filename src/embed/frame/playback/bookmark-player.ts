@@ -4,7 +4,7 @@ import { createStepPlayer, type StepPlayer } from '../../../steps/step-player';
 import type { AppStore } from '../../../store';
 import { storePlayback } from '../../../store/playback/store-playback';
 
-/** The steps of a run's bookmarks, in their order. */
+/** Converts a run's bookmarks to steps. */
 export const stepsOfBookmarks = (run: AnyRun): readonly Step[] =>
   (run.bookmarks ?? []).map(({ at, caption }, i) => ({
     id: String(i + 1),
@@ -13,7 +13,7 @@ export const stepsOfBookmarks = (run: AnyRun): readonly Step[] =>
     sentence: plainSentence(caption),
   }));
 
-/** Goes through bookmarks of the run on stage, from wherever the play head is. */
+/** Creates a player that steps through the current run's bookmarks, starting from the play head. */
 export const createBookmarkPlayer = (
   store: AppStore,
   steps: readonly Step[],

@@ -9,7 +9,7 @@ import type { EmbedModel } from '../embed-state-types';
 import { openLecture } from '../lecture/open-lecture';
 import { isCommandPermitted } from '../permissions';
 
-/** Shown beside the name of a command. */
+/** The shortcut key to show beside a command's name. */
 export const embedShortcutFor = (id: UiCommandId): string | undefined => uiCommandById(id).keys[0];
 
 /** The keys of a presenter's remote. */
@@ -23,9 +23,9 @@ export function listenToEmbedShortcuts(embed: EmbedModel, bridge: HostPageBridge
     const page = PAGES[event.key];
     if (page !== undefined && !isTyping(event.target)) {
       const hasSteps = embed.state().player !== null;
-      // Without steps, the host page may scroll.
+      // If there are no steps, let the key scroll the host page.
       if (hasSteps) event.preventDefault();
-      // While another slide is shown, the key is for the deck.
+      // Pass the key on to the deck if the embed is hidden or has no further step.
       if (!(hasSteps && embed.visibility.isVisible() && embed.step(page))) navigateSlideDeck(bridge, page, event.code);
       return;
     }
@@ -39,7 +39,7 @@ export function listenToEmbedShortcuts(embed: EmbedModel, bridge: HostPageBridge
       else player.goTo(action === 'first' ? 0 : player.steps.length - 1);
       return;
     }
-    // A challenge has its own form, and moving through the run would reveal the answer.
+    // Shortcuts are off during a challenge or a puzzle, because moving through the run would reveal the answer.
     const isAsking = exercisePlayer !== null || (content.challenge !== null && 'puzzle' in content.challenge);
     const found = hotkeys === 'off' || isAsking ? null : uiCommandForKey(event, store.getState().settings.shortcuts);
     if (found?.entry.id === 'lecture') {

@@ -5,12 +5,12 @@ export function pauseAtEnd(embed: EmbedModel): void {
   const { store, state } = embed;
   // Among synced embeds, only the one that drives playback decides when to pause.
   const drivesPlayback = () => embed.copies?.drivesPlayback() ?? true;
-  // A lecturer may go past the end.
+  // An instructor may go past the end.
   const isBound = () => !embed.inLecture && store.getState().playback.loop === null;
   const aim = () => {
     const { content, player } = state();
     const { until, story } = content;
-    // A player of steps sets its own request.
+    // A step player decides for itself where to stop.
     const isStepping = story !== null || embed.inLecture || player?.position().goal != null;
     if (until === null || isStepping || !store.getState().playback.playing) return;
     const applies = () => isBound() && embed.isUntouched();
@@ -28,7 +28,7 @@ export function pauseAtEnd(embed: EmbedModel): void {
 /** Keeps the play head within the trimmed range, unless the reader has changed the run. */
 function keepWithinTrim({ store, state, isUntouched }: EmbedModel): void {
   const { from, until, what, story } = state().content;
-  // A distant instant is reached over several frames.
+  // Use the seek's target if there is one, because a long seek takes several frames.
   const time = store.goal() ?? store.time();
   if (time < from) store.seek(from);
   else if (what.to !== null && until !== null && story === null && time > until && isUntouched()) store.seek(until);

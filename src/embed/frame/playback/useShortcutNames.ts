@@ -11,7 +11,7 @@ const KEYS = createLazyCache(async (language) => {
   };
 });
 
-/** The name of the key for a command; undefined if there is none, or if the author has switched keys off. */
+/** Returns a function that names a command's shortcut key. It gives undefined if there's none or shortcuts are off. */
 export function useShortcutNames(): (id: UiCommandId) => string | undefined {
   const nameOf = useLocalizedResource(KEYS).data;
   const hasKeys = useEmbedState(({ options }) => options.hotkeys === 'focus');

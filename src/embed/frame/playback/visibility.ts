@@ -1,9 +1,9 @@
-/** Whether the embed is visible. Nothing runs before it is, while it is scrolled away, or in a hidden tab. */
+/** Tracks whether the embed is visible. Nothing runs while it's off screen or in a hidden tab. */
 
 export interface EmbedVisibility {
-  /** Part of the embed is on the screen, and its tab is active. */
+  /** Whether part of the embed is on screen and its tab is active. */
   isVisible(): boolean;
-  /** At least half of it is. */
+  /** Like `isVisible`, but at least half of the embed must be on screen. */
   isMostlyVisible(): boolean;
   onChange(listener: () => void): () => void;
 }

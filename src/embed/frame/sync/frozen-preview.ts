@@ -7,7 +7,7 @@ import type { EmbedModel } from '../embed-state-types';
 
 const MOVING: readonly EmbedCommandType[] = ['play', 'seek', 'step', 'setSpeed'];
 
-/** Refuses commands that would change the picture. Returns a function that stops it. */
+/** Freezes the embed, rejecting any command that would change the picture. Returns a cleanup function. */
 export function freezeEmbedAsPreview(embed: EmbedModel, inbox: HostMessageQueue): () => void {
   const { store } = embed;
   embed.set({

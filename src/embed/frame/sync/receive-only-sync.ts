@@ -1,20 +1,20 @@
-/** The `audience` role of synced embeds: it sends no changes, and every change it receives replaces its own. */
+/** The `audience` role for synced embeds. It broadcasts none of its changes, and any that it receives replace them. */
 import { STORE_SYNC_PARSERS, type SyncedPlayhead, type WindowSync } from '../../../presenting/sync';
 
-/** The highest automatic speed, as virtual time per real time. */
+/** The highest automatic playback rate, as a ratio of virtual time to real time. */
 const RATE_MOST = 10;
-/** How late an instant may arrive, in real milliseconds. */
+/** How late a time update may arrive, in real milliseconds. */
 const SLACK = 200;
 
 interface Audience {
   readonly sync: WindowSync;
-  /** The reader has changed something here, and nothing has arrived since. */
+  /** Whether the reader has changed something in this embed since the last update arrived. */
   hasLocalChanges(): boolean;
 }
 
 /**
- * While it only continues what others started, it sends its position: a lecturer's hidden embed gets no frames and
- * relies on it.
+ * Wraps a sync so that local changes aren't sent. It still sends the time while it's continuing playback that another
+ * embed started, because an instructor's hidden embed gets no animation frames and relies on those updates.
  */
 export function createAudienceSync(sync: WindowSync, now: () => number): Audience {
   const all = [...Object.keys(STORE_SYNC_PARSERS), 'content', 'place'];
@@ -47,16 +47,16 @@ export function createAudienceSync(sync: WindowSync, now: () => number): Audienc
   };
 }
 
-/** Whether an update changes only the speed or time of a playing run. `isOn` checks that it is plausible. */
+/** Whether an update changes only the speed or time of a playing run. */
 function isPace(values: Readonly<Record<string, unknown>>, known: SyncedPlayhead | undefined): boolean {
   const { time, ...others } = values;
   return Object.keys(others).length === 0 && known?.playing === true && (time as SyncedPlayhead).playing;
 }
 
 /**
- * Whether an instant results from playing on from the last one sent.
+ * Whether playback could have reached `next` by continuing from `last`, without a seek.
  *
- * @param elapsed real milliseconds since the last one
+ * @param elapsed the real milliseconds since `last` was sent
  */
 export function isPlaybackContinuation(
   next: SyncedPlayhead,

@@ -1,4 +1,4 @@
-/** What the host loads into one synced embed opens in all, with its name, its end and its captions. */
+/** When the host loads content into one synced embed, this opens it in the others, with its name, end, and captions. */
 import { parseEmbedOptions } from '../../../engine/share/embed-options';
 import { RUN_LIMITS } from '../../../engine/share/run-limits';
 import { serializeEmbedOptions } from '../../../engine/share/serialize-embed-options';
@@ -9,7 +9,7 @@ import type { EmbedModel } from '../embed-state-types';
 
 const optionsIn = (query: string) => parseEmbedOptions(new URLSearchParams(query)).options;
 
-/** The options that name what was loaded last, as in an address. Challenges are never shared. */
+/** Validates the options of the most recently loaded content, given as a query string. Challenges are never shared. */
 export const parseSyncedContent: SyncValueParser = (value) =>
   typeof value === 'string' && value.length <= 2 * RUN_LIMITS.link && optionsIn(value).challenge === null
     ? value

@@ -1,6 +1,6 @@
 /**
- * Embeds with the same `sync` value show the same thing: what is done in one is done in all. The changes of an audience
- * stay its own until the others do something, and a preview never moves.
+ * Keeps embeds with the same `sync` value showing the same thing. The exceptions are an audience embed, whose changes
+ * stay local until another embed acts, and a preview, which never moves.
  */
 
 import { RUN_LIMITS } from '../../../engine/share/run-limits';
@@ -26,14 +26,14 @@ import { freezeEmbedAsPreview } from './frozen-preview';
 import { createAudienceSync } from './receive-only-sync';
 import { parseSyncedContent, syncEmbedContent } from './sync-content';
 
-/** An embed that hears of no other for this long publishes its own state. */
+/** If an embed hears from no other embed for this long, it publishes its own state. */
 const PUBLISH_DELAY_MS = 350;
-/** After this long alone it counts as the first, and later embeds follow it. */
+/** After being alone for this long, an embed counts as the first one, and later embeds follow it. */
 const FIRST_PEER_DELAY_MS = 2000;
 
 /**
- * Joins the synced copies, or stands still, as the options say. Call it before handling messages of the host. Returns a
- * function that stops it.
+ * Joins the synced embeds or freezes as a preview, depending on the options. Call it before handling any messages from
+ * the host. Returns a cleanup function.
  */
 export function joinSyncGroup(embed: EmbedModel, inbox: HostMessageQueue): () => void {
   const { sync: name, role } = embed.state().options;
@@ -98,7 +98,7 @@ function keepWith(embed: EmbedModel, all: WindowSync, isEcho: boolean, inbox: Ho
     if (position !== undefined) place.follow(position);
   });
   const copies = createCopies(all, following);
-  // An audience embed keeps playing by itself, but only the lecturer's embed decides where to pause.
+  // An audience embed keeps playing by itself, but only the instructor's embed decides where to pause.
   const isLed = () =>
     audience?.hasLocalChanges() === false && [...all.peers().values()].some(({ role }) => role !== 'audience');
   embed.copies = {
@@ -161,7 +161,7 @@ function runsOf(embed: EmbedModel) {
 
 // Synced embeds enter and leave the lecture view together.
 
-/** The address of the current lecture, or null if there is none. */
+/** Validates the URL hash of the current lecture, which is null if there's no lecture. */
 const LECTURE_READER: SyncValueParser = (value) =>
   value === null || (typeof value === 'string' && value.length <= 2 * RUN_LIMITS.link) ? value : undefined;
 

@@ -6,13 +6,16 @@ import { useAppState } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
 
 export interface EmbedBookmarkCaptionProps {
-  /** Goes through the bookmarks. */
+  /** The player that steps through the bookmarks. */
   readonly player: StepPlayer;
-  /** Shown where no bookmark has a caption. */
+  /** Shown whenever no bookmark's caption applies. */
   readonly otherwise: ReactNode;
 }
 
-/** A bookmark's caption is shown from the move to it until the next bookmark, and the last one for a virtual second. */
+/**
+ * Shows a bookmark's caption from the moment playback heads for it until the next bookmark. The last caption stays for
+ * one virtual second.
+ */
 export function EmbedBookmarkCaption({ player, otherwise }: EmbedBookmarkCaptionProps) {
   const { steps } = player;
   const { index, goal } = useSyncExternalStore(player.subscribe, player.position);

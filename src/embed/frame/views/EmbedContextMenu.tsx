@@ -6,7 +6,7 @@ import { SERVER_COMMANDS } from './server-commands';
 
 export type EmbedContextMenuProps = Pick<StageMenuProps, 'state' | 'onClose'>;
 
-/** What the reader may do to a server or a message. */
+/** The context menu of the actions that the reader may take on a server or a message. */
 export function EmbedContextMenu(props: EmbedContextMenuProps) {
   const { allow } = useEmbedState(({ options }) => options);
   const allowed = (...ids: UiCommandId[]) => ids.filter((id) => isCommandPermitted(id, allow));

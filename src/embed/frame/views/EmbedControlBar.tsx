@@ -72,7 +72,7 @@ function PlayButton() {
   );
 }
 
-/** A triangle against a line. */
+/** The step icon, which is a triangle pointing at a bar. */
 const STEP = 'M4 3.2v9.6L10.4 8ZM10.8 3.2h1.7v9.6h-1.7z';
 
 /** Inline icons, so that the control bar need not wait for the icon module. */
@@ -82,7 +82,7 @@ const Shape = (path: SVGProps<SVGPathElement>) => (
   </svg>
 );
 
-/** Opens the full page with the same step, or the same run at the same instant. */
+/** A link that opens the same step, or the same run and time, on the full page. */
 export function FullPageLink() {
   const store = useAppStore();
   const model = useEmbedModel();
@@ -94,7 +94,7 @@ export function FullPageLink() {
     const { current } = link;
     if (address === null || current === null) return;
     current.href = fullPageUrl(address);
-    // Printed beside the link on paper.
+    // The print style sheet shows this URL beside the link.
     current.lastElementChild?.setAttribute('data-address', current.href);
   };
   useEffect(() => {

@@ -5,7 +5,7 @@ import { useSize } from '../../../ui';
 import { minMobileLogHeight, mobileLogHeight } from '../../../views/log-pane-height';
 import { useDecisionToShow } from './useDecisionToShow';
 
-/** The logs of all servers, as wide as the embed. Rows are lower where views share a low frame. */
+/** The logs of all the servers, at the embed's full width. The rows shrink if several views share a short frame. */
 export function EmbedLogs() {
   const store = useAppStore();
   const box = useRef<HTMLDivElement>(null);

@@ -79,7 +79,7 @@ const fewOf = (protocol: string): readonly string[] =>
 const isUnrestricted = ({ scenario, story, run, allow }: EmbedOptions) =>
   scenario === null && story === null && run === null && allow.length === EMBED_DEFAULTS.allow.length;
 
-/** What the commands depend on, so that an open menu stays up to date. */
+/** A key for the state that the commands depend on, so that an open menu updates when it changes. */
 const states = ({ servers }: Frame) => servers.map(({ role, status }) => `${role} ${status}`).join();
 
 function Actions() {

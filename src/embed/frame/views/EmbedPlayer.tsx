@@ -152,7 +152,7 @@ function PausedCluster() {
   );
 }
 
-/** What is wrong with the embed's address, or could not be loaded. */
+/** Lists any problems with the embed's URL, and anything that failed to load. */
 function Faults() {
   const texts = useTexts(EMBED_TEXTS);
   const { content, missing, misspelt } = useEmbedState((state) => state);
@@ -171,7 +171,10 @@ function Faults() {
   );
 }
 
-/** The caption at this instant: the chapter's, or what just happened and why. A silent one only warns. */
+/**
+ * The current caption, which comes from the chapter or explains what just happened. With `isSilent`, it shows only
+ * warnings.
+ */
 function Caption({ brief, isSilent, words }: StoryParts & { readonly brief: boolean; readonly isSilent: boolean }) {
   const texts = useTexts(EMBED_TEXTS);
   const { content, player } = useEmbedState((state) => state);
@@ -183,7 +186,8 @@ function Caption({ brief, isSilent, words }: StoryParts & { readonly brief: bool
   const voice = step?.voice;
   const explanation = brief ? <LazyHeadline /> : <LazyExplanationPane />;
   return (
-    // Not a live region: during playback it changes all the time. Important events are announced separately.
+    // The live region is off during playback, when the text changes constantly. Important events are announced
+    // separately.
     <section className="embed__text" aria-label={texts.narration} aria-live={playing && !words ? 'off' : 'polite'}>
       <Faults />
       <DisabledRulesNote className="embed__fault" step={step} />

@@ -71,7 +71,7 @@ function useAxis(width: number) {
   const content = useEmbedState((state) => state.content);
   const { index } = useChapterPosition();
   const until = model.isUntouched() ? untilOf(content, index) : null;
-  // A run without an end grows in steps of an eighth, so that the scale does not change all the time.
+  // For an endless run, the axis grows by an eighth at a time, so that its scale doesn't change constantly.
   const horizon = useFrameSelector(useMemo(() => () => grown(trace.horizon), [trace]));
   const { from } = content;
   const end = seekBarEndTime(run, until, horizon, from);

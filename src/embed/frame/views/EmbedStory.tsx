@@ -1,4 +1,4 @@
-/** A story in an embed, with the reader of its page. */
+/** Shows a story in an embed, using the same reader components as the full page. */
 import './embed-story.css';
 import { type ReactNode, useLayoutEffect, useMemo } from 'react';
 import { STORY_CACHE } from '../../../activities/chapter/load-story';
@@ -30,7 +30,7 @@ import { FullPageLink } from './EmbedControlBar';
 export interface StoryParts {
   readonly className?: string;
   readonly words?: ReactNode;
-  /** Replaces stage and words. */
+  /** Replaces both the stage and the caption. */
   readonly scene?: ReactNode;
   readonly controls?: ReactNode;
   readonly wayBack?: ReactNode;
@@ -78,7 +78,7 @@ export function EmbedStory({ story, player, layOut }: EmbedStoryProps) {
     if (!store.isMotionReduced()) store.play();
   };
   const onWord = (typed: string) => model.set({ options: { ...options, word: typed || null } });
-  // With all controls, the answers take the place of Next.
+  // With the full controls, the answers replace the Next button instead of appearing here.
   const question = options.controls !== 'full' && <StepQuestion player={player} onAnswered={focusNext} isAsked />;
   return layOut({
     className,

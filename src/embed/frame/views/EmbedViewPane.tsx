@@ -3,14 +3,14 @@ import type { ReactNode } from 'react';
 export interface EmbedPane {
   readonly id: string;
   readonly label: string;
-  /** The least useful height, in pixels. */
+  /** The minimum height at which the pane is useful, in pixels. */
   readonly height: number;
-  /** The minimum height at which it can be drawn, in pixels. */
+  /** The minimum height at which the pane can be drawn at all, in pixels. */
   readonly least?: number;
   readonly node: ReactNode;
 }
 
-/** Panes that are landmarks already. */
+/** The panes that are already ARIA landmarks. */
 const REGIONS = ['log', 'cluster', 'inspector'];
 
 export function EmbedViewPane({ id, label, node, least }: EmbedPane) {

@@ -31,11 +31,11 @@ const OtherView = lazyComponent<LazyEmbedViewProps>(
 
 interface ViewsProps {
   readonly views: readonly EmbedView[];
-  /** The frame is too low to show all views below one another. */
+  /** Whether the frame is too short to stack all the views. */
   readonly folded: boolean;
 }
 
-/** The views that the embed's options name, beside the cluster. */
+/** The views that the embed's options ask for in addition to the cluster. */
 export function EmbedViews({ views, folded }: ViewsProps) {
   const texts = useTexts(EMBED_TEXTS);
   const { regions } = useTexts().app;

@@ -5,7 +5,7 @@ import { useEmbedModel, useEmbedState } from '../embed-context';
 import { openLecture } from '../lecture/open-lecture';
 import { useShortcutNames } from '../playback/useShortcutNames';
 
-/** From the edges of the stage, in pixels. */
+/** The button's distance from the edges of the stage, in pixels. */
 const INSET = 6;
 
 /** Puts the button into a corner of the stage where it covers no server. */
@@ -43,7 +43,7 @@ export function LectureButton() {
     const around = own?.parentElement;
     if (!isOffered || !own || !around) return;
     const place = () => moveAside(own, around);
-    // The pointer may be there already.
+    // The pointer may already be over the embed.
     if (around.matches(':hover')) place();
     around.addEventListener('pointerenter', place);
     own.addEventListener('focus', place);

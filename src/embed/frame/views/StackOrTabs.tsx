@@ -11,7 +11,7 @@ export interface StackOrTabsProps {
 /** More panes than this are chosen from a menu instead of buttons. */
 const SIDE_BY_SIDE = 3;
 
-/** Shows panes below one another if they fit, else one at a time with a choice of all. */
+/** Stacks the panes if they fit. Otherwise it shows one at a time, with a control to switch between them. */
 export function StackOrTabs({ className, panes }: StackOrTabsProps) {
   const box = useRef<HTMLDivElement>(null);
   const room = useSize(box)?.height ?? 0;

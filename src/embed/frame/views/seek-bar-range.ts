@@ -8,10 +8,10 @@ import { type TimeAxis, timeToX } from '../../../picture/timeline/time-axis';
 const AFTER: Microseconds = 600 * MILLISECOND;
 const MIN_DURATION: Microseconds = SECOND;
 
-/** Longer ranges are shown only as far as they are simulated, so that nobody has to wait. */
+/** Key moments are only computed ahead for ranges up to this long, so that the reader doesn't have to wait. */
 const AHEAD_MOST: Microseconds = 60 * SECOND;
 
-/** The end of the slider. */
+/** The time at the right end of the slider. */
 export function seekBarEndTime(
   run: AnyRun,
   until: Microseconds | null,
@@ -31,10 +31,10 @@ export function keyMomentsUntil(trace: Trace, end: Microseconds): readonly KeyMo
   return ahead.marks;
 }
 
-/** How much is simulated in one task. */
+/** How much virtual time to simulate in one task. */
 const STRETCH: Microseconds = 200 * MILLISECOND;
 
-/** The same in short tasks, for what is not simulated yet. Returns a function that stops it. */
+/** Like `keyMomentsUntil`, but simulates ahead in short tasks. Returns a function that cancels it. */
 export function findKeyMomentsAhead(
   trace: Trace,
   end: Microseconds,

@@ -1,6 +1,9 @@
 import type { UiCommandId } from '../../../store';
 
-/** An embed has no search, and may show the inspector without a stage. So its menu and its inspector have them all. */
+/**
+ * The commands for a server. An embed has no command palette and may show the inspector without a stage, so both its
+ * menu and its inspector offer all of them.
+ */
 export const SERVER_COMMANDS: readonly UiCommandId[] = [
   'crash',
   'freeze',

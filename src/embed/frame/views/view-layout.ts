@@ -1,9 +1,9 @@
-/** Decides whether the views fit below one another, or have to go side by side or take turns. */
+/** Decides whether the views can be stacked, or have to go side by side or in tabs. */
 import { useState, useSyncExternalStore } from 'react';
 import type { EmbedView } from '../../../engine/share/embed-options';
 import { mobileLogHeight } from '../../../views/log-pane-height';
 
-/** The least useful height of each view, in pixels. */
+/** The minimum height at which each view is useful, in pixels. */
 const MIN_VIEW_HEIGHTS: Readonly<Record<Exclude<EmbedView, 'log'>, number>> = {
   cluster: 180,
   spacetime: 200,
@@ -23,7 +23,7 @@ const ACTIONS = 38;
 export const NARROW_CAPTION_HEIGHT_PX = 84;
 /** Narrower frames stack everything. */
 export const NARROW_EMBED_WIDTH = 520;
-/** What the cluster, four lines of text and the controls need at least, in pixels. */
+/** The minimum height for the cluster, four lines of text, and the controls, in pixels. */
 const MIN_MAIN_HEIGHT = 265;
 /** The minimum height of a view below the controls. */
 const MIN_VIEW_HEIGHT = 135;
@@ -38,7 +38,7 @@ export const separateViews = (views: readonly EmbedView[]): readonly EmbedView[]
 export const logsOnStageHeight = (views: readonly EmbedView[], servers: number): number =>
   separateViews(views).length < views.length ? minViewHeight('log', servers) : 0;
 
-/** The height of all views below one another, with the cluster at its least and at its preferred height. */
+/** The total height of the stacked views, with the cluster at its minimum height and at its preferred height. */
 export function stackedViewsHeight(views: readonly EmbedView[], servers: number, width: number, hasBar: boolean) {
   const hasStage = views.includes('cluster');
   // The explanation is beside the cluster.
@@ -55,11 +55,11 @@ export function stackedViewsHeight(views: readonly EmbedView[], servers: number,
   };
 }
 
-/** The least height of the views that share a narrow frame with the cluster, in pixels. */
+/** The minimum height of the views that share a narrow frame with the cluster, in pixels. */
 const belowOf = (views: readonly EmbedView[]): number =>
   MIN_VIEW_HEIGHT + (separateViews(views).length > 2 ? CHOICE : 0);
 
-/** Whether the frame is too low for the cluster and another view. */
+/** Whether the frame is too short for the cluster and another view. */
 export const isTooShortToStackViews = (views: readonly EmbedView[], width: number, height: number): boolean =>
   width < NARROW_EMBED_WIDTH &&
   height < MIN_MAIN_HEIGHT + belowOf(views) &&
@@ -72,19 +72,19 @@ const onResize = (listener: () => void) => {
 };
 
 interface FoldedLayout {
-  /** The height at which all views fit below one another, in pixels. */
+  /** The height at which all the views could be stacked, in pixels. */
   readonly wanted: number;
-  /** The views do not fit beside the cluster either. */
+  /** Whether the frame is also too narrow to put the views beside the cluster. */
   readonly narrow: boolean;
-  /** The least height of the views below the cluster, in pixels. */
+  /** The minimum height of the views below the cluster, in pixels. */
   readonly below: number;
-  /** They do not fit below it either, so tabs switch between the cluster and the views. */
+  /** Whether not even one view fits below the cluster, so that tabs switch between the cluster and the views. */
   readonly turned: boolean;
 }
 
 /**
- * How to arrange views that do not fit below one another; null if they fit. The result is kept for each width, because
- * the host may change the height in response.
+ * How to arrange the views if they can't be stacked, or null if they can. Once they fit at a given width, they stay
+ * stacked at that width, because the host may change the height in response.
  */
 export function useViewArrangement(
   views: readonly EmbedView[],
