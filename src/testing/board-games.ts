@@ -16,7 +16,7 @@ export function puzzleIn(text: string, language = 'en'): Puzzle {
   return puzzle;
 }
 
-/** @param moves as in an address */
+/** Plays a game whose `moves` are encoded as in a URL. */
 export const play = (puzzle: Puzzle, moves: string): Game => replay(puzzle, parseMoves(moves));
 
 /** Every move that the page offers. */

@@ -1,4 +1,4 @@
-/** A class's server on a free port, and clients for it. Everything ends with the test. */
+/** Starts a class server on a free port, and creates clients for it. Everything shuts down when the test ends. */
 import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -22,7 +22,7 @@ export async function startTestServer(listener: RequestListener): Promise<string
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-/** Requests that the room leaves to the page get 418. */
+/** Starts a class room, and returns its origin. Requests that the room doesn't handle get status 418. */
 export function startTestClassRoom(log: ClassEventLog, options?: ClassRoomOptions): Promise<string> {
   const { handler, setAddress } = createClassRequestHandler(log, options);
   setAddress(`https://class.test/${log.code}`);
@@ -32,7 +32,7 @@ export function startTestClassRoom(log: ClassEventLog, options?: ClassRoomOption
   });
 }
 
-/** Returns a function that waits for the next message that fits, and skips those before it. */
+/** Returns a function that waits for the next matching message, skipping any before it. */
 export async function listenToEventStream<Message>(address: string) {
   const response = await fetch(address);
   expect(response.status).toBe(200);
@@ -51,6 +51,6 @@ export async function listenToEventStream<Message>(address: string) {
   };
 }
 
-/** Returns the status. */
+/** Posts JSON, and returns the response's status. */
 export const postJson = async (address: string, value: unknown, headers = {}): Promise<number> =>
   (await fetch(address, { method: 'POST', body: JSON.stringify(value), headers })).status;

@@ -12,7 +12,7 @@ export function expectGolden(name: string, text: string, folder: string = FOLDER
   expectGoldenFile(join(folder, `${name}.txt`), text);
 }
 
-/** The same for any file, such as a module whose content is computed. */
+/** Like `expectGolden`, but for any file, such as a generated module. */
 export function expectGoldenFile(path: string, text: string): void {
   const name = basename(path);
   const actual = tidied(text);

@@ -18,7 +18,7 @@ import {
 import { ms } from '../runs/simulator-test-helpers';
 import { decisionAnswerArbitrary, optionsArbitrary, termsArbitrary } from './arbitrary-input';
 
-/** How long arbitrary runs have actions, in µs. */
+/** How long arbitrary runs keep having actions, in microseconds. */
 export const ARBITRARY_RUN_ACTIVE_DURATION: Microseconds = ms(2500);
 
 // One more than most runs have, so that some actions name a missing server.

@@ -12,7 +12,7 @@ import {
 } from '../../engine/raft';
 import { logWithTerms, testCommand, testServer } from '../runs/raft-test-helpers';
 
-/** The terms of a log: they never decrease and are at most `highest`. */
+/** The terms of a log, which never decrease and are at most `highest`. */
 export const termsArbitrary = (highest: Term) =>
   fc
     .array(fc.integer({ min: 1, max: Math.max(1, highest) }), { maxLength: highest === 0 ? 0 : 6 })
@@ -51,7 +51,7 @@ export const serverArbitrary = (
     .map((words) => testServer(1, { ...words, votesGranted: words.role === 'leader' ? [1, 2, 3] : [] }))
     .map((made) => (made.role === 'candidate' ? { ...made, votesGranted: [1] } : made));
 
-/** Mostly terms close to the server's own, so that it stays in them for a while. */
+/** Generates mostly terms close to the server's own, so that it stays in the same term for a while. */
 const term = fc.oneof(
   { weight: 20, arbitrary: fc.constant(4) },
   { weight: 4, arbitrary: fc.constant(5) },
@@ -78,7 +78,7 @@ const appendEntriesArbitrary: fc.Arbitrary<Message> = term.chain((sent) =>
     }),
 );
 
-/** Messages that some cluster could send, though perhaps not this one now. */
+/** Messages that some cluster could send, though not necessarily this one in its current state. */
 const soundMessageArbitrary: fc.Arbitrary<Message> = fc.oneof(
   appendEntriesArbitrary,
   fc.record({
@@ -135,8 +135,8 @@ const inputOf = (message: fc.Arbitrary<Message>): fc.Arbitrary<ServerInput> =>
 export const plausibleInputsArbitrary = fc.array(inputOf(soundMessageArbitrary), { maxLength: 40, size: 'max' });
 
 /**
- * Whether a cluster could send this server the message. A success confirms entries that the leader has sent, so it has
- * them; a leader has every committed entry (§5.4).
+ * Whether a cluster could send this server the message. A response can only refer to entries that the leader has, and a
+ * request can't contradict a committed entry, because a leader has them all (§5.4).
  */
 export function isPlausibleInput({ log, commitIndex }: RaftServer, input: ServerInput): boolean {
   if (input.type !== 'receive') return true;

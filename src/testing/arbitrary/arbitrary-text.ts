@@ -1,4 +1,6 @@
-/** Arbitrary text of any characters of Unicode. fast-check's `binary` needs a second to list them. */
+/**
+ * Arbitrary text from all of Unicode. fast-check's `binary` unit isn't used, because it takes a second to initialize.
+ */
 import fc from 'fast-check';
 
 const unit = fc

@@ -9,7 +9,7 @@ import type { TracedState } from './traced-state';
 
 export interface TraceCheckContext {
   readonly features: JsonLine;
-  /** Milliseconds. */
+  /** The time of the current line, in milliseconds. */
   readonly time: number;
   /** The range of election timeouts in milliseconds, if the header has it. */
   readonly timeout: { readonly min: number; readonly max: number } | null;
@@ -27,8 +27,8 @@ export const isCurrentTermMessage = ({ message }: TracedInput, { term }: TracedS
   message !== null && intField(message, 'term') === term;
 
 /**
- * Whether the server had heard the leader of its term recently enough to ignore vote requests (D§4.2.3). False if the
- * trace does not name the timeout.
+ * Whether the server had heard from its term's leader recently enough to ignore vote requests (D§4.2.3). False if the
+ * trace doesn't give the election timeout.
  */
 export function heardLeaderRecently(
   { memory: { heard } }: TracedServer,
@@ -41,7 +41,7 @@ export function heardLeaderRecently(
 
 /**
  * Whether a quorum has answered a round of heartbeats that this leader started within the minimum election timeout
- * (D§6.2). False if the trace does not name the timeout.
+ * (D§6.2). False if the trace doesn't give the election timeout.
  */
 export function heardFromQuorum(
   { id, memory }: TracedServer,
@@ -57,8 +57,8 @@ export function heardFromQuorum(
 }
 
 /**
- * Whether the server may have ignored vote requests when this input arrived: it was a leader, had heard one, or may
- * have heard one before a crash (D§4.2.3).
+ * Whether the server was allowed to ignore vote requests when this input arrived, because it was the leader, had heard
+ * from one, or may have heard from one before a crash (D§4.2.3).
  */
 export function mayIgnoreVoteRequests(
   { id, memory }: TracedServer,

@@ -37,7 +37,7 @@ export class CheckerCluster implements TraceCheckContext {
     );
     this.network = new TracedNetwork([], report);
     const initial = isObject(header.initial) ? header.initial : {};
-    // Complete logs first, so that the entries behind the snapshots of other servers are known.
+    // Add the complete logs first, so that we know the entries in the other servers' snapshots.
     for (const id of nodes.slice().sort((a, b) => baseOf(initial[a]) - baseOf(initial[b]))) this.add(id, initial[id]);
   }
 

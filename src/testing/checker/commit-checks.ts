@@ -1,4 +1,4 @@
-/** Commitment under the current configuration (§5.3, §5.4.2, §6), and what a leader knows about the others. */
+/** Checks commits under the current configuration (§5.3, §5.4.2, §6), and what a leader knows about its followers. */
 
 import { isCurrentTermMessage, isInputMessageOfType, type TraceCheckContext } from './check-context';
 import { lastIncludedEntryOf } from './snapshot-checks';
@@ -27,7 +27,7 @@ export function checkCommitIndexChange(
 
 const led = (before: TracedState, { term }: TracedState): boolean => before.role === 'leader' && before.term === term;
 
-/** A leader outside the new configuration counts only the copies of others. */
+/** Checks a leader's commit. A leader that isn't in the new configuration counts only the other servers' copies. */
 function checkCounting(
   { id, state, memory }: TracedServer,
   before: TracedState,
@@ -57,7 +57,7 @@ function checkCounting(
   }
 }
 
-/** A follower commits only what its leader confirms, by entries or by a snapshot. */
+/** Checks that a follower commits only what its leader has confirmed, by AppendEntries or by a snapshot. */
 function checkFollowing({ id, state }: TracedServer, input: TracedInput, { report, history }: TraceCheckContext): void {
   const { message } = input;
   if (message === null || !isCurrentTermMessage(input, state)) {

@@ -1,4 +1,4 @@
-/** Terms, votes, candidates and leaders: §5.1, §5.2, §5.4.1, PreVote (D§9.6), transfers (D§3.10). */
+/** Checks terms, votes, candidates, and leaders (§5.1, §5.2, §5.4.1), PreVote (D§9.6), and transfers (D§3.10). */
 
 import {
   heardFromQuorum,
@@ -125,8 +125,8 @@ function checkPreCandidate(server: TracedServer, input: TracedInput, around: Tra
 }
 
 /**
- * A candidate must be a voter of its latest configuration, or of the previous one while the latest may still be undone
- * (D§4.2.2).
+ * Checks that a candidate is a voter in its latest configuration, or in the previous one while the latest may still be
+ * undone (D§4.2.2).
  */
 function checkMayStand({ id, state }: TracedServer, { report }: TraceCheckContext): void {
   const { log, commitIndex } = state;
@@ -150,8 +150,8 @@ function checkElection(server: TracedServer, before: TracedState, { report }: Tr
 }
 
 /**
- * Valid reasons to become a follower within a term: another leader, no quorum (D§6.2), or not being a member of Cnew
- * (§6).
+ * Checks that a server that becomes a follower within a term has a valid reason: another leader, no quorum (D§6.2), or
+ * not being a member of Cnew (§6).
  */
 function checkStepDown(server: TracedServer, before: TracedState, input: TracedInput, around: TraceCheckContext): void {
   const { id, state } = server;

@@ -6,7 +6,8 @@ import type { TracedInput, TracedServer } from './traced-server';
 import type { TracedState } from './traced-state';
 
 /**
- * Valid reasons: hearing the leader of the term, granting a vote, starting an election or pre-vote, losing leadership.
+ * Checks that the timer restarted for a valid reason: hearing from the term's leader, granting a vote, starting an
+ * election or pre-vote, or losing leadership.
  */
 export function checkElectionTimerReset(
   server: TracedServer,

@@ -1,11 +1,11 @@
-/** Properties over all servers and all time: the five of Figure 3. */
+/** Checks the five properties of Figure 3, which span all servers and the whole trace. */
 import type { ViolationReporter } from './trace-line-fields';
 import { logBeginsWith, type TracedLog, type TracedLogTree, tracedEntryAt } from './traced-log-tree';
 
 interface ElectedLeader {
   readonly id: string;
   readonly term: number;
-  /** Its log when it was elected. */
+  /** The leader's log when it was elected. */
   readonly log: TracedLog;
 }
 
@@ -35,7 +35,7 @@ export class GlobalPropertyChecker implements TracedLogTree {
     return this.entries.get(`${index} ${term}`) ?? null;
   }
 
-  /** Entries that servers consider committed when the trace starts. */
+  /** Records the entries that a server considers committed when the trace starts. */
   given(log: TracedLog, index: number): void {
     for (let node: TracedLog | null = log; node !== null && node.index > 0; node = node.parent) {
       if (node.index <= index) this.committed.set(node.index, { log: node, term: 0 });

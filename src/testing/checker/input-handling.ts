@@ -1,4 +1,4 @@
-/** Handlers: an input starts one, and the next input ends it. */
+/** Tracks the handling of each input, which lasts until the server's next input. */
 import { heardLeaderRecently, mayIgnoreVoteRequests, type TraceCheckContext } from './check-context';
 import { checkRemovedLeaderSteppedDown } from './membership-checks';
 import { checkSnapshotEntriesApplied, checkSnapshotInstalled } from './snapshot-checks';
@@ -30,7 +30,7 @@ export function beginInputHandling(
   if (kind !== 'timeout' && kind !== 'recv' && state.role !== 'leader') report('role', `${id} does not lead: ${kind}`);
 }
 
-/** Records delivered votes, acknowledgements and signs of life of the current term. */
+/** Records the votes, acknowledgments, and signs of life that are delivered in the current term. */
 function recordDelivery(
   { memory, state }: TracedServer,
   message: JsonLine,
@@ -75,7 +75,9 @@ export function endInputHandling(server: TracedServer, around: TraceCheckContext
   if (type === 'InstallSnapshot') checkSnapshotInstalled(server, message, before, around);
 }
 
-/** A newer term that was not adopted is valid for a pre-vote, or if the server had just heard from its leader. */
+/**
+ * Checks a server that didn't adopt a newer term. That's valid for a pre-vote, or if it had just heard from its leader.
+ */
 function checkIgnored(server: TracedServer, input: TracedInput, around: TraceCheckContext): void {
   const { features, report } = around;
   const { message } = input;
@@ -87,7 +89,7 @@ function checkIgnored(server: TracedServer, input: TracedInput, around: TraceChe
   }
 }
 
-/** A newer term that was adopted, although the server should have ignored the request. */
+/** Checks that a server didn't adopt a newer term from a vote request that it should have ignored. */
 function checkHeld(server: TracedServer, input: TracedInput, around: TraceCheckContext): void {
   const { message, before } = input;
   if (around.features.stickyLeader !== true || message?.transfer === true) return;

@@ -7,16 +7,19 @@ import { intField, type JsonLine, stringField, type TraceViolation } from './tra
 interface TracedOperation {
   readonly line: number;
   readonly f: string;
-  /** The value written, or the value that cas expects; null: a missing key. */
+  /** The value written, or the value that a cas expects. Null stands for a missing key. */
   readonly value: string | null;
   /** The new value of a cas. */
   readonly other: string;
   readonly invoked: number;
-  /** Infinity: the outcome is unknown, so it may take effect at any time or never. */
+  /**
+   * When the operation returned, or Infinity if its outcome is unknown, so that it may take effect at any time or
+   * never.
+   */
   returned: number;
-  /** The value returned to the client; undefined: nothing to check. */
+  /** The value returned to the client, or undefined if there's nothing to check. */
   answer: string | null | undefined;
-  /** The client was told that the operation failed. */
+  /** Whether the client was told that the operation failed. */
   failed: boolean;
 }
 
@@ -76,7 +79,10 @@ export class TraceLinearizabilityChecker {
 
 const textOf = (value: unknown): string | null => (value === null || value === undefined ? null : String(value));
 
-/** A failed operation changed nothing, but a failed cas has read the value. */
+/**
+ * Whether an operation constrains the order. A failed one changed nothing, but a failed cas or inc still read the
+ * value.
+ */
 function isRelevant({ failed, f, answer }: TracedOperation): boolean {
   return !failed || (answer !== undefined && (f === 'cas' || f === 'inc'));
 }
@@ -104,7 +110,9 @@ interface SearchStep {
   readonly value: string | null;
 }
 
-/** Null if there is an order, otherwise the operation where every attempt got stuck. */
+/**
+ * Searches for a valid order. Returns null if there is one, and otherwise the operation where every attempt got stuck.
+ */
 function findOrder(operations: readonly TracedOperation[]): TracedOperation | null {
   const tried = new Set<string>();
   const open: SearchStep[] = [{ low: 0, ahead: [], value: null }];
@@ -116,7 +124,7 @@ function findOrder(operations: readonly TracedOperation[]): TracedOperation | nu
     furthest = Math.max(furthest, low);
     if (isDone(operations, step)) return null;
     const next = candidates(operations, step);
-    // The last one pushed is tried first: operations that return early, and unknown outcomes only if all else fails.
+    // The last one pushed is tried first, so operations that return early come first and unknown outcomes come last.
     next.sort((a, b) => operations[b].returned - operations[a].returned);
     for (const i of next) {
       const value = outcome(operations[i], step.value);

@@ -1,11 +1,11 @@
-/** Responses and their requests. */
+/** Matches responses to their requests. */
 import { type JsonLine, stringField, type ViolationReporter } from './trace-line-fields';
 import type { TracedServer } from './traced-server';
 
-/** These have no `re` in the format. */
+/** The responses that have no `re` field in the trace format. */
 const WITHOUT_RE = ['PreVoteResponse', 'InstallSnapshotResponse'];
 
-/** The request of a response: the one being handled, and only once. */
+/** The request that a response answers. It must be the one that's being handled, and can only be answered once. */
 export function requestOfResponse(
   server: TracedServer,
   message: JsonLine,

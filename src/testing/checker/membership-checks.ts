@@ -1,4 +1,4 @@
-/** What a leader may append, mainly membership changes: §6, D§4.1 and its correction of 2015. */
+/** Checks what a leader may append, mainly membership changes (§6, and D§4.1 with its 2015 correction). */
 
 import type { TraceCheckContext } from './check-context';
 import {
@@ -13,7 +13,8 @@ import type { TracedInput, TracedServer } from './traced-server';
 import type { TracedState } from './traced-state';
 
 /**
- * The entries that a leader has appended: one for its client, membership changes, or the no-op that starts its term.
+ * Checks the entries that a leader has appended. It may append a client's command, membership changes, or the no-op
+ * that starts its term.
  */
 export function checkLeaderAppendedEntries(
   server: TracedServer,
@@ -41,7 +42,7 @@ export function checkLeaderAppendedEntries(
   }
 }
 
-/** Why the entry may not follow in this leader's log; null if it may. */
+/** Why this leader may not append the configuration entry, or null if it may. */
 function faultOfChange({ log, term, commitIndex }: TracedState, entry: TracedLog, config: TracedConfig): string | null {
   const { config: old, configIndex } = entry.parent as TracedLog;
   if (commitIndex < configIndex) return `before ${formatTracedConfig(old)} is committed`;

@@ -7,7 +7,7 @@ import { freshVolatileState, type TracedServer } from './traced-server';
 import { durableStateOf, emptyTracedState, mergeTracedState, type TracedState } from './traced-state';
 import { recordBindingVote } from './vote-message-checks';
 
-/** The state is durable from here on, or the part named in the line. */
+/** Marks the server's state as durable, or only the part that the line names. */
 export function applyPersistLine(server: TracedServer, part: unknown, { report }: TraceCheckContext): void {
   const { state, durable } = server;
   if (!isObject(part)) {
@@ -31,12 +31,12 @@ export function applyPersistLine(server: TracedServer, part: unknown, { report }
   recordBindingVote(server, server.durable.term, server.durable.votedFor, report);
 }
 
-/** Rewriting the first entries does not remove valid ones after them. */
+/** The durable log after writing up to `upTo`. Rewriting the first entries doesn't remove valid ones after them. */
 function longer(durable: TracedLog, upTo: TracedLog, log: TracedLog): TracedLog {
   return logBeginsWith(durable, upTo) && logBeginsWith(log, durable) ? durable : upTo;
 }
 
-/** An entry is applied to the state machine. */
+/** Handles a line that applies an entry to the state machine. */
 export function applyStateMachineLine(
   server: TracedServer,
   line: JsonLine,

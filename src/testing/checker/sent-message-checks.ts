@@ -1,4 +1,4 @@
-/** Whether a server may send a message: its content must be true, and what it promises must be on disk. */
+/** Checks the messages that a server sends. Their content must be true, and what they promise must be on disk. */
 import type { TraceCheckContext } from './check-context';
 import { requestOfResponse } from './match-response-to-request';
 import { checkInstallSnapshot, lastIncludedEntryOf } from './snapshot-checks';

@@ -1,11 +1,11 @@
-/** Snapshots: §7, Figure 13. The base is the last entry covered by a snapshot. */
+/** Checks snapshots (§7, Figure 13). The base is the last entry covered by a snapshot. */
 import { isCurrentTermMessage, isInputMessageOfType, type TraceCheckContext } from './check-context';
 import { intField, type JsonLine } from './trace-line-fields';
 import { logBeginsWith, type TracedLog, type TracedLogTree, tracedEntryAt } from './traced-log-tree';
 import type { TracedInput, TracedServer } from './traced-server';
 import type { TracedState } from './traced-state';
 
-/** The last entry covered by the snapshot in this message; null if no server ever had it. */
+/** The last entry covered by the snapshot in this message, or null if no server ever had it. */
 export function lastIncludedEntryOf(message: JsonLine, tree: TracedLogTree): TracedLog | null {
   const index = intField(message, 'lastIncludedIndex');
   return index === 0 ? tree.root : tree.find(index, intField(message, 'lastIncludedTerm'));

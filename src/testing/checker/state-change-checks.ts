@@ -1,4 +1,4 @@
-/** Whether Figure 2, §6, §7 and the dissertation allow the state change of a line. */
+/** Checks that Figure 2, §6, §7, and the dissertation allow a line's state change. */
 
 import { isCurrentTermMessage, isInputMessageOfType, type TraceCheckContext } from './check-context';
 import { checkCommitIndexChange, checkNextAndMatchIndexes } from './commit-checks';
@@ -76,13 +76,13 @@ function checkLog(server: TracedServer, before: TracedState, input: TracedInput,
   }
 }
 
-/** The log after an AppendEntries; unchanged if the consistency check fails. */
+/** The log after an AppendEntries, which is unchanged if the consistency check fails. */
 export function expectedLogAfterMessage(state: TracedState, message: JsonLine): TracedLog {
   const previous = verifiedPrevious(state, message);
   return previous === null ? state.log : logAfterAppendEntries(state.log, previous, parseMessageEntries(message));
 }
 
-/** The entry that the request's entries follow; null if the consistency check fails. */
+/** The entry that the request's entries follow, or null if the consistency check fails. */
 function verifiedPrevious({ log }: TracedState, message: JsonLine): TracedLog | null {
   const previous = tracedEntryAt(log, intField(message, 'prevLogIndex'));
   return previous?.term === intField(message, 'prevLogTerm') ? previous : null;

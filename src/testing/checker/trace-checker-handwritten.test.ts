@@ -27,7 +27,7 @@ const grant = (t: number, id: number, from: string, re: number) =>
   send(t, id, 'RequestVoteResponse', from, 'S1', { term: 1, voteGranted: true, re });
 const lead = (votes: string[]) => ({ role: 'leader', votesGranted: votes });
 
-/** S1 leads term 1 with the vote of S2, which hears from it at 50 ms. */
+/** S1 becomes the leader in term 1 with the vote of S2, which hears from it at 50 ms. */
 const led = [
   ...stand,
   ask(1, 1, 'S2'),

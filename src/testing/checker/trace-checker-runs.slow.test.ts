@@ -58,7 +58,7 @@ describe('the independent checker accepts runs', () => {
   });
 });
 
-/** Each rule that is off, what the independent checker reports, and the property that is violated. */
+/** Each rule that can be turned off, with the violations that the independent checker must report. */
 const CAUGHT: readonly [off: RuleSwitch, rules: readonly string[]][] = [
   ['voteTwice', ['one-vote', 'election-safety']],
   ['noElectionRestriction', ['vote', 'leader-completeness']],
@@ -92,7 +92,7 @@ const CAUGHT: readonly [off: RuleSwitch, rules: readonly string[]][] = [
   ['matchWholeLog', ['leader-completeness']],
 ];
 
-/** Without these rules every step is still valid; only progress is missing. */
+/** With these rules off, every step is still valid, and the cluster only fails to make progress. */
 const LIVENESS: readonly RuleSwitch[] = ['preVoteIgnoresLowerTerm', 'noCheckQuorum'];
 
 describe('the independent checker detects a rule that is off:', () => {

@@ -73,7 +73,7 @@ describe('the independent checker detects a changed line:', () => {
   const lines = traceOf(chaosRun(3, 5, 8 * SECOND), 8 * SECOND);
   const parsed = lines.map((line) => JSON.parse(line) as TraceLine);
 
-  /** Replaces the first matching line by others. */
+  /** Replaces the first matching line with others. */
   const withChange = (
     fits: (line: TraceLine, i: number) => boolean,
     change: (line: TraceLine) => TraceLine[],

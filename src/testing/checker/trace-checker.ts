@@ -1,7 +1,7 @@
 /**
- * An independent checker for raft-trace/1: JSON Lines in, violations out. It knows the format, the paper and the
- * dissertation, and shares no code with the engine: when the two disagree, either may be wrong. How long a server must
- * keep to its leader is judged only if the trace names the `electionTimeout`.
+ * An independent checker for raft-trace/1, which takes JSON Lines and returns violations. It's based on the format, the
+ * paper, and the dissertation, and shares no code with the engine, so when the two disagree, either may be wrong. How
+ * long a server must stay loyal to its leader is checked only if the trace gives the `electionTimeout`.
  */
 import { CheckerCluster } from './checker-cluster';
 import { TraceLinearizabilityChecker } from './linearizability-checker';

@@ -33,7 +33,7 @@ export function checkTraceLines(lines: readonly object[], most?: number): TraceV
 export const violatedRulesOf = (lines: readonly object[]): Set<string> =>
   new Set(checkTraceLines(lines, 1000).map(({ rule }) => rule));
 
-/** Replaces the first matching line by others. */
+/** Replaces the first matching line with others. */
 export function editTrace(lines: readonly TraceLine[], fits: TraceLineMatcher, change: TraceLineEdit): object[] {
   const at = lines.findIndex(fits);
   if (at < 0) throw new Error('no line fits');
@@ -70,6 +70,6 @@ export const editTraceHeader =
   (fields: object): TraceLineEdit =>
   (line) => [{ ...line, ...fields }];
 
-/** A run with PreVote, sticky leaders, CheckQuorum, snapshots and changes of members. */
+/** A run with PreVote, sticky leaders, CheckQuorum, snapshots, and membership changes. */
 export const allFeaturesTrace = (): TraceLine[] =>
   parseTraceLines(exportedTraceLines(allFeaturesChaosRun(77, 5, 6 * SECOND), 6 * SECOND));

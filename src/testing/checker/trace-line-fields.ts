@@ -3,7 +3,7 @@
 export type JsonLine = { readonly [key: string]: unknown };
 
 export interface TraceViolation {
-  /** Line number from 1; 0 if no single line is at fault. */
+  /** The 1-based line number, or 0 if no single line is to blame. */
   readonly line: number;
   readonly rule: TraceCheckerRuleId;
   readonly text: string;
@@ -46,7 +46,7 @@ export function isObject(value: unknown): value is JsonLine {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** An integer field; -1 if it is invalid. */
+/** Reads an integer field. Returns -1 if it's invalid. */
 export function intField(object: JsonLine, key: string): number {
   const value = object[key];
   return Number.isInteger(value) ? (value as number) : -1;
@@ -61,7 +61,7 @@ export function stringListField(value: unknown): readonly string[] {
   return Array.isArray(value) ? value.map(String) : [];
 }
 
-/** Equal objects give equal texts, whatever the order of their fields. */
+/** Serializes a value so that equal objects give equal strings, whatever the order of their fields. */
 export function canonicalJson(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(canonicalJson).join()}]`;
   if (!isObject(value)) return JSON.stringify(value) ?? 'null';

@@ -1,9 +1,9 @@
-/** Configurations: the voters (§6, D§4). */
+/** Configurations, which list the voters (§6, D§4). */
 import { isObject } from './trace-line-fields';
 
 export interface TracedConfig {
   readonly voters: readonly string[];
-  /** The new configuration while it is joint; `voters` is then the old one, and both majorities are needed. */
+  /** The new half of a joint configuration. In that case `voters` is the old half, and both need a majority. */
   readonly next: readonly string[] | null;
 }
 
@@ -14,7 +14,7 @@ export function parseTracedConfig(value: unknown): TracedConfig | null {
   return { voters: value.old.map(String).sort(), next: value.new.map(String).sort() };
 }
 
-/** The configuration in a command, given as canonical JSON; null if there is none. */
+/** The configuration in a command, which is given as canonical JSON, or null if there's none. */
 export function tracedConfigInCommand(cmd: string): TracedConfig | null {
   return cmd.startsWith('{"cfg":') ? parseTracedConfig(JSON.parse(cmd).cfg) : null;
 }
@@ -28,7 +28,7 @@ export function isQuorum({ voters, next }: TracedConfig, has: (id: string) => bo
   return isMajority(voters, has) && (next === null || isMajority(next, has));
 }
 
-/** The greatest value reached by a quorum; -Infinity where nothing is known. */
+/** The greatest value that a quorum has reached, or -Infinity if nothing is known. */
 export function highestTracedValueOnQuorum(config: TracedConfig, read: (id: string) => number): number {
   const values = [...config.voters, ...(config.next ?? [])].map(read).sort((a, b) => b - a);
   return values.find((value) => isQuorum(config, (id) => read(id) >= value)) ?? Number.NEGATIVE_INFINITY;

@@ -8,12 +8,12 @@ export interface TracedLog {
   readonly term: number;
   /** Canonical JSON of the command. */
   readonly cmd: string;
-  /** The previous entry; the root if a snapshot hides it. */
+  /** The previous entry, or the root if a snapshot hides it. */
   readonly parent: TracedLog | null;
   readonly children: Map<string, TracedLog>;
   /** The latest configuration up to here, committed or not: the one that a server with this log uses (§6). */
   readonly config: TracedConfig;
-  /** The index of its entry; 0 for the initial one. */
+  /** The index of the configuration's entry, or 0 for the initial configuration. */
   readonly configIndex: number;
 }
 

@@ -1,4 +1,4 @@
-/** Messages and links: each message is delivered once unless duplicated, unchanged, and never across a cut. */
+/** Checks that each message is delivered unchanged, at most once unless it's duplicated, and never across a cut. */
 import {
   canonicalJson,
   isObject,
@@ -39,7 +39,7 @@ export class TracedNetwork {
     return this.sent.get(String(id))?.message ?? null;
   }
 
-  /** When the round of heartbeats started in which this message was sent. */
+  /** The start of the round of heartbeats in which this message was sent. */
   roundOf(id: unknown): number {
     return this.sent.get(String(id))?.round ?? Number.NEGATIVE_INFINITY;
   }

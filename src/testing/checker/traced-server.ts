@@ -37,7 +37,7 @@ interface ServerMemory {
   granted: Set<string>;
   /** Servers whose pre-vote in the current term was delivered. */
   readonly preGranted: Set<string>;
-  /** The acknowledgements delivered to this leader in the current term, by server. */
+  /** The acknowledgments delivered to this leader in the current term, by server. */
   acknowledged: Map<string, number>;
   /** The responses of each server to this leader in the current term. */
   answered: Map<string, LastResponse>;
@@ -45,18 +45,20 @@ interface ServerMemory {
   round: number;
   /** When the server last heard from a leader, and in which term. */
   heard: { readonly time: number; readonly term: number } | null;
-  /** When the process started; it may have heard a leader before. -Infinity: before the trace. */
+  /**
+   * When the process started, or -Infinity if that was before the trace. It may have heard from a leader until then.
+   */
   readonly since: number;
-  /** When it was last elected. */
+  /** When the server was last elected. */
   elected: number;
-  /** The term in which it is a candidate because its leader sent TimeoutNow. */
+  /** The term in which the server is a candidate because its leader sent TimeoutNow. */
   timeoutNowTerm: number;
 }
 
 interface LastResponse {
-  /** When the last one arrived. */
+  /** When the last response arrived. */
   readonly heard: number;
-  /** When the latest round started that it answered. */
+  /** The start of the latest round of heartbeats that the server answered. */
   readonly round: number;
 }
 

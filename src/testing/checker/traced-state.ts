@@ -22,7 +22,7 @@ export interface TracedDurableState {
   readonly term: number;
   readonly votedFor: string | null;
   readonly log: TracedLog;
-  /** The last entry covered by the snapshot; the root if there is none. */
+  /** The last entry covered by the snapshot, or the root if there's no snapshot. */
   readonly base: TracedLog;
 }
 
@@ -88,7 +88,7 @@ function indexes(value: unknown): Record<string, number> {
   return Object.fromEntries(Object.entries(isObject(value) ? value : {}).map(([id, index]) => [id, Number(index)]));
 }
 
-/** The entry that a base names. Its snapshot must name the voters at that point. */
+/** Resolves a line's `base` to an entry. The snapshot must list the voters at that point. */
 function mergeBase(
   { log, base }: TracedState,
   news: unknown,
@@ -111,7 +111,7 @@ function mergeBase(
   return known;
 }
 
-/** The log after the base. A log that lacks the base is discarded. */
+/** Applies a line's changes to the log. A log that doesn't contain the base is discarded. */
 function mergeLog(log: TracedLog, base: TracedLog, news: JsonLine, report: ViolationReporter): TracedLog {
   if (Array.isArray(news.log)) return grow(base, news.log, news.cmds, report);
   const present = tracedEntryAt(log, base.index) === base ? log : base;

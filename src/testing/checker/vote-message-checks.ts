@@ -95,7 +95,7 @@ export function checkPreVoteResponse(server: TracedServer, message: JsonLine, ar
   if (held) report('prevote', `${id} would vote for ${from} while it hears a leader`);
 }
 
-/** The term that a pre-vote is about; if it does not say, at most the one after the sender's. */
+/** The term that a pre-vote is for. If the request doesn't say, it's assumed to be the one after the sender's. */
 export function preVoteTerm(request: JsonLine): number {
   return request.nextTerm === undefined ? intField(request, 'term') + 1 : intField(request, 'nextTerm');
 }

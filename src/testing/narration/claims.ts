@@ -523,7 +523,7 @@ const SITUATIONS: { readonly [Type in Situation['type']]: (facts: Of<Type>, past
   left: (facts, past) => changedMembers(facts, past, false),
 };
 
-/** Whether servers have timed out more than once lately. */
+/** Whether servers have timed out more than once recently. */
 function keepsTimingOut({ steps, time, now: { timing, quality } }: RunPast): Clauses {
   const since = time - 5 * (timing.electionMax + 2 * quality.latency.max);
   return {

@@ -27,7 +27,7 @@ const DEAD = { loss: 1_000_000 };
 const SLOW = { latency: { min: 400_000, max: 400_000 } };
 
 export const HARD_CASES = {
-  /** S5 loses term 2 for its log. Its only lost request was addressed to S1, which is down. */
+  /** S5 loses term 2 because of its log. Its only lost request was addressed to S1, which is down. */
   deniedForItsLog: [
     crash(100, 5),
     write(110, '1', 1, true),
@@ -118,7 +118,7 @@ const keepOnly = (at: number, ...voters: number[]): ActionAt => [
   { type: 'changeMembers', server: 1, voters, joint: false },
 ];
 
-/** Runs for the sentences that neither the cases above nor the built-in scenarios get to. */
+/** Runs for the sentences that neither the cases above nor the built-in scenarios reach. */
 export const RARE_RUNS: readonly ActionAt[][] = [
   [setNetwork(DEAD)],
   [setNetwork({ loss: 800_000 })],

@@ -88,7 +88,7 @@ export const isMajority = ({ voters, next }: Configuration, counts: (id: number)
 
 export const votersOf = ({ voters, next }: Configuration): number[] => [...new Set([...voters, ...(next ?? [])])];
 
-/** Oldest first, including the entries that a snapshot has replaced. */
+/** A log's entries, oldest first, including those that a snapshot has replaced. */
 export function entriesOf(log: Entry): Entry[] {
   const entries: Entry[] = [];
   for (let entry = log; entry.previous !== null; entry = entry.previous) entries.push(entry);
@@ -98,7 +98,7 @@ export function entriesOf(log: Entry): Entry[] {
 export const stores = ({ log }: ServerSummary, { index, term }: Pick<Entry, 'index' | 'term'>): boolean =>
   entriesOf(log).some((entry) => entry.index === index && entry.term === term);
 
-/** A run up to an instant. */
+/** A run's history up to a given time. */
 export interface RunPast {
   readonly run: Run;
   readonly time: number;
@@ -111,7 +111,7 @@ export interface RunPast {
   inFlight(): readonly Flight[];
 }
 
-/** Simulates a run, and returns a function that gives its past at any instant up to `until`. */
+/** Simulates a run, and returns a function that gives its history at any time up to `until`. */
 export function historyOf(run: Run, until: number): (time: number) => RunPast {
   const { hosts } = createRaftCluster(run);
   const { network: quality, timing, options } = run.config;
@@ -152,7 +152,7 @@ export function historyOf(run: Run, until: number): (time: number) => RunPast {
   };
 }
 
-/** Every message checks this file's idea of the network against what the simulator did with it. */
+/** Checks this file's model of the network against what the simulator did with a message. */
 function confirmLink(world: World, { packet, dropReason }: Flight): void {
   if (!('term' in packet) || isBlocked(world, packet.from, packet.to) === (dropReason === 'cut')) return;
   throw new Error(`The history is wrong about the link from S${packet.from} to S${packet.to}.`);

@@ -20,13 +20,13 @@ const STRIDE = 5 * MILLISECOND;
 
 export interface HeadlineAt {
   readonly time: number;
-  /** What a link to this instant shows. */
+  /** What a link to this time shows. */
   readonly paused: ToldSituation;
   /** What is on the screen during playback, which may be an earlier sentence. */
   readonly playing: ToldSituation;
 }
 
-/** @param slowdown real time per simulated time */
+/** @param slowdown real time divided by simulated time */
 export function* readAlong(run: Run, until: number, slowdown = 20, hold = holdSentence): Generator<HeadlineAt> {
   const trace = createTrace(run) as Trace;
   const regular = Array.from({ length: until / STRIDE }, (_, i) => i * STRIDE);
@@ -42,7 +42,7 @@ export function* readAlong(run: Run, until: number, slowdown = 20, hold = holdSe
 export interface Verdict {
   readonly kind: string;
   readonly says: string;
-  /** When it was first false, or else when it appeared. */
+  /** When the sentence first became false or, if it never did, when it appeared. */
   time: number;
   wrong: readonly string[];
 }

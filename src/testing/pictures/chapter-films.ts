@@ -1,4 +1,4 @@
-/** The stills and moves of chapters, as the stage draws them. */
+/** The stills and animations of chapters, as the stage draws them. */
 
 import { loadStory } from '../../activities/chapter/load-story';
 import { CHAPTERS } from '../../content/chapters';
@@ -17,10 +17,7 @@ import { playedStepsOf } from '../teaching/played-steps';
 import { type Film, findMotionFaults } from './find-motion-faults';
 
 export const CORE_CHAPTER_IDS = [...TOURS, ...CHAPTERS.slice(0, 11)].map(({ id }) => id);
-/**
- * Chapters that show several protocols at once are left out: they have no single stage, and are tested with their
- * component.
- */
+/** The chapters that have a single stage. Those that show several protocols at once are tested with their component. */
 export const STAGED_CHAPTER_IDS = [...TOURS, ...CHAPTERS.filter(({ together }) => !together)].map(({ id }) => id);
 export const LAPTOP_STAGE: Size = { width: 1200, height: 480 };
 export const PHONE_STAGE: Size = { width: 374, height: 420 };
@@ -48,8 +45,10 @@ export function filmOf(animation: StepAnimation, steps: readonly Step[], size: S
 }
 
 /**
- * @param plan the animation between a step and the next
- * @param only the ids of the steps whose moves are checked; all by default
+ * Finds the problems in a chapter's animations.
+ *
+ * @param plan returns the animation between a step and the next
+ * @param only the IDs of the steps to check, which defaults to all of them
  */
 export async function motionFaultsOfChapter(
   id: string,
@@ -70,8 +69,10 @@ export async function motionFaultsOfChapter(
 }
 
 /**
- * @param about changes what each step is about
- * @param only the id of the one step that is drawn; all by default
+ * Draws a chapter's steps.
+ *
+ * @param about overrides for each step's `about`
+ * @param only the ID of a single step to draw instead of all of them
  */
 export async function stillsOfChapter(
   id: string,

@@ -1,4 +1,4 @@
-/** Finds what cannot be read in a still of the stage. Messages pass over everything, so they do not count. */
+/** Finds what can't be read in a still of the stage. Messages pass over everything, so they don't count. */
 import { range } from 'd3';
 import { boxOfMark } from '../../picture/marks/mark-box';
 import { LAYER, type Mark } from '../../picture/marks/mark-types';
@@ -13,7 +13,7 @@ import {
 } from '../../picture/primitives/geometry';
 import type { StagePicture } from '../../picture/stage/scene/stage-scene';
 
-/** A box, or the disc inside it. */
+/** A box, or the disk inside it. */
 interface Shape extends Box {
   readonly key: string;
   readonly disc?: Point & { readonly r: number };
@@ -66,7 +66,7 @@ const overlap = (one: Shape, other: Shape): boolean =>
     ? distance(one.disc, other.disc) < one.disc.r + other.disc.r
     : touches(one, other) && touches(other, one);
 
-/** One sentence for each fault. */
+/** Returns one sentence for each problem. */
 export function findCoveredMarks({ marks, viewBox, cuts }: Pick<StagePicture, 'marks' | 'viewBox' | 'cuts'>): string[] {
   const shapes = marks.flatMap(shapesOf);
   const line = cuts.flatMap((cut) => range(0, 1.001, 0.004).map((t) => boxAround(pointOnCurve(cut, t), 3)));
@@ -88,7 +88,7 @@ export function findCoveredMarks({ marks, viewBox, cuts }: Pick<StagePicture, 'm
   });
 }
 
-/** Where a step rests, its messages leave the words of the servers in sight, and no caption is cut short. */
+/** Checks that when a step is at rest, no message hides a server's label and no caption is truncated. */
 export function findHiddenWords(marks: readonly Mark[]): string[] {
   const messages = marks.filter(({ layer, opacity }) => layer === LAYER.messages && opacity > 0.8);
   const boxes = messages.flatMap((message) => boxOfMark(message) ?? []);
