@@ -3,7 +3,7 @@ import fc from 'fast-check';
 /** The seed of property tests and samples. `npm test` always uses 1; `npm run test:full` picks a new one. */
 export const TEST_SEED = Number(process.env.RAFTARIUM_SEED ?? 1);
 
-/** A random part of a list that takes long to test, in its order. The same seed gives the same part. */
+/** A random sample of a list that's slow to test, in the original order. The same seed gives the same sample. */
 export function randomSample<Item>(all: readonly Item[], count = Math.ceil(all.length / 3), seed = TEST_SEED): Item[] {
   const parts = fc.subarray([...all], { minLength: count, maxLength: count });
   return fc.sample(fc.noBias(parts), { seed, numRuns: 1 })[0];
@@ -15,5 +15,5 @@ export const IS_FULL_TEST = process.env.RAFTARIUM_FULL === '1';
 export const sampleUnlessFull = <Item>(all: readonly Item[], count: number): readonly Item[] =>
   IS_FULL_TEST ? all : randomSample(all, count);
 
-/** The runs of a property test: all of them in the full test, and else a quarter. */
+/** How many times to run a property test, which is `all` in the full test and a quarter of that otherwise. */
 export const runsOf = (all: number): number => (IS_FULL_TEST ? all : Math.ceil(all / 4));

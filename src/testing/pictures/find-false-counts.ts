@@ -1,7 +1,7 @@
 /** Checks each tally of copies in a still against the logs that are drawn there. */
 import type { Mark } from '../../picture/marks/mark-types';
 
-/** One sentence for each fault. */
+/** Returns one sentence for each problem. */
 export function findFalseCounts(marks: readonly Mark[]): string[] {
   const cells = marks.flatMap((mark) => {
     const [, server, index, term] = /^cell (\d+) (\d+) (\d+)$/.exec(mark.key)?.map(Number) ?? [];

@@ -1,4 +1,4 @@
-/** Checks that the strips of a still count what its sentence counts. */
+/** Checks that the counting strips in a still match the counts in its caption. */
 import type { Language } from '../../i18n';
 import type { Mark } from '../../picture/marks/mark-types';
 
@@ -14,7 +14,9 @@ const isMajority = ({ all }: Count, number: number) => Math.floor(all / 2) + 1 =
 const isShare = (count: Count, part: number, whole: number) =>
   count.all === whole && (isAgreed(count, part) || isMajority(count, part));
 
-/** The numbers from 1 in words, and what a sentence can say about a count. `#` stands for a number. */
+/**
+ * The number words starting from one, and patterns for what a caption can say about a count. `#` stands for a number.
+ */
 const WORDS: Record<Language, { numbers: string[]; claims: Claim[] }> = {
   en: {
     numbers: 'one two three four five six seven eight nine'.split(' '),
@@ -35,7 +37,7 @@ const WORDS: Record<Language, { numbers: string[]; claims: Claim[] }> = {
   },
 };
 
-/** The parts of a sentence that none of the strips bears out. Without a strip, nothing is checked. */
+/** The claims in a sentence that none of the strips supports. If there's no strip, nothing is checked. */
 export function findMiscounts(sentence: string, language: Language, marks: readonly Mark[]): string[] {
   const counts = marks.flatMap((mark): Count | [] =>
     mark.type === 'strip'

@@ -1,21 +1,21 @@
-/** Plays a move of the stage frame by frame, and finds what a reader could not follow. */
+/** Plays an animation of the stage frame by frame, and finds what a reader couldn't follow. */
 import { boxOfMark } from '../../picture/marks/mark-box';
 import { type EntryMark, LAYER, type Mark } from '../../picture/marks/mark-types';
 import { boxAround, boxesOverlap, distance, estimateTextWidth, type Size } from '../../picture/primitives/geometry';
 
-/** The marks at some real milliseconds into a move, from the back to the front. */
+/** Returns the marks at a time in an animation, given in real milliseconds, in order from back to front. */
 export type Film = (elapsed: number) => readonly Mark[];
 
 const FRAME_MS = 1000 / 60;
-/** Fainter marks are coming or going. */
+/** A mark with less opacity than this is fading in or out. */
 const VISIBLE = 0.25;
-/** A mark that moves further at once has jumped, in pixels. */
+/** A mark that moves more than this many pixels at once has jumped. */
 const JUMP = 10;
 
 const visibleByKey = (marks: readonly Mark[], least = VISIBLE) =>
   new Map(marks.filter(({ opacity }) => opacity >= least).map((mark) => [mark.key, mark]));
 
-/** One sentence for each fault. */
+/** Returns one sentence for each problem. */
 export function findMotionFaults(film: Film, duration: number, size: Size): string[] {
   const faults = new Set<string>();
   const last = visibleByKey(film(duration));
@@ -46,8 +46,7 @@ export function findMotionFaults(film: Film, duration: number, size: Size): stri
     before = now;
     for (const [key, mark] of now) seen.set(key, mark);
   }
-  // A server that was down during the move, or changed its role or term, may lose its timer, tally and labels
-  // meanwhile.
+  // A server that was down during the animation, or changed its role or term, may lose its timer, tally, and labels.
   const isOfChanged = (key: string) =>
     changed.has(
       /^(?:timer|lease|tally|state|standing|value|waits|commitIndex|leading row|row name) (\d+)/.exec(key)?.[1] ?? '',
@@ -56,7 +55,10 @@ export function findMotionFaults(film: Film, duration: number, size: Size): stri
   return [...vanished.map((key) => `${key} is in both stills, but not between them`), ...faults];
 }
 
-/** A text still counts as present if it has moved to another line, or if a server's tally or beat has replaced its caption. */
+/**
+ * A text still counts as present if it has moved to another line, or if a server's tally or change label has replaced
+ * its caption.
+ */
 function isPresent(key: string, visible: ReadonlyMap<string, Mark>, marks: readonly Mark[]): boolean {
   if (visible.has(key)) return true;
   const [name] = key.split(' @');
@@ -78,7 +80,7 @@ function isUnderMessage(key: string, marks: readonly Mark[], places: ReadonlyMap
 const standingOf = (mark: Mark) =>
   mark.type === 'server' ? `${mark.id} ${mark.status} ${mark.look} ${mark.term}` : '';
 
-/** The words of a text or a message, or how many entries a bar stands for. */
+/** The text of a label or a message, or how many entries a bar stands for. */
 const contentOf = (mark: Mark) =>
   mark.type === 'text' ? mark.text : mark.type === 'pill' ? mark.lines.join() : mark.type === 'entry' ? mark.count : '';
 

@@ -3,7 +3,7 @@ import type { Mark } from '../../picture/marks/mark-types';
 
 const SEATS = { open: 'o', yes: '+', no: 'x', twice: '!' };
 
-/** Joins the parts that aren't empty. */
+/** The parts of a mark's description, some of which may be empty. */
 function partsOf(mark: Mark): readonly (string | false | undefined)[] {
   const hue = mark.term ? `h${mark.term}` : '';
   switch (mark.type) {

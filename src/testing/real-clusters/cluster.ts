@@ -1,4 +1,6 @@
-/** A real cluster on loopback addresses. It notes what is done to it, and asks its members who leads. */
+/**
+ * A real cluster on loopback addresses. It records what's done to it, and polls its members to see which is the leader.
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -25,7 +27,7 @@ export class RealCluster {
   private readonly command: readonly string[];
   private isOpen = true;
 
-  /** @param command the executable and further flags */
+  /** @param command the executable and any extra flags */
   constructor(program: RealClusterProgram, command: readonly string[]) {
     this.program = program;
     this.command = command;
@@ -74,7 +76,7 @@ export class RealCluster {
     this.start(LEARNER);
   }
 
-  /** Waits until somebody leads. Returns the leader, then the other founders. */
+  /** Waits until there's a leader. Returns the leader, followed by the other founders. */
   async roles(): Promise<string[]> {
     const since = Date.now();
     while (Date.now() - since < 60_000) {
@@ -85,12 +87,12 @@ export class RealCluster {
     throw new Error('nobody leads');
   }
 
-  /** Ends all members. Returns the log of each. */
+  /** Stops all members, and returns each one's log. */
   async close(): Promise<Map<string, string>> {
     this.isOpen = false;
     const running = [...this.members].filter(([, one]) => one.process?.exitCode === null && !one.process.signalCode);
     const exits = running.map(([, one]) => one.process && once(one.process, 'exit'));
-    // Paused first, so that no member logs the end of another one.
+    // Pause them all first, so that no member logs another one's exit.
     for (const type of ['pause', 'kill'] as const) for (const [name] of running) this.signal(type, name);
     await Promise.all(exits);
     const logs = [...this.members.keys()].map(
@@ -123,7 +125,7 @@ export class RealCluster {
     }
   }
 
-  /** Many scenarios intend that a member does not answer. */
+  /** Sends requests to a member. Failures give null, because many scenarios make a member unresponsive on purpose. */
   private requestTo(name: string, timeout: number): JsonRequester {
     return async <T>(method: string, path: string, body?: object) => {
       const { host, ports, process } = this.member(name);

@@ -1,4 +1,4 @@
-/** What happens to logs on their way into a bug report. */
+/** Distorts logs in the ways that they get damaged on their way into a bug report. */
 import fc from 'fast-check';
 import type { LogDistortion } from './find-false-report-claims';
 import type { MemberLog } from './recorded-logs';
@@ -11,7 +11,7 @@ const GREP_WORDS = [
   ...['quorum', 'raft', 'failed', 'reject', 'peer', 'start', 'signal|shut', 'remov', 'transfer', 'info', 'warn', 'err'],
 ];
 
-/** Changes each log in a way of its own. */
+/** Changes each log in a different random way. */
 const eachLog = <T>(choice: fc.Arbitrary<T>, change: (lines: readonly string[], chosen: T) => string[]) =>
   fc.array(choice, { minLength: MAX_MEMBERS, maxLength: MAX_MEMBERS }).map(
     (choices): Distort =>
@@ -26,7 +26,7 @@ const both = (first: fc.Arbitrary<Distort>, second: fc.Arbitrary<Distort>) =>
         b(a(logs)),
   );
 
-/** Thousandths of a log, and some lines more or less. Its first and last lines come up often. */
+/** A position in a log, in thousandths plus an offset in lines. The first and last lines come up often. */
 const position = fc.tuple(fc.oneof(fc.noBias(fc.nat(1000)), fc.constantFrom(0, 1000)), fc.integer({ min: -9, max: 9 }));
 const range = fc.tuple(position, position);
 const boundsIn = (lines: readonly string[], positions: readonly (readonly [number, number])[]) =>

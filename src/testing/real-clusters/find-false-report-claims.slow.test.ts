@@ -7,7 +7,7 @@ import { findFalseReportClaims } from './find-false-report-claims';
 import type { RealClusterGroundTruth } from './ground-truth';
 import { loadScenario, reportOn, SCENARIOS } from './recorded-logs';
 
-/** What all logs together must show: how the first leadership ended, and findings. */
+/** What the combined logs must show for each scenario: how the first leadership ended, followed by the findings. */
 const SHOWN: Readonly<Record<string, readonly [end: string, ...findings: string[]]>> = {
   kill: ['outvoted'],
   terminate: ['stopped'],
@@ -23,7 +23,7 @@ const SHOWN: Readonly<Record<string, readonly [end: string, ...findings: string[
   // With hashicorp/raft, a leader that resumes after a pause first notices that it has lost its majority.
   'consul/pause': ['lostQuorum'],
   'nomad/pause': ['lostQuorum'],
-  // At level info, Nomad logs no transfer that fails.
+  // At log level info, Nomad doesn't log a failed transfer.
   'nomad/failed-transfer-text': ['outvoted'],
 };
 

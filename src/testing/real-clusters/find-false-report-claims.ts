@@ -8,7 +8,7 @@ type Leadership = RaftGroupReport['leaderships'][number];
 const TOLERANCE_MS = 1400;
 const LEARNER = 'm4';
 
-/** What was done to the logs. A claim that states as its condition that this did not happen is not checked. */
+/** How the logs were distorted. A claim that explicitly assumes that this didn't happen isn't checked. */
 export interface LogDistortion {
   readonly lacksLines?: boolean;
   readonly isSkewed?: boolean;
@@ -63,7 +63,7 @@ class Past {
     this.truth = truth;
   }
 
-  /** Reports call a member by its name, its id, its address, or its file. */
+  /** The member's name. A report may refer to it by its name, ID, address, or file. */
   member(server: string | null): string {
     const { ids, addresses = {} } = this.truth;
     return [...Object.entries(ids), ...Object.entries(addresses)].find(([, id]) => id === server)?.[0] ?? server ?? '';
@@ -75,7 +75,7 @@ class Past {
     );
   }
 
-  /** Whether a member did not run at some time in an interval. */
+  /** Whether a member was down or paused at any time in an interval. */
   wasAway(member: string, from: number, to: number): boolean {
     const own = this.truth.operations.filter((one) => one.member === member && one.type !== 'transferTo');
     const relevant = [own.findLast(({ at }) => at <= from), ...own.filter(({ at }) => at > from && at <= to)];
@@ -86,7 +86,10 @@ class Past {
     return Math.max(...this.truth.operations.map(({ at }) => at));
   }
 
-  /** A paused leader leads until its pause, or until it is replaced: both views are right. */
+  /**
+   * The leaderships, each with a range of valid end times. A paused leader's may end at the pause or when it's
+   * replaced.
+   */
   get leaderships() {
     return this.truth.leaderships.map((one, i, all) => {
       const pause = this.truth.operations.find(
@@ -220,7 +223,7 @@ function isTrue(finding: ReportFinding, past: Past, { lacksLines, isSkewed }: Lo
     case 'broken':
     case 'mistake':
       return false;
-    // These repeat or count lines, or say what is not known. Leaderships are compared above.
+    // These findings only repeat or count lines, or say what's unknown. Leaderships are compared above.
     case 'ended':
     case 'failed':
     case 'unsteady':

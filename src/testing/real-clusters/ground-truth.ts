@@ -17,6 +17,6 @@ export interface RealClusterGroundTruth {
   /** The address at which the others reach each member, by its name. */
   addresses?: Record<string, string>;
   readonly operations: { readonly at: number; readonly type: RealClusterOperation; readonly member: string }[];
-  /** When a member first and last answered that it leads. */
+  /** When a member first and last reported that it was the leader. */
   readonly leaderships: { readonly member: string; readonly term: number; readonly from: number; to: number }[];
 }

@@ -1,4 +1,4 @@
-/** How each program is started, asked who leads, and told to change its members. */
+/** How to start each program, ask it who the leader is, and change its members. */
 import type { RealClusterOperation } from './ground-truth';
 
 export interface RealClusterMember {
@@ -8,7 +8,7 @@ export interface RealClusterMember {
   readonly ports: { readonly client: number; readonly peer: number; readonly gossip: number };
 }
 
-/** Sends JSON to the HTTP interface of one member. Null if it does not answer. */
+/** Sends JSON to one member's HTTP API. Resolves to null if the member doesn't answer. */
 export type JsonRequester = <T>(method: string, path: string, body?: object) => Promise<T | null>;
 
 export interface RealMemberStatus {
@@ -18,11 +18,11 @@ export interface RealMemberStatus {
 }
 
 export interface RealClusterProgram {
-  /** The further flags of each variant that is recorded. */
+  /** The extra flags for each variant that's recorded. */
   readonly variants: Readonly<Record<string, readonly string[]>>;
-  /** Scenarios that it does not support. */
+  /** The scenarios that the program doesn't support. */
   readonly lacks: readonly string[];
-  /** Its arguments, and the content of the file NAME.json if they name it. */
+  /** The program's arguments, and the content of NAME.json if they refer to that file. */
   launch(
     member: RealClusterMember,
     all: readonly RealClusterMember[],

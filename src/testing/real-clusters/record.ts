@@ -10,7 +10,7 @@ import { gzipSync } from 'node:zlib';
 import { RealCluster } from './cluster';
 import { REAL_CLUSTER_PROGRAMS } from './programs';
 
-/** Each begins with a healthy cluster. The leader is the first of the members. */
+/** Each scenario starts with a healthy cluster, whose leader is the first of `members`. */
 const SCENARIOS: Record<string, (cluster: RealCluster, members: string[]) => Promise<void>> = {
   async kill(cluster, [leader]) {
     cluster.signal('kill', leader);

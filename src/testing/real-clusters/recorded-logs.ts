@@ -1,4 +1,4 @@
-/** The logs of the recorded clusters, with their truth. */
+/** The logs of the recorded clusters, with their ground truth. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';

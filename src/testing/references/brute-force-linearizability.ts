@@ -8,7 +8,7 @@ export interface BruteForceOperation {
   readonly invoked: number;
   /** Infinity if it may take effect at any time, or never. */
   readonly returned: number;
-  /** The expected answer; undefined: any. */
+  /** The expected answer, or undefined to accept any. */
   readonly answer: string | null | undefined;
 }
 
@@ -44,7 +44,7 @@ export function hasLinearization(
   });
 }
 
-/** Executes an operation. Returns its answer and the values afterwards. */
+/** Executes an operation. Returns its answer and the values afterward. */
 export function executeOperation(
   operation: Operation,
   values: Readonly<Record<string, string>>,

@@ -1,4 +1,4 @@
-/** Raft's logs by plain enumeration, term by term. The reference for the searches of engine/log-questions. */
+/** Enumerates the logs that Raft can produce, term by term, as a reference for the searches in engine/log-questions. */
 
 /** A log is a string of digits, one term each. Servers are sorted, since they are interchangeable. */
 export type Logs = readonly string[];
@@ -11,7 +11,9 @@ const isUpToDate = (a: string, b: string) =>
 export const electableLogs = (logs: Logs): string[] =>
   logs.filter((log) => logs.filter((other) => isUpToDate(log, other)).length > logs.length / 2);
 
-/** Adds all that one term can make of these logs. Its leader appends while its log is shorter than `longest`. */
+/**
+ * Adds every state that one term can lead to from these logs. Its leader appends until its log has `longest` entries.
+ */
 function addSuccessors(logs: Logs, term: number, longest: number, to: Set<string>): void {
   for (const elected of new Set(electableLogs(logs))) {
     const followers = logs.toSpliced(logs.indexOf(elected), 1);

@@ -1,4 +1,7 @@
-/** Checks by Mozilla's compatibility data that the build calls nothing that the oldest supported browsers lack. */
+/**
+ * Uses Mozilla's compatibility data to check that the build calls nothing that's missing from the oldest supported
+ * browsers.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAst } from 'vite';
@@ -23,7 +26,7 @@ interface KnownCalls {
 
 /** These are feature-detected before they are used. */
 const FEATURE_DETECTED = new Set([
-  // Behind `connection?.`, before the tour is fetched ahead
+  // Behind `connection?.`, when deciding whether to prefetch the tour
   'saveData',
   // WebCodecs, behind `canEncodeVideo`
   'VideoEncoder',
@@ -32,7 +35,7 @@ const FEATURE_DETECTED = new Set([
   'encodeQueueSize',
   'copyTo',
   'EncodedVideoChunk',
-  // Mediabunny, and what only its audio uses
+  // Mediabunny, including names that only its audio code uses
   'Duration',
   'transferToFixedLength',
   'suppressed',
@@ -42,7 +45,7 @@ const FEATURE_DETECTED = new Set([
   'imageSmoothingQuality',
   'AudioData',
   'EncodedAudioChunk',
-  // Full screen, and a lecture's screen that stays on
+  // Full screen, and the wake lock for lectures
   'wakeLock',
   'fullscreenEnabled',
   'fullscreenElement',
@@ -63,7 +66,7 @@ const FEATURE_DETECTED = new Set([
   'displayName',
   'fromElement',
   'cssFloat',
-  // React's own function, which the data knows as a method of WebNN
+  // React's own function, which the data lists as a WebNN method
   'createContext',
   // Preact
   'moveBefore',
@@ -71,7 +74,7 @@ const FEATURE_DETECTED = new Set([
   'ScrollTimeline',
   // fflate
   'Error.captureStackTrace',
-  // JSZip, inside pptxgenjs, assigns both itself
+  // JSZip, inside pptxgenjs, defines both of these itself
   'clearImmediate',
   'inherits',
   // CodeMirror
@@ -104,7 +107,7 @@ const FEATURE_DETECTED = new Set([
   'touchstart',
   'phrases',
   'closedBy',
-  // CodeMirror's own annotation, which the data knows as a member of media elements
+  // CodeMirror's own annotation, which the data lists as a member of media elements
   'remote',
 ]);
 
@@ -226,7 +229,8 @@ interface Data {
 }
 
 /**
- * Reads the data. If several objects have a member of the same name, the oldest counts, because the object is unknown.
+ * Indexes the compatibility data. If several objects have a member with the same name, the oldest one counts, because
+ * we can't tell which object a script uses.
  */
 export function indexCompatData(data: Data): KnownCalls {
   const known = {
@@ -281,7 +285,7 @@ export const loadCompatData = (): Data =>
 
 export async function main(): Promise<number> {
   const files = readdirSync('dist', { recursive: true }).map(String);
-  // These repeat the files of `embed`.
+  // Skip the bundles that duplicate the files in `embed`.
   const scripts = files.filter((file) => file.endsWith('.js') && !/^embed-(protocol-)?whole/.test(file));
   const found = findUnsupportedBrowserApis(
     new Map(scripts.map((file) => [file, readFileSync(join('dist', file), 'utf8')])),

@@ -1,4 +1,4 @@
-/** Every imported package is declared, and every bundled one has its licence notice. */
+/** Every imported package is declared, and every bundled one has its license notice. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { licences } from '../../build/licences';

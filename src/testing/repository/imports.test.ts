@@ -21,10 +21,10 @@ const BASE = [
   'zustand',
 ];
 
-/** Each builds on the base, and on those before it. */
+/** Each layer may import the base folders and the layers before it. */
 const LAYERS = ['steps', 'figure', 'store', 'views', 'tools', 'activities', 'presenting'];
 
-/** What each folder may import. Those that are not here may import everything. */
+/** What each folder may import. A folder that isn't listed may import anything. */
 const FOLDERS: Readonly<Record<string, readonly string[]>> = {
   engine: [],
   diagnose: ['engine'],

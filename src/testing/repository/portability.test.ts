@@ -8,14 +8,20 @@ const FILES = ['src', 'e2e'].flatMap((folder) =>
     .filter((path) => /\.(tsx?|mjs)$/.test(path)),
 );
 
-/** Where case is ignored, `import './Copies'` finds `copies.ts` before `Copies.tsx`. */
+/**
+ * The paths that differ only in case. On a case-insensitive system, `import './Copies'` finds `copies.ts` before
+ * `Copies.tsx`.
+ */
 function twins(paths: readonly string[]): string[] {
   const names = [...new Set(paths.map((path) => path.replace(/(\/index)?\.\w+$/, '')))];
   const lower = names.map((name) => name.toLowerCase());
   return names.filter((_, i) => lower.indexOf(lower[i]) !== lower.lastIndexOf(lower[i]));
 }
 
-/** A shell cuts a link at `&` and runs the rest, and cuts a path at a space. */
+/**
+ * Whether code runs a command through a shell, which would split a link at `&` and run the rest, or split a path at a
+ * space.
+ */
 const usesShell = (code: string): boolean =>
   code.includes("'node:child_process'") &&
   /\bshell\s*:|['"](cmd|cmd\.exe|sh|bash)['"]|\bexec(Sync)?\b[^;]*'node:child_process'/.test(code);

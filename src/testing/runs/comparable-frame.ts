@@ -24,7 +24,7 @@ export function comparableFrameAt(trace: Trace, time: number, arrivals: Readonly
   return {
     time,
     servers: frame.servers.map(serverLook),
-    // Two equal copies cannot be distinguished.
+    // Sort the messages, because the order of two identical copies can't be recovered.
     messages: frame.messages
       .filter(isTold)
       .map(messageLook)
@@ -46,7 +46,7 @@ function serverLook(view: ServerView) {
     role,
     term,
     votedFor,
-    // A follower's leader shows in the messages it receives; a server that steps down by itself gives no such hint.
+    // A trace doesn't record a follower's `leader`, which can't always be inferred from the messages it receives.
     leader: role === 'leader' ? view.leader : null,
     commitIndex,
     lastApplied,

@@ -135,7 +135,7 @@ function printEvent(event: TransitionEvent): string[] {
   }
 }
 
-/** Whether a packet is a heartbeat or a response to one. */
+/** Whether a packet is a heartbeat or a successful AppendEntries response. */
 function isQuiet(packet: Packet): boolean {
   if (!isServerToServerPacket(packet)) return false;
   return isHeartbeat(packet) || (packet.type === 'AppendEntriesResponse' && packet.success);

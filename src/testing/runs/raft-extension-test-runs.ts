@@ -38,7 +38,7 @@ const slow = (from: ServerId, to: ServerId, latency: number): Action => ({
   quality: { ...defaultRunConfig().network, latency: { min: ms(latency), max: ms(latency) } },
 });
 
-/** S1 starts an election at 20 ms and leads soon after. */
+/** S1 starts an election at 20 ms and becomes the leader soon after. */
 const led = (...actions: TimedTestActions): TimedTestActions => [[20, expire(1)], ...actions];
 
 const calm: readonly WordRun[] = [
@@ -247,7 +247,7 @@ function setOptions(options: Partial<RaftOptions>): Action {
 }
 const off = (...rules: RuleSwitch[]): Partial<RaftOptions> => ({ off: rules });
 
-/** Broken rules, crashed clients, requests without effect. */
+/** Runs with disabled rules, crashed clients, and requests that have no effect. */
 const others: readonly WordRun[] = [
   {
     name: 'broken',

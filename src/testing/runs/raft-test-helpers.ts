@@ -67,7 +67,7 @@ export interface TestServerOptions
   readonly voters?: readonly ServerId[];
   /** The voters of Cnew in a joint configuration. */
   readonly next?: readonly ServerId[];
-  /** A leader's indexes for some servers; the others have their initial values. */
+  /** A leader's indexes for some servers. The other servers get the initial values. */
   readonly nextIndex?: PerServer;
   readonly matchIndex?: PerServer;
   readonly sentIndex?: PerServer;
@@ -114,7 +114,7 @@ interface Addressed {
 
 /** Messages go from S1 to S2 by default. */
 export const testMessage = {
-  /** `log`: the candidate's log. */
+  /** `log` is the candidate's log. */
   requestVote: ({ log = [], ...rest }: Addressed & { readonly log?: readonly Term[] }): RequestVote => ({
     type: 'RequestVote',
     id: 1,
@@ -135,7 +135,7 @@ export const testMessage = {
     ...words,
   }),
 
-  /** `log`: the leader's log. It sends `count` entries after index `prev`, by default all of them. */
+  /** `log` is the leader's log. It sends `count` entries after index `prev`, which defaults to all of them. */
   appendEntries: ({
     log = [],
     prev = 0,
@@ -202,7 +202,7 @@ export const stepHeartbeat = (of: RaftServer): ServerStepResult => stepServer(of
 export const stepClientRequest = (of: RaftServer, command: ClientCommand = testCommand(1)): ServerStepResult =>
   stepServer(of, { type: 'clientRequest', command });
 
-/** Handles the inputs in order. Returns the last step. */
+/** Handles the inputs in order, and returns the server's final state. */
 export function stepThroughInputs(start: RaftServer, inputs: readonly ServerInput[]): RaftServer {
   return inputs.reduce((current, input) => stepServer(current, input).server, start);
 }

@@ -9,7 +9,7 @@ export function lessonOrThrow(text: string): Lesson {
   return lesson.value;
 }
 
-/** The servers at an instant, a short text for each field. */
+/** Summarizes the servers at a given time, with a short string for each field. */
 export function clusterFacts(run: Run, time: Microseconds) {
   const { hosts, clients } = simulateRaftRun(run, time);
   const logs = hosts.map(({ server: { log } }) => entriesBetween(log, 1, log.index));
@@ -23,7 +23,7 @@ export function clusterFacts(run: Run, time: Microseconds) {
     words: logs.map((log) => log.map(wordOf).join(' ') || '-').join(' / '),
     commits: hosts.map(({ server }) => server.commitIndex).join(' '),
     values: hosts.map(({ store }) => store.values.get('x') ?? '-').join(' '),
-    /** What each client was told; `?` for a request that waits. */
+    /** The answers that each client received, with `?` for a pending request. */
     answers: clients
       .map(({ recent, pending }) =>
         [...recent.map(({ value }) => value ?? 'done'), ...pending.map(() => '?')].join(' '),

@@ -17,7 +17,7 @@ import {
   type TransitionEvent,
 } from '../../engine/sim';
 
-/** Milliseconds of virtual time. */
+/** Converts milliseconds to the simulator's microseconds. */
 export const ms = (count: number): Microseconds => count * 1000;
 
 /** Actions with their times in ms. */
@@ -48,8 +48,8 @@ export function testRun({ seed = 1, actions = [], servers = 5, ...words }: TestR
 }
 
 /**
- * A quiet cluster: no election timer expires for a long time, every message takes 10 ms, and disk writes take no time.
- * If an action at 1 ms expires S1's timer, it leads from 21 ms on. Heartbeats every 50 ms.
+ * A quiet cluster, in which no election timer expires for a long time, every message takes 10 ms, and disk writes take
+ * no time. S1's timer is expired at 1 ms, so it's the leader from 21 ms on and sends heartbeats every 50 ms.
  */
 export function quietTestRun({ actions = [], network = {}, options = {}, ...words }: TestRunOptions = {}): Run {
   return testRun({
@@ -101,7 +101,7 @@ function isOn({ packet }: Flight, type: MessageType, from = 0, to = 0): boolean 
   return (from === 0 || packet.from === from) && (to === 0 || packet.to === to);
 }
 
-/** The roles as letters, S1 first: `LFFCX`. X is crashed; lower case is paused. */
+/** The roles as letters, starting with S1, such as `LFFCX`. X means crashed, and a lowercase letter means paused. */
 export function roleLetters({ hosts }: SimulatedCluster): string {
   return hosts
     .map(({ status, server }) => {
@@ -112,7 +112,7 @@ export function roleLetters({ hosts }: SimulatedCluster): string {
     .join('');
 }
 
-/** Any value as text, with entries but without their history. Equal values give equal texts. */
+/** Serializes any value, including log entries but not their history. Equal values give equal strings. */
 export function stringifyState(value: unknown): string {
   return JSON.stringify(value, (key, each: unknown) => {
     if (key === 'previous' || key === 'jump') return undefined;

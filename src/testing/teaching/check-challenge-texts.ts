@@ -15,7 +15,7 @@ import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 const limitsOf = (language: Language) =>
   language === 'zh-CN' ? { long: 90, firstSentence: 48, short: 26 } : { long: 200, firstSentence: 100, short: 70 };
 
-/** Digits and server names. Texts must take these from the situation. */
+/** Matches digits, and so also server names. Texts must take these from the situation instead of hard-coding them. */
 const BARE_FACT = /\d/;
 
 export const challengeListTextsByLanguage = new Map(

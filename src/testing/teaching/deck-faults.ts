@@ -1,4 +1,4 @@
-/** What would make PowerPoint offer to repair a file. */
+/** Finds the problems that would make PowerPoint offer to repair a file. */
 import { posix } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 

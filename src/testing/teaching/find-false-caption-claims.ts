@@ -5,7 +5,7 @@ import type { Language } from '../../i18n';
 
 interface Claim {
   readonly says: RegExp;
-  /** @param word the first group of the pattern, @param term the second, if it has one */
+  /** `word` is the pattern's first group, and `term` is its second, if it has one. */
   readonly isSeen: (at: ClusterAtStep, word: string, term: string | undefined) => boolean;
 }
 

@@ -5,7 +5,7 @@ import { stepsBehindTurn, stepsInTurn } from '../../steps/turns';
 export interface PlayedStep {
   readonly id: string;
   readonly step: Step;
-  /** The step that it's played from. */
+  /** The step that the animation starts from. */
   readonly before: Step;
   readonly steps: readonly Step[];
 }

@@ -14,7 +14,7 @@ export function changeDevice() {
   getChallengeProgressStore().clear();
 }
 
-/** Each test of the file gets a new device, on day 1. */
+/** Gives each test in the file a new device, on day 1. */
 export function giveEachTestADevice() {
   beforeEach(() => {
     vi.stubGlobal('window', {

@@ -1,7 +1,9 @@
-/** A saved lecture made of single steps, as earlier versions offered it for copying. Lecturers still have it stored. */
+/**
+ * A saved lecture made of single steps, which earlier versions offered for copying. Instructors still have it stored.
+ */
 import type { LectureStep } from '../../engine/share/lecture-file';
 
-/** Consecutive steps of a tour. The first one holds the planned minutes of all. */
+/** Consecutive steps of a tour. The first one holds the planned minutes for all of them. */
 const scene = (chapter: string, minutes: number, steps: string): readonly LectureStep[] =>
   steps.split(' ').map((stepId, i) => ({ type: 'chapter', chapter, cue: stepId, ...(i === 0 && { minutes }) }));
 

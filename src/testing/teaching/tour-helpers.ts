@@ -14,7 +14,7 @@ const CHINESE_WORDS: Readonly<Record<string, string>> = {
   honey: '蜂蜜',
 };
 
-/** Replaces the example values of the English tours by those of the Chinese ones. */
+/** Replaces the English tours' example values with those of the Chinese tours. */
 export const withChineseWords = (text: string): string =>
   text.replace(/\b(?:tea|milk|cake|jam|honey)\b/g, (word) => CHINESE_WORDS[word]);
 

@@ -37,7 +37,7 @@ export const titleOf = (key: string) =>
 export const puzzleTitleOf = (id: keyof typeof puzzleTexts) => textAfter('#', puzzleTexts[id]);
 export const puzzleGoalOf = (id: keyof typeof puzzleTexts) => asShown(textAfter('>', puzzleTexts[id]));
 
-/** A turn's question, its correct option, its first wrong option, and the caption after that wrong choice. */
+/** A `turn` question, its correct option, its first wrong option, and the caption after that wrong choice. */
 export function turnOf(key: string) {
   const afterColon = (keyword: string) => asShown(lineOf(key, keyword).replace(/^.*?: /, ''));
   return {
