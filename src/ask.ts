@@ -37,7 +37,10 @@ import { scenarioErrorTexts as chineseErrors } from './i18n/zh/scenario-text/sce
 export interface AskOptions {
   /** The language of the sentences. English by default. */
   readonly language?: 'en' | 'zh';
-  /** Asks about the cluster after this step of a scenario, from 1, or after its last line. By default, about its table. */
+  /**
+   * Asks about the cluster after this step of a scenario, counting from 1, or after its last line. By default, the
+   * questions are about the scenario's table.
+   */
   readonly step?: number | 'last';
 }
 
@@ -45,11 +48,11 @@ export interface AskOptions {
 export interface AskReport extends AnswerReport {
   /** Describes which table the answers are about. */
   readonly about: string;
-  /** That table, as a scenario's text. Empty if a row of it cannot happen. */
+  /** That table, in scenario syntax. Empty if one of its rows is impossible. */
   readonly table: string;
   /** Notes on what was ignored, ambiguous or assumed. */
   readonly notes: readonly string[];
-  /** The events up to the step or instant, or else to the end. A text with only a table has none. */
+  /** The events up to the chosen step or time, or otherwise to the end. Absent if the scenario has only a table. */
   readonly happened?: readonly Happening[];
 }
 
@@ -61,8 +64,8 @@ export const ASK_TEXTS = {
 type Texts = typeof ASK_TEXTS.en;
 
 /**
- * Answers three questions about a scenario's text or the instant of a link: can these logs happen, who can win the next
- * election, and which entries are safe? Throws a RangeError if the text is invalid or the questions do not apply.
+ * Answers three questions about a scenario or the moment in a link: can these logs happen, who can win the next
+ * election, and which entries are safe? Throws a RangeError if the text is invalid or the questions don't apply.
  */
 export function ask(text: string, { language = 'en', step }: AskOptions = {}): AskReport {
   if (!Object.hasOwn(ASK_TEXTS, language)) throw new RangeError('language must be en or zh');
@@ -127,7 +130,7 @@ function askScenario(text: string, step: AskOptions['step'], texts: Texts): AskR
   return judge(later, { about, ...told, notes: [...notes, ...ignoredIn(frame, texts)] }, texts);
 }
 
-/** Notes on what the answers leave out of account. */
+/** Notes about what the answers ignore. */
 function ignoredIn(frame: Frame, texts: Texts): string[] {
   return [...(hasCutLink(frame) ? [texts.cutsIgnored] : []), ...(frame.wiped.length > 0 ? [texts.wipesIgnored] : [])];
 }

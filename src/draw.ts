@@ -1,4 +1,4 @@
-/** A scenario's text as SVG, for the package and `raftarium draw`. */
+/** Draws a scenario as SVG, for the package and `raftarium draw`. */
 import { compileLesson } from './engine/scenario-text';
 import { drawEachStill, drawStills, type Still } from './figure/draw-stills';
 import { figureWordsFor, indexOfStep, stepsOfFigure, stillOfFigure, wordsOf } from './figure/figure-content';
@@ -8,7 +8,7 @@ import type { TextStep } from './steps/scenario-steps';
 export interface DrawOptions {
   /** The step to draw, where 0 is the start. Defaults to the last step. `all` stacks every step with its caption. */
   readonly step?: number | 'all';
-  /** `auto`, the default, follows the viewer's theme and prints light. `light` and `dark` have no background. */
+  /** `auto`, the default, follows the viewer's theme and is light in print. `light` and `dark` have no background. */
   readonly theme?: 'auto' | 'light' | 'dark';
   /** The maximum width, from 320 to 2000 pixels. Defaults to 680. */
   readonly width?: number;
@@ -16,7 +16,7 @@ export interface DrawOptions {
   readonly language?: 'en' | 'zh';
 }
 
-/** A step of a scenario as the text of an SVG file. Throws a RangeError if the text or an option is invalid. */
+/** Draws a step of a scenario, and returns the SVG source. Throws a RangeError if the text or an option is invalid. */
 export function draw(text: string, { step, ...given }: DrawOptions = {}): string {
   const { steps, stillOf, options, noStep } = prepare(text, given);
   if (step === 'all') {

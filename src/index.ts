@@ -91,13 +91,13 @@ export { MILLISECOND, SECOND } from './engine/sim';
 
 type Part<T> = T extends readonly unknown[] ? T : T extends object ? { readonly [K in keyof T]?: Part<T[K]> } : T;
 
-/** The settings of a new run. Omitted ones have the page's defaults: five servers with the timing of the paper. */
+/** The settings of a new run. Omitted ones get the site's defaults, which are five servers with the paper's timing. */
 export type Setup = Part<RunConfig> & {
   /** From 0 to 2^32 - 1. The same setup, seed and actions always give the same run. */
   readonly seed?: number;
 };
 
-/** A cluster at one instant. It does not change when the simulation continues. */
+/** A snapshot of a cluster at one time. It doesn't change when the simulation continues. */
 export interface Cluster {
   readonly time: Microseconds;
   /** Index 0 is S1. */
@@ -109,7 +109,7 @@ export interface Cluster {
   readonly messages: readonly Flight[];
 }
 
-/** A server at one instant, with the names of Figure 2. */
+/** A server's state at one time, using the names from the paper's Figure 2. */
 export interface ServerState {
   readonly id: ServerId;
   readonly status: HostStatus;
@@ -133,25 +133,27 @@ export interface ClientState {
   readonly finished: readonly FinishedOperation[];
 }
 
-/** A run that can be inspected and changed at any instant. It simulates as much as necessary. */
+/** A run that can be inspected and changed at any point in time. It's simulated on demand. */
 export interface Simulation {
   /** The run so far as plain JSON, including all actions. */
   readonly run: Run;
-  /** The names of the servers; index 0 is S1. Recordings and scenarios may have their own. */
+  /** The servers' names, where index 0 is S1. Recordings and scenarios may have custom names. */
   readonly names: readonly string[];
-  /** The current instant. */
+  /** The current time. */
   readonly time: Microseconds;
-  /** The cluster at that instant. */
+  /** The cluster at the current time. */
   readonly now: Cluster;
   /** Jumps forward or backward to a point in time. */
   seek(time: Microseconds): Cluster;
-  /** Goes to the next instant with an event, and returns its transitions; empty if there is none. */
+  /**
+   * Advances to the next time at which something happens, and returns its transitions. Empty if nothing more happens.
+   */
   step(): readonly Transition[];
-  /** Goes to the previous instant with an event, or to the start. */
+  /** Goes back to the previous time at which something happened, or to the start. */
   stepBack(): readonly Transition[];
   /**
-   * Steps until `look` returns something, such as `({ leader }) => leader`, and returns it. Throws if nothing is found
-   * within this virtual time (default: ten seconds).
+   * Steps until `look` returns something, such as `({ leader }) => leader`, and returns that. Throws if nothing is
+   * found within the given virtual time, which defaults to ten seconds.
    */
   waitFor<Found>(look: (cluster: Cluster) => Found, within?: Microseconds): NonNullable<Found>;
   /**
@@ -159,7 +161,7 @@ export interface Simulation {
    * is invalid.
    */
   act(action: UngroupedAction): Cluster;
-  /** The transitions between two instants, both included; by default all until now. */
+  /** The transitions between two times, inclusive. By default, it returns all of them up to now. */
   transitions(from?: Microseconds, to?: Microseconds): readonly Transition[];
   /** The first violation of each safety property until now. Correct Raft has none. */
   violations(): readonly Violation[];
@@ -184,7 +186,7 @@ export function simulate(run: Run, group = 1): Simulation {
 }
 
 /**
- * Reads a run from a link, from JSON or from a scenario's text. The time is that in the link, or the end of the
+ * Reads a run from a link, from JSON, or from a scenario's source. `time` is the time in the link, or the end of the
  * scenario's last line. Throws a RangeError if the text is invalid.
  */
 export function readRun(text: string): { readonly run: Run; readonly time: Microseconds } {
@@ -195,15 +197,15 @@ export function readRun(text: string): { readonly run: Run; readonly time: Micro
 }
 
 /**
- * A link that opens a run at an instant.
+ * A link that opens a run at a given time.
  *
- * @param page the address of the page; if omitted, the link starts with `#`
+ * @param page the URL of a Raftarium site. If it's omitted, the link starts with `#`.
  */
 export function linkTo(run: Run, time: Microseconds = 0, page = ''): string {
   return `${page}#run=${linkText(run)}${time > 0 ? `&t=${formatLinkTime(time)}` : ''}`;
 }
 
-/** Writes a run up to an instant as raft-trace/1, line by line, without line breaks. */
+/** Writes a run up to `until` as raft-trace/1. `write` receives each line without a line break. */
 export function writeTrace(run: Run, until: Microseconds, write: (line: string) => void): void {
   exportTrace(runOfRaftGroup(run, 1), until, write);
 }

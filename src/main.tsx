@@ -11,7 +11,7 @@ async function mount(element: HTMLElement): Promise<void> {
   await renderApp(element);
 }
 
-/** A host's Content Security Policy may block the inlined styles. Then the disabled links beside them are enabled. */
+/** Enables the fallback stylesheet links if a host's Content Security Policy has blocked the inlined styles. */
 async function loadBlockedStyles(): Promise<void> {
   const links = [...document.querySelectorAll<HTMLLinkElement>('style + link[disabled]')];
   const missing = links.filter((link) => (link.previousElementSibling as HTMLStyleElement).sheet === null);

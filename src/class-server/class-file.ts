@@ -1,6 +1,6 @@
 /**
- * Reads the file of a class: a header for each start of the server, and one event per line. Recovers as much as
- * possible from a damaged file.
+ * Reads a class's file, which has a header line for each time that the server started, and one event per line. Recovers
+ * as much as possible from a damaged file.
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -22,9 +22,9 @@ export const CLASS_FILE_FORMAT = 'raftarium-class/1';
 
 export interface ClassFile extends ClassSecrets {
   readonly path: string;
-  /** Part of the address that the phones have; undefined if it is not known. */
+  /** The port in the URL that the phones have, if it's known. */
   readonly port?: number;
-  /** Empty for a new class. */
+  /** The file's contents, which are empty for a new class. */
   readonly bytes: Buffer;
   readonly events: readonly ClassRoomEvent[];
   /** Sentences about what could not be read. */
@@ -41,7 +41,7 @@ export const newClassFile = (secrets: ClassSecrets, path?: string): ClassFile =>
   damage: [],
 });
 
-/** The files of this user's classes that are not over, the latest first. */
+/** The files of this user's classes that haven't expired, newest first. */
 export function recentClassPaths(folder = classFolder()): string[] {
   const ageOf = (path: string) => Date.now() - (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0);
   try {
@@ -57,7 +57,7 @@ export function recentClassPaths(folder = classFolder()): string[] {
 
 type Header = ClassSecrets & { readonly port: number };
 
-/** Damaged if it is neither a header nor an event. */
+/** A line of the file. It's damaged if it's neither a header nor an event. */
 interface Line {
   readonly number: number;
   readonly text: string;
@@ -94,9 +94,9 @@ const isDamaged = ({ header, event }: Line): boolean => header === null && event
 const USUAL_VOTE_LENGTH = 160;
 
 /**
- * Describes how many answers were lost. Their number in unreadable lines is estimated from the lines' length.
+ * Describes how many answers were lost. For unreadable lines, the number is estimated from their length.
  *
- * @param orphans answers that can be read, but whose question cannot
+ * @param orphans the number of answers that are readable but whose question isn't
  */
 function countLost(lines: readonly Line[], orphans: number): string {
   const vote = lines.find(({ event }) => event?.type === 'vote')?.text.length ?? USUAL_VOTE_LENGTH;
@@ -117,9 +117,9 @@ function listLines(numbers: readonly number[]): string {
 function parseLines(content: string): Line[] {
   return content.split('\n').flatMap((line, i) =>
     line
-      // Damage may have taken a line break.
+      // The damage may have removed a line break.
       .split(/(?=\{"type":")/)
-      // This also removes a byte order mark.
+      // Trimming also removes a byte order mark.
       .map((text) => text.trim())
       .filter((text) => text !== '')
       .map((text) => {
@@ -179,7 +179,7 @@ function recoverEvents(lines: readonly Line[]) {
   const room = new ClassRoomModel();
   const events: ClassRoomEvent[] = [];
   const apply = (event: ClassRoomEvent) => room.applyEvent(event) && events.push(event) > 0;
-  /** Set from a damaged line, which may have asked a question, until the lecturer's next instruction. */
+  /** Set after a damaged line, which may have asked a question, until the instructor's next command. */
   let gap: { readonly question: ActivePollQuestion | null; readonly answered: ReadonlySet<string> } | null = null;
   let answered = new Set<string>();
   let lost = 0;
@@ -199,7 +199,7 @@ function recoverEvents(lines: readonly Line[]) {
       apply({ type: 'steer', steering: { question: { ...question, isOpen: true }, look: null } });
     if (!room.accepts(event))
       apply({ type: 'join', phone, connection: '', server: room.steering.question?.server ?? 0 });
-    // An answer to an unknown question must not replace one to the question before.
+    // An answer to an unknown question must not replace the same phone's answer to the previous one.
     const isDoubtful = question === null && gap?.answered.has(phone);
     if (isDoubtful || !apply(event)) lost += 1;
     answered.add(phone);
@@ -208,7 +208,8 @@ function recoverEvents(lines: readonly Line[]) {
 }
 
 /**
- * The question for votes that do not name theirs: the one still readable in the damaged line, or the one closed next.
+ * Guesses the question for votes that don't name one. It's the question that's still readable in the damaged line, or
+ * else the one that's closed next.
  */
 function questionAtGap(lines: readonly Line[], at: number): ActivePollQuestion | null {
   const shown = parsePollQuestion(parseRecord(/\{"id":[^}]*\}/.exec(lines[at].text)?.[0] ?? ''));

@@ -82,7 +82,7 @@ test('a question that the lecturer comes back to has its votes', () => {
 test('only phones in the room vote, and only while the question is open', () => {
   const room = roomWith(1);
   expect(vote(room, 2, [[0], []])).toBe(false);
-  // It comes back before the old connection is known to be gone.
+  // The phone reconnects before the server notices that its old connection is gone.
   join(room, 1, 'b');
   leave(room, 1, 'a');
   expect(vote(room, 1, [[0], []])).toBe(true);

@@ -1,4 +1,4 @@
-/** The state of a class: who is connected, what is asked, and who chose what. Has no network code. */
+/** The state of a class, such as who's connected, what's being asked, and who chose what. It has no network code. */
 import {
   type ActivePollQuestion,
   MAX_CLASS_SERVERS,
@@ -12,17 +12,23 @@ import {
   pollRoundKey,
 } from '../presenting/sync/class-messages';
 
-/** With this many phones present, others wait. */
+/** Once this many phones are connected, new ones have to wait. */
 export const MAX_PHONES = 5000;
 
-/** Some phones go to sleep after they have answered. */
+/** There may be slightly more answers than connected phones, because some phones go to sleep after answering. */
 const PLAUSIBLE_ANSWERS_PER_PHONE = 1.1;
 
-/** What happens in a room. `connection` tells the connections of a phone apart, `server` is the one it plays, or 0. */
+/**
+ * An event in a class. `connection` distinguishes a phone's connections, and `server` is the server that it plays, or
+ * 0.
+ */
 export type ClassRoomEvent =
   | { readonly type: 'join'; readonly phone: string; readonly connection: string; readonly server: number }
   | { readonly type: 'leave'; readonly phone: string; readonly connection: string }
-  /** With its `question`, a vote cannot count for another one, and can be recovered if other events are lost. */
+  /**
+   * A vote includes its `question`, so that it can't count for another one and can be recovered if other events are
+   * lost.
+   */
   | { readonly type: 'vote'; readonly phone: string; readonly ballot: unknown; readonly question?: ActivePollQuestion }
   | { readonly type: 'steer'; readonly steering: unknown }
   /** The server has started again, so no phone is connected. */
@@ -33,17 +39,17 @@ type Vote = Extract<ClassRoomEvent, { type: 'vote' }>;
 /** The answers to one question. */
 interface Poll {
   readonly question: ActivePollQuestion;
-  /** With the right answer, once that has been told. */
+  /** A custom question's text, which includes the right answer once that has been revealed. */
   readonly wording: OwnPollWording | undefined;
-  /** Ballots by the numbers of their phones, for each round. */
+  /** Each round's ballots, keyed by the number that `numbers` gives each phone. */
   readonly rounds: Map<number, PollBallot>[];
 }
 
 export class ClassRoomModel {
   steering: PhoneDisplayState = { question: null, look: null };
-  /** The latest connection of each phone that is here. */
+  /** The latest connection of each connected phone. */
   private readonly open = new Map<string, { readonly connection: string; readonly server: number }>();
-  /** From 1, in the order in which they came. */
+  /** Each phone's number, counting from 1 in the order in which they joined. */
   private readonly numbers = new Map<string, number>();
   private readonly polls = new Map<string, Poll>();
   private phonesAtClose = 0;
@@ -101,7 +107,7 @@ export class ClassRoomModel {
     return this.open.get(phone)?.connection === connection && this.open.delete(phone);
   }
 
-  /** Applies the lecturer's instruction; returns whether it was valid. */
+  /** Applies the instructor's command, and returns whether it was valid. */
   private applyInstruction(value: unknown): boolean {
     const next = parsePhoneDisplayState(value);
     if (next === null) return false;
@@ -118,7 +124,7 @@ export class ClassRoomModel {
     return true;
   }
 
-  /** What a phone that is here may answer now, or null. */
+  /** The vote's ballot, or null if it's invalid or this phone may not answer right now. */
   private ballotOf({ phone, ballot, question: answered }: Vote): PollBallot | null {
     const { question } = this.steering;
     const here = this.open.get(phone);
@@ -128,7 +134,7 @@ export class ClassRoomModel {
     return parsePollBallot(ballot, question);
   }
 
-  /** Counts a ballot; a later one of the same phone replaces it. Returns whether it counts. */
+  /** Counts a ballot, replacing any earlier one from the same phone in this round. Returns whether it was accepted. */
   private vote(vote: Vote): boolean {
     const { question } = this.steering;
     const number = this.numbers.get(vote.phone);

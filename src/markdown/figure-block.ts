@@ -15,11 +15,11 @@ export interface FencedBlock {
   readonly text: string;
   /** The path of the Markdown file, if the tool provides it. */
   readonly file: string | undefined;
-  /** The line of its opening fence, from 1, as the tool counts. */
+  /** The 1-based line number of the opening fence, as the tool counts it. */
   readonly line: number;
 }
 
-/** An element, as remark's HTML tree has it. */
+/** An element in remark's HTML tree. */
 export interface HtmlElement {
   readonly type: 'element';
   readonly tagName: string;
@@ -41,10 +41,13 @@ function fenceLineOf({ text, file, line }: FencedBlock): number {
   return lines.findIndex(isFence) + 1 || line;
 }
 
-/** Japanese and Korean have Han characters too, beside their own. */
+/** Whether a text is in Chinese. Japanese and Korean use Han characters too, so their own scripts rule it out. */
 const isChinese = (text: string) => /\p{sc=Han}/u.test(text) && !/[\p{sc=Hira}\p{sc=Kana}\p{sc=Hang}]/u.test(text);
 
-/** Throws if the text is faulty, with file and line. `clicks`: how often a presenter clicks to reach the last step. */
+/**
+ * Builds the figure for a block. `clicks` is how many clicks a presenter needs to reach the last step. If the scenario
+ * is invalid, throws an error that gives the file and line.
+ */
 export function figureOfBlock(block: FencedBlock, options: PluginOptions = {}) {
   const typed = block.text.trimEnd();
   const { text } = forAudience({ text: typed });

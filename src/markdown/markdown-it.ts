@@ -1,4 +1,4 @@
-/** `raftarium/markdown-it`: figures for VitePress, Slidev and whatever else renders with markdown-it. */
+/** `raftarium/markdown-it`, the figure plugin for VitePress, Slidev, and other tools that use markdown-it. */
 import { FENCE_LANGUAGE, figureOfBlock, type HtmlElement } from './figure-block';
 import type { PluginOptions } from './plugin-options';
 
@@ -8,7 +8,7 @@ interface Token {
   readonly map: readonly number[] | null;
 }
 
-/** Where tools name the file: VitePress, Slidev, Eleventy. */
+/** The fields in which VitePress, Slidev, and Eleventy pass the file's path, in that order. */
 interface Environment {
   readonly path?: string;
   readonly id?: string;
@@ -17,7 +17,9 @@ interface Environment {
 
 type Rule = (tokens: readonly Token[], index: number, options: unknown, env?: Environment, self?: unknown) => unknown;
 
-/** Also escapes braces and line breaks, which template languages and later Markdown passes would interpret. */
+/**
+ * Escapes HTML, as well as braces and line breaks, which template languages and later Markdown passes would interpret.
+ */
 const escaped = (text: string) => text.replace(/[&<>"{}\n]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 const attributesOf = ({ properties }: HtmlElement) =>
@@ -32,17 +34,20 @@ function htmlOf(node: HtmlElement['children'][number]): string {
   return `<${tagName}${attributesOf(node)}${end}`;
 }
 
-/** The first word, up to a [title], {options} or :a-flag of the tool. `raft.go` and `[raft.go]` name files. */
+/**
+ * A fence's language, which is its first word, up to any [title], {options}, or :flag. `raft.go` and `[raft.go]` are
+ * file names, and don't count as `raft`.
+ */
 const languageOf = (info: string) =>
   info
     .trim()
     .replace(/^\{\s*\.?/, '')
     .split(/[\s[{}:,=]/)[0];
 
-/** Slidev compiles each slide as a file of its own, with this ending. */
+/** Matches the suffix that Slidev adds when it compiles each slide as a separate file. */
 const SLIDEV_SLIDE = /__slidev_\d+\.md.*$/;
 
-/** Turns each fenced block of the language `raft` into a figure. A faulty one fails the build. */
+/** Turns each fenced block in the `raft` language into a figure. An invalid one fails the build. */
 export default function markdownItRaftarium(md: { renderer: { rules: object } }, options?: PluginOptions): void {
   const rules = md.renderer.rules as { fence: Rule };
   const { fence } = rules;
@@ -56,9 +61,9 @@ export default function markdownItRaftarium(md: { renderer: { rules: object } },
       const fragments = '<span v-click data-raft-fragment></span>'.repeat(clicks);
       return `<component is="${element.tagName}"${attributesOf(element)}>${fragments}</component>\n`;
     }
-    // Without `v-pre`, Vue takes the element for a component that it does not know.
+    // Without `v-pre`, Vue would treat the element as an unknown component.
     const html = htmlOf({ ...element, properties: { 'v-pre': '', ...element.properties } });
-    // In a code group of VitePress a block has a [title], and its tabs switch between such wrappers.
+    // In a VitePress code group, each block has a [title], and the tabs switch between wrappers like this one.
     if (!/\[.*\]/.test(info)) return `${html}\n`;
     return `<div class="language-raft${/ active\b/.test(info) ? ' active' : ''}">${html}</div>\n`;
   };

@@ -1,9 +1,9 @@
 export interface PluginOptions {
   /**
-   * The language of labels, buttons and errors. By default a static picture uses that of its text, and a live figure
-   * that of its page.
+   * The language of labels, buttons, and errors. By default, a static picture uses its scenario's language, and a live
+   * figure uses its page's.
    */
   readonly language?: 'en' | 'zh';
-  /** Where the link of `figure sandbox` leads: the address of a Raftarium site. */
+  /** The URL of the Raftarium site that `figure sandbox` links to. */
   readonly base?: string;
 }

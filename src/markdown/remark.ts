@@ -11,7 +11,7 @@ interface MarkdownNode {
   position?: { start: { line: number } };
 }
 
-/** Turns each fenced block of the language `raft` into a figure. A faulty one fails the build. */
+/** Turns each fenced block in the `raft` language into a figure. An invalid one fails the build. */
 export default function remarkRaftarium(options?: PluginOptions) {
   return function transform(tree: MarkdownNode, file?: { readonly path?: string }): void {
     const siblings = tree.children ?? [];

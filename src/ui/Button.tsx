@@ -6,8 +6,8 @@ interface ButtonProps extends ComponentProps<'button'> {
 }
 
 /**
- * Keeps the focus when pressing the button disables it. A disabled element would lose the focus, and Tab would start at
- * the top of the page again.
+ * A button that keeps the focus when pressing it disables it. A `disabled` element would lose the focus, and Tab would
+ * start over at the top of the page.
  */
 export function UnstyledButton({ disabled = false, onClick, onFocus, onBlur, ...rest }: ComponentProps<'button'>) {
   const [hasFocus, setFocus] = useState(false);
@@ -46,7 +46,7 @@ export function Button({ variant = 'outline', icon, className = '', children, ..
 interface IconButtonProps extends Omit<ComponentProps<'button'>, 'children'> {
   /** Its accessible name, also shown on hover and focus. */
   readonly label: string;
-  /** Added to the label there, such as a keyboard shortcut. */
+  /** Extra text for the tooltip, such as a keyboard shortcut. */
   readonly hint?: string;
   readonly icon: ReactNode;
   readonly variant?: 'outline' | 'primary' | 'plain';

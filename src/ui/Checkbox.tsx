@@ -9,7 +9,6 @@ interface CheckProps {
   readonly children?: ReactNode;
 }
 
-/** A checkbox with a label. */
 export function Checkbox({ label, checked, onChange, disabled, children }: CheckProps) {
   const id = useId();
   return (

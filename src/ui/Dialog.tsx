@@ -13,7 +13,7 @@ interface DialogProps {
   readonly quiet?: boolean;
 }
 
-/** A modal dialog while mounted. The browser traps the focus and restores it. */
+/** A modal dialog that's open while it's mounted. The browser traps the focus inside it. */
 export function Dialog({ title, closeLabel, onClose, children, shape = 'usual', quiet = false }: DialogProps) {
   const ref = useRef<HTMLDialogElement>(null);
   const id = useId();

@@ -5,14 +5,14 @@ interface TextFieldProps extends Omit<ComponentProps<'input'>, 'onChange'> {
   /** A hint on what to enter, shown after the label. */
   readonly hint?: string;
   readonly value: string;
-  /** The rows of a textarea; by default the field is a single-line input. */
+  /** The number of rows for a textarea. By default, the field is a single-line input. */
   readonly rows?: number;
   readonly onChange: (text: string) => void;
   /** Shown below the field. */
   readonly children?: ReactNode;
 }
 
-/** A labelled text input or textarea. */
+/** A labeled text input or textarea. */
 export function TextField({ label, hint, rows, className = '', onChange, children, ...input }: TextFieldProps) {
   const id = useId();
   const Line = rows === undefined ? 'input' : ('textarea' as 'input');

@@ -15,9 +15,9 @@ export type MenuItem =
       /** The keyboard shortcut for the same command. */
       readonly keyName?: string;
       readonly disabled?: boolean;
-      /** For items of which one is chosen. */
+      /** Whether the item is checked. Omit it for an item that can't be. */
       readonly checked?: boolean;
-      /** It is checked on its own, not as one of several. */
+      /** Whether the item is an independent checkbox instead of one of several radio options. */
       readonly isToggle?: boolean;
       readonly onSelect: () => void;
     }
@@ -27,17 +27,20 @@ export type MenuItem =
 export interface MenuProps {
   /** The name of the menu. */
   readonly label: string;
-  /** Show the label above the items. */
+  /** Whether to show the label above the items. */
   readonly titled?: boolean;
   readonly items: readonly MenuItem[];
-  /** The element that it belongs to, in window pixels. */
+  /** The bounds of the element that the menu belongs to, in window pixels. */
   readonly anchor: Rect;
-  /** It leaves the focus where it is, and any key closes it, so shortcuts keep working. */
+  /** Whether the menu leaves the focus where it is and closes on any key, so that shortcuts keep working. */
   readonly isPassive?: boolean;
   readonly onClose: () => void;
 }
 
-/** An open menu while mounted. Arrow keys, Home, End and letters move, Enter chooses, Esc and Tab close it. */
+/**
+ * A menu that's open while it's mounted. The arrow keys, Home, End, and letters move the focus, Enter selects, and Esc
+ * or Tab closes it.
+ */
 export function Menu({ label, titled = false, items, anchor, isPassive = false, onClose }: MenuProps) {
   const ref = useRef<HTMLDivElement>(null);
   const [shown, setShown] = useState<string | null>(null);
@@ -64,11 +67,11 @@ export function Menu({ label, titled = false, items, anchor, isPassive = false, 
   useEffect(() => {
     if (!isPassive) return;
     const onKey = ({ target }: Event) => ref.current?.contains(target as Node) || onClose();
-    // On the window, to come before a shortcut whose render would remove this listener.
+    // Listen on the window, to run before any shortcut that would cause a render that removes this listener.
     window.addEventListener('keydown', onKey, true);
     return () => window.removeEventListener('keydown', onKey, true);
   }, [isPassive, onClose]);
-  // In a low window, the chosen item may be out of view.
+  // In a short window, the focused item may be out of view.
   useLayoutEffect(() => {
     ref.current?.querySelector(':focus')?.scrollIntoView?.({ block: 'nearest' });
   }, []);
@@ -205,7 +208,9 @@ function onMenuKey(event: KeyboardEvent<HTMLElement>, onClose: () => void): void
 
 const nowhere = () => null;
 
-/** The first item; if the menu begins with a choice, the chosen one. */
+/**
+ * The item to focus first, which is the selected one if the menu starts with radio options, and otherwise the first.
+ */
 function startOf(menu: HTMLElement): HTMLElement | null {
   const [first = null] = itemsOf(menu);
   const chosen =

@@ -6,15 +6,13 @@ import type { Rect } from './place-menu';
 interface MenuButtonProps {
   /** The name of the button and of its menu. */
   readonly label: string;
-  /** The content of the button. */
   readonly children: ReactNode;
   readonly items: () => readonly MenuItem[];
-  /** Hides the arrow. */
   readonly hideArrow?: boolean;
   readonly className?: string;
 }
 
-/** A button that opens a menu, also with the arrow keys. */
+/** A button that opens a menu when it's clicked or when an arrow key is pressed. */
 export function MenuButton({
   label,
   children,

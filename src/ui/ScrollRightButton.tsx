@@ -2,8 +2,8 @@ import { type RefObject, useEffect, useState } from 'react';
 import { Icon } from './icons';
 
 /**
- * A button that shows that a box has more content to the right, and scrolls there. For mouse and touch: with the
- * keyboard, the box itself scrolls. Place it next to the box, in a positioned parent.
+ * A button that shows that a box has more content to the right, and scrolls there. It's for mouse and touch, since the
+ * keyboard scrolls the box itself. Place it next to the box, in a positioned parent.
  */
 export function ScrollRightButton({ box }: { readonly box: RefObject<HTMLElement | null> }) {
   const [isMore, setMore] = useState(false);

@@ -15,7 +15,7 @@ interface SheetProps {
   readonly children: ReactNode;
 }
 
-/** The scrolling content below the head of a panel. */
+/** The scrolling content below a panel's header. */
 export function PanelBody({ label, children }: { readonly label: string; readonly children: ReactNode }) {
   return (
     <div className="panel-body" {...useFocusableScroll<HTMLDivElement>(label)}>
@@ -42,7 +42,7 @@ export function SideSheet({ title, closeLabel, onClose, children }: SheetProps) 
   );
 }
 
-/** Closes wherever the focus is, unless something else takes the key, such as a menu or the keys of the page. */
+/** Calls `onClose` on Esc, wherever the focus is, unless a menu, a dialog, or a shortcut handles the key first. */
 function useEscape(onClose: () => void): void {
   const close = useLatest(onClose);
   useEffect(() => {

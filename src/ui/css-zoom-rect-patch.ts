@@ -1,6 +1,6 @@
 /**
- * Safari, and Chrome before version 128, measure a zoomed element in its own pixels instead of the window's, in which
- * pointers are reported.
+ * Makes `getBoundingClientRect` account for `zoom`. Safari, and Chrome before version 128, measure a zoomed element in
+ * its own pixels, but report pointers in the window's.
  */
 export function patchZoomedRects(prototype: Pick<Element, 'getBoundingClientRect'>): void {
   if ('currentCSSZoom' in prototype) return;

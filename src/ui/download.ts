@@ -1,4 +1,4 @@
-/** Hands a file to the browser. */
+/** Makes the browser download a file. */
 export function downloadBlob(blob: Blob, name: string): void {
   const address = URL.createObjectURL(blob);
   const link = document.createElement('a');
@@ -9,6 +9,8 @@ export function downloadBlob(blob: Blob, name: string): void {
   setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }
 
-/** Like `downloadBlob`, for a name that a reader typed: characters that file names cannot have are replaced. */
+/**
+ * Like `downloadBlob`, but for a name that the reader typed. It replaces the characters that file names can't contain.
+ */
 export const downloadBlobWithSafeName = (blob: Blob, name: string, ending: string): void =>
   downloadBlob(blob, `${name.replaceAll(/[\s\\/:*?"<>|.]+/g, '-').replaceAll(/^-|-$/g, '') || 'lecture'}.${ending}`);

@@ -1,4 +1,4 @@
-/** Icons of 16 pixels, in the colour of the surrounding text. */
+/** 16-pixel icons in the color of the surrounding text. */
 import type { ReactNode } from 'react';
 
 const PATHS = {

@@ -15,7 +15,7 @@ test('words that only a class makes visible are fitted, too', async () => {
   words.className = 'is-away';
   Object.defineProperty(box, 'scrollHeight', { get: () => (words.className === '' ? 100 : 0) });
   markOverflowingTextRef(box);
-  // As in React's strict mode.
+  // React's strict mode calls a ref twice.
   markOverflowingTextRef(box);
   words.className = '';
   await vi.waitFor(() => expect(box.className).toBe('is-long'));

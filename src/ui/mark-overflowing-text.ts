@@ -2,8 +2,8 @@
 const fitted = new WeakSet<HTMLElement>();
 
 /**
- * A `ref` for a box of limited height: it is `is-long` while its text is too long for it at full size. Style sheets then choose
- * smaller type, and what is still too long scrolls.
+ * A `ref` for a box of limited height, which gets the class `is-long` while its text doesn't fit at full size.
+ * Stylesheets then choose smaller type, and anything that still doesn't fit scrolls.
  */
 export function markOverflowingTextRef(box: HTMLElement | null): void {
   if (box === null || fitted.has(box)) return;

@@ -13,7 +13,7 @@ export interface Rect extends PixelSize {
 const GAP = 6;
 const MARGIN = 8;
 
-/** The position of a menu: below its anchor, or above if there is no room; always on the screen. */
+/** Places a menu below its anchor, or above it if there's no room, and always on the screen. */
 export function placeMenu(
   anchor: Rect,
   menu: PixelSize,
@@ -38,7 +38,9 @@ export function positionBesideAnchor(anchor: Rect, box: HTMLElement): void {
   box.style.top = `${top / zoom}px`;
 }
 
-/** The maximum height of a menu. With most of the screen below its button, it scrolls rather than cover the button. */
+/**
+ * The maximum height of a menu. If most of the screen is below its button, it scrolls instead of covering the button.
+ */
 export function maxMenuHeight(anchor: Rect, screen: PixelSize): number {
   const below = screen.height - MARGIN - (anchor.top + anchor.height + GAP);
   return below >= screen.height * 0.75 ? below : screen.height - 2 * MARGIN;

@@ -1,5 +1,5 @@
 /**
- * React's `tabIndex` has to become `tabindex` on SVG elements: Preact writes SVG attributes as they are spelt, and
+ * Renames React's `tabIndex` to `tabindex` on SVG elements. Preact writes SVG attributes as they're spelled, and
  * browsers ignore `tabIndex`.
  */
 import { options } from 'preact';

@@ -1,4 +1,4 @@
-/** Checks contrast, and colour distances for colour-blind readers, from the style sheet itself. */
+/** Checks the stylesheet's contrast, and its color distances for color-blind readers. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 
@@ -8,7 +8,7 @@ type Tokens = ReadonlyMap<string, Rgb>;
 const THEMES = ['light', 'dark', 'projector', 'projector-light'] as const;
 const sheet = readFileSync(new URL('./tokens.css', import.meta.url), 'utf8');
 
-/** The colours of a theme. Light slides override only some of the light theme's. */
+/** The colors of a theme. Light slides override only some of the light theme's. */
 function tokensOf(theme: string): Tokens {
   const body = sheet.slice(sheet.indexOf(`[data-theme="${theme}"] {`)).split('\n}')[0];
   const found = [...body.matchAll(/--([\w-]+): #([0-9a-f]{6});/g)];
@@ -32,7 +32,7 @@ function contrast(one: Rgb, other: Rgb): number {
   return (bright + 0.05) / (dark + 0.05);
 }
 
-/** Machado, Oliveira and Fernandes 2009, severity 1, in linear light. */
+/** Matrices that simulate color blindness in linear light (Machado, Oliveira, and Fernandes 2009, at severity 1). */
 const VISIONS: Readonly<Record<string, readonly (readonly number[])[]>> = {
   usual: [
     [1, 0, 0],
@@ -74,7 +74,7 @@ function lab(rgb: Rgb): Rgb {
 const rad = (degrees: number) => (degrees * Math.PI) / 180;
 const hue = (a: number, b: number) => (a === 0 && b === 0 ? 0 : ((Math.atan2(b, a) * 180) / Math.PI + 360) % 360);
 
-/** CIEDE2000 of two colours in CIELAB. */
+/** The CIEDE2000 difference between two CIELAB colors. */
 function deltaE([l1, a1, b1]: Rgb, [l2, a2, b2]: Rgb): number {
   const mean = (Math.hypot(a1, b1) + Math.hypot(a2, b2)) / 2;
   const g = 0.5 * (1 - Math.sqrt(mean ** 7 / (mean ** 7 + 25 ** 7)));
@@ -109,7 +109,7 @@ type Pair = readonly [one: string, other: string];
 const across = (ones: readonly string[], others: readonly string[]): Pair[] =>
   ones.flatMap((one) => others.map((other): Pair => [one, other]));
 
-/** Text colours with their backgrounds. */
+/** Text colors with their backgrounds. */
 const TEXTS: readonly Pair[] = [
   ...across(['ink', 'ink-2', 'ink-3'], GROUNDS),
   ['ink', 'fault-tint'],
@@ -178,7 +178,7 @@ test('fallback fonts are scaled to the widths of the real ones', () => {
     stack.trim().split(/,\s+/),
   );
   expect(stacks).toHaveLength(2);
-  // Each stack begins with the arrows, its own font, and the fallback of that.
+  // Each stack begins with the arrows, the web font, and that font's fallback.
   expect(new Set(stacks.flatMap((stack) => stack.slice(0, 3)))).toEqual(
     new Set([...families].map((name) => `"${name}"`)),
   );

@@ -1,9 +1,10 @@
 /**
- * Chrome's translator replaces text nodes with `<font>` elements, and Firefox's drops those that it has no use for. React
- * still holds the text nodes, so its updates would be lost, or throw.
+ * Keeps the page working while the browser translates it. Chrome's translator replaces text nodes with `<font>`
+ * elements, and Firefox's drops the ones it doesn't need. React still holds those nodes, so its updates would be lost
+ * or would throw.
  *
- * Here an element gets its own children back just before they change, and the browser then
- * translates it again. Only translated nodes are patched, since a figure shares the prototypes with its host page.
+ * To prevent that, an element gets its original children back just before they change, and the browser then translates
+ * it again. Only translated nodes are patched, because a figure shares its prototypes with the host page.
  */
 
 const translated = new WeakSet<Node>();
@@ -12,7 +13,7 @@ const isFont = (node: unknown) => (node as Node | null)?.nodeName === 'FONT';
 
 export function tolerateTranslation(root: Node): void {
   new MutationObserver((records) => {
-    // A translator works in tasks of its own, so it made either all of these changes or none.
+    // A translator runs in its own tasks, so it made either all of these changes or none.
     const isChrome = records.some((record, i) => addsFont(record) || joinsTexts(record, records[i + 1]));
     if (!isChrome && !refillsElement(records)) return;
     const { children, texts } = stateBefore(records);
@@ -29,7 +30,10 @@ const addsFont = ({ target, addedNodes }: MutationRecord) =>
 const joinsTexts = ({ target, oldValue }: MutationRecord, next: MutationRecord | undefined) =>
   next?.previousSibling === target && target.nodeValue?.startsWith(`${oldValue}${next.removedNodes[0]?.nodeValue}`);
 
-/** Firefox empties an element, and then puts text nodes back that it took out. No framework does that. */
+/**
+ * Detects Firefox's translator, which empties an element and then puts the same text nodes back. No framework does
+ * that.
+ */
 function refillsElement(records: readonly MutationRecord[]): boolean {
   const emptied = new Set<Node>();
   const removed = new Set<Node>();
@@ -64,7 +68,7 @@ function restoreOnChange(parent: Node, own: readonly Node[], texts: ReadonlyMap<
     for (const node of [...parent.childNodes]) if (!own.includes(node)) parent.removeChild(node);
     for (const [i, node] of own.entries()) {
       if (texts.has(node)) node.nodeValue = texts.get(node) ?? '';
-      // What is in its place stays there, and keeps the focus.
+      // Don't move a node that's already in place, so that it keeps the focus.
       if (parent.childNodes[i] !== node) parent.insertBefore(node, parent.childNodes[i] ?? null);
     }
   };

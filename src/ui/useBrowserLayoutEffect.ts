@@ -1,4 +1,7 @@
 import { useEffect, useLayoutEffect } from 'react';
 
-/** For what the package renders on servers, where React 18 warns of layout effects. Neither kind runs there. */
+/**
+ * `useLayoutEffect` for components that may render on a server, where React 18 warns about it. No effects run there
+ * anyway.
+ */
 export const useBrowserLayoutEffect = typeof document === 'undefined' ? useEffect : useLayoutEffect;

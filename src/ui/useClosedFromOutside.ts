@@ -1,13 +1,13 @@
 import { useEffect } from 'react';
 import { useLatest } from './useLatest';
 
-/** Closes a menu or a card on a press elsewhere, and when the window changes its size. */
+/** Closes a menu or a card when the user presses elsewhere or resizes the window. */
 export function useClosedFromOutside(ref: { readonly current: HTMLElement | null }, onClose: () => void): void {
   const close = useLatest(onClose);
   useEffect(() => {
     const onPointer = (event: PointerEvent) => {
       const target = event.target as Element;
-      // The button of an open menu closes it by itself, with its click.
+      // An open menu's own button closes it on click, so ignore that press.
       const isButton = target.closest('[aria-haspopup=menu][aria-expanded=true]') !== null;
       if (!isButton && !ref.current?.contains(target)) close.current();
     };

@@ -7,14 +7,14 @@ let closing: Element | null = null;
 const cameFrom = new WeakMap<Element, Element | null>();
 
 /**
- * Moves the focus into a box while it is mounted. Afterwards restores it, unless the reader has moved it elsewhere.
+ * Moves the focus into a box while it's mounted, and restores it afterward unless the reader has moved it elsewhere.
  *
- * @param startOf chooses the element to focus; must be the same function at each call
+ * @param startOf chooses the element to focus. It must be the same function on every render.
  */
 export function useFocusInside(ref: RefObject<HTMLElement | null>, startOf: (box: HTMLElement) => HTMLElement | null) {
   const before = useRef<Element | null>(null);
   const isSettled = useRef(false);
-  // Before painting: a key pressed as soon as the box is visible is meant for it.
+  // Focus before painting, so that a key pressed as soon as the box is visible goes to it.
   useLayoutEffect(() => {
     const box = ref.current;
     before.current = document.activeElement === document.body ? closing : document.activeElement;

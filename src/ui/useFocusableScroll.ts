@@ -3,8 +3,8 @@ import { useLayoutEffect, useRef, useState } from 'react';
 /**
  * Makes a box focusable while its content overflows, so that the keyboard can scroll it.
  *
- * @param label a short name; without one, screen readers would read out the whole content. Leave it out if the box has
- * a name.
+ * @param label a short name, so that screen readers don't read out the whole content. Omit it if the box already has
+ * one.
  */
 export function useFocusableScroll<Box extends HTMLElement>(label?: string) {
   const ref = useRef<Box>(null);

@@ -1,7 +1,10 @@
 import { type RefObject, useRef } from 'react';
 import { useBrowserLayoutEffect } from './useBrowserLayoutEffect';
 
-/** The value of the last render that reached the page, for listeners that outlive a render. Never read it in one. */
+/**
+ * A ref to the value from the last committed render, for listeners that outlive a render. Never read it while
+ * rendering.
+ */
 export function useLatest<Value>(value: Value): RefObject<Value> {
   const latest = useRef(value);
   useBrowserLayoutEffect(() => {

@@ -7,8 +7,8 @@ const EXIT = { opacity: 0 };
 const OPTIONS = { duration: 0.2, ease: [0, 0, 0.2, 1] as [number, number, number, number] };
 
 /**
- * Fades a panel in, and inside `AnimatePresence` out again, unless the reader prefers reduced motion. Panels that hold
- * the focus are not inside one: it must return at once.
+ * Fades a panel in and, inside `AnimatePresence`, out again, unless the reader prefers reduced motion. Panels that hold
+ * the focus aren't wrapped in `AnimatePresence`, because the focus must return immediately.
  */
 export function usePanelMotion(ref: RefObject<HTMLElement | null>, from: keyof typeof START = 'below'): void {
   const [isPresent, safeToRemove] = usePresence();

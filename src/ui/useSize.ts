@@ -2,7 +2,7 @@ import { type RefObject, useState } from 'react';
 import type { PixelSize } from './place-menu';
 import { useBrowserLayoutEffect } from './useBrowserLayoutEffect';
 
-/** The size of an element's content box in whole pixels, kept up to date; null at first. */
+/** The size of an element's content box in whole pixels, kept up to date. It's null until the element is measured. */
 export function useSize(ref: RefObject<Element | null>): PixelSize | null {
   const [size, setSize] = useState<PixelSize | null>(null);
   useBrowserLayoutEffect(() => {

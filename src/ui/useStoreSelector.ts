@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
 
-/** For `useSyncExternalStore` while there is no store. */
+/** A no-op subscription for `useSyncExternalStore`, for when there's no store. */
 export const subscribeToNothing = () => () => undefined;
 
 interface Store<State> {
@@ -9,8 +9,8 @@ interface Store<State> {
 }
 
 /**
- * The state of a store, or a part of it, which must be a primitive or keep its identity. The hook of zustand does the
- * same, but brings along all of React.
+ * Subscribes to a store's state, or to a part of it, which must be a primitive or keep its identity. Zustand's hook
+ * does the same, but pulls in all of React.
  */
 export function useStoreSelector<State, Part = State>(
   store: Store<State>,

@@ -1,10 +1,16 @@
-/** The board has a worker of its own, so that a hint does not wait for the lab's code, and embeds do without it. */
+/**
+ * The board has its own worker, so that hints don't wait for the lab's code to load and embeds don't have to include
+ * it.
+ */
 import { BOARD_TASKS } from '../engine/board/search/board-tasks';
 import type { WorkerPort } from './message-handler';
 import { createWorkerPool, type WorkerPool } from './worker-pool';
 import { portOfWorker, portOnThisThread } from './worker-ports';
 
-/** A sandboxed frame and a page that was opened as a file may start no worker. There the page searches in slices. */
+/**
+ * A sandboxed frame or a page opened from a file may be unable to start a worker. In that case, the search runs in
+ * slices on the main thread.
+ */
 export function createBoardPool(): WorkerPool {
   let hasFailed = false;
   const inWorker = (): WorkerPort => {

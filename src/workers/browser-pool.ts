@@ -7,7 +7,7 @@ import { WORKER_TASKS } from './task-registry';
 import { createWorkerPool, type WorkerPool } from './worker-pool';
 import { portOfWorker, portOnThisThread } from './worker-ports';
 
-/** Leaves one core for the page, which keeps drawing. More workers than this gain nothing. */
+/** The pool leaves one core for the page, which keeps drawing, and using more workers than this gains nothing. */
 const MAX_WORKERS = 8;
 
 /** A pool of web workers. If the browser has none, the work runs on the page's own thread. */

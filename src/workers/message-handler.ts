@@ -2,7 +2,7 @@ import type { WorkerTaskName } from './task-registry';
 
 type Steps = Generator<unknown, unknown, void>;
 
-/** The worker's side: returns the handler for its messages. Never throws. */
+/** Creates the handler for the messages that a worker receives. The handler never throws. */
 export function createWorkerHandler(
   answer: (message: WorkerResponse) => void,
   tasks: object,
@@ -33,7 +33,7 @@ function workOn(steps: Steps, milliseconds: number) {
   }
 }
 
-// Messages between the page and a worker. A worker has one part at a time and acts only on request.
+// Messages between the page and a worker. A worker has one part of a job at a time, and acts only on request.
 
 export type WorkerRequest =
   /** Start this part, dropping any earlier one. The worker waits for the first `go`. */
@@ -44,7 +44,7 @@ export type WorkerRequest =
 export type WorkerResponse =
   | { readonly type: 'progress'; readonly share: number; readonly progress: unknown }
   | { readonly type: 'done'; readonly share: number; readonly output: unknown }
-  /** The task threw: a bug, or an input that it rejects. */
+  /** The task threw an error, because of a bug or an input that it rejects. */
   | { readonly type: 'failed'; readonly share: number; readonly error: string };
 
 /** A connection to a worker of any kind. */

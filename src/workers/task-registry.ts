@@ -20,7 +20,7 @@ export const WORKER_TASKS = {
   answerLogQuestions,
 } as const;
 
-/** User code runs in separate workers. */
+/** The tasks that run user code, which have their own workers. */
 export interface UserCodeTasks {
   readonly fuzzUserFunction: typeof fuzzUserFunction;
   readonly recordUserFunction: typeof recordUserFunction;

@@ -5,11 +5,11 @@ export interface WorkerJobOptions<N extends WorkerTaskName> {
   readonly watch?: (progress: WorkerTaskProgress<N>, share: number) => void;
   /** Receives the output of each finished part, in order of completion. */
   readonly done?: (output: WorkerTaskOutput<N>, share: number) => void;
-  /** Whether the parts after this one are unnecessary. */
+  /** Whether this output makes the later parts unnecessary. */
   readonly enough?: (output: WorkerTaskOutput<N>) => boolean;
 }
 
-/** The job was cancelled by its owner. */
+/** The job was canceled by its owner. */
 export class JobCancelledError extends Error {
   override readonly name = 'Cancelled';
 }
@@ -25,11 +25,11 @@ export class WorkerJob {
   private readonly outputs: unknown[] = [];
   private readonly isFinished: boolean[] = [];
   private readonly attempts: number[] = [];
-  /** Indexes of parts that are not in progress, in order. */
+  /** The indexes of the parts that are waiting to start, in order. */
   private readonly waiting: number[];
-  /** The index of each part in progress. */
+  /** The index of each part in progress, by its `share` number. */
   private readonly places = new Map<number, number>();
-  /** Number of parts needed; reduced once one of them is enough. */
+  /** How many parts are needed. It drops when `enough` accepts an output. */
   private needed: number;
   private resolve: (outputs: readonly unknown[]) => void = () => {};
   private reject: (error: Error) => void = () => {};
@@ -53,7 +53,7 @@ export class WorkerJob {
     return !this.ended && this.waiting.length > 0;
   }
 
-  /** The input of the next part, which has this number from now on. */
+  /** Starts the next part under the number `share`, and returns its input. */
   take(share: number): unknown {
     const place = this.waiting.shift() as number;
     this.places.set(share, place);
@@ -85,7 +85,7 @@ export class WorkerJob {
     this.endIfDone();
   }
 
-  /** Returns a part to the waiting ones. Returns how often it has been started. */
+  /** Puts a part back in the queue. Returns how many times it has been started. */
   requeue(share: number): number {
     const place = this.placeOf(share);
     if (!this.isDone(share)) this.waiting.unshift(place);

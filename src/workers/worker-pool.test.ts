@@ -24,7 +24,7 @@ const trials = (seed: number, changes: Partial<FuzzInput> = {}): FuzzInput => ({
 const INPUTS = [1, 10, 20, 30, 40].map((seed) => trials(seed));
 const OUTPUTS = INPUTS.map((input) => runGeneratorToEnd(fuzzUntilViolation, input));
 
-/** A worker on this thread that fails with its n-th message, for each n in the list. Workers are numbered from 0. */
+/** A worker on this thread that dies instead of sending its response number `diesWith`, counting from 1. */
 function mortalPort(diesWith: number): WorkerPort {
   const port = createMainThreadWorkerPort();
   let answers = 0;

@@ -10,13 +10,13 @@ import { WorkerJob, type WorkerJobOptions } from './worker-job';
 /** How long a worker computes before it checks for messages, so that pause and cancel take effect quickly. */
 const SLICE_MS = 60;
 
-/** Maximum number of attempts per part: what crashed three workers will crash the fourth. */
+/** The maximum number of attempts per part. A part that has crashed three workers would crash a fourth too. */
 const ATTEMPTS = 3;
 
 export interface RunningJob<O> {
   /**
-   * The outputs in the order of the inputs, up to the first that is enough; independent of the number of workers.
-   * Rejects if the task fails, if it crashes its workers, and with `JobCancelledError`.
+   * The outputs in the order of the inputs, up to the first one that's `enough`, regardless of the number of workers.
+   * Rejects if the task fails or keeps crashing its workers, or with `JobCancelledError` if it's canceled.
    */
   readonly result: Promise<readonly O[]>;
   pause(): void;
@@ -40,18 +40,20 @@ interface Worker {
   readonly port: WorkerPort;
   job: WorkerJob | null;
   share: number;
-  /** Whether it waits for a `go` that is delayed by a pause. */
+  /** Whether the worker is waiting for a `go` that a pause has delayed. */
   waits: boolean;
 }
 
 /**
- * @param spawn creates a worker; if it throws, the jobs that need one fail
- * @param attempts how often a part may start
+ * @param spawn creates a worker. If it throws, the jobs that need one fail.
+ * @param attempts how many times a part may be started
  */
 export function createWorkerPool(size: number, spawn: () => WorkerPort, attempts = ATTEMPTS): WorkerPool {
   const workers = new Set<Worker>();
   let jobs: WorkerJob[] = [];
-  /** Numbers for parts in progress. Never reused, so that late messages about a part are ignored. */
+  /**
+   * The last number given to a part in progress. Numbers are never reused, so late messages about a part are ignored.
+   */
   let shares = 0;
 
   const drop = (worker: Worker): void => {
@@ -98,7 +100,7 @@ export function createWorkerPool(size: number, spawn: () => WorkerPort, attempts
     work();
   };
 
-  /** Assigns parts to workers as long as there are both. */
+  /** Assigns waiting parts to workers until it runs out of either. */
   const work = (): void => {
     jobs = jobs.filter((job) => !job.ended);
     for (const worker of workers) if (worker.job?.isDone(worker.share)) drop(worker);
