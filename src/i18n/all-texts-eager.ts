@@ -33,7 +33,7 @@ const FILES = import.meta.glob<Record<string, unknown>>(
 
 const own = (language: Language, file: string) => FILES[`./${languageFolder(language)}/${file}.ts`];
 
-/** As `importLanguageFile`. */
+/** A synchronous version of `importLanguageFile`. */
 function read<Words>(language: Language, file: string, exportName: string, elsewhere?: unknown): Words {
   const [english, words] = ['en', language].map((one) => own(one, file)?.[exportName] as Words);
   return languageInfo(language).isComplete ? words : overlayTexts(english, elsewhere, words);
@@ -57,7 +57,7 @@ export type AllTexts = Texts &
 
 const textsByLanguage = new Map<Language, AllTexts>();
 
-/** All other texts of a language. Returns the same object each time. */
+/** Returns all the texts for a language, and the same object each time. */
 export function loadAllTextsSync(language: Language): AllTexts {
   const known = textsByLanguage.get(language);
   if (known !== undefined) return known;

@@ -14,7 +14,7 @@ export interface RuleSwitchTexts extends Words {
 
 type RuleSwitches = Readonly<Record<RuleName, RuleSwitchTexts>>;
 
-/** Adds the names of the rules. */
+/** Adds each rule's name to its texts. */
 export const withRuleNames = (
   names: Readonly<Record<RuleName, string>>,
   all: Readonly<Record<RuleName, Words>>,
@@ -32,7 +32,7 @@ export const counterexampleTexts = (words: Readonly<Record<RuleName, string>>, s
     string
   >;
 
-/** The moment texts of each rule's counterexample, from its notes. */
+/** Builds the text for the key moment of each rule's counterexample from that scenario's description. */
 export const counterexampleClimaxTexts = <Moment>(
   notes: Readonly<Record<BreakingId, string>>,
   at: (note: string) => Moment,

@@ -10,12 +10,12 @@ export interface ChallengeTexts {
   readonly ask: Readonly<Record<string, string>>;
   /** What each part asks for. */
   readonly parts: Readonly<Record<string, string>>;
-  /** Choices in words, in addition to those that all challenges share. */
+  /** The labels for this challenge's choices, in addition to those that all challenges share. */
   readonly words?: Readonly<Record<string, string>>;
   readonly why: Readonly<Record<string, string>>;
-  /** The rule behind it. Challenges about Raft name one of its rules, which have their own texts. */
+  /** The rule behind the answer. Raft challenges omit it, because they refer to one of Raft's rules instead. */
   readonly rule?: string;
-  /** The one thing to change, by wording of the question or by outcome. */
+  /** The change to suggest after the challenge, keyed by the outcome or by the question's wording. */
   readonly change: Readonly<Record<string, string>>;
 }
 

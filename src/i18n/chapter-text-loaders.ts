@@ -7,22 +7,22 @@ interface ChapterTitle {
   readonly about: string;
 }
 
-/** Titles by the ids of the chapters. */
+/** The chapters' titles, by chapter ID. */
 export type ChapterListTexts = Readonly<Record<string, ChapterTitle>>;
 
 /** A caption, and a suggestion of what to try. Both may contain placeholders. */
 interface StepText {
   readonly say: string;
   readonly tryIt?: string;
-  /** What the button to the next step says; "Next" by default. */
+  /** The label of the button that goes to the next step. Defaults to "Next". */
   readonly next?: string;
-  /** What a lecturer can ask the audience here, before a later step answers it. Only the presenter sees it. */
+  /** A question for the instructor to ask the audience, which a later step answers. Only the presenter sees it. */
   readonly ask?: string;
-  /** What the reader may guess here. The next step shows the answer. */
+  /** A prediction for the reader to make. The next step shows the answer. */
   readonly predict?: StepPrediction;
 }
 
-/** Its texts may have the placeholders of the step's caption. */
+/** A prediction's texts can use the same placeholders as the step's caption. */
 interface StepPrediction {
   readonly question: string;
   readonly options: readonly string[];
@@ -36,11 +36,11 @@ export interface ChapterCaptions {
   /** Names of the parts. */
   readonly parts: Readonly<Record<string, string>>;
   readonly steps: Readonly<Record<string, StepText>>;
-  /** How the picture writes the words that the servers of this chapter remember. */
+  /** Translations of the words that this chapter's servers store, for the picture. */
   readonly words?: Readonly<Record<string, string>>;
   /** For chapters that compare protocols: how each of them fares, by step and protocol. */
   readonly each?: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** For chapters with drawings. */
+  /** The texts for the chapter's diagrams, if it has any. */
   readonly figures?: FigureTexts;
 }
 
@@ -48,7 +48,7 @@ export interface ChapterCaptions {
 export interface FigureTexts {
   /** Titles of the drawings, by their ids. */
   readonly titles: Readonly<Record<string, string>>;
-  /** Roles, states, messages. */
+  /** The labels for roles, states, and messages. */
   readonly words: Readonly<Record<string, string>>;
   readonly table: {
     readonly head: readonly string[];
@@ -58,15 +58,13 @@ export interface FigureTexts {
 
 const CAPTIONS = import.meta.glob<ChapterCaptions>('./*/stories/*.ts', { import: 'chapterCaptions' });
 
-/** What to try at a step: its own suggestion, or at the end that of the chapter. */
+/** The suggestion for what to try at a step. The last step falls back to the chapter's suggestion. */
 export const tryItTextAtStep = ({ steps, tryIt }: ChapterCaptions, stepId: string, isLast: boolean): string | null =>
   steps[stepId].tryIt ?? (isLast ? tryIt : null);
 
 /** The captions of an existing chapter. Rejects if they cannot be fetched. */
 export const loadChapterCaptions = (language: Language, chapter: string): Promise<ChapterCaptions> =>
   importLanguageFile(languageFilesNamed(CAPTIONS, chapter), language);
-
-// How a caption is filled from the state.
 
 /** The value of a placeholder: servers, a number in digits, a small number in words, or text. */
 export type CaptionPlaceholderValue =

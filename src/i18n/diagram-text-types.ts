@@ -1,12 +1,12 @@
 /** Facts about one message of the space-time diagram. Times are in microseconds. */
 export interface DiagramMessageTextParams {
-  /** For answers to clients, whether they are positive; null for requests. */
+  /** Whether a reply to a client reports success. Null for a request. */
   readonly positive: boolean | null;
-  /** Servers are positive ids, clients negative numbers. */
+  /** The sender and the receiver. A server's ID is positive, and a client's is negative. */
   readonly from: number;
   readonly to: number;
   readonly start: number;
-  /** When it arrived or was lost. */
+  /** When the message arrived or was lost. */
   readonly end: number;
   readonly fate: 'flying' | 'arrived' | 'waiting' | 'cut' | 'loss' | 'dropped' | 'crashed';
 }

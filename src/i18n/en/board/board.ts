@@ -1,4 +1,4 @@
-/** Around the board of a puzzle. */
+/** The texts that surround a puzzle's board. */
 import type { ServerAction } from '../../../engine/scenario-text';
 import { commonPhrases } from '../core/common-phrases';
 import { dareTexts } from './dare';
@@ -38,7 +38,7 @@ export const boardTexts = {
   searching: 'Searching…',
   failed: 'Couldn’t load the solver.',
   distance: (count: number): string => `From here, you can win in ${moves(count)}.`,
-  /** @param covered 0 if the search can rule nothing out */
+  /** @param covered how many moves deep the search has ruled out a win, which may be 0 */
   noWin: (covered: number): string =>
     covered === 0
       ? 'The search didn’t find a way to win from here.'

@@ -27,7 +27,7 @@ function reasonOf(refusal: Refusal): string {
   }
 }
 
-/** What the leader does, as the verbs of a sentence about it. */
+/** The verb phrases for a sentence about what the leader did. */
 function deedsOf(
   { copied, deleted, confirmed, isMisled, committed, answered }: Replication,
   follower: string,
@@ -148,7 +148,7 @@ export const moveTexts = {
     wipe: (id: number): string => `Wipe ${server(id)}’s disk`,
   },
   outcome,
-  /** After a leader has stepped down, which looks like a wasted move. */
+  /** Shown after a leader steps down, which would otherwise look like a wasted move. */
   mayStand: (id: number): string => `Now ${server(id)} can start a new election.`,
   harm,
   /** Describes the extra moves that the board played to show the damage. */

@@ -75,11 +75,11 @@ export const challengeListTexts = {
 
   number: (number: number, count: number) => `Challenge ${number} of ${count}`,
   all: 'All challenges',
-  /** The words of the tours, for the values 1, 2, 3 and so on. */
+  /** The words that stand for the values 1, 2, 3, and so on, as in the tours. */
   values: ['tea', 'milk', 'cake', 'jam', 'bread', 'rice', 'soup', 'egg', 'pie'],
   timeLeft: (ms: number) => `${ms} ms left`,
   roundTrip: (ms: number) => `${ms} ms round trip`,
-  /** What a question adds by itself. */
+  /** Assumptions that are added to a question automatically. */
   conditions: {
     noNoop: 'New leaders don’t append a no-op here.',
     luck: 'There’s some luck involved, so pick the most likely outcome.',
@@ -123,7 +123,7 @@ export const challengeListTexts = {
   possible: 'Possible',
   impossible: 'Impossible',
   rule: (name: string) => `The rule: ${name}.`,
-  /** The rules that decide, by their ids, as the paper or the field calls them. */
+  /** The name that the paper or the field uses for each rule, by rule ID. */
   ruleNames: {
     beginElection: 'Election timeout',
     electAgain: 'A new election after a split vote',

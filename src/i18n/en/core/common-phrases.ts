@@ -3,7 +3,7 @@ import { messageNames } from './message-names';
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-/** "S3". */
+/** A server's name, such as "S3". */
 const server = serverName;
 
 const list = (items: readonly string[]): string =>
@@ -15,13 +15,13 @@ export const commonPhrases = {
   server,
   servers: (ids: readonly number[]): string => list(ids.map(server)),
   list,
-  /** What belongs together, such as a name and its state. */
+  /** Joins related items, such as a name and its state. */
   parts: (items: readonly string[]): string => items.join(', '),
-  /** A name and what it stands for. */
+  /** Joins a label and its value. */
   labelled: (label: string, value: string): string => `${label}: ${value}`,
-  /** What a question is about, and the answers to choose from. */
+  /** Formats a question, followed by its choices. */
   asked: (label: string, choices: readonly string[]): string => `${label}? ${choices.join(' · ')}`,
-  /** Small numbers in words, others in digits. */
+  /** Spells out small numbers, and uses digits for the rest. */
   number: (n: number): string => NUMBERS[n] ?? String(n),
   term: (term: number): string => `term ${term}`,
   client: (id: number): string => `client ${id}`,

@@ -82,7 +82,10 @@ export const pageTexts = {
   },
 };
 
-/** The source of a rule: "Figure 2, Candidates; §5.2" → "Raft paper, Figure 2 (Candidates) and §5.2". */
+/**
+ * Formats a rule's source. For example, "Figure 2, Candidates; §5.2" becomes "Raft paper, Figure 2 (Candidates) and
+ * §5.2".
+ */
 export const formatPaperCitation = (section: string): string => {
   const places = section.split('; ').flatMap((place) => {
     const [first, ...rest] = place.split(', ');

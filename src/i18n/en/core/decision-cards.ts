@@ -191,7 +191,7 @@ const BROKEN: Readonly<Record<string, string>> = {
 export const decisionCardTexts = {
   /** "S4 denies S5 its vote". */
   decided: (decision: DecisionView): string => `${server(decision.server)} ${decided(decision)}`,
-  /** In the words of the server that decided. */
+  /** The reason for a decision, in the voice of the server that made it. */
   reason,
   deletedBy: (server: string): string => `deleted by ${server}`,
   withReason: (decided: string, why: string): string => `${decided}: ${why}`,
@@ -205,7 +205,7 @@ export const decisionCardTexts = {
   timeLeft: (milliseconds: number): string =>
     milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`,
   entries,
-  /** Above the first column of the logs. */
+  /** The heading above the first column of the logs. */
   index: (index: number): string => `index ${index}`,
   you: 'You',
   /** Shown while the stage fades from one cluster to another, which may be one that the reader has seen before. */
@@ -278,7 +278,7 @@ export const decisionCardTexts = {
   majority: (isReached: boolean): string => (isReached ? 'a majority' : 'no majority'),
   needs: (needed: number, all?: number): string => `needs ${needed}${all === undefined ? '' : ` of ${all}`}`,
   butTerm: (entry: number, leader: number): string => `but term ${entry} ≠ ${leader}`,
-  /** On a message. */
+  /** Labels drawn on messages. */
   asksVote: 'vote?',
   answers: { granted: 'yes', denied: 'no' },
   asks: (what: string): string => `${what}?`,
@@ -313,7 +313,7 @@ export const decisionCardTexts = {
   /** Follows the result of a stale read, and names the value that it missed. */
   butIs: (value: string): string => `but ${value}`,
   insteadOf: (word: string): string => `not ${word}`,
-  /** On a configuration entry. */
+  /** Labels drawn on a configuration entry. */
   change: {
     add: (ids: readonly number[]): string => `add ${ids.map(server).join(' ')}`,
     remove: (ids: readonly number[]): string => `remove ${ids.map(server).join(' ')}`,
@@ -323,14 +323,14 @@ export const decisionCardTexts = {
   },
   halves: ['old config', 'new config'],
   membersOf: (id: number | null): string => (id === null ? 'members' : `${server(id)}’s config`),
-  /** @param what a number is the index of an entry */
+  /** @param what what's being counted. A number means the acknowledgments of the entry at that index. */
   counted: (what: 'running' | 'votes' | number, ids: readonly number[]): string =>
     `${typeof what === 'number' ? `Entry ${what} acknowledged by` : { running: 'Running:', votes: 'Votes from' }[what]} ${servers(ids) || 'no one'}`,
-  /** For screen readers. */
+  /** Describes a log for screen readers. */
   log: (entries: readonly string[], commit: number | null): string =>
     `log: ${entries.join(', ') || 'empty'}${commit === null ? '' : `; commit ${commit}`}`,
   hold: (entry: string): string => `has ${entry}`,
-  /** A leader counts only the replicas that were acknowledged. There may be more. */
+  /** Says "acknowledged" because a leader counts only the replicas that it knows about, and there may be more. */
   confirmedTo: (entry: string, id: number): string => `acknowledged ${entry} to ${server(id)}`,
   confirmed: 'acks',
   votedFor: (id: number): string => `voted for ${server(id)}`,
@@ -350,9 +350,9 @@ export const decisionCardTexts = {
   clientResult: (status: 'ok' | 'fail' | 'unknown', value: string | null): string =>
     ({ ok: value === null ? '✓ done' : `reads ${value}`, fail: 'failed', unknown: 'no reply' })[status],
   noop: 'no-op',
-  /** A second copy of a client's command in one log: its label, and a shorter one. */
+  /** The long and short labels for a second copy of a client's command in the same log. */
   retry: (command: string): string[] => [`${command} retry`, 'retry'],
-  /** Older entries that have no room for their words, longest first. */
+  /** The long and short labels for older entries that don't have room to show their commands. */
   older: (count: number): string[] => [`${count} earlier`, `+${count}`],
   client: 'Client',
   clientRedirect: (id: number | null): string => (id === null ? 'no leader' : `ask ${server(id)}`),

@@ -1,6 +1,6 @@
 import type { LessonLabel } from '../../../engine/scenario-text/syntax/lesson-words';
 
-/** What a lesson's line `label` replaces. */
+/** The default labels, which a lesson can override with a `label` line. */
 export const lessonLabels: Readonly<Record<LessonLabel, string>> = {
   leader: 'Leader',
   follower: 'Follower',

@@ -25,7 +25,7 @@ export type TimelineMarkerTextParams = {
     | 'action';
   readonly server: number | null;
   readonly term: number | null;
-  /** Commits: the entries. */
+  /** For a commit, the range of entries. */
   readonly from: number;
   readonly to: number;
   readonly at: number;
@@ -39,7 +39,7 @@ type EntryFacts = {
   readonly index: number;
   readonly term: number;
   readonly command: string;
-  /** In protocols without terms, the state of the entry. */
+  /** The entry's state, in protocols that don't have terms. */
   readonly note: string;
   readonly committed: boolean;
   readonly durable: boolean;
@@ -97,11 +97,11 @@ const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextPa
 export const logAndTimelineTexts = {
   log: {
     title: 'Logs',
-    /** The empty command in a cell. */
+    /** The text in the cell of a no-op entry. */
     noop: 'no-op',
     match: 'match',
     nextSeenBy: (id: number) => `next, according to ${server(id)}`,
-    /** For screen readers: what the columns count. */
+    /** Column headings for screen readers. */
     serverColumn: 'Server',
     column: (index: number) => `Entry ${formatNumber(index)}`,
     hidden: (from: number, to: number) =>
@@ -117,7 +117,7 @@ export const logAndTimelineTexts = {
     snapshotCell: (index: number, wide: boolean) =>
       wide ? `snapshot to ${formatNumber(index)}` : `to ${formatNumber(index)}`,
     snapshot: (index: number, term: number) => `snapshot through entry ${formatNumber(index)}, from term ${term}`,
-    /** A configuration entry: who votes by it. */
+    /** Describes a configuration entry by listing its voters. */
     members: (voters: readonly number[], next: readonly number[] | null) =>
       next === null
         ? `members ${commonPhrases.servers(voters)}`
@@ -131,7 +131,7 @@ export const logAndTimelineTexts = {
   timeline: {
     title: 'Timeline',
     slider: 'Time',
-    /** As a screen reader says it. */
+    /** Describes the play head's position for screen readers. */
     now: (time: number, term: number, leader: number | null) =>
       `${formatNumber(Math.floor(time / 1000))} milliseconds${term === 0 ? '' : `, term ${term}`}, ${leader === null ? 'no leader' : `leader ${server(leader)}`}`,
     units: { ms: 'ms', s: 's', clock: '' },

@@ -1,8 +1,8 @@
-/** Every type of message in words. */
+/** The display name for each type of message. */
 import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { MessageName } from '../../explanation-text-types';
 
-/** In the middle of a sentence. */
+/** These names are written for use in the middle of a sentence. */
 export const messageNames: Readonly<Record<MessageName, string>> = {
   RequestVote: 'vote request',
   RequestVoteResponse: 'vote',

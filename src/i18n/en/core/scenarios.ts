@@ -90,7 +90,7 @@ export const scenarioNames = {
   'leader-cut': 'A leader is cut off',
 };
 
-/** What each one shows. */
+/** A description of what each scenario shows. */
 export const scenarioDescriptions = {
   'first-election': 'The first server to time out becomes the leader.',
   'candidate-yields': 'A candidate hears from the leader of its own term and follows it.',
@@ -181,10 +181,12 @@ export const scenarioDescriptions = {
   }),
 };
 
-/** The default is for runs that have a rule off. */
+/** Pairs what to notice with what to try. The default suggestion is for runs that have a rule turned off. */
 const at = (sees: string, tries = 'Turn the rule back on. Does it still happen?') => ({ sees, tries });
 
-/** What to see and what to try at the moment that each scenario is about. Those that break a rule have their notes. */
+/**
+ * What to notice and what to try at each scenario's key moment. Scenarios that break a rule reuse their descriptions.
+ */
 export const scenarioClimaxTexts = {
   ...counterexampleClimaxTexts(scenarioDescriptions, at),
   'first-election': at(

@@ -1,4 +1,4 @@
-/** The texts of a cluster before anything happens. Embeds begin with them, and load the others later. */
+/** The texts needed to show a cluster before anything happens. Embeds load these first and the rest later. */
 import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { AnyProtocolTypes } from '../../../engine/sim';
 import type { ServerStateLabel } from '../../../engine/trace/frame-types';
@@ -21,7 +21,7 @@ const roles: Record<Role, string> = {
   leader: 'Leader',
 };
 
-/** A message on its way, and what its mark shows of it. */
+/** A message in flight, with the details that its mark shows. */
 type MarkedMessage = {
   readonly kind: MessageSymbol;
   readonly term: number;
@@ -30,7 +30,7 @@ type MarkedMessage = {
   readonly message: AnyProtocolTypes['message'];
 };
 
-/** How many voters; while two configurations are joint, how many of each. */
+/** How many voters are counted, and how many there are in all. A joint configuration has one pair for each half. */
 export type VoterCounts = readonly { readonly granted: number; readonly all: number }[];
 
 const ofEach = (shares: VoterCounts): string =>
@@ -43,7 +43,7 @@ const stage = {
   server,
   chip: (term: number): string => `term ${term}`,
   role: roles,
-  /** What a server does, or has promised. Empty while the words of its protocol still load. */
+  /** The label for a server's role or promise. Empty while its protocol's texts are still loading. */
   says: ({ state }: ServerStateLabel): string => roles[state as Role] ?? '',
   /** Every text that `says` can return, so that the layout can reserve room for the longest. */
   states: Object.values(roles),
@@ -56,9 +56,9 @@ const stage = {
   commit: (index: number): string => `commit ${index}`,
   votes: (shares: VoterCounts): string => `${ofEach(shares)} votes`,
   copies: (shares: VoterCounts): string => `${ofEach(shares)} stored`,
-  /** The membership of a server. */
+  /** Labels for a server's membership status. */
   standing: { voter: 'Voter', learner: 'Learner', spare: 'Spare', leaving: 'leaving', removed: 'removed' },
-  /** While two configurations are joint. */
+  /** Labels for which half of a joint configuration a server belongs to. */
   half: { old: 'old member', new: 'new member', both: 'in both' },
   group: (letter: string): string => `group ${letter}`,
   groupKeys: (prefix: string): string => `keys ${prefix}…`,
@@ -101,9 +101,9 @@ export const startupTexts = {
       time: 'Time',
       describe: 'Text description of the cluster',
     },
-    /** Before anything has happened. */
+    /** The caption before anything has happened. */
     quiet: 'There’s no leader yet. Each ring is a timer counting down to an election.',
-    /** For parts of the page that load later. */
+    /** The loading and error messages for parts of the page that load on demand. */
     missing: {
       loading: 'Loading…',
       text: 'Couldn’t load this part of the page. Check your connection.',

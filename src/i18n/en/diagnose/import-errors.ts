@@ -1,4 +1,4 @@
-/** Recordings of other Rafts, and what is wrong with a file. */
+/** Texts for importing recordings from other Raft implementations, including the errors. */
 import { commonPhrases } from '../core/common-phrases';
 import { logReportTexts, type UnreadableFileCause } from './log-report';
 import { mistakeSentence } from './mistakes';
@@ -26,7 +26,7 @@ export type ExpectedValueTextParams =
   | { readonly type: 'shorter'; readonly most: number }
   | { readonly type: 'smaller'; readonly megabytes: number };
 
-/** How often something occurs in a recording, and its first line (0: none). */
+/** How often something occurs in a recording, and the first line where it does, or 0 if there's no such line. */
 export interface RecordingCaveatTextParams {
   readonly count: number;
   readonly line: number;
@@ -82,7 +82,7 @@ export const recordingImportTexts = {
     format === 'logs'
       ? `This view is reconstructed from ${name ?? 'the pasted text'} and shows only what the logs reveal. You can watch it but not change it.`
       : `${name ?? 'The pasted text'} is a ${lines}-line recording in the raft-trace/1 format. You can watch it but not change it.`,
-  /** The names of the nodes; the first is S1. */
+  /** Lists which recorded node each server stands for, starting with S1. */
   nodes: (nodes: readonly string[]): string => nodes.map((node, i) => `${server(i + 1)} = ${node}`).join(', '),
   back: 'Back to the previous run',
   report: 'Back to the report',
@@ -91,7 +91,7 @@ export const recordingImportTexts = {
   reading: (name: string | null): string => `Reading ${name ?? 'the text'}`,
   mistakesTitle: 'What went wrong',
   mistake: mistakeSentence,
-  /** Opens a scenario in which the same happens. */
+  /** Links to a scenario in which the same thing happens. */
   example: logReportTexts.page.example,
   realBug: logReportTexts.page.realBug,
   protocol: logReportTexts.page.protocol,

@@ -1,6 +1,6 @@
 /**
- * The report on the logs of a cluster, in sentences. Each must hold although lines are missing, repeated or not
- * understood: it says what is not known, never that something did not happen.
+ * The sentences of the report on a cluster's logs. Each must be true even if log lines are missing, repeated, or not
+ * understood, so it may say that something is unknown but never that it didn't happen.
  */
 
 import type {
@@ -36,7 +36,7 @@ const some = (items: readonly string[]): string =>
 
 const times = (number: number): string => (number === 1 ? 'once' : `${formatNumber(number)} times`);
 
-/** 3.4 s, 7 minutes, 5 hours, 3 days. */
+/** Formats a duration, such as "3.4 s", "7 minutes", "5 hours", or "3 days". */
 function span(ms: number, round = Math.round): string {
   if (ms < 120_000) return formatMeasuredDuration(ms, 'ms', 's', round);
   const minutes = round(ms / 60_000);
@@ -140,7 +140,7 @@ function leadership(f: Leadership): string {
   ].join(' ');
 }
 
-/** Why one server or several gave no vote. */
+/** Why a vote was denied, worded for one server and for several. */
 const REASONS: Readonly<Record<VoteRefusalReason, readonly [one: string, several: string]>> = {
   lease: ['that server still had a leader', 'they still had a leader'],
   hasLeader: ['that server still had a leader', 'they still had a leader'],
@@ -386,12 +386,12 @@ const page = {
   leaders: 'Leadership history',
   open: 'What the files don’t tell us',
   line: (file: string, line: number): string => `${file === '' ? 'Line' : `${file}, line`} ${formatNumber(line)}`,
-  /** Unfolds the lines that a sentence rests on. */
+  /** Expands the log lines that support a sentence. */
   proof: (lines: number): string => (lines === 1 ? 'Show the line' : `Show the ${lines} lines`),
   stage: 'Watch this moment',
-  /** Opens the page on another protocol. */
+  /** Links to the page about another protocol. */
   protocol: (name: string): string => `About ${name}`,
-  /** Opens a scenario in which the same happens. */
+  /** Links to a scenario in which the same thing happens. */
   example: 'See how this happens',
   realBug: 'See a real bug of this kind',
   /** Opens a scenario that explains terms. */

@@ -9,7 +9,7 @@ const entries = (from: number, to: number): string => (from === to ? `entry ${fr
 
 const entry = (index: number, term: number): string => (index === 0 ? 'no entry' : `entry ${index} from term ${term}`);
 
-/** What the voter seems to have compared instead. */
+/** A tip on how the voter should have compared the logs. */
 function comparison({
   index,
   entryTerm,

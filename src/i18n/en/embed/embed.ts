@@ -1,4 +1,3 @@
-/** The embed. */
 import { formatInstant } from '../../format-numbers';
 import { clusterActionTexts } from './cluster-actions';
 
@@ -26,7 +25,7 @@ export const embedTexts = {
   act: 'Actions',
   actions: clusterActionTexts,
   newCluster: 'Start a new cluster',
-  /** @param end in microseconds */
+  /** @param end the end of the slider's range, in microseconds */
   trackValue: (time: number, end: number) => `${formatInstant(time)} of ${formatInstant(end)}`,
   marks: badge,
   narration: 'What just happened',

@@ -13,7 +13,7 @@ import { troubleTexts } from './troubles';
 
 export const explanationTexts = {
   rules: ruleExplanations,
-  /** In place of `rules.overruled`, where the reader has written what decides. */
+  /** Replaces `rules.overruled` when the reader's function made the decision. */
   overruledByFunction: overriddenDecisionExplanations('Your function'),
   events: { ...simulatorEventExplanations, ...recordedEventExplanations },
   messages: messageTitles,
@@ -23,13 +23,13 @@ export const explanationTexts = {
   proposals: proposalTexts,
   pane: {
     quietQuestion: 'What is happening?',
-    /** While clients keep asking. */
+    /** The caption while clients keep sending requests. */
     stream: ({ server, hasDecisions }: { readonly server: number; readonly hasDecisions: boolean }) =>
       `${serverName(server)} is the leader and replicates each request to the followers.${hasDecisions ? '' : ' Once a request is committed, it can’t be lost.'}`,
     led: (server: number) => `${serverName(server)} is the leader. Its heartbeats reset the followers’ timers.`,
     sentence: (words: string): string => `${words}.`,
     causes: 'What led to this',
-    /** A title that a sentence follows in the same line. */
+    /** Punctuates a title so that a sentence can follow it on the same line. */
     before: (title: string): string => `${title}${title.endsWith('?') ? '' : '.'} `,
   },
 };

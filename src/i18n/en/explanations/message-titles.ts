@@ -1,4 +1,4 @@
-/** What a message says, as the title of why it was sent. */
+/** Summaries of what each message says, used as titles for the explanation of why it was sent. */
 import type { MessageType } from '../../../engine/raft';
 import type { RaftMessageTextParams } from '../../explanation-text-types';
 import { commonPhrases } from '../core/common-phrases';

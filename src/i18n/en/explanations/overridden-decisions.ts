@@ -1,4 +1,4 @@
-/** What was done in the place of a server, against the rules of Raft. */
+/** Describes decisions that were made on a server's behalf and go against Raft's rules. */
 import type { TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
 import { commonPhrases } from '../core/common-phrases';
 import { actingServerName, defineExplanation, otherServerName } from './rule-phrases';
@@ -11,7 +11,7 @@ function kept(f: TransitionFacts): string {
   return `deleted ${f.count === 2 ? `entries ${f.from} and ${last}` : entries(f.from, last)} from ${actingServerName(f)}’s log`;
 }
 
-/** A sentence without its subject. */
+/** What the server did, as a sentence without its subject. */
 function deed(f: TransitionFacts): string {
   const { decision } = f;
   switch (decision?.type) {

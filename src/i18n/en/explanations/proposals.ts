@@ -1,4 +1,4 @@
-/** What free play proposes to try, and what that showed. */
+/** The experiments that the sandbox suggests, each with a sentence about what it showed. */
 import type { ProposalTexts } from '../../situation-text-params';
 
 export const proposalTexts: ProposalTexts = {

@@ -8,7 +8,7 @@ const { server, servers, number } = commonPhrases;
 const newcomers = ({ newcomers: ids }: TransitionFacts): string =>
   ids.length === 0 ? 'the new servers' : servers(ids);
 
-/** The ids that are missing from the other list. */
+/** The IDs in `ids` that aren't in `others`. */
 const without = (ids: readonly number[], others: readonly number[]) => ids.filter((id) => !others.includes(id));
 
 /** "Only S4 joins". */

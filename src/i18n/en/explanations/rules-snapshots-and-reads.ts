@@ -16,14 +16,14 @@ const what = ({ key }: TransitionFacts): string => (key === '' ? 'a value' : `th
 
 const applied = ({ index }: TransitionFacts): string => (index === 0 ? 'nothing' : `everything up to entry ${index}`);
 
-/** Who confirmed the leader. */
+/** A sentence about which servers confirmed that the leader is still the leader. */
 const confirmed = (f: TransitionFacts): string => {
   const others = f.members.filter((id) => id !== f.server);
   if (others.length === 0) return `${actingServerName(f)} is a majority by itself, so it knows it’s still the leader.`;
   return `${servers(others)} ${singularOrPlural(others, 'has', 'have')} replied to messages that ${actingServerName(f)} sent after the read arrived, so ${actingServerName(f)} was still the leader then. Counting ${actingServerName(f)} itself, ${majoritySentence(f).replace(/^./, (first) => first.toLowerCase())}`;
 };
 
-/** Who renews the lease. */
+/** A sentence about which servers renewed the leader's lease. */
 const lease = (f: TransitionFacts): string => {
   const others = f.members.filter((id) => id !== f.server);
   if (others.length === 0) return `${actingServerName(f)} is a majority by itself.`;

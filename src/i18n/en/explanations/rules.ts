@@ -20,13 +20,13 @@ import { snapshotAndReadRuleExplanations } from './rules-snapshots-and-reads';
 
 const { server, servers, entries, number, capital } = commonPhrases;
 
-/** The vote on disk. */
+/** Describes the vote that's on the server's disk. */
 const vote = (facts: TransitionFacts): string => {
   if (facts.votedFor === 0) return 'no vote';
   return facts.votedFor === facts.server ? 'its vote for itself' : `its vote for ${server(facts.votedFor)}`;
 };
 
-/** The log on disk. */
+/** Describes the log that's on the server's disk. */
 const held = ({ base, ownIndex }: TransitionFacts): string => {
   const log = ownIndex === 0 ? 'an empty log' : `its log up to entry ${ownIndex}`;
   return base === 0 ? log : `${log}, with a snapshot for the first ${base === 1 ? 'entry' : `${number(base)} entries`}`;
@@ -54,7 +54,7 @@ const stores = ({ members, broken }: TransitionFacts): string => {
   return `In this run, ${enough} is enough, so ${servers(members)} ${singularOrPlural(members, 'counts', 'count')} as storing`;
 };
 
-/** What makes it safe to take entries from the leader. */
+/** Explains why it's safe to accept entries from the leader. */
 const before = ({ from, broken }: TransitionFacts): string => {
   if (broken === 'noConsistencyCheck') return '. The logs don’t match before that point, but this run skips the check';
   return from === 1 ? ', its leader' : `, since the logs already matched through entry ${from - 1}`;

@@ -1,4 +1,4 @@
-/** Explains events outside of the protocol: actions of the reader, networks, disks, clients. */
+/** Explains events outside the protocol, which come from the reader, the network, disks, or clients. */
 import type { TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
 import type { ExplanationTopicTexts } from '../../explanation-text-types';
 import { formatDuration, formatPercent } from '../../format-numbers';
@@ -17,7 +17,7 @@ const words = (
   step,
 });
 
-/** The other end may be a client: 0. */
+/** Names a server, or the client if the ID is 0. */
 const party = (id: number): string => (id === 0 ? 'the client' : server(id));
 const me = (facts: TransitionFacts): string => party(facts.server);
 const you = (facts: TransitionFacts): string => party(facts.other);
@@ -64,7 +64,7 @@ const range = ({ min, max }: TransitionFacts['latency']): string =>
 
 const part = (millionths: number): string => (millionths === 0 ? 'none' : formatPercent(millionths));
 
-/** How messages fare. */
+/** Describes the network's latency, loss, and duplication. */
 const travel = ({ quality: { latency, shape, loss, duplication } }: TransitionFacts): string =>
   `now take ${range(latency)}${shape === 'tail' ? ', and a few take much longer' : ''}. ${capital(part(loss))} are lost, and ${part(duplication)} arrive twice.`;
 
@@ -359,7 +359,7 @@ export const simulatorEventExplanations = {
   clientDone: words(
     (f) => `What happened to client ${f.client}’s request?`,
     (f) => {
-      // Recordings do not tell who answered.
+      // Recordings don't say which server replied.
       if (f.other === 0) return `Client ${f.client} got a reply to ${f.command}.`;
       if (f.key !== '') return `${you(f)} told client ${f.client} the value of ${f.key}.`;
       const done = `${you(f)} told client ${f.client} that ${f.command} succeeded`;

@@ -1,4 +1,4 @@
-/** The one sentence about what is on stage. */
+/** The captions that sum up what's happening on the stage. */
 import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { SituationTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
@@ -39,7 +39,7 @@ function lostMessage(symbol: MessageSymbol, from: string, to: string): string {
   }
 }
 
-/** Names up to three servers, and only counts more, to keep the sentence short. The verb follows. */
+/** A subject and its verb. To keep the sentence short, more than three servers are counted instead of named. */
 const few = (ids: readonly number[], one = 'is', several = 'are'): string =>
   `${ids.length > 3 ? `${capital(number(ids.length))} servers` : servers(ids)} ${ids.length === 1 ? one : several}`;
 
@@ -60,7 +60,7 @@ const WAYS_TO_READ = {
 const answer = (key: string, value: string | null): string =>
   value === null ? `that ${key} is empty` : `${key} = ${value}`;
 
-/** Figures load only these. */
+/** The sentences are exported separately, because figures load only these. */
 export const situationSentences: SituationTexts['sentences'] = {
   leaderless: ({ fallen, isPaused, hadLeader }) => {
     if (fallen === null) return hadLeader ? 'There’s no leader right now.' : startupTexts.app.quiet;

@@ -1,4 +1,4 @@
-/** The texts around the questions. */
+/** The texts of the FAQ page, apart from the questions and answers. */
 export const faqListTexts = {
   title: 'FAQ',
   about:
@@ -15,7 +15,7 @@ export const faqListTexts = {
     bugs: 'Writing your own Raft: bugs from real libraries',
   },
   all: 'All questions',
-  /** Before the picture. */
+  /** The heading above the picture. */
   see: 'See it happen',
   tryIt: 'Try it',
   takeOver: 'Take over this cluster',
@@ -36,7 +36,7 @@ export const faqListTexts = {
   readReport: 'Read the report',
   terms: 'Glossary',
   unknown: 'This link points to a question that doesn’t exist. Here’s the full list.',
-  /** For a title in the browser and for search engines. */
+  /** The page's title, for the browser tab and search engines. */
   pageTitle: (question: string) => `${question} · Raftarium`,
   picture: (question: string) => `A Raft cluster illustrating the answer to “${question}”`,
   open: 'Watch it in a live cluster',

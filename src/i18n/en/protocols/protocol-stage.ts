@@ -1,4 +1,4 @@
-/** What the first picture of a protocol beside Raft says. Embeds load the rest, `protocols.ts`, after it. */
+/** The texts needed to first draw a protocol other than Raft. Embeds load the rest, in `protocols.ts`, afterward. */
 
 import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { ProtocolId } from '../../../engine/protocols/protocol-definition';
@@ -14,7 +14,7 @@ export const nonRaftStageTexts = {
     'viewstamped-replication': 'Viewstamped Replication',
     own: 'Your own protocol',
   } satisfies Record<ProtocolId, string>,
-  /** The number of a server, in the protocols that have one. */
+  /** Labels for each protocol's equivalent of a term, if it has one. */
   numbers: {
     paxos: (n) => `ballot ${n}`,
     zab: (n) => `epoch ${n}`,

@@ -6,17 +6,17 @@ import { nonRaftStageTexts } from './protocol-stage';
 
 type StateWords = Readonly<Record<string, (facts: ProtocolMessageTextParams) => string>>;
 
-/** What a protocol promises, and what has happened when it breaks. */
+/** Builds the texts for a safety property: its name, what it promises, and what a violation means. */
 const promise = (name: string, statement: string, broken: string): SafetyPropertyTexts => ({
   name,
   statement,
   broken: () => `${name} was violated: ${broken}.`,
 });
 
-/** The protocols beside Raft. */
+/** The texts for protocols other than Raft. */
 export const nonRaftProtocolTexts = {
   ...nonRaftStageTexts,
-  /** What these numbers are. */
+  /** What each protocol calls its equivalent of a term. */
   numberNames: {
     paxos: 'ballot',
     zab: 'epoch',
@@ -37,7 +37,7 @@ export const nonRaftProtocolTexts = {
     candidate: 'requesting votes',
     leader: 'the leader',
   },
-  /** In what servers differ between two runs. */
+  /** Names for the ways in which a server can differ between two runs. */
   facets: { role: 'role', commit: 'decisions', log: 'stored data' },
   timing: {
     intro:
@@ -48,11 +48,11 @@ export const nonRaftProtocolTexts = {
     heartbeat: 'Resend interval',
     risky: 'Messages are too far apart, so the other servers will keep timing out.',
   },
-  /** To whom clients turn at first, where not every server takes requests. */
+  /** The client's default target, for protocols in which not every server accepts requests. */
   receivers: { 'two-phase-commit': 'To the coordinator' } as Readonly<Record<string, string>>,
-  /** Their clients only write. */
+  /** These protocols' clients can only write, so the labels don't mention reads. */
   writing: { open: 'Write…', title: 'Write', more: 'More write options' },
-  /** Instead of Raft's key moments, in the legend. */
+  /** Replaces the names of Raft's key moments in the legend. */
   momentKinds: { election: 'vote requested', leader: 'new leader', commit: 'decision' },
   /** What a dashed edge of a server means, in the protocols that use it. */
   doubts: {
@@ -137,7 +137,7 @@ export const nonRaftProtocolTexts = {
     onePrimary: promise('One primary', 'Each view starts only once.', 'a view started twice'),
     sameAnswer: promise('Exactly once', 'No request is executed twice.', 'a request was executed twice'),
   } as Readonly<Record<string, SafetyPropertyTexts>>,
-  /** Promises of the same name that say something else in one protocol. */
+  /** Overrides for properties that share a name but mean something different in one protocol. */
   promisesOf: {
     paxos: {
       agreement: promise(
@@ -160,7 +160,7 @@ export const nonRaftProtocolTexts = {
     },
   } as Readonly<Record<string, Readonly<Record<string, SafetyPropertyTexts>>>>,
   rulesAbout: 'Every rule is there for a reason. Turn one off to restart the run without it.',
-  /** Why a protocol has no rules to leave out. */
+  /** Explains why a protocol has no rules to turn off. */
   noRules: {
     copying: 'This protocol has no rules to turn off. It’s already broken.',
     own: 'The rules of this protocol are in its code.',
@@ -227,7 +227,7 @@ export const nonRaftProtocolTexts = {
       breaks: 'a view starts without some committed writes.',
     },
   } as Readonly<Record<string, RuleSwitchTexts>>,
-  /** What a client hears of its request. */
+  /** The status of a client's request. */
   requests: {
     waits: (write: string, ms: string) => `${write} pending, ${ms} ms`.trim(),
     done: (write: string, ms: string) => `${write} done, ${ms} ms`.trim(),
@@ -266,7 +266,7 @@ export const nonRaftProtocolTexts = {
     clientRequest: ({ value, to }: ProtocolStepTextParams) =>
       to === '' ? `A client wants to store ${value}.` : `A client asks ${to} to store ${value}.`,
   } as Readonly<Record<string, (facts: ProtocolStepTextParams) => string>>,
-  /** An event that changes nothing, such as a sign of life. */
+  /** Describes an event that changes nothing, such as a heartbeat. */
   routine: 'Nothing new.',
   busy: 'The client is still waiting for a reply, so it doesn’t send a new request.',
   crashWhileWriting: (id: number) => `S${id} crashes in the middle of a disk write, and that write is lost.`,
@@ -284,7 +284,7 @@ export const nonRaftProtocolTexts = {
   /** What becomes of a request, as its client sees it. */
   requestNews: {
     ok: ({ value }: ProtocolStepTextParams) => `The client learns that ${value} is stored.`,
-    /** `told`: what was chosen instead, if that is why. */
+    /** `description` is the value that was chosen instead, if that's why the request failed. */
     fail: ({ value, description }: ProtocolStepTextParams) =>
       description === ''
         ? `The client learns that ${value} was rejected.`
@@ -632,7 +632,7 @@ export const nonRaftProtocolTexts = {
       see: 'S2 is the primary without x=5, even though a client was told that it was stored.',
       tryIt: 'Under Rules, turn the rule back on and play it again.',
     },
-    // What each rule is for.
+    // These scenarios show what each rule is for.
     'forgotten-promise': {
       title: 'A vote that isn’t on disk',
       see: 'S2 voted yes and crashed before writing that to disk. Now it commits, but unlike the others, it no longer has x=5.',

@@ -23,10 +23,10 @@ export interface StepFacts {
   /** The vote before the step: a server's name, "itself", or null. */
   readonly oldVote: string | null;
   readonly hasGranted: boolean;
-  /** No rule is off, so the server can't have forgotten a vote. */
+  /** Whether all rules are on, in which case the server can't have forgotten a vote. */
   readonly isByRules: boolean;
   readonly leader: string | null;
-  /** The last entries of the server before the step, and of a candidate. */
+  /** The server's last entry before the step, and the candidate's last entry. */
   readonly ownLast: IndexAndTerm;
   readonly theirLast: IndexAndTerm;
   /** The first entry of a request that conflicts with the log, with both terms. */
@@ -40,7 +40,7 @@ export interface StepFacts {
   readonly onMajority: Counted;
 }
 
-/** By the ID of a line. */
+/** Sentences keyed by the ID of a line of pseudocode. */
 export type LineSentences = Readonly<Record<string, ((facts: StepFacts) => string) | undefined>>;
 
 function behind({ me, from, ownLast, theirLast }: StepFacts): string {
@@ -120,7 +120,7 @@ export const algorithmTexts = {
         : 'Nothing new will happen until you restart a server or heal the network.',
   sendWrite: 'Send a write',
   crashLeader: 'Crash the leader',
-  /** Each follows the server's name. */
+  /** Each of these phrases follows the server's name. */
   events: {
     electionTimeout: 'times out',
     heartbeatTimeout: 'is due to send heartbeats',

@@ -1,4 +1,4 @@
-/** Bookmarks: named instants with captions. */
+/** Texts for bookmarks, which are named points in time with captions. */
 import { formatInstant } from '../../format-numbers';
 
 export const bookmarkTexts = {

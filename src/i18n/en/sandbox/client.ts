@@ -27,7 +27,7 @@ export interface OperationTextParams {
   readonly index: number;
   /** The value that was read; null if the key is empty. */
   readonly value: string | null;
-  /** Virtual microseconds since the start. */
+  /** How long the request has taken, in virtual microseconds. */
   readonly age: number;
   readonly attempts: number;
 }
@@ -35,7 +35,7 @@ export interface OperationTextParams {
 const outcome = ({ outcome: type, target, index, value, age, attempts }: OperationTextParams): string => {
   switch (type) {
     case 'ok':
-      // Not every protocol numbers what is done.
+      // Not every protocol gives its operations an index.
       return `ok${index === 0 ? '' : `, committed at index ${formatNumber(index)}`} after ${formatDuration(age)}`;
     case 'read':
       return `${value === null || value === '' ? 'is empty' : `is ${value}`}, read at index ${formatNumber(index)} after ${formatDuration(age)}`;
@@ -78,8 +78,8 @@ export const clientTexts = {
   noClients: 'This run has no clients.',
   target: 'Target server',
   /**
-   * Whom a client asks by default: any server, the one that answered last or, if that has crashed, the leader once
-   * there is one.
+   * Labels for the client's default target, which is any server at first and then the one that last replied. If that
+   * one has crashed, it's the leader once there is one.
    */
   toAnybody: 'To any server',
   toLast: (id: number) => `To ${server(id)} again`,
@@ -87,7 +87,7 @@ export const clientTexts = {
   toLeader: (id: number) => `To ${server(id)}, the leader`,
   toServer: (id: number) => `To ${server(id)}`,
   operation: 'Operation',
-  /** An operation as one types it: "x? stale". */
+  /** Shows an operation the way the reader would type it, such as "x? stale". */
   written: (operation: string): string => operation,
   placeholder: 'x ← 8',
   read: 'Read',

@@ -1,4 +1,4 @@
-/** The texts of panels, loaded with the first one. */
+/** The texts for all the panels, which load when the first one opens. */
 
 import type { RuleSwitchTexts } from '../../build-rule-texts';
 import { formatDuration, formatNumber } from '../../format-numbers';
@@ -120,7 +120,7 @@ export const dialogTexts = {
       reads: 'Reads and clients',
       liveness: 'Availability',
     } as Readonly<Record<string, string>>,
-    /** Below the name of a topic. */
+    /** The text shown below a topic's name. */
     about: {
       liveness:
         'Without these rules, Raft is still safe, but the cluster may stall or lose a healthy leader. Searching for safety violations won’t find anything here.',

@@ -1,4 +1,4 @@
-/** Notices, refusals and proofs, loaded with the first of them. */
+/** The texts for notices, rejected actions, and proofs, which load when the first one is needed. */
 import type { Role } from '../../../engine/cluster-model';
 import type { Breakpoint, BreakpointHitDetails } from '../../../engine/trace/breakpoints';
 import { formatInstant } from '../../format-numbers';
@@ -17,11 +17,11 @@ const NUMBERS = { commitIndex: 'commitIndex', logLength: 'log length' };
 
 /** What a protocol calls its numbers and decisions. */
 export interface BreakpointVocabulary {
-  /** "term" */
+  /** The protocol's word for a term. */
   readonly number: string;
-  /** "an entry is committed" */
+  /** The protocol's phrase for "an entry is committed". */
   readonly commit: string;
-  /** Between a server and its new role. */
+  /** The verb between a server's name and its new role. */
   readonly becomes: string;
   readonly roles: Readonly<Record<Role, string>>;
 }
@@ -40,7 +40,7 @@ const anyServer = (id: number): string => (id === 0 ? 'any server' : server(id))
 const anyClient = (id: number): string => (id === 0 ? 'any client' : client(id));
 const NAMELESS = ['any', 'Own'];
 const a = (text: string): string => `${/^[aeiouA]/.test(text) ? 'an' : 'a'} ${text}`;
-/** Messages of other protocols go by the names in their papers; those that readers write have none. */
+/** Other protocols' messages use the names from their papers. Messages in user-written protocols have no name. */
 const nameOf = (type: string): string => (type in message ? message[type as keyof typeof message] : type);
 const named = (type: string | null): string =>
   type === null || NAMELESS.includes(type) ? 'a message' : a(nameOf(type));
@@ -73,7 +73,7 @@ export const breakpointTexts = {
   anyClient,
   message: (type: string): string => (type === 'any' ? 'any message' : nameOf(type)),
 
-  /** A rule in words, after "Stops when". */
+  /** Describes a breakpoint, to complete "Stops when". */
   rule: (rule: Breakpoint, names: BreakpointVocabulary): string => {
     switch (rule.type) {
       case 'leader':

@@ -79,7 +79,7 @@ const PARTS = {
   scenario: 'The scenario in this link doesn’t exist',
 };
 
-/** `detail` names the wrong field, in English. */
+/** Why a link couldn't be opened. `detail` names the invalid field, in English. */
 interface LinkFaultFacts {
   readonly part: keyof typeof PARTS;
   readonly error: { readonly code: keyof typeof RUN_FAULTS; readonly detail: string } | null;
@@ -101,7 +101,7 @@ const RUN_FAULTS = {
   invalid: (detail: string): string => `it isn’t valid (${detail.replace(/\.$/, '')})`,
 };
 
-/** `name` is null for pasted text. Without part and error, the file could not be read at all. */
+/** `name` is null for pasted text. If `part` and `error` are both null, the file couldn't be read at all. */
 interface NotOpenedFacts {
   readonly name: string | null;
   readonly part: keyof typeof PARTS | null;

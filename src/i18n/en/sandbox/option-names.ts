@@ -1,6 +1,6 @@
 /** Names of the rules and options that can be switched in a run. */
 
-/** The keys name the fault, the texts name the rule. */
+/** Each key names the bug that turning the rule off causes, while its text names the rule. */
 export const ruleNames = {
   voteTwice: 'One vote per term',
   noElectionRestriction: 'Only up-to-date logs get votes',

@@ -1,4 +1,4 @@
-/** Steps, stops, speed, loop, branches, side-by-side views, and copies of an instant. */
+/** Texts for stepping, breakpoints, speed, loops, branches, side-by-side views, and copying the current state. */
 import { formatInstant } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 
@@ -27,7 +27,7 @@ export const playbackToolTexts = {
 
   stops: {
     title: 'Stop when',
-    /** @param number what the protocol calls it: "term" */
+    /** @param number the protocol's word for a term */
     above: (number: string): string => `the ${number} first exceeds`,
     playsOn:
       'Unless you intervene, this scenario keeps playing until its key moment. You’ll see a notice if anything breaks along the way.',
@@ -89,7 +89,7 @@ export const playbackToolTexts = {
       'When you undo an action or change the past, the rest of the original run is saved as a branch, unless it was very short.',
     none: 'No branches yet. To create one, select “Branch here”, or rewind and change something.',
     tree: 'All branches and where they split',
-    /** @param at infinite while nothing differs */
+    /** @param at when the runs diverge, or infinity if they haven't yet */
     parts: (at: number): string => {
       if (!Number.isFinite(at)) return 'no difference yet';
       return at === 0 ? 'different from the start' : `splits at ${formatInstant(at)}`;

@@ -4,7 +4,7 @@ import { commonPhrases } from '../core/common-phrases';
 
 const { server, client, capital } = commonPhrases;
 
-/** A part of a proof. Unused numbers are 0, unused texts are ''. */
+/** The parameters for one step of a proof. Unused numbers are 0, and unused strings are empty. */
 export interface ProofStepTextParams {
   readonly server: number;
   readonly other: number;
@@ -60,15 +60,15 @@ const answer = (f: Pick<ProofStepTextParams, 'operation' | 'isRead' | 'value'>):
     ? `${f.operation} returned ${told(f.value)}`
     : `${f.operation} was acknowledged with the value ${told(f.value)}`;
 
-/** What a protocol promises. */
+/** The texts for one of a protocol's safety properties. */
 export interface SafetyPropertyTexts {
   readonly name: string;
   readonly statement: string;
-  /** Where the paper says so. */
+  /** The section of the paper that states the property. */
   readonly section?: string;
   /** How much has been checked, if it is counted. */
   readonly checked?: (facts: CheckedFacts) => string;
-  /** The notice when it breaks. Its facts come from the last part of the proof. */
+  /** The notice shown when the property is violated. Its facts come from the last step of the proof. */
   readonly broken: (facts: ProofStepTextParams, servers: readonly number[]) => string;
 }
 
@@ -128,15 +128,15 @@ export const safetyTexts = {
   intro: 'These properties are checked after every event, up to the current moment.',
   waiting: 'Loading the checks…',
   properties,
-  /** @param breaks when it breaks later, if that has been seen */
+  /** @param breaks the later time at which the property is violated, or null if no violation has been seen */
   holds: (breaks: number | null): string => (breaks === null ? 'holds' : `holds until ${formatInstant(breaks)}`),
   broke: (name: string, at: number): string => `${name} was violated at ${formatInstant(at)}.`,
   rulesWereOff: (names: readonly string[]): string =>
     `This happened because ${commonPhrases.list(names.map((name) => `“${name}”`))} ${names.length === 1 ? 'was' : 'were'} off.`,
   brokenAt: (at: number): string => `violated at ${formatInstant(at)}`,
-  /** The notice about a promise that has only a name, because a reader wrote it. */
+  /** The notice for a property that a reader wrote, which has only a name. */
   broken: (promise: string): string => `This property was violated: ${promise}.`,
-  /** The notice of two leaders where one of them was not elected. */
+  /** The notice for two leaders in one term, when one of them wasn't elected. */
   bothLed: (f: ProofStepTextParams, servers: readonly number[]): string =>
     `Election Safety was violated: ${commonPhrases.servers(servers)} were both leaders in term ${f.term}.`,
   /** What each part of a proof shows. */
@@ -175,7 +175,7 @@ export const safetyTexts = {
   withCause: (what: string, cause: string): string => `${what} ${cause}`,
   proofTitle: 'Proof',
   open: 'Show the proof',
-  /** On the timeline. */
+  /** The title of the proof's marker on the timeline. */
   markTitle: 'Proof that a property was violated',
   off: {
     title: 'Rules turned off',
@@ -185,7 +185,7 @@ export const safetyTexts = {
     hint: 'Each bar runs from a request to its reply, and a hatched bar means it was rejected. The tick marks show one ordering that explains every reply, not when the servers acted.',
     lane: (id: number): string => `C${id}`,
     laneName: (id: number): string => capital(client(id)),
-    /** @param from where the time shown begins */
+    /** @param from the start of the visible time range */
     empty: (from: number): string =>
       from === 0 ? 'No client requests yet.' : `No client requests since ${formatInstant(from)}.`,
     operation: (f: HistoryBarTextParams): string => {

@@ -9,7 +9,7 @@ const { server, capital } = commonPhrases;
 const counted = (count: number, one: string, many: string): string =>
   count === 1 ? `one ${one}` : `${formatNumber(count)} ${many}`;
 
-/** A place: a server by its id, a client by its number below zero. */
+/** Names a server, or a client if the ID is negative. */
 const place = (id: number): string => (id > 0 ? server(id) : commonPhrases.client(-id));
 
 const fate = ({ fate: what, start, end, to }: DiagramMessageTextParams): string => {
@@ -49,7 +49,7 @@ export const spacetimeDiagramTexts = {
   back: 'Back to the cluster',
   quiet: (length: number): string => `idle ${formatDuration(length)}`,
   reading: 'Loading the run…',
-  /** For runs that are longer than what is kept in memory. */
+  /** Shown for runs that are too long to keep in memory. */
   elsewhere: 'Zoom in to see the messages in this period.',
   hidden: (heartbeats: number, others: number): string => {
     const parts = [
@@ -58,7 +58,7 @@ export const spacetimeDiagramTexts = {
     ];
     return parts.length === 0 ? '' : `Not shown: ${parts.join(', ')}`;
   },
-  /** What clients and servers say to each other. */
+  /** Describes a message between a client and a server. */
   client: ({ positive, from, to }: DiagramMessageTextParams): string =>
     `${positive === null ? 'Client request' : positive ? 'Reply to a client' : 'Rejection sent to a client'}, ${place(from)} to ${place(to)}`,
   fate,

@@ -182,7 +182,7 @@ export function happening(event: Deed): string {
 }
 
 export const answerTexts = {
-  /** Which table the answers are about. */
+  /** Headings that say which table the answers are about. */
   about: {
     table: 'How the table was read:',
     start: 'The starting table (use --step N or --step last to ask about a later point):',

@@ -56,7 +56,7 @@ export const exampleTexts = {
     down: 'Mark as crashed',
     up: 'Mark as running',
   },
-  /** On a slide, after a click has changed the logs. */
+  /** Shown on a slide after a click has changed the logs. */
   whatIf: {
     winners: (names: readonly string[]) =>
       `With these logs, ${names.length === 0 ? 'no server' : listOf(names)} can win.`,

@@ -1,4 +1,4 @@
-/** Scenarios to begin from. The title of each is its first line. */
+/** Example scenarios to start from. The first line of each is its title. */
 export const scenarioExamples = {
   threeLogs: `# Three logs
 S1: 3

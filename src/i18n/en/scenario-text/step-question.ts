@@ -1,4 +1,4 @@
-/** A step that asks. */
+/** The texts for a step that asks a question. */
 export const stepQuestionTexts = {
   several: 'Select all that apply.',
   confirm: 'Check answer',
@@ -6,7 +6,7 @@ export const stepQuestionTexts = {
   wrongOption: 'incorrect',
   yourTurn: 'Your turn:',
   answerIs: (options: readonly string[]) => `Correct answer: ${options.join('; ')}`,
-  /** In a lecture, of a scenario without a title. */
+  /** The first caption in a lecture, if the scenario's opening step has no text. */
   start: 'Here’s how the cluster starts out.',
   right: 'You were right.',
   wrong: 'Not quite.',

@@ -3,7 +3,7 @@ import { commonPhrases } from '../core/common-phrases';
 
 const { server, servers, capital } = commonPhrases;
 
-/** Who votes; `next`: the new half of a joint configuration, otherwise empty. */
+/** The voters in a configuration. `next` is the new half of a joint configuration, and is otherwise empty. */
 interface ConfigurationVoters {
   readonly voters: readonly number[];
   readonly next: readonly number[];

@@ -5,7 +5,7 @@ const { server, servers, number, share } = commonPhrases;
 
 const said = (word: string): string => `“${word}”`;
 
-/** How many must agree. */
+/** The size of a majority. */
 const enough = (all: number): number => Math.floor(all / 2) + 1;
 
 interface Strength {
@@ -23,7 +23,7 @@ const rest = ({ up, all }: Strength): string =>
 export const homePageTexts = {
   title: 'Watch five servers agree.',
   about: 'Raft keeps the same data on several servers, even when some of them crash.',
-  /** What the servers have stored when the reader arrives, and words to add. */
+  /** The words that the servers have already stored when the reader arrives, followed by suggestions to add. */
   words: ['tea', 'bread', 'milk'],
   suggestions: ['plums', 'figs', 'salt', 'rice'],
   word: 'Word to store',
@@ -39,7 +39,7 @@ export const homePageTexts = {
   restart: (id: number): string => `Restart ${server(id)}`,
   partition: { label: 'Partition the network', short: 'Partition' },
   heal: { label: 'Heal the network', short: 'Heal' },
-  /** On the server that the reader is invited to crash or restart. */
+  /** Labels on the server that the reader is invited to crash or restart. */
   crashMe: 'Crash me',
   restartMe: 'Restart me',
   /** What a server has stored, for screen readers. */

@@ -1,7 +1,7 @@
 /** The texts of the lab, loaded with its page. */
 import { formatMeasuredDuration, formatNumber, roundForDisplay } from '../../format-numbers';
 
-/** The question of an experiment, what it does, and the names of its lines. */
+/** An experiment's question, its description, and the names of the lines in its chart. */
 export interface ExperimentTexts {
   readonly title: string;
   readonly about: string;
@@ -14,7 +14,7 @@ const churn = { plain: 'neither', preVote: 'PreVote', checkQuorum: 'CheckQuorum'
 const modes = { log: 'through the log', readIndex: 'ReadIndex', lease: 'lease', stale: 'stale' };
 const four = { twoPhaseCommit: 'two-phase commit', paxos: 'Paxos', zab: 'Zab', raft: 'Raft' };
 
-/** By id. */
+/** The texts for each experiment, by ID. */
 const experiments: Readonly<Record<string, ExperimentTexts>> = {
   'figure-16': {
     title: 'How much randomness does an election need?',
@@ -157,7 +157,7 @@ const SPACE = '\u00a0';
 
 const units = { ms: 'ms', seconds: 's', percent: '%' };
 
-/** For the middle of a sentence: only names like PreVote keep their capitals. */
+/** Lowercases a text for the middle of a sentence. Names like PreVote keep their capitals. */
 const inSentence = (text: string): string =>
   /^\w[a-z]*\b/.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text;
 
@@ -211,7 +211,7 @@ export const labTexts = {
     unit in units ? `${value}${unit === 'percent' ? '' : SPACE}${units[unit as keyof typeof units]}` : String(value),
   /** A parameter with its value. */
   parameterAt: (parameter: string, value: string) => `${parameter} ${value}`,
-  /** The name of a line with the value that varies. */
+  /** Labels a line in the chart with its name and the value that varies. */
   lineAt: (name: string, value: string) => `${name}, ${inSentence(value)}`,
   faults: {
     number: 'Enter a number.',
