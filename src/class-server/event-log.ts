@@ -1,6 +1,6 @@
 /**
- * The ordered event log of a class. A room is the result of replaying it, so a log in a file survives a restart, and
- * processes that share a log in Redis have equal rooms.
+ * The ordered event log of a class. The class's state is the result of replaying it, so a log in a file survives a
+ * restart, and processes that share a log in Redis have the same state.
  */
 import { randomBytes, randomInt } from 'node:crypto';
 import type { StorageTrouble } from '../presenting/sync/class-messages';
@@ -15,7 +15,7 @@ export type StorageTroubleListener = (trouble: StorageTrouble | null) => void;
 export interface ClassSecrets {
   /** The secret in the students' URL. */
   readonly code: string;
-  /** The secret in the lecturer's URL. */
+  /** The secret in the instructor's URL. */
   readonly key: string;
 }
 
@@ -32,7 +32,10 @@ export interface ClassEventLog extends ClassSecrets {
 /** A class expires after this long without use, in seconds. */
 export const CLASS_IDLE_EXPIRY_SECONDS = 12 * 60 * 60;
 
-/** Students type the code from the projector: no look-alike letters, and no vowels, so that it spells no word. */
+/**
+ * Students type the code from the projector, so it has no look-alike letters. It has no vowels, so that it spells no
+ * word.
+ */
 const CODE_ALPHABET = 'bcdfghjkmnpqrstvwxz';
 
 /** Code lengths that resist guessing. Online students click a link, so their code can be longer. */

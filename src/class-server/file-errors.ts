@@ -1,4 +1,4 @@
-/** "cannot read run.json: no such file or directory". Without a path, the error names it. */
+/** Formats an error like "cannot read run.json: no such file or directory". `path` defaults to the one in the error. */
 export function fileErrorMessage(error: unknown, path?: string): string {
   const named = error instanceof Error && 'path' in error ? String(error.path) : 'the file';
   return `cannot read ${path ?? named}: ${firstSentenceOfError(error).replace(/^E[A-Z]+: ([^,]*),.*$/, '$1')}`;

@@ -1,4 +1,4 @@
-/** The log of a class in a file. The process keeps a copy, and writes whatever the file lacks. */
+/** Stores a class's log in a file. The process keeps a copy in memory, and writes whatever the file is missing. */
 import { appendFileSync, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { CLASS_FILE_FORMAT, type ClassFile } from './class-file';
@@ -8,7 +8,7 @@ import type { ClassEventListener, ClassEventLog, StorageTroubleListener } from '
 /** How often the file is checked, and a failed write is tried again. */
 const CHECK_INTERVAL_MS = 2000;
 
-/** While the file cannot be written, the class goes on in memory. The caller holds the file's lock. */
+/** While the file can't be written, the class continues in memory. The caller must hold the file's lock. */
 export function createFileClassLog(
   { path, code, key, bytes, events }: ClassFile,
   port: number,
@@ -26,12 +26,12 @@ export function createFileClassLog(
     try {
       const size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
       const isShort = size < written;
-      // A write that failed may have left a part.
+      // A failed write may have left partial data.
       const from = isShort || !wasDurable ? size : written;
       if (from < length) {
         const last = parts[parts.length - 1];
         mkdirSync(dirname(path), { recursive: true });
-        // The file has the lecturer's key.
+        // Only the owner may read the file, because it contains the instructor's key.
         appendFileSync(path, from === length - last.length ? last : Buffer.concat(parts).subarray(from), {
           mode: 0o600,
         });

@@ -1,6 +1,6 @@
 /**
  * Lets one process at a time use a file. The lock is a local socket named after the file, so the operating system frees
- * it when the process ends in any way, and the holder can say where it serves.
+ * it however the process ends, and the holder can tell others where it's serving.
  */
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
@@ -15,12 +15,12 @@ export interface FileLock {
   release(): void;
 }
 
-/** A holder that is suspended does not answer. */
+/** How long to wait for the lock's holder, which won't answer if it's suspended. */
 const ANSWER_TIMEOUT_MS = 2000;
 
 const ABSTRACT_NAME_BYTES = 108;
 
-/** The same for all names of a file, also before it exists. */
+/** A path that's the same for all names of a file, even before it exists. */
 const canonicalPath = (path: string): string =>
   existsSync(path) || dirname(path) === path
     ? realpathSync.native(path)
@@ -30,12 +30,12 @@ function socketOf(path: string): { readonly name: string; readonly isFile: boole
   const digest = createHash('sha256').update(canonicalPath(resolve(path)));
   const name = `raftarium-${digest.digest('hex').slice(0, 24)}`;
   if (process.platform === 'win32') return { name: `\\\\.\\pipe\\${name}`, isFile: false };
-  // Node 20 pads an abstract name with zeros and Node 22 does not, so only a full one is the same for both.
+  // Node 20 pads an abstract socket name with zeros and Node 22 doesn't, so pad it here to get the same name in both.
   if (process.platform === 'linux') return { name: `\0${name}`.padEnd(ABSTRACT_NAME_BYTES, '\0'), isFile: false };
   return { name: join(tmpdir(), name), isFile: true };
 }
 
-/** The lock, or else what its holder says, which may be empty. */
+/** Takes the lock. If another process has it, returns that process's description instead, which may be empty. */
 export async function lockFile(path: string): Promise<FileLock | { readonly holder: string }> {
   const { name, isFile } = socketOf(path);
   const holder = await askHolder(name);
@@ -57,7 +57,7 @@ export async function lockFile(path: string): Promise<FileLock | { readonly hold
   };
 }
 
-/** Null if nobody listens. */
+/** Reads the holder's description. Resolves to null if no process is listening. */
 const askHolder = (name: string): Promise<string | null> =>
   new Promise((done) => {
     let text = '';

@@ -1,11 +1,14 @@
-/** The addresses under which phones may reach this computer. */
+/** Finds the addresses at which phones can reach this computer. */
 import { networkInterfaces } from 'node:os';
 
-/** Networks within this computer, which no phone reaches: of containers, virtual machines and tunnels. */
+/** Matches the interfaces of containers, virtual machines, and tunnels, which phones can't reach. */
 const VIRTUAL =
   /docker|podman|^br-|^veth|^virbr|^vmnet|vEthernet|VirtualBox|VMware|^utun|^tun|^tap|^wg|tailscale|zerotier/i;
 
-/** The addresses of this computer in its networks: those that phones reach first, and private ones first of these. */
+/**
+ * This computer's IPv4 addresses, best first. Physical networks come before virtual ones, and then private before
+ * public.
+ */
 export function lanAddresses(networks = networkInterfaces()): string[] {
   const found = Object.entries(networks).flatMap(([name, all = []]) =>
     all
@@ -15,14 +18,17 @@ export function lanAddresses(networks = networkInterfaces()): string[] {
   return found.sort((a, b) => b.rank - a.rank).map(({ address }) => address);
 }
 
-/** The ranges that routers keep within a network. */
+/** Whether an address is in a private, link-local, or loopback range. */
 export const isPrivateAddress = (address: string): boolean =>
   /^(?:10|127|192\.168|169\.254|172\.(?:1[6-9]|2\d|3[01]))\.|^localhost$/.test(address);
 
-/** Polled, because operating systems have no portable event for a change of network. */
+/** How often to poll, because operating systems have no portable event for a network change. */
 const POLL_INTERVAL_MS = 2000;
 
-/** Calls `onChange` when the preferred address changes, as in a new Wi-Fi. Returns a function that stops watching. */
+/**
+ * Calls `onChange` when the preferred address changes, such as on a new Wi-Fi network. Returns a function that stops
+ * watching.
+ */
 export function watchLanAddresses(onChange: (addresses: readonly string[]) => void, read = lanAddresses): () => void {
   let [best] = read();
   const timer = setInterval(() => {

@@ -2,8 +2,8 @@ import { createRequire } from 'node:module';
 import { delimiter } from 'node:path';
 
 /**
- * Loads an optional peer dependency, or throws `MODULE_NOT_FOUND`. It may be installed beside Raftarium, in the current
- * folder, or in a folder of npx, which only PATH names.
+ * Loads an optional peer dependency, or throws `MODULE_NOT_FOUND`. It may be installed next to Raftarium, in the
+ * current folder, or in an npx folder that can only be found through PATH.
  */
 export function requireOptional<Module>(name: string): Module {
   const require = createRequire(import.meta.url);

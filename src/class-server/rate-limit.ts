@@ -1,4 +1,6 @@
-/** A token bucket for each client. Returns whether the client may do it now, and takes a token if so. */
+/**
+ * Creates a token bucket for each client. The returned function takes a token if there is one, and says whether it did.
+ */
 export function createRateLimit(burst: number, perSecond: number): (client: string) => boolean {
   const buckets = new Map<string, { readonly tokens: number; readonly at: number }>();
   return (client) => {

@@ -22,16 +22,16 @@ const expiration = { type: 'EX', value: CLASS_IDLE_EXPIRY_SECONDS } as const;
 const BLOCKING_READ_MS = 5000;
 const RECONNECT_DELAY_MS = 1000;
 
-/** A process that has not renewed its key for this long is gone, and its phones with it. In seconds. */
+/** How many seconds a process may go without renewing its key before it and its phones are considered gone. */
 const PRESENCE_SECONDS = 15;
 
-/** Most classes need no Redis, and its client is as large as the rest of the CLI. */
+/** Loads the Redis client on demand, because most classes don't need it and it's as large as the rest of the CLI. */
 const loadRedisClient = () => requireOptional<typeof import('@redis/client')>('@redis/client');
 
 async function connect(url: string) {
   const { createClient } = loadRedisClient();
   const socket = { connectTimeout: 5000, socketTimeout: 3 * BLOCKING_READ_MS, reconnectStrategy: false } as const;
-  // Commands reject with the same errors.
+  // Ignore error events, because commands reject with the same errors.
   return createClient({ url, socket })
     .on('error', () => undefined)
     .connect();
@@ -44,13 +44,13 @@ function disconnect(client: Client): void {
 }
 
 interface RedisOptions {
-  /** Starts a new class even if the database has one. */
+  /** Whether to start a new class even if the database already has one. */
   readonly isNew: boolean;
   readonly warn: (text: string) => void;
   readonly presenceSeconds?: number;
 }
 
-/** Joins the class in a Redis database, or begins one. Rejects if there is no Redis. */
+/** Joins the class in a Redis database, or starts one. Rejects if Redis is unreachable. */
 export async function createRedisClassLog(url: string, options: RedisOptions): Promise<ClassEventLog> {
   const first = await connect(url);
   try {
@@ -168,7 +168,7 @@ class RedisLog implements ClassEventLog {
     }
   }
 
-  /** Tells when Redis begins and ceases to refuse writes. */
+  /** Awaits a write, and reports when Redis starts or stops rejecting writes. */
   private async watchWrite(writer: Client, write: Promise<unknown>): Promise<void> {
     const refusal = await write.then(
       () => null,

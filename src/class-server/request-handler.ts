@@ -1,4 +1,6 @@
-/** The HTTP requests of a room: phones subscribe and vote; only the lecturer's key controls it. */
+/**
+ * Handles a class's HTTP requests. Phones can subscribe and vote, and only the instructor's key can control the class.
+ */
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import {
@@ -13,11 +15,11 @@ import { type ClassRoomEvent, ClassRoomModel } from './class-room';
 import type { ClassEventLog } from './event-log';
 import { createRateLimit } from './rate-limit';
 
-/** Size limits of request bodies: a phone's vote, and the lecturer's command. */
+/** The size limits for request bodies, for a phone's vote and for the instructor's command. */
 const MAX_VOTE_BYTES = 1000;
 const MAX_CONTROL_BYTES = 30_000;
 
-/** The minimum time between two votes of a phone, and between two updates of the lecturer's counts. */
+/** The minimum time between two votes from a phone, and between two updates of the instructor's counts. */
 const THROTTLE_MS = 150;
 
 /**
@@ -26,16 +28,16 @@ const THROTTLE_MS = 150;
 export const NEW_NAMES = { burst: 1000, perSecond: 5 };
 
 export interface ClassRoomOptions {
-  /** The text of the file that the lecturer's page opens. */
+  /** The contents of the file that the instructor's page opens. */
   readonly lecture?: string;
   readonly newNames?: typeof NEW_NAMES;
 }
 
 interface ClassRoom {
   readonly handler: HttpRequestHandler;
-  /** The address that phones open. */
+  /** Sets the URL that phones open. */
   setAddress(address: string): void;
-  /** Whether there are answers that the lecturer has not saved. */
+  /** Whether there are answers that the instructor hasn't saved. */
   hasUnsaved(): boolean;
 }
 
@@ -95,7 +97,7 @@ export function createClassRequestHandler(
     count();
   });
 
-  /** Invalid events are not appended: they would fill a database that several processes share. */
+  /** Appends an event only if it's valid, because invalid ones could fill a database that several processes share. */
   const tell = async (event: ClassRoomEvent) => room.accepts(event) && append(event);
 
   const listen = async (request: IncomingMessage, response: ServerResponse) => {
@@ -211,7 +213,7 @@ function clientAddress({ headers, socket }: IncomingMessage, address: string): s
   return forwarded.split(',').at(-1)?.trim() || (socket.remoteAddress ?? '');
 }
 
-/** The JSON in a request; null if it is longer than `most` bytes or no JSON. */
+/** The JSON in a request's body, or null if it's longer than `most` bytes or isn't valid JSON. */
 async function bodyOf(request: IncomingMessage, most: number): Promise<unknown> {
   const parts: Buffer[] = [];
   let length = 0;

@@ -10,7 +10,7 @@ async function follow<Message>(address: string, onMessage: (message: Message) =>
   await readServerSentEvents(await fetch(address), onMessage);
 }
 
-/** Prints, for each vote, how long it takes from a tap to the lecturer's bars. */
+/** Starts the phones. For each round of voting, prints how long it takes a tap to reach the instructor's bar chart. */
 export function simulatePhones(server: string, code: string, key: string, phones: number): void {
   /** When the answers of each vote were sent. The server counts them in about the same order. */
   const sent = new Map<string, number[]>();

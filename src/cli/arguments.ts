@@ -34,7 +34,7 @@ export function parseCommandLine(
   const args: string[] = [];
   for (const arg of argv) {
     const before = args.at(-1) ?? '';
-    // Node takes a negative number for a flag, and only reports that the command line is ambiguous.
+    // Node mistakes a negative number for a flag, and only reports that the command line is ambiguous.
     if (/^-\d/.test(arg) && /^--[^=]+$/.test(before)) args[args.length - 1] = `${before}=${arg}`;
     else args.push(arg);
   }
@@ -49,7 +49,7 @@ export function parseCommandLine(
   }
 }
 
-/** Suggests the most similar word, or lists all if none is similar. */
+/** Suggests the most similar word, or lists them all if none is close. */
 export function didYouMean(word: string, words: readonly string[], before = ''): string {
   const near = closestSpelling(word, words);
   if (near !== null) return `did you mean ${before}${near}?`;
@@ -97,7 +97,7 @@ export interface InputFilePath {
   readonly name: string;
 }
 
-/** The files, and all files in the folders. */
+/** Lists the given files, and all the files inside the given folders. */
 export function listFilesRecursively(paths: readonly string[]): InputFilePath[] {
   const all = paths.flatMap((path) => {
     if (path === '-' || !statSync(path, { throwIfNoEntry: false })?.isDirectory()) return [path];
@@ -113,7 +113,7 @@ export function listFilesRecursively(paths: readonly string[]): InputFilePath[] 
   }));
 }
 
-/** Prints an error about the command line. */
+/** Prints an error about the command line, and returns the exit code. */
 export function printUsageError(command: string, error: string): number {
   process.stderr.write(`${command}: ${error}\n`);
   return 2;

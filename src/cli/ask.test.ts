@@ -8,7 +8,7 @@ import { main } from './raftarium';
 
 afterEach(() => vi.restoreAllMocks());
 
-/** The exit code and what was printed, for a command line that ends with a file of this text. */
+/** Runs the command on a file with this text. Returns the exit code and the output. */
 async function runOn(text: string, ...argv: string[]): Promise<readonly [number, string]> {
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-ask-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));

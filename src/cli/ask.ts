@@ -51,7 +51,7 @@ export async function main(argv: string[]): Promise<number> {
   }
 }
 
-/** Of a longer table only the end is printed; --json has all. */
+/** Only the end of a longer table is printed, but --json includes all of it. */
 const MOST_EVENTS = 5000;
 
 /** Chinese characters take two columns of a terminal. */

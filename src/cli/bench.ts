@@ -97,7 +97,7 @@ function steadyRun(): Run {
   });
 }
 
-/** The best of three, because other programs only make the machine slower. */
+/** Measures a run's speed. It takes the best of three, because other programs can only make the machine slower. */
 function rate(run: Run, virtualSeconds: number) {
   let best = Number.POSITIVE_INFINITY;
   let transitions = 0;
@@ -121,7 +121,7 @@ function rate(run: Run, virtualSeconds: number) {
 /** How often the elections are repeated. The best result counts, as with the other rates. */
 const ELECTION_REPEATS = 5;
 
-/** The setup of Figure 16: four of five servers, whose timers start together, until one is leader. */
+/** Measures elections in the setup of Figure 16, where four of five servers start their timers together. */
 function electionRate(trials: number) {
   const base = defaultRunConfig();
   const config = {

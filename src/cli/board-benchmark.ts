@@ -1,4 +1,4 @@
-/** How long the board takes to answer a move, which is all that it computes before it draws, and to find a hint. */
+/** Measures how long the board takes to compute a move before drawing it, and to find a hint. */
 import { median } from 'd3';
 import { builtInPuzzle } from '../activities/board/load-puzzle';
 import { openPuzzle, puzzleReducer } from '../activities/board/puzzle-state';
@@ -7,11 +7,11 @@ import { adviseOnPuzzle } from '../engine/board/search/board-tasks';
 import { puzzleTexts } from '../i18n/en/board/puzzles';
 import { runGeneratorToEnd } from '../lab';
 
-/** Five servers that write, copy, and change their leader twice. */
+/** A game in which five servers write, replicate, and change their leader twice. */
 const NINETEEN_MOVES = 'w1-12-13-w1-14-15-42-43-w4-41-45-w4-43-32-35-w3-31-32-w3';
 const REPEATS = 9;
 
-/** The median, in milliseconds. */
+/** The median time for the game's twentieth move, in milliseconds. */
 export function twentiethMoveMs(): number {
   const puzzle = builtInPuzzle('figure-8-five', puzzleTexts, 'en');
   const state = puzzle && openPuzzle(puzzle, parseMoves(NINETEEN_MOVES));
@@ -24,7 +24,7 @@ export function twentiethMoveMs(): number {
   return Math.round((median(times) ?? 0) * 10) / 10;
 }
 
-/** The start, and detours. After the last, Figure 8 has no win within the bound. */
+/** The empty game and some detours. After the last one, Figure 8 has no win within the search's limit. */
 const OPENINGS = ['', '21-32', 'w1-12-13', 'w1-12-21-32-32'];
 
 /** The slowest hint in the built-in puzzles of three and four servers, in milliseconds of processor time. */

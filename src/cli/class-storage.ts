@@ -11,7 +11,7 @@ import type { CliFlags } from './arguments';
 export interface ClassStorage {
   /** The port of the class that is resumed. */
   readonly port?: number;
-  /** @param base the address of the page, which is shown to a second command that tries to use the same class */
+  /** @param base the site's URL, which is shown to a second command that tries to use the same class */
   open(port: number, base: string): { readonly log: ClassEventLog; readonly notes: readonly string[] };
   close(): void;
 }
@@ -53,7 +53,7 @@ async function redisStorage(url: string, isNew: boolean): Promise<Result<ClassSt
   }
 }
 
-/** Resumes the class at the path of `fresh`, or begins `fresh` if there is none. */
+/** Resumes the class at the path of `fresh`, or starts `fresh` if there's none. */
 async function fileStorage(fresh: ClassFile, notes: readonly string[]): Promise<Result<ClassStorage>> {
   const { path } = fresh;
   const lock = await lockFile(path);

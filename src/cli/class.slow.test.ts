@@ -25,7 +25,7 @@ function newHome(): string {
 const COMMAND = ['src/cli/run.mjs', 'class', '--no-open', '--host', '127.0.0.1'];
 const envOf = (home: string) => ({ ...process.env, HOME: home, USERPROFILE: home });
 
-/** For a command that ends by itself. */
+/** Runs a `raftarium class` command that exits on its own. */
 const runClass = (home: string, ...args: string[]) =>
   spawnSync(process.execPath, [...COMMAND, ...args], { env: envOf(home), encoding: 'utf8', timeout: 60_000 });
 

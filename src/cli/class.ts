@@ -1,4 +1,4 @@
-/** `raftarium class`: serves the page to a room, where phones answer what the lecture asks. */
+/** `raftarium class` serves the site to a classroom, where students answer the lecture's questions on their phones. */
 import { renderUnicodeCompact } from 'uqr';
 import { MAX_PHONES } from '../class-server/class-room';
 import { isPrivateAddress, lanAddresses, watchLanAddresses } from '../class-server/network-addresses';
@@ -32,7 +32,7 @@ If you restart within 12 hours, the class resumes with the same URL and all its 
   --address A   the public URL for students, such as a proxy (the port must be free)
 `;
 
-/** An error may quote an address with a password. */
+/** Prints a usage error, removing the password from any URL that it quotes. */
 const refuse = (error: string): number => printUsageError('class', error.replace(/(?<=:\/\/)\S*@/g, ''));
 
 export async function main(argv: string[]): Promise<number> {
@@ -124,7 +124,7 @@ function readLecture([path, ...others]: readonly string[]): Result<string | unde
   return errorResult(`${path} is not a lecture file; you can save one from the Teach page`);
 }
 
-/** The folder in which the page is found, with a final slash. */
+/** Parses `--address` into the URL of the site's folder, with a trailing slash. */
 function readAddress(text: unknown): Result<string | undefined> {
   if (typeof text !== 'string') return okResult(undefined);
   if (!/^https?:\/\//i.test(text)) return errorResult(`--address ${text} must begin with http:// or https://`);

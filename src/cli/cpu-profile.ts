@@ -2,7 +2,7 @@
 import { type Profiler, Session } from 'node:inspector';
 import { findSourceMap } from 'node:module';
 
-/** A function in the source: its file from `src` or `src/engine` on, or '' for foreign code. */
+/** A function in the source. `file` is relative to `src` or `src/engine`, or '' for code that isn't ours. */
 interface SourceFunction {
   readonly file: string;
   readonly name: string;
@@ -10,13 +10,13 @@ interface SourceFunction {
 
 interface Shares {
   readonly samples: number;
-  /** Share of the time of each part, in [0, 1]. The sum is 1. */
+  /** Each part's share of the time, from 0 to 1. The shares add up to 1. */
   readonly parts: Readonly<Record<string, number>>;
-  /** The functions that take the most time, without the functions they call. */
+  /** The functions that take the most time, not counting the functions that they call. */
   readonly functions: Readonly<Record<string, number>>;
 }
 
-/** The parts; the first match counts. Each has a pattern for files, and optionally one for functions. */
+/** The parts of the engine, each with a pattern for files and optionally one for functions. The first match counts. */
 const PARTS: readonly { readonly part: string; readonly file: RegExp; readonly name?: RegExp }[] = [
   {
     part: 'pickingTheNextTransition',
@@ -34,7 +34,7 @@ const TOP_FUNCTION_COUNT = 12;
 
 const SAMPLING_INTERVAL_US = 200;
 
-/** Runs the work under the profiler, which slows it down: measure its speed without. */
+/** Runs `work` under the profiler. That slows it down, so measure its speed separately. */
 export async function profileCpu(work: () => void): Promise<Shares> {
   const session = new Session();
   session.connect();

@@ -65,7 +65,7 @@ export async function main(argv: string[]): Promise<number> {
   }
 }
 
-/** Pixels of a PNG for each pixel of the picture, so that it is sharp on slides and phones. */
+/** A PNG has this many pixels per pixel of the picture, so that it's sharp on slides and phones. */
 const PNG_SCALE = 2;
 
 async function pngOf(svg: string): Promise<Buffer> {

@@ -93,7 +93,7 @@ function choose(argv: readonly string[]): Result<ExplainOptions> {
   }
 }
 
-/** @param piped keeps what pipes delivered, for a second reading */
+/** @param piped stores what was read from pipes, so that it can be read a second time */
 function readFiles(
   files: readonly InputFilePath[],
   sink: UnpackedTextSink,
@@ -181,14 +181,14 @@ function jsonOf(report: LogReport, problem: string | null, linesOf: LinesOf) {
   };
 }
 
-/** If each group has its own servers, those of the first group; the others are named with their group. */
+/** The servers to list. If no two groups share a server, only the first group's are listed. */
 function serversOf({ groups }: LogReport): readonly string[] {
   const all = groups.flatMap(({ servers }) => servers);
   const isApart = groups.length > 1 && new Set(all).size === all.length;
   return isApart ? groups[0].servers : [...new Set(all)];
 }
 
-/** Maximum number of leaderships listed for a group; the latest ones. */
+/** The maximum number of leaderships to list for a group. The latest ones are kept. */
 const MAX_LEADERS = 100;
 const MAX_FINDINGS = 30;
 

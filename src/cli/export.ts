@@ -42,7 +42,7 @@ function writeEmbed(folder: string): void {
   const built = join(PACKAGE_ROOT, 'dist');
   const names = [...EMBED_FILES, ...JSON.parse(readFileSync(join(built, 'embed-files.json'), 'utf8'))];
   for (const name of names) cpSync(join(built, name), join(folder, name));
-  // A whole site that was exported here before keeps its page.
+  // If a full site was exported here before, keep its index page.
   if (!existsSync(join(folder, 'index.html'))) writeFileSync(join(folder, 'index.html'), EMBED_INDEX_PAGE);
 }
 

@@ -1,4 +1,4 @@
-/** `raftarium hunt FILE.js`: plays the functions of a server in that file in many clusters with failures. */
+/** `raftarium hunt FILE.js` runs the user functions in that file in many clusters with random failures. */
 import { encodeRun } from '../engine/share/run-link';
 import { MILLISECOND } from '../engine/sim';
 import { userFunctionTexts as texts } from '../i18n/en/user-code/user-function';

@@ -1,8 +1,8 @@
 /**
- * `npm run --silent hunt`: searches for a run that violates a property. With rules switched off, and for protocols
- * other than Raft, it starts with a guided search in rounds. For Raft it then tries random runs full of failures. These
- * include membership changes, snapshots, transfers and all kinds of reads; with `--plain` only what Figure 2 has, with
- * timers that expire early.
+ * `npm run --silent hunt` searches for a run that violates a property. With rules turned off, and for protocols other
+ * than Raft, it starts with a guided search in rounds. For Raft, it then tries random runs full of failures. These
+ * include membership changes, snapshots, transfers, and all kinds of reads. With `--plain`, they use only what's in
+ * Figure 2, with timers that expire early.
  */
 
 import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
@@ -46,7 +46,7 @@ const FLAGS = {
 
 interface Hunt {
   readonly protocol: string;
-  /** The rules that are left out. */
+  /** The rules that are turned off. */
   readonly off: readonly string[];
   readonly trials: FuzzInput;
   readonly rounds: number;
@@ -56,7 +56,7 @@ interface Hunt {
 /** Enough to keep the threads busy, few enough for them to finish together. */
 const RUNS_PER_BATCH = 50;
 
-/** Default number of guided rounds with rules off, and of moves in each. */
+/** The default number of guided rounds with rules off, and the number of moves in each. */
 const DEFAULT_GUIDED_ROUNDS = 60;
 const MOVES_PER_ROUND = 20_000;
 

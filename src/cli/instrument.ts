@@ -34,7 +34,7 @@ const MARKER = '// raftarium';
 const TRACER = 'raftarium.go';
 
 interface Insertion {
-  /** The Go function to insert the line into; null: after or before every match of `at` in the file. */
+  /** The Go function to insert the line into, or null to insert it at every match of `at` in the file. */
   readonly within: string | null;
   readonly at: RegExp;
   readonly where: 'before' | 'after';
@@ -135,7 +135,7 @@ const APPLY_HOOK: Insertion = {
   line: 'labrpc.Applied($1, m.CommandIndex, m.Command)',
 };
 
-/** Until 2020 the tester checks it in place. */
+/** The hook for labs up to 2020, whose tester checks applied entries inline. */
 const LEGACY_APPLY_HOOK: Insertion = {
   within: null,
   at: /^\s*for m := range applyCh \{$/,
@@ -143,7 +143,7 @@ const LEGACY_APPLY_HOOK: Insertion = {
   line: 'if m.CommandValid { labrpc.Applied(i, m.CommandIndex, m.Command) }',
 };
 
-/** The files of the tester, of which a checkout has one. */
+/** The possible locations of the tester's files. A checkout has one of them. */
 const TESTERS = ['raft/config.go', 'raft1/server.go', 'raft/server.go'];
 const GROUPS = ['tester1/group.go', 'tester/group.go'];
 

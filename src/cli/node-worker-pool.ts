@@ -1,4 +1,6 @@
-/** Node threads as workers. The file that this is bundled into starts again and detects that it is not on the main thread. */
+/**
+ * Uses Node's threads as workers. Each thread runs this same bundle again, and detects that it isn't the main thread.
+ */
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
@@ -11,7 +13,7 @@ import {
 } from '../workers';
 import { WORKER_TASKS } from '../workers/task-registry';
 
-/** A pool of `jobs` threads; with one job, the work runs on this thread. Close it, or the program does not end. */
+/** A pool of `jobs` threads. With one job, the work runs on this thread. Close the pool, or the program won't exit. */
 export function createNodeWorkerPool(jobs: number): WorkerPool {
   return createWorkerPool(jobs, jobs === 1 ? createMainThreadWorkerPort : threadPort);
 }

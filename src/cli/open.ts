@@ -53,7 +53,7 @@ export async function main(argv: string[]): Promise<number> {
     const scenario = compileLesson(file.value);
     if (!scenario.ok) return printUsageError('open', `${first}: ${scenarioErrorTexts.error(scenario.error)}`);
     const [{ run, start }, second] = scenario.value.scenes;
-    // Free play shows one cluster, so a text with several scenes opens on the page `#example` instead.
+    // The sandbox shows only one cluster, so a lesson with several scenes opens on the `#example` page instead.
     const hash = second ? `#example&run=${encodeRun(run)}` : `#run=${encodeRun(run)}&t=${formatLinkTime(start)}`;
     return serveSite(options, () => ({ hash }));
   }
@@ -74,11 +74,11 @@ export async function main(argv: string[]): Promise<number> {
 
 interface OfferedFile {
   readonly name: string;
-  /** Its path, or its content. */
+  /** The file's path, or its contents. */
   readonly source: string | Uint8Array;
 }
 
-/** `FOLDER/` lists the names of the files, `FOLDER/0` is the first of them. */
+/** Serves the files. `FOLDER/` lists their names, and `FOLDER/0` is the first one. */
 const offer =
   (folder: string, files: readonly OfferedFile[]): HttpRequestHandler =>
   (path, _, response) => {
@@ -92,7 +92,7 @@ const offer =
     else {
       response.writeHead(200, { 'Content-Type': 'application/octet-stream' });
       if (typeof file.source !== 'string') response.end(file.source);
-      // Logs may be larger than the memory.
+      // Stream the file, because logs may not fit in memory.
       else
         createReadStream(file.source)
           .on('error', () => response.destroy())

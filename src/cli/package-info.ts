@@ -18,5 +18,5 @@ export const packageVersion = (): string =>
 /** Default port of `raftarium`: RAFT on a telephone keypad. */
 export const DEFAULT_PORT = 7238;
 
-/** The address of the page; `npm start` serves the sources. */
+/** The URL of the local site. In a source checkout, that's the development server that `npm start` runs. */
 export const localSiteUrl = (): string => `http://127.0.0.1:${isSourceCheckout() ? 5173 : DEFAULT_PORT}/`;

@@ -38,13 +38,13 @@ interface ServeOptions {
   readonly port: number;
   readonly host: string;
   readonly opensBrowser: boolean;
-  /** The error if the port is in use. Without one, the next free port is taken. */
+  /** The error to report if the port is in use. If it's omitted, the next free port is used instead. */
   readonly ifPortInUse?: string;
 }
 
 /** What a subcommand adds to the static server. */
 export interface ServeSiteHooks {
-  /** What the page shows first, from `#` on. */
+  /** The URL hash to open first. */
   readonly hash: string;
   readonly handler?: HttpRequestHandler;
   /** Printed instead of the URL. */
@@ -100,7 +100,7 @@ const interruption = (atStake: ServeSiteHooks['exitWarning']): Promise<unknown> 
     });
   });
 
-/** The host as a browser on this computer addresses it. */
+/** The host name that a browser on this computer should use. */
 export function browserHostName(host: string): string {
   if (host === '0.0.0.0' || host === '::') return 'localhost';
   return host.includes(':') ? `[${host}]` : host;
@@ -118,7 +118,7 @@ async function listen(server: Server, port: number, host: string, ifInUse?: stri
   }
 }
 
-/** The file for a URL path; null if it is outside the folder or does not exist. */
+/** The decoded path of a request's URL, or null if it's malformed or could escape the folder. */
 function pathOf(url: string): string | null {
   try {
     const path = decodeURIComponent(url.replace(/[?#].*$/s, '')).replace(/\/$/, '/index.html');
@@ -133,6 +133,6 @@ function openBrowser(address: string): void {
   const { platform, env, stdout } = process;
   const hasScreen = platform === 'darwin' || platform === 'win32' || !!(env.DISPLAY ?? env.WAYLAND_DISPLAY);
   if (!stdout.isTTY || !hasScreen || env.SSH_CONNECTION !== undefined) return;
-  // The address has been printed already.
+  // A failure is harmless, because the URL has already been printed.
   open(address).catch(() => undefined);
 }

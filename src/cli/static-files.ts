@@ -1,6 +1,5 @@
 /**
- * Serves the files of a folder, compressed and with ETags, because all phones in a lecture hall load them over one
- * Wi-Fi.
+ * Serves a folder's files with compression and ETags, because all the phones in a lecture hall share one Wi-Fi network.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
@@ -31,7 +30,7 @@ interface CachedFile {
   readonly gzipped: Buffer | null;
 }
 
-/** The returned function takes the path of the request, or null if that is not valid. */
+/** Creates a handler for the folder's files. It takes the request's path, or null if that's invalid. */
 export function createStaticFileHandler(folder: string) {
   const cache = new Map<string, CachedFile>();
   const load = (path: string): CachedFile | null => {
@@ -63,7 +62,7 @@ export function createStaticFileHandler(folder: string) {
       Vary: 'Accept-Encoding',
       // The names of assets contain a hash of their content.
       'Cache-Control': path?.startsWith('/assets/') ? 'max-age=31536000, immutable' : 'no-cache',
-      // Sandboxed frames have no origin, and may read it, too.
+      // Sandboxed frames have no origin, but must be able to read the files too.
       'Access-Control-Allow-Origin': '*',
     };
     if (headers['if-none-match']?.includes(file.etag)) {

@@ -135,8 +135,8 @@ function generate(flags: CliFlags, protocol: string, until: Microseconds): Resul
 const SNAPSHOT_EVERY = 100;
 
 /**
- * From the default length on, servers take snapshots. Otherwise each restart would apply the whole log again, and a
- * long trace would contain little else. A shorter run remains the start of a longer one.
+ * Makes servers take snapshots after the default length. Otherwise each restart would apply the whole log again, and a
+ * long trace would contain little else. A shorter run is still a prefix of a longer one.
  */
 function withSnapshots(run: AnyRun): AnyRun {
   if (!('snapshotEvery' in run.config.options)) return run;
@@ -150,7 +150,7 @@ function withSnapshots(run: AnyRun): AnyRun {
   return { ...run, actions: actions.sort((a, b) => a.at - b.at) };
 }
 
-/** @param shown the instant in a link; 0: none */
+/** @param shown the time in a link, or 0 if there's none */
 function chooseScenario(protocol: string, id: string, shown: Microseconds): Result<ChosenRun> {
   const ids = scenarioIdsOf(protocol);
   const found = ids.includes(id) ? resolveScenarioByName(qualifiedScenarioName(protocol, id)) : null;
@@ -171,9 +171,9 @@ function chooseGiven(given: string, protocol: CliFlags[string]): Result<ChosenRu
 }
 
 /**
- * The run in a link, or in a file with a link, a run in JSON or a scenario.
+ * Reads the run in a link, or in a file that holds a link, a run as JSON, or a scenario.
  *
- * @param linkName what errors call the link
+ * @param linkName how error messages refer to the link
  */
 function readRunFromLinkOrFile(given: string, linkName: string): Result<ParsedRunText> {
   const input = readLinkOrFile(given, linkName);
@@ -182,7 +182,7 @@ function readRunFromLinkOrFile(given: string, linkName: string): Result<ParsedRu
   return found.ok ? found : errorResult(`${input.value.name}: ${found.error}`);
 }
 
-/** The link itself or the content of the file, and what errors call it. */
+/** The link itself or the file's contents, and how error messages should refer to it. */
 export function readLinkOrFile(given: string, linkName: string): Result<{ text: string; name: string }> {
   if (linkFragmentOf(given) !== null && !existsSync(given)) return okResult({ text: given, name: linkName });
   const file = readTextFile(given);
