@@ -3,22 +3,22 @@ import type { TransitionFacts } from '../engine/trace/explain/transition-fact-ty
 
 export type MessageName = MessageType | 'ClientRequest' | 'ClientResponse';
 
-/** What sentences about a message of Raft can name. */
+/** The parameters for sentences about a Raft message. */
 export interface RaftMessageTextParams {
   readonly from: string;
   readonly to: string;
   readonly term: number;
-  /** For answers, whether they mean yes. */
+  /** For a reply, whether it says yes. */
   readonly yes: boolean;
-  /** How many entries it carries. */
+  /** How many entries the message carries. */
   readonly count: number;
-  /** The last index that it is about; 0 if none. */
+  /** The last index that the message refers to, or 0 if there's none. */
   readonly index: number;
 }
 
 /** The texts about one rule or event. */
 export interface ExplanationTopicTexts {
-  /** "Why is S3 leader?" */
+  /** The question that the explanation answers, such as "Why is S3 leader?" */
   readonly question: (facts: TransitionFacts) => string;
   /** One or two sentences that answer it and name the actor. */
   readonly why: (facts: TransitionFacts) => string;

@@ -9,19 +9,19 @@ import { importLanguageFile, languageFilesNamed, lazyTextBundle } from './text-b
 export type FaqListTexts = typeof faqListTexts;
 
 export interface FaqTexts {
-  /** As people ask it. */
+  /** The question, worded the way people ask it. */
   readonly ask: string;
-  /** In about three sentences. */
+  /** The answer, in about three sentences. */
   readonly answer: string;
-  /** The fields of a message, with what they say. */
+  /** The fields of a message, each with its meaning. */
   readonly fields?: Readonly<Record<string, string>>;
-  /** Of a real bug: what its report says, where that differs from our run. */
+  /** For a real bug, what its report says wherever that differs from our run. */
   readonly report?: string;
-  /** Things to do in order, each with what to type. */
+  /** Step-by-step instructions, each with an optional command to type. */
   readonly howTo?: readonly { readonly says: string; readonly command?: string }[];
-  /** What to do with the run. */
+  /** A suggestion for what to try with the run. */
   readonly tryIt: string;
-  /** Other search terms for it, separated by commas. */
+  /** Additional search terms, separated by commas. */
   readonly also: string;
 }
 

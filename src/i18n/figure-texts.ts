@@ -1,4 +1,4 @@
-/** The texts of figures in every language at once: a figure on somebody's page loads nothing. */
+/** The figure texts for all languages are bundled together, because a figure on someone else's page loads nothing. */
 
 import type { figureTexts } from './en/embed/figure';
 import { LANGUAGES, languageFolder, negotiateLanguage } from './language';
@@ -20,5 +20,5 @@ const TEXTS = Object.fromEntries(
   }),
 );
 
-/** English where there are none for this language tag. */
+/** Falls back to English if there are no texts for this language tag. */
 export const figureTextsIn = (tag: string): FigureWords => TEXTS[negotiateLanguage('auto', [tag])];

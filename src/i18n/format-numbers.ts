@@ -11,7 +11,7 @@ export function formatNumber(value: number): string {
   return `${value < 0 ? '−' : ''}${grouped}${fraction === undefined ? '' : `.${fraction}`}`;
 }
 
-/** An instant of virtual time in whole milliseconds: 1_044_300 µs → "1,044 ms". */
+/** Formats a virtual time in whole milliseconds: 1_044_300 µs → "1,044 ms". */
 export function formatInstant(microseconds: number): string {
   return `${formatNumber(Math.floor(microseconds / 1000))}${SPACE}ms`;
 }
@@ -58,7 +58,7 @@ export function formatLogTimestamp({ lacks, zone }: Pick<LogReport, 'lacks' | 'z
   return lacks === 'nothing' ? text : lacks === 'year' ? text.slice(5) : text.slice(11);
 }
 
-/** A bound stays true only if it is rounded outwards. The margin absorbs floating-point error. */
+/** A bound stays true only if it's rounded outward. The margin absorbs floating-point error. */
 export const ROUNDING_FUNCTION_BY_BOUND_KIND = {
   exact: Math.round,
   atMost: (value: number) => Math.ceil(value - 1e-9),

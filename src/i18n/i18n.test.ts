@@ -74,7 +74,7 @@ test('Chinese scenarios quote no English words', () => {
   expect(quoted.test('S3 记下了“plums”')).toBe(true);
 });
 
-/** Two tags for private use: no language ever has them. */
+/** Two private-use tags, which no real language will ever have. */
 const [NOBODYS, NOBODYS_TOO] = ['qaa-DE', 'qab'];
 
 test("chooses the first of the reader's languages that exists", () => {

@@ -3,16 +3,16 @@
 /** A BCP 47 tag, such as `en` or `zh-CN`. */
 export type Language = string;
 
-/** What `language-metadata.ts` in the folder of a language says. */
+/** The contents of `language-metadata.ts` in a language's folder. */
 export interface LanguageInfo {
   readonly tag: Language;
   /** Its name in the language itself. */
   readonly name: string;
   /** The label of the button that switches to it. */
   readonly switchTo: string;
-  /** For Open Graph. */
+  /** The locale for Open Graph tags. */
   readonly locale: string;
-  /** It has every text, so its readers download no English. Otherwise English fills each gap. */
+  /** Whether every text is translated, so that readers needn't download English. Otherwise English fills the gaps. */
   readonly isComplete?: boolean;
 }
 
@@ -27,7 +27,6 @@ const FOLDERS: ReadonlyMap<Language, string> = new Map(
 
 export const LANGUAGES: readonly Language[] = [...FOLDERS.keys()];
 
-/** The folder of a language. */
 export const languageFolder = (language: Language): string => FOLDERS.get(language) ?? 'en';
 
 /** The suffix of preview pages: none for English, the language for others. */
@@ -47,7 +46,7 @@ export const nextLanguage = (language: Language): Language =>
   LANGUAGES[(LANGUAGES.indexOf(language) + 1) % LANGUAGES.length];
 
 /**
- * The chosen language. `auto` takes the first of the reader's languages that exists here, else English.
+ * Resolves the language setting. `auto` picks the first of the reader's languages that we support, or else English.
  *
  * @param preferred BCP 47 tags, best first, as in `navigator.languages`
  */
@@ -62,7 +61,7 @@ export function negotiateLanguage(choice: 'auto' | Language, preferred: readonly
 }
 
 /**
- * The reader's languages, best first. The home page has an address for each language, which takes precedence over the
+ * The reader's languages, best first. The home page has a URL for each language, which takes precedence over the
  * browser's list.
  */
 export function preferredLanguages(): readonly string[] {

@@ -5,18 +5,18 @@ export interface LazyCache<Value> {
   load(...of: string[]): Promise<Value>;
   /** What was loaded; undefined until then. */
   peek(...of: string[]): Value | undefined;
-  /** For React's `use`: returns a recent failure again, because a suspended component would otherwise retry forever. */
+  /** Like `load`, but for React's `use`. It repeats a recent failure, or a suspended component would retry forever. */
   wait(...of: string[]): Promise<Value>;
 }
 
-/** With the fields by which React reads a promise without suspending. */
+/** A promise with the fields that let React read it without suspending. */
 type TrackedPromise<Value> = Promise<Value> & { readonly status?: 'fulfilled' | 'rejected'; readonly value?: Value };
 
 /** How long a failure is remembered, in ms. */
 const FAILED = 1000;
 
 const failures = new WeakSet<object>();
-/** Each forgets a failure that a cache still remembers. */
+/** Callbacks that each clear one failure that a cache still remembers. */
 const remembered = new Set<() => void>();
 
 const loadListeners = new Set<() => void>();
@@ -27,7 +27,7 @@ export function onLazyLoad(listener: () => void): () => void {
   return () => loadListeners.delete(listener);
 }
 
-/** Whether this is why something could not be loaded. */
+/** Whether this error came from a failed load. */
 export const isLoadFailure = (error: unknown): boolean => error instanceof Object && failures.has(error);
 
 /** Lets `wait` try again at once. */

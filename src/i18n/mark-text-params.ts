@@ -1,17 +1,17 @@
 import type { ServerId } from '../engine/cluster-model';
 
-/** What is true of a mark that the reader points at, by the type of its sentence. */
+/** The facts about a mark that the reader points at, keyed by the type of sentence that describes it. */
 interface FactsByType {
   server: {
     readonly id: ServerId;
-    /** `plain`: the picture shows no roles. */
+    /** The state is `plain` if the picture doesn't show roles. */
     readonly state: 'plain' | 'crashed' | 'paused' | 'leader' | 'stranded' | 'candidate' | 'follower' | 'outsider';
   };
-  /** `isWon`: a leader's, not a candidate's hollow one. */
+  /** `isWon` is true for a leader's crown, and false for a candidate's hollow one. */
   crown: { readonly id: ServerId; readonly isWon: boolean };
   noop: unknown;
   timer: { readonly id: ServerId; readonly milliseconds: number };
-  /** `index` is null where the picture shows none. */
+  /** `index` is null if the picture doesn't show indexes. */
   entry: {
     readonly id: ServerId;
     readonly index: number | null;

@@ -14,6 +14,6 @@ function overlay(below: unknown, above: unknown): unknown {
   };
 }
 
-/** Lays texts over others, key by key; the last wins. Sentences, functions and lists are replaced as a whole. */
+/** Merges layers of texts key by key, with later layers winning. Strings, functions, and arrays are replaced whole. */
 export const overlayTexts = <Words>(base: Words | undefined, ...layers: readonly unknown[]): Words =>
   layers.reduce(overlay, base) as Words;

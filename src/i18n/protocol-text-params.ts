@@ -1,13 +1,13 @@
 import type { MessageSymbol } from '../engine/cluster-model';
 
-/** What sentences about a step of a protocol can name. Empty if the step has none. */
+/** The parameters for sentences about a step of a protocol. A field is empty if it doesn't apply to the step. */
 export interface ProtocolStepTextParams {
   /** The server that acts. */
   readonly s: string;
-  /** Who sent the message, and to whom; or where a link begins and ends. */
+  /** The message's sender and receiver, or the two ends of a link. */
   readonly from: string;
   readonly to: string;
-  /** The value that it is about, such as x=5. */
+  /** The value that the step is about, such as x=5. */
   readonly value: string;
   /** The value that the message carries, if the server also learned of another. */
   readonly carried: string;
@@ -15,15 +15,15 @@ export interface ProtocolStepTextParams {
   readonly n: string;
   /** A user protocol's own description of the step, or the state that it changed. */
   readonly description: string;
-  /** Whether the server will say yes, if somebody has just told it what to say. */
+  /** Whether an action has just told the server to say yes. */
   readonly yes: boolean;
   /** What the coordinator had decided about the transaction before this step: commit, abort, or nothing. */
   readonly decision: string;
-  /** All that apply in the step. */
+  /** All the rules that apply in the step. */
   readonly rules: readonly string[];
 }
 
-/** What a sentence about a message can name. */
+/** The parameters for sentences about a message. */
 export interface ProtocolMessageTextParams {
   readonly from: string;
   readonly to: string;
@@ -35,7 +35,7 @@ export interface ProtocolMessageTextParams {
   readonly leader: string;
 }
 
-/** What the legend says of a type of message. */
+/** The legend's entry for a type of message. */
 export interface LegendMessageExample {
   readonly type: string;
   readonly mark: MessageSymbol;

@@ -1,7 +1,7 @@
 /**
- * The names of the servers: S1, S2, …, those that a scenario gives them, or those of a recording that counts differently,
- * so that the S0 of a log is S0 on the page.
- * Every sentence is about the one run on stage, so its names are kept here, once.
+ * The names of the servers on stage, or null for the default S1, S2, and so on. They come from a scenario, or from a
+ * recording that numbers its servers differently, so that S0 in a log is also S0 on the page. They're global because
+ * every sentence is about the one run on stage.
  */
 import type { Trace } from '../engine/trace/trace-types';
 
@@ -9,11 +9,11 @@ let own: readonly string[] | null = null;
 let isOfRecording = false;
 const listeners = new Set<() => void>();
 
-/** Whether a recording's names are of the kind S0, S1, …, so that the page uses them. */
+/** Whether a recording's names look like S0, S1, and so on, in which case the page uses them. */
 export const areRecordedNamesUsable = (names: readonly string[]): boolean =>
   names.every((name) => /^S\d{1,2}$/.test(name));
 
-/** Sets the names of the run on stage. A recording's names of another kind are listed next to the picture. */
+/** Sets the names for the run on stage. If a recording's names aren't usable, they're listed beside the picture. */
 export function setServerNames({ source, run }: Pick<Trace, 'source' | 'run'>): void {
   const recorded = source.origin?.nodes ?? [];
   const names = run.config.names ?? (areRecordedNamesUsable(recorded) ? recorded : []);
@@ -24,7 +24,9 @@ export function setServerNames({ source, run }: Pick<Trace, 'source' | 'run'>): 
   for (const listener of listeners) listener();
 }
 
-/** Makes texts about a run that need not be the one on stage, as a figure or a handout does. */
+/**
+ * Calls `makeTexts` with different server names, for a run that isn't the one on stage, as in a figure or a handout.
+ */
 export function withServerNames<T>(names: readonly string[] | undefined, makeTexts: () => T): T {
   const onStage = own;
   own = names ?? (isOfRecording ? onStage : null);
@@ -35,10 +37,10 @@ export function withServerNames<T>(names: readonly string[] | undefined, makeTex
   }
 }
 
-/** The name of a server by its id, from 1. */
+/** A server's display name. IDs start at 1. */
 export const serverName = (id: number): string => own?.[id - 1] ?? `S${id}`;
 
-/** The names that differ from S1, S2, …, or null. */
+/** The custom server names, or null if the defaults are in use. */
 export const serverNames = (): readonly string[] | null => own;
 
 export function onServerNamesChange(listener: () => void): () => void {

@@ -14,7 +14,7 @@ interface OfWrite {
 interface OfRead {
   readonly server: ServerId;
   readonly key: string;
-  /** Null: the key is empty. */
+  /** The value that was read, or null if the key is empty. */
   readonly value: string | null;
 }
 
@@ -23,23 +23,23 @@ interface Deposing {
   readonly deposed?: ServerId;
 }
 
-/** What is going on in a cluster, by its type. */
+/** The facts for each type of situation that a cluster can be in. */
 interface SituationFacts {
-  /** `fallen`: the server that led last, if it is down. */
+  /** `fallen` is the last leader, if it's down. */
   leaderless: { readonly fallen: ServerId | null; readonly isPaused: boolean; readonly hadLeader: boolean };
-  /** It reaches a majority, but they know of `term`. */
+  /** The leader can reach a majority, but those servers already know about the later `term`. */
   outdatedLeader: { readonly leader: ServerId; readonly term: Term };
   preVote: { readonly candidates: readonly ServerId[] };
-  /** `isAfterTie`: the vote in the term before was split. */
+  /** `isAfterTie` is true if the vote in the previous term was split. */
   election: { readonly candidates: readonly ServerId[]; readonly term: Term; readonly isAfterTie: boolean } & Deposing;
-  /** The replies have had time to arrive. */
+  /** The candidates are still waiting, although the replies have had time to arrive. */
   awaitingVotes: { readonly candidates: readonly ServerId[]; readonly term: Term };
   elected: { readonly leader: Leader; readonly isAfterTie: boolean };
   deposed: { readonly server: ServerId; readonly term: Term };
   heartbeats: { readonly leader: ServerId };
-  /** The only voter. */
+  /** The leader is the only voter. */
   alone: { readonly leader: ServerId };
-  /** Clients keep asking by themselves. */
+  /** Clients keep sending requests automatically. */
   stream: { readonly leader: ServerId };
   /** Followers that are down or cut off, while the leader still has a majority. */
   away: {
@@ -47,14 +47,14 @@ interface SituationFacts {
     readonly how: 'crashed' | 'paused' | 'unreachable';
     readonly leader: ServerId;
   };
-  /** Followers that hold elections behind a cut. */
+  /** Followers that keep starting elections on the far side of a partition. */
   termClimbs: { readonly servers: readonly ServerId[] };
-  /** Such a follower is back, and the leader has not heard its term yet. */
+  /** A follower is back from a partition with a higher term, which the leader hasn't heard about yet. */
   returning: { readonly server: ServerId; readonly term: Term; readonly leader: ServerId };
   disrupted: { readonly server: ServerId; readonly leader: ServerId };
   stopped: { readonly server: ServerId; readonly isPaused: boolean };
   back: { readonly servers: readonly ServerId[] };
-  /** `servers`: the smallest side of the partition. */
+  /** `servers` is the smallest side of the partition. */
   cutOff: { readonly servers: readonly ServerId[]; readonly sides: number };
   healed: unknown;
   snapshotSent: { readonly server: ServerId; readonly leader: ServerId };
@@ -65,7 +65,7 @@ interface SituationFacts {
   sending: OfWrite;
   copying: OfWrite;
   stuck: OfWrite;
-  /** `isByRules`: no rule has been broken, and a majority has it. */
+  /** `isByRules` is true if no rule has been broken and a majority stores the write. */
   committed: OfWrite & { readonly isByRules: boolean };
   /** `write` is null for a read. There is a `remedy` if the client won't try another server by itself. */
   unanswered: {
@@ -74,30 +74,30 @@ interface SituationFacts {
     readonly status: HostStatus;
     readonly remedy?: Action;
   };
-  /** It was sent before `after`, and comes after it in the log. */
+  /** `write` was sent before `after`, but comes after it in the log. */
   lateWrite: { readonly write: string; readonly after: string };
-  /** An entry that a majority had, but that was not committed. */
+  /** The leader is overwriting an entry that a majority stored but that was never committed. */
   overwriting: { readonly write: string | null; readonly index: number; readonly leader: ServerId };
   reading: { readonly server: ServerId; readonly isChecked: boolean };
   readWaits: { readonly server: ServerId };
   read: OfRead & { readonly how: 'log' | 'confirmed' | 'lease' | 'unchecked' };
   staleRead: OfRead & { readonly newer: string };
-  /** Only with a rule off, or after a disk was wiped. */
+  /** A committed entry was lost, which can only happen with a rule off or after a disk is wiped. */
   lostCommit: { readonly write: string | null; readonly index: number; readonly leader: ServerId };
   sharedTerm: { readonly servers: readonly ServerId[]; readonly term: Term };
-  /** Oldest first. `able`: the one that can commit. It takes a broken rule for several to be able. */
+  /** `leaders` is oldest first, and `able` is the one that can commit. Several can only if a rule is broken. */
   twoLeaders: { readonly leaders: readonly Leader[]; readonly able: ServerId | 'several' | null };
   leaderCutOff: { readonly leader: ServerId };
   tooFewUp: { readonly down: number; readonly all: number; readonly isPaused: boolean };
   noMajority: unknown;
-  /** It starts elections, because no leader has told it. */
+  /** A removed server keeps starting elections, because no leader has told it that it was removed. */
   removed: { readonly server: ServerId; readonly remedy: Action } & Deposing;
   /**
    * A server that can send but receives nothing. `remedy` is set unless an option already keeps its elections from
    * disturbing the leader.
    */
   deaf: { readonly server: ServerId; readonly remedy?: Action };
-  /** `unled`: the end that the leader cannot reach. */
+  /** `unled` is the end of the link that the leader can't reach. */
   brokenLink: {
     readonly from: ServerId;
     readonly to: ServerId;
@@ -114,7 +114,7 @@ interface SituationFacts {
     readonly author: ServerId;
     readonly by: ServerId;
     readonly term: Term;
-    /** A majority is known never to have stored them. */
+    /** Whether it's known that a majority never stored the writes. */
     readonly isMinority: boolean;
     readonly remedy?: Action;
   };
@@ -128,19 +128,19 @@ interface SituationFacts {
 export type Situation = {
   [Type in keyof SituationFacts]: { readonly type: Type } & SituationFacts[Type];
 }[keyof SituationFacts] & {
-  /** The instant of the event that brought it about, which "Why?" explains. */
+  /** The time of the event that caused the situation, which "Why?" explains. */
   readonly decidedAt?: Microseconds | undefined;
 };
 
 export interface SituationText {
-  /** It only describes what is visible, so it is also true with a rule off. */
+  /** The caption. It only describes what's visible, so it stays true with a rule off. */
   readonly says: string;
   /** The label of the button that fixes the situation. */
   readonly button?: string;
 }
 
 export interface SituationTexts {
-  /** @param isOwn the reader has acted in this run, rather than just watching a scenario */
+  /** @param isOwn whether the reader has acted in this run, rather than just watching a scenario */
   readonly sentences: {
     readonly [Type in keyof SituationFacts]: (facts: SituationFacts[Type], isOwn: boolean) => string;
   };
@@ -166,10 +166,10 @@ export const situationText = (
 
 type Timed = Pick<RunConfig, 'timing'>;
 
-/** The causes of trouble that lasts. Figures have no sliders, so they don't load these. */
+/** The causes of lasting trouble. Figures have no sliders to cause these, so they don't load the texts. */
 interface TroubleFacts {
   totalLoss: { readonly leader: ServerId | null };
-  /** In millionths. */
+  /** `loss` is in millionths. */
   heavyLoss: { readonly loss: number };
   slowMessages: Timed & { readonly roundTrip: Microseconds; readonly remedy?: Action };
   rareHeartbeats: Timed;
@@ -212,7 +212,7 @@ export const WITHOUT_REASON = [
 
 type Facts = SituationFacts & TroubleFacts;
 
-/** They load with the panel that shows them. */
+/** The reasons that "Why?" gives, which load along with its panel. */
 export type ReasonTexts = {
   readonly [Kind in Exclude<keyof Facts, (typeof WITHOUT_REASON)[number]>]: (facts: Facts[Kind]) => string;
 };

@@ -16,9 +16,9 @@ const importOwnFile = <Words>(files: Files<Words>, language: Language): Promise<
   Object.entries(files).find(([path]) => path.startsWith(`./${languageFolder(language)}/`))?.[1]();
 
 /**
- * Loads the file of a language, with English for each text that it lacks.
+ * Loads a language's file, falling back to English for any text that's missing.
  *
- * @param elsewhere a file that has some of the same keys
+ * @param elsewhere another file in the same language, whose texts fill in for matching keys before English does
  */
 export async function importLanguageFile<Words>(
   files: Files<Words>,

@@ -112,7 +112,7 @@ export const BOOKMARK_TEXTS = lazyTextBundle(
   import.meta.glob<typeof bookmarkTexts>('./*/sandbox/bookmarks.ts', { import: 'bookmarkTexts' }),
 );
 
-/** For figures in our own pages. */
+/** The texts for figures on our own pages. */
 export const FIGURE_TEXTS = lazyTextBundle(
   import.meta.glob<typeof figureTexts>('./*/embed/figure.ts', { import: 'figureTexts' }),
 );
@@ -188,7 +188,7 @@ export const LOG_REPORT_TEXTS = lazyTextBundle(
   import.meta.glob<typeof logReportTexts>('./*/diagnose/log-report.ts', { import: 'logReportTexts' }),
 );
 
-/** Stepping, breakpoints, speed and loop; branches side by side; copies of an instant. */
+/** Stepping, breakpoints, speed, loops, side-by-side branches, and copying the current state. */
 export const PLAYBACK_TOOL_TEXTS = lazyTextBundle(
   import.meta.glob<typeof playbackToolTexts>('./*/sandbox/playback-tools.ts', { import: 'playbackToolTexts' }),
 );
@@ -202,7 +202,7 @@ export const FAILURE_TEXTS = lazyTextBundle(
   import.meta.glob<typeof failureTexts>('./*/sandbox/failures.ts', { import: 'failureTexts' }),
 );
 
-/** The page for lecturers, and handouts. */
+/** The page for instructors, and handouts. */
 export type TeachPageTexts = typeof teachPageTexts;
 export const TEACH_PAGE_TEXTS = lazyTextBundle(
   import.meta.glob<typeof teachPageTexts>('./*/teaching/teach.ts', { import: 'teachPageTexts' }),
@@ -223,7 +223,7 @@ export const SCENARIO_TEXTS = lazyTextBundle(
   import.meta.glob<typeof scenarioNames>('./*/core/scenarios.ts', { import: 'scenarioNames' }),
 );
 
-/** What to see and to try at the moment that each scenario is about. */
+/** What to notice and what to try at each scenario's key moment. */
 export const SCENARIO_CLIMAX_TEXTS = lazyTextBundle(
   import.meta.glob<typeof scenarioClimaxTexts>('./*/core/scenarios.ts', { import: 'scenarioClimaxTexts' }),
 );
@@ -243,7 +243,7 @@ export const SCENARIO_ERROR_TEXTS = lazyTextBundle(
   import.meta.glob<typeof scenarioErrorTexts>('./*/scenario-text/scenario-errors.ts', { import: 'scenarioErrorTexts' }),
 );
 
-/** Scenarios to begin from. */
+/** Example scenarios to start from. */
 export const SCENARIO_EXAMPLES = lazyTextBundle(
   import.meta.glob<typeof scenarioExamples>('./*/scenario-text/examples.ts', { import: 'scenarioExamples' }),
 );

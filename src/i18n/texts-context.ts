@@ -1,4 +1,4 @@
-/** The texts for React. */
+/** The React context that provides the texts. */
 
 import { createContext, createElement, type ReactNode, use, useContext, useMemo, useSyncExternalStore } from 'react';
 import type { AnyProtocolTypes } from '../engine/sim';
@@ -20,8 +20,8 @@ interface TextsProviderProps {
 /** Gives the texts to everything below it: `<TextsProvider value={texts}>`. */
 export function TextsProvider({ value, children }: TextsProviderProps) {
   const names = useSyncExternalStore(onServerNamesChange, serverNames, serverNames);
-  // The texts contain server names, so new names give a new object, and memoized components render again.
-  // Not a copy: `loadTexts` may still add to the startup texts.
+  // The texts contain server names, so new names need a new object to make memoized components render again. It's a
+  // proxy instead of a copy because `loadTexts` may still add to the startup texts.
   const texts = useMemo(() => (names === null ? value : new Proxy(value, {})), [value, names]);
   return createElement(TextsContext.Provider, { value: texts }, children);
 }
@@ -56,13 +56,13 @@ export type Texts = typeof english & {
 
 export interface ProtocolTextOverrides {
   readonly name: string;
-  /** The head of the column for what servers have promised; empty: there is none. */
+  /** The heading of the column that shows what servers have promised. Empty if there's no such column. */
   readonly pledge: string;
   /** What a message says. */
   readonly describeMessage: (message: AnyProtocolTypes['message']) => string;
   readonly examples?: (kit: ProtocolKit) => readonly LegendMessageExample[];
   /** Overrides of Raft's texts, by bundle; null while only the stage texts are loaded. */
   readonly bundles: ReadonlyMap<unknown, object> | null;
-  /** The texts for all else. */
+  /** The original texts, without this protocol's overrides. */
   readonly others: Texts;
 }

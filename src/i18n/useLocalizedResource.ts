@@ -3,9 +3,10 @@ import type { LazyCache } from './lazy-cache';
 import { useTexts, withProtocolTextOverrides } from './texts-context';
 
 /**
- * Loads something in the reader's language, after the first render. While another language loads, the previous one stays.
+ * Loads a resource in the reader's language, after the first render. When the language changes, the previous value
+ * stays until the new one has loaded.
  *
- * @param source must be the same in each render. A function is called anew each time; null: nothing yet
+ * @param source a cache, an uncached loading function, or null to load nothing yet. It must be stable across renders.
  */
 export function useLocalizedResource<Value>(
   source: LazyCache<Value> | ((language: string, id: string) => Promise<Value>) | null,
@@ -39,7 +40,7 @@ export function useLocalizedResource<Value>(
     };
   }, [source, language, id, tries, isHere]);
   const earlier = last.current?.source === source && last.current.id === id ? last.current.data : undefined;
-  // Not `??`: a resource may be null.
+  // This can't use `??`, because null is a valid resource.
   const data = isHere ? now : earlier;
   return {
     data: data === undefined ? undefined : withProtocolTextOverrides(texts, source, data),

@@ -8,14 +8,14 @@ interface LateFacts {
   readonly late: number | null;
 }
 
-/** A broken promise: the servers whose states contradict each other, and what about. */
+/** The details of a safety violation: the servers whose states conflict, and the term or index involved. */
 interface BrokenFacts {
   readonly servers: readonly number[];
   readonly term: number;
   readonly index: number;
 }
 
-/** New entries, and the one that they follow. */
+/** Describes the new entries that a leader sends, and the entry that they follow. */
 const sends = (from: number, first: number, last: number): string =>
   `${server(from)} sends ${entries(first, last)}${first === 1 ? '' : ` to go after entry ${first - 1}`}.`;
 
@@ -69,7 +69,7 @@ export const levelTexts = {
     commitEntries: (term: number) =>
       `You’re the leader in term ${term}, and a follower has replied. What can you commit now?`,
   },
-  /** What the reader's server knows, and the picture does not show. */
+  /** Facts that the reader's server knows but the picture doesn't show. */
   known: {
     vote: (who: number, term: number) => `You voted for ${server(who)} in term ${term}.`,
     message: (term: number) => `The message is from term ${term}.`,
@@ -117,7 +117,7 @@ export const levelTexts = {
   },
   right: 'Correct.',
   wrong: 'That isn’t what Raft would do.',
-  /** The reader's mistake, by the rule that was broken. It ends a sentence. */
+  /** The reader's mistake, keyed by the rule that it broke. Each phrase ends a sentence. */
   because: {
     grantVote: 'you denied a valid vote request',
     refuseSecondVote: 'you voted twice',
@@ -136,7 +136,7 @@ export const levelTexts = {
     holdBackOldTerm: 'you counted replicas of an entry from an older term',
   },
   mistake: (because: string): string => `${commonPhrases.capital(because)}.`,
-  /** What came of it. */
+  /** The consequence of the mistake. */
   harm: {
     electionSafety: (because: string, f: BrokenFacts) =>
       `${servers(f.servers)} are both leaders in term ${f.term} because ${because}.`,

@@ -22,7 +22,9 @@ const parts = {
 
 const VOTE = ['A candidate asks for your vote.', 'Do you vote for it?'] as const;
 
-/** The sentence and the question that all cases of a rule share. They say nothing that would tell the cases apart. */
+/**
+ * The caption and question shared by all of a rule's practice cases. They say nothing that would tell the cases apart.
+ */
 const cases: Readonly<Record<string, readonly [says: string, asks: string] | undefined>> = {
   'one-vote': [
     'You voted in your current term and then restarted. Now a candidate asks for your vote.',
@@ -67,7 +69,7 @@ const notes: Readonly<Record<string, string | undefined>> = {
   'staying-calm': 'PreVote, CheckQuorum, and leadership transfer',
 };
 
-/** The contents, the sections Play and Reference, practice, written questions, and the test's result. */
+/** Texts for the table of contents, the Play and Reference sections, practice, written questions, and test results. */
 export const progressTexts = {
   course: {
     title: 'The Raft course',

@@ -1,4 +1,4 @@
-/** Raft on one page. Names between backticks are the paper's. */
+/** The texts for "Raft on one page". Names in backticks come from the paper. */
 export const summaryTexts = {
   title: 'Raft on one page',
   heading: 'Raft on one page: Figure 2, explained',

@@ -22,7 +22,7 @@ const openings: Readonly<Record<string, string>> = {
   members: 'Many systems add or remove only one server at a time. That’s simpler, but it has its own pitfalls.',
 };
 
-/** Around the sentences of a tour, a chapter or a lesson. */
+/** The texts that surround the captions of a tour, a chapter, or a lesson. */
 export const tourTexts = {
   word: 'Your word',
   clickToCrash: (server: string) => `Select ${server} to crash it.`,

@@ -16,7 +16,7 @@ export const classPollTexts = {
   notSent: 'Your answer hasn’t gone through yet. Trying again…',
   missed: 'Voting closed before your answer arrived.',
   closed: 'Voting has closed. Look at the projector.',
-  /** For the instructor. */
+  /** Error messages for the instructor. */
   outages: {
     away: 'Can’t reach the class server. If “raftarium class” has stopped, restart it to pick up where you left off.',
     gone: 'The server is now running a different class. Open the instructor link that it printed.',
@@ -65,7 +65,7 @@ export const classPollTexts = {
   vote: (round: number): string => `Vote ${round}`,
   right: 'correct',
   handsFor: (choice: string): string => `Hands for ${choice}`,
-  /** The groups of the class are the servers of one cluster. */
+  /** Texts for the role-play in which each group of students acts as one server in a cluster. */
   groups: {
     begin: 'Have students play the servers',
     title: 'You are the cluster',

@@ -14,7 +14,7 @@ export const lectureEditorTexts = {
   own: 'Write your own example',
   part: 'Part of a tour',
   split: 'Split into slides',
-  /** A new lecture, until it gets a name. */
+  /** The default name of a new lecture. */
   unnamed: (number: number) => `Lecture ${number}`,
   copyOf: (name: string, number = 1) => `${name} (copy${number === 1 ? '' : ` ${number}`})`,
   list: 'Lectures on this device',
@@ -98,7 +98,7 @@ S3: 1 2
 > S2 and S3 vote no, because their logs end in a higher term.
 S1 times out
 `,
-  /** @param protocol its name, if it is not Raft */
+  /** @param protocol the protocol's name, if it isn't Raft */
   run: (at: number, protocol = 'Run') => `${protocol} at ${formatInstant(at)}`,
 
   slide: {

@@ -66,7 +66,7 @@ export const lectureTexts = {
   qrTitle: 'Open this on your phone',
   qrRoom: 'Join the class',
   qrTooLong: 'This run is too long for a QR code. Share its link instead.',
-  /** Asked once if the page is a file or served from the lecturer's own computer. */
+  /** Asked once if the page is a file or is served from the instructor's own computer. */
   qrAsk:
     'This page is running on your computer, so other people can’t open it. Enter the URL of a public copy of Raftarium.',
   qrUse: 'Use this URL',

@@ -10,15 +10,15 @@ export interface ListSlideText {
 /** What a ready-made lecture adds to the text that it takes from the tours. */
 export interface ReadyLectureText {
   readonly subtitle: string;
-  /** For each slide of the default edition, its one sentence and what the instructor says in addition. */
+  /** The caption and the speaker notes for each slide of the default edition. */
   readonly script: Readonly<Record<string, readonly [caption: string, speech: string] | undefined>>;
-  /** Only for a slide that merges steps, or that comes right before or after a skipped step. */
+  /** Replacement captions, needed only for a slide that merges steps or is next to a skipped step. */
   readonly captions: BySlide;
-  /** The same, where the short edition merges or skips more. */
+  /** Like `captions`, but for slides where the short edition merges or skips more steps. */
   readonly shortCaptions: BySlide;
-  /** By a section's `title`. */
+  /** Section titles, keyed by the section's `title`. */
   readonly sectionTitles: BySlide;
-  /** By a section's first part. An opening introduces the property that the section is about to break. */
+  /** Openings, keyed by the section's first part. Each introduces the property that the section is about to break. */
   readonly openings: BySlide;
   readonly textSections: readonly ListSlideText[];
   readonly summaries: readonly ListSlideText[];

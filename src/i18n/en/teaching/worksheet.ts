@@ -28,9 +28,9 @@ export const worksheetTexts = {
   again: 'Try again',
   unknown: 'This link includes a question that doesn’t exist.',
   empty: 'Select a question to get started.',
-  /** On paper. */
+  /** The heading on the printed sheet. */
   heading: 'What happens next?',
-  /** All questions are about this protocol. */
+  /** The heading when all the questions are about one protocol. */
   headingOf: (protocol: string) => `${protocol}: what happens next?`,
   name: 'Name',
   how: 'Each picture shows a cluster at one moment. Mark what happens next and explain why.',

@@ -14,7 +14,7 @@ interface Answered {
   readonly voted: number | null;
 }
 
-/** A field that does not exist. Without an owner, it was read from a number. */
+/** A field that the reader's code used but that doesn't exist. `owner` is null if it was read from a number. */
 interface UnknownField {
   readonly owner: string | null;
   readonly name: string;
@@ -175,7 +175,7 @@ export const userFunctionTexts = {
       },
     },
   },
-  /** What the function gets. */
+  /** The heading for the function's inputs. */
   given: 'What you know',
   fields: {
     'me.id': 'your server ID, such as 3 for S3',

@@ -1,4 +1,4 @@
-/** Protocols that readers write from nothing. */
+/** Texts for the protocols that readers write from scratch. */
 import { formatNumber } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 
@@ -8,7 +8,7 @@ export const userProtocolTexts = {
   title: 'Write your own protocol',
   pageTitle: 'Your own protocol · Raftarium',
   ask: 'A protocol is just four functions. This one looks fine, but can you spot what goes wrong?',
-  /** Above any other code than the first example. */
+  /** Shown above any code other than the first example. */
   askAny: 'A protocol is just four functions. Does this one keep its promises?',
   console: 'Console',
   examples: 'Start from',
@@ -17,7 +17,7 @@ export const userProtocolTexts = {
     register: 'Majority writes',
     election: 'Highest ID wins',
   },
-  /** Comments and promises in the code of the examples. No apostrophes in promises. */
+  /** The comments and property names in the examples' code. Property names must not contain apostrophes. */
   notes: {
     copying: {
       about: 'The leader stores a value, replies to the client, and then replicates it.',
@@ -76,7 +76,7 @@ export const userProtocolTexts = {
   unread: 'Couldn’t read the code in this link, so here’s the starter code instead.',
   fromLink: 'This code came with the link. It won’t run until you press a button.',
   replacesDraft: 'Editing this code replaces your saved draft.',
-  /** In the sandbox, before code from a link runs. */
+  /** Shown in the sandbox before code from a link runs. */
   brings: 'This run includes custom code',
   allow: 'Someone wrote their own code for these servers. It runs in isolation from the rest of the page.',
   run: 'Run the code',

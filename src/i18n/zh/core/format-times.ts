@@ -1,4 +1,4 @@
-/** Times as Chinese sentences write them. */
+/** Formats times for Chinese sentences. */
 import { formatInstant as instant, formatDuration as length } from '../../format-numbers';
 
 const UNITS: Readonly<Record<string, string>> = { ms: '毫秒', s: '秒', min: '分钟' };

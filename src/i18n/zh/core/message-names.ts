@@ -1,4 +1,4 @@
-/** Every type of message in words. */
+/** The display name for each type of message. */
 import type * as en from '../../en/core/message-names';
 
 export const messageNames: typeof en.messageNames = {

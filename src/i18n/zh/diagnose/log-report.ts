@@ -18,7 +18,7 @@ function span(ms: number, round = Math.round): string {
   return hours < 48 ? `${hours} 小时` : `${formatNumber(round(hours / 24))} 天`;
 }
 
-/** 失去领导权之前，这个节点出了什么问题。 */
+/** What had gone wrong at a server before it lost its leadership. */
 const TROUBLE: Readonly<Record<Trouble, (server: string, took: string) => string>> = {
   slowDisk: (server, took) => `${server} 的磁盘写入一次用了 ${took}`,
   lateHeartbeat: (server, took) =>
@@ -107,7 +107,7 @@ const REASONS: Readonly<Record<VoteRefusalReason, string>> = {
   priority: '候选人的优先级太低',
 };
 
-/** 投票请求的结果。 */
+/** What became of a server's requests for votes. */
 function outcomes({
   isRemoved,
   refusals,
@@ -238,7 +238,7 @@ function aboutProgram({ name, protocol, ask, flag }: Program): string {
 }
 
 function refusal(file: string, f: UnreadableFileCause): string {
-  // 粘贴的文字没有文件名。
+  // Pasted text has no name.
   const name = file === '' ? '这段文字' : file;
   switch (f.type) {
     case 'program':

@@ -9,7 +9,7 @@ const last = (index: number, term: number): string => (index === 0 ? '是空的'
 
 const self = (candidate: string, server: string): string => (candidate === server ? '自己' : ` ${candidate} `);
 
-/** 投票者应当怎样比较日志。 */
+/** A tip on how the voter should have compared the logs. */
 function comparison({
   index,
   entryTerm,

@@ -48,7 +48,7 @@ export const votesNeededPhrase = (facts: TransitionFacts): string => {
   return `需要旧配置 ${half(majority, all, count)}和新配置 ${half(nextMajority, nextVoters.length, nextCount)}`;
 };
 
-/** The servers that a candidate asks, spaced for Latin letters. */
+/** The servers that a candidate asks. Names in Latin letters get a space on each side. */
 export const otherServersPhrase = ({ others, voters, nextVoters, server: id }: TransitionFacts): string => {
   if (others.length === 0) return '任何节点';
   const isMember = voters.includes(id) || nextVoters.includes(id);

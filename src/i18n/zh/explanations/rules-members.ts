@@ -5,7 +5,7 @@ import { actingServerName, defineExplanation, votersPhrase } from './rule-phrase
 
 const { server, servers } = commonPhrases;
 
-/** Spaced for Latin letters. */
+/** The new servers. Names in Latin letters get a space on each side. */
 const newcomers = ({ newcomers: ids }: TransitionFacts): string => (ids.length === 0 ? '新节点' : ` ${servers(ids)} `);
 
 const without = (ids: readonly number[], others: readonly number[]) => ids.filter((id) => !others.includes(id));

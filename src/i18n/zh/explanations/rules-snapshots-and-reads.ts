@@ -9,14 +9,14 @@ const what = ({ key }: TransitionFacts): string => (key === '' ? '所问的内�
 
 const applied = ({ index }: TransitionFacts): string => (index === 0 ? '还没有应用任何条目' : `已应用到条目 ${index}`);
 
-/** Who confirmed the leader. */
+/** A sentence about which servers confirmed that the leader is still the leader. */
 const confirmed = (f: TransitionFacts): string => {
   const others = f.members.filter((id) => id !== f.server);
   if (others.length === 0) return `${actingServerName(f)} 一个节点就是多数派，它确定是领导者。`;
   return `${servers(others)} 回复了 ${actingServerName(f)} 在读请求到来之后发出的消息，说明那时 ${actingServerName(f)} 仍是领导者。连同 ${actingServerName(f)} 自己，${majoritySentence(f)}`;
 };
 
-/** Who renews the lease. */
+/** A sentence about which servers renewed the leader's lease. */
 const lease = (f: TransitionFacts): string => {
   const others = f.members.filter((id) => id !== f.server);
   if (others.length === 0) return `${actingServerName(f)} 一个节点就是多数派。`;

@@ -18,13 +18,13 @@ import { snapshotAndReadRuleExplanations } from './rules-snapshots-and-reads';
 
 const { server, servers, entries } = commonPhrases;
 
-/** The vote on disk. */
+/** Describes the vote that's on the server's disk. */
 const vote = (facts: TransitionFacts): string => {
   if (facts.votedFor === 0) return '尚未投票';
   return facts.votedFor === facts.server ? '投给自己的票' : `投给 ${server(facts.votedFor)} 的票`;
 };
 
-/** The log on disk. */
+/** Describes the log that's on the server's disk. */
 const held = ({ base, ownIndex }: TransitionFacts): string => {
   const log = ownIndex === 0 ? '空日志' : `直到条目 ${ownIndex} 的日志`;
   return base === 0 ? log : `${log}（其中前 ${base} 个条目由快照代替）`;
@@ -46,7 +46,7 @@ const ODDS: Readonly<Record<string, string | undefined>> = {
   tie: '，但各节点的超时时间相差太小，还不够送达一条消息：别人收到请求前也已参选，平局可能一直持续。',
 };
 
-/** What makes it safe to take entries from the leader. */
+/** Explains why it's safe to accept entries from the leader. */
 const before = ({ from, broken }: TransitionFacts): string => {
   if (broken === 'noConsistencyCheck') return '；之前的日志并不一致，但这里不检查';
   return from === 1 ? '' : `：此前两份日志到条目 ${from - 1} 为止已经一致`;

@@ -18,7 +18,7 @@ const words = (
   step,
 });
 
-/** The other end may be a client: 0. */
+/** Names a server, or the client if the ID is 0. */
 const party = (id: number): string => (id === 0 ? '客户端' : server(id));
 const me = (facts: TransitionFacts): string => party(facts.server);
 const you = (facts: TransitionFacts): string => party(facts.other);
@@ -39,7 +39,7 @@ const spaced = (text: string): string => (/^[!-~]/.test(text) ? ` ${text}` : tex
 const range = ({ min, max }: TransitionFacts['latency']): string =>
   min === max ? formatChineseDuration(min) : `${formatChineseDuration(min)}到 ${formatChineseDuration(max)}`;
 
-/** How messages fare. */
+/** Describes the network's latency, loss, and duplication. */
 const travel = ({ quality: { latency, shape, loss, duplication } }: TransitionFacts): string =>
   `现在需要 ${range(latency)}${shape === 'tail' ? '，少数要久得多' : ''}。丢失 ${formatPercent(loss)}，重复 ${formatPercent(duplication)}。`;
 

@@ -8,7 +8,7 @@ const promise = (name: string, statement: string, broken: string) => ({
   broken: () => `${name}被破坏：${broken}。`,
 });
 
-/** The protocols beside Raft. */
+/** The texts for protocols other than Raft. */
 export const nonRaftProtocolTexts: typeof english = {
   ...nonRaftStageTexts,
   numberNames: { paxos: '编号', zab: '纪元', 'viewstamped-replication': '视图', own: '任期' },
@@ -536,7 +536,7 @@ export const nonRaftProtocolTexts: typeof english = {
       see: 'S2 当上了主节点，却没有 x=5，而客户端早就听说它存好了。',
       tryIt: '在“规则”里恢复去掉的那一条，再播放一遍。',
     },
-    // 每条规则有什么用。
+    // These scenarios show what each rule is for.
     'forgotten-promise': {
       title: '没写进磁盘的承诺',
       see: 'S2 还没写好 prepare 日志就投了赞成票。宕机以后它照样提交，却不记得 x=5；别的节点都有。',

@@ -20,7 +20,7 @@ const numberName = (what: 'term' | keyof typeof NUMBERS, { number }: BreakpointV
 
 const anyServer = (id: number): string => (id === 0 ? '任一节点' : server(id));
 const anyClient = (id: number): string => (id === 0 ? '任一客户端' : client(id));
-/** 其他协议的消息沿用论文里的名字。 */
+/** Other protocols' messages use the names from their papers. */
 const nameOf = (type: string): string => (type in message ? message[type as keyof typeof message] : type);
 const named = (type: string | null): string =>
   type === null || type === 'any' || type === 'Own' ? '消息' : nameOf(type);

@@ -3,7 +3,7 @@ import { commonPhrases } from '../core/common-phrases';
 
 const { server, servers, number } = commonPhrases;
 
-/** Never broken between two lines. */
+/** Inserts word joiners, so that the text is never broken across lines. */
 const whole = (words: string): string => [...words].join('\u2060');
 const said = (word: string): string => whole(`“${word}”`);
 const enough = (all: number): number => Math.floor(all / 2) + 1;

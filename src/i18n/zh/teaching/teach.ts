@@ -1,6 +1,6 @@
 import type { teachPageTexts as english } from '../../en/teaching/teach';
 
-/** The page for lecturers, and printed handouts. */
+/** The page for instructors, and printed handouts. */
 export const teachPageTexts: typeof english = {
   pageTitle: '用它来讲课 · Raftarium',
   title: '用它来讲课',
