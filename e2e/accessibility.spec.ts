@@ -19,7 +19,7 @@ import { describeFocus, smallTouchTargets, unreachableWhenZoomed, walkTabOrder }
 
 test.use({ drawers: ['timeline', 'inspector', 'clients'] });
 
-/** The accessibility violations in every theme, each labeled with the state in which it occurs. */
+/** Expects no accessibility violations in any theme. `what` names the page's state in the test report. */
 async function check(page: Page, what: string, scope?: AxeScope): Promise<void> {
   await waitForPaint(page);
   await test.step(what, async () => {
@@ -46,12 +46,12 @@ const PAGES = [
 ];
 
 const WIDE = { width: 1280, height: 800 };
-/** 1280 × 1024 at 400 %. */
+/** A 1280 × 1024 window at 400% zoom. */
 const ZOOMED = { width: 320, height: 256 };
 
 /** Navigates to another page and waits until it has fully loaded. */
 async function enter(page: Page, hash: string): Promise<void> {
-  // The previous page stays in sight for a moment.
+  // The previous page stays visible for a moment, so mark its elements and wait for them to disappear.
   await page.evaluate(() => {
     for (const part of document.querySelectorAll('h1, main')) part.setAttribute('data-before', '');
   });
@@ -96,7 +96,7 @@ test('on every page axe finds nothing, the tab key comes out again, and at 400 %
   });
   expect(await findLowContrastText(page)).toHaveLength(3);
 
-  // A lecture on a small screen: its buttons lie over the servers.
+  // On a small screen, a lecture's buttons are drawn over the servers.
   await enter(page, '#lecture=log-replication&cue=append');
   const servers = (await walkTabOrder(page)).filter(({ name }) =>
     matching(describeServer(ANY, 'leader'), describeServer(ANY, 'follower')).test(name),
@@ -160,7 +160,7 @@ test('axe finds nothing with every mark on the page, in any menu and in any pane
     if (name === en.commands.palette.label) await page.keyboard.press('Control+k');
     else await runPaletteCommand(page, name);
     await expect(dialog).toBeVisible();
-    // The page around a sheet or dialog does not change.
+    // The page around a sheet or dialog doesn't change, so check the whole page for only two of them.
     const isWhole = name === en.commands.rules.label || name === en.commands.palette.label;
     // Axe mistakes a scenario link for a skip link once it's scrolled out of view.
     await check(page, name, { except: ['skip-link'], ...(isWhole ? {} : { within: '[role="dialog"], dialog' }) });
@@ -187,7 +187,7 @@ test('axe finds nothing in Chinese: two leaders, a notice, a list, and an embed'
   await check(page, 'the challenges');
   await page.goto('./embed.html?scenario=two-leaders&t=1400&views=cluster,log,inspector&lang=zh-CN');
   await expect(page.locator('[data-server="1"]')).toBeVisible();
-  // The host page has the first heading.
+  // An embed needs no top-level heading, because the host page provides it.
   await check(page, 'an embed', { except: ['page-has-heading-one'] });
 });
 

@@ -8,7 +8,7 @@ export interface AxeScope {
   readonly except?: readonly string[];
 }
 
-/** Waits for running transitions, which show intermediate colours. */
+/** Finishes any running transitions, which would show intermediate colors. */
 async function arrive(page: Page): Promise<void> {
   await page.evaluate(() => {
     for (const animation of document.getAnimations()) {
@@ -17,7 +17,7 @@ async function arrive(page: Page): Promise<void> {
   });
 }
 
-/** Runs in the page, whose server has axe. */
+/** Runs in the page. Loads axe from the test server. */
 async function loadAxe(): Promise<void> {
   if ('axe' in window) return;
   const script = document.createElement('script');
@@ -31,8 +31,8 @@ async function loadAxe(): Promise<void> {
 }
 
 /**
- * Violations found by axe-core, one line per rule, and text with too little contrast in any theme. Axe itself checks
- * the colours of one theme only, and takes most of its time for them.
+ * Lists the violations that axe-core finds, one line per rule, plus any text with too little contrast in any theme.
+ * Axe's own contrast check is off, because it covers only one theme and takes most of the time.
  */
 export async function accessibilityViolations(page: Page, { within, except = [] }: AxeScope = {}): Promise<string[]> {
   await arrive(page);
@@ -42,7 +42,7 @@ export async function accessibilityViolations(page: Page, { within, except = [] 
     rules: Object.fromEntries(['color-contrast', ...except].map((rule) => [rule, { enabled: false }])),
   };
   const context = within === undefined ? 'document' : JSON.stringify(within);
-  // Leaves out passed checks, which would have to be sent from the page.
+  // Return only the violations, so that the passed checks don't have to be sent back from the page.
   const violations = await page.evaluate<AxeResults['violations']>(
     `axe.run(${context}, ${JSON.stringify(options)}).then((results) => results.violations)`,
   );

@@ -59,7 +59,7 @@ async function freePort(): Promise<number> {
   return port;
 }
 
-/** Playwright cannot drive WebKitGTK, so this speaks WebDriver. It has no headless mode, hence Xvfb. */
+/** Playwright can't drive WebKitGTK, so this uses WebDriver. It also needs Xvfb, because there's no headless mode. */
 async function openWebKitGtk(driver: string, xvfb: string): Promise<BrowserTab> {
   const port = await freePort();
   // In a process group of its own, so that the display and the browser end with it.

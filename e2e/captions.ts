@@ -1,10 +1,12 @@
-/** The texts of the chapters for journeys. Bundled, because the bundler finds the texts of all languages. */
+/**
+ * The chapters' captions, for browser tests. This file is bundled, because only the bundler can find every language.
+ */
 
 import { CHAPTERS, chapterTextsId } from '../src/content/chapters';
 import { fillCaptionPlaceholders, LANGUAGES, loadChapterCaptions } from '../src/i18n';
 import { loadAllTextsSync } from '../src/i18n/all-texts-eager';
 
-// All at once: the bundler loads nothing after this file.
+// Load everything up front, because the bundler can't load anything once this file has run.
 const ALL = new Map(
   await Promise.all(
     LANGUAGES.flatMap((language) =>

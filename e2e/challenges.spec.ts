@@ -1,4 +1,4 @@
-/** Challenges from a user's view: by keyboard, a task, and on a phone in Chinese. */
+/** Tests challenges from a user's point of view: by keyboard, as a task, and on a phone in Chinese. */
 import type { Locator, Page } from '@playwright/test';
 import { CHALLENGES } from '../src/content/challenges';
 import { ANY, ANY_TEXT, en, facts, inOrder, matching, startingWith, zh } from '../src/testing/wording';
@@ -142,7 +142,7 @@ function cutLabels(): string[] {
 }
 
 test('no label of a challenge is cut on a phone', async ({ page }) => {
-  // Chinese labels are shorter.
+  // Checking English is enough, because the Chinese labels are shorter.
   const cut: string[] = [];
   for (const [i, { id }] of [...CHALLENGES.entries()]) {
     await goTo(page, `#challenge=${id}&v=1`);

@@ -156,7 +156,7 @@ test.describe('a browser set to Chinese', () => {
       await field.fill(name);
       await page.keyboard.press('Enter');
       await expect(field).toBeHidden();
-      // The part with the QR code loads last. It asks for the public address, because this one is local.
+      // The QR code section loads last. It asks for a public URL, because the test server's is local.
       if (name === zh.commands.share.label) await expect(page.getByPlaceholder('raftarium.example.org')).toBeVisible();
       if (name === zh.commands.branches.label)
         await page.getByRole('button', { name: zh.playback.branches.keep }).click();

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
 
-/** The address of a lazy chunk of the site or the embed. Vite names it after the file that is imported. */
+/** Matches the URL of a lazy chunk of the site or the embed. Vite names each chunk after the imported file. */
 export const chunkNamed = (name: string): RegExp => new RegExp(`/(assets|embed)/${name}-[\\w-]{8}\\.js$`);
 
-/** Keeps these files away from the page until the returned function is called. */
+/** Holds back requests for these files until the returned function is called. */
 export async function delayRequests(page: Page, files: RegExp): Promise<() => void> {
   let release = () => {};
   const released = new Promise<void>((done) => {

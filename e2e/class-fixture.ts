@@ -1,4 +1,4 @@
-/** Tests with a class's server of their own. */
+/** A fixture that gives each test its own class server. */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

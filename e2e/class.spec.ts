@@ -62,7 +62,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   // Phones follow the lecture, whatever the protocol.
   await projector.goto(new URL('#lecture=paxos&cue=end', forYou).href);
   await expect(phone.getByRole('button', { name: matching(en.protocolStage.states.leading([ANY])) })).toBeVisible();
-  // A prediction of the tour is a poll, below the projector's picture and sentence.
+  // A tour's prediction becomes a poll, shown below the projector's picture and caption.
   await projector.goto(new URL('#lecture=tour&cue=lacks', forYou).href);
   await expect(phone.locator('.class__sentence')).toContainText(captionOf('tour/lacks'));
   await projector.getByRole('button', { name: en.classPoll.ask }).click();

@@ -1,4 +1,4 @@
-/** Finds text with too little contrast from its computed colours, in a few milliseconds for all themes. */
+/** Finds low-contrast text from its computed colors, which takes only a few milliseconds for all themes. */
 import type { Page } from '@playwright/test';
 
 /** Text that fails WCAG 1.4.3 in any theme that the page can have. Does not change the theme. */
@@ -36,7 +36,7 @@ function findPaleText(within: string): string[] {
     });
     return 0.2126 * r + 0.7152 * g + 0.0722 * b;
   };
-  /** The colour behind the text; null if it is a picture. */
+  /** The color behind the text, or null if it's an image. */
   const ground = (element: Element): Colour | null => {
     const layers: Colour[] = [];
     for (let at: Element | null = element; at !== null; at = at.parentElement) {
@@ -61,7 +61,7 @@ function findPaleText(within: string): string[] {
   const { dataset } = document.documentElement;
   const before = dataset.theme;
   const pale = new Set<string>();
-  // The lecture view has no other theme.
+  // The lecture view only has the projector theme.
   for (const theme of before === 'projector' ? [before] : ['light', 'dark', 'projector']) {
     dataset.theme = theme;
     for (const animation of document.getAnimations()) {

@@ -25,7 +25,9 @@ const LANGUAGES = ['en', 'zh-CN'] as const;
 /** The marks that overlap. The layout code only estimates text widths, so this check needs a real browser. */
 function overlapsIn(page: Page): Promise<string[]> {
   return page.evaluate(() => {
-    /** Each kind of mark, and the share of its box at each side that is empty: texts have leading, others are round. */
+    /**
+     * For each kind of mark, the fraction of its box that's empty on each side, due to line spacing or round corners.
+     */
     const kinds = {
       '.stage-text': 0.25,
       '.strip': 0.15,
@@ -80,7 +82,10 @@ const VIEWPORTS = [
   { width: 390, height: 844 },
 ];
 
-/** Instants of a run with random failures, in milliseconds: its busiest, and some at which a candidate or a message is seen. */
+/**
+ * Picks times, in milliseconds, from a run with random failures: the busiest one, and some at which a candidate or a
+ * message is visible.
+ */
 function randomInstants(servers: number) {
   const run = chaosRun(TEST_SEED + servers, servers, 4_000_000);
   const trace = createTrace(run);

@@ -46,7 +46,7 @@ test('the space-time diagram: a link, causes and effects, the list, a click, and
       name: en.ruleExplanations.winElection.step(facts({ count: 3, majority: 3, nextVoters: [] })),
     })
     .click();
-  // The list has the focus, because its rows are replaced while scrolling.
+  // The list holds the focus instead of a row, because rows are replaced while scrolling.
   await expect(list).toBeFocused();
   const causes = chosen.getByRole('list', { name: en.diagram.because });
   await expect(causes).toContainText(en.simulatorEventExplanations.lastHeard.step(facts({ server: 3, other: 1 })));

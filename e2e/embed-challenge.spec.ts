@@ -59,7 +59,7 @@ test('a challenge is predicted, decided and reported to the host, right and wron
   expect(await ask(page, 'getLink')).toMatch(/#challenge=first-candidate&v=2$/);
   expect(await ask(page, 'getEmbedCode')).toContain('challenge=first-candidate&amp;seed=2');
 
-  // The first part is answered in the picture, correctly; the other by keyboard, incorrectly.
+  // Answer the first part correctly by clicking in the picture, and the second part incorrectly by keyboard.
   await embed.getByRole('button', { name: en.challenges.menu }).click();
   await embed.getByRole('menuitem', { name: en.challenges.confidence }).click();
   await embed.getByRole('menuitemradio', { name: en.challenges.confidences.certain }).click();
@@ -173,7 +173,7 @@ test('the host is told about unreadable input, failed requests and exceptions', 
     });
   });
   await expect.poll(errors).toEqual(['out of nowhere']);
-  // The inspector has no panels here, so there are no links to them.
+  // An embed has no panels, so the inspector doesn't link to any.
   await embed.getByRole('button', { name: /^S1, / }).click();
   await expect(embed.getByRole('button', { name: en.commands.crash.states![0], exact: true })).toBeVisible();
   await expect(embed.locator('.inspector__head button')).toHaveCount(0);

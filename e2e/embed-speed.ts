@@ -9,9 +9,9 @@ const TIMES = 5;
 const OPTIONS = { scenario: 'split-vote', t: { type: 'time', at: 500_000 }, views: ['cluster', 'log'] } as const;
 
 /**
- * Median milliseconds from the request of the page until the custom element's poster is painted, the embed shows its
- * first server, its buttons appear, and no long task has run for a while. Also the time from each interaction of a
- * scripted session to the next paint.
+ * Measures the median milliseconds from requesting the page until the custom element's poster is painted, the embed
+ * shows its first server, its buttons appear, and long tasks have stopped. Also measures the time from each interaction
+ * in a scripted session to the next paint.
  */
 export async function measureEmbed(browser: Browser, url: string) {
   const starts = [];
@@ -63,7 +63,7 @@ async function visit(browser: Browser, url: string) {
   return { picture, ready, interactive: Math.max(ready, busyUntil) };
 }
 
-/** When the poster of an embed in a post is painted. */
+/** Measures when the poster of an embed in a blog post is painted. */
 async function visitPost(browser: Browser, url: string): Promise<number> {
   const { page } = await throttled(browser);
   const post = `<!doctype html><title>A post</title>

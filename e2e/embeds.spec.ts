@@ -29,7 +29,7 @@ const sites = servedSites(pages);
 // An emulated color scheme would override the host page's scheme inside iframes.
 test.use({ colorScheme: null });
 
-/** Errors of the page and its frames. */
+/** Collects the errors from the page and its frames. */
 function watch(page: Page): string[] {
   const faults: string[] = [];
   page.on('console', (message) => {
@@ -74,12 +74,12 @@ test('in a post its size never changes, lets an unknown host only read, and lets
     }).observe({ type: 'layout-shift', buffered: true });
   });
   await page.goto(`${sites.hosts.url}post.html`);
-  // Called before the frame exists: this loads the frame, and the answer arrives.
+  // A command sent before the frame exists loads the frame and still gets a reply.
   await page.waitForFunction(() => customElements.get('raftarium-embed') !== undefined);
   expect(await ask(page, 'e.seek(300).then(() => e.getState())')).toMatchObject({ t: 300, playing: false });
   const embed = embedIn(page);
   await expect(embed.getByRole('button', { name: /^S1, / })).toBeVisible();
-  // Seeking far into the future gives an answer from there.
+  // After a long seek, the reply reflects the new time.
   expect(await ask(page, 'e.seek(20000).then(() => e.getLink())')).toMatch(/&t=20000$/);
   await ask(page, 'e.seek(300)');
   // The page is dark, and so is the embed.
@@ -89,7 +89,7 @@ test('in a post its size never changes, lets an unknown host only read, and lets
   expect(box).toMatchObject({ width: 640, height: 302 });
   expect(await page.evaluate('shifts.total')).toBe(0);
 
-  // Steps, events, pictures, words, code.
+  // Exercise the commands for stepping, events, screenshots, descriptions, and embed code.
   await ask(page, "e.on(['time', 'raft:*', 'link'])");
   await page.evaluate(() => {
     const heard: string[] = [];
@@ -127,7 +127,7 @@ test('in a post its size never changes, lets an unknown host only read, and lets
   await ask(page, "e.setLang('en')");
   await expect(embed.getByRole('button', { name: en.embed.play })).toBeVisible();
 
-  // An unknown host may read, but not change anything.
+  // An unknown host may read the state but not change it.
   const before = await stateOf(page);
   expect(await ask(page, "e.act({ type: 'crash', server: 1 })")).toMatch(/another origin may not change the run/);
   expect(await ask(page, "e.load({ scenario: 'figure-8' })")).toMatch(/another origin/);
@@ -159,11 +159,11 @@ test('in a post its size never changes, lets an unknown host only read, and lets
   expect(full.url()).toMatch(new RegExp(`&t=${String(state.t).replace('.', '\\.')}$`));
   await full.close();
 
-  // Printed, the figure appears with its caption and link.
+  // When printed, the figure appears with its caption and link.
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('raftarium-embed iframe')).toBeHidden();
   await expect(page.getByRole('link', { name: /Two candidates hold two votes each/ })).toBeVisible();
-  // One warning names the unknown attribute; there are no others.
+  // The only warning is the one about the unknown attribute.
   expect(faults.filter((text) => !text.includes('colour'))).toEqual([]);
 });
 
@@ -230,7 +230,7 @@ test('of ten on a page one plays; none runs out of sight or in a hidden tab; san
   await expect.poll(() => framesAsked(300)).toBe(0);
   await page.evaluate(() => window.scrollTo(0, 0));
   await expect.poll(async () => (await whoPlays()).length).toBe(1);
-  // A hidden tab.
+  // Simulate hiding the tab.
   const hide = (hidden: boolean) =>
     Promise.all(
       frames.map((frame) =>
@@ -316,7 +316,7 @@ test('in a deck it plays when its slide is shown, also after a reload, pages thr
   }
   expect(texts.size).toBeGreaterThan(8);
   await expect.poll(() => page.evaluate('deck.getIndices().h')).toBe(2);
-  // Paging back shows the story as it was left, not its start. Slow machines have not shown every caption.
+  // Paging back shows the story where it was left, not at its start. A slow machine may have missed some captions.
   const early = [null, ...[...texts].slice(0, 5)];
   await page.keyboard.press('PageUp');
   await expect.poll(async () => early.includes(await caption.textContent())).toBe(false);
@@ -422,14 +422,14 @@ test('on phones all servers are in sight, also where an embed was pasted years a
       await expect.poll(() => embedsOf(page).length).toBeGreaterThan(i);
     }
     for (const embed of embedsOf(page)) {
-      // Browsers do not draw what is out of sight.
+      // Browsers don't render frames that are off screen.
       await (await embed.frameElement()).scrollIntoViewIfNeeded();
       await expect(embed.locator('html')).toHaveAttribute('data-theme', 'dark');
       await expect(embed.locator('[data-server]')).toHaveCount(5);
       await expect.poll(() => embed.evaluate(hidden)).toEqual([]);
     }
   }
-  // The cluster stays where it is above a sentence of any length.
+  // The cluster doesn't move when the caption's length changes.
   await page.setViewportSize({ width: 390, height: 844 });
   const heights: (string | null)[] = [];
   for (const [time, said] of Object.entries({
@@ -500,13 +500,13 @@ test('the first swipe over a chapter or challenge scrolls the page around it, an
     await expect.poll(moved, { message: attributes, intervals: [50] }).toBeGreaterThan(50);
     await swipe('touchEnd');
   }
-  // In a wide frame, too.
+  // The answers are fully visible in a wide frame too.
   await page.setViewportSize({ width: 1280, height: 800 });
   await expect(embedIn(page).locator('.is-open .button').last()).toBeInViewport({ ratio: 1 });
   await context.close();
 });
 
-/** Servers that are partly behind the control bar. */
+/** The servers that are partly behind the control bar or outside the frame. */
 function hidden(): (string | null)[] {
   const bar = document.querySelector('.embed__controls')?.getBoundingClientRect().top ?? 0;
   return [...document.querySelectorAll('[data-server]')]
@@ -543,7 +543,7 @@ test('bookmarks are steps with captions, which the button for presenting leaves 
   );
   expect((button?.x ?? Number.NaN) + (button?.width ?? 0)).toBeLessThanOrEqual(text?.x ?? 0);
 
-  // Only what follows the `#` changes.
+  // The embed also follows a change to only the URL hash.
   await embedsOf(page)[0].evaluate(() => window.location.replace('#seed=1&t=7048&from=7030'));
   await expect.poll(() => embed.getByRole('slider').getAttribute('aria-valuenow')).toMatch(/^7048/);
 });
@@ -597,7 +597,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await expect(preview.getByRole('button', { name: serverLabel(1, 'crashed') })).toBeVisible();
   await expect(page.getByText(/640 × 5\d\d px/)).toBeVisible();
   await expect(code).toContainText('<iframe src="');
-  // The warning is read before the code is copied.
+  // The warning comes before the copy button, so that it's read first.
   await expect(page.locator('.builder__code')).toContainText(
     inOrder(en.embedBuilder.files.local, en.embedBuilder.copy, '<iframe'),
   );
@@ -637,7 +637,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
     [en.embedBuilder.kinds.jekyll, /\{% raw %\}/],
     [en.embedBuilder.kinds.jupyter, /IFrame\("/],
   ] as const) {
-    // A forced click on the hidden input would not wait for the layout to stand still.
+    // Click the label, because a forced click on the hidden input wouldn't wait for the layout to settle.
     const choice = page.locator('.builder__code label').filter({ has: page.getByRole('radio', { name: kind }) });
     await choice.click();
     await expect(choice.getByRole('radio')).toBeChecked();
@@ -650,7 +650,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await expect(code).toContainText('#run=');
   await page.getByLabel(startingWith(en.embedBuilder.link)).fill('nonsense');
   await expect(page.getByText(en.embedBuilder.linkFault)).toBeVisible();
-  // Other content, each with its list.
+  // Each of the other kinds of content has its own list to choose from.
   const what = page.getByLabel(en.embedBuilder.content, { exact: true });
   await what.selectOption(en.embedBuilder.contents.story);
   await page.getByLabel(en.embedBuilder.story, { exact: true }).selectOption('paxos');
@@ -658,18 +658,18 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await what.selectOption(en.embedBuilder.contents.challenge);
   await page.getByLabel(en.embedBuilder.challenge, { exact: true }).selectOption({ index: 1 });
   await expect(code).toContainText('challenge=');
-  // A scenario of a protocol that nobody has opened yet.
+  // Choose a scenario from a protocol that hasn't been loaded yet.
   await what.selectOption(en.embedBuilder.contents.scenario);
   await page.getByLabel(en.embedBuilder.scenario).selectOption('paxos/duel');
   await expect(code).toContainText('protocol=paxos&scenario=duel');
-  // If the address changes while the page is open, the page follows.
+  // If the URL changes while the page is open, the page follows.
   await page.evaluate(() => {
     location.hash = '#embed&scenario=figure-8&t=320';
   });
   await expect(code).toContainText('scenario=figure-8');
   await expect(page.getByLabel(en.embedBuilder.instant)).toHaveValue('320');
 
-  // The page begins with the run that was seen last.
+  // The builder starts with the run that the user saw last.
   await page.goto(`${baseURL}#servers=7&seed=77&t=900`);
   await expect(page.locator('[data-server]')).toHaveCount(7);
   await page.goto(`${baseURL}#embed`);
@@ -677,7 +677,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await expect(preview.locator('[data-server]')).toHaveCount(7);
 
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  // A new cluster at the size that a page about Raft gives it: everything can be tried.
+  // At the size that a page about Raft would give it, a new cluster offers every action.
   await page.setViewportSize({ width: 800, height: 640 });
   await page.goto(`${baseURL}embed.html?seed=1&t=1000&views=cluster,log,inspector`);
   const views = page.locator('.fold');
@@ -697,7 +697,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await page.getByRole('button', { name: startingWith(en.app.transport.speed) }).click();
   await page.getByRole('menuitemradio', { name: '1/2', exact: true }).click();
   await expect(page.getByRole('button', { name: exactly(`${en.app.transport.speed}${ANY_TEXT}1/2`) })).toBeVisible();
-  // Slow enough to see it on any machine.
+  // Slow down enough to see the scenario on any machine.
   await page.getByRole('button', { name: startingWith(en.app.transport.speed) }).click();
   await page.getByRole('menuitemradio', { name: '1/20', exact: true }).click();
   await page.getByRole('button', { name: en.embed.act }).click();

@@ -15,7 +15,8 @@ test('the main button leads through the test and its mistakes to the end, and la
   const follow = async (label: string | RegExp) => {
     await expect(main).toHaveText(label);
     await expect(main).toBeInViewport({ ratio: 1 });
-    // The test is fast enough for two taps to count as a double tap, which this button ignores.
+    // Click instead of tapping, because the test is fast enough for two taps to count as a double tap, which this
+    // button ignores.
     await main.click();
   };
   const today = new Date(2027, 0, 11, 19);

@@ -93,7 +93,7 @@ test('in WebKit on a phone, no line of the first tour begins with punctuation', 
   const tab = await openWebKit();
   if (tab === null) return test.skip();
   const steps = [...readFileSync('src/content/tours/tour.en.raft', 'utf8').matchAll(/^name (.*)$/gm)];
-  // The window of WebKitGTK cannot be made so narrow.
+  // WebKitGTK's window can't be made as narrow as a phone, so the page is in a frame.
   const sentence = `frames[0].document.querySelector('#root .tour__sentence > span')`;
   const faulty: string[] = [];
   try {

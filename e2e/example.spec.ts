@@ -31,7 +31,7 @@ C: 1 2
 A times out
 `;
 
-/** Nine servers, 29 terms and each entry four times: the search goes on for many seconds. */
+/** A table with nine servers, 29 terms, and four copies of each entry, which takes many seconds to search. */
 const HARD = `S1: 5 5 9 9 14 14
 S2: 2 2 2 4 10 10 10 11
 S3: 5 12 19 19 19 24 24 26 26

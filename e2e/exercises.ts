@@ -9,10 +9,10 @@ export async function posed(id: string, variant: number): Promise<ChallengeInsta
   return challengeInstanceOf(challenge, variant);
 }
 
-/** The answers of the question that is open. */
+/** The answer buttons of the open question. */
 export const answersIn = (page: Page | FrameLocator): Locator => page.locator('.is-open .step-question__options > *');
 
-/** Takes the first choice of every part, up to the result. The page must prefer reduced motion. */
+/** Picks the first choice for every part, until the result appears. The page must prefer reduced motion. */
 export async function guess(page: Page): Promise<void> {
   const result = page.getByRole('button', { name: en.challenges.more });
   const judged = page.locator('.judged').getByRole('button', { name: en.challenges.choices.yes });

@@ -38,7 +38,7 @@ async function expectRescue(page: Page, state: string, faults: string[]): Promis
   await page.evaluate('window.broken = false');
   await failure.getByRole('button', { name: en.app.error.resume }).click();
   await expect(serverLocator(page, 1)).toBeVisible();
-  // The panel covers the logs.
+  // Close the panel, which covers the logs.
   await page.getByRole('dialog').getByRole('button', { name: en.app.close }).click();
   await waitForPaint(page);
   expect(await pageState(page)).toBe(state);
@@ -75,7 +75,7 @@ test('after an exception in the animation clock, the page explains it, and the r
   page,
   faults,
 }) => {
-  // The timeline's play head moves in the clock's frames.
+  // The timeline calls this method when it moves its play head, so the error is thrown during an animation frame.
   await breakable(page, ['Element', 'toggleAttribute']);
   await openAt(page, quietRun(3, 5, 200), 900);
   await serverLocator(page, 2).click();

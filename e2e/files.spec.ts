@@ -39,7 +39,7 @@ async function textOf(download: Download): Promise<string> {
   return readFileSync(await download.path(), 'utf8');
 }
 
-/** The run in the address of the page. */
+/** The encoded run in the page's URL. */
 const runText = (page: Page) => /#run=([\w-]+)/.exec(page.url())?.[1];
 
 /** Many clients that write as fast as possible: exporting a minute takes seconds. */
@@ -199,7 +199,7 @@ test('what is dropped on any page opens in the sandbox, even if the page is stil
     },
     runToJson(quietRun(5, 7)),
   );
-  // Otherwise the browser would open the file itself.
+  // The page must cancel the drop event, or the browser would open the file itself.
   expect(wasLeft).toBe(false);
   arrive();
   await expect(page.getByRole('button', { name: /^S\d, / })).toHaveCount(7);

@@ -10,12 +10,12 @@ type BrowserSearch = { ok: true; browser: Browser } | { ok: false; reason: strin
 
 /** What the search needs from the machine; tests pass a fake one. */
 export type HostMachine = {
-  variable: string | undefined; // RAFTARIUM_CHROMIUM
-  bundled: string; // where Playwright keeps its own Chromium
-  installed: () => string[]; // installed Chromium and Chrome, best first
+  variable: string | undefined; // The value of RAFTARIUM_CHROMIUM.
+  bundled: string; // The path of Playwright's own Chromium.
+  installed: () => string[]; // The installed copies of Chromium and Chrome, best first.
   isRoot: boolean;
-  isDebian: boolean; // exactly Debian: Ubuntu's package is a stub for snap
-  starts: (path: string, args: string[]) => Promise<boolean>; // tries to launch it: that the file exists proves nothing
+  isDebian: boolean; // False for Ubuntu, whose package is only a stub for a snap.
+  starts: (path: string, args: string[]) => Promise<boolean>; // Tries an actual launch.
   downloadBundled: () => boolean;
   installPackage: () => boolean;
   say: (line: string) => void;
@@ -50,7 +50,7 @@ export const OFFLINE_CHROMIUM_FLAGS = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
-  // Without a GPU, emulating one costs more than drawing without it.
+  // Without a GPU, emulating one is slower than software rendering.
   '--disable-gpu',
   `--disable-features=${UNUSED_FEATURES.join()}`,
 ];
@@ -62,7 +62,7 @@ const INSTRUCTIONS = [
   '  install the package "chromium" of your system',
 ].join('\n');
 
-/** Root cannot use the sandbox. Others disable it only after a sandboxed start has failed. */
+/** Root can't use Chromium's sandbox. Other users only disable it after a sandboxed launch has failed. */
 async function tryStart(machine: HostMachine, path: string): Promise<Browser | undefined> {
   const unsandboxed = [...OFFLINE_CHROMIUM_FLAGS, '--no-sandbox'];
   if (machine.isRoot) return (await machine.starts(path, unsandboxed)) ? { path, args: unsandboxed } : undefined;
@@ -80,7 +80,10 @@ async function firstThatStarts(machine: HostMachine, paths: string[]): Promise<B
   return undefined;
 }
 
-/** The order: variable, Playwright's own, installed, Playwright's download, Debian's package, instructions. */
+/**
+ * Tries RAFTARIUM_CHROMIUM, Playwright's own Chromium, an installed browser, Playwright's download, and Debian's
+ * package, in that order. If none of them works, it returns instructions.
+ */
 export async function findBrowser(machine: HostMachine): Promise<BrowserSearch> {
   const found = (browser: Browser): BrowserSearch => ({ ok: true, browser });
   if (machine.variable) {

@@ -1,4 +1,4 @@
-/** Embeds that follow each other: in a real speaker view, an audience page, a preview and a sandbox. */
+/** Tests embeds that stay in sync, in a real speaker view, an audience page, a preview, and a sandboxed frame. */
 import { readFile } from 'node:fs/promises';
 import { expect, type Frame, type Page, test } from '@playwright/test';
 import type { EmbedOptions } from '../src/engine/share/embed-options';
@@ -21,7 +21,7 @@ interface EmbedState {
 
 const embedsOf = (page: Page): Frame[] => page.frames().filter((frame) => frame.url().includes('/embed.html'));
 
-/** An embed's answer to the host. */
+/** Sends a command from the host page and returns the embed's reply. */
 function ask(frame: Frame, command: object, patience = 2000): Promise<unknown> {
   const around = frame.parentFrame();
   if (around === null) throw new Error('It stands alone.');
@@ -146,7 +146,7 @@ test('the copies of an embed in a speaker view follow each other, and the next s
   await expect.poll(async () => (await stateOf(current)).playing).toBe(true);
   await ask(current, { type: 'pause' });
   await expectSame(current, main);
-  // So do actions on the run, and undoing them.
+  // Actions on the run affect both too, and so does undoing them.
   await ask(main, { type: 'act', action: { type: 'crash', server: 2 } });
   const crashed = await expectSame(main, current);
   expect(crashed.untouched).toBe(false);
@@ -209,7 +209,7 @@ test('in lecture view it is large and dark, reacts to a remote, advances the dec
   const embed = await openDeck(page, options);
   await embed.getByRole('slider').focus();
   const slide = embed.getByRole('region', { name: en.lecture.picture });
-  // Loaded on demand.
+  // The lecture view is only loaded on demand.
   const lectureFiles = () =>
     embed.evaluate("performance.getEntriesByType('resource').filter(({ name }) => name.includes('/lecture-view-'))");
   expect(await lectureFiles()).toEqual([]);
@@ -220,7 +220,7 @@ test('in lecture view it is large and dark, reacts to a remote, advances the dec
   const step = slide.locator('.slide__step strong');
   const [at, count] = ((await step.textContent()) ?? '').match(/\d+/g)!.map(Number);
   expect(count).toBeGreaterThan(4);
-  // A black screen and back; a key meant to advance only brings the picture back.
+  // While the screen is black, the key for the next step only brings the picture back.
   await page.keyboard.press('.');
   await expect(slide.getByText(en.lecture.black)).toBeAttached();
   await page.keyboard.press('PageDown');
@@ -247,7 +247,7 @@ test('in lecture view it is large and dark, reacts to a remote, advances the dec
   await page.keyboard.press('End');
   await page.keyboard.press('PageUp');
   await expect(step).toHaveText(en.lecture.step(count - 1, count));
-  // The lecturer's window is on another site than the deck, and both follow each other.
+  // The instructor's window is on a different site than the deck, and the two stay in sync.
   const opened = page.context().waitForEvent('page');
   await page.keyboard.press('s');
   const lecturer = await opened;
@@ -261,7 +261,7 @@ test('in lecture view it is large and dark, reacts to a remote, advances the dec
   await lecturer.close();
   const before = await atRest(embed);
 
-  // F5: the same instant, and still in lecture view.
+  // After a reload, the embed is at the same time and still in the lecture view.
   await page.reload();
   await expect.poll(() => embedsOf(page).length).toBe(1);
   const [again] = embedsOf(page);
@@ -279,10 +279,10 @@ test('in lecture view it is large and dark, reacts to a remote, advances the dec
   await page.keyboard.press('PageUp');
   await expect.poll(() => page.evaluate('deck.getIndices().h')).toBe(1);
   expect(await stateOf(again)).toMatchObject({ playing: false });
-  // Leaving the lecture view keeps the instant.
+  // Leaving the lecture view keeps the current time.
   const last = await stateOf(again);
   await here.hover();
-  // By key, because Playwright misses clicks in a scaled frame of another site.
+  // Use the keyboard, because Playwright's clicks miss in a scaled frame from another site.
   await again.getByRole('button', { name: en.lecture.leave }).press('Enter');
   await expect(here).toHaveCount(0);
   await expect(again.locator('html')).not.toHaveAttribute('data-theme', 'projector');
@@ -355,7 +355,7 @@ test('an audience follows without leading, a preview stands still, and a sandbox
   // Each embed starts its own cluster, but embeds with the same name end up sharing one.
   await ask(lead, { type: 'seek', t: 500 });
   await expectSame(lead, audience);
-  // Changes by the audience stay there until the lecturer continues.
+  // The audience's changes stay local until the instructor continues.
   await ask(audience, { type: 'seek', t: 100 });
   await audience.getByRole('button', { name: /^S2, / }).click();
   await audience.locator('body').press('c');
@@ -366,7 +366,7 @@ test('an audience follows without leading, a preview stands still, and a sandbox
   await expectSame(lead, audience);
   await expect(audience.getByRole('button', { name: serverLabel(2, 'crashed') })).toBeHidden();
 
-  // Out of sight the lecturer's copy gets no frames, and continues from the audience's state.
+  // While it's off screen, the instructor's embed gets no animation frames, so it follows the audience's time.
   const place = (style: string) =>
     page
       .locator('iframe')
@@ -417,7 +417,7 @@ test('an audience follows without leading, a preview stands still, and a sandbox
   await page.keyboard.press('PageDown');
   const there = await expectSame(lead, audience);
 
-  // A copy that joins late or reloads jumps to the current instant and moves no other.
+  // A copy that joins late or reloads jumps to the current time without moving the others.
   const { length } = embedsOf(page);
   await page.evaluate(
     (html) => document.body.insertAdjacentHTML('beforeend', html),
@@ -435,7 +435,7 @@ test('an audience follows without leading, a preview stands still, and a sandbox
   await expect(stepOf(lead)).toHaveText(startingWith(en.lecture.step(1, ANY)));
   expect((await stateOf(lead)).t).not.toBe(there.t);
 
-  // Predictions are not revealed; loading another run ends the lecture everywhere.
+  // Synced embeds refuse to load a challenge. Loading another run ends the lecture in all of them.
   expect(await ask(lead, { type: 'load', challenge: 'first-candidate' })).toContain('cannot show a challenge');
   await expect(slideOf(lead)).toBeVisible();
   await ask(lead, { type: 'load', scenario: 'split-vote', t: 300 });

@@ -1,9 +1,10 @@
 /**
- * Measures the page in Chromium, as JSON: main-thread time, frames, long tasks, heap. Run by `npm run bench`.
+ * Measures the page in Chromium, and reports main-thread time, frames, long tasks, and heap size as JSON. Run by `npm
+ * run bench`.
  *
- * `cpu` is the time that the main thread was running, `wall` the time between the starts and ends of its tasks. If
- * other programs use the machine, only the first belongs to the page. The work of a frame is everything that the main
- * thread does between two animation frames: script, style, layout, paint and commit, from the browser's trace.
+ * `cpu` is the time that the main thread was actually running, and `wall` is the time from the start to the end of its
+ * tasks. On a busy machine, only `cpu` reflects the page. A frame's work is everything that the main thread does
+ * between two animation frames (script, style, layout, paint, and commit), according to the browser's trace.
  */
 import { type Browser, type CDPSession, chromium, type Page } from '@playwright/test';
 import { build } from 'vite';
@@ -84,7 +85,7 @@ function crowdedRun(): Run {
   });
 }
 
-/** In milliseconds. By then the run with client load has 100,000 transitions. */
+/** The length of the diagram's run in milliseconds. By then, the run with client load has 100,000 transitions. */
 const DIAGRAM_LENGTH = 400_000;
 
 const linkTo = (url: string, run: Run, milliseconds: number): string =>
@@ -92,15 +93,15 @@ const linkTo = (url: string, run: Run, milliseconds: number): string =>
 
 interface Wish {
   readonly seconds: number;
-  /** Plays at this speed, as its menu names it. */
+  /** The speed to play at, as it's labeled in the menu. */
   readonly speed?: string;
   readonly throttle?: number;
-  /** An empty page that only requests frames: the minimum cost. */
+  /** Whether to measure an empty page that only requests frames, as a baseline. */
   readonly blank?: boolean;
   readonly hasDrawers?: boolean;
 }
 
-/** Length of the browser trace in seconds. Recorded last, because it costs time itself. */
+/** The length of the browser trace in seconds. It's recorded last, because tracing slows the page down. */
 const TRACED = 5;
 
 async function open(browser: Browser, url: string, wish: Wish): Promise<{ page: Page; session: CDPSession }> {
@@ -201,7 +202,7 @@ interface TraceEvent {
   readonly ph: string;
   readonly pid: number;
   readonly tid: number;
-  /** Start, duration and running time of the thread, in microseconds. */
+  /** The event's start time, duration, and thread CPU time, in microseconds. */
   readonly ts: number;
   readonly dur?: number;
   readonly tdur?: number;
@@ -242,7 +243,7 @@ function workOfFrames(events: readonly TraceEvent[]) {
     wall[frame] += dur / 1000;
   }
   const interval = callbacks.slice(1).map(({ ts }, i) => (ts - callbacks[i].ts) / 1000);
-  // The last one may be incomplete.
+  // Leave out the last frame, which may be incomplete.
   return { cpu: quantiles(cpu.slice(0, -1)), wall: quantiles(wall.slice(0, -1)), interval: quantiles(interval) };
 }
 
@@ -278,11 +279,13 @@ async function heapGrowth(browser: Browser, url: string, seconds: number) {
   return { heapBeforeMB: round(before), heapAfterMB: round(after), growthMB: round(after - before) };
 }
 
-/** Memory for the history of a virtual hour: heap size at its end compared with its first second. */
+/**
+ * Measures the memory for a virtual hour of history, by comparing the heap at its end with that at its first second.
+ */
 async function hourOfHistory(browser: Browser, linkAt: (milliseconds: number) => string) {
   const heapAt = async (milliseconds: number): Promise<number> => {
     const { page, session } = await open(browser, linkAt(milliseconds), { seconds: 0 });
-    // A distant instant is simulated in slices, and the playhead shows the progress.
+    // A distant time is simulated in slices, and the play head shows the progress.
     await page
       .getByText(`${milliseconds.toLocaleString('en')} ms`)
       .first()
@@ -307,7 +310,7 @@ interface Work {
   readonly frames: number;
   readonly times: number[];
   readonly longTasks: number;
-  /** The longest one in milliseconds; 0 if there was none. */
+  /** The longest task in milliseconds, or 0 if there were no long tasks. */
   readonly longest: number;
   readonly timers: number;
 }
