@@ -18,7 +18,7 @@ import {
 
 type Timed = readonly [milliseconds: number, action: Action];
 
-/** S1 leads five servers from about 50 ms on. */
+/** A run of five servers in which S1 is the leader from about 50 ms on. */
 const runWith = (...actions: Timed[]): Run =>
   [[20, { type: 'expireTimer', server: 1 }] as Timed, ...actions].reduce(
     (run, [at, action]) => withRecordedAction(run, at * MILLISECOND, action),

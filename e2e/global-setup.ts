@@ -3,7 +3,7 @@ import { TEST_SEED } from '../src/testing/seeded-sample.ts';
 import { findBrowser, thisMachine } from './find-browser.ts';
 import { serveBuiltSite } from './server.ts';
 
-/** Finds a Chromium and serves `dist/`. The workers learn of both from the environment. */
+/** Finds a Chromium and serves `dist/`. Environment variables tell Playwright's workers about both. */
 export default async function globalSetup(): Promise<() => Promise<void>> {
   if (!existsSync('dist/sw.js')) throw new Error('There is no build: run `npm run build` first.');
   const finding = await findBrowser(thisMachine());

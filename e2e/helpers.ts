@@ -80,7 +80,7 @@ export async function openSendForm(page: Page): Promise<Locator> {
   return page.locator('.composer');
 }
 
-/** A run with this many servers, whose client does nothing by itself or writes about every `interval` milliseconds. */
+/** A run whose client writes about every `interval` milliseconds, or never if that's 0. */
 export function quietRun(seed = 3, servers = 5, interval = 0): Run {
   const config = defaultRunConfig(servers);
   return createRaftRun(seed, { ...config, clients: { ...config.clients, interval: interval * MILLISECOND } });
@@ -95,12 +95,12 @@ export function withWrites(run: Run, ...milliseconds: number[]): Run {
   return { ...run, actions };
 }
 
-/** The part of an address that opens a run at an instant, paused. */
+/** The URL hash that opens a run, paused at the given time. */
 export function linkTo(run: Run, milliseconds: number): string {
   return `#run=${encodeRun(run)}&t=${milliseconds}`;
 }
 
-/** Opens an address as a first visit; the sandbox by default. */
+/** Opens a URL hash as if on a first visit. The default is the sandbox. */
 export async function openPage(page: Page, hash = '#play'): Promise<void> {
   if (page.url() !== 'about:blank') await page.goto('about:blank');
   await page.goto(`./${hash}`);
@@ -117,13 +117,13 @@ export async function goTo(page: Page, hash: string): Promise<void> {
     }, hash);
 }
 
-/** Opens a run paused at an instant. Simulating it may take some frames. */
+/** Opens a run paused at the given time, and waits for the simulation to reach it. */
 export async function openAt(page: Page, run: Run, milliseconds: number): Promise<void> {
   await openPage(page, linkTo(run, milliseconds));
   await expect.poll(() => displayedTime(page)).toBe(milliseconds);
 }
 
-/** Saved settings for the page to start with. */
+/** Stores these settings before the page starts. */
 export async function presetSettings(page: Page, settings: Record<string, unknown>): Promise<void> {
   await page.addInitScript((kept) => {
     if (location.protocol === 'about:') return;
@@ -164,7 +164,7 @@ export async function displayedTime(page: Page): Promise<number> {
   });
 }
 
-/** The virtual time in the address, in milliseconds. */
+/** The virtual time in the URL, in milliseconds. */
 export function timeInAddress(page: Page): number {
   return Number(/&t=([\d.]+)/.exec(page.url())?.[1] ?? Number.NaN);
 }
@@ -197,7 +197,7 @@ export async function descriptionOf(page: Page): Promise<string | null> {
   return region.textContent();
 }
 
-/** Everything that identifies the state at the playhead: the address, and the description of the cluster with its logs. */
+/** Everything that identifies the state at the play head: the URL, and the description of the cluster and its logs. */
 export async function pageState(page: Page): Promise<string> {
   const description = await descriptionOf(page);
   return `${page.url()}\n${description}`;
@@ -236,14 +236,14 @@ export async function playAtRealSpeed(page: Page): Promise<void> {
   await page.locator('#stage').focus();
 }
 
-/** Slows the page's thread down by this factor, so that the test can watch what happens; 1 ends it. */
+/** Slows the page's main thread by this factor, so that the test can watch what happens. Pass 1 to stop. */
 export async function throttleCpu(page: Page, rate: number): Promise<void> {
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate });
   if (rate === 1) await session.detach();
 }
 
-/** Opens something by name in the command list. */
+/** Runs a command by name from the command palette. */
 export async function runPaletteCommand(page: Page, name: string): Promise<void> {
   await page.keyboard.press('Control+k');
   const search = page.getByRole('combobox', { name: en.search.field });

@@ -1,4 +1,4 @@
-/** WebKit lays some boxes out differently, but only in a page that loads at a phone's size: resizing hides it. */
+/** WebKit lays out some boxes differently, but only if the page loads at a phone's size. Resizing hides the problem. */
 
 import { writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
@@ -33,7 +33,7 @@ function faultsOnPhone(selector: string): string[] {
     roots.flatMap((root) => [...root.querySelectorAll(wanted)]).filter((one) => one.getClientRects().length > 0);
   const heightOf = (one: Element | null) => one?.getBoundingClientRect().height ?? 0;
   if (all('[data-prerendered], [aria-busy=true]').length > 0) return ['it is loading'];
-  // Part by part, since a selector does not enter a figure's shadow root.
+  // Match each part separately, because a selector can't reach into a figure's shadow root.
   const has = (wanted: string) => roots.some((root) => root.querySelector(wanted) !== null);
   if (!selector.split(/ (?![^(]*\))/).every(has)) return [`it has no ${selector}`];
   return [

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 
 interface FocusStop {
   readonly name: string;
-  /** Whether it is entirely covered or out of sight. */
+  /** Whether the element is completely covered or off screen. */
   readonly hidden: boolean;
 }
 
@@ -27,7 +27,7 @@ export function describeFocus(): FocusStop | null {
   return { name: `${element.tagName} ${name} ${Math.round(place.x)} ${element.id}`, hidden: !isSeen };
 }
 
-/** The most that any page may have, and how many keys are sent before looking at what they reached. */
+/** The most tab stops that a page may have, and how many Tab presses are sent at once. */
 const STOPS_MAX = 200;
 const AT_ONCE = 20;
 
@@ -50,7 +50,7 @@ export async function walkTabOrder(page: Page): Promise<FocusStop[]> {
         session.send('Input.dispatchKeyEvent', { type: 'keyUp', ...key }),
       ]);
       await Promise.all(keys.flat());
-      // Keys pressed within a frame are not noted, but the frame is a stop.
+      // Key presses inside an iframe aren't recorded, but the iframe itself counts as a stop.
       const stops = await page.evaluate<(FocusStop | null)[]>(
         'document.activeElement?.tagName === "IFRAME" ? [...stops, lookAtFocus()] : stops',
       );

@@ -93,7 +93,7 @@ test('menus, command list and dialogs open by key, close with Esc and restore th
   await expect(serverLocator(page, 2)).toHaveAccessibleName(serverLabel(2, 'crashed'));
   await expect(serverLocator(page, 2)).toBeFocused();
 
-  // Keys typed while the list loads belong to the list: “s” would start the lecture.
+  // Keys typed while the palette is loading must go to the palette. Otherwise “s” would start the lecture.
   const bring = await delayRequests(page, /\/SearchDialog-[^/]*js$/);
   await page.keyboard.press('Control+k');
   await page.keyboard.type('settings');
@@ -217,7 +217,7 @@ interface FocusStop {
   readonly name: string;
   /** The part of the page that contains the element. */
   readonly region: string;
-  /** The focus is visible: the element or its surroundings look different without it. */
+  /** Whether the focus is visible, meaning that the element or its surroundings look different without it. */
   readonly seen: boolean;
   /** What covers the element, or a note that it's offscreen. Null if it's visible. */
   readonly cover: string | null;
@@ -292,7 +292,7 @@ test('keys typed while the search loads are for the search, also where frames co
   await expect(serverLocator(page, 1)).toBeVisible();
   const bring = await delayRequests(page, /\/SearchDialog-[^/]*js$/);
   await page.getByRole('button', { name: en.pages.search }).click();
-  // “s” would start the lecture.
+  // If the page handled these keys, “s” would start the lecture.
   await page.keyboard.type('split vott');
   await page.keyboard.press('Backspace');
   await page.keyboard.type('e');

@@ -25,7 +25,7 @@ const caption = (page: Page) => page.locator('.slide__caption p');
 const step = (page: Page) => page.locator('.slide__step strong');
 const nameField = (page: Page) => page.getByRole('textbox', { name: en.bookmark.nameLabel });
 
-/** Adds a bookmark, as a lecturer would. */
+/** Adds a bookmark, as an instructor would. */
 async function bookmark(page: Page, name: string, words: string, notes = ''): Promise<void> {
   await page.keyboard.press('m');
   await expect(nameField(page)).toBeFocused();
@@ -139,7 +139,7 @@ test('a lecturer adds bookmarks, presents them with a remote, and reloads in bet
   await expect(page.getByRole('button', { name: serverLabel(3, 'crashed') })).toHaveCount(0);
   expect(timeInAddress(page)).toBe(1200);
   await page.keyboard.press('q');
-  // The page runs on this computer, so it asks once for the address that others can use.
+  // The page is served from this computer, so it asks once for a URL that others can use.
   const address = page.getByRole('textbox', { name: en.lecture.qrAsk });
   await address.fill('localhost:5173');
   await address.press('Enter');
@@ -275,7 +275,7 @@ test('a lecturer collects steps, and takes them away as slides that live without
   }
   await colleague.getByRole('link', { name: en.lectureEditor.back }).click();
   await expect(colleague.getByRole('list', { name: en.lectureEditor.list }).getByRole('listitem')).toHaveCount(1);
-  // An address that names something unknown.
+  // Open a URL that names something unknown.
   await colleague.goto(`${link.split('#')[0]}#course=nothing`);
   await expect(colleague.getByRole('heading', { name: startingWith(en.teach.noCourse) })).toBeVisible();
   await colleague.goto(`${link.split('#')[0]}#sheet=near-tie.1,nothing`);
@@ -304,7 +304,7 @@ test('a lecturer collects steps, and takes them away as slides that live without
   await expect(
     deck.frameLocator('iframe >> nth=0').getByRole('button', { name: serverLabel(4, 'candidate') }),
   ).toBeVisible();
-  // A live cluster would be printed in pieces.
+  // The print view uses pictures, because a live cluster would be split across pages.
   await deck.goto(`${pathToFileURL(info.outputPath('index.html')).href}?print-pdf`);
   await expect(deck.locator('.pdf-page img').first()).toBeVisible();
   await expect(deck.locator('iframe')).toHaveCount(0);
@@ -377,7 +377,7 @@ test('exercises are printed two on a page, on any paper', async ({ page }) => {
     [2, '72 ms'],
   ] as const)
     await expect(page.locator('.exercise').nth(number)).toContainText(time);
-  // Two sheets of four, and their solutions.
+  // There are two sheets of four questions, plus their solutions.
   for (const format of ['A4', 'Letter']) expect(await countPages(page, format), format).toBe(6);
 });
 

@@ -52,7 +52,7 @@ test('a server is added, catches up without a vote, and votes', async ({ page })
   const address = page.url();
   await openPage(page, address.slice(address.indexOf('#')));
   await expect(serverLocator(page, 4)).toHaveAccessibleName(serverLabel(4, 'follower'));
-  // At a time before the server is added, its place in the picture is empty.
+  // Before the server is added, its place in the picture is empty.
   await openPage(page, address.slice(address.indexOf('#')).replace(/&t=.*/, '&t=800'));
   await expect(serverLocator(page, 3)).toBeVisible();
   await expect(serverLocator(page, 4)).toHaveCount(0);

@@ -22,7 +22,7 @@ test.use({ drawers: ['timeline', 'inspector', 'clients'] });
 
 const words = (page: Page): Locator => page.getByRole('region', { name: en.app.regions.describe });
 
-/** The reachable messages in the picture. */
+/** The messages in the picture that are exposed as buttons. */
 const messages = (page: Page): Locator =>
   page.getByRole('button', {
     name: matching(

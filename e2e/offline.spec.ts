@@ -31,7 +31,7 @@ const test = base.extend<{ site: { folder: string; host: StaticHost } }>({
   },
 });
 
-/** Errors of the page. */
+/** Collects the page's errors. */
 function complaintsOf(page: Page): string[] {
   const complaints: string[] = [];
   page.on('pageerror', (error) => complaints.push(error.message));
@@ -178,7 +178,7 @@ async function hostOf(folder: string): Promise<StaticHost> {
   return host;
 }
 
-/** Turns the build in the folder into a later one: every file has another name, and each page another title. */
+/** Turns the build in the folder into a newer one, by renaming every file and changing each page's title. */
 async function renew(folder: string): Promise<void> {
   const parts = new Set(readdirSync(join(folder, 'assets')));
   const renamed = (name: string) => name.replace(/(\.\w+)$/, '-newer$1');
@@ -389,7 +389,7 @@ test.describe('with the service worker', () => {
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
     expect(await buildsIn(page)).toEqual(['older']);
 
-    // The shared page of a scenario leads to it, in the saved language.
+    // A scenario's share page redirects to the scenario, in the saved language.
     await other.goto(`${host.url}s/figure-8.html`);
     await expect(other.locator('[data-server]')).toHaveCount(5);
     expect(other.url()).toContain(`${host.url}#`);
@@ -399,7 +399,7 @@ test.describe('with the service worker', () => {
       `${host.url}s/figure-8.zh.html`,
     );
 
-    // Once the last page of the old build is closed, it is deleted; the new one is complete offline.
+    // Once the last page of the old build closes, that build is deleted, and the new one works fully offline.
     await page.reload();
     await expect.poll(() => cachesOf(page)).toBe(1);
     host.reachable = false;

@@ -19,15 +19,15 @@ test.use({ viewport: { width: 1280, height: 720 }, drawers: ['timeline', 'client
 /** Selectors of the parts that must be visible at once without covering each other. */
 const PARTS = ['.head', '.stage-pane', '.client', '.why', '.transport', '.time__picture'];
 
-/** In the projector theme everything is larger, and the drawers below the first may be out of sight. */
+/** In the projector theme everything is larger, so the drawers below the first may be off screen. */
 const PARTS_PROJECTED = PARTS.filter((part) => part !== '.client');
 
-/** Smallest text that an audience can read, in pixels of a screen of 1920 × 1080. */
+/** The smallest text that an audience can read, in pixels on a 1920 × 1080 screen. */
 const HALL_TEXT = 21;
 
-/** Layout faults: parts out of sight, overlapping parts, truncated text. */
+/** Lists layout problems: parts that are off screen or overlap, and truncated text. */
 async function layoutFaults(page: Page, expected: readonly string[] = PARTS): Promise<string[]> {
-  // Some parts load after the first picture.
+  // Some parts load after the first render.
   for (const part of expected) await expect(page.locator(part).first()).toBeAttached();
   return page.evaluate((parts) => {
     const { innerWidth: width, innerHeight: height } = window;
@@ -63,7 +63,7 @@ async function layoutFaults(page: Page, expected: readonly string[] = PARTS): Pr
   }, expected);
 }
 
-/** Texts in the picture that leave it, or overlap those of another server. */
+/** The labels that extend outside the picture or overlap another server's. */
 function stageFaults(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const stage = document.querySelector('.stage-svg')?.getBoundingClientRect();
@@ -96,7 +96,7 @@ function smallTexts(page: Page, least: number): Promise<string[]> {
       const own = [...element.childNodes].some((node) => node.nodeType === 3 && node.textContent?.trim() !== '');
       const isSeen = element.closest('.unseen, .skip') === null && element.getClientRects().length > 0;
       if (!own || !isSeen) return false;
-      // The factor by which an element is scaled: its size on the screen compared with its own.
+      // Multiply the ancestors' zoom factors to get the element's scale on screen.
       let zoom = 1;
       for (let at: Element | null = element; at !== null; at = at.parentElement) {
         zoom *= Number(getComputedStyle(at).zoom) || 1;
@@ -118,7 +118,7 @@ for (const servers of [3, 9]) {
     await page.keyboard.press('c');
     await expect(page.getByRole('button', { name: en.app.few.restart(2) })).toBeVisible();
     expect(await layoutFaults(page, [...PARTS, '.few'])).toEqual([]);
-    // The timeline does not cut the state of a server off.
+    // The timeline doesn't cut off the server's state.
     for (const name of [en.app.tools.names.clients, en.app.tools.names.inspector]) await toggleTool(page, name);
     expect(await layoutFaults(page, ['.stage-pane', '.inspector', '.time__picture'])).toEqual([]);
   });

@@ -25,7 +25,7 @@ const LIMIT = 6_200_000;
 let folder = '';
 const run = (command: string, args: string[], cwd = folder) =>
   execFileSync(command, args, { cwd, encoding: 'utf8', stdio: 'pipe' });
-/** On Windows `npm` is a script for the shell, so this runs the program behind it, which `npm run` names. */
+/** On Windows, `npm` is a shell script, so this runs the program behind it, whose path `npm run` provides. */
 const npm = (args: string[], cwd = folder) => {
   const program = process.env.npm_execpath;
   return program === undefined ? run('npm', args, cwd) : run(process.execPath, [program, ...args], cwd);
@@ -193,7 +193,7 @@ const OPTIONS = {
 
 const PROPS = `{ scenario: 'split-vote', views: ['cluster'] as const }`;
 
-/** The frame that the server rendered is ready before the app starts, as on a slow network. */
+/** Makes the app wait until the server-rendered iframe is ready, as could happen on a slow network. */
 const WAIT = `ready = new Promise((done) => addEventListener('message', ({ data }) => data.type === 'ready' && done()))`;
 
 const RENDER = `import { createRoot, hydrateRoot } from 'react-dom/client';

@@ -87,7 +87,7 @@ test('the most important controls are at least 44 pixels large and not covered',
   await expectLarge(page.getByRole('button', { name: en.app.header.menu }));
   for (const id of [1, 2, 3, 4, 5]) await expectLarge(serverLocator(page, id));
 
-  // After an action in the past, a button says that the old future is kept, and does not cover the controls.
+  // After an action in the past, a button says that the old future was saved, and it doesn't cover the controls.
   const actions = page.getByRole('group', { name: en.app.few.label });
   await actOnServer(page, 1, en.commands.crash.states![0]);
   await expect(page.locator('.slot').getByRole('status').getByRole('button')).toBeVisible();
@@ -104,7 +104,7 @@ test('touch is enough to cut and heal the network, write, and crash the leader',
     await expectLarge(button);
     expect((await button.boundingBox())?.y).toBeGreaterThan(844 / 2);
   }
-  // Otherwise the browser would go back to the previous page.
+  // Without this setting, a horizontal swipe would make the browser go back a page.
   const over = await page.evaluate(() => getComputedStyle(document.documentElement).overscrollBehaviorX);
   expect(over).toBe('none');
 
@@ -253,7 +253,7 @@ test('time is scrubbed by touch', async ({ page, context }) => {
   expect(await page.evaluate(() => window.scrollX)).toBe(0);
 
   const before = timeInAddress(page);
-  // Even right after a drag.
+  // A tap works even right after a drag.
   await page
     .getByRole('group', { name: en.app.transport.label })
     .getByRole('button', { name: en.app.transport.forward })
@@ -324,7 +324,7 @@ test('what became of requests is in sight beside their clients, however long the
 /** A phone, and a desktop window at 400% zoom minus its scrollbar. */
 const WIDTHS = [390, 303];
 
-/** Parts that extend beyond the sides at any of the widths. */
+/** Expects nothing to extend past the sides of the window at any of the widths. */
 async function expectWithin(page: Page, what: string, inner?: Locator): Promise<void> {
   for (const width of WIDTHS) {
     await page.setViewportSize({ width, height: 700 });

@@ -1,7 +1,7 @@
 /**
- * Draws the pictures for link previews into `public/preview`: a scenario, chapter or question at its own instant, with its name
- * in each language. Run `npm run previews` only for a release. The pictures are committed, so that a build needs no
- * browser.
+ * Draws the link preview images into `public/preview`. Each shows a scenario, chapter, or question at a representative
+ * moment, with its name in each language. Run `npm run previews` only for a release. The images are committed, so that
+ * a build doesn't need a browser.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { type Browser, chromium, type Page } from '@playwright/test';
@@ -30,7 +30,7 @@ const FOLDER = 'public/preview';
 interface Subject {
   /** The file name without its extension. */
   readonly name: string;
-  /** The address that shows it, from `#` on. */
+  /** The URL hash that shows the subject. */
   readonly hash: string;
   readonly titles: readonly string[];
 }
@@ -63,7 +63,7 @@ export async function main(argv: string[]): Promise<number> {
   return 0;
 }
 
-/** The instant with the most to see: messages, crashes, cuts, and above all two leaders. */
+/** The time with the most to see: messages, crashes, partitions, and above all two leaders. */
 function richest(run: Run, until: Microseconds): Microseconds {
   const cluster = createRaftCluster(run);
   let best = { time: until, worth: -1 };

@@ -100,7 +100,7 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
   await expect(papers).toHaveCount(4);
   await expect(papers.first()).toContainText(en.electionsChallenges['first-candidate'].parts.first);
   await expect(papers.first().getByRole('link')).toHaveCount(0);
-  // Seven servers leave no room beside them for the times that the question is about.
+  // With seven servers, there's no room beside them for the times that the question is about, so they're listed.
   await expect(papers.nth(1)).toContainText('S6 136 ms');
   await expect(papers.last().getByRole('link', { name: en.worksheet.watchHere })).toHaveCount(4);
   expect(await accessibilityViolations(page)).toEqual([]);
@@ -110,7 +110,7 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
   for (const name of ['S2', en.challenges.choices.yes, en.challenges.skip])
     await page.getByRole('button', { name, exact: true }).click();
   await page.getByRole('button', { name: en.worksheet.quiz.next }).click();
-  // It goes on where it was left.
+  // After a reload, the quiz resumes where it left off.
   await page.reload();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(en.worksheet.quiz.step(2, 4));
   expect(await accessibilityViolations(page)).toEqual([]);
@@ -131,7 +131,7 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
   await expect(page).toHaveURL(/#story=paxos&cue=/);
   await expect(page.locator('.step-progress')).toHaveAttribute('aria-valuenow', '2');
 
-  // From the browser's menu, the whole window is printed, not what fits on a sheet of it.
+  // Printing from the browser's menu must shrink the layout to fit the sheet, so that nothing is cut off.
   await page.emulateMedia({ media: 'print' });
   await expect(async () => {
     await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
@@ -179,7 +179,7 @@ test('a protocol speaks in its own words from the first picture on', async ({ pa
       address,
     ).toEqual([]);
   }
-  // A run of Raft without one of its rules is opened while the texts of Paxos are still in use.
+  // Open a Raft run with a rule off while the Paxos texts are still in use.
   await page.evaluate("location.hash = '#question=paxos'");
   await expect(page.getByRole('heading', { name: /Paxos/ }).first()).toBeVisible();
   await page.evaluate("location.hash = '#question=lying-disk'");

@@ -142,7 +142,7 @@ test('the handout has about three rows of pictures on a page, and prints what th
   const tops = await page
     .locator('.handout__picture')
     .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().top));
-  // The summaries take the place of a row, and the pseudocode has a page of its own.
+  // The bounds allow for the summaries, which each take up a row, and for the pseudocode, which has its own page.
   expect(new Set(tops).size / (pages - 1)).toBeGreaterThan(2.75);
   expect(tops.length / new Set(tops).size).toBeGreaterThan(1.7);
 });

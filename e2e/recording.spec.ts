@@ -143,7 +143,7 @@ test('a long recording shows its progress and can be cancelled, and nothing is l
   const text = longTrace();
   expect(text.length).toBeGreaterThan(4_000_000);
   await page.keyboard.press('Shift+O');
-  // Read from disk, because the page itself would have to decode data passed by the test, and it is slowed down.
+  // Use a file on disk, because the throttled page would otherwise have to decode the data that the test passes in.
   const file = test.info().outputPath('long.jsonl');
   writeFileSync(file, text);
   const chooser = page.locator('input[type=file]');

@@ -142,7 +142,7 @@ test.describe('with reduced motion', () => {
     await notice.getByRole('button', { name: en.notices.play }).click();
     await expect.poll(() => displayedTime(page)).toBeGreaterThan(280);
     const { places, times } = await page.evaluate(() => window.marks());
-    // A message stands still between two events, of which an election has about twenty.
+    // A message only moves when an event happens, and an election has about twenty events.
     expect(places.length).toBeGreaterThan(3);
     expect(Math.max(...places)).toBeLessThan(12);
     // The clock jumps from event to event instead of advancing a little in each frame.
@@ -158,7 +158,7 @@ declare global {
   }
 }
 
-/** Runs in the page: counts the places of each message, and the times shown. */
+/** Runs in the page. Counts the positions at which each message is drawn, and records the times shown. */
 function watchMarks(): void {
   const places = new Map<string, Set<string>>();
   const times: number[] = [];

@@ -50,7 +50,7 @@ test('the cost of a liveness rule is measured on request', async ({ page }) => {
   await expect(rules.getByText(matching(en.dialogs.rules.measured('leaderless', ANY, null)))).toBeVisible();
   await expect(rules.getByText(en.dialogs.rules.runs(20))).toBeVisible();
   await expect(cost).toHaveCount(5);
-  // Links that the panel has scrolled away look like hidden skip links.
+  // Axe mistakes links that are scrolled out of the panel's view for hidden skip links.
   expect(await accessibilityViolations(page, { except: ['skip-link'] })).toEqual([]);
 });
 

@@ -1,4 +1,6 @@
-/** The sandbox stays calm: controls keep their places, one text speaks at a time, and gestures do what they show. */
+/**
+ * The sandbox stays calm: controls don't move, only one message shows at a time, and gestures do what they indicate.
+ */
 import type { Page } from '@playwright/test';
 import { type Action, MILLISECOND, type Run, withRecordedAction } from '../src/engine/sim';
 import { seededRandomBetween } from '../src/engine/utils';
@@ -23,7 +25,7 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
-/** S1 leads five servers from about 50 ms on. */
+/** A run of five servers in which S1 is the leader from about 50 ms on. */
 const runWith = (...actions: (readonly [milliseconds: number, action: Action])[]): Run =>
   [[20, { type: 'expireTimer', server: 1 }] as const, ...actions].reduce(
     (run, [at, action]) => withRecordedAction(run, at * MILLISECOND, action),
@@ -32,7 +34,7 @@ const runWith = (...actions: (readonly [milliseconds: number, action: Action])[]
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-/** Runs in the page: the places of the controls, and the pairs of visible texts that overlap. */
+/** Runs in the page. Returns the positions of the controls, and the pairs of visible texts that overlap. */
 function survey() {
   const controls = [...document.querySelectorAll('.few .button, .transport .button, .sandbox__words')].map((one) => {
     const { x, y, width, height } = one.getBoundingClientRect();

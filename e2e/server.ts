@@ -4,7 +4,7 @@ import { axeSource } from './hosts/serve.ts';
 /** A sub-path, because the built page must work under any. */
 const BASE = '/raftarium/';
 
-/** Their names change with their content, so a browser may keep them, as it does on real hosts. */
+/** Lets the browser cache the assets, as real hosts do, because their names change with their content. */
 const keepAssets: Plugin = {
   name: 'keep-assets',
   configurePreviewServer: ({ middlewares }) => {
@@ -15,7 +15,7 @@ const keepAssets: Plugin = {
   },
 };
 
-/** The accessibility checker: a browser reads it from here in a tenth of the time that sending it takes. */
+/** Serves axe, which a browser can load in a tenth of the time that it takes to inject it. */
 const serveAxe: Plugin = {
   name: 'serve-axe',
   configurePreviewServer: ({ middlewares }) => {
@@ -28,7 +28,7 @@ const serveAxe: Plugin = {
   },
 };
 
-/** `phone.html?ADDRESS` shows a page at the size of an iPhone's, which no window of WebKitGTK can have. */
+/** `phone.html?URL` shows a page in an iPhone-sized frame, because a WebKitGTK window can't be that small. */
 const servePhone: Plugin = {
   name: 'serve-phone',
   configurePreviewServer: ({ middlewares }) => {
@@ -48,7 +48,7 @@ const serveNoIcon: Plugin = {
   },
 };
 
-/** Serves the built page for the journeys, under a sub-path and with no policy but its own. */
+/** Serves the built page for the browser tests, under a sub-path and with no Content Security Policy but its own. */
 export async function serveBuiltSite(): Promise<{ url: string; close: () => Promise<void> }> {
   const server = await preview({
     configFile: false,

@@ -4,16 +4,16 @@
  */
 import { type BrowserContext, test as base, type CDPSession, type Disposable, type Page } from '@playwright/test';
 
-/** What the last journey left, and the options of the browser that it asked for. */
+/** The browser context from the previous test, and the options that it was created with. */
 let kept: { context: BrowserContext; options: string } | undefined;
 
-/** What a journey adds to a tab, and what outlives the page that is open. */
+/** The things that a test adds to a tab and that outlive the open page, so they have to be cleaned up. */
 interface Additions {
   readonly scripts: Disposable[];
   readonly sessions: CDPSession[];
 }
 
-/** Lists what a method returns. */
+/** Wraps a method so that its results are collected in `list`. */
 function listing<Args extends unknown[], Result>(list: Result[], method: (...args: Args) => Promise<Result>) {
   return async (...args: Args): Promise<Result> => {
     const result = await method(...args);
@@ -37,7 +37,7 @@ async function cleanUp(context: BrowserContext, page: Page, { scripts, sessions 
   for (const session of sessions) await session.detach().catch(() => {});
   await page.unrouteAll({ behavior: 'ignoreErrors' });
   await context.clearPermissions();
-  // Has no script of its own that could save something on the way out.
+  // Clear storage from a URL on this origin that runs no script, so that nothing is saved again on the way out.
   await page.goto('./redirect.js');
   await page.evaluate(() => {
     localStorage.clear();
@@ -76,7 +76,7 @@ export const test = base.extend({
     if (viewport) await page.setViewportSize(viewport);
     const additions = additionsTo(context, page);
     await use(page);
-    // The next journey after a failed one has a worker of its own.
+    // After a failure, Playwright starts a new worker, so there's no need to clean up.
     if (page.isClosed() || journey.status !== journey.expectedStatus) return;
     await cleanUp(context, page, additions);
     const { reducedMotion = null, forcedColors = null, contrast = null } = contextOptions;

@@ -1,4 +1,6 @@
-/** The story from a reader's view: by keyboard, by touch, in all languages, into the sandbox and back. */
+/**
+ * Tests a story from a reader's point of view: by keyboard, by touch, in all languages, and to the sandbox and back.
+ */
 import type { Page } from '@playwright/test';
 import { runnerImport } from 'vite';
 import { CHAPTERS, captionValuesAt, chapterTextsId, clusterAtStep, locateSteps } from '../src/content/chapters';
@@ -30,7 +32,7 @@ interface Said {
   readonly caption: string;
 }
 
-/** The texts of a chapter at each stop. */
+/** The texts of a chapter at each step. */
 async function saidIn(id: string, language: Language): Promise<readonly Said[]> {
   const entry = CHAPTERS.find((one) => one.id === id);
   if (entry === undefined) throw new Error(`there is no chapter ${id}`);
@@ -49,7 +51,7 @@ async function saidIn(id: string, language: Language): Promise<readonly Said[]> 
   }));
 }
 
-/** Parts that are out of sight, truncated or overlapping. */
+/** Lists the parts that are off screen, truncated, or overlapping. */
 function layoutFaults(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const faults: string[] = [];
@@ -139,7 +141,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await expectStep(page, said[3], 3);
     await waitForPaint(page);
     expect(await descriptionOf(page)).toBe(before);
-    // A press during a move finishes it, and a step can be played again.
+    // Pressing Next during an animation finishes it, and a step can be replayed.
     for (let i = 0; i < 3; i++) await pressNext(page, i);
     await expectStep(page, said[5], 5);
     await chooseFromMenu(page, en.tour.more, en.pages.story.again);
@@ -207,7 +209,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.keyboard.press('4');
     await page.keyboard.press('c');
     await expect(serverLocator(page, 4)).toHaveAccessibleName(inState('crashed'));
-    // The reader has not changed the future of the run.
+    // No branch is saved, because taking over dropped the run's later actions.
     await expect(page.getByText(matching(en.notices.branchKept({ name: ANY_TEXT })))).toBeHidden();
     // This chapter hides the logs, but they appear when the reader sends a write.
     const slots = page.locator('[data-cell]');
@@ -250,7 +252,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.getByRole('button', { name: zh.languageMetadata.switchTo }).click();
     const [first] = await saidIn('snapshots', 'zh-CN');
     await expectStep(page, first, 0);
-    // A large screen is often a projector, but only lecturers are offered the lecture.
+    // A large screen is often a projector, but only instructors are offered the lecture.
     await page.setViewportSize({ width: 1920, height: 1080 });
     await expect(page.getByRole('link', { name: zh.commands.lecture.label })).toHaveCount(0);
     expect(await layoutFaults(page)).toEqual([]);
@@ -304,7 +306,7 @@ test.describe('on a phone', () => {
       expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
       if (!(await isAsking(page))) expect(await next.boundingBox()).toEqual(place);
       if (i + 1 === said.length) break;
-      // Two steps are played; the others need not be.
+      // Only the first steps need to be animated, so speed up the rest.
       if (i === 2) await emulateReducedMotion(page);
       // A tap right after a swipe counts too.
       if (i % 2 === 0) await next.tap();
@@ -327,7 +329,7 @@ test.describe('on a phone', () => {
     await expect(page.locator('.head__off')).toBeVisible();
     await page.getByRole('link', { name: en.pages.backToStory }).tap();
     await expect(page).toHaveURL(/#story=earlier-terms&cue=off$/);
-    // The last task is for an earlier cluster, which has all rules.
+    // The chapter's final task takes over an earlier cluster, which has all its rules on.
     await openPage(page, '#story=earlier-terms&cue=off-broken');
     await page.getByRole('button', { name: en.pages.story.takeOver }).tap();
     await expect(page.getByRole('main')).toContainText(en.earlierTermsChapter.tryIt);
@@ -341,7 +343,7 @@ test.describe('on a phone', () => {
 test('the longest caption of every chapter fits on one screen', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   for (const { id } of CHAPTERS) {
-    // Chinese captions are shorter.
+    // Checking English is enough, because the Chinese captions are shorter.
     const said = await saidIn(id, 'en');
     const longest = said.reduce((a, b) => (b.caption.length > a.caption.length ? b : a));
     // A step may show a diagram instead, which has no servers to wait for.

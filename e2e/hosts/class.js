@@ -1,4 +1,4 @@
-/** Keeps what the frame says, and asks it. */
+/** Records the embed's messages, and defines `ask`, which sends it a command and waits for the reply. */
 const heard = [];
 let count = 0;
 

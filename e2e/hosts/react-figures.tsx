@@ -1,4 +1,4 @@
-/** An app that owns a fenced block, and shows a `<Figure>` in the page's frame. */
+/** A React app that renders a fenced block, and shows a `<Figure>` inside the page's iframe. */
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
 import { createRoot } from 'react-dom/client';

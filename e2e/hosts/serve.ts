@@ -1,4 +1,4 @@
-/** Pages of other people that hold embeds: served from another site than the built page. */
+/** Serves third-party pages that contain embeds, from a different site than the built page. */
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
@@ -31,7 +31,7 @@ export interface ServedSite {
   close(): void;
 }
 
-/** The accessibility checker, which a page loads faster than a test can send it. */
+/** The source of axe, which a page can load faster than a test can inject it. */
 export function axeSource(): string {
   return readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 }
@@ -65,7 +65,7 @@ async function listen(prefix: string, answer: (path: string) => Promise<HttpAnsw
     (inside === null ? Promise.reject(new Error('not here')) : answer(inside)).then(
       ({ body, policy }) => {
         response.setHeader('Content-Type', TYPES[extname(path)] ?? (path === prefix ? TYPES['.html'] : 'text/plain'));
-        // Hashed names, which hosts let browsers keep.
+        // These files have hashed names, so real hosts let browsers cache them.
         if (/^(assets|embed)\//.test(inside ?? '')) response.setHeader('Cache-Control', 'max-age=31536000, immutable');
         if (policy !== undefined) response.setHeader('Content-Security-Policy', policy);
         response.end(body);

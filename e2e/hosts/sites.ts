@@ -1,4 +1,4 @@
-/** Serves the built page and the host pages during the journeys of a file. */
+/** Serves the built page and the host pages for the tests in one file. */
 import { test } from '@playwright/test';
 import { type ServedSite, serveBuild, serveHosts } from './serve';
 
