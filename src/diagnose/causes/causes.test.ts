@@ -1,4 +1,4 @@
-/** Common mistakes, each in its own recording, and valid runs without any. */
+/** Tests that common mistakes are found, each in its own recording, and that correct runs are reported as clean. */
 import { describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../../content/scenarios';
 import { type Run, SECOND } from '../../engine/sim';
@@ -11,7 +11,7 @@ import { findImplementationMistakes } from '.';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Records what three servers do, S0 to S2. */
+/** Builds a recording of three servers, S0 to S2. */
 class Story {
   readonly lines: string[] = ['{"v":"raft-trace/1","kind":"header","t":0,"nodes":["S0","S1","S2"]}'];
   private time = 0;
@@ -32,7 +32,7 @@ class Story {
     return this.line({ node, kind: 'change', state });
   }
 
-  /** A request that arrives, the state change, and the response; if omitted, it never arrives. */
+  /** Records a request, the receiver's state change, and its response. Without `answer`, no response is sent. */
   call(from: string, to: string, type: string, request: Fields, state: Fields, answer?: Fields): this {
     const id = ++this.ids;
     this.line({ node: from, kind: 'send', msg: { id, type, from, to, ...request } });
@@ -69,7 +69,7 @@ class Story {
     return this.stands(server, term).votes(voter, server, term, last).is(server, { role: 'leader' });
   }
 
-  /** Entries of these terms after an entry of the leader, and the follower's resulting log. */
+  /** Records a successful AppendEntries. `entries` and `log`, the follower's resulting log, are lists of terms. */
   appends(
     [leader, follower]: readonly [string, string],
     term: number,
@@ -121,7 +121,7 @@ const again = (story: Story, times: number, ms: number, more: (i: number) => unk
 
 const HEARTBEAT = { term: 1, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };
 
-/** S0 sends so many heartbeats. */
+/** Makes S0 send the given number of heartbeats. */
 const idle = (story: Story, times: number): Story =>
   again(story, times, 96, () => story.call('S0', 'S1', 'AppendEntries', HEARTBEAT, {}, { success: true }));
 
@@ -596,7 +596,10 @@ function mistakesIn(run: Run, until: number) {
   return findImplementationMistakes(decoded.recording);
 }
 
-/** Raft assumes that disks last, so a server that comes back empty is rightly blamed. */
+/**
+ * Whether a run follows all of Raft's rules. Raft assumes that disks keep their data, so a server that restarts with an
+ * empty disk is correctly reported as a mistake.
+ */
 const isSound = ({ config, actions }: Run): boolean =>
   config.options.off.length === 0 && actions.every(({ action }) => !['setOptions', 'wipe'].includes(action.type));
 
@@ -620,7 +623,7 @@ test('whoever takes the term of another leader and goes on leading breaks Electi
   const broken = (story: Story) => buildLogReport(read(story)).groups[0].broken.map(({ text }) => text);
   const beats = (story: Story) => story.lose('S0', 'S1', 'AppendEntries', { ...HEARTBEAT, term: 2 });
   expect(broken(beats(heard({})))).toEqual(['S2 and S0 both led term 2']);
-  // One line may tell the term, and the next one the role.
+  // A recording may have the new term on one line and the new role on the next.
   expect(broken(heard({}).is('S0', { role: 'follower' }))).toEqual([]);
   expect(broken(heard({ role: 'follower' }))).toEqual([]);
 });

@@ -6,10 +6,10 @@ import type { FoundMistake, MistakeDetector, MistakeDetectorContext } from './mi
 /** A follower may commit only up to leaderCommit, and only entries that its leader has too. */
 export class FollowerCommitMistakeDetector implements MistakeDetector {
   private readonly notes: MistakeDetectorContext;
-  /** The highest leaderCommit that each server received; null if messages from before the recording arrive. */
+  /** The highest leaderCommit sent to each server. Null if some messages were sent before the recording began. */
   private readonly leaderCommits: Map<ServerId, LogIndex> | null;
 
-  /** The highest entry that a message has offered to each server. */
+  /** The index of the highest entry that has been sent to each server. */
   private readonly offered = new Map<ServerId, LogIndex>();
   private readonly pendingMistakes: FoundMistake[] = [];
 
@@ -46,7 +46,8 @@ export class FollowerCommitMistakeDetector implements MistakeDetector {
     const isKnown = own?.index === index && others?.index === index && own.term > 0 && others.term > 0;
     if (leader === undefined || !isKnown || own.term === others.term) {
       const told = Math.max(this.leaderCommits?.get(server) ?? 0, after.snapshot?.last.index ?? 0);
-      // A leader commits by itself, and this one may have led before the recording or before its role was recorded.
+      // A leader commits without being told to, and this server may have been the leader before the recording began or
+      // before its role was recorded.
       const hasLed = [before, after].some(
         (state) => state.currentTerm === 0 || this.notes.mayHaveLed(server, state.currentTerm),
       );
@@ -67,7 +68,10 @@ export class FollowerCommitMistakeDetector implements MistakeDetector {
     });
   }
 
-  /** Detects entries that no leader sent. Those of terms without a recorded election may predate the recording. */
+  /**
+   * Detects entries that no leader sent. Skips entries from terms with no recorded election, because they may have been
+   * sent before the recording began.
+   */
   private grown(server: ServerId, before: ServerSummary, after: ServerSummary, at: Microseconds): void {
     const { index, term: entryTerm } = after.log;
     const isOffered = index <= (this.offered.get(server) ?? 0);
@@ -93,14 +97,14 @@ export class FollowerCommitMistakeDetector implements MistakeDetector {
 /** Checks the order in which entries are applied, and that snapshots hold only applied ones. */
 export class ApplyOrderMistakeDetector implements MistakeDetector {
   private readonly notes: MistakeDetectorContext;
-  /** The indexes applied individually by a transition, given its number. */
+  /** Returns the indexes of the entries that a transition applied one by one, given its sequence number. */
   private readonly appliedIn: (seq: number) => readonly LogIndex[];
   private readonly last = new Map<ServerId, LogIndex>();
-  /** The next entry that a stopped process would have applied, and still may. */
+  /** The next index that each server would have applied when it crashed. Its old process may still apply it. */
   private readonly late = new Map<ServerId, LogIndex>();
   /** The first entry that each server skipped. Null if it kept applying, since the recording may just lack a line. */
   private readonly skipped = new Map<ServerId, FoundMistake | null>();
-  /** The last indexes of a server's snapshots, and of those sent to it. */
+  /** The last included index of every snapshot that each server took or was sent. */
   private readonly bases = new Map<ServerId, Set<LogIndex>>();
 
   constructor(notes: MistakeDetectorContext, appliedIn: (seq: number) => readonly LogIndex[]) {

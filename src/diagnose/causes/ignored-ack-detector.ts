@@ -1,4 +1,4 @@
-/** Leaders that ignore their followers' responses, and servers that do not apply committed entries. */
+/** Detects leaders that ignore their followers' responses, and servers that don't apply committed entries. */
 import { entryAt, isQuorum, type LogIndex, type ServerId, type Term } from '../../engine/cluster-model';
 import type { AppendEntries } from '../../engine/raft';
 import type { Microseconds, SimulatedCluster, Transition } from '../../engine/sim';
@@ -17,13 +17,13 @@ interface PendingCommit {
   readonly since: Microseconds;
 }
 
-/** Number of rejections of the same request that counts as a mistake. */
+/** It counts as a mistake if a leader keeps sending a request that has been rejected this many times. */
 const MIN_REPEATED_REJECTIONS = 5;
 
 export class IgnoredAckDetector {
   private readonly notes: MistakeDetectorContext;
   private readonly patience: Microseconds;
-  /** What followers have confirmed, by leader and term. */
+  /** The highest index that each follower has acknowledged, by leader and term. */
   private matches = new Map<string, Map<ServerId, LogIndex>>();
   private readonly refusals = new Map<string, Refusal>();
   /** Entries that a majority stores but the leader does not commit, and committed entries that are not applied. */
@@ -37,7 +37,7 @@ export class IgnoredAckDetector {
     this.patience = patience;
   }
 
-  /** Ends all waiting: progress was made, or is no longer expected. */
+  /** Reports any stall that has already lasted too long, and starts measuring again. */
   clear(at: Microseconds): void {
     for (const server of [...this.uncommitted.keys()]) this.wait('neverCommits', server, null, at);
     for (const server of [...this.unapplied.keys()]) this.wait('neverApplies', server, null, at);
@@ -48,7 +48,7 @@ export class IgnoredAckDetector {
     if (server === null || after === null) return;
     for (const packet of this.notes.sent) {
       if (packet.type !== 'AppendEntries') continue;
-      // The leader did lower nextIndex, even if this message gets lost.
+      // Count this as lowering nextIndex, even if the message gets lost.
       const { to, term, prevLogIndex } = packet;
       const key = `${server} ${to} ${term}`;
       if (prevLogIndex < (this.refusals.get(key)?.index ?? 0)) this.refusals.delete(key);
@@ -101,7 +101,7 @@ export class IgnoredAckDetector {
     all.set(follower, Math.max(index, all.get(follower) ?? 0));
   }
 
-  /** The first entry of its own term that the leader could commit and has not. */
+  /** The leader's first uncommitted index, if a majority has acknowledged an uncommitted entry from its term. */
   private ready(
     server: ServerId,
     { commitIndex, currentTerm, log, configuration }: NonNullable<Transition['after']>,
@@ -123,8 +123,8 @@ export class IgnoredAckDetector {
     const { id, from: leader, to: follower, term, prevLogIndex: index } = request;
     const key = `${leader} ${follower} ${term}`;
     const known = this.refusals.get(key);
-    // A late rejection of a request sent before the first rejection is not counted: the leader could not know yet.
-    // If the follower rejects an entry that it has acknowledged, the leader is right to insist.
+    // Don't count the rejection of a request that was sent before the leader saw the first rejection. And if the
+    // follower rejects an entry that it has already acknowledged, the leader is right to insist.
     const isConfirmed = index <= (this.matches.get(`${leader} ${term}`)?.get(follower) ?? 0);
     if (index === 0 || isConfirmed || (known !== undefined && (this.notes.sentAt.get(id) ?? 0) <= known.since)) return;
     if (known !== undefined && index >= known.index) {

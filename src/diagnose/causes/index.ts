@@ -1,4 +1,4 @@
-/** Finds the servers' mistakes in a recording: the causes of violated properties and of missing progress. */
+/** Finds the implementation mistakes in a recording that explain safety violations and a lack of progress. */
 
 import type { Microseconds } from '../../engine/sim';
 import type { RecordingCaveatType } from '../../engine/trace/trace-types';
@@ -20,9 +20,9 @@ const MIN_STALL_TIMEOUTS = 8;
 
 /** Searches a recording in slices, for callers that must not block. */
 interface Search {
-  /** Continues up to a time. */
+  /** Searches the recording up to the given time. */
   advance(until: Microseconds): void;
-  /** Finishes. Returns the mistakes in order of time; only the first of each kind per server. */
+  /** Finishes the search and returns the mistakes in chronological order, only the first of each kind per server. */
   end(): FoundMistake[];
 }
 
@@ -30,7 +30,7 @@ export function findImplementationMistakes(recording: Recording): FoundMistake[]
   return createMistakeSearch(recording).end();
 }
 
-/** @param names of the servers for the result, if they differ from those of the recording */
+/** @param names the server names to use in the result, if they differ from those in the recording */
 export function createMistakeSearch(recording: Recording, names = recording.nodes): Search {
   const { steps, electionTimeout, remarks, isWhole, coverage } = recording;
   const notes = new MistakeDetectorContext((server) => names[server - 1] ?? `S${server}`, coverage);

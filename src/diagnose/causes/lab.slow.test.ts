@@ -1,4 +1,7 @@
-/** Recordings as `instrument` makes them, on a network like that of MIT's tester: slow, lossy, and never in order. */
+/**
+ * Tests recordings like the ones that `instrument` produces, on a network like that of MIT's tester, which delays,
+ * drops, and reorders messages.
+ */
 import { expect, test } from 'vitest';
 import { createSafetyMonitor, type SafetyMonitor } from '../../engine/invariants/safety-monitor';
 import { defaultRaftOptions, type RuleSwitch } from '../../engine/raft';
@@ -13,7 +16,7 @@ const LENGTH = 10 * SECOND;
 /** Fields that the tracer does not write. */
 const UNSEEN = new Set(['electionDeadline', 'nextIndex', 'matchIndex', 'votesGranted', 'lastApplied', 'logDelta']);
 
-/** Every other seed has a network that delays messages by up to 400 ms. */
+/** Records a run with random failures. Even seeds delay messages by up to 400 ms. */
 function record(seed: number, servers: number, off: readonly RuleSwitch[] = []): string[] {
   const run = chaosRun(seed, servers, LENGTH, { ...defaultRaftOptions(), noop: false, pipeline: true, off });
   const latency = { min: 0, max: (seed % 2 === 0 ? 400 : 27) * MILLISECOND };
@@ -83,7 +86,7 @@ test.each<[RuleSwitch, ImplementationMistake['type']]>([
   expect(found[0]).toBe(type);
 });
 
-/** Three servers that nothing disturbs. */
+/** A run of three servers on a fast, reliable network. */
 function calmRun(seed: number, config: Partial<Run['config']>): Run {
   const run = chaosRun(seed, 3, LENGTH, { ...defaultRaftOptions(), noop: false });
   const network = { latency: { min: 0, max: 5 * MILLISECOND }, shape: 'uniform', loss: 0, duplication: 0 } as const;

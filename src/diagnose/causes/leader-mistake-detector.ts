@@ -18,23 +18,23 @@ const MAX_STEP_DOWN_DELAY: Microseconds = 1_000_000;
 
 export class LeaderMistakeDetector implements MistakeDetector {
   private readonly notes: MistakeDetectorContext;
-  /** The voters of each candidate, by candidate and term. */
+  /** The servers that voted for each candidate, by candidate and term. */
   private readonly voters = new Map<string, Set<ServerId>>();
-  /** Votes of older terms that a candidate received late. */
+  /** The term of a stale vote that a candidate received, by candidate and its current term. */
   private readonly late = new Map<string, Term>();
-  /** The servers that refused their vote, by candidate and term. */
+  /** The servers that denied their vote, by candidate and term. */
   private readonly refusals = new Map<string, Set<ServerId>>();
   private hasVotes = false;
   /** The newest term that each server led. */
   private readonly led = new Map<ServerId, Term>();
-  /** Leaders that took the next term and voted for themselves, and that term. */
+  /** For each leader that moved to the next term and voted for itself, the term that it moved to. */
   private readonly left = new Map<ServerId, Term>();
   /** Leaders that received a newer term, and when. */
   private readonly newerTerms = new Map<
     ServerId,
     { readonly term: Term; readonly newer: Term; readonly at: Microseconds }
   >();
-  /** What followers have confirmed to a leader, by leader and term. */
+  /** The highest index that each follower has acknowledged, by leader and term. */
   private readonly confirmed = new Map<string, Map<ServerId, LogIndex>>();
   /** Servers with recorded events. The logs of the others are unknown. */
   private readonly seen = new Set<ServerId>();
@@ -70,7 +70,8 @@ export class LeaderMistakeDetector implements MistakeDetector {
       return;
     }
     if (before.role !== 'leader') this.elected(server, after.currentTerm, transition, cluster);
-    // A new leader's line may show a commit that it made as a follower. It counts only if no other server is as far.
+    // A new leader's first line may include a commit that it made as a follower, so the commit only counts if no other
+    // server has committed that far.
     const isNews =
       before.role === 'leader' ||
       cluster.hosts.every(({ id, server: other }) => id === server || other.commitIndex < after.commitIndex);
@@ -93,7 +94,8 @@ export class LeaderMistakeDetector implements MistakeDetector {
     const unknown = configuration.voters.filter(
       (voter) => !coverage.sends(voter, 'RequestVoteResponse') && !coverage.has(voter, 'votedFor'),
     );
-    // Any server's configuration counts: this server's log, and so its configuration, may be unrecorded.
+    // Accept a majority of any server's configuration, because this server's log, which determines its configuration,
+    // may not be recorded.
     const isElected = hosts.some((host) => isQuorum(host.server.configuration, [...votes, ...unknown]));
     if (!this.hasVotes || !this.notes.hasStood(server, term) || isElected) return;
     const refusals = [...setOf(this.refusals, key)].filter((voter) => !votes.includes(voter));
@@ -130,7 +132,7 @@ export class LeaderMistakeDetector implements MistakeDetector {
     }
   }
 
-  /** A leader has no election timer (§5.2). */
+  /** Detects a leader that starts an election. A leader has no election timer (§5.2). */
   private stand(server: ServerId, term: Term, { role, currentTerm }: ServerSummary, at: Microseconds): void {
     const hasLed = this.left.get(server) === term || (role === 'leader' && currentTerm === term - 1);
     // If the recording lacks role changes, the leader may have stepped down in between.
@@ -147,7 +149,7 @@ export class LeaderMistakeDetector implements MistakeDetector {
     this.confirmed.set(key, all.set(from, Math.max(index, all.get(from) ?? 0)));
   }
 
-  /** A leader commits an entry of its own term once a majority has confirmed it (§5.3, §5.4.2). */
+  /** Checks that a leader only commits an entry from its own term that a majority has acknowledged (§5.3, §5.4.2). */
   private commit(
     server: ServerId,
     { configuration, currentTerm, commitIndex, log }: ServerSummary,
@@ -159,7 +161,7 @@ export class LeaderMistakeDetector implements MistakeDetector {
     const { notes } = this;
     const [name, term] = [notes.name(server), currentTerm];
     const confirmed = this.confirmed.get(`${server} ${term}`);
-    // If it was elected before the recording began, it may have acknowledgements that are not recorded.
+    // A leader that was elected before the recording began may have received acknowledgments that aren't recorded.
     const isKnown = notes.hasStood(server, term);
     const isTold = (id: ServerId) =>
       id === server ||
@@ -214,7 +216,7 @@ function holds(log: Log, { index, term }: Entry): boolean {
   return own === null || own.term === term || own.term === 0;
 }
 
-/** The first entry of the newest term, if the log ends in that term. */
+/** The first entry from the given term, or null if the log doesn't end in that term. */
 function firstOfTerm(log: Log, term: number): Entry | null {
   let first: Entry | null = null;
   for (let entry: Entry | null = log; entry !== null && entry.term === term; entry = entry.previous) first = entry;

@@ -1,4 +1,4 @@
-/** A leader that never appends anything. */
+/** Detects a leader that never appends an entry. */
 import type { ServerId, Term } from '../../engine/cluster-model';
 import type { Microseconds, Transition } from '../../engine/sim';
 import type { MistakeDetector, MistakeDetectorContext } from './mistake-types';

@@ -10,7 +10,7 @@ interface Vote {
   readonly restartCount: number;
 }
 
-/** A snapshot at a crash: the server's state, the log on its disk, and the messages in transit to it. */
+/** What a server had when it crashed: its state, the log on its disk, and the messages in flight to it. */
 interface CrashSnapshot {
   readonly state: ServerSummary;
   readonly saved: Log | null;
@@ -20,13 +20,13 @@ interface CrashSnapshot {
 export class LostStateDetector implements MistakeDetector {
   private readonly notes: MistakeDetectorContext;
   private readonly hasDisk: boolean;
-  /** By voter and term. */
+  /** The first vote that each server cast in each term, by voter and term. */
   private readonly votes = new Map<string, Vote>();
   private readonly restartCounts = new Map<ServerId, number>();
   private readonly ends = new Map<ServerId, CrashSnapshot>();
   /** The newest term in which a server sent a message. */
   private readonly terms = new Map<ServerId, Term>();
-  /** The last entry that each server has confirmed to a leader, and that it has sent as a leader. */
+  /** The last entry that each server has acknowledged as a follower, and the last that it has sent as a leader. */
   private readonly confirmed = new Map<ServerId, Entry>();
   private readonly sent = new Map<ServerId, Entry>();
 
@@ -116,7 +116,7 @@ export class LostStateDetector implements MistakeDetector {
     const candidate = before.votedFor;
     const isCleared = term === before.currentTerm && candidate !== null && after.votedFor === null;
     const isGiven = this.votes.get(`${server} ${term}`)?.candidate === candidate;
-    // The next line may record a newer term.
+    // Skip this if a message with a newer term is in flight, because the next line may record that term.
     if (isCleared && isGiven && candidate !== server && messages.every((message) => message.term <= term)) {
       const { type = null } = messages.find((message) => message.term === term) ?? {};
       notes.reportMistake(at, {
@@ -153,7 +153,7 @@ export class LostStateDetector implements MistakeDetector {
     const name = notes.name(server);
     const { currentTerm: now, votedFor, log } = after;
     this.ends.delete(server);
-    // It may have adopted a newer term after its last message.
+    // Only the terms in its messages count. A newer term that the server never sent anywhere is safe to forget.
     const term = this.terms.get(server) ?? 0;
     const vote = this.votes.get(`${server} ${now}`)?.candidate ?? null;
     if (now < term && notes.coverage.has(server, 'currentTerm'))
@@ -182,7 +182,7 @@ function lostFrom(before: Log, after: Log, last: Entry, messages: readonly Messa
   return messages.some(isReason) ? null : from;
 }
 
-/** The first entry that is missing in the later log, compared by terms; null if there is none. */
+/** The index of the first entry in `before` that `after` is missing or has with a different term, or null. */
 function firstLost(before: Log, after: Log): LogIndex | null {
   if (before.index <= after.index && entryAt(after, before.index) === before) return null;
   let first: LogIndex | null = null;
@@ -197,7 +197,7 @@ function firstLost(before: Log, after: Log): LogIndex | null {
   return first;
 }
 
-/** Whether a message shows that the log is wrong at or before an entry. */
+/** Whether an AppendEntries conflicts with the log at or before index `from`. */
 function contradicts({ prevLogIndex, prevLogTerm, entries }: AppendEntries, log: Log, from: LogIndex): boolean {
   const differs = (index: LogIndex, term: number): boolean => {
     const own = index <= from ? entryAt(log, index) : null;

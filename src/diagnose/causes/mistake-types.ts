@@ -1,4 +1,4 @@
-/** A server's mistake, or the reason why progress stopped, as facts. Servers have the names of the recording. */
+/** Describes a server's mistake, or the reason that progress stopped. Servers are named as in the recording. */
 import type { LogIndex, ServerId, Term } from '../../engine/cluster-model';
 import type { Message, MessageType } from '../../engine/raft';
 import { isServerToServerPacket, type Microseconds, type SimulatedCluster, type Transition } from '../../engine/sim';
@@ -9,64 +9,70 @@ type StallOf<Type extends string, Facts> = { readonly type: Type; readonly laste
 
 export type ImplementationMistake =
   | MistakeOf<'votedTwice', { first: string; second: string; term: Term; isRestarted: boolean }>
-  /** It voted for a candidate whose log is behind its own (§5.4.1). The facts are the last entries of both logs. */
+  /** The server voted for a candidate whose log is behind its own (§5.4.1). The fields describe both last entries. */
   | MistakeOf<
       'votedBehind',
       { candidate: string; term: Term; index: LogIndex; entryTerm: Term; ownIndex: LogIndex; ownTerm: Term }
     >
-  /** `other` is the candidate or leader, whose term was already over for the server. */
+  /** The server granted a vote or accepted entries from an earlier term. `other` is the candidate or leader. */
   | MistakeOf<'votedLate' | 'acceptedLate', { other: string; term: Term; ownTerm: Term }>
-  /** It refused a vote, because it had not forgotten that of an older term. */
+  /** The server denied a vote because it hadn't cleared its vote from an earlier term. */
   | MistakeOf<'keptVote', { term: Term; candidate: string; votedFor: string }>
-  /** It took back its vote within a term, on a message of this type. */
+  /** The server cleared its vote within a term, in response to a message of this type. */
   | MistakeOf<'clearedVote', { term: Term; candidate: string; message: MessageType | null }>
   /**
-   * `oldTerm` is set if counting votes of that older term would explain it, `refusals` if counting that many refusals
-   * as votes would. Null and 0: no explanation was found.
+   * The server became the leader without a majority. `oldTerm` is set if counting votes from that earlier term would
+   * explain this, and `refusals` is set if counting that many denials as votes would. Otherwise they're null and 0.
    */
   | MistakeOf<'tooFewVotes', { term: Term; votes: number; voters: number; oldTerm: Term | null; refusals: number }>
-  /** It adopted a newer term but remained leader, or did not adopt it at all. `leader` leads the newer term, if known. */
+  /**
+   * The server stayed the leader after adopting a newer term (`keptLeading`), or didn't adopt it at all
+   * (`ignoredTerm`). `leader` is the leader of the newer term, if known.
+   */
   | MistakeOf<'keptLeading' | 'ignoredTerm', { term: Term; newer: Term; leader: string | null }>
   /** The election timer of a leader ran out. */
   | MistakeOf<'stoodAgainstItself', { term: Term }>
   /**
-   * Its election timeout is shorter than the time between two heartbeats. Both in milliseconds; the latter is null if no
-   * leader lasts that long.
+   * The server's election timeout (`waited`) is shorter than the time between heartbeats (`interval`). Both are in
+   * milliseconds, and `interval` is null if no leader lasts long enough to measure it.
    */
   | MistakeOf<'impatient', { waited: number; interval: number | null }>
   | MistakeOf<'committedOldTerm', { index: LogIndex; entryTerm: Term; term: Term }>
-  /** `copies` servers had the entry. `follower`, if known, had confirmed only up to `confirmed`. */
+  /** Only `copies` servers had the committed entry. `follower`, if known, had acknowledged only up to `confirmed`. */
   | MistakeOf<
       'committedTooEarly',
       { index: LogIndex; term: Term; copies: number; voters: number; follower: string | null; confirmed: LogIndex }
     >
-  /** A follower committed its own entry, although its leader has a different one. */
+  /** A follower committed an entry that differs from its leader's entry at that index. */
   | MistakeOf<'committedOther', { leader: string; index: LogIndex; entryTerm: Term; leaderTerm: Term }>
   /** A follower committed more than any leader had told it to. */
   | MistakeOf<'committedUntold', { index: LogIndex; told: LogIndex }>
   | MistakeOf<'cutAcknowledged', { leader: string; from: LogIndex; to: LogIndex }>
-  /** It lost entries that others count on, though no message gave a reason. */
+  /** The server deleted entries that others rely on, although no message conflicted with them. */
   | MistakeOf<'cutOwn', { from: LogIndex; to: LogIndex }>
-  /** It lacks the leader's entry before the new ones, has a different entry in place of a new one, or none. */
+  /**
+   * The server accepted an AppendEntries although it's missing the preceding entry (`acceptedGap`), kept a conflicting
+   * entry (`keptOther`), or didn't store the new entry (`neverStored`).
+   */
   | MistakeOf<'acceptedGap', { leader: string; index: LogIndex; entryTerm: Term; isHeartbeat: boolean }>
   | MistakeOf<'keptOther' | 'neverStored', { leader: string; index: LogIndex; entryTerm: Term }>
-  /** A message names another term for an entry than the sender's own log has. */
+  /** A message gives a different term for an entry than the sender's own log has. */
   | MistakeOf<
       'namedOther',
       { message: 'AppendEntries' | 'RequestVote'; index: LogIndex; entryTerm: Term; ownTerm: Term }
     >
-  /** A candidate went on while the leader of its term sent it messages. */
+  /** A candidate didn't step down when it received messages from the leader of its term. */
   | MistakeOf<'ignoredLeader', { leader: string; term: Term }>
-  /** It stored an entry that no leader had sent, although it was not a leader itself. */
+  /** The server stored an entry that no leader had sent, although it wasn't a leader itself. */
   | MistakeOf<'appendedAlone', { index: LogIndex; entryTerm: Term }>
-  /** It stored an entry of the leader with another term. */
+  /** The server stored the leader's entry with a different term. */
   | MistakeOf<'changedTerm', { leader: string; index: LogIndex; entryTerm: Term; ownTerm: Term }>
-  /** Its answer confirms entries beyond the last one that the request checked. */
+  /** The server's response acknowledges entries beyond the last one that the request covered. */
   | MistakeOf<'confirmedMore', { leader: string; index: LogIndex; checked: LogIndex }>
   | MistakeOf<'appliedOutOfOrder', { before: LogIndex; index: LogIndex }>
   /** A snapshot replaced entries that the server had not applied. */
   | MistakeOf<'snapshotAhead', { index: LogIndex; applied: LogIndex }>
-  /** State that the server must keep was missing, after a restart or without one. */
+  /** The server lost state that it must persist, either in a restart or while running. */
   | MistakeOf<'forgotTerm', { term: Term; now: Term; isRestarted: boolean }>
   | MistakeOf<'forgotVote', { term: Term; candidate: string }>
   | MistakeOf<'forgotEntries', { from: LogIndex; to: LogIndex }>
@@ -77,9 +83,9 @@ type Stall =
   /** Servers that cannot win prevent others from starting elections. */
   | StallOf<'timerReset', { candidates: readonly string[]; server: string }>
   | StallOf<'splitVotes', { terms: number; candidates: readonly string[] }>
-  /** Votes were refused that no rule forbids. */
+  /** Servers denied votes although no rule required them to. */
   | StallOf<'refusedVotes', { servers: readonly string[]; candidates: readonly string[] }>
-  /** No log ever gets an entry. Unless `isAsked`, the recording does not tell whether clients sent commands. */
+  /** No log ever gets an entry. If `isAsked` is false, the recording doesn't show whether clients sent commands. */
   | StallOf<'neverAppends', { server: string; term: Term; isAsked: boolean }>
   | StallOf<'nobodyStands', object>
   | StallOf<'unawareOfVictory', { server: string; term: Term }>
@@ -107,11 +113,11 @@ export class MistakeDetectorContext {
   readonly found: FoundMistake[] = [];
   /** Messages that were sent or received, by id. */
   readonly messages = new Map<number, Message>();
-  /** What the current transition sends to other servers. */
+  /** The messages that the current transition sends to other servers. */
   sent: readonly Message[] = [];
   /** When each message was sent. */
   readonly sentAt = new Map<number, Microseconds>();
-  /** The latest arrival of each request. */
+  /** The receiver's state around the latest delivery of each request, by message ID. */
   readonly receipts = new Map<number, Receipt>();
   /** The servers that asked for votes in each term. */
   readonly stood = new Map<Term, Set<ServerId>>();
@@ -161,7 +167,7 @@ export class MistakeDetectorContext {
     this.stood.set(term, (this.stood.get(term) ?? new Set()).add(server));
   }
 
-  /** Whether a server was a candidate of a term. */
+  /** Whether a server was a candidate in a term. */
   hasStood(server: ServerId, term: Term): boolean {
     return this.stood.get(term)?.has(server) ?? false;
   }
@@ -171,7 +177,7 @@ export class MistakeDetectorContext {
     return this.hasStood(server, term) || this.leaders.get(term) === server;
   }
 
-  /** Whether a server was certainly no candidate in a term: the recording would show it. */
+  /** Whether a server is known not to have been a candidate in a term, because the recording would show it. */
   hasNotStood(server: ServerId, term: Term): boolean {
     const isTold = this.coverage.sends(server, 'RequestVote') || this.coverage.has(server, 'votedFor');
     return isTold && !this.hasStood(server, term);

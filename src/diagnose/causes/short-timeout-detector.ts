@@ -3,10 +3,10 @@ import type { Message } from '../../engine/raft';
 import type { Microseconds, SimulatedCluster, Transition } from '../../engine/sim';
 import type { MistakeDetector, MistakeDetectorContext } from './mistake-types';
 
-/** A handler answers within this time. */
+/** Assume that a server responds to a message within this time. */
 const MAX_HANDLER_TIME: Microseconds = 100_000;
 
-/** Fewer elections against a healthy leader may be a coincidence. */
+/** Fewer elections than this against a healthy leader could be a coincidence. */
 const MIN_UNPROVOKED_ELECTIONS = 4;
 
 /** How long a server waited for its leader before it started an election. */
@@ -14,21 +14,21 @@ interface Wait {
   readonly server: ServerId;
   readonly waited: Microseconds;
   readonly at: Microseconds;
-  /** The leader still led, and the server had received its latest heartbeat. */
+  /** Whether the leader was still in office and the server had received its latest heartbeat. */
   readonly isUnprovoked: boolean;
 }
 
 /** Compares how long servers wait for their leader with how often leaders send heartbeats (§5.2). */
 export class ShortTimeoutDetector implements MistakeDetector {
   private readonly notes: MistakeDetectorContext;
-  /** When each server last accepted a message of its leader. */
+  /** When each server last accepted a message from its leader. */
   private readonly lastLeaderContact = new Map<
     ServerId,
     { readonly term: Term; readonly at: Microseconds; readonly request: Message | undefined }
   >();
-  /** When a leader last sent something to a server, by both and the term. */
+  /** When a leader last sent an AppendEntries to a server, by leader, follower, and term. */
   private readonly sent = new Map<string, Microseconds>();
-  /** The leader whose messages each server has not answered, since when and how many. */
+  /** For each candidate, the leader whose messages it hasn't answered, when that began, and how many there were. */
   private readonly ignored = new Map<
     ServerId,
     { readonly leader: ServerId; readonly term: Term; readonly since: Microseconds; readonly times: number }
@@ -70,7 +70,7 @@ export class ShortTimeoutDetector implements MistakeDetector {
     }
   }
 
-  /** Whether a heartbeat is the last thing that its sender sent to that server, and the sender still leads. */
+  /** Whether the request is a heartbeat, is the last one sent to that server, and came from a current leader. */
   private isLatest(request: Message | undefined, hosts: SimulatedCluster['hosts']): boolean {
     if (request?.type !== 'AppendEntries' || request.entries.length > 0) return false;
     const { id, from, to, term } = request;
@@ -81,7 +81,7 @@ export class ShortTimeoutDetector implements MistakeDetector {
     );
   }
 
-  /** Detects a server that ignored two or more messages of its leader, then started the next term's election. */
+  /** Detects a server that ignored two or more messages from its leader and then started the next term's election. */
   private stand(server: ServerId, next: Term, at: Microseconds): void {
     const { leader, term, since, times } = this.ignored.get(server) ?? { leader: 0, term: 0, since: at, times: 0 };
     this.ignored.delete(server);

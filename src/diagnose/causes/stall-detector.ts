@@ -1,4 +1,4 @@
-/** Missing progress although the servers are running and connected, and the reason. */
+/** Detects a lack of progress while the servers are running and connected, and finds the reason. */
 import { isQuorum, type ServerId, type Term } from '../../engine/cluster-model';
 import type { RequestVoteResponse } from '../../engine/raft';
 import { isLinkCut, type Microseconds, type SimulatedCluster, type Transition } from '../../engine/sim';
@@ -11,33 +11,33 @@ interface Candidacy {
   readonly term: Term;
 }
 
-/** A time without a leader, although a majority could elect one. */
+/** A period without a leader that can reach a majority. */
 interface LeaderlessPeriod {
   readonly since: Microseconds;
   readonly candidacies: Candidacy[];
   readonly refusals: Refusal[];
-  /** The times at which each server refused a candidate with a stale log, since it last stood or voted. */
+  /** When each server denied a vote to a candidate with a stale log, since it last started an election or voted. */
   readonly streaks: Map<ServerId, Microseconds[]>;
-  /** Servers that kept refusing such candidates for longer than any election timeout, without standing themselves. */
+  /** Servers that kept denying such votes for longer than any election timeout, without starting an election. */
   readonly heldBack: Set<ServerId>;
-  /** Whether vote requests or answers were lost or late. Then nobody is to blame for failed elections. */
+  /** Whether vote requests or responses were lost or late, in which case no server is to blame for split votes. */
   isDisturbed: boolean;
 }
 
-/** A refused vote. */
+/** A denied vote. */
 interface Refusal extends Candidacy {
   readonly voter: ServerId;
   readonly votedFor: ServerId | null;
-  /** The candidate's log was behind. */
+  /** Whether the candidate's log was behind the voter's. */
   readonly isBehind: boolean;
   readonly at: Microseconds;
 }
 
 /** This many failed elections of one server count as a stall. */
 const MIN_FAILED_ELECTIONS = 4;
-/** A vote or vote request that takes longer counts as a network problem. */
+/** A vote or vote request that takes longer than this counts as a network problem. */
 const MAX_VOTE_LATENCY: Microseconds = 100_000;
-/** A server may refuse votes for some time after it has heard from a leader (§6). */
+/** A server may deny votes for this long after it has heard from a leader (§6). */
 const MAX_STICKY_LEADER_TIME: Microseconds = 1_000_000;
 
 export class StallDetector implements MistakeDetector {
@@ -48,7 +48,7 @@ export class StallDetector implements MistakeDetector {
   /** When a candidate received the votes of a majority. */
   private readonly victories = new Map<ServerId, { readonly term: Term; readonly at: Microseconds }>();
   private readonly votes = new Map<string, Set<ServerId>>();
-  /** When the first message was sent to a server that has not reacted since. */
+  /** For each server that hasn't reacted to a request yet, when the first such request was sent. */
   private readonly waiting = new Map<ServerId, Microseconds>();
   private readonly alive = new Set<ServerId>();
 
@@ -142,7 +142,7 @@ export class StallDetector implements MistakeDetector {
     if (streak.length >= MIN_FAILED_ELECTIONS && at - streak[0] >= this.patience / 2) heldBack.add(from);
   }
 
-  /** Explains why there was no leader, if it took too long. */
+  /** Reports why there was no leader, if the period without one lasted too long. */
   private close(at: Microseconds, cluster: SimulatedCluster): void {
     const { gap, notes } = this;
     if (gap === null || at - gap.since < this.patience) return;
@@ -208,7 +208,7 @@ export class StallDetector implements MistakeDetector {
     if (isQuorum(configuration, [...votes])) this.victories.set(server, { term: packet.term, at });
   }
 
-  /** Detects a server that does not react to messages, as if it waited for a lock. */
+  /** Detects a server that doesn't react to messages, as if it were waiting for a lock. */
   private silence({ server, events, action, at }: Transition, cluster: SimulatedCluster): void {
     if (action !== null) {
       const silent = [...this.waiting].filter(([id, since]) => this.isStuck(id, since, at, cluster));

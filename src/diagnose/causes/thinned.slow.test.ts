@@ -1,4 +1,7 @@
-/** Recordings that omit a kind of line or field: the omission causes no false report, and the rest is still checked. */
+/**
+ * Tests recordings that omit one kind of line or field. The omission must not cause a false report, and everything else
+ * must still be checked.
+ */
 import { expect, test } from 'vitest';
 import { createSafetyMonitor, type SafetyMonitor } from '../../engine/invariants/safety-monitor';
 import { defaultRaftOptions, type RuleSwitch } from '../../engine/raft';
@@ -12,7 +15,7 @@ import { findImplementationMistakes } from '.';
 interface Line {
   readonly kind: string;
   readonly node?: string;
-  /** Of the message that arrived or was lost. */
+  /** The ID of the message that was received or lost. */
   readonly id?: number;
   readonly client?: string;
   readonly state?: Readonly<Record<string, unknown>>;

@@ -1,4 +1,4 @@
-/** Compares what servers answer with what the rules let them answer in the same state (§5.1, §5.3, §5.4.1). */
+/** Compares servers' responses with what Raft's rules allow in the same state (§5.1, §5.3, §5.4.1). */
 import { type Command, type Entry, entryAt, type Log, type ServerId, type Term } from '../../engine/cluster-model';
 import {
   type AppendEntries,
@@ -11,7 +11,7 @@ import {
 import type { Microseconds, ServerHost, ServerSummary, SimulatedCluster, Transition } from '../../engine/sim';
 import type { ImplementationMistake, MistakeDetector, MistakeDetectorContext } from './mistake-types';
 
-/** The rules that decide about a vote in a recorded state, whomever the server has voted for. */
+/** The rules that would decide a vote request in a recorded state, ignoring any vote that was already cast. */
 export function applicableVoteRules(
   host: ServerHost,
   { currentTerm, log, snapshot }: ServerSummary,
@@ -23,14 +23,17 @@ export function applicableVoteRules(
   return stepServer(voter, { type: 'receive', message: request }).rules;
 }
 
-/** A log that is unchanged for this long is taken as accurate: a recorder may lag while it waits for a lock. */
+/** Trust a recorded log once it's been unchanged for this long. A recorder may lag while it waits for a lock. */
 const SETTLED: Microseconds = 100_000;
 
 export class WrongResponseDetector implements MistakeDetector {
   private readonly notes: MistakeDetectorContext;
-  /** Suspect responses by server, held until its log is known to be recorded. */
+  /** Each server's suspicious response, held back until the recording of its log is known to be up to date. */
   private readonly doubts = new Map<number, { readonly at: Microseconds; readonly mistake: ImplementationMistake }>();
-  /** Refusals of servers that have voted for others, until it is certain in which terms those stood. */
+  /**
+   * Votes that a server denied because it had voted for another candidate. They're judged at the end, when it's known
+   * whether that candidate ran in the same term.
+   */
   private readonly refusals: {
     readonly at: Microseconds;
     readonly term: Term;
@@ -70,7 +73,8 @@ export class WrongResponseDetector implements MistakeDetector {
       ? [request.lastLogIndex, request.lastLogTerm]
       : [request.prevLogIndex, request.prevLogTerm];
     const own = entryAt(log, index);
-    // Rules out an index base of 0: the log's end, or a known command, must be at the index that the message gives.
+    // The implementation may number entries from 0. To rule that out, check that the end of the log, or a known
+    // command, is at the index that the message gives.
     const [next] = isVote ? [] : request.entries;
     const isCounted = isVote ? log.index === index : next && isKnown(next.command) && entryAt(log, index + 1) === next;
     if (!isCounted || own?.index !== index || own.term === 0 || own.term === entryTerm) return;

@@ -1,4 +1,7 @@
-/** Runs in raft-trace/1 as a group of a report. They contain everything, so all properties are checked. */
+/**
+ * Turns raft-trace/1 recordings into a group in a log report. Skips properties that a recording has too little data to
+ * check.
+ */
 
 import { createSafetyMonitor, type SafetyMonitor } from '../../../engine/invariants/safety-monitor';
 import type { Violation } from '../../../engine/invariants/safety-property';
@@ -20,7 +23,7 @@ export interface CheckedRecordedRuns {
   readonly mistakes: readonly ReportedMistake[];
 }
 
-/** @param runs runs of one file, in order */
+/** @param runs the runs in one file, in order */
 export function checkRecordedRuns(runs: readonly Recording[], file: number): CheckedRecordedRuns {
   const broken: ReportedViolation[] = [];
   const mistakes: ReportedMistake[] = [];
@@ -43,7 +46,7 @@ export function checkRecordedRuns(runs: readonly Recording[], file: number): Che
       });
     }
     for (const { at, ...mistake } of findImplementationMistakes(recording)) {
-      // A stall has no message as its proof: it cites the lines at its start and its end.
+      // No single message proves a stall, so cite the lines at its start and end.
       const { message, lines } =
         'lasted' in mistake ? { message: null, lines: [place(at + mistake.lasted * 1000)] } : handledAt(at);
       mistakes.push({ mistake, message, ...place(at), proof: toEvidenceLines(place(at), ...lines) });
@@ -54,7 +57,7 @@ export function checkRecordedRuns(runs: readonly Recording[], file: number): Che
   return { group: { program: 'trace', name: null, isCounted: false, runs: happenings, servers }, broken, mistakes };
 }
 
-/** Servers that voted for two candidates, if that broke a property. */
+/** The servers that a violation's proof shows voting twice. */
 function doubleVotersIn(proof: Violation['proof']): number[] {
   const voters = proof.flatMap(({ role, server }) => (role === 'voted' && server !== null ? [server] : []));
   return [...new Set(voters.filter((server, i) => voters.indexOf(server) !== i))];
@@ -70,7 +73,10 @@ const stepAt = ({ steps }: Recording, at: number): Recording['steps'][number] | 
 
 const lineAt = (recording: Recording, at: number): number => stepAt(recording, at)?.line ?? 0;
 
-/** Finds the message that a server received or answered at an instant, and the lines in which it was sent and received. */
+/**
+ * Returns a function that finds the message that a server received or answered at a given time, and the lines where it
+ * was sent and received.
+ */
 function messagesOf(recording: Recording, file: number) {
   const known = new Map<number, { readonly packet: Message; readonly lines: LogLineReference[] }>();
   const sentIn = ({ items }: Recording['steps'][number]) =>

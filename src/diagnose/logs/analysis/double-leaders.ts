@@ -7,7 +7,7 @@ interface DoubleLeaderTerm {
   readonly term: AnalyzedTerm;
   /** Servers known to have voted for both. */
   readonly twice: readonly string[];
-  /** No other explanation is left, such as a mix of clusters. */
+  /** Whether other explanations, such as logs mixed from several clusters, have been ruled out. */
   readonly isCertain: boolean;
 }
 
@@ -15,8 +15,9 @@ interface DoubleLeaderTerm {
 const GLOBALLY_UNIQUE_ID = /^[0-9a-f]{14,16}$|^[0-9a-f]{8}-[0-9a-f-]{27}$/;
 
 /**
- * Terms with two leaders. Election Safety is certainly broken if each says that it stood and won, neither is in doubt,
- * and both belong to one cluster: by their ids, by a log that both wrote, or by a common voter.
+ * Finds terms with two leaders. The violation is only certain if each leader logged its own candidacy and win, neither
+ * could be several servers, and both are in the same cluster. Globally unique IDs, a shared log, or a shared voter
+ * count as evidence of that.
  */
 export function termsWithTwoLeaders(
   run: readonly LoggedEvent[],
@@ -45,7 +46,7 @@ export function termsWithTwoLeaders(
   });
 }
 
-/** Servers that return to older terms, or that write two logs at once: each may be several servers. */
+/** Servers that return to an earlier term or write two logs at once. Each of them may really be several servers. */
 function doubtfulServers(run: readonly LoggedEvent[]): Set<string> {
   const terms = new Map<string, number>();
   const logs = new Map<string, { open: string; readonly ended: Set<string> }>();

@@ -1,18 +1,18 @@
 /**
- * Different clusters may use the same server ids: Dgraph's zero1 and alpha1 are both server 1. If two containers log as
- * the same server at the same time, containers are split into groups by their name without its number.
+ * Separates clusters that use the same server IDs. For example, Dgraph's zero1 and alpha1 are both server 1. If two
+ * containers log as the same server at the same time, containers are grouped by their name without its number.
  */
 import { groupBy } from '../../../engine/utils';
 import type { LogFactCollector, LogFileSection } from '../parse/log-facts';
 import { logFileStem } from '../parse/unwrap-log-lines';
 
-/** The container or file without its number: zero1, dgraph-zero-0. */
+/** The name of a container or file without its trailing number, so `dgraph-zero-0` becomes `dgraph-zero`. */
 const kindOf = (name: string): string => logFileStem(name).replace(/[-_.]?\d+$/, '');
 
 const overlap = (a: LogFileSection, b: LogFileSection): boolean =>
   a.first !== null && b.first !== null && a.first < (b.last ?? 0) && b.first < (a.last ?? 0);
 
-/** @param files names of the files */
+/** @param files the file names */
 export function separateDuplicateServerIds(
   { sections, facts, members }: LogFactCollector,
   files: readonly string[],

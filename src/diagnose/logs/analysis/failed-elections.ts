@@ -61,7 +61,7 @@ interface Search {
   isWaiting: boolean;
 }
 
-/** Programs that log each request and each answer. */
+/** Programs that log every vote request and every response. */
 const LOG_ANSWERS: ReadonlySet<LoggingProgram> = new Set(['etcd', 'cockroach', 'fabric', 'tikv', 'kafka']);
 const REQUEST_FACTS: ReadonlySet<LogFactKind> = new Set(['timedOut', 'probed', 'stood', 'outnumbered']);
 const RESPONSE_FACTS: ReadonlySet<LogFactKind> = new Set([
@@ -104,7 +104,7 @@ const lastLineOf = ({ file, lastLine, until }: LoggedEvent): LogFilePosition => 
 
 const isRefusal = ({ kind }: LoggedEvent): boolean => kind === 'deniedVote' || kind === 'gotPreVoteDenial';
 
-/** @param news the first line about each new leader */
+/** @param news the first line that mentions each new leader */
 function searchesOf(seeker: string, events: readonly LoggedEvent[], news: ReadonlySet<LoggedEvent>): Search[] {
   const searches: Search[] = [];
   const openByWriter = new Map<string, Search>();
@@ -224,7 +224,7 @@ function outcomesOf(seeker: string, events: readonly LoggedEvent[]) {
   );
   const refused = [...answers].flatMap(([voter, all]) => {
     const refusals = all.filter((one) => isRefusal(one) && !(mayBeFailure(one) && unreachable.has(voter)));
-    // Both sides log a refusal, but only the voter knows why.
+    // Both sides log a denied vote, but only the voter knows why.
     return refusals.findLast(({ reason }) => reason !== null) ?? refusals.at(-1) ?? [];
   });
   const [outnumbered] = [...sent('outnumbered').values()].filter((one) => !(mayBeFailure(one) && unreachable.size > 0));
