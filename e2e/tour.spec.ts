@@ -43,7 +43,7 @@ async function doTheTour(page: Page, except: string[] = []): Promise<void> {
   await expect(page.locator('.controls__next')).toBeFocused();
 
   await goOnTo(page, 'what-if');
-  // The scene before has an S1, too. It has faded out once its client is gone.
+  // The previous scene has an S1 too. Wait for its client to disappear, which means that the scene has faded out.
   await expect(page.locator('.stage-svg').getByText(en.decisionCard.client)).toHaveCount(0);
   await expect(() => serverLocator(page, 1).click()).toPass();
   await expect(page.getByRole('img', { name: serverLabel(1, 'crashed') })).toBeVisible();

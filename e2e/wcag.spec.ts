@@ -1,4 +1,4 @@
-/** Criteria of WCAG 2.2 AA that tools cannot check, by number. For 2.3.1 see also rest.spec. */
+/** Tests the WCAG 2.2 AA criteria that automated tools can't check, by number. For 2.3.1, see also `rest.spec.ts`. */
 
 import { en, inState } from '../src/testing/wording';
 import {
@@ -21,7 +21,7 @@ test('2.1.4, 2.2.2, 2.5.7, 4.1.3: keys can be turned off, motion stops, nothing 
   page,
 }) => {
   await openAt(page, quietRun(3, 5, 100), 1500);
-  // 2.5.7: a single click leads to an instant, and to a key moment.
+  // 2.5.7: a single click seeks to a time or a key moment, without dragging.
   const line = await page.getByRole('group', { name: en.tables.timeline.title }).boundingBox();
   const handle = await page.getByRole('slider', { name: en.tables.timeline.slider }).boundingBox();
   if (line === null || handle === null) throw new Error('There is no timeline.');

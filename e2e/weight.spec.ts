@@ -34,7 +34,7 @@ for (const [address, [limit, maxFiles]] of Object.entries(LIMITS)) {
     expect(files.size).toBeLessThanOrEqual(maxFiles);
   });
 
-  // If this fails, a late group of `src/build/chunk-groups.ts` has taken a shared module: name it in an earlier one.
+  // If this fails, a late group in `src/build/chunk-groups.ts` has taken a shared module. List it in an earlier group.
   test(`${address} shows its cluster before the late chunks`, async ({ page }) => {
     await delayRequests(page, chunkNamed('(links|background|log-table|logs|explain|controls|safety)'));
     await page.goto(`./${address}`, { waitUntil: 'commit' });
