@@ -59,11 +59,11 @@ interface AppProps {
   readonly stores: PageStores;
   /** The texts of the initial language. */
   readonly texts: Texts;
-  /** Whether the code that parses the address has loaded. */
+  /** Whether the code that parses the URL has loaded. */
   readonly isReadable: boolean;
 }
 
-/** Loads what the first render needs: the page named by the address and the texts of the chosen language. */
+/** Loads what the first render needs: the page that the URL names, and the texts for the chosen language. */
 export async function preloadApp(): Promise<AppProps> {
   // Read the hash now, before the store overwrites it with a link to the current run.
   const { hash } = window.location;
@@ -93,7 +93,7 @@ export async function preloadApp(): Promise<AppProps> {
   return { stores, texts, isReadable };
 }
 
-/** Never rejects: the page itself retries and reports a failure. */
+/** Preloads a page. It never rejects, because the page itself retries and reports any failure. */
 async function loadPage(route: Route, hash: string, language: Language): Promise<void> {
   await Promise.allSettled([PAGES[route.page].load(language), loadPageContent(route, hash, language)]);
 }
@@ -101,10 +101,10 @@ async function loadPage(route: Route, hash: string, language: Language): Promise
 const HOME: Route = { page: 'home', run: null };
 const SANDBOX: Route = { page: 'play', back: null };
 
-/** Renders the page named by the address with its store. */
+/** Renders the page that the URL names, with that page's store. */
 export function App({ stores, texts, isReadable }: AppProps) {
   const [found, rereadRoute] = useRoute(texts.language, isReadable);
-  // Falls back to the first page, whose store does not overwrite the address.
+  // Fall back to the home page, whose store doesn't overwrite the URL.
   const route = found ?? HOME;
   const store = useMemo(() => stores.storeOf(route), [stores, route]);
   const [first] = useState(route);
@@ -154,7 +154,7 @@ function useRoute(language: Language, isReadable: boolean): [Route | null, () =>
       const isAnchor = next === NOT_FOUND && document.getElementById(hash.slice(1)) !== null;
       if (isAnchor) return;
       wanted = next;
-      // The user may have gone to another page by the time the address can be read.
+      // The user may have gone to another page by the time the URL can be parsed.
       const enter = (found: Route | null) => {
         if (wanted === next) setRoute(found);
       };
@@ -219,7 +219,7 @@ function summaryPlaceFor({ page }: Route): 'page' | 'pane' | null {
   return page === 'play' ? 'pane' : 'page';
 }
 
-/** Shown while a page loads, with the error if that fails. */
+/** Shown while a page loads. If loading fails, `children` is the error message. */
 function PageLoading({ children }: { readonly children: ReactNode }) {
   if (children !== null) return <main>{children}</main>;
   return (

@@ -50,7 +50,7 @@ interface Played {
   readonly player: ChallengePlayer;
 }
 
-/** Opens the challenge's run, paused. Returns null until the run is showing. */
+/** Opens the challenge's run, paused. Returns null until the run is on stage. */
 function usePlayed({ challenge, variant }: ChallengeProps): Played | null {
   const store = useAppStore();
   const posed = useMemo(
@@ -69,7 +69,7 @@ function saveAnswer({ challenge, variant }: ChallengeProps, { isRight, confidenc
   store.change((progress) => progressWithAnswer(progress, name, isRight, confidence));
 }
 
-/** The title of a challenge, and the usual buttons after its result. */
+/** A challenge's title, and the default buttons to show after its result. */
 function useSurroundings({ challenge: { id }, variant }: ChallengeProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const following = CHALLENGE_IDS.at(CHALLENGE_IDS.indexOf(id) + 1);
@@ -84,7 +84,7 @@ function useSurroundings({ challenge: { id }, variant }: ChallengeProps) {
 }
 
 export interface ChallengePageProps extends ChallengeProps {
-  /** The address names an unknown variant. */
+  /** Whether the URL names an unknown variant. */
   readonly lost: boolean;
   /** The course or chapter step to return to after the challenge. */
   readonly from?: string | undefined;

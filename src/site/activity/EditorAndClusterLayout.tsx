@@ -15,14 +15,14 @@ import { PageHeader } from '../shell/PageHeader';
 interface EditorAndClusterLayoutProps {
   readonly className: string;
   readonly title: string;
-  /** A class has the tools of free play. Whoever writes code acts on the picture itself. */
+  /** A class page gets the sandbox's action buttons and timeline. On a coding page, the reader acts on the picture. */
   readonly page?: 'write' | 'class';
-  /** In place of the site's. */
+  /** Replaces the site's header. */
   readonly header?: ReactNode;
   readonly view?: Partial<StageView>;
-  /** The reader has a question to answer, which the explanation of the last event could give away. */
+  /** Whether the reader has a question to answer. If so, the last event isn't explained, which could give it away. */
   readonly isAsking?: boolean;
-  /** What to read and to do. */
+  /** The editor or the task. */
   readonly children: ReactNode;
 }
 
@@ -30,7 +30,7 @@ interface EditorAndClusterLayoutProps {
 export function EditorAndClusterLayout(props: EditorAndClusterLayoutProps) {
   const { className, page = 'write', title, header, view, isAsking = false, children } = props;
   const store = useAppStore();
-  // A panel would stay open over the next editor.
+  // Close any open panel on unmount, or it would cover the next editor.
   useEffect(() => () => store.showPanel(null), [store]);
   const narrow = usePageLayout().form === 'narrow';
   const foot = useFooterHeightCssVariable();

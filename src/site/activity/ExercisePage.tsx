@@ -1,4 +1,4 @@
-/** The page of an exercise, with the header of the reader. */
+/** The page for an exercise, with the same header as a tour. */
 import type { ComponentProps, MouseEventHandler, ReactNode } from 'react';
 import { ExerciseControls, ExerciseScene, type ExerciseView } from '../../activities/exercise/ExerciseFrame';
 import { useTexts } from '../../i18n';
@@ -12,7 +12,7 @@ import { type ChallengeVariant, useLectureItems } from './useLectureItems';
 
 interface ExerciseHeaderProps extends Omit<ComponentProps<typeof HeaderFrame>, 'children'> {
   readonly title: string;
-  /** Where the exercise stands in its list, and the address of that list. */
+  /** The exercise's position in its list, and a link to that list. */
   readonly list: { readonly label: string; readonly address: string; readonly onClick?: MouseEventHandler };
   /** Identifies the exercise when the reader adds it to a lecture. */
   readonly place: ChallengeVariant;
@@ -49,9 +49,9 @@ export function ExerciseHeader({ title, list, place, items, ...frame }: Exercise
 
 interface ExercisePageProps extends Omit<ExerciseHeaderProps, 'items'> {
   readonly exercise: ExerciseView;
-  /** What is wrong with the address. */
+  /** An error message if the URL is invalid. */
   readonly fault: string | null;
-  /** At the end of the row of controls. */
+  /** Shown at the end of the row of controls. */
   readonly children?: ReactNode;
 }
 

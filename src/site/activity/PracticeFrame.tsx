@@ -11,17 +11,17 @@ import { useSiteMenuItems } from '../shell/site-menu';
 interface PracticeFrameProps {
   readonly page: 'practise' | 'explain' | 'quiz';
   readonly title: string;
-  /** Beside the title. */
+  /** Shown beside the title. */
   readonly place?: string;
-  /** At the end of the header. */
+  /** Shown at the end of the header. */
   readonly action?: ReactNode;
-  /** Listed first in the menu. */
+  /** Items to list first in the menu. */
   readonly items?: readonly MenuItem[];
   /** A `main`, and a `footer` with the controls. */
   readonly children: ReactNode;
 }
 
-/** The reader's frame, with a header whose title leads back to the contents. */
+/** The same layout as a tour, with a header whose title links back to the table of contents. */
 export function PracticeFrame({ page, title, place, action, items = [], children }: PracticeFrameProps) {
   const layout = useMeasuredPageLayout();
   const { more } = useTexts(TOUR_TEXTS);

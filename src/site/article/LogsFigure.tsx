@@ -9,7 +9,7 @@ import type { ArticleFigureProps } from './figure-props';
 import { comparisonOf, LOG_EXAMPLES } from './log-examples';
 import { useAnswers } from './useAnswers';
 
-/** Figure 7 and one more entry just fit on a phone. */
+/** The most entries that fit on a phone, which is enough for Figure 7 plus one more. */
 const MAX_ENTRIES = 13;
 const REMOVE = 0;
 

@@ -23,7 +23,7 @@ function loadEngine(): Promise<unknown> {
 
 const hydrations = new Map<HTMLElement, Promise<void>>();
 
-/** Never rejects. A failure shows only if the reader is waiting for the figure, and the next use tries again. */
+/** Hydrates a figure, and never rejects. A failure only shows if the reader is waiting, and the next use retries. */
 function hydrate(figure: HTMLElement): Promise<void> {
   const start = async () => {
     try {

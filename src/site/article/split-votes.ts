@@ -33,7 +33,7 @@ export function isVoteSplit(seed: number, min: number, max: number): boolean {
 /** A follower in the election for term 2. Times are in milliseconds since the last heartbeat first reached anyone. */
 export interface Runner {
   readonly id: ServerId;
-  /** When its timer was due to run out. */
+  /** When the follower's election timer was due to run out. */
   readonly deadline: number;
   readonly votedAt: number;
   readonly votedFor: ServerId;

@@ -7,7 +7,9 @@ const SWITCHES = articleSectionsIn('en').flatMap(({ markdown }) =>
   [...markdown.matchAll(/^!\[.*\]\((\S+) "(.*)"\)\n!\[.*\]\((\S+)\)$/gm)].map(([, off, rule, on]) => [rule, off, on]),
 );
 
-/** A rule changes when things happen, how many messages have been sent by then, and how a change of members is made. */
+/**
+ * The action fields that a rule may legitimately change, such as a message's number or the kind of membership change.
+ */
 const DECIDED_BY_RULE = ['message', 'joint'];
 
 /** How a figure's cluster starts, and what's done to it up to the last step. `loadFigure` compares the options. */

@@ -18,7 +18,7 @@ import { PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/la
 import { ExercisePage } from '../activity/ExercisePage';
 
 interface ServerPageProps {
-  /** Null: the first one that is not passed. */
+  /** The level's ID, or null for the first level that the reader hasn't passed. */
   readonly id: string | null;
 }
 
@@ -38,7 +38,7 @@ export function BeAServerPage({ id }: ServerPageProps) {
 
 interface LevelProps {
   readonly level: BeAServerLevel;
-  /** The address names no level. */
+  /** Whether the URL names an unknown level. */
   readonly isLost: boolean;
 }
 
@@ -59,7 +59,7 @@ function LevelPage({ level, isLost, player }: LevelProps & { readonly player: Le
   const { phase, consequence, run } = player.state();
   const link = phase === 'revealed' ? runAddress({ run, time: level.from }) : null;
   const challenge = levelChallengeId(level.id);
-  // A passed level is saved with the reader's run.
+  // When the reader passes a level, save it along with a link to their run.
   useEffect(() => {
     if (link !== null && consequence === null)
       getChallengeProgressStore().change((progress) => progressWithCompletedTask(progress, challenge, link));

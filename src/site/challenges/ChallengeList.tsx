@@ -17,15 +17,15 @@ import { CopyLink } from '../../views/CopyLink';
 import { PageHeading } from '../../views/layout/PageHeading';
 
 export interface ChallengeListProps {
-  /** The variant in all links; null: the first one not answered yet. */
+  /** The variant that every link opens, or null for the first one that hasn't been answered. */
   readonly assignedVariant: number | null;
-  /** The address names an unknown challenge. */
+  /** Whether the URL names an unknown challenge. */
   readonly fault: boolean;
-  /** The question on top. */
+  /** The challenge to show at the top of the list. */
   readonly first: ReactNode;
 }
 
-/** All challenges. */
+/** The list of all challenges. */
 export function ChallengeList({ assignedVariant, fault, first }: ChallengeListProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const lost = fault ? (
@@ -88,7 +88,7 @@ function ChallengeRow({ id, study, assignedVariant }: ChallengeRowProps) {
 
 const NUMBERS = Array.from({ length: MAX_CHALLENGE_VARIANTS }, (_, i) => i + 1);
 
-/** For teachers: a number in the address gives each student the same questions about different runs. */
+/** Lets teachers assign variants. A number in the link gives each student the same questions about different runs. */
 function ClassBox({ assignedVariant }: { readonly assignedVariant: number | null }) {
   const texts = useTexts(CHALLENGE_LIST_TEXTS).forClass;
   const id = useId();

@@ -6,7 +6,7 @@ import type { ShortcutListProps } from './ShortcutList';
 
 const KeyList = lazyComponent<ShortcutListProps>(async () => (await import('./ShortcutList')).ShortcutList);
 
-/** @param lecture the address of this step in the lecture view */
+/** @param lecture the URL hash that opens this step in the lecture view */
 export function ChapterShortcuts({ lecture }: { readonly lecture: string }) {
   const [isListed, setListed] = useState(false);
   usePageShortcuts({

@@ -22,7 +22,7 @@ const NAME_WIDTH = 160;
 const SIDE = 64;
 const LANE = 18;
 
-/** A lane for each protocol, with the time for which its client waited. */
+/** One lane for each protocol, showing how long its client waited. */
 export function ClientWaitLanes({ runs, from, to }: ClientWaitLanesProps) {
   const { names } = useTexts(PROTOCOL_TEXTS);
   const box = useRef<HTMLDivElement>(null);

@@ -5,7 +5,7 @@ import type { Step } from '../../steps/step';
 import { ListingExcerpt } from '../../tools/algorithm/ListingExcerpt';
 import { excerptRows } from '../../tools/algorithm/listing-rows';
 
-/** The line that a failure's story is about, as the step's servers run it. */
+/** Shows the line of pseudocode that a failure story is about, in the form that the step's servers run. */
 export function FailureLine({ step: { code, run } }: { readonly step: Step }) {
   const texts = useTexts(LISTING_TEXTS);
   if (code === undefined) return null;

@@ -40,7 +40,7 @@ export function StoryHeader(props: StoryHeaderProps) {
   );
 }
 
-/** The name of the part, which opens the list of parts. */
+/** The current part's name, as a button that opens the list of parts. */
 function PartMenu({ story, link, player }: StoryHeaderProps) {
   const { story: texts, reference } = useTexts().pages;
   const parts = partItems(player);

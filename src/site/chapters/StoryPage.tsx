@@ -9,7 +9,7 @@ import { PageHeading } from '../../views/layout/PageHeading';
 import { PageShell } from '../shell/PageShell';
 import { CHAPTERS_PAGE_CACHE, chaptersPageKey } from './load-chapters';
 
-/** A tour, a chapter or a typed lesson. */
+/** The page for a tour, a chapter, or a custom lesson. */
 export function StoryPage({ link }: { readonly link: ChapterLink }) {
   const layout = useMeasuredPageLayout();
   const key = chaptersPageKey(link);

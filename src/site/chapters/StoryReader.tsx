@@ -86,7 +86,7 @@ function Steps(props: StoryReaderProps & { readonly reading: Reading }) {
 interface PlayedStoryProps extends StoryReaderProps {
   readonly reading: Reading;
   readonly player: StepPlayer;
-  /** The index of the step in the address; -1 if there is no such step. */
+  /** The index of the step that the URL names, or -1 if there's no such step. */
   readonly wanted: number;
   readonly word: string;
   readonly onWord: (word: string) => void;
@@ -134,7 +134,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   usePageTitle(pages.titles.story(story.title));
   const isChapter = story.lesson === undefined;
   // A wrong answer to a challenge links to a step of a story. If that story is already finished, the step offers a link
-  // back to where the reader had got to.
+  // back to where the reader left off.
   const [wasFinished] = useState(() => isLastChapterStep(link.chapter, loadReadingProgress().places[link.chapter]));
   const isLast = index + 1 === player.steps.length;
   const isLookedUp = wasFinished && index === wanted && !step.part && !isLast && !isEnd && !step.question;

@@ -40,7 +40,7 @@ describe('keys', () => {
 });
 
 describe('a swipe', () => {
-  /** Simulates a finger, and whether the browser may still scroll. */
+  /** Simulates a swipe, and also reports whether the browser would still scroll. */
   const swipe = (dx: number, dy: number, fingers = 1, target: Element = document.body) => {
     const said: string[] = [];
     const end = listenToSwipes(document.body, { next: () => said.push('next'), back: () => said.push('back') });

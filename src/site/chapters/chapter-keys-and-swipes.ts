@@ -36,7 +36,7 @@ export function listenToSwipes(element: HTMLElement, { next, back }: Pick<StoryK
   };
   const onStart = ({ touches, target }: TouchEvent) => {
     const isTaken = target instanceof Element && target.closest(HANDLES_SWIPES) !== null;
-    // A page that is pinched larger is panned.
+    // On a page that's zoomed in, a swipe pans instead.
     const isZoomed = (window.visualViewport?.scale ?? 1) > 1.05;
     start = touches.length === 1 && !isTaken && !isZoomed ? touches[0] : null;
   };

@@ -22,7 +22,7 @@ const ClientWaitLanes = lazyComponent(
   ({ children }) => <div style={{ height: 78 }}>{children}</div>,
 );
 
-/** Until readers know roles, they cannot take over. */
+/** Whether the step's picture shows roles. Readers can't take over until roles have been introduced. */
 export const knowsRoles = ({ picture }: Step): boolean => !picture?.without?.includes('roles');
 
 interface ChapterPictureProps {
@@ -59,7 +59,7 @@ export function ChapterPicture({ player, onOpen }: ChapterPictureProps) {
   );
 }
 
-/** The least window height at which the clients' lanes are shown. Lower windows need the room for the clusters. */
+/** The minimum window height for showing the clients' lanes. Shorter windows need the room for the clusters. */
 const LANES_HEIGHT = 700;
 
 /** A glossary term opens its definition, and pointing at a server's name highlights that server on the stage. */
@@ -109,7 +109,7 @@ export function ChapterTask({ step }: { readonly step: Step }) {
   );
 }
 
-/** Where the paper says it. */
+/** Cites the section of the paper that a step is based on. */
 export function StepSource({ source }: Required<Pick<Step, 'source'>>) {
   const texts = useTexts().pages.story;
   return (

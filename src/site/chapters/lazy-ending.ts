@@ -1,4 +1,4 @@
-/** What only a failure's story or the end of a part or a chapter shows. No other step needs its texts and code. */
+/** Lazy components that only appear in a failure story or at the end of a part or chapter. */
 import { useEffect } from 'react';
 import type { CoursePart } from '../../content/course';
 import { RULE_LINES } from '../../content/listing-links';
@@ -28,10 +28,10 @@ export const ExerciseMenu = lazyComponent(
   async (language) => (await Promise.all([import('./ExerciseMenu'), loadTitles(language)]))[0].ExerciseMenu,
 );
 
-/** Only a closing screen shows a rule's code, so the first tour has none. */
+/** Whether a part ends by showing its rule's code. That needs a closing screen, which the first tour doesn't have. */
 export const endsWithCode = ({ key, line }: CoursePart): boolean => line !== undefined && key in RULE_LINES;
 
-/** Loads them a few steps ahead, so that the end of a part appears at once. A failure is reported there. */
+/** Preloads a part's ending a few steps ahead, so that it appears at once. Any failure is reported when it renders. */
 export function usePreloadedEnding(near: CoursePart | undefined): void {
   const { language } = useTexts();
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** Loads a story with its reader. */
+/** Loads a story along with the reader component that shows it. */
 
 import { STORY_CACHE, storyKeyOf } from '../../activities/chapter/load-story';
 import { isFailureStory, isTour } from '../../content/tours/catalogue';
@@ -14,7 +14,7 @@ export function chaptersPageKey(link: ChapterLink): string {
   return link.run === undefined ? storyKeyOf(link.chapter, link.stepId) : OWN + link.run;
 }
 
-/** Null if there is no such story. */
+/** Caches each story with its reader. The value is null if there's no such story. */
 export const CHAPTERS_PAGE_CACHE = createLazyCache(async (language, key = '') => {
   if (key === '') return null;
   const isOwn = key.startsWith(OWN);
@@ -25,7 +25,8 @@ export const CHAPTERS_PAGE_CACHE = createLazyCache(async (language, key = '') =>
     TOUR_TEXTS.load(language),
     STEP_QUESTION_TEXTS.load(language),
     isFailureStory(key) ? FailureLine.load(language) : null,
-    // Before the first caption, which would be read aloud again if its words were marked later.
+    // Load the glossary before the first caption, or screen readers would repeat the caption once its terms were
+    // marked.
     isOwn || isTour(key) ? null : GLOSSARY_TEXTS.load(language).catch(() => undefined),
   ]);
   if (story === null) return null;

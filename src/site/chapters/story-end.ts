@@ -54,6 +54,6 @@ export function wayAfterChapter(id: string, words: Words): WayOn {
   return { label: words.texts.nextPart(titleAt(next, words) ?? ''), address: stepAddress(next) };
 }
 
-/** A failure's story leads back to the Algorithm pane. Other lessons start again. */
+/** A failure story links back to the Algorithm pane. Other lessons have no link, so they start over. */
 export const wayAfterLesson = (id: string | null, { texts }: Words): WayOn | undefined =>
   isFailureStory(id) ? { label: texts.backToAlgorithm, address: algorithmToReturnTo.address } : undefined;

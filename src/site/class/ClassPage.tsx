@@ -41,13 +41,13 @@ import { useReloadAfterFailedImport } from './useReloadAfterFailedImport';
 
 interface ClassPageProps {
   readonly code: string;
-  /** The lecturer key; empty: the one saved in this browser; null on phones. */
+  /** The instructor's key. An empty string means the one saved in this browser, and it's null on students' phones. */
   readonly desk: string | null;
-  /** The groups of the class are the servers of a cluster. */
+  /** Whether groups of students play the servers of a cluster. */
   readonly groups: boolean;
 }
 
-/** A class: the questions on a phone, or the lecturer's overview. */
+/** The page for a class, which shows the questions on a student's phone or the overview for the instructor. */
 export function ClassPage({ code, desk: named, groups }: ClassPageProps) {
   const layout = useMeasuredPageLayout();
   const desk = named === '' ? savedLecturerKey() : named;
@@ -119,7 +119,7 @@ function Phone({ code }: { readonly code: string }) {
 
 interface PollQuestionFormProps {
   readonly question: ActivePollQuestion;
-  /** The run that a lecturer's own question is about, as a link. */
+  /** A link to the run that an instructor's custom question is about. */
   readonly look: string | null;
   readonly words: ClassPollTexts;
   /** The text shown while the answer is undelivered; null once it has arrived. */

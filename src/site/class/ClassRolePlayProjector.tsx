@@ -1,4 +1,4 @@
-/** The projector of a class whose groups are the servers of one cluster. */
+/** The projector's view during a role-play, in which each group of students plays one server of a cluster. */
 import { subscribeToNothing } from '../../ui/useStoreSelector';
 import '../../activities/chapter/chapter.css';
 import '../../activities/challenge/challenges.css';
@@ -94,7 +94,7 @@ interface TurnProps {
   readonly store: AppStore;
 }
 
-/** Who is asked, how many have answered, and what was decided last. */
+/** Shows which group is being asked, how many have answered, and the last decision. */
 function Turn({ rolePlay, store }: TurnProps) {
   const texts = useTexts();
   const words = useTexts(CLASS_POLL_TEXTS);

@@ -8,14 +8,14 @@ interface OwnQuestionProps {
   readonly voice?: Voice;
   readonly isOpen: boolean;
   readonly given: PollBallot | null;
-  /** What has become of the answer. */
+  /** The status of the student's answer. */
   readonly message: string;
   readonly onAnswer: (ballot: PollBallot) => void;
   /** The picture. */
   readonly children: ReactNode;
 }
 
-/** A lecturer's own question on a phone. The answer can be changed while the vote is open. */
+/** An instructor's custom question, on a phone. The student can change their answer while the vote is open. */
 export function OwnQuestion({
   wording: { text, choices, isMultiple, answer },
   voice,

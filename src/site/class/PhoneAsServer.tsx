@@ -1,4 +1,4 @@
-/** A phone whose group is a server of the cluster on the projector. */
+/** A phone's view during a role-play, in which the student's group plays one server of the cluster on the projector. */
 import '../../activities/level/level.css';
 import { useMemo, useState } from 'react';
 import { LastLevelDecision, LevelDecisionPrompt } from '../../activities/level/ClassDecision';

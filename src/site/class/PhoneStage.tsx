@@ -19,7 +19,7 @@ interface DisplayedRun extends ProjectedRunState {
 /** A phone that lags further behind seeks instead of playing. */
 const MAX_LAG = 5 * SECOND;
 
-/** Mirrors the run on the projector. Returns the latest instant that has loaded, or null. */
+/** Mirrors the run on the projector. Returns the latest state that has loaded, or null. */
 export function useProjectedRunState(address: string | null): DisplayedRun | null {
   const store = useAppStore();
   const [shown, setShown] = useState<DisplayedRun | null>(null);
@@ -56,7 +56,7 @@ export function useProjectedRunState(address: string | null): DisplayedRun | nul
 
 const runIn = (address: string): string => address.slice(0, address.lastIndexOf('&t='));
 
-/** The projector's picture, with its sentence unless that is the question above. */
+/** The projector's picture and caption. The caption is left out if it repeats the question above it. */
 export function PhoneStep({ run, time, step, asked }: ProjectedRunState & { readonly asked?: string }) {
   const view = useMemo(() => step?.view ?? { entries: longestLogUntil(run, time) }, [run, time, step]);
   return (

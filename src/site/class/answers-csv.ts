@@ -1,4 +1,4 @@
-/** The answers of a class as a readable table: the server knows only the indexes of the chosen options. */
+/** Turns a class's answers into a readable table, because the server only knows the indexes of the chosen options. */
 import { type ClassPollTexts, LEVEL_TEXTS, type LevelTexts, type Texts } from '../../i18n';
 import { createLectureStepLoader } from '../../presenting/plan/custom-lecture-plan';
 import type { PollCounts } from '../../presenting/sync/class-messages';
@@ -20,7 +20,7 @@ export async function downloadClassAnswers(
 }
 
 const cell = (text: string): string => {
-  // A spreadsheet would run a lecturer's words that begin like a formula.
+  // Escape text that starts like a formula, or a spreadsheet would evaluate it.
   const plain = text.replaceAll('\u00a0', ' ').replace(/^(?=[=+@\t-])/, "'");
   return /[",\r\n]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain;
 };
@@ -35,7 +35,7 @@ interface AnswerWords {
 /** The yes-or-no decisions that groups make as servers. */
 const DECISIONS = ['standForElection', 'grantVote', 'countVotes', 'acceptEntries'] as const;
 
-/** The server and the answer of a group; the question is named as in `Groups`. */
+/** The server that a group played, and its answer. `name` is the poll ID that `ClassRolePlayProjector.tsx` creates. */
 function groupRow(name: string, chosen: string, { levels, texts }: AnswerWords): readonly [string, string] {
   const [server, asked] = name.split('-');
   const decision = DECISIONS.find((id) => id.toLowerCase() === asked);
@@ -43,7 +43,7 @@ function groupRow(name: string, chosen: string, { levels, texts }: AnswerWords):
   return [texts.common.server(Number(server.slice(1))), answer];
 }
 
-/** @param csv as `ClassRoomModel.csv` writes it on the server */
+/** @param csv the output of `ClassRoomModel.csv` on the server */
 export async function readableAnswersCsv(csv: string, all: AnswerWords, links: LinkCodec): Promise<string> {
   const { words, texts, wordings = {} } = all;
   const load = createLectureStepLoader({ texts, links });
@@ -63,7 +63,7 @@ export async function readableAnswersCsv(csv: string, all: AnswerWords, links: L
     }),
   );
   const { columns } = words;
-  // Questions with the same words are numbered in the order in which they were asked.
+  // Questions with the same text are numbered in the order in which they were asked.
   const titleOf = (name: string, text: string) => {
     const same = names.filter((_, i) => steps[i]?.sentence.text === text);
     return same.length > 1 ? `${text} (${same.indexOf(name) + 1})` : text;
@@ -77,7 +77,7 @@ export async function readableAnswersCsv(csv: string, all: AnswerWords, links: L
       const places = chosen === '' ? [] : chosen.split(' ').map((place) => Number(place) - 1);
       const isRight = places.length === part.answer.length && places.every((place) => part.answer.includes(place));
       const said = places.map((place) => part.choices[place]).join(' · ');
-      // An own question may have no right answer, or one that was never told.
+      // A custom question may have no right answer, or its answer may never have been revealed.
       const isOpen = Object.hasOwn(wordings, name) && part.answer.length === 0;
       return [
         titleOf(name, step.sentence.text),

@@ -9,12 +9,12 @@ async function begin(players: readonly number[]) {
   store.setRate(1 / 10);
   const rolePlay = createClassRolePlay(store, () => players, null);
   rolePlay.start();
-  /** Passes time until a group is asked. */
+  /** Advances the clock until a group is asked to decide. */
   const untilAsked = () => {
     for (let i = 0; i < 3000 && rolePlay.state().due === null; i++) page.pass(1000 / 60);
     return rolePlay.state().due;
   };
-  /** The asked group answers as Raft does. */
+  /** Gives Raft's answer on behalf of the group that's being asked. */
   const decideRightly = () => {
     const { due } = rolePlay.state();
     if (due !== null) rolePlay.decide((due.choices as readonly unknown[]).indexOf(due.raftAnswer.answer));

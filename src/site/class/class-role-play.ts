@@ -1,4 +1,4 @@
-/** Plays a cluster whose servers are groups of a class: it stops at each decision that is up to a group. */
+/** Plays a cluster whose servers are groups of students, and pauses at each decision that a group has to make. */
 
 import {
   type JudgedLevelDecision,
@@ -53,8 +53,8 @@ export interface ClassRolePlay {
 }
 
 /**
- * @param players the servers that have a group now; Raft decides for the others
- * @param before where the class has come to; null for a fresh cluster
+ * @param players returns the servers that currently have a group. Raft decides for the others.
+ * @param before the state to resume from, or null for a new cluster
  */
 export function createClassRolePlay(
   store: AppStore,
@@ -85,7 +85,7 @@ export function createClassRolePlay(
     const time = store.time();
     const { run, next, until } = planned;
     const isElsewhere = state.due === null ? next === null && time > until : time !== until;
-    // The lecturer acted, sought back or continued without an answer, or a group joined or left.
+    // Plan again if the instructor acted, rewound, or continued without an answer, or if a group joined or left.
     if (run !== store.getState().session.run || isElsewhere || planned.by !== players().join()) plan();
     else if (next !== null && state.due === null && time >= until) {
       store.pause();

@@ -10,6 +10,6 @@ export async function presentLectureFile(key: string): Promise<void> {
   const steps = encodeLecture(lecture.value);
   saveLectureFromLink(steps);
   window.location.replace(`#lecture=named&steps=${steps}`);
-  // It begins with the QR code, so that the class can join.
+  // Start by showing the QR code, so that the class can join.
   window.history.replaceState({ lecture: { show: { ...NO_LECTURE_OVERLAYS, qr: true } } }, '');
 }

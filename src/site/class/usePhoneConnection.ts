@@ -1,4 +1,4 @@
-/** A phone's connection to the class: mirrors the lecturer, and resends answers until they are confirmed. */
+/** A phone's connection to the class. It mirrors the instructor, and resends answers until the server confirms them. */
 import { useEffect, useRef, useState } from 'react';
 import {
   type PhoneDisplayState,
@@ -16,14 +16,14 @@ export interface PhoneConnection {
   /** The server that this phone plays, or 0. */
   readonly server: number;
   readonly chooseServer: (server: number) => void;
-  /** What this phone answered to the question, also in another tab or before a reload. */
+  /** This phone's answer to the question, even if it was given in another tab or before a reload. */
   readonly given: PollBallot | null;
-  /** The server has confirmed that answer. */
+  /** Whether the server has confirmed that answer. */
   readonly isDelivered: boolean;
   readonly answer: (ballot: PollBallot) => void;
 }
 
-/** In milliseconds. */
+/** How long to wait before resending an answer, in milliseconds. */
 const RESEND_AFTER = 1000;
 
 const addressOf = (code: string, route: string): string => new URL(`./class/${code}/${route}`, document.baseURI).href;

@@ -9,7 +9,7 @@ const KEY = 'raftarium.phone';
 
 interface PhoneMemory {
   readonly code: string;
-  /** Random, and different in each class. */
+  /** The phone's random name, which is different in each class. */
   readonly name: string;
   /** The server that this phone plays, or 0. */
   readonly server: number;
