@@ -1,4 +1,6 @@
-/** Browsers remember a failed import until the page is reloaded. A phone has stored its answer, so it reloads itself. */
+/**
+ * Reloads the page after a failed import, which browsers won't retry otherwise. The phone's answer is already saved.
+ */
 
 import { useEffect } from 'react';
 import { loadText, storeText } from '../../store/browser-storage';

@@ -5,7 +5,7 @@ import { Button } from '../../ui';
 interface CopyButtonProps {
   readonly text: string;
   readonly label: string;
-  /** The text for another copy, if each has to differ. */
+  /** Generates the text for the next copy, if each copy has to be different. */
   readonly renew?: () => string;
 }
 

@@ -4,13 +4,13 @@ import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import { Button } from '../../ui';
 
 interface DownloadButtonProps {
-  /** Of the lecture. */
+  /** The URL hash of the lecture to download. */
   readonly address: string;
   readonly stepId?: string;
   readonly disabled?: boolean;
 }
 
-/** For places that cannot run an embed. */
+/** Offers a download, for sites that can't run an embed. */
 export function DownloadButton({ address, stepId, disabled }: DownloadButtonProps) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
   const [isOpen, setOpen] = useState(false);

@@ -74,7 +74,7 @@ export function EmbedBuilder({ link, place }: { readonly link: string; readonly 
   const [room, setRoom] = useState<EmbedPreviewHeight | null>(null);
   const height = slide?.height ?? embedDraftHeight(draft, room);
   const preview = useRef<PreviewHandle>(null);
-  // A synced preview would move slides that are open elsewhere, and one restricted to an origin would not respond.
+  // Drop `sync` and `origin`, or the preview would move slides that are open elsewhere, or not respond to this page.
   const previewed = { ...options, sync: null, origin: null, scale: options.scale ?? slide?.scale };
   const address = embedRelativeUrl(previewed, './embed.html');
   const [shown, setShown] = useState<LoadedPreview | null>(null);
@@ -120,7 +120,7 @@ export function EmbedBuilder({ link, place }: { readonly link: string; readonly 
   );
 }
 
-/** A preview that has loaded: a new object each time. */
+/** A preview that has loaded. Each load creates a new object. */
 interface LoadedPreview {
   readonly address: string;
 }
@@ -132,12 +132,12 @@ interface CodeProps {
   readonly width: number;
   readonly height: number;
   readonly preview: RefObject<PreviewHandle | null>;
-  /** Null while the preview does not show these options yet. */
+  /** Null until the preview shows these options. */
   readonly shown: LoadedPreview | null;
   readonly onChange: (fields: Partial<EmbedDraft>) => void;
 }
 
-/** The code for each kind of page, with its address and length. */
+/** The embed code for each kind of page, with the embed's URL and the code's length. */
 function Code({ place, draft, options, width, height, preview, shown, onChange }: CodeProps) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
   const { common } = useTexts();
@@ -246,7 +246,7 @@ function usePreviewPicture(preview: CodeProps['preview'], shown: LoadedPreview |
 const nameOfSlide = () => (crypto.getRandomValues(new Uint16Array(1))[0] ?? 0).toString(36);
 
 interface PreviewHandle {
-  /** The link to the full page at the instant shown. */
+  /** The link to the full page at the time that the preview shows. */
   link(): Promise<string>;
   /** The stage as SVG. */
   picture(): Promise<string>;
@@ -257,7 +257,7 @@ interface PreviewProps {
   readonly address: string;
   readonly width: number;
   readonly height: number;
-  /** As typed. An embed keeps its layout while its frame grows, so another height reloads the preview. */
+  /** The height as typed. Changing it reloads the preview, because an embed keeps its layout when its frame grows. */
   readonly ownHeight: string;
   /** Called when the frame says which height it needs. */
   readonly onRoom: (room: EmbedPreviewHeight) => void;
@@ -306,7 +306,7 @@ function Preview({ ref, address: wantedAddress, width, height, ownHeight, onRoom
         {scale < 1 ? <span>{Math.round(scale * 100)} %</span> : null}
       </div>
       <div ref={box} className="builder__box" style={{ height: height * scale + 2 }}>
-        {/* A new address that differs only after the `#` would not reload the frame, so the frame is replaced. */}
+        {/* A URL that differs only in its hash wouldn't reload the frame, so the key replaces the frame. */}
         <iframe
           key={key}
           ref={frame}
@@ -321,7 +321,7 @@ function Preview({ ref, address: wantedAddress, width, height, ownHeight, onRoom
   );
 }
 
-/** Talks to the frame with the public messages for hosts. */
+/** Talks to the frame through the public message API. */
 function createFrameClient(frame: { readonly current: HTMLIFrameElement | null }) {
   const waiting = new Map<number, { done: (value: never) => void; failed: (error: Error) => void }>();
   let ready = false;

@@ -53,7 +53,7 @@ interface ChoicesProps {
   /** The height that the embed needs, if the author chose one that's too small. */
   readonly fitting: number | null;
   readonly onChange: (fields: Partial<EmbedDraft>) => void;
-  /** Uses the run and instant shown in the preview. */
+  /** Switches to the run and time that the preview shows. */
   readonly onTake: () => void;
 }
 
@@ -170,7 +170,7 @@ function TakeFromPreview({ onTake }: Pick<ChoicesProps, 'onTake'>) {
   return <Button onClick={onTake}>{texts.take}</Button>;
 }
 
-/** All scenarios by protocol, those that belong to a chapter included. */
+/** All the scenarios, grouped by protocol, including those that belong to a chapter. */
 export const SCENARIO_CHOICES = createLazyCache(async (language: Language) => {
   const [{ scenarioIdsOf }, speak, texts, titles, { names }] = await Promise.all([
     import('../../content/scenario-registry'),

@@ -5,7 +5,7 @@ import { CheckboxGroup } from './EmbedOptionsForm';
 
 interface FigureOptionFieldsProps {
   readonly options: FigureOptions;
-  /** The ways to play that suit this text. */
+  /** The playback modes that suit this scenario. */
   readonly plays: readonly FigureOptions['play'][];
   readonly onChange: (options: FigureOptions) => void;
 }

@@ -1,4 +1,4 @@
-/** Where the author's page finds our files, and those files to download. */
+/** Lets authors say where their page will find Raftarium's files, and download those files. */
 import { useState } from 'react';
 import { EMBED_FILES, EMBED_INDEX_PAGE } from '../../engine/share/embed-files';
 import { EMBED_BUILDER_TEXTS, useTexts } from '../../i18n';
@@ -12,7 +12,7 @@ const KEY = 'raftarium.embed-folder';
 
 export interface FilesPlace {
   readonly typed: string;
-  /** With a trailing slash. This site's, unless another is typed. */
+  /** The files' URL, with a trailing slash. Defaults to this site. */
   readonly base: string;
   type(text: string): void;
 }

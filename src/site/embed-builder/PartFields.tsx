@@ -7,7 +7,7 @@ import { type EmbedDraft, lessonOfDraft } from './embed-draft';
 
 const rangeOf = ({ id, steps }: Part) => ({ from: `cue:${id}`, to: `cue:${steps[steps.length - 1].id}` });
 
-/** The tour, chapter or lesson of a draft, and the part of it if exactly one is chosen. */
+/** A draft's tour, chapter, or lesson, along with the chosen part if exactly one is chosen. */
 export function useChosenStory(draft: EmbedDraft): { readonly story: Story | null; readonly part?: Part } {
   const key = draft.content === 'story' ? storyKeyOf(draft.story, draft.instant.slice('cue:'.length) || null) : '';
   const story = useLocalizedResource(key === '' ? null : STORY_CACHE, key).data ?? lessonOfDraft(draft);

@@ -31,35 +31,38 @@ export interface EmbedDraft {
   readonly protocol: string;
   readonly story: string;
   readonly challenge: string;
-  /** As typed; empty: a random variant for each reader. */
+  /** The variant as typed. If it's empty, each reader gets a random one. */
   readonly variant: string;
-  /** An exercise's initial code, from a link; empty: the default. */
+  /** An exercise's starter code, taken from a link. Empty for the default code. */
   readonly code: string;
-  /** As pasted. */
+  /** The link as pasted. */
   readonly link: string;
-  /** Whether the notes of its bookmarks are published, too. */
+  /** Whether to publish the notes on the run's bookmarks too. */
   readonly notes: boolean;
-  /** As typed: numbers may be incomplete. */
+  /** These numbers are stored as typed, so they may be incomplete. */
   readonly servers: string;
   readonly seed: string;
   readonly instant: string;
-  /** The part of the run that is shown; empty: from its start, to its end. */
+  /** The range of the run to show. An empty `from` means the start, and an empty `to` means the end. */
   readonly from: string;
   readonly to: string;
   readonly width: string;
-  /** Empty: as high as what it shows needs. */
+  /** If this is empty, the height fits the content. */
   readonly height: string;
   /** The minimum for an automatic height, in pixels. */
   readonly least: number;
   readonly origin: string;
-  /** The name of embeds that stay in sync; empty: none, or on slides a name for each. */
+  /**
+   * The name shared by embeds that stay in sync. If it's empty, there's no syncing, except that each slide gets its own
+   * name.
+   */
   readonly sync: string;
-  /** Empty: the default, which is larger on slides. */
+  /** If this is empty, the default scale applies, which is larger on slides. */
   readonly scale: string;
   readonly caption: string;
-  /** Null: those that its content needs. */
+  /** The views to show, or null for the ones that the content needs. */
   readonly views: EmbedOptions['views'] | null;
-  /** Null: the default for its content. */
+  /** Whether to play automatically, or null for the content's default. */
   readonly autoplay: boolean | null;
   /** Options that are always valid. */
   readonly options: Pick<
@@ -104,7 +107,7 @@ export const EMBED_SIZE_LIMITS: Readonly<Record<'width' | 'height', readonly [mi
   height: [160, 2000],
 };
 
-/** The number if it is within the limits, else null. */
+/** Parses a size. Returns null unless it's a number within the limits. */
 export function parseEmbedSize(text: string, [min, max]: readonly [number, number]): number | null {
   const value = /^\d{1,5}$/.test(text.trim()) ? Number(text) : Number.NaN;
   return value >= min && value <= max ? value : null;
@@ -144,7 +147,7 @@ export function updateEmbedDraft(draft: EmbedDraft, fields: Partial<EmbedDraft>)
   return isOther ? { ...next, from: '', to: '', instant: fields.instant ?? startOf(next) } : next;
 }
 
-/** A scenario begins where it is to be watched from, or at the moment that it is about. Load it with its protocol first. */
+/** The default start time. A scenario uses its own start, or else its key moment. Load it and its protocol first. */
 function startOf({ content, scenario }: EmbedDraft): string {
   if (content === 'story') return '';
   if (content !== 'scenario') return DEFAULT_EMBED_DRAFT.instant;
@@ -160,16 +163,16 @@ interface EmbedResult {
 
 const CLUSTER: EmbedOptions['views'] = ['cluster'];
 
-/** The views that a tour or chapter needs: with the logs if most of its steps show them. */
+/** The views that a story needs. Lessons always include the logs, and chapters do if most of their steps show them. */
 export function embedViewsOfStory({ steps, lesson }: Story): EmbedOptions['views'] {
   const withLogs = steps.filter(({ picture }) => !picture?.without?.includes('logs'));
   return lesson !== undefined || withLogs.length > steps.length / 2 ? EMBED_DEFAULTS.views : CLUSTER;
 }
 
 /**
- * The options of the embed, from all valid fields. Load the protocol of a new cluster first.
+ * Builds the embed's options from the valid fields. For a new cluster, load its protocol first.
  *
- * @param needed the views that its content needs
+ * @param needed the views that the content needs
  */
 export function draftToEmbedOptions(draft: EmbedDraft, needed = EMBED_DEFAULTS.views): EmbedResult {
   const faults: (keyof EmbedDraft)[] = [];
@@ -240,11 +243,14 @@ const draftIsRun = (draft: EmbedDraft): boolean => draft.content !== 'challenge'
 export const draftHasRandomSeed = ({ protocol, seed }: EmbedDraft): boolean =>
   seed.trim() === '' && protocolKitOf({ protocol }).clientsWrite === true;
 
-/** An instant of a random cluster means nothing. */
+/** Whether the author can choose a start time. A specific time would mean nothing for a random cluster. */
 export const draftSupportsStartTime = (draft: EmbedDraft): boolean =>
   draft.content === 'fresh' ? !draftHasRandomSeed(draft) : draftIsRun(draft);
 
-/** A new cluster with a writing client. One named only by its protocol is idle, as in released embeds. */
+/**
+ * Encodes a new cluster whose client keeps writing. A cluster given only by its protocol is idle, as in released
+ * embeds.
+ */
 function busyRun({ protocol, servers, seed }: Partial<EmbedOptions>): string {
   const setup = { protocol: protocol ?? DEFAULT_PROTOCOL, clients: { interval: DEFAULT_CLIENT_INTERVAL } };
   return encodeAnyRun(createNewClusterRun(servers ?? SERVER_COUNT_RANGE.usual, seed ?? null, () => 1, setup));
@@ -264,7 +270,10 @@ function runOfLink(link: string): string | null {
 
 let latest: { readonly link: string; readonly lesson: Story | null } | undefined;
 
-/** The lesson in a pasted link; null if it has no steps. The last is kept, because a long one takes time to compile. */
+/**
+ * The lesson in a pasted link, or null if it has no steps. The last result is cached, because a long lesson takes time
+ * to compile.
+ */
 export function lessonOfDraft({ content, link }: EmbedDraft): Story | null {
   if (content !== 'link') return null;
   if (latest?.link !== link) {
@@ -275,7 +284,7 @@ export function lessonOfDraft({ content, link }: EmbedDraft): Story | null {
   return latest.lesson;
 }
 
-/** The parameter `story` of its embed. */
+/** The value of the embed's `story` parameter. */
 const storyOfDraft = (draft: EmbedDraft): string | null =>
   draft.content === 'story' ? draft.story : lessonOfDraft(draft) && 'own';
 
@@ -284,13 +293,13 @@ export function draftHasSpeakerNotes({ content, link }: EmbedDraft): boolean {
   return run !== null && linkWithoutSpeakerNotes(run) !== run;
 }
 
-/** The protocol that the embed shows. Chapters on other protocols have the protocol's id. */
+/** The protocol that the embed shows. A chapter about another protocol has the same ID as that protocol. */
 export function protocolOfEmbedOptions({ protocol, run, story }: Partial<EmbedOptions>): ProtocolId {
   const named = protocol ?? (run ? protocolInLink(run) : story);
   return PROTOCOL_IDS.find((id) => id === named) ?? DEFAULT_PROTOCOL;
 }
 
-/** The address on the full page of what an embed shows, from `#` on. */
+/** The URL hash that opens an embed's content on the full page. */
 export function draftFullPageAddress({
   protocol,
   scenario,
@@ -322,7 +331,7 @@ function linkToChallenge(challenge: string, seed: number, code: string | null): 
   return challengeAddress({ challenge, variant: challengeVariantOfSeed(seed) });
 }
 
-/** Applies a pasted link and its instant. */
+/** The draft fields for a pasted link and its start time. */
 export function draftFieldsFromPastedRunLink(link: string): Partial<EmbedDraft> {
   const fields = new URLSearchParams(linkFragmentOf(link) ?? '');
   if (fields.has('story')) return { link, ...placeIn(fields) };
@@ -330,13 +339,13 @@ export function draftFieldsFromPastedRunLink(link: string): Partial<EmbedDraft> 
   return t === null ? { link } : { link, instant: t };
 }
 
-/** Where a link begins. With `to`, it names the steps from `cue` to that one. */
+/** Where a link starts. If it has `to`, it selects the range of steps from `cue` to that step. */
 function placeIn(fields: URLSearchParams): Pick<EmbedDraft, 'instant' | 'from' | 'to'> {
   const [stepId, to] = ['cue', 'to'].map((name) => (fields.has(name) ? `cue:${fields.get(name)}` : ''));
   return { instant: stepId || (fields.get('t') ?? ''), from: to && stepId, to };
 }
 
-/** The draft for the link that its preview gives. Another step of the same lesson keeps the chosen part. */
+/** Updates the draft from its preview's link. Moving to another step of the same lesson keeps the chosen part. */
 export function draftFromPreview(draft: EmbedDraft, link: string): EmbedDraft {
   const fields = new URLSearchParams(linkFragmentOf(link) ?? '');
   const isSame = fields.has('story') && fields.get('story') === storyOfDraft(draft);
@@ -363,7 +372,7 @@ export function draftFromPageLink(draft: EmbedDraft, link: string): EmbedDraft {
     return { ...draft, content: 'challenge', challenge: exerciseChallengeId(exercise.id), variant: '', code };
   }
   if (fields.has('run')) {
-    // A range of times also applies to another instant of the run, but a range of a story's steps does not.
+    // A range of times still applies at another time in the run, but a range of a story's steps doesn't.
     const keepsTrim = storyOfDraft(draft) === null && story === null;
     return { ...draft, content: 'link', link, ...(keepsTrim ? { instant } : placeIn(fields)) };
   }

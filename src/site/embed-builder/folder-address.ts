@@ -1,4 +1,4 @@
-/** A typed address or path of a folder, with a trailing slash. Null if it is neither. */
+/** Normalizes a typed URL or folder path, adding a trailing slash. Returns null if it's neither. */
 export function folderAddressOf(typed: string): string | null {
   const text = typed.trim().replace(/(?:embed|index)\.html$/, '');
   if (!/^(?:https?:\/\/[^/]|[./]|[\p{L}\d-]+(?:$|[./]|:\d))/u.test(text) || /[\s"'`<>?#\\]/.test(text)) return null;

@@ -1,4 +1,4 @@
-/** Takes an example elsewhere: to the projector, into a link, a file, a lecture, an embed or a download. */
+/** The actions that take an example elsewhere: to the projector, a link, a file, a lecture, an embed, or a download. */
 import { useState } from 'react';
 import { hasPuzzle, type Lesson } from '../../engine/scenario-text';
 import { hasSpeakerNotes } from '../../engine/share/for-audience';
@@ -19,7 +19,7 @@ import { addressOfExample, runFieldOf } from './useExampleText';
 
 interface ExampleActionsProps {
   readonly text: string;
-  /** Null while the text has an error. */
+  /** The compiled lesson, or null while the text has an error. */
   readonly whole: Lesson | null;
   readonly onText: (text: string) => void;
 }

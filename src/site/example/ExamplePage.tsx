@@ -21,7 +21,7 @@ import { Outline } from './Outline';
 import { PuzzleCheck } from './PuzzleCheck';
 import { type ExampleText, useExampleAddress, useExampleText } from './useExampleText';
 
-/** From this many characters on, running the text is too slow to repeat after each key press. */
+/** A text longer than this many characters is too slow to run again after every keystroke. */
 const LONG_TEXT = 4000;
 const TYPING_PAUSE_MS = 300;
 

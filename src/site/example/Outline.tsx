@@ -10,7 +10,7 @@ interface OutlineProps {
   readonly onStep: (step: PreviewStep) => void;
 }
 
-/** The parts of a long text. */
+/** An outline that links to each part of a long scenario. */
 export function Outline({ steps, index, onStep }: OutlineProps) {
   const label = useTexts(EXAMPLE_TEXTS).outline;
   const parts = partsOf(steps.filter(({ isTable }) => !isTable));

@@ -7,9 +7,9 @@ import { BOARD_TEXTS, useTexts } from '../../i18n';
 import { checkInWords } from './puzzle-check-words';
 import { runFieldOf } from './useExampleText';
 
-/** A few seconds. An author waits longer than a player. */
+/** Limits the search to a few seconds. An author is willing to wait longer than a player. */
 const BOUNDS = { positions: 150_000, moves: MAX_MOVES };
-/** Typing makes a new text with each key. */
+/** The delay before a search starts, because every keystroke changes the text. */
 const WAIT_MS = 300;
 
 export function PuzzleCheck({ lesson }: { readonly lesson: Lesson }) {

@@ -1,6 +1,6 @@
 import { LESSON_LABELS, type Lesson, type LessonLabel, linesOf } from '../../engine/scenario-text';
 
-/** The text with a line for its language and for each label that it lacks, ready to be translated. */
+/** Adds a `language` line and any missing `label` lines to a lesson's text, ready to be translated. */
 export function withLabelLines(
   { text, language, labels }: Lesson,
   usual: Readonly<Record<LessonLabel, string>>,

@@ -1,7 +1,7 @@
 import type { Puzzle, SearchResult } from '../../engine/board';
 import type { BoardTexts } from '../../i18n';
 
-/** What the search has found out about a puzzle. It calls a number the fewest only if no shorter game was left out. */
+/** Describes what the search found. It only calls a solution the shortest if every shorter game was ruled out. */
 export function checkInWords({ solution }: Puzzle, { way, covered }: SearchResult, { check }: BoardTexts): string {
   const own = solution?.length ?? Number.POSITIVE_INFINITY;
   const best = Math.min(own, way?.length ?? own);

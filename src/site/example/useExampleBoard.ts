@@ -1,4 +1,4 @@
-/** The editor's picture as a whiteboard: at the end of the text, a move appends its line. */
+/** Turns the editor's picture into a whiteboard. At the end of the scenario, each move appends a line to the text. */
 import { useEffect, useMemo, useState } from 'react';
 import { playOnStage, subjectOfMoves, useWhiteboard } from '../../activities/board/useWhiteboard';
 import type { PreviewStep } from '../../activities/example/preview';
@@ -11,9 +11,9 @@ import { useAppStore } from '../../store';
 interface ExampleBoardOptions {
   readonly lesson: Lesson;
   readonly step: PreviewStep;
-  /** Null unless the picture shows the end of a text that can be read. */
+  /** Appends lines to the text. Null unless the text is valid and the picture shows its end. */
   readonly onLines: ((lines: readonly string[]) => void) | null;
-  /** A click edits the table here. */
+  /** Whether the picture shows the initial table, where a click edits the table instead. */
   readonly isAtTable: boolean;
   readonly onRefused: (error: ScenarioError) => void;
 }

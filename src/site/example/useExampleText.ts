@@ -1,4 +1,4 @@
-/** The text of the example: it comes from the address or from this device, and both follow it. */
+/** Holds the example's text, which is loaded from the URL or from this device and is then saved to both. */
 import { useEffect, useState } from 'react';
 import { changedRange } from '../../activities/code-editor/changed-range';
 import { latestText, type SavedText, savedTexts, saveText } from '../../activities/example/saved-texts';
@@ -9,25 +9,25 @@ import { formatLinkTime } from '../../engine/share/link-time-format';
 import { withoutNoteLines } from '../../engine/share/note-lines';
 import { type ExampleLink, exampleAddress, replaceAddressUnlessNavigated } from '../../store/route';
 
-/** Browsers refuse to change the address with every key. */
+/** The delay before updating the URL, because browsers won't allow an update on every keystroke. */
 const ADDRESS_DELAY_MS = 150;
 
 export interface ExampleText {
   readonly text: string;
-  /** Counts the texts that were opened, so that the editor's undo never leads from one into another. */
+  /** Counts the texts that have been opened, so that the editor's undo history never crosses from one to another. */
   readonly opened: number;
-  /** The step at which it was opened. */
+  /** The step that the example was opened at. */
   readonly stepId?: string;
-  /** Null until it is changed. */
+  /** The copy saved on this device, or null until the text is changed. */
   readonly saved: SavedText | null;
-  /** The address holds a run that is damaged, or has no text. */
+  /** Whether the URL holds a run that's damaged or has no source text. */
   readonly isUnreadable: boolean;
-  /** The last change could not be saved. */
+  /** Whether the last change failed to save. */
   readonly isUnsaved: boolean;
   /** Opens another scenario. The current one stays saved on this device. */
   open(text: string): void;
   type(text: string): void;
-  /** By a click, which `undo` takes back. Typing has the editor's own undo. */
+  /** Replaces the text after a click, which `undo` can revert. Typing uses the editor's own undo instead. */
   replace(text: string): void;
   readonly undo: (() => void) | null;
 }
@@ -37,7 +37,7 @@ function textIn({ text, run }: ExampleLink): string | null {
   return (decoded?.ok ? decoded.value.text : text) ?? null;
 }
 
-/** The history entry names the saved text, which may be newer than the address after a quick reload. */
+/** The saved text that the history entry points to. After a quick reload, it may be newer than the URL. */
 const textOfHistoryEntry = () => savedTexts().find(({ key }) => key === window.history.state?.text)?.text;
 
 function nameInHistoryEntry(saved: SavedText | null): void {
@@ -45,7 +45,7 @@ function nameInHistoryEntry(saved: SavedText | null): void {
     if (window.history.state?.text !== saved?.key)
       window.history.replaceState({ ...window.history.state, text: saved?.key }, '');
   } catch {
-    // The browser refuses; the address still follows.
+    // The browser refused to update the history entry, but the URL still tracks the text.
   }
 }
 
@@ -92,17 +92,17 @@ export function useExampleText(link: ExampleLink, first: string): ExampleText {
   };
 }
 
-/** The field `run=` of an address: the first scene's run, which carries the whole text. */
+/** The `run=` field of a link. It holds the first scene's run, which carries the whole text. */
 export const runFieldOf = ({ scenes: [{ run }] }: Lesson, isForAudience = false): string =>
   `run=${encodeAnyRun(isForAudience ? forAudience(run) : run)}`;
 
-/** A text without an error has the link of its run, which every command takes. */
+/** The URL hash for an example. A valid text gets the link to its run, which every command accepts. */
 export function addressOfExample(text: string, whole: Lesson | null, isForAudience = false): string {
   if (whole === null) return exampleAddress(isForAudience ? withoutNoteLines(text, true) : text);
   return `#example&${runFieldOf(whole, isForAudience)}&t=${formatLinkTime(whole.scenes[0].end)}`;
 }
 
-/** @param text null leaves the address alone */
+/** Keeps the URL in sync with the text. Pass null to leave the URL alone. */
 export function useExampleAddress(text: string | null, whole: Lesson | null): void {
   useEffect(() => {
     if (text === null) return;

@@ -16,7 +16,7 @@ export function ClickServerHint({ layout, server, label, isLeader, term }: Invit
   const { seats, r } = layout;
   const place = seats[server - 1];
   const font = Math.max(12, r * 0.3);
-  // In a smaller disc, the label would cover the server's name.
+  // In a small circle, the label would cover the server's name.
   const fits = estimateTextWidth(label, font) <= 1.7 * r;
   return (
     <g

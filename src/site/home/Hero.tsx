@@ -24,7 +24,7 @@ import { useHomeNarration } from './useHomeNarration';
 /** The longest word that fits beside a server. */
 const WORD_MAX = 12;
 
-/** A server is a circle that stores words. */
+/** A minimal view, in which a server is just a circle that stores words. */
 const VIEW: StageView = {
   arrangement: 'ring',
   entries: 3,
@@ -57,7 +57,7 @@ export function Hero({ isLost, isShared }: { readonly isLost: boolean; readonly 
   );
 }
 
-/** The field for a word. */
+/** The text field in which the reader enters a word. */
 function WordField({ onWord }: { readonly onWord: (word: string, key: number) => void }) {
   const store = useAppStore();
   const texts = useTexts().pages.hero;
@@ -76,7 +76,7 @@ function WordField({ onWord }: { readonly onWord: (word: string, key: number) =>
     onWord(said, keys + 1);
     storeWord(said);
     setWord(null);
-    // On phones the keyboard covers the cluster.
+    // On phones, close the keyboard, which covers the cluster.
     if (matchMedia('(pointer: coarse)').matches) field.current?.blur();
   };
   return (
@@ -101,7 +101,7 @@ function WordField({ onWord }: { readonly onWord: (word: string, key: number) =>
   );
 }
 
-/** The links to the tour, to what is due or to where the reader left off, and to this cluster in the sandbox. */
+/** Links to the tour (or to what's next, for a returning reader) and to this cluster in the sandbox. */
 function WaysOn() {
   const store = useAppStore();
   const { hero: texts, tour } = useTexts().pages;
@@ -129,11 +129,11 @@ function WaysOn() {
   );
 }
 
-/** What the sentence invites the reader to do next. */
+/** The action that the caption invites the reader to take next. */
 interface SuggestedAction {
   readonly type: 'crash' | 'restart';
   readonly server: number;
-  /** A secondary action: entering a word is the primary one. */
+  /** Set if this is a secondary action, because entering a word is the primary one. */
   readonly isSecond?: true;
 }
 
@@ -146,7 +146,7 @@ function nextOf(saying: HomeNarrationEvent, frame: Frame): SuggestedAction | nul
   if (saying.type === 'kept' && isWhole && !isPartitioned(frame)) return { type: 'crash', server: saying.leader };
   if (saying.up * 2 <= saying.all) return { type: 'restart', server: ids(true)[0] };
   const isOpen = saying.type === 'down' || (['elected', 'kept'].includes(saying.type) && !isWhole);
-  // The sentence comes before its event, when the new leader is still a candidate.
+  // The caption appears before its event, while the new leader is still a candidate.
   const leads = (id: number) =>
     servers[id - 1].role === 'leader' || (saying.type === 'elected' && saying.server === id);
   const follower = ids(false).find((id) => !leads(id));
@@ -161,7 +161,7 @@ interface ClusterProps {
   readonly stays: RefObject<boolean>;
   readonly isShared: boolean;
   readonly onAct: (action: Action) => void;
-  /** Beside the button that crashes. */
+  /** Shown beside the button that crashes a server. */
   readonly children: ReactNode;
 }
 
@@ -257,7 +257,7 @@ function Cluster({ stays, isShared, onAct, children }: ClusterProps) {
 
 const isSameList = (a: readonly number[], b: readonly number[]): boolean => a.join() === b.join();
 
-/** Copies a link to this page with everything that the reader did, once there is something. */
+/** Copies a link that replays what the reader did. It appears once they've caused a crash or a partition. */
 function ShareButton() {
   const store = useAppStore();
   const { pages, app } = useTexts();

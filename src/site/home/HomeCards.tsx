@@ -22,7 +22,7 @@ export function HomeCards() {
   );
 }
 
-/** Picture of a chapter: a caption above its steps. */
+/** The illustration of a chapter, which is a caption above a row of steps. */
 function LearnFigure() {
   return (
     <svg className="card__figure" viewBox="0 0 240 78" width="240" height="78" aria-hidden="true">
@@ -33,7 +33,7 @@ function LearnFigure() {
   );
 }
 
-/** Picture of the Algorithm pane: lines of code, of which one is lit. */
+/** The illustration of the Algorithm pane, which is lines of code with one highlighted. */
 function CodeFigure() {
   return (
     <svg className="card__figure" viewBox="0 0 240 78" width="240" height="78" aria-hidden="true">

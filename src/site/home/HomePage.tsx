@@ -11,9 +11,9 @@ import { openHomePageRun, translateHomePageRun } from './useHomeNarration';
 import './home.css';
 
 /**
- * The start page: a live cluster, and links to the rest of the site.
+ * The home page, with a live cluster and links to the rest of the site.
  *
- * @param sent the run that a friend sent, as in links; null: the reader's own
+ * @param sent the encoded run from a shared link, or null for the reader's own cluster
  */
 export function HomePage({ sent }: { readonly sent: string | null }) {
   const isLost = useHomeRun(sent);
@@ -31,7 +31,10 @@ export function HomePage({ sent }: { readonly sent: string | null }) {
   );
 }
 
-/** Opens the cluster on the first visit and for each link. Returns whether the link was damaged; null until then. */
+/**
+ * Opens the cluster on the first visit and for each link. Returns whether the link was damaged, or null until it's
+ * open.
+ */
 function useHomeRun(sent: string | null): boolean | null {
   const store = useAppStore();
   const { words } = useTexts().pages.hero;

@@ -12,7 +12,7 @@ import { nextDemoAction } from './useHomeDemo';
 const crash = (server: number): Action => ({ type: 'crash', server });
 const restart = (server: number): Action => ({ type: 'restart', server });
 
-/** The first page's run with actions at these milliseconds after the reader's arrival. */
+/** The home page's run, with actions at these milliseconds after the reader arrives. */
 function runWith(...acts: readonly (readonly [number, Action])[]): Run {
   const run = createHomePageRun(['tea', 'bread', 'milk']);
   return {

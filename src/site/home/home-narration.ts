@@ -15,18 +15,18 @@ import { becameLeader, startedElection } from '../../engine/trace/explain/detect
 import { wordWrittenByAction } from './home-page-run';
 import type { PacedNarrationEvent } from './narration-pacer';
 
-/** What happened, as data; `texts.pages.hero.say` has the words. `up` of `all` servers are running. */
+/** An event to narrate, whose text is in `texts.pages.hero.say`. `up` of the `all` servers are running. */
 export type HomeNarrationEvent = { readonly up: number; readonly all: number } & (
   | { readonly type: 'leads'; readonly server: ServerId }
-  /** The reader entered a word. `leader`: the server that receives it, or null. */
+  /** The reader entered a word. `leader` is the server that receives it, if any. */
   | { readonly type: 'told'; readonly word: string; readonly leader: ServerId | null }
-  /** A majority has stored a word. `isFirst`: nobody has crashed yet. */
+  /** A majority has stored a word. `isFirst` is true if no server has crashed yet. */
   | { readonly type: 'kept'; readonly word: string; readonly leader: ServerId; readonly isFirst: boolean }
   | { readonly type: 'leaderDown'; readonly server: ServerId }
   | { readonly type: 'down'; readonly server: ServerId }
-  /** No majority is up. `word`: the last one entered, if all remaining servers have stored it. */
+  /** Less than a majority is up. `word` is the last one entered, if all the remaining servers have stored it. */
   | { readonly type: 'tooFew'; readonly server: ServerId; readonly word: string | null }
-  /** `leader`: who leads now; null if nobody does. `isBehind`: it missed something. */
+  /** A server restarted. `leader` is the current leader, if any, and `isBehind` is true if the server missed a word. */
   | {
       readonly type: 'back';
       readonly server: ServerId;
@@ -34,8 +34,8 @@ export type HomeNarrationEvent = { readonly up: number; readonly all: number } &
       readonly isBehind: boolean;
     }
   /**
-   * Whatever the reader does during a partition. `majority`: the running servers on the side that has one, if any.
-   * `stranded`: a leader on another side. `word`: the one that was just sent.
+   * Any action by the reader during a partition. `majority` lists the running servers on the majority side, if there is
+   * one. `stranded` is a leader on another side, and `word` is the word that was just sent.
    */
   | {
       readonly type: 'partitioned';
@@ -45,12 +45,12 @@ export type HomeNarrationEvent = { readonly up: number; readonly all: number } &
     }
   | { readonly type: 'healed' }
   | { readonly type: 'stepsDown'; readonly server: ServerId }
-  /** A server asks for votes. `again`: the last election had no winner. */
+  /** A server asks for votes. `again` is true if the last election had no winner. */
   | { readonly type: 'asks'; readonly server: ServerId; readonly again: boolean }
   /** A second server asks in the same term. */
   | { readonly type: 'asksToo'; readonly server: ServerId }
   | { readonly type: 'vote'; readonly voter: ServerId; readonly server: ServerId; readonly votes: number }
-  /** `word`: the last one entered; `knows`: whether the new leader has stored it. */
+  /** A server won an election. `word` is the last one entered, and `knows` is true if the new leader has stored it. */
   | {
       readonly type: 'elected';
       readonly server: ServerId;
@@ -65,24 +65,24 @@ export interface NarratedHomeEvent extends PacedNarrationEvent {
 }
 
 interface HomeNarrator {
-  /** What happens up to an instant, in order. */
+  /** The events up to the given time, in order. */
   until(time: Microseconds): readonly NarratedHomeEvent[];
-  /** The committed log at an instant that has been reached. */
+  /** The committed log at a time that `until` has already reached. */
   keptAt(time: Microseconds): Log;
 }
 
 export interface HomeWordLogEntry {
   readonly text: string;
-  /** Whether it is committed. */
+  /** Whether the word is committed. */
   readonly isKept: boolean;
 }
 
-/** The words that a server has stored. Equal entries of two logs have the same index and term. */
+/** The words in a server's log. A word is committed if the committed log, `kept`, has the same term at its index. */
 export function storedWordsOf(log: Log, kept: Log): readonly HomeWordLogEntry[] {
   return putsIn(log).map(({ index, term, text }) => ({ text, isKept: entryAt(kept, index)?.term === term }));
 }
 
-/** The words of a log, once each: a leader may have appended what a client repeats a second time. */
+/** The words in a log, without the duplicates that a leader may append when a client retries. */
 function putsIn(log: Log) {
   const seen = new Set<string>();
   return entriesBetween(log, 1, log.index).flatMap(({ index, term, command }) => {
@@ -94,7 +94,11 @@ function putsIn(log: Log) {
   });
 }
 
-/** Narrates a run. @param from the instant at which the reader arrives; earlier events are not narrated */
+/**
+ * Narrates a run.
+ *
+ * @param from the time at which the reader arrives. Earlier events aren't narrated.
+ */
 export function createHomeNarrator(run: Run, from: Microseconds): HomeNarrator {
   const cluster = createRaftCluster(run);
   const told: (NarratedHomeEvent & { seenAt?: Microseconds })[] = [];
@@ -106,9 +110,9 @@ export function createHomeNarrator(run: Run, from: Microseconds): HomeNarrator {
     if (saying === null || transition.at < from) return;
     // Nothing that happens in a minority changes the outcome, so the narration ignores it.
     if (transition.action === null && !majorityIn(after).some((id) => id === transition.server)) return;
-    // Of two events at almost the same instant, the later one is the outcome.
+    // If two events happen at almost the same time, keep only the later one, which is the outcome.
     if (told.length > 0 && transition.at - told[told.length - 1].at < SIMULTANEITY_WINDOW) told.pop();
-    // A sentence begins just before its instant. One that tells a count must wait until the picture shows it.
+    // A caption normally appears just before its event. One that gives a count must wait until the picture shows it.
     const at = transition.at + Number(['kept', 'vote', 'elected'].includes(saying.type));
     told.push({ at, event: { ...saying, ...strengthOf(after) }, ...SCENE_DURATION_MS[saying.type] });
   };
@@ -128,7 +132,7 @@ export function createHomeNarrator(run: Run, from: Microseconds): HomeNarrator {
   };
 }
 
-/** In microseconds: closer events count as simultaneous. */
+/** Events closer together than this many microseconds count as simultaneous. */
 const SIMULTANEITY_WINDOW = 50;
 
 /** How long each event and what follows it are shown, in real milliseconds. */
@@ -151,12 +155,12 @@ const SCENE_DURATION_MS: Record<HomeNarrationEvent['type'], Pick<PacedNarrationE
 
 /** What has been narrated so far. */
 interface Memory {
-  /** The last word. */
+  /** The last word that was entered. */
   word: string | null;
   crashed: boolean;
   /** The term of the last election without a winner yet. */
   asked: number | null;
-  /** The committed log, each time that it grew. */
+  /** A snapshot of the committed log from each time that it grew. */
   readonly kept: { readonly at: Microseconds; readonly log: Log }[];
 }
 
@@ -225,7 +229,7 @@ function asked(id: ServerId, term: number, memory: Memory): Plain {
   return before === term ? { type: 'asksToo', server: id } : { type: 'asks', server: id, again: before !== null };
 }
 
-/** The leader stores a word. The client may have asked others before, who are down. */
+/** Whether the leader appends the reader's word in this transition. The client may have tried crashed servers first. */
 const isWrittenDown = (saying: HomeNarrationEvent, { server, before, after }: Transition): boolean =>
   saying.type === 'told' &&
   server === saying.leader &&

@@ -9,7 +9,7 @@ import {
   type Run,
 } from '../../engine/sim';
 
-/** When the reader arrives: S4 leads. */
+/** The time at which the reader arrives, when S4 is already the leader. */
 export const HOME_PAGE_RUN_START_TIME: Microseconds = 700 * MILLISECOND;
 
 /** With this seed, a crash in the first minute leads to one candidate at a time. */
@@ -35,10 +35,10 @@ export function withOneKey(run: Run): Run {
   return { ...run, actions };
 }
 
-/** @param isStill the picture does not play by itself, so all words are stored before the reader arrives */
+/** @param isStill whether the picture doesn't autoplay, in which case every word is stored before the reader arrives */
 export function createHomePageRun(words: readonly string[], isStill = true): Run {
   const config = defaultRunConfig();
-  // Clients retry a word until a leader accepts it, but not before an answer can be back: that takes four messages.
+  // Clients retry until a leader accepts the word, but first wait long enough for a reply, which takes four messages.
   const clients = { ...config.clients, timeout: 100 * MILLISECOND, patience: 600_000 * MILLISECOND };
   const timing = { ...config.timing, electionMax: 600 * MILLISECOND };
   const run = createRaftRun(SEED, { ...config, clients, timing });

@@ -1,12 +1,12 @@
-/** The tempo of a narrated run: an event's sentence comes first, its motion follows, and waits are shortened. */
+/** Paces a narrated run. Each event's caption appears first, its animation follows, and waits are shortened. */
 import type { Microseconds } from '../../engine/sim';
 
 /** An event that gets a sentence of its own. */
 export interface PacedNarrationEvent {
   readonly at: Microseconds;
-  /** When the picture shows what its sentence says, if that takes a while. */
+  /** The time at which the picture shows what the caption says, if that's later than `at`. */
   readonly seenAt?: Microseconds;
-  /** How long it takes from here to the next scene, in real milliseconds. */
+  /** The minimum and maximum time from this scene to the next, in real milliseconds. */
   readonly least: number;
   readonly most: number;
 }
@@ -14,11 +14,13 @@ export interface PacedNarrationEvent {
 /** How long a sentence is shown before its event is played, in real milliseconds. */
 const CAPTION_LEAD_MS = 300;
 
-/** Longer waits for the next scene are skipped, in virtual microseconds. */
+/** A wait for the next scene that's longer than `MAX_WAIT` is skipped, except for its last `APPROACH`. */
 const MAX_WAIT: Microseconds = 1_000_000;
 const APPROACH: Microseconds = 60_000;
 
-/** The index of the scene to narrate at an instant; a scene begins just before its event. -1: none yet. */
+/**
+ * The index of the scene to narrate at a given time, or -1 if there's none yet. A scene begins just before its event.
+ */
 export function narrationIndexAt(scenes: readonly PacedNarrationEvent[], time: Microseconds): number {
   return scenes.findLastIndex(({ at }) => at - 1 <= time);
 }
@@ -35,7 +37,7 @@ interface TempoOptions {
   onEnd?(): void;
 }
 
-/** The `pace` of a `PlayRequest`. */
+/** Creates the `pace` function for a `PlayRequest`. */
 export function createNarrationPacer({
   time,
   scenes,
@@ -43,10 +45,10 @@ export function createNarrationPacer({
   isStill,
   onEnd,
 }: TempoOptions): (elapsed: number) => number {
-  /** The instant of the current scene, and how long it has been shown. */
+  /** The current scene's time, and how long it has been shown. */
   let told = Number.NaN;
   let shown = 0;
-  /** The next scene, and the speed towards it. */
+  /** The next scene's time, and the playback speed on the way to it. */
   let goal = Number.NaN;
   let speed = 0;
   return (elapsed) => {

@@ -11,7 +11,7 @@ const PAUSE_MS = 5000;
 /** The stores whose visitors have taken over. The demo doesn't start again when they come back from another page. */
 const takenOver = new WeakSet<AppStore>();
 
-/** Null until the cluster has settled. */
+/** The demo's next action, or null until the cluster has settled. */
 export function nextDemoAction({ type }: HomeNarrationEvent, { servers }: Frame): Action | null {
   const leader = servers.find(({ role, status }) => role === 'leader' && status === 'up');
   if (leader === undefined || !['leads', 'kept', 'elected', 'back'].includes(type)) return null;
@@ -19,7 +19,7 @@ export function nextDemoAction({ type }: HomeNarrationEvent, { servers }: Frame)
   return crashed === undefined ? { type: 'crash', server: leader.id } : { type: 'restart', server: crashed.id };
 }
 
-/** @param isShared the run came from a link, so it must play as it was sent */
+/** @param isShared whether the run came from a link, in which case it must play as it was sent */
 export function useHomeDemo(narration: NarratedHomeEvent | undefined, isShared: boolean) {
   const store = useAppStore();
   const playing = useAppState((state) => state.playback.playing);

@@ -14,13 +14,13 @@ const IDLE_RATE = 1 / 30;
 /** An election begins within this time after a crash, in virtual microseconds. */
 const ELECTION_HORIZON = 700_000;
 
-/** The link that each store has opened; null: the reader's own cluster. */
+/** The encoded run that each store has opened, or null for the reader's own cluster. */
 const opened = new WeakMap<AppStore, string | null>();
 
 /**
- * Opens the cluster of a link, or a new one that stores these words. An open run stays as it is.
+ * Opens the cluster from a link, or a new one that stores these words. A run that's already open stays as it is.
  *
- * @param sent the run as links have it, or null
+ * @param sent the encoded run from a link, or null
  * @returns false if the link is damaged
  */
 export function openHomePageRun(store: AppStore, words: readonly string[], sent: string | null): boolean {
@@ -33,7 +33,7 @@ export function openHomePageRun(store: AppStore, words: readonly string[], sent:
   return isRead;
 }
 
-/** Gives a cluster the words of another language, unless the visitor has added any. */
+/** Translates the cluster's words after a change of language, unless the visitor has added any. */
 export function translateHomePageRun(store: AppStore, words: readonly string[]): void {
   const { run } = store.getState().session;
   const known = run.actions.flatMap(({ action }) => wordWrittenByAction(action) ?? []);
@@ -56,7 +56,7 @@ export interface HomeNarrationState {
 /**
  * The narration at the play head, and what the servers have stored.
  *
- * @param stays whether to play on until stopped, also with reduced motion, which otherwise stops after the last sentence
+ * @param stays whether to keep playing with reduced motion, which otherwise pauses after the last caption
  */
 export function useHomeNarration(stays: RefObject<boolean>): HomeNarrationState {
   const store = useAppStore();

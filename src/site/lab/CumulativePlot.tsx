@@ -76,7 +76,7 @@ export function CumulativePlot({ experiment, results, panel, width, height }: Pl
           style={{ stroke: lines[i].colour }}
         />
       ))}
-      {/* Series without a finished trial lie on the axis and are labelled there. */}
+      {/* Series with no finished trials lie on the axis and are labeled there. */}
       {scene.flat.map((id, i) => (
         <g key={id}>
           <path

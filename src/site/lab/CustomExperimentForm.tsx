@@ -116,7 +116,7 @@ function numbersOf(text: string): number[] {
   return parts.sort((a, b) => a - b);
 }
 
-/** Another trial setup has other parameters and measures; common settings are kept. */
+/** Switches to another trial setup, keeping the measure and any settings that still apply. */
 function withBase(experiment: Experiment, base: TrialSetupId): Experiment {
   const { parameters } = trialSetupOf(base);
   const settings = Object.fromEntries(
@@ -134,7 +134,7 @@ function withBase(experiment: Experiment, base: TrialSetupId): Experiment {
   return parameter !== undefined && parameters.includes(parameter) ? next : withSweep(next, parameters[0]);
 }
 
-/** Default values: all named values, else some around the default. */
+/** Sweeps a parameter. It starts with all of its named values, or else with a few values around its default. */
 function withSweep(experiment: Experiment, parameter: ExperimentParameterId): Experiment {
   const { [parameter]: _, ...settings } = experiment.settings;
   const { min, max, usual, unit, whole } = experimentParameterOf(parameter);
@@ -144,7 +144,7 @@ function withSweep(experiment: Experiment, parameter: ExperimentParameterId): Ex
   const values = rough.map((value) => Math.min(max, Math.max(min, whole ? Math.round(value) : value)));
   const next = { ...experiment, settings, sweep: { parameter, values: [...new Set(values)] } };
   if (validateExperiment(next).ok) return next;
-  // Some conflict with other settings, such as a minimum timeout above the maximum.
+  // Some values conflict with other settings, such as a minimum timeout above the maximum.
   const sound = next.sweep.values.filter(
     (value) => validateExperiment({ ...next, sweep: { parameter, values: [value] } }).ok,
   );

@@ -58,7 +58,7 @@ interface DotsProps extends PlotProps {
   readonly title: string;
   /** The trials of all charts, which share an axis. */
   readonly axisOf: readonly SeriesResult[];
-  /** Null: each column has its own label. */
+  /** The index of the color for all the dots, or null to give each column its own color. */
   readonly colour: number | null;
 }
 
@@ -119,7 +119,7 @@ function byTrial(outcomes: SeriesResult['outcomes']): (number | null)[] {
   return values;
 }
 
-/** Sorted by value, so that the arrow keys move upwards. */
+/** A series' points, sorted by value so that the arrow keys move through them in order. */
 function spotsOf(result: SeriesResult, { columns, y }: DotPlotLayout, place: number): TrialPlotPoint[] {
   const { x, width } = columns[place];
   return finishedTrials(result).map((outcome) => ({

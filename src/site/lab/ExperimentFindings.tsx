@@ -38,7 +38,7 @@ export function ExperimentFindings({ experiment, results }: FindingsProps) {
   );
 }
 
-/** Where our numbers differ by more than 15 % from the paper's, and why. */
+/** Explains where our numbers differ from the paper's by more than 15%, and why. */
 function Differences({
   experiment,
   results,
@@ -84,14 +84,14 @@ const MIN_TRIALS_FOR_P99 = 500;
 interface Reasons {
   clocks: boolean;
   rough: boolean;
-  /** Some series have too few trials for more than a median. */
+  /** Whether some series have too few trials for anything but a median. */
   sparse: boolean;
   readonly few: string[];
   readonly tail: string[];
   readonly maximum: string[];
 }
 
-/** The explanations for each number that differs; 150–150 and 150–151 have their own. */
+/** Finds the reason for each number that differs from the paper's. The ranges 150–150 and 150–151 are special cases. */
 export function paperDifferenceReasons(
   results: readonly SeriesResult[],
   nameOf: (result: SeriesResult) => string,
