@@ -44,7 +44,7 @@ import { loadSettings } from '../store/settings-storage';
 /**
  * Loads a page's component.
  *
- * @param texts bundles to download beside its code. Any other bundle loads when it is first read, a round trip later
+ * @param texts bundles to download along with its code. Any other bundle loads on first use, which costs a round trip.
  */
 const page =
   <Page>(load: () => Promise<Page>, texts: readonly LazyCache<unknown>[] = []) =>
@@ -141,7 +141,7 @@ export async function loadPageContent(route: Route, hash: string, language: Lang
   return NON_RAFT_ADDRESS_PATTERN.test(hash) ? LAZY_PROTOCOL_TEXT_ADAPTER.load(language) : undefined;
 }
 
-/** Starts all downloads for an address. The page reports those that fail. */
+/** Starts all the downloads for a URL hash. The page itself reports any that fail. */
 export function prefetchAddress(hash: string): void {
   const route = parseRoute(hash) ?? NOT_FOUND;
   const settings = loadSettings();

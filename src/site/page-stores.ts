@@ -11,7 +11,7 @@ type StoreId = 'home' | 'story' | 'challenge' | 'lecture' | 'example' | `play${s
 export interface PageStores {
   /** The store of a page, created on first visit with the settings of the previous store. */
   storeOf(route: Route): AppStore;
-  /** Pauses all other stores and updates the address. */
+  /** Pauses every other page's store and updates the URL. */
   settle(route: Route): void;
 }
 
@@ -80,10 +80,10 @@ const firstInput = () =>
       window.addEventListener(type, resolve, { capture: true, once: true });
   });
 
-/** The address of an untouched, paused cluster. */
+/** The URL hash of an untouched, paused cluster. */
 const PAUSED_CLUSTER_HASH = '#seed=0&t=0.001';
 
-/** A store that ignores the address: for pages that open a run of their own. */
+/** An environment that ignores the URL, for pages that open a run of their own. */
 function withoutAddress(base: StoreEnvironment): StoreEnvironment {
   return {
     ...base,
@@ -94,12 +94,12 @@ function withoutAddress(base: StoreEnvironment): StoreEnvironment {
   };
 }
 
-/** A store that reads and writes the address while its page is open. */
+/** An environment that reads and writes the URL while its page is open. */
 function withAddress(base: StoreEnvironment, id: StoreId): StoreEnvironment {
   let written = '';
-  /** The address that is being opened. The run that is still playing must not overwrite it. */
+  /** The URL hash that's being opened. The run that's still playing must not overwrite it. */
   let opening: string | null = null;
-  /** The part of the address that concerns this page, or null. */
+  /** The route for a URL hash if it belongs to this store's page, or else null. */
   const routeHere = (hash: string) => {
     const open = parseRoute(hash);
     return open?.page === 'play' && storeIdOf(open) === id ? open : null;
@@ -125,7 +125,7 @@ function withAddress(base: StoreEnvironment, id: StoreId): StoreEnvironment {
         opening = null;
         // Returning to a run that is already open must not reopen it.
         if (routeHere(hash) === null || hash === '#play' || hash === written) return;
-        // The address may have changed again before this event.
+        // If the old run overwrote the URL before this event arrived, restore the new hash.
         if (window.location.hash === written) window.history.replaceState(window.history.state, '', hash);
         opening = hash;
         void preloadForAddress(hash).then((isReadable) => {

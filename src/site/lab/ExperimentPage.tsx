@@ -13,7 +13,7 @@ import { CUSTOM_EXPERIMENT, labAddress, parseExperimentAddress } from './lab-add
 import { chartCount, seriesInChart } from './plot-labels';
 import { ResultTable } from './ResultTable';
 
-/** The setup can be used before the plots have loaded. */
+/** The plots load lazily, so that the setup form can be used in the meantime. */
 const PlotPane = lazyComponent(
   async () => (await import('./PlotPane')).PlotPane,
   () => <div className="plot-pane__box" style={{ minHeight: 560 }} />,
@@ -77,7 +77,7 @@ export function ExperimentPage({ preset, address }: { readonly preset: Experimen
   );
 }
 
-/** The experiment in the address, which is updated on every change. */
+/** Reads the experiment from the URL, and updates the URL whenever the experiment changes. */
 function useExperiment(preset: Experiment, address: string) {
   const read = useMemo(() => parseExperimentAddress(address, preset), [address, preset]);
   const [experiment, setExperiment] = useState(read.ok ? read.value : preset);
@@ -89,7 +89,7 @@ function useExperiment(preset: Experiment, address: string) {
   return { experiment, fault: read.ok ? null : read.error, change };
 }
 
-/** Shared by the page, so that an experiment continues while the user visits other pages. */
+/** The one shared runner, which lets an experiment continue while the user visits other pages. */
 let only: ExperimentRunner | null = null;
 
 function sharedRunner(first: Experiment): ExperimentRunner {

@@ -7,7 +7,7 @@ import { downloadPlots, downloadResultsCsv } from './export-results';
 interface RunBarProps {
   readonly runner: ExperimentRunner;
   readonly state: ExperimentRunnerState;
-  /** A typed value is invalid. */
+  /** Whether a typed value is invalid, which prevents a run. */
   readonly disabled: boolean;
 }
 
@@ -57,7 +57,7 @@ export function ExperimentRunControls({ runner, state, disabled }: RunBarProps) 
   );
 }
 
-/** Announces start, pause and end to screen readers. A running count would never stop. */
+/** Tells screen readers when a run starts, pauses, or ends. A running count would be announced constantly. */
 function RunStatus({ state }: Pick<RunBarProps, 'state'>) {
   const texts = useTexts(LAB_TEXTS);
   const { common } = useTexts();
@@ -82,7 +82,7 @@ function useFocusWithin() {
   const onFocus = ({ target }: FocusEvent<HTMLElement>) => {
     last.current = target;
   };
-  // A button also loses the focus when it disappears.
+  // A button also blurs when it's removed, so only forget it if it's still in the document.
   const onBlur = ({ target }: FocusEvent<HTMLElement>) =>
     queueMicrotask(() => {
       if (target.isConnected && last.current === target) last.current = null;
@@ -131,7 +131,7 @@ function CopyLink() {
       setCopied(true);
       setTimeout(() => setCopied(false), 2000);
     };
-    // A sandboxed frame may refuse; the link is also in the address bar.
+    // A sandboxed frame may deny clipboard access, but the link is also in the address bar.
     navigator.clipboard?.writeText(window.location.href).then(said, () => undefined);
   };
   return (

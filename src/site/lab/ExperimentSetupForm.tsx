@@ -23,10 +23,10 @@ interface SetUpProps {
   readonly experiment: Experiment;
   readonly results: readonly SeriesResult[];
   readonly panel: number;
-  /** Trials are running, so the settings are locked. */
+  /** Whether trials are running, which locks the settings. */
   readonly busy: boolean;
   readonly onChange: (experiment: Experiment) => void;
-  /** Whether all typed values are valid. */
+  /** Called with whether all the typed values are valid. */
   readonly onSound: (isSound: boolean) => void;
 }
 
@@ -185,7 +185,7 @@ function Choices({ id, value, disabled, onChange }: ChoicesProps) {
 interface StepperProps {
   readonly label: string;
   readonly unit?: string;
-  /** As typed: may not be a number yet. */
+  /** The text as typed, which may not be a number yet. */
   readonly text: string;
   /** Shown while the field is empty. */
   readonly placeholder?: string;

@@ -8,7 +8,7 @@ import { PageShell } from '../shell/PageShell';
 import { ExperimentPage } from './ExperimentPage';
 import { CUSTOM_EXPERIMENT, experimentPreset } from './lab-address';
 
-/** The experiment in the address, or the list of all. */
+/** Shows the experiment that the URL names, or the list of all experiments. */
 export function LabPage({ address }: { readonly address: string }) {
   const id = new URLSearchParams(address.slice(1)).get('lab') ?? '';
   const preset = experimentPreset(id);
@@ -23,7 +23,7 @@ export function LabPage({ address }: { readonly address: string }) {
   );
 }
 
-/** All experiments with their questions. `fault`: the address names an unknown one. */
+/** Lists all the experiments with their questions. `fault` is true if the URL names an unknown one. */
 function ExperimentList({ fault }: { readonly fault: boolean }) {
   const texts = useTexts(LAB_TEXTS);
   return (

@@ -12,7 +12,7 @@ interface PlotFrameProps extends AxesProps {
   readonly name: string;
   readonly width: number;
   readonly height: number;
-  /** Grouped by line, in the order of the arrow keys. */
+  /** The points, grouped by line, in the order that the arrow keys visit them. */
   readonly spots: readonly (readonly TrialPlotPoint[])[];
   readonly describe: (spot: TrialPlotPoint) => readonly string[];
   /** The text shown while no point is selected. */
@@ -76,7 +76,7 @@ export function PlotFrame(props: PlotFrameProps) {
 
 interface AxesProps {
   readonly box: PlotBox;
-  /** Null: the columns have their own labels. */
+  /** The x axis, or null if the columns have their own labels. */
   readonly x: PlotAxis | null;
   readonly y: PlotAxis;
   readonly xText: (value: number) => string;

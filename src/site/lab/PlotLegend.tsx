@@ -13,7 +13,7 @@ interface LegendProps {
   readonly onChange: (experiment: Experiment) => void;
 }
 
-/** The series with their colours and numbers of finished trials. */
+/** Lists the series with their colors and numbers of finished trials. */
 export function PlotLegend({ experiment, results, panel, busy, onChange }: LegendProps) {
   const texts = useTexts(LAB_TEXTS);
   const variants = variantsInChart(experiment, panel);
@@ -59,7 +59,7 @@ export function PlotLegend({ experiment, results, panel, busy, onChange }: Legen
   );
 }
 
-/** A custom range, drawn in both charts. */
+/** A form for adding a custom range of timeouts, which is drawn in both charts. */
 function AddRange({ experiment, busy, onChange }: Pick<LegendProps, 'experiment' | 'busy' | 'onChange'>) {
   const texts = useTexts(LAB_TEXTS);
   const { common } = useTexts();

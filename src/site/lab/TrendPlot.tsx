@@ -108,13 +108,13 @@ function pointOf(experiment: PlotProps['experiment'], { line, summary }: SeriesR
   return { x: line.x ?? 0, y, low: or(low), high: or(high) };
 }
 
-/** The maximum, if the measure has one; else null. */
+/** The measure's highest possible value, or null if it has no limit. */
 function topOf(experiment: PlotProps['experiment']): number | null {
   const { unit, summary } = experimentMeasureById(experiment.measure);
   return unit === 'percent' || summary === 'share' ? 100 : null;
 }
 
-/** Each mark opens the trial closest to it. */
+/** The selectable point for each mark, which opens the median trial of its series. */
 function spotsOf(marks: TrendPlotLayout['lines'][number]['marks'], results: readonly SeriesResult[]): TrialPlotPoint[] {
   return marks.flatMap(({ x, y, index }) => {
     const result = results[index];

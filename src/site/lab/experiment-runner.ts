@@ -27,7 +27,7 @@ export interface ExperimentRunnerState {
   readonly total: number;
   /** The estimated time left in seconds, or null if it isn't known yet. */
   readonly remaining: number | null;
-  /** The results were restored from an earlier visit. */
+  /** Whether the results were restored from an earlier visit. */
   readonly wasKept: boolean;
   readonly error: string | null;
 }
@@ -59,7 +59,7 @@ export function createExperimentRunner(
   store: StorageArea = 'localStorage',
 ): ExperimentRunner {
   let pool: Promise<WorkerPool> | null = null;
-  /** Increases when the current job is cancelled. */
+  /** Increases when the current job is canceled. */
   let turn = 0;
   let job: RunningJob<readonly TrialOutcome[]> | null = null;
   let results: TrialOutcome[][] = [];
@@ -157,7 +157,7 @@ export function createExperimentRunner(
 
   const cancel = (): void => {
     turn++;
-    // The job was cancelled, so its rejection is ignored.
+    // Clear `job` before canceling it, so that its rejection is ignored.
     const running = job;
     job = null;
     running?.cancel();

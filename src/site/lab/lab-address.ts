@@ -1,4 +1,4 @@
-/** Converts experiments to addresses and back: `#lab=figure-16&servers=7&trials=200`, `#lab=own&base=…`. */
+/** Converts experiments to URL hashes and back, as in `#lab=figure-16&servers=7&trials=200` or `#lab=own&base=…`. */
 import { errorResult, type Result } from '../../engine/utils';
 import {
   EXPERIMENT_LIMITS,
@@ -29,7 +29,7 @@ export function experimentPreset(id: string): Experiment | null {
   return id === CUSTOM_EXPERIMENT.id ? CUSTOM_EXPERIMENT : findExperiment(id);
 }
 
-/** Longer addresses are rejected. */
+/** URL hashes longer than this are rejected. */
 const LENGTH_MAX = 4000;
 
 /** Parses the changes to a preset, or returns the error. */
@@ -76,7 +76,7 @@ function withField(experiment: Experiment, name: string, text: string): Experime
   }
 }
 
-/** Ranges added to the paper's, as `100-130,150-160`; drawn in both charts. */
+/** Adds custom timeout ranges, written as `100-130,150-160`, to the paper's. They're drawn in both charts. */
 function withRanges(experiment: Experiment, text: string): Experiment | null {
   const variants = [...experiment.variants];
   for (const range of text.split(',')) {
@@ -87,7 +87,7 @@ function withRanges(experiment: Experiment, text: string): Experiment | null {
   return variants.length <= EXPERIMENT_LIMITS.variants ? { ...experiment, variants } : null;
 }
 
-/** The address of an experiment, from `#` on: its differences from the preset. */
+/** The URL hash for an experiment, which lists its differences from the preset. */
 export function labAddress(experiment: Experiment): string {
   const preset = experimentPreset(experiment.id) ?? CUSTOM_EXPERIMENT;
   const parts = [`#lab=${experiment.id}`];

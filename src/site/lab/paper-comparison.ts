@@ -6,6 +6,6 @@ export function matchesPaperSetup(experiment: Experiment): boolean {
   return experiment.id === 'figure-16' && JSON.stringify(experiment.settings) === JSON.stringify(papers?.settings);
 }
 
-/** The paper's numbers for a series, if they are comparable; else null. */
+/** The paper's numbers for a series, or null if they aren't comparable. */
 export const paperFiguresForSeries = (experiment: Experiment, { line }: SeriesResult) =>
   matchesPaperSetup(experiment) ? paperFigure16CurveFor(line.variant.id) : null;

@@ -1,9 +1,9 @@
-/** The trials of a series: which are worth opening, and their runs. */
+/** Picks the trials in a series that are worth opening, and opens their runs. */
 
 import { runAddress } from '../../activities/challenge/run-address';
 import { type Experiment, runOfTrial, type SeriesResult, type TrialOutcome } from '../../lab';
 
-/** Opens the run of a trial in the sandbox, at its most interesting instant. */
+/** Opens a trial's run in the sandbox, at its most interesting moment. */
 export function openTrialInSandbox(experiment: Experiment, { line }: SeriesResult, { trial, at }: TrialOutcome): void {
   window.location.hash = runAddress({ run: runOfTrial(experiment, line, trial), time: at });
 }

@@ -64,7 +64,7 @@ export function movePlotCursor(
   if (key in steps) return { line: cursor.line, index: Math.min(length - 1, Math.max(0, cursor.index + steps[key])) };
   const place = lines.indexOf(cursor.line) + (key === 'ArrowUp' ? -1 : 1);
   const line = lines[Math.min(lines.length - 1, Math.max(0, place))];
-  // The same relative position on the other line.
+  // Keep the same relative position on the other line.
   const part = length > 1 ? cursor.index / (length - 1) : 0;
   return { line, index: Math.round(part * (spots[line].length - 1)) };
 }

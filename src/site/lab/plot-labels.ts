@@ -57,18 +57,18 @@ export function trialPointText(texts: LabTexts, experiment: Experiment, { result
   return texts.point(name, measuredValueText(texts, experiment, value), trial, (experiment.seed + trial) >>> 0);
 }
 
-/** What summarizes a series: its median or mean, or the percentage of trials with an event. */
+/** Formats a series' summary, which is its median, its mean, or the percentage of trials with an event. */
 export function summaryValueText(texts: LabTexts, experiment: Experiment, value: number): string {
   const { unit, summary } = experimentMeasureById(experiment.measure);
   return texts.value(value, summary === 'share' ? 'percent' : unit);
 }
 
-/** The number of small charts; 1: all lines share one. */
+/** The number of charts, which is 1 if all the lines share one. */
 export function chartCount({ variants }: Experiment): number {
   return Math.max(1, ...variants.map(({ panels }) => Math.max(0, ...(panels ?? [0])) + 1));
 }
 
-/** The variants of a chart, in order; the index determines the colour. */
+/** The variants in a chart, in order. A variant's index determines its color. */
 export function variantsInChart({ variants }: Experiment, panel: number): readonly ExperimentVariant[] {
   return variants.filter(({ panels }) => panels === undefined || panels.includes(panel));
 }
@@ -78,5 +78,5 @@ export function seriesInChart(experiment: Experiment, panel: number): Experiment
   return experimentSeriesOf(experiment).filter(({ variant }) => shown.has(variant.id));
 }
 
-/** The colour of the n-th line of a chart. */
+/** The color of a chart's nth line. */
 export const seriesColour = (place: number): string => `var(--series-${(place % 6) + 1})`;

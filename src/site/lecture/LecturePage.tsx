@@ -141,7 +141,7 @@ async function open(first: string, store: AppStore, texts: Texts): Promise<Loade
   };
 }
 
-/** Upgrades a legacy address. */
+/** Upgrades a legacy lecture URL. */
 const named = async (address: string): Promise<string> =>
   isLecture(address) ? address : (await import('./legacy-address')).upgradeLegacyLectureAddress(address);
 

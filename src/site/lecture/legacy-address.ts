@@ -1,11 +1,13 @@
-/** Released addresses present a run of another protocol as `#protocol=paxos&scenario=duel&lecture`. */
+/** Supports released links that present another protocol's run as `#protocol=paxos&scenario=duel&lecture`. */
 
 import { resolveScenarioByName } from '../../content/scenario-registry';
 import { loadDetectedProtocol } from '../../engine/protocols/load-detected-protocol';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { formatLinkTime, parseLinkTime } from '../../engine/share/link-time-format';
 
-/** The address of the same lecture today; the same one if it names its run in another way, or if there is no scenario. */
+/**
+ * Converts a legacy link to the current format. Returns it unchanged if it has no protocol or its scenario is unknown.
+ */
 export async function upgradeLegacyLectureAddress(address: string): Promise<string> {
   const fields = new URLSearchParams(address.replace(/^#/, ''));
   const protocol = fields.get('protocol');

@@ -7,7 +7,9 @@ import { getSavedLectureStore, presentedLecture } from '../../presenting/saved-l
 
 type SlideWords = Readonly<Record<'caption' | 'notes', string>>;
 
-/** `reworded` has the saved words that the edit would overwrite unseen. They're empty where there's no conflict. */
+/**
+ * A `reworded` problem holds the saved texts that the edit would overwrite unseen. Those with no conflict are empty.
+ */
 export type SlideProblem = { readonly type: 'full' | 'gone' } | ({ readonly type: 'reworded' } & SlideWords);
 
 export interface SlideEdit {

@@ -1,4 +1,4 @@
-/** The three questions about the cluster in the sandbox, while it is paused. */
+/** Asks the three questions about logs for the sandbox's cluster, while it's paused. */
 import { useMemo, useState } from 'react';
 import { LogQuestions } from '../../activities/example/LogQuestions';
 import { impossibilityIn, useLogAnswers } from '../../activities/example/useLogAnswers';

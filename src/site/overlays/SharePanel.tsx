@@ -12,12 +12,12 @@ import { Button, Icon } from '../../ui';
 /** The single-file build has no embed page. */
 const IS_SINGLE_FILE = import.meta.env.MODE === 'single';
 
-/** A recording has no link, only its file. */
+/** Explains that a recording can only be shared as a file. */
 function NoLink() {
   return <p>{useTexts(RECORDING_TEXTS).noLink}</p>;
 }
 
-/** The link to this run and instant, and downloads of the run and its trace. */
+/** The link to this run at the current time, and downloads of the run and its trace. */
 export function SharePanel() {
   const store = useAppStore();
   const { actions, app } = useTexts();
@@ -98,7 +98,7 @@ export function SharePanel() {
   );
 }
 
-/** Copies, pictures and videos; loaded with the panel. */
+/** The options for copying the state and exporting pictures and videos, which load with the panel. */
 const Copies = lazyComponent<ExportOptionsProps>(
   async () => (await import('../../tools/export/ExportOptions')).ExportOptions,
 );
@@ -106,7 +106,7 @@ const Copies = lazyComponent<ExportOptionsProps>(
 /** Preview pages exist only on the hosted site. */
 const IS_HOSTED = import.meta.env.PROD && import.meta.env.MODE !== 'single' && location.protocol.startsWith('http');
 
-/** The link that other sites preview with a picture, for scenarios only. */
+/** A link that other sites can preview with a picture. Only scenarios have one. */
 function PreviewLink() {
   const { share } = useTexts(DIALOG_TEXTS).app;
   const { language } = useTexts();

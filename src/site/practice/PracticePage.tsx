@@ -25,7 +25,7 @@ interface Round {
   /** The results so far, in queue order. */
   readonly results: readonly AttemptResult[];
   readonly place: number;
-  /** The link specified the exercises, so this doesn't count as the daily round. */
+  /** Whether the link specified the exercises, in which case this doesn't count as the daily round. */
   readonly isNamed: boolean;
 }
 

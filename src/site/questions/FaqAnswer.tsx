@@ -10,11 +10,11 @@ import { FurtherReading } from './FurtherReading';
 interface AnsweredProps extends LoadedFaqAnswer {
   readonly contents: FaqListTexts;
   readonly onTakeOver: () => void;
-  /** The run has put a question that the answer would give away. */
+  /** Whether the run is asking a question that the written answer would give away. */
   readonly isAsking?: boolean;
-  /** The run fills the first screen, and the written answer follows it. */
+  /** Whether the run fills the first screen, with the written answer after it. */
   readonly isRunFirst?: boolean;
-  /** The run. */
+  /** The run that illustrates the answer. */
   readonly children: ReactNode;
 }
 

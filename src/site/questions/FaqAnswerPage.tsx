@@ -53,7 +53,7 @@ export function FaqAnswerPage({ found, safeWay, ...answered }: AnswerPageProps) 
   } = answered;
   return (
     <FaqAnswer {...answered} onTakeOver={onTakeOver}>
-      {/* The caption applies only at the question's instant. Otherwise it is hidden, but keeps its space. */}
+      {/* The caption only applies at the question's moment. At other times it's hidden but keeps its space. */}
       <p className="question__caption" style={isAtMoment ? undefined : { visibility: 'hidden' }}>
         {moments[shown].step.sentence.text}
       </p>
@@ -76,7 +76,7 @@ export function FaqAnswerPage({ found, safeWay, ...answered }: AnswerPageProps) 
   );
 }
 
-/** The run may play on, so the length of its logs is not fixed in advance. */
+/** The run can keep playing, so the number of log columns isn't fixed in advance. */
 const AS_ANSWER = { entries: undefined };
 
 /** The playback speed (virtual per real time): slow enough to follow single messages. */

@@ -6,7 +6,7 @@ import { OpeningPicture } from '../shell/OpeningPicture';
 interface FaqListProps {
   readonly contents: FaqListTexts;
   readonly words: Readonly<Record<string, FaqTexts>>;
-  /** The address names an unknown question. */
+  /** Whether the URL names an unknown question. */
   readonly fault: boolean;
 }
 

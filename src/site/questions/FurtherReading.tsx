@@ -6,7 +6,7 @@ import { loadLinkTitles } from '../../store/texts/link-titles';
 
 const loadPlaces = (language: Language, id: string) => loadLinkTitles(language, findFaqQuestion(id)?.next ?? []);
 
-/** Further reading. The titles are in other pages' text bundles, for which the answer does not wait. */
+/** Links for further reading. Their titles are in other pages' text bundles, which load without delaying the answer. */
 export function FurtherReading({ question: { id, next } }: { readonly question: FaqQuestion }) {
   const { data: places, failed, retry } = useLocalizedResource(loadPlaces, id);
   if (places === undefined)

@@ -19,7 +19,7 @@ interface Way {
   readonly steps: readonly Step[];
 }
 
-/** A question whose runs are told step by step, as in a tour. */
+/** An FAQ answer whose runs are narrated step by step, as in a tour. */
 export function SteppedAnswerPage({ found, safeWay, ...answered }: AnswerPageProps) {
   const store = useAppStore();
   const { withBug, byRaft } = answered.contents;
@@ -56,7 +56,7 @@ function SteppedAnswer({ found, player, ways, ...answered }: SteppedAnswerProps)
   );
 }
 
-/** The last button of one run names the next run. */
+/** Joins the runs' steps, and labels the last button of each run with the name of the next. */
 const joined = (ways: readonly Way[]): readonly Step[] =>
   ways.flatMap(({ steps }, way) =>
     steps.map((step, i) => (i + 1 < steps.length ? step : { ...step, next: ways[way + 1]?.label })),

@@ -17,9 +17,9 @@ import { plainSentence, type Step } from '../../steps/step';
 
 export interface AnswerStep {
   readonly step: Step;
-  /** The steps that lead to it, and itself. Empty if it stands alone. */
+  /** The steps that lead up to this step, including the step itself. Empty if it stands alone. */
   readonly steps: readonly Step[];
-  /** The cluster for a reader who takes it over, there or at another of the steps. */
+  /** The cluster for a reader who takes over, at this step or another one. */
   release(at?: Step): Pick<Step, 'run' | 'time'>;
 }
 

@@ -1,4 +1,4 @@
-/** Loads a question with its answer and the run that shows it, or the list of all. */
+/** Loads a question with its answer and the run that illustrates it, or the list of all questions. */
 
 import { FAQ_TOPICS, findFaqQuestion } from '../../content/faq';
 import type { FaqIllustration } from '../../content/faq/faq-types';
@@ -25,7 +25,7 @@ export interface LoadedFaq {
   } | null;
 }
 
-/** By the id of the question; empty for the list. */
+/** Keyed by the question's ID. The empty key is for the list. */
 export const FAQ_PAGE_CACHE = createLazyCache((language, id = '') => loadFaqContent(language, id));
 
 /** The key of a question in `FAQ_PAGE_CACHE`; empty for one that does not exist. */
@@ -58,6 +58,6 @@ async function loadMoment(at: FaqIllustration, language: Language): Promise<Answ
   return shown;
 }
 
-/** Imported late, because this module loads before React. */
+/** Imported on demand, because this module loads before React does. */
 const loadSteppedAnswerPage = async (language: Language) =>
   (await import('./lazy-stepped-answer')).SteppedAnswerPage.load(language);

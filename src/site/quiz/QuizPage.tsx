@@ -56,7 +56,7 @@ export function QuizPage(props: QuizPageProps) {
   );
 }
 
-/** Puts the questions into the address, so that a reload or Back returns to the same ones. */
+/** Puts the questions in the URL, so that a reload or Back returns to the same ones. */
 function OwnQuiz({ items }: { readonly items: readonly WorksheetItem[] }) {
   const address = worksheetQuizAddress(items);
   useEffect(() => window.location.replace(address), [address]);
