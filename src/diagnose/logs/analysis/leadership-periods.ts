@@ -1,4 +1,4 @@
-/** Who led when, and for how long. */
+/** Works out from the logs who was the leader when, and for how long. */
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import { type EvidenceLines, type LogFilePosition, logFilePositionOf, toEvidenceLines } from '../report/evidence-lines';
 import {
@@ -11,7 +11,7 @@ import { CLOCK_SKEW_TOLERANCE_MS, isSameClock, isSameStep, type LoggedEvent, pos
 import { peersLostAround, type TroubleOccurrence, type TroublesByServer, worstTroublesBefore } from './server-troubles';
 import { type AnalyzedTerm, hasExactTerm, LEADER_ONLY_LOG_FACTS, type LoggedLeader } from './term-leaders';
 
-/** A duration: exact, or only a bound if a line is missing. */
+/** A duration that's either exact or, if a log line is missing, only a bound. */
 export interface BoundedDuration {
   readonly ms: number;
   readonly bound: 'exact' | 'atMost' | 'atLeast';
@@ -21,46 +21,62 @@ interface Vacancy {
   readonly at: number;
   readonly clock: string;
   readonly isCertain: boolean;
-  /** If it began with a broken connection to the leader: all servers that the writer lost then. */
+  /** If the vacancy began with a broken connection to the leader, all the servers that the logging server lost then. */
   readonly disconnected: readonly string[];
 }
 
 export interface LeadershipPeriod extends LogFilePosition {
   readonly server: string;
-  /** Null if the lines tell no terms. */
+  /** Null if the logs don't show the term. */
   readonly term: number | null;
-  /** From 0. A recreated cluster starts a new run, with its own terms. */
+  /** The index of the run, starting at 0. A recreated cluster starts a new run, whose terms start over. */
   readonly run: number;
-  /** Whether the lines show its election. If not, it may have begun long before `at`. */
+  /** Whether the logs show the election. If not, the leadership may have begun long before `at`. */
   readonly isElectionKnown: boolean;
-  /** When it had ended at the latest. If it has not ended: until when the logs show no change. */
+  /**
+   * The latest time that the leadership can have ended. If it hasn't ended, the time up to which the logs show no
+   * change.
+   */
   readonly until: number | null;
   readonly isEndExact: boolean;
-  /** Whether the term is right only if no election is missing from the lines. */
+  /** Whether the term is inferred, and is only right if no election is missing from the logs. */
   readonly isTermGuessed: boolean;
-  /** Whether `end` is what came next. If not, it came at some later time. */
+  /** Whether `end` directly ended the leadership. If not, it happened at some later time. */
   readonly isEndDirect: boolean;
-  /** The time from its election until it was stopped or removed, if it is not shown to have led until then. */
+  /**
+   * The time from the election until the server stopped, crashed, or was removed. Only set if the logs don't prove that
+   * it was still the leader then.
+   */
   readonly leftAfter: number | null;
-  /** A server that lost it long before it is known to have ended, and how long after its election. */
+  /**
+   * A server that lost this leader well before the leadership is known to have ended, and how long after the election
+   * that happened.
+   */
   readonly lostBy: { readonly server: string; readonly after: number } | null;
-  /** Whether its times or its end hold only if the clocks of several servers agree. */
+  /** Whether the times or the reason for the end are only right if several servers' clocks agree. */
   readonly comparesClocks: boolean;
-  /** Whether lines follow that were not understood, and may name a later leader. */
+  /**
+   * Whether the leadership is open and the logs go on for at least a second after it began. Those lines could name a
+   * later leader in a way that isn't recognized.
+   */
   readonly hasLaterLines: boolean;
   readonly clock: string;
-  /** From when on no line shows it as leader, and whether it is known to be none by then. */
+  /**
+   * The time after which no line shows this server as the leader, and whether it's known to have stepped down by then.
+   */
   readonly vacancy: Vacancy | null;
-  /** Of an open leadership: for how long the logs go on. */
+  /**
+   * How long the leadership lasted, or null if that's unknown. An open leadership is measured to the end of the logs.
+   */
   readonly lasted: BoundedDuration | null;
   readonly end: LeadershipEndReason;
   /** The other server involved in the end: a successor, a candidate, or one with a newer term. */
   readonly next: string | null;
-  /** Whether its log goes on with a new start, after it was replaced. */
+  /** Whether the server's log shows a restart after it was replaced. */
   readonly isRestartedLater: boolean;
-  /** Trouble just before, the worst first. */
+  /** The worst trouble of each kind just before the end, with likely causes before their effects. */
   readonly causes: readonly TroubleOccurrence[];
-  /** Transfers that no line shows to have succeeded. */
+  /** Leadership transfers that aren't known to have succeeded. */
   readonly transfers: readonly (LogFilePosition & { readonly target: string })[];
   readonly proof: EvidenceLines;
 }
@@ -70,19 +86,19 @@ export interface LeadershipContext {
   readonly isLast: boolean;
   readonly troubles: TroublesByServer;
   nameOf(server: string): string;
-  /** The last line of the logs with these events. */
+  /** The latest line in the logs that these events came from. */
   logsEnd(known: readonly LoggedEvent[]): LogFilePosition | null;
 }
 
 /** The shortest time without a leader that people notice, in milliseconds. */
 export const NOTICEABLE_OUTAGE_MS = 5000;
-/** Other servers learn of a winner within this time after its election. */
+/** Other servers learn who won an election within this time. */
 const MAX_ELECTION_NEWS_DELAY_MS = 5000;
-/** If the election is not logged, the leader's lines are included from this long before its first mention. */
+/** If a leader's election isn't logged, include its lines from this long before it's first mentioned. */
 const LOOK_BACK_MS = 15_000;
 const SECOND = 1000;
 
-/** Ends that were requested, so no trouble is sought as their cause. */
+/** Ways to end a leadership that someone asked for, so there's no need to look for trouble that caused them. */
 const REQUESTED_ENDS: ReadonlySet<LeadershipEndReason> = new Set(['stopped', 'removed', 'handedOver', 'madeWay']);
 
 export function findLeadershipPeriods(
@@ -124,7 +140,7 @@ export function findLeadershipPeriods(
         : worstTroublesBefore(troubles.get(server) ?? [], leader.at, until)
     ).filter(({ kind }) => kind !== 'lostPeer' || end !== 'restarted');
     const isLeaving = (end === 'stopped' || end === 'crashed' || end === 'removed') && !ending.isExact;
-    // Time in which the leader was down must not count as leading, so no bound is given that may include much of it.
+    // Don't report a duration that may include a long time during which the leader was down.
     const doubt = mayIncludeDowntime(ending) ? ending.doubt : null;
     const hasBound = !isLeaving && doubt === null && end !== 'restarted' && ending.end !== 'challenged';
     const sinceElection = (event: LoggedEvent | null) => (isElectionKnown && event ? timeBetween(leader, event) : null);
@@ -181,7 +197,7 @@ export function findLeadershipPeriods(
 const firstNewer = (leaders: readonly ElectedLeader[], { term }: ElectedLeader): ElectedLeader | null =>
   leaders[countLeadingMatches(leaders, (one) => one.term <= term)] ?? null;
 
-/** The events after one place and before another. */
+/** The events strictly between two positions in the order of events. */
 function between(
   all: readonly LoggedEvent[],
   after: number,
@@ -193,7 +209,10 @@ function between(
   );
 }
 
-/** A server logs that it lost its leader only after the lines that say why. */
+/**
+ * Returns a position slightly before `place`, because a server logs that it lost its leader only after the lines that
+ * say why.
+ */
 function justBefore(all: readonly LoggedEvent[], place: number): number {
   let i = countLeadingMatches(all, (one) => one.place <= place);
   const since = (all[i]?.at ?? 0) - CLOCK_SKEW_TOLERANCE_MS;
@@ -209,13 +228,13 @@ function linesAboutLeader(
 ) {
   const lines = between(events, leader.place, again?.place);
   if (leader.at !== null || lines.length === 0) return lines;
-  // The reason for stepping down may be logged before the first line that shows that it led.
+  // The reason for stepping down may be logged before the first line that shows that the server was the leader.
   const since = (lines[0].at ?? 0) - (leader.isOwn ? CLOCK_SKEW_TOLERANCE_MS : LOOK_BACK_MS);
   const earlier = between(events, previous?.place ?? -1, leader.place + 1).filter(
     ({ at }) => at !== null && at >= since,
   );
   const ofProcess = earlier.slice(earlier.findLastIndex(({ kind }) => kind === 'began') + 1);
-  // Skip its earlier lines as follower or candidate, which may predate its election.
+  // Skip the server's earlier lines as a follower or candidate, which may be from before its election.
   const first = ofProcess.findIndex(
     ({ kind, term }, i) =>
       LEADER_ONLY_LOG_FACTS.has(kind) ||
@@ -230,7 +249,9 @@ function linesAboutLeader(
   return first < 0 ? lines : [...ofProcess.slice(first), ...lines];
 }
 
-/** The winner's candidacy, or its own line that says that it won. */
+/**
+ * A line that dates the leader's election, either its candidacy or its own report that it won. Null if there's none.
+ */
 function electionOf(leader: LoggedLeader, { stood }: AnalyzedTerm): LoggedEvent | null {
   const { server, at, isOwn } = leader;
   if (at === null) return null;
@@ -268,7 +289,7 @@ function durationOf(
   { moment, isExact }: LeadershipEnding,
 ): BoundedDuration | null {
   if (leader.at === null || moment?.at == null) return null;
-  // Whole seconds are rounded down.
+  // A timestamp in whole seconds is rounded down, so the real time may be up to a second later.
   if (!isElectionKnown)
     return isExact ? boundOf(leader.at + (leader.isCoarse ? SECOND : 0), moment.at, 'atLeast') : null;
   if (isExact) return boundOf(0, timeBetween(leader, moment), 'exact');
@@ -293,7 +314,10 @@ const LEADER_LOST_FACTS: ReadonlySet<string> = new Set([
   'lostData',
 ]);
 
-/** The end of the logs, if they show this leader still in office then. Null if in doubt, or under a second later. */
+/**
+ * The end of the logs, if they show that this server is still the leader then. Returns null if that's in doubt, or if
+ * the logs end less than a second after the leadership began.
+ */
 function unchangedUntil(
   { at, place, clock }: LoggedLeader,
   all: readonly LoggedEvent[],

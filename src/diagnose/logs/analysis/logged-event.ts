@@ -1,4 +1,4 @@
-/** What a line says that a server did. */
+/** Something that a server did, according to a log line. */
 import type {
   LogFactKind,
   LogFileSection,
@@ -13,7 +13,7 @@ export interface TermRange {
 }
 
 export interface LoggedEvent {
-  /** Its position in the order of events. */
+  /** The event's position in the order of all events. */
   place: number;
   readonly kind: LogFactKind;
   readonly program: LoggingProgram;
@@ -21,10 +21,10 @@ export interface LoggedEvent {
   readonly server: string;
   readonly other: string | null;
   readonly term: number | null;
-  /** The terms that are possible, if the line states none. */
+  /** The range of possible terms, if the line doesn't state one. */
   readonly termRange?: TermRange;
   readonly last: LoggedLastEntry | null;
-  /** Null if the lines have no times. */
+  /** Null if the log has no timestamps. */
   readonly at: number | null;
   readonly until: number | null;
   readonly isCoarse: boolean;
@@ -34,7 +34,7 @@ export interface LoggedEvent {
   readonly lastLine: number;
   readonly file: number;
   readonly line: number;
-  /** The file and the writer. */
+  /** Identifies the log by its file and its writer, which is the server that logged the line. */
   readonly log: string;
   readonly writer: string;
   /** Identifies the writer's clock. Writers whose clocks are shown to agree have the same value. */
@@ -43,20 +43,20 @@ export interface LoggedEvent {
   readonly isOwn: boolean;
   /** Whether a leader was lost because the connection to it broke. */
   readonly isDisconnect?: boolean;
-  /** Who wrote it and when; null for a recording. */
+  /** The section of the log file that contains the line, or null if the event is from a recording. */
   readonly section: LogFileSection | null;
 }
 
-/** Stands for the writer of a line that may be any of several servers. */
+/** The `writer` of a line that could have been logged by any of several servers. */
 export const UNKNOWN_LOG_WRITER = '';
 
-/** Smaller differences between clocks go unnoticed, in milliseconds. */
+/** Clock skew smaller than this is ignored, in milliseconds. */
 export const CLOCK_SKEW_TOLERANCE_MS = 1500;
 
-/** Shorter than an election timeout. */
+/** Lines this close together count as one step. It's shorter than an election timeout. */
 const MAX_STEP_MS = 500;
 
-/** Whether two lines are too close for another election to lie between them. */
+/** Whether two lines are too close together for another election to have happened between them. */
 export const isSameStep = (a: LoggedEvent, b: LoggedEvent): boolean =>
   a.at === null || b.at === null || Math.abs(a.at - b.at) <= (a.isCoarse === b.isCoarse ? MAX_STEP_MS : 1000);
 

@@ -1,4 +1,4 @@
-/** Servers that were removed from the cluster. */
+/** Finds the servers that were removed from the cluster. */
 import { type EvidenceLines, type LogFilePosition, logFilePositionOf, toEvidenceLines } from '../report/evidence-lines';
 import { isSameStep, type LoggedEvent } from './logged-event';
 import type { ServerIdentities } from './server-identities';
@@ -11,10 +11,10 @@ export interface MemberRemoval extends LogFilePosition {
   readonly proof: EvidenceLines;
 }
 
-/** A starting server logs old removals again, within this time. */
+/** A server that's starting up logs old removals again within this time. */
 const STARTUP_REPLAY_MS = 5000;
 
-/** For each server that logs its own removal, the id of the nearest removal that may be the same one. */
+/** Maps each server that logs its own removal to the ID in the nearest removal that may be the same event. */
 function possibleAliases(all: readonly LoggedEvent[], servers: ServerIdentities): Map<string, string> {
   const removals = all.filter(({ kind }) => kind === 'removed');
   const selfReports = new Map(removals.filter(({ isOwn }) => isOwn).map((one) => [one.server, one]));
@@ -34,7 +34,10 @@ function possibleAliases(all: readonly LoggedEvent[], servers: ServerIdentities)
 export function findMemberRemovals(all: readonly LoggedEvent[], servers: ServerIdentities): MemberRemoval[] {
   const removals = new Map<string, MemberRemoval>();
   const starts = new Map<string, number>();
-  /** Only on one clock is an addition known to follow the removal. */
+  /**
+   * The clocks on which each server's removal was logged. An addition is only known to come after the removal if it's
+   * logged on one of them.
+   */
   const witnesses = new Set<string>();
   const aliases = possibleAliases(all, servers);
   for (const one of all) {

@@ -135,7 +135,7 @@ function directionsOf({ sections, facts }: LogFactCollector): ReadonlyMap<LogFil
   return directions;
 }
 
-/** How much more often a server's term rises than falls from one line to the next. */
+/** How many more times a server's term rises than falls from one line to the next. */
 function termTrend(facts: readonly ParsedLogFact[]): number {
   const stated = facts.filter(({ server, term }) => server !== null && term !== null);
   return stated.slice(1).reduce((sum, { server, group, term }, i) => {
@@ -387,7 +387,7 @@ function offsetsOf(gaps: readonly CauseEffectGap[]): ReadonlyMap<string, number>
 
 interface Clocks {
   readonly clocks: readonly WrongClock[];
-  /** The correction for each server. */
+  /** How far ahead each server's clock is, for the clocks that need correcting. */
   readonly ahead: ReadonlyMap<string, number>;
   /** How far ahead each section's timestamps are. */
   readonly sections: ReadonlyMap<LogFileSection, number>;

@@ -5,12 +5,12 @@
 import { groupBy } from '../../../engine/utils';
 import { isSameStep, type LoggedEvent, UNKNOWN_LOG_WRITER } from './logged-event';
 
-/** The program around Raft announces an election win within this time. */
+/** The application that uses the Raft library announces an election win within this time. */
 const MAX_ANNOUNCEMENT_DELAY_MS = 120_000;
-/** What a process logs this shortly before its banner may be part of the same start. */
+/** Lines logged this soon before a startup banner may be part of the same startup. */
 const MAX_BOOT_MS = 10_000;
 
-/** @param events each section in its order of time */
+/** @param events the events, in chronological order within each section */
 export function resolveInContext(events: readonly LoggedEvent[]): LoggedEvent[] {
   const wins = groupBy(
     events.filter(({ kind }) => kind === 'led'),
@@ -65,8 +65,8 @@ function withReasonsFirst(events: readonly LoggedEvent[]): LoggedEvent[] {
 }
 
 /**
- * What servers did in a group of their own that they deleted later. A new RabbitMQ node leads a metadata store of one,
- * under the name of the cluster's, until it joins.
+ * The events in single-server groups that were later deleted. For example, a new RabbitMQ node leads its own metadata
+ * store, which has the same name as the cluster's, until it joins the cluster.
  */
 export function eventsOfDiscardedGroups(events: readonly LoggedEvent[]): Set<LoggedEvent> {
   const discarded = new Set<LoggedEvent>();

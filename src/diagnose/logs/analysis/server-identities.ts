@@ -1,4 +1,7 @@
-/** Identifies servers. Each has an id, an address and names, and many lines do not say who wrote them. */
+/**
+ * Identifies the servers in a set of logs. A server can appear under its ID, its address, or a name, and many lines
+ * don't say which server wrote them.
+ */
 
 import { groupBy } from '../../../engine/utils';
 import {
@@ -12,7 +15,7 @@ import {
 import { isHostAndPort } from '../parse/parse-line-fields';
 import { logFileStem } from '../parse/unwrap-log-lines';
 
-/** Ids that are not names people chose: long numbers, hexadecimal numbers, addresses. */
+/** Matches IDs that people didn't choose, such as long numbers, hexadecimal numbers, and addresses. */
 const MACHINE_ID = /^[0-9a-f]{10,16}$|^[0-9a-f]{8}-[0-9a-f-]{27}$|^\[?[\d.:a-f]+\]?:\d+$|^[\w.-]+:\d+$/;
 
 export class ServerIdentities {
@@ -20,7 +23,7 @@ export class ServerIdentities {
   private readonly files: readonly string[];
   private readonly roots = new Map<string, string>();
   private readonly writers = new Map<string, string | null>();
-  /** The writer by program and group, then by file and source. */
+  /** The server that wrote each log stream, keyed by program and group and then by `logStreamKey`. */
   private readonly streams = new Map<string, Map<string, string | null>>();
   private readonly found = new Map<string, string>();
   private readonly called = new Map<string, Set<string>>();
@@ -28,7 +31,7 @@ export class ServerIdentities {
   /** The sections of files in which the logs of several servers may be pasted together. */
   readonly pasted: ReadonlySet<LogFileSection>;
 
-  /** @param files names of the files */
+  /** @param files the file names */
   constructor(evidence: LogFactCollector, files: readonly string[]) {
     this.evidence = evidence;
     this.files = files;
@@ -50,7 +53,7 @@ export class ServerIdentities {
     this.call();
   }
 
-  /** One id that stands for all ids of a server. */
+  /** The canonical ID of a server that may have several IDs. */
   root(id: string): string {
     const next = this.roots.get(id);
     if (next === undefined || next === id) return id;
@@ -71,7 +74,7 @@ export class ServerIdentities {
     return writer;
   }
 
-  /** The name that the program uses, or the operator, or else the id. */
+  /** A server's display name. Prefers the name that the program or the operator gave it, and falls back to its ID. */
   name(id: string): string {
     const root = this.root(id);
     let name = this.found.get(root);
@@ -83,7 +86,8 @@ export class ServerIdentities {
   }
 
   /**
-   * Whether a file's timestamps jump against their direction, or its lines contradict each other about their writer.
+   * Whether a file seems to have several writers, because its timestamps reverse direction or its lines disagree about
+   * who wrote them.
    */
   private showsSeveralWriters(sections: readonly LogFileSection[]): boolean {
     const isSplit = new Set(sections.map(({ lacks }) => lacks)).size < sections.length;
@@ -98,13 +102,19 @@ export class ServerIdentities {
     );
   }
 
-  /** Few lines of hashicorp/raft name their writer, but many name a peer. */
+  /**
+   * Whether a section mentions its supposed writer as a peer. In hashicorp/raft, few lines name their writer, but many
+   * name a peer.
+   */
   private namesWriterAsPeer(section: LogFileSection): boolean {
     const ids = [...this.claimed([section], 'hashicorp', null)].flatMap((id) => this.idsOf(id));
     return section.from === null && ids.some((id) => section.others.has(id));
   }
 
-  /** A pasted excerpt may begin or end at any line. Only lines between two that name the writer are surely in it. */
+  /**
+   * Whether the lines can be attributed to the section's writer. A pasted excerpt can begin or end anywhere, so only
+   * the lines between two that name the writer are sure to be part of it.
+   */
   private isAttributable(section: LogFileSection, { line, lastLine }: LogLineRange): boolean {
     const { namedRange } = section;
     return (
@@ -136,7 +146,10 @@ export class ServerIdentities {
     return [root, ...[...this.roots.keys()].filter((one) => one !== root && this.root(one) === root)];
   }
 
-  /** Whether two servers may be one: known by an id and by an address, or one of them only by its file. */
+  /**
+   * Whether two IDs may belong to one server, because one is an ID and the other an address, or because one server is
+   * only known by its file.
+   */
   mayBeAliases(a: string, b: string): boolean {
     if (isUnknownWriterId(a) !== isUnknownWriterId(b)) return true;
     const [forms, others] = [a, b].map((id) => this.idsOf(id).map(isHostAndPort));
@@ -156,7 +169,7 @@ export class ServerIdentities {
       }
     }
     for (const [host, ids] of hosts) if (ids.size === 1) for (const id of ids) addToSetMap(this.hosts, id, host);
-    // A name of several servers identifies none of them.
+    // A name that several servers share doesn't identify any of them.
     const owners = new Map<string, Set<string>>();
     for (const [id, names] of this.called) for (const name of names) addToSetMap(owners, name, id);
     for (const names of this.called.values())
@@ -176,7 +189,7 @@ export class ServerIdentities {
     return found.get(logStreamKey(section)) ?? null;
   }
 
-  /** The server after which a file is named, unless a line in it names another writer. */
+  /** The server that a file is named after, unless a line in the file names a different writer. */
   private ownerOfFile({ file }: LogFileSection, program: LoggingProgram, group: string | null): string | null {
     const owner = this.byName(this.membersOf(program, group), this.files[file] ?? '');
     if (owner === null) return null;
@@ -192,7 +205,10 @@ export class ServerIdentities {
     return new Set([...(this.evidence.members.get(`${program} ${group ?? ''}`) ?? [])].map((id) => this.root(id)));
   }
 
-  /** Finds the server behind each source: it names itself, its name matches, or all other servers are ruled out. */
+  /**
+   * Works out which server wrote each log stream, from the lines that name their writer, from the name of the file or
+   * container, or by ruling out all other servers.
+   */
   private assign(program: LoggingProgram, group: string | null): Map<string, string | null> {
     const streams = groupBy(this.evidence.sections, logStreamKey);
     const members = this.membersOf(program, group);
@@ -238,7 +254,8 @@ export class ServerIdentities {
     const others = new Set(sections.flatMap((one) => [...one.others].map((id) => this.root(id))));
     const forms = [...members].map((id) => this.idsOf(id).map(isHostAndPort));
     const mayHaveAliases = forms.some((one) => !one.includes(true)) && forms.some((one) => !one.includes(false));
-    // Elimination needs the full membership: two known servers rarely are that, and one server may have two ids.
+    // Elimination needs the complete membership. Two known servers are rarely all of it, and one server may have two
+    // IDs.
     return members.size < 3 || mayHaveAliases ? [] : [...members].filter((id) => !others.has(id));
   }
 
@@ -252,7 +269,10 @@ export class ServerIdentities {
     return ids;
   }
 
-  /** The member whose name is that of the host or file, or a part of it: logs/default_mq-0_7d2f/rabbitmq/0.log. */
+  /**
+   * The member whose name matches all or part of a host or file name, such as mq-0 in
+   * logs/default_mq-0_7d2f/rabbitmq/0.log.
+   */
   private byName(members: ReadonlySet<string>, name: string): string | null {
     const plain = logFileStem(name);
     const same = [...members].filter((id) =>
@@ -268,16 +288,21 @@ export class ServerIdentities {
   }
 }
 
-/** In a longer log, a small step back is more likely a stalled thread than the start of another excerpt. */
+/**
+ * In a log that covers more time than this, a small step back in time is more likely a stalled thread than the start of
+ * another excerpt.
+ */
 const MAX_EXCERPT_MS = 300_000;
 
 const turnsBack = ({ first, last, steps, trend }: LogFileSection): boolean =>
   Math.abs((last ?? 0) - (first ?? 0)) <= MAX_EXCERPT_MS && (steps.size > 1 || steps.has(-Math.sign(trend)));
 
-/** A leader's threads log for a moment after it has stepped down. */
+/** A leader's threads may keep logging as the leader for this long after it steps down. */
 const STEP_DOWN_MS = 1000;
 
-/** Whether a line without a writer comes from a leader, although the other lines show no win and no step-down. */
+/**
+ * Whether a line that doesn't name its writer comes from a leader, although no other line shows a win or a step-down.
+ */
 function leadsUnelected(facts: readonly ParsedLogFact[]): boolean {
   const sign = facts.find(({ kind, server, other }) => kind === 'leads' && server === null && other === null);
   if (sign?.program !== 'hashicorp') return false;
@@ -292,7 +317,10 @@ function isBefore(a: LogFileSection, b: LogFileSection): boolean {
   return end <= begin;
 }
 
-/** How much of a text is the host in an id such as rabbit@mq-0.mq.default; 0 if it is not in it, or a mere number. */
+/**
+ * The length of the host name in an ID such as rabbit@mq-0.mq.default, if `text` contains that name. Returns 0 if it
+ * doesn't, or if the name is just a number.
+ */
 function partOf(text: string, id: string): number {
   const host = id.replace(/^.*@/, '').replace(/[.:].*$/, '');
   if (host.length < 2 || !/[a-z]/i.test(host)) return 0;
@@ -304,12 +332,15 @@ function partOf(text: string, id: string): number {
 /** Whether an id stands for the unknown writer of a file or container. */
 export const isUnknownWriterId = (id: string): boolean => id.startsWith('?');
 
-/** Identifies one source in one file. */
+/** Identifies a log stream, which is the lines from one container, pod, or host in one file. */
 export const logStreamKey = ({ file, from }: LogFileSection): string => `${file} ${from ?? ''}`;
 
 const onlyOne = (ids: readonly string[]): string | null => (ids.length === 1 ? ids[0] : null);
 
-/** The only name of a server, or the common short form: consul-1, consul-1.dc1. */
+/**
+ * A server's only name, or the short form that all its names share, such as consul-1 for consul-1.dc1. Null if there's
+ * neither.
+ */
 function preferredName(names: ReadonlySet<string> | undefined): string | null {
   const [shortest, ...others] = [...(names ?? [])].sort((a, b) => a.length - b.length);
   return shortest !== undefined && others.every((name) => name.startsWith(`${shortest}.`)) ? shortest : null;

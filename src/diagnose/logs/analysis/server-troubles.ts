@@ -1,4 +1,4 @@
-/** Slow disks, late heartbeats and lost connections, by the server that had them. */
+/** Groups trouble, such as slow disks, late heartbeats, and lost connections, by the server that had it. */
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import type { LogFactCollector, TroubleKind } from '../parse/log-facts';
 import { type EvidenceLines, type LogFilePosition, toEvidenceLines } from '../report/evidence-lines';
@@ -13,7 +13,7 @@ export interface TroubleOccurrence extends LogFilePosition {
   readonly clock: string;
 }
 
-/** By server, in order of time. */
+/** Each server's trouble, in chronological order. */
 export type TroublesByServer = ReadonlyMap<string, readonly TroubleOccurrence[]>;
 
 /** All trouble of one kind that a server had. */
@@ -25,7 +25,7 @@ export interface TroubleSummary extends Omit<TroubleOccurrence, 'clock'> {
 /** Trouble shortly before the end of a leadership may be its cause, and may be logged shortly after it. */
 const CAUSE_WINDOW_BEFORE_MS = 30_000;
 const CAUSE_WINDOW_AFTER_MS = 5000;
-/** Followers wait no longer than this for a leader that they cannot reach. */
+/** Followers wait at most this long for a leader that they can't reach. */
 const LOST_PEER_WINDOW_MS = 10_000;
 
 /** The kinds of trouble, ordered so that causes come before their effects. */
@@ -52,7 +52,7 @@ export function troublesByServer(
   );
 }
 
-/** The servers to which the writer of a line lost its connection at about that time. */
+/** The peers that a line's writer lost its connection to at about the same time. */
 export const peersLostAround = (troubles: TroublesByServer, { at, clock }: LoggedEvent): string[] =>
   [...troubles].flatMap(([server, all]) => {
     const from = countLeadingMatches(all, (one) => (one.at ?? 0) < (at ?? 0) - CAUSE_WINDOW_AFTER_MS);
@@ -72,7 +72,7 @@ export function worstTroublesBefore(
     const one = all[i];
     const lead = until - (one.at ?? 0);
     if (lead < -CAUSE_WINDOW_AFTER_MS) break;
-    // Slow work is logged when it is done, but a lost peer at once.
+    // Slow work is only logged once it's done, but a lost peer is logged immediately.
     if (one.kind === 'lostPeer' && (lead < 0 || lead > LOST_PEER_WINDOW_MS)) continue;
     if (one.worst >= (worst.get(one.kind)?.worst ?? 0)) worst.set(one.kind, one);
   }

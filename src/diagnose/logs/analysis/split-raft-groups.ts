@@ -14,7 +14,7 @@ export interface LoggedRaftGroup {
   readonly name: string | null;
   /** The group's lifetimes, oldest first. Recreating the cluster starts a new run, whose terms start over. */
   readonly runs: readonly (readonly LoggedEvent[])[];
-  /** Whether the lines have no terms, so that elections are numbered instead. */
+  /** Whether the log lines have no terms, so elections are numbered instead. */
   readonly isCounted: boolean;
   /** The IDs of all servers known to have been in the group at any time. */
   readonly servers: readonly string[];
@@ -194,7 +194,7 @@ interface TermRegression {
  * that they had already passed. If just one server falls back to an older term and catches up, it only lost its state.
  */
 function runsOf(all: readonly LoggedEvent[]): LoggedEvent[][] {
-  // Without times, the order of the lines proves nothing.
+  // Without timestamps, the order of the lines proves nothing.
   if (!all.some(({ at }) => at !== null)) return [[...all]];
   const terms = new Map<string, number>();
   const returns = new Map<string, TermRegression>();

@@ -115,7 +115,7 @@ export function hasExactTerm(event: LoggedEvent): boolean {
   return min === max;
 }
 
-/** @param leaders in order of their terms */
+/** Adds the leaders from lines that have no term to `leaders`, which must be sorted by term. */
 function addUnstatedLeaders(run: readonly LoggedEvent[], leaders: LoggedLeader[]): void {
   const events = run.filter(({ term }) => term === null);
   const mentions = [...aboutOthers(events, 'heard'), ...events.filter(isInOffice)].sort((a, b) => a.place - b.place);

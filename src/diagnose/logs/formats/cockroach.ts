@@ -1,11 +1,11 @@
-/** CockroachDB: each range is a group, and its replicas have their own numbers on the nodes. */
+/** Parses CockroachDB logs. Each range is a Raft group, and its replica IDs are separate from the node IDs. */
 
 import type { LogFactCollector } from '../parse/log-facts';
 import { parseLogField } from '../parse/parse-line-fields';
 import { ETCD_RAFT_LINE_PATTERNS } from './etcd-raft-library';
 import type { ServerLogFormat } from './log-format';
 
-/** Tags as in [n1,s1,r61/3:/Table/106]; as JSON {"n":"1","r":"61/3:…"}. */
+/** Matches tags such as [n1,s1,r61/3:/Table/106]. JSON logs have {"n":"1","r":"61/3:…"} instead. */
 const TAGS = /[[,]n(\d+)[,\]](?:[^\]]*,)?r(\d+)\/(\d+)/;
 
 function tagsOf(text: string): readonly [node: string, range: string, replica: string] | null {
@@ -16,7 +16,7 @@ function tagsOf(text: string): readonly [node: string, range: string, replica: s
   return range === null || node === null ? null : [node, range[1], range[2]];
 }
 
-/** The replicas of a range: r61:/Table/106 [(n1,s1):1, (n2,s2):2, next=4]. */
+/** Reads which node holds each replica, from text such as r61:/Table/106 [(n1,s1):1, (n2,s2):2, next=4]. */
 function readPlaces(text: string, evidence: LogFactCollector): void {
   const range = /r(\d+):[^[]{0,10000}\[(\(n\d+,s\d+\):\d[^\]]*)\]/.exec(text);
   for (const [, node, replica] of (range?.[2] ?? '').matchAll(/\(n(\d+),s\d+\):(\d+)/g))

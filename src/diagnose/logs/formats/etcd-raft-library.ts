@@ -1,4 +1,4 @@
-/** Messages of etcd's raft library, from etcd 2 on. Each program that uses it logs them in its own format. */
+/** The log messages of etcd's raft library, from etcd 2 on. Each program that uses it logs them in its own format. */
 import { compileLinePatterns } from './log-format';
 
 const LOG = '$me [logterm: $logterm, index: $index';

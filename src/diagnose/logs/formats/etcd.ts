@@ -1,16 +1,16 @@
-/** etcd 2 and later, and other programs that use its raft library. */
+/** Parses logs from etcd 2 and later, and from other programs that use its raft library. */
 
 import type { LogFactCollector } from '../parse/log-facts';
 import { parseGoDuration, parseLogField } from '../parse/parse-line-fields';
 import { ETCD_RAFT_LINE_PATTERNS } from './etcd-raft-library';
 import { compileLinePatterns, type ServerLogFormat } from './log-format';
 
-/** Every member without a name is called "default". */
+/** Records the logging server's name, except for "default", which etcd uses for every unnamed member. */
 function nameSelf(name: string | null | undefined, evidence: LogFactCollector): void {
   if (name && name !== 'default') evidence.isCalled(name);
 }
 
-/** etcd warns about delays from 100 ms on, which are routine. An election starts only after a second. */
+/** etcd warns about delays of 100 ms or more, which are routine. It takes a full second to trigger an election. */
 const MIN_NOTABLE_DELAY_MS = 500;
 
 export const etcdLogFormat: ServerLogFormat = {
@@ -26,7 +26,7 @@ export const etcdLogFormat: ServerLogFormat = {
       ],
       ['slowApply', 'took too long…took=$took', 'took too long ($took)'],
       ['slowDisk', 'slow fdatasync…took=$took', 'sync duration of $took,'],
-      // First, because they are also given as the reason for a lost connection.
+      // Match these before `lostPeer`, because they also appear as the reason for a lost connection.
       [
         'removed',
         'the member has been permanently removed from the cluster',

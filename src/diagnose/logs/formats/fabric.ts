@@ -1,4 +1,4 @@
-/** Hyperledger Fabric: each channel is a group on the same ordering nodes. */
+/** Parses Hyperledger Fabric logs. Each channel is a separate Raft group on the same ordering nodes. */
 import { parseLogField } from '../parse/parse-line-fields';
 import { ETCD_RAFT_LINE_PATTERNS } from './etcd-raft-library';
 import type { ServerLogFormat } from './log-format';

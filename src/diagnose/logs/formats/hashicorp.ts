@@ -1,17 +1,20 @@
 /**
- * hashicorp/raft, as used by Consul, Nomad, Vault, rqlite and others. A server has an address and, since version 1, an
- * id.
+ * Parses logs from hashicorp/raft, which Consul, Nomad, Vault, rqlite, and others use. Each server has an address and,
+ * since version 1, an ID.
  */
 
 import type { LogFactCollector } from '../parse/log-facts';
 import { isHostAndPort, parseLogField } from '../parse/parse-line-fields';
 import { compileLinePatterns, type ServerLogFormat } from './log-format';
 
-/** {Suffrage:Voter ID:vault-0 Address:10.0.4.11:8300}, {Voter vault-0 10.0.4.11:8300}, {"Suffrage":0,"ID":…}. */
+/**
+ * Matches a server's ID and address in any of these forms: {Suffrage:Voter ID:vault-0 Address:10.0.4.11:8300}, {Voter
+ * vault-0 10.0.4.11:8300}, or {"Suffrage":0,"ID":…}.
+ */
 const PEER =
   /(?:ID:|"ID\\?":\\?"|\{(?:Voter|Nonvoter|Staging) )([^\s"\\]+?)(?: Address:|\\?",\\?"Address\\?":\\?"| )([^\s}"\\]+)/g;
 
-/** Fields with the address and the id of another server. */
+/** Pairs of fields that hold the address and the ID of the same peer. */
 const PAIRS = [
   ['last-leader-addr', 'last-leader-id'],
   ['last-leader', 'last-leader-id'],

@@ -1,4 +1,4 @@
-/** All supported programs. The first one that recognises a line reads it. */
+/** Lists the supported log formats. A line is parsed by the first format that recognizes it. */
 
 import { clickHouseKeeperLogFormat } from './clickhouse-keeper';
 import { cockroachLogFormat } from './cockroach';
@@ -10,7 +10,7 @@ import type { ServerLogFormat } from './log-format';
 import { rabbitmqLogFormat } from './rabbitmq';
 import { tikvLogFormat } from './tikv';
 
-/** Programs that add a group to the messages of etcd's library come before etcd. */
+/** Programs that add a Raft group to the messages of etcd's library must come before etcd. */
 export const SERVER_LOG_FORMATS: readonly ServerLogFormat[] = [
   cockroachLogFormat,
   tikvLogFormat,

@@ -8,7 +8,7 @@ const REJECTING = 'Rejecting …request …from {candidate|replica|prospective} 
 
 const VOTES = /(?<!\d)(\d+)=(?:VoterState\(.{0,1000}?state=)?(GRANTED|REJECTED|UNRECORDED)/g;
 
-/** The votes that a candidate had when its election ended. */
+/** Records the votes that a candidate had when its election ended. */
 function readVotes(state: string, me: string | null, evidence: LogFactCollector): void {
   const epoch = /^Candidate.*?epoch=(\d+)/.exec(state)?.[1];
   for (const [, other, vote] of state.matchAll(VOTES)) {
@@ -85,7 +85,7 @@ export const kafkaLogFormat: ServerLogFormat = {
     if (leader !== null && evidence.notes.get(remembered) !== keyOf(leader))
       evidence.tell('lostLeader', { server: me, ...leader, formerTerm: leader.term });
     if (isStart) evidence.tell('began', { server: me, term: Number(/epoch=(\d+)/.exec(change)?.[1] ?? 0) });
-    // After a pre-vote that failed, a server returns to the leader that it remembers, which may be dead.
+    // After a failed pre-vote, a server goes back to the leader that it remembers, which may be dead.
     const isRemembered = state.startsWith('Follower') && knownLeaderOf(old) === keyOf(leaderIn(state));
     if (isRemembered) evidence.notes.set(remembered, keyOf(leaderIn(state)));
     return { text: isRemembered ? change.replace('Follower', 'Unattached').replace(/voted.*/, '') : change, me };

@@ -1,17 +1,20 @@
 /**
- * The sentences of a program. In a pattern, `…` stands for any text, `{a|b}` for one of several texts, and these names
- * for what a line tells:
+ * Matches a program's log lines against patterns. In a pattern, `…` matches any text, `{a|b}` matches one of several
+ * alternatives, and `^` matches the start of the text. These placeholders capture values, where the "writer" is the
+ * server that logged the line:
  *
- * - `$me`: the id of its writer; `$other`: of another server, which the sentence is about; `$peer`: of one that it names
- * - `$others`: several such ids, each with a fact of its own; `$leader`: the leader that the writer believes in
- * - `$self`: the writer's id once more; `$lost`: the leader that it had until now
- * - `$members`: the ids of all servers; `$voters`: likewise, in decimals
- * - `$learners`: the ids of members without a vote; `$decimalLearners`: likewise, in decimals
- * - `$term`; `$former`: the writer's term before; `$vote`: whom it has voted for
- * - `$index`, `$logterm`: the last entry of the writer's log; `$commit`: its commit index
- * - `$theirIndex`, `$theirTerm`: the last entry of a candidate's log
- * - `^`: the beginning of the text
- * - `$took`: a duration; `$id`: an id that does not matter
+ * - `$me`: the writer's ID. `$self` matches the same ID again.
+ * - `$other`: the other server that the line is about. `$others` is a list of them, and each gets its own fact.
+ * - `$peer`: another server that the line only mentions.
+ * - `$leader`: the server that the writer believes is the leader. `$lost` is the leader that it had until now.
+ * - `$members`: the IDs of all members. `$voters` is the same, for hexadecimal IDs that are logged in decimal.
+ * - `$learners`: the IDs of non-voting members. `$decimalLearners` is its counterpart in decimal.
+ * - `$term`: the term. `$former` is the writer's previous term.
+ * - `$vote`: the server that the writer has voted for.
+ * - `$index`, `$logterm`: the last entry in the writer's log. `$commit` is its commit index.
+ * - `$theirIndex`, `$theirTerm`: the last entry in a candidate's log.
+ * - `$took`: a duration.
+ * - `$id`: an ID or number that's ignored.
  */
 
 import {
@@ -25,7 +28,7 @@ import {
 } from '../parse/log-facts';
 import { parseGoDuration } from '../parse/parse-line-fields';
 
-/** What a line pattern yields: a fact, a trouble, a notice, or only the names of servers. */
+/** What a line pattern yields: a fact, a kind of trouble, a notice, or just the names of servers. */
 export type LinePatternMeaning = LogFactKind | TroubleKind | NoticeKind | 'names';
 
 type Row = readonly [
@@ -33,17 +36,17 @@ type Row = readonly [
   ...patterns: string[],
 ];
 
-/** A line about Raft: who wrote it, and in which group. */
+/** What a format knows about a line before matching it, such as its writer and its Raft group. */
 interface Context {
   /** The part of the line to match, if not all of it. */
   readonly text?: string;
-  /** For programs that run many groups. */
+  /** The Raft group, for programs that run several. */
   readonly group?: string | null;
   readonly me?: string | null;
   readonly other?: string;
   readonly term?: string | null;
   readonly reason?: VoteRefusalReason;
-  /** An id that is unique in the whole file. */
+  /** Converts a server ID in the line to one that identifies the server throughout the file. */
   id?(id: string): string;
 }
 
@@ -52,11 +55,11 @@ export interface ServerLogFormat {
   readonly sentences: readonly CompiledPattern[];
   /** More substrings that pass the prefilter, for lines that only `context` reads. */
   readonly signs?: readonly string[];
-  /** Lines that are too frequent and unimportant to read. */
+  /** Whether to skip a line because it's too frequent and unimportant to parse. */
   ignores?(raw: string): boolean;
   /** Normalizes a line in another notation to the one that the patterns expect. */
   rewrite?(line: string): string;
-  /** Null if the line is not this program's. */
+  /** Extracts a line's context, or returns null if the line isn't from this program. */
   context?(text: string, evidence: LogFactCollector): Context | null;
 }
 
@@ -68,18 +71,21 @@ interface CompiledPattern {
   readonly pattern: RegExp;
 }
 
-/** A field may be written name=value, name="value" or "name":"value". */
+/** Escapes text for a regular expression, so that a field matches as name=value, name="value", or "name":"value". */
 const escaped = (text: string): string =>
   text.replace(/[.*+?^${}()|[\]\\/]/g, String.raw`\$&`).replace(/=/g, '(?:=|": ?)"?');
 
-/** Skips to where a piece first matches, and never tries a later place: that would take minutes on a long line. */
+/**
+ * Skips to the first match of a piece without ever backtracking to a later one, which could take minutes on a long
+ * line.
+ */
 const firstMatchOf = (source: string, i: number): string =>
   String.raw`(?=(?<piece${i}>${i === 0 ? '[^]' : '.'}*?${source}))\k<piece${i}>`;
 
-/** What a server says about Raft is far shorter. The rest of a line is not searched. */
+/** Only this much of a line is searched. Messages about Raft are far shorter. */
 const MAX_SENTENCE_CHARS = 20_000;
 
-/** @param id how the program writes the id of a server, as a regular expression */
+/** @param id a regular expression that matches the program's server IDs */
 export function compileLinePatterns(id: string, table: readonly Row[]): CompiledPattern[] {
   const slots: Readonly<Record<string, string>> = {
     $me: String.raw`(?<![\w.-])(?<me>${id})`,
@@ -123,7 +129,7 @@ export function compileLinePatterns(id: string, table: readonly Row[]): Compiled
   );
 }
 
-/** Collects the facts of a line. Returns what it says; null if it is not this program's. */
+/** Collects the facts in a line. Returns the meaning of the pattern that matched, or null if none did. */
 export function parseLogLine(
   { program, sentences, signs, rewrite, context: open }: ServerLogFormat,
   raw: string,
@@ -151,7 +157,7 @@ export function parseLogLine(
   return null;
 }
 
-/** What the names in a pattern stand for. */
+/** The values captured by a pattern's placeholders. */
 type Slots = Partial<Record<string, string>>;
 
 function recordFacts(
@@ -170,7 +176,7 @@ function recordFacts(
   const members = slots.members?.match(/[\w@.:-]+/g) ?? hexadecimalsOf(slots.voters);
   if (me) evidence.isMe(id(me), group);
   if (peer) evidence.isOther(id(peer));
-  // A server that starts replays old removals, of members that left long ago.
+  // A server that's starting up logs old removals again, so the removed server may have left long ago.
   const present = says === 'removed' ? [me] : [me, ...others, peer, leader, slots.lost, ...members];
   for (const one of present) if (one) evidence.isMember(id(one), group);
   const server = me ? id(me) : null;
@@ -196,7 +202,7 @@ function recordFacts(
         index && logterm ? { index: Number(index), term: Number(logterm), commit: Number(slots.commit ?? 0) } : null,
     };
     if (isTrouble(says)) evidence.trouble(says, parseGoDuration(slots.took ?? null), fields);
-    // If a leader names itself, that shows only that it leads: its election may be long past.
+    // A leader that names itself only shows that it's the leader. Its election may have been long ago.
     else if (says !== 'names') evidence.tell(says === 'heard' && named === me ? 'leads' : says, fields);
     else if (fields.other !== null) evidence.isOther(fields.other);
   }
@@ -205,7 +211,7 @@ function recordFacts(
 const hexadecimalsOf = (decimals = ''): string[] =>
   decimals.match(/\d+/g)?.map((one) => BigInt(one).toString(16)) ?? [];
 
-/** Infers the reason for a refusal from both logs' last entries and the vote, for libraries that log no reason. */
+/** Infers why a vote was denied from both logs' last entries and the earlier vote, for libraries that log no reason. */
 function reasonIn({ index, logterm, theirIndex, theirTerm, vote, other }: Slots): VoteRefusalReason | null {
   if (theirTerm === undefined) return null;
   const lead = Number(logterm) - Number(theirTerm) || Number(index) - Number(theirIndex);

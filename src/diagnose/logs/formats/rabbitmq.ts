@@ -4,7 +4,7 @@
  */
 import { compileLinePatterns, type ServerLogFormat } from './log-format';
 
-/** queue 'orders' in vhost '/': …; before 3.8.10 {'%2F_orders',rabbit@mq-a}: … */
+/** Lines begin with `queue 'orders' in vhost '/':`, or before RabbitMQ 3.8.10 with `{'%2F_orders',rabbit@mq-a}:`. */
 const QUEUE = /queue '([^']*)' in vhost '([^']*)':? (.*)/;
 const SERVER = /(?:^|[\s>])\{?'?(?:%2F_)?([\w%.-]+)'?(?:,'?[\w@.-]+'?\})?: (.*)/;
 
@@ -56,7 +56,7 @@ export const rabbitmqLogFormat: ServerLogFormat = {
     const [, group = name, message = rest] = name === undefined ? (SERVER.exec(text) ?? []) : [];
     if (group === undefined) return null;
     const queue = host === undefined || host === '/' ? group : `${host}/${group}`;
-    // A queue that is declared again keeps its name and starts at term 0.
+    // Record the previous term, because a queue that's declared again keeps its name but starts over at term 0.
     const before = /^(?:granting|declining) vote .*previous term (?:was )?(\d+)/.exec(message)?.[1];
     if (before !== undefined) evidence.tell('follows', { term: Number(before), group: queue });
     return { group: queue, text: message };

@@ -1,6 +1,6 @@
 /**
- * raft-rs, which logs IDs as fields. In TiKV, each region is a Raft group with its own peer IDs. Qdrant has a single
- * group.
+ * Parses logs from raft-rs, which logs IDs as fields. In TiKV, each region is a Raft group with its own peer IDs.
+ * Qdrant has a single group.
  */
 import { parseLogField } from '../parse/parse-line-fields';
 import { compileLinePatterns, type ServerLogFormat } from './log-format';
@@ -23,7 +23,7 @@ const newer = (type: string): string[] => [
   `$me [term: $former] received a ${type} message with higher term from $other [term: $term]`,
 ];
 
-/** TiKV quotes a message only if it needs to. */
+/** Adds quotes around a one-word message, because TiKV only quotes a message if it has to. */
 const withQuotes = (text: string): string => text.replace(/(?<=\.rs:\d+\] )\[(\w+)\]/, '["$1"]');
 
 /** Converts the `, name: value` fields in Qdrant logs and panic messages to TiKV's bracketed format. */

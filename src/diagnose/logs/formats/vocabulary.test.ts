@@ -1,7 +1,7 @@
 /**
- * What each library logs about elections, votes, transfers, members and stepping down, with values filled in. Each
- * statement is read as the facts beside it, or is ignored for the reason given. Ignored warnings and errors still appear
- * in a report as they are.
+ * Lists what each library logs about elections, votes, transfers, membership, and stepping down, with sample values.
+ * Each statement must be parsed as the facts next to it, or be ignored for the reason given. Ignored warnings and
+ * errors still appear verbatim in a report.
  */
 import { describe, expect, test } from 'vitest';
 import { LogFileReader } from '../parse/log-reader';
@@ -20,7 +20,9 @@ const IGNORED = {
 
 type Reason = (typeof IGNORED)[keyof typeof IGNORED];
 
-/** A fact is its kind, the other server, and the reason. `members` is a statement that only names servers. */
+/**
+ * A fact is written as its kind, the other server, and the reason. `members` means that the line only names servers.
+ */
 type Statement = readonly [lines: string, facts: readonly string[] | Reason];
 
 function factsIn(lines: string): string[] {
@@ -38,7 +40,7 @@ function factsIn(lines: string): string[] {
 
 const LOG = '1 [logterm: 4, index: 9, vote: 0]';
 
-/** etcd-io/raft 3.6, and that of etcd 3.0. */
+/** etcd-io/raft 3.6, and the version in etcd 3.0. */
 const ETCD: readonly Statement[] = [
   ['newRaft 1 [peers: [1,2], term: 4, commit: 9, applied: 0, lastindex: 9, lastterm: 4]', ['began']],
   ['1 became follower at term 4', ['follows']],
