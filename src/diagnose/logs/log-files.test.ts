@@ -19,7 +19,7 @@ type Said = readonly [at: number, server: string, text: string];
 const [A, B, C] = ['a1a1a1a1a1a1a1a1', 'b2b2b2b2b2b2b2b2', 'c3c3c3c3c3c3c3c3'];
 const DAY = Date.UTC(2027, 2, 9, 22, 0, 0);
 
-/** A server without earlier state. */
+/** The lines that a server logs when it starts with no saved state. */
 const begins = (at: number, server: string): Said[] => [
   [at, server, `${server} became follower at term 0`],
   [
@@ -30,7 +30,7 @@ const begins = (at: number, server: string): Said[] => [
   [at, server, `${server} became follower at term 1`],
 ];
 
-/** A server is elected with the vote of another one. */
+/** The lines that are logged when a server wins an election with one other server's vote. */
 const wins = (at: number, server: string, term: number, voter: string): Said[] => [
   [at, server, `${server} is starting a new election at term ${term - 1}`],
   [at, server, `${server} became candidate at term ${term}`],

@@ -10,7 +10,7 @@ import type { LogTimestamp } from './timestamps';
 export type LogFactKind =
   /** A process started. With term 0, the server had no state. */
   | 'began'
-  /** A starting process printed its banner, perhaps after its first election. */
+  /** A process printed its startup banner, which may come after its first election. */
   | 'banner'
   | 'stopped'
   /** The process exited with a fatal error. */
@@ -80,7 +80,7 @@ export type LogFactKind =
   /** The writer exited because entries that it had persisted are missing. */
   | 'lostData';
 
-/** Why a vote was not given. With `lease`, the voter has a leader and does not even answer. */
+/** Why a vote was denied. With `lease`, the voter has a leader and doesn't even respond. */
 export type VoteRefusalReason =
   | 'lease'
   | 'hasLeader'
@@ -138,7 +138,7 @@ export interface ParsedLogFact {
   /** The writer's term before this line. */
   readonly formerTerm: number | null;
   readonly reason: VoteRefusalReason | null;
-  /** Whether the time has whole seconds only. */
+  /** Whether the timestamp only has whole seconds. */
   readonly isCoarse: boolean;
   /** When and where the fact was last repeated. Repetitions count as one fact. */
   until: number | null;
@@ -245,7 +245,7 @@ interface FactFields {
   readonly reason?: VoteRefusalReason | null;
 }
 
-/** What a server logs again and again while nothing changes. */
+/** Facts that a server logs over and over while nothing changes. */
 const REPEATING_FACTS: ReadonlySet<LogFactKind> = new Set([
   'probed',
   'timedOut',
@@ -290,7 +290,7 @@ export class LogFactCollector {
   readonly together = new Map<string, string>();
   /** Pairs of ids of the same server. */
   readonly same: (readonly [string, string])[] = [];
-  /** Names that people gave to servers or addresses. */
+  /** The human-readable names of each server ID or address. */
   readonly names = new Map<string, Set<string>>();
   readonly addresses = new Map<string, Set<string>>();
   /** Whether the lines so far are in chronological order, allowing for clock jitter. */
@@ -550,7 +550,7 @@ export function addToSetMap(sets: Map<string, Set<string>>, key: string, value: 
   else set.add(value);
 }
 
-/** Notes the time of a section's next line. */
+/** Updates a section with the timestamp of its next line. */
 function advance(section: LogFileSection, at: number, isCoarse: boolean): void {
   section.first ??= at;
   if (section.direction === 0 && Math.abs(at - section.first) > CLOCK_JITTER_MS)

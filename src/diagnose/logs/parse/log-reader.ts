@@ -1,4 +1,4 @@
-/** Reads logs in pieces and keeps only the facts about Raft, so files may be larger than the memory. */
+/** Reads logs in chunks and keeps only the facts about Raft, so files can be larger than the available memory. */
 import { createMultiRunRecordingReader, type MultiRunRecordingReader, type RecordedRuns } from '../../recordings';
 import { SERVER_LOG_FORMATS } from '../formats';
 import { isNotice, type LinePatternMeaning, parseLogLine } from '../formats/log-format';
@@ -9,19 +9,22 @@ import type { UnpackedTextSink, UnreadableFileReason } from './unpack-archives';
 import { LogLineUnwrapper, type UnwrappedLogLine } from './unwrap-log-lines';
 import { logSeverityOf, SEVERITY_PATTERN, WarningCollector } from './warning-collector';
 
-/** Longer lines are cut. Only exports with many records on one line come close. */
+/** Longer lines are truncated. Only exports with many records on one line come close. */
 const MAX_LINE_CHARS = 1 << 26;
-/** How much of an unrecognised file is kept to find out what it is. */
+/** How much of a file is kept, to work out what it is if its format isn't recognized. */
 const SAMPLE_CHARS = 100_000;
 
-/** A table's header row is searched for in this many first lines. */
+/** How many lines at the start of a file are searched for a table's header row. */
 const HEADER_SEARCH_LINES = 5;
 /** Longer lines are not parsed a second time just for their timestamp. */
 const MAX_REPARSED_LINE_CHARS = 100_000;
 
 const quoted = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`);
 const RECORDING = '"raft-trace/';
-/** Prefilter: only lines that match are parsed. journald's byte lists may hold anything, so they always match. */
+/**
+ * A prefilter, so that only lines that match it are parsed. journald's byte arrays could hold anything, so they always
+ * match.
+ */
 const SIGNS = [
   ...new Set([
     ...SERVER_LOG_FORMATS.flatMap(({ sentences, signs = [] }) => [...signs, ...sentences.map(({ sign }) => sign)]),
@@ -57,7 +60,7 @@ export interface ParsedLogFile {
   latest: { readonly line: number; readonly at: number } | null;
   readonly warnings: WarningCollector;
   sample: string;
-  /** Why the file was not read. */
+  /** Why the file couldn't be read, or null if it could. */
   unread: UnreadableFileReason | null;
   /** The runs in raft-trace/1 that the file holds. */
   recorded: RecordedRuns | null;
@@ -72,7 +75,7 @@ export class LogFileReader implements UnpackedTextSink {
   private rest = '';
   /** The first and the last line of the file. One of them is the newest. */
   private edges: readonly { readonly raw: string; readonly line: number }[] = [];
-  /** The time of the latest line that had one. A panic has none. */
+  /** The time of the last line that had a timestamp. It's used for panics, which don't have one. */
   private lastAt: number | null = null;
   /** Reads the rest of the file once a recording begins. */
   private runs: MultiRunRecordingReader | null = null;
@@ -89,7 +92,7 @@ export class LogFileReader implements UnpackedTextSink {
   feed(piece: string): void {
     const file = this.files.at(-1);
     if (file === undefined) return;
-    // Web pages and word processors replace the spaces between words; other encodings make them unreadable.
+    // Restore spaces that a web page or word processor made non-breaking, or that the wrong encoding garbled.
     const text = /[\u00a0\ufffd]/.test(piece) ? piece.replace(/[\u00a0\ufffd]/g, ' ') : piece;
     if (file.sample.length < SAMPLE_CHARS) file.sample += text.slice(0, SAMPLE_CHARS - file.sample.length);
     if (this.runs !== null) {
@@ -106,7 +109,7 @@ export class LogFileReader implements UnpackedTextSink {
     this.read(whole, file);
   }
 
-  /** Ends the file. */
+  /** Finishes reading the current file. */
   close(): void {
     const file = this.files.at(-1);
     const { rest } = this;
@@ -161,7 +164,7 @@ export class LogFileReader implements UnpackedTextSink {
     this.edges = [this.edges[0] ?? first, last];
   }
 
-  /** Notes the time of a line, unless it has no date: after many hours the day would be a guess. */
+  /** Records a line's time, unless it has no date. Over many hours, the day would be a guess. */
   private date(raw: string, file: ParsedLogFile, line: number): void {
     if (raw.length > MAX_REPARSED_LINE_CHARS) return;
     for (const { stamp } of splitJoinedRecords(raw).flatMap((record) => this.containers.read(record)))
@@ -178,14 +181,15 @@ export class LogFileReader implements UnpackedTextSink {
         if (at !== null && (hasSign || one.stamp?.lacks !== 'date')) noteTime(file, number, at);
         const says = hasSign ? this.sentence(one, at, file, number) : null;
         const severity = logSeverityOf(one.text);
-        // Recognised errors are kept too: their details may name the cause, or their writer may stay unknown.
+        // Keep errors even if they were recognized, because their details may name the cause and their writer may never
+        // be identified.
         if (severity !== null && (says === null || isNotice(says) || severity !== 'warning'))
           file.warnings.add(severity, one.json || one.text, number, severity === 'fatal' ? this.lastAt : at);
       }
     }
   }
 
-  /** Collects the facts of a line. Returns what it says. */
+  /** Collects the facts in a line. Returns the meaning of the pattern that matched, or null if none did. */
   private sentence(
     { text, stamp, from }: UnwrappedLogLine,
     at: number | null,

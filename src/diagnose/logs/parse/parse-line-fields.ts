@@ -1,8 +1,11 @@
-/** Fields in the text of a line. */
+/** Caches the regular expression for each field name. */
 
 const FIELDS = new Map<string, RegExp>();
 
-/** A field of a line, in any notation: name=value, name="value", [name=value], "name":"value", name: value. */
+/**
+ * Reads a field from a line in any of these notations: name=value, name="value", [name=value], "name":"value", or name:
+ * value.
+ */
 export function parseLogField(text: string, name: string): string | null {
   let field = FIELDS.get(name);
   if (field === undefined) {
@@ -16,7 +19,7 @@ export function parseLogField(text: string, name: string): string | null {
   return first === '' ? null : first;
 }
 
-/** A duration in Go's notation, in milliseconds: 1m2.5s, 213.35ms. */
+/** Converts a duration in Go's notation, such as 1m2.5s or 213.35ms, to milliseconds. */
 export function parseGoDuration(text: string | null): number | null {
   if (text === null) return null;
   let sum: number | null = null;
@@ -35,5 +38,4 @@ const UNITS: Readonly<Record<string, number>> = {
   ns: 0.000001,
 };
 
-/** An address has a port. */
 export const isHostAndPort = (text: string | null): text is string => /^[\w.[\]:-]*:\d+$/.test(text ?? '');

@@ -1,16 +1,16 @@
 /**
- * Puts every record on a line of its own: JSON may go over several lines or have many objects in one, and the cells of a
- * table may have line breaks. A record over several lines is followed by empty ones, so that later line numbers stay
- * right.
+ * Puts every log record on its own line. JSON can span several lines or have many objects on one, and table cells can
+ * contain line breaks. A record that spanned several lines is followed by empty lines, so that later line numbers stay
+ * correct.
  */
 import { stripCodeFences } from '../../recordings/detect-file-type';
 import { parseLogTableHeader } from './unwrap-log-lines';
 
-/** Objects in a list, or one that goes on in the next line. */
+/** Matches the start of a JSON array of objects, or of an object that continues on the next line. */
 const DOCUMENT = /^\s*(?:\[\s*\{\s*"|\[\s*\n\s*\{|\{\s*\n)/;
 /** How much of a file is inspected to detect its format. */
 const DETECTION_CHARS = 1000;
-/** A quoted cell with more line breaks is taken to be unclosed. */
+/** A quoted cell with more line breaks than this is assumed to be missing its closing quote. */
 const MAX_BREAKS_IN_CELL = 1000;
 
 const SPECIAL = { document: /["\\{}\n]/g, table: /["\n]/g } as const;
@@ -22,12 +22,12 @@ export class LogRecordSplitter {
   private isQuoted = false;
   /** Line breaks within the current record. */
   private breaks = 0;
-  /** Whether an object has ended in this line. */
+  /** Whether an object has already ended on the current line. */
   private isAfter = false;
 
   next(piece: string, isLast: boolean): string {
     let text = this.rest + piece;
-    // The second half of a line end or of an escaped character may follow.
+    // Hold back a trailing CR or backslash, because the rest of the line ending or escape may be in the next chunk.
     const end = !isLast && /[\r\\]$/.test(text) ? text.length - 1 : text.length;
     this.rest = text.slice(end);
     text = text.slice(0, end);

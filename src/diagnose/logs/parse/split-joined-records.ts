@@ -1,12 +1,15 @@
 /**
- * Separates records that were joined into one line, because pasting lost the line ends or a power cut left zeros
- * between them.
+ * Separates records that were joined into one line, because pasting lost the line breaks or a power failure left null
+ * bytes between them.
  */
 
 const TIME = String.raw`\d\d:\d\d:\d\d`;
 const LEVEL = String.raw`\[?(?:TRACE|DEBUG|INFO|WARN|ERR|FATAL|info|warn|error|debug|notice)|[DINWEC] \| |\[ \d+ \]`;
 
-/** How records begin, from the outermost prefix inwards. The first kind that occurs twice separates them. */
+/**
+ * Patterns for the start of a record, from the outermost prefix inward. The first one that matches twice is used to
+ * split the line.
+ */
 const RECORD_STARTS: readonly RegExp[] = [
   /[A-Z][a-z]{2} +\d{1,2} \d\d:\d\d:\d\d(?:\.\d+)? [\w.-]+ [\w.@/-]+\[\d+\]: /g,
   new RegExp(
@@ -17,13 +20,13 @@ const RECORD_STARTS: readonly RegExp[] = [
 
 export function splitJoinedRecords(line: string): string[] {
   const parts = line.includes('\0\0') ? line.split(/\0{2,}/) : [line];
-  // A number that is followed by zeros and more text may have lost digits.
+  // Drop a record that ends in a digit right before the null bytes, because the number may be truncated.
   const whole = parts.filter((part, i) => !/\d$/.test(part) || (parts[i + 1] ?? '').trim() === '');
   return whole.flatMap((part) => (/\}\s*\{"/.test(part) ? part.split(/(?<=\})\s*(?=\{")/) : textRecordsIn(part)));
 }
 
 function textRecordsIn(text: string): string[] {
-  // Exports quote the lines that they hold.
+  // Don't split JSON or CSV exports, which quote whole log lines.
   if (/^[\s,]*(?:\[\s*)?[{"]/.test(text)) return [text];
   for (const start of RECORD_STARTS) {
     const cuts = [...text.matchAll(start)].map(({ index }) => index).slice(1);

@@ -1,20 +1,20 @@
-/** Times in log lines. The year or the whole date may be missing, and a time zone is rare. */
+/** A log line's timestamp. The year or the whole date may be missing, and few timestamps have a time zone. */
 
 export interface LogTimestamp {
   /**
-   * Milliseconds from 1970, in UTC if a zone is given. Without a year they count from 2000, without a date from
-   * midnight.
+   * Milliseconds since 1970, in UTC if the time zone is known. A timestamp with no year is placed in 2000, and one with
+   * no date counts from midnight.
    */
   readonly ms: number;
   readonly lacks: 'nothing' | 'year' | 'date';
-  /** How far its clock is ahead of UTC, in milliseconds; 0 if unknown. */
+  /** The time zone's offset from UTC in milliseconds, or 0 if it's unknown. */
   readonly zone: number;
   readonly isCoarse: boolean;
 }
 
 export const DAY_MS = 86_400_000;
 
-/** A leap year, so that 29 February exists. */
+/** A leap year, so that February 29 exists. */
 const PLACEHOLDER_YEAR = 2000;
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
@@ -24,7 +24,7 @@ const NUMERIC_DATE_TIME = new RegExp(
   String.raw`(\d{4})([-/.])(\d\d)\2(\d\d)[T ]${CLOCK}(?: ?(Z|UTC|GMT|[+-]\d\d:?\d\d))?`,
   'g',
 );
-/** CockroachDB writes two digits of the year, Kubernetes none. */
+/** Matches glog timestamps. CockroachDB includes a two-digit year, and Kubernetes has no year. */
 const GLOG = /(?:^|\s)[IWEFD](\d\d)?(\d\d)(\d\d) (\d\d):(\d\d):(\d\d)\.(\d{6})/;
 /** Kibana writes March 10th 2021, 16:10:34 or Mar 10, 2021 @ 16:10:34. */
 const MONTH_NAME_DATE_TIME = new RegExp(
@@ -33,13 +33,16 @@ const MONTH_NAME_DATE_TIME = new RegExp(
 /** Redis writes the day first. */
 const DAY_FIRST = new RegExp(String.raw`(?:^|\s)(\d{1,2}) (${MONTHS.join('|')}) (?:(\d{4}) )?${CLOCK}`);
 const TIME_OF_DAY = new RegExp(`(?:^|[^\\d:])${CLOCK}`);
-/** Seconds from 1970, with any number of decimals. */
+/** Seconds since 1970, with an optional fraction. */
 const UNIX_TIME = /^(1\d{9})\.?(\d{0,9})(?![\d.:-])/;
 
-/** Only this much of a line can hold its time, in characters. Later times belong to the message. */
+/** Only this many characters are searched for a timestamp. Any time after that is part of the message. */
 const MAX_TIMESTAMP_OFFSET = 400;
 
-/** The most complete time at the beginning of a line. Collectors put their own time first. */
+/**
+ * Finds the most complete timestamp near the start of a line. There may be several, because log collectors prepend
+ * their own.
+ */
 export function parseTimestamp(line: string): LogTimestamp | null {
   const text = line.length > MAX_TIMESTAMP_OFFSET ? line.slice(0, MAX_TIMESTAMP_OFFSET) : line;
   let best: LogTimestamp | null = null;
@@ -98,7 +101,8 @@ function zoneOf(zone: string | undefined): number {
 }
 
 /**
- * Milliseconds from 1970 to a date of the Gregorian calendar. Years start in March, so that the leap day comes last.
+ * Converts a Gregorian date to milliseconds since 1970. The calculation starts years in March, so that the leap day
+ * comes last.
  */
 function dateOf(year: number, month: number, day: number): number {
   const y = month > 2 ? year : year - 1;
@@ -129,7 +133,7 @@ export function calendarDateOf(ms: number): { readonly year: number; readonly mo
   };
 }
 
-/** Completes partial times so that each is close to the previous one. */
+/** Fills in a missing year or date, choosing the one that puts a timestamp closest to the previous one. */
 export class TimestampCompleter {
   private last: number | null = null;
 

@@ -1,4 +1,7 @@
-/** Unpacks files: compressed, in archives, in any encoding. Returns their text, file by file. */
+/**
+ * Decompresses files, extracts archives, and decodes text in any supported encoding. Passes the text to a sink, one
+ * file at a time.
+ */
 import { Gunzip, Unzip, type UnzipFile, UnzipInflate, UnzipPassThrough } from 'fflate';
 import { detectEncoding } from '../../recordings/detect-file-type';
 import { LogRecordSplitter } from './record-splitter';
@@ -13,7 +16,7 @@ export interface UnpackedTextSink {
 
 export type UnreadableFileReason = 'packed' | 'binary' | 'broken';
 
-/** TextDecoder of browsers and Node. */
+/** The part of `TextDecoder` that's needed here, which both browsers and Node provide. */
 interface ArchiveDecoder {
   decode(bytes?: Uint8Array, options?: { stream?: boolean }): string;
 }
@@ -22,7 +25,7 @@ interface Unpacker {
   push(bytes: Uint8Array, isLast: boolean): void;
 }
 
-/** How many bytes identify a file type. */
+/** How many bytes are needed to identify a file's type. */
 const DETECTION_BYTES = 1024;
 
 /** @param decoderOf creates a decoder for a named encoding */
@@ -83,7 +86,7 @@ class File implements Unpacker {
   }
 }
 
-/** A log that was emptied while its program kept writing begins with zeros. */
+/** Strips leading null bytes, which appear when a log is truncated while its program is still writing to it. */
 function withoutHole(bytes: Uint8Array): Uint8Array {
   if (bytes[0] !== 0 || bytes[1] !== 0) return bytes;
   const begin = bytes.findIndex((byte) => byte !== 0);
@@ -107,7 +110,7 @@ class Text implements Unpacker {
   }
 }
 
-/** In a truncated file, the complete part still counts. */
+/** Decompresses gzip data. If the file is truncated, the part before the damage is still read. */
 function unzipped(inner: File, name: string, sink: UnpackedTextSink): Unpacker {
   const gunzip = new Gunzip((bytes, isLast) => inner.push(bytes, isLast));
   let isBroken = false;
@@ -125,7 +128,7 @@ function unzipped(inner: File, name: string, sink: UnpackedTextSink): Unpacker {
   };
 }
 
-/** What file managers add to folders and archives: .DS_Store, __MACOSX. */
+/** Matches hidden files that file managers add to folders and archives, such as .DS_Store and __MACOSX. */
 const HIDDEN = /(?:^|\/)(?:\.[^/]|__MACOSX\/)/;
 
 function archive(sink: UnpackedTextSink, decoderOf: (encoding: string) => ArchiveDecoder): Unpacker {
@@ -153,13 +156,13 @@ const isTar = (head: Uint8Array): boolean => textIn(head, 257, 5) === 'ustar';
 const textIn = (bytes: Uint8Array, from: number, length: number): string =>
   String.fromCharCode(...bytes.subarray(from, from + length)).replace(/\0[\s\S]*$/, '');
 
-/** Blocks of 512 bytes: a header, then the file. */
+/** Unpacks a tar archive, in which each file has a header followed by its contents, in blocks of 512 bytes. */
 class Tar implements Unpacker {
   private readonly sink: UnpackedTextSink;
   private readonly decoderOf: (encoding: string) => ArchiveDecoder;
   private rest = new Uint8Array(0);
   private inner: File | null = null;
-  /** Bytes left of the file and its padding. */
+  /** How many bytes remain of the current file and of its padding. */
   private left = 0;
   private filling = 0;
 

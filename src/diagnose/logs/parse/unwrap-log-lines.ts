@@ -1,22 +1,22 @@
 /**
- * Strips what log collectors, services and people wrap around a program's lines: prefixes, JSON objects, tables. To
- * support another export format, add a field name or a pattern to one of the lists below.
+ * Strips the prefixes, JSON objects, and tables that log collectors, services, and people wrap around a program's
+ * lines. To support another export format, add a field name or a pattern to one of the lists below.
  */
 import { COLOR_CODES } from '../../../engine/share/text-damage';
 import { isRecord, parseJson } from '../../../engine/utils';
 import { type LogTimestamp, parseTimestamp } from './timestamps';
 
 export interface UnwrappedLogLine {
-  /** As the program wrote it, without colours. The fields of a JSON object follow as name=value. */
+  /** The line as the program wrote it, without color codes. The fields of a JSON object are appended as name=value. */
   readonly text: string;
-  /** The program's JSON, if the text was made of its fields. */
+  /** The original JSON, if `text` was built from its fields. */
   readonly json?: string;
   readonly stamp: LogTimestamp | null;
   /** The container, pod or host that wrote the line, if known. */
   readonly from: string | null;
 }
 
-/** The fields and columns that hold the line, its time and its writer, in lower case. Earlier ones count more. */
+/** The lowercase names of fields and columns that hold the line, its time, and its writer, in order of preference. */
 const MESSAGE_FIELDS = ['_raw', 'message', '@message', 'msg', 'log', 'line', 'textpayload', 'text', 'content'];
 const TIME_FIELDS = [
   'ts',
@@ -40,17 +40,17 @@ const WRITER_FIELDS = [
   'container',
   'logstreamname',
 ];
-/** Objects that may name the writer. */
+/** Fields with nested objects that may name the writer. */
 const LABELS = ['kubernetes', 'labels', 'resource', 'fields', 'stream', 'host', 'pod', 'container'];
 
 const NAME = '[a-z0-9]+(?:[-.][a-z0-9]+)+';
 const POD = new RegExp(String.raw`^\[(?:pod/([^\]\s/]+)/[^\]\s]*|(${NAME}))\] `);
 
-/** What names the writer before a line; the first group is the name. */
+/** Prefixes that may name a line's writer. The first capture group is the name. */
 const NAME_PREFIXES: readonly RegExp[] = [
-  // Quoted in a mail.
+  // A line quoted in an email.
   /^(?:> ?)+()/,
-  // grep: the file, the number of the line.
+  // The file name and line number that grep adds.
   /^([\w@./\\-]+\.(?:log|txt|out|err|json)(?:[.-]\d+)*)[:-]/,
   /^\d+[:-](?!\d\d[:-]\d\d)()/,
   // docker service: "NAME.SLOT.TASK@HOST | …"; docker compose: "etcd1  | …"; cockroach debug merge-logs: "node-1> …". A
@@ -59,17 +59,17 @@ const NAME_PREFIXES: readonly RegExp[] = [
   /^([\w@.-]{2,})(?: *\||>) ?/,
   // kubectl logs --prefix: "[pod/etcd-0/etcd] …"; kubetail: "[etcd-0] …".
   POD,
-  // stern: "etcd-0 etcd …"; others: "etcd-0 …". What follows distinguishes them from a sentence.
+  // stern: "etcd-0 etcd …"; other tools: "etcd-0 …". The lookahead keeps this from matching an ordinary sentence.
   new RegExp(String.raw`^(${NAME}) (?:[a-z0-9][a-z0-9.-]* )?(?=\d{4}[-/.]\d\d|\{|\[|[IWEF]\d{4}|\w{3} +\d)`),
 ];
 
-/** Container runtimes: "… stdout F …". Then journald and syslog: a time, the host, the program. */
+/** The prefixes added by container runtimes ("… stdout F …"), and by journald and syslog (time, host, and program). */
 const TIMESTAMP_PREFIXES: readonly RegExp[] = [
   /^\S+ std(?:out|err) [FP] ()/,
   /^(?:<\d+>\d? ?)?(?:\w{3} )?(?:\w{3} +\d{1,2} (?:\d{4} )?[\d:.]+|\d{4}-\d\d-\d\d[T ][\d:.,]+(?: ?(?:Z|UTC|[A-Z]{3,4}|[+-]\d\d:?\d\d))?|1\d{9}\.\d+) ([\w.-]+) [\w.@/-]+(?:\[\d+\]:|:| \d+ - -) /,
 ];
 
-/** Colour codes, unusual spaces and quotes. rsyslog writes control characters as #033. */
+/** Matches color codes, unusual spaces, and curly quotes. rsyslog writes the escape character as #033. */
 const SPECIAL_CHARACTERS = /[\p{Cc}\u00a0\u2007\u202f\u200b\ufeff“”]|#033\[|\^\[\[/u;
 
 const plain = (text: string): string =>
@@ -81,7 +81,10 @@ const plain = (text: string): string =>
         .replace(/[\0\u200b\ufeff\r]/g, '')
     : text;
 
-/** The name of a log without its folder, number and ending, unless only a number is left. */
+/**
+ * A log's file name without its folder, extension, or number. Keeps the number if `isNumbered` is set, and the folder
+ * if the name would otherwise have no letters.
+ */
 export function logFileStem(file: string, isNumbered = false): string {
   const endings = isNumbered ? /(?:\.(?:log|txt|out|err|json|gz))+$/i : /(?:[.-](?:log|txt|out|err|json|gz|\d+))+$/i;
   const whole = file.replace(endings, '');
@@ -92,7 +95,7 @@ export function logFileStem(file: string, isNumbered = false): string {
 /** Strips the wrappers (prefixes, JSON, table columns) from the lines of one file. */
 export class LogLineUnwrapper {
   private columns: Columns | null = null;
-  /** stern also puts its prefix before the continuation lines of a message. */
+  /** Maps the prefixes seen so far to their writers, because stern also prefixes a message's continuation lines. */
   private readonly known = new Map<string, string>();
 
   /** Reads one of the first lines, which may name the columns of a table. */
@@ -100,7 +103,7 @@ export class LogLineUnwrapper {
     this.columns ??= parseLogTableHeader(line);
   }
 
-  /** The lines of the program within a line of the file. */
+  /** Extracts the program's log lines from one line of the file. */
   read(raw: string): readonly UnwrappedLogLine[] {
     const row = this.columns === null ? null : cellsIn(raw, this.columns.between);
     if (row === null || row.length < 2) return this.inner(plain(raw), null, null);
@@ -141,7 +144,7 @@ export class LogLineUnwrapper {
       );
       return lines.length === 1 && lines[0].json === '' ? [{ ...lines[0], json: message }] : lines;
     }
-    // The end of a record whose beginning is cut off.
+    // Skip the end of a JSON record whose beginning was cut off.
     if (/^[^{]*"\}$/.test(message)) return [];
     const cells = /^"(?:[^"]|"")*"[,;\t]/.test(message) ? cellsIn(message, /[,;\t]/y) : [message];
     if (cells.length < 2)
@@ -150,21 +153,21 @@ export class LogLineUnwrapper {
     return this.inner(longest, parseTimestamp(cells.filter((cell) => cell !== longest).join(' ')), name);
   }
 
-  /** The lines within an object. Collectors store a whole line in one field, which may be an object again. */
+  /** Extracts the log lines from a JSON value. Collectors store a whole line in one field, which may itself be JSON. */
   private records(value: unknown, before: LogTimestamp | null, writer: string | null): readonly UnwrappedLogLine[] {
     if (Array.isArray(value)) {
-      // Loki: a time and a line.
+      // Loki stores each line as a pair of time and text.
       if (value.length === 2 && typeof value[1] === 'string')
         return this.inner(value[1], parseTimestamp(String(value[0])), writer);
       return value.flatMap((one) => this.records(one, before, writer));
     }
     if (!isRecord(value)) return [];
     const fields = new Map(Object.entries(value).map(([name, field]) => [name.toLowerCase(), field]));
-    // Columns such as kubernetes.pod.name.
+    // Treat a column such as kubernetes.pod.name as `pod`.
     for (const [name, field] of [...fields])
       if (name.endsWith('.name')) fields.set(name.split('.').at(-2) ?? '', field);
     const key = MESSAGE_FIELDS.find((name) => isText(fields.get(name)));
-    // Where the fields of the logger begin with @, `time` is a duration.
+    // Loggers that write `@message` use `time` for a duration, so prefer `@timestamp`.
     const time = (key === '@message' ? ['@timestamp', ...TIME_FIELDS] : TIME_FIELDS).find(
       (name) => fields.has(name) && parseTimestamp(String(fields.get(name))) !== null,
     );
@@ -192,7 +195,7 @@ interface Columns {
   readonly between: RegExp;
 }
 
-/** The columns that a line names, if one of them holds log lines. */
+/** Parses a table's header row. Returns null unless one of the columns holds log lines. */
 export function parseLogTableHeader(line: string): Columns | null {
   const between = /^[^\n]{3,500}$/.test(line) && !line.includes('{') ? /[,;\t]/.exec(line) : null;
   if (between === null) return null;
@@ -218,7 +221,7 @@ function cellsIn(row: string, between: RegExp): string[] {
   return cells;
 }
 
-/** The JSON object in a line, which may be one of a list. */
+/** Parses the JSON object in a line, which may be an element of an array. */
 function objectIn(text: string): unknown {
   if (!/^[\s,[]*\{/.test(text)) return null;
   return parseJson(text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1)) ?? null;
@@ -227,7 +230,7 @@ function objectIn(text: string): unknown {
 const isText = (value: unknown): boolean =>
   typeof value === 'string' || (Array.isArray(value) && typeof value[0] === 'number');
 
-/** journald stores texts with colours as lists of bytes. */
+/** journald stores a message that has color codes as an array of bytes. */
 const textOf = (value: unknown): string =>
   Array.isArray(value) ? String.fromCharCode(...value.map(Number).slice(0, 10_000)) : String(value);
 

@@ -1,4 +1,7 @@
-/** Errors, and warnings that no format understands. Those near a change of leader or the end of a log are shown. */
+/**
+ * Collects errors, and warnings that no log format recognizes. The report shows the ones that are near a leader change
+ * or the end of a log.
+ */
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import {
   type EvidenceLines,
@@ -9,7 +12,7 @@ import {
 
 export type LogSeverity = 'fatal' | 'error' | 'warning';
 
-/** Lines that differ only in their numbers, within a few seconds. */
+/** A burst of lines within a few seconds that differ only in their numbers. */
 export interface LoggedWarning {
   readonly severity: LogSeverity;
   /** The first of the lines. */
@@ -28,7 +31,7 @@ export interface ReportedWarning extends LogFilePosition {
   readonly proof: EvidenceLines;
 }
 
-/** Every line with a severity has one of these, as a regular expression. */
+/** A regular expression that matches every line with a severity of warning or worse. */
 export const SEVERITY_PATTERN = String.raw`WARN|ERR|FATAL|PANIC|CRIT|[Ww]arn|[Ee]rror[\]>"\\\t]|=error|[Ff]atal|panic|critical| [WEC] \| |[WEF]\d{4}(?:\d\d)? \d\d:`;
 
 const LEVELS = 'trace|debug|info(?:rmation)?|notice|warn(?:ing)?|err(?:or)?|crit(?:ical)?|fatal|d?panic';
@@ -49,7 +52,7 @@ const SEVERITIES: Readonly<Record<string, LogSeverity>> = {
   p: 'fatal',
 };
 
-/** Some loggers have no level above error, so the message says it. */
+/** Some loggers have no level above error, so only the message says that an error is fatal. */
 const SAYS_FATAL = /(?<!non-|non |not a )\bfatal (?:fault|error|exception)/i;
 
 export function logSeverityOf(text: string): LogSeverity | null {
@@ -65,17 +68,17 @@ export function logSeverityOf(text: string): LogSeverity | null {
 /** Warnings within this window around a change of leader are shown. */
 const WINDOW_BEFORE_MS = 15_000;
 const WINDOW_AFTER_MS = 5000;
-/** Warnings further than this from every change in their file are dropped while reading, to bound memory. */
+/** To limit memory use, warnings this far from every leader change in their file are dropped while reading. */
 const KEEP_WINDOW_MS = 60_000;
 const BURST_MS = 2000;
-/** This many last lines count as the end of a log. */
+/** This many lines count as the end of a log. */
 const LAST_LINES = 20;
 const MAX_RECENT = 200;
 const MAX_KEPT = 20_000;
 const MAX_TEXT_CHARS = 600;
 const MAX_SHOWN = 100;
 
-/** The warnings of one file. Memory grows with the changes of leader, not with the file. */
+/** Collects one file's warnings. Memory use grows with the number of leader changes, not with the file's size. */
 export class WarningCollector {
   private readonly kept: LoggedWarning[] = [];
   private recent: LoggedWarning[] = [];
@@ -97,7 +100,7 @@ export class WarningCollector {
     const warning = { severity, text: [...text].join(''), key, line, at, lastLine: line, times: 1 };
     if (this.bursts.size > MAX_RECENT) this.bursts.clear();
     this.bursts.set(key, warning);
-    // The first lines are the end of a log that has its newest line first.
+    // Keep the first lines too, because they're the latest ones if the log is sorted newest first.
     const isKept =
       line <= LAST_LINES || severity === 'fatal' || isWithin(this.changeAt ?? Number.NaN, at, KEEP_WINDOW_MS);
     if (isKept && this.kept.length < MAX_KEPT) this.kept.push(warning);
@@ -123,18 +126,18 @@ const isWithin = (a: number | null, b: number | null, most: number): boolean =>
 export interface FileWarnings {
   readonly file: number;
   readonly warnings: readonly LoggedWarning[];
-  /** Its newest line. */
+  /** The file's newest line. */
   readonly end: { readonly line: number; readonly at: number } | null;
-  /** The time on the clock of the report. */
+  /** Corrects a timestamp from this file for clock skew. */
   timeOf(at: number): number;
 }
 
 const ORDER: readonly LogSeverity[] = ['fatal', 'error', 'warning'];
 
 /**
- * The worst first, then those closest to a change.
+ * Selects the warnings to show, sorted by severity and then by how close they are to a leader change.
  *
- * @param changes when leaderships ended and searches began
+ * @param changes the times when leaderships ended and when servers began asking for votes
  */
 export function warningsNearLeaderChanges(
   files: readonly FileWarnings[],

@@ -1,4 +1,7 @@
-/** The report on a set of logs: who led when and why it ended, what went wrong, and what remains open. */
+/**
+ * Builds the report on a set of logs: who was the leader when, why each leadership ended, what went wrong, and what
+ * remains unclear.
+ */
 
 import { type CheckedRecordedRuns, checkRecordedRuns } from '../analysis/check-recorded-runs';
 import { separateDuplicateServerIds } from '../analysis/duplicate-server-ids';
@@ -24,30 +27,30 @@ export interface LogReport {
   readonly findings: readonly ReportFinding[];
   readonly first: number | null;
   readonly last: number | null;
-  /** The time zone of all files, in milliseconds ahead of UTC; 0 if they differ. */
+  /** The files' time zone as an offset from UTC in milliseconds, or 0 if they have different zones. */
   readonly zone: number;
-  /** The part of the date that the timestamps of all files lack. */
+  /** The part of the date that's missing from every file's timestamps. */
   readonly lacks: LogTimestamp['lacks'];
   /** Whether times increase from line to line in all files. */
   readonly isInOrder: boolean;
-  /** Servers without a log. */
+  /** Servers whose logs aren't among the files. */
   readonly silent: readonly string[];
-  /** Servers that are called after their files, because no line tells their ids. */
+  /** Servers that are named after their files, because no line shows their IDs. */
   readonly unnamed: readonly string[];
-  /** Servers that led a group of their own and deleted it, which the report leaves out. */
+  /** Servers that led a one-server group and later deleted it. The report leaves those groups out. */
   readonly ledAlone: readonly string[];
   /** What was recognized, but isn't part of any group or leadership in the report. */
   readonly unused: readonly LoggedEvent[];
   /** Whether lines of several servers are mixed, and some do not tell which one wrote them. */
   readonly isMixed: boolean;
   /**
-   * Whether the lines of the only log that name no writer are assumed to be from one server. Excerpts of several
-   * servers, pasted in order of time, would look the same.
+   * Whether the report assumes that a single server wrote all the unattributed lines in the only log. Excerpts from
+   * several servers, pasted in chronological order, would look the same.
    */
   readonly assumesOneWriter: boolean;
 }
 
-/** Smaller timestamps are relative to the start of a recording, not dates. */
+/** Timestamps smaller than this are relative to the start of a recording, and aren't dates. */
 const YEAR_MS = 31_536_000_000;
 
 export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
@@ -99,7 +102,7 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
   const isMixed = evidence.facts.some(
     (fact) => (fact.server ?? servers.writer(fact.section, fact.program, fact.group, fact)) === null,
   );
-  // A log in which nothing was recognised may be anybody's.
+  // A log in which nothing was recognized could be from any server.
   const recognised = new Set(evidence.facts.map(({ section }) => logStreamKey(section)));
   const areWritersKnown =
     !isMixed &&
@@ -149,7 +152,7 @@ const hasReportableEvents = ({
 }: RaftGroupReport): boolean =>
   program === 'trace' || leaderships.length + elections + searches.length + removals.length + losses.length > 0;
 
-/** The group of logs in which only notices were recognised. */
+/** Builds a placeholder group for logs in which only notices were recognized. */
 function groupOfNotices(notices: readonly ReportedNotice[], servers: ServerIdentities): RaftGroupReport {
   const writers = notices.flatMap(({ server }) => server || []);
   const group = { program: notices[0].program, name: null, runs: [[]], isCounted: false, servers: writers };
@@ -179,7 +182,10 @@ function recordedGroups(files: readonly ParsedLogFile[], servers: ServerIdentiti
   });
 }
 
-/** Joins recordings in which each server of a cluster wrote its own file. Null if they do not fit. */
+/**
+ * Merges the recordings from a cluster in which each server wrote its own file. Returns null if they don't fit
+ * together.
+ */
 function joinPerServerRecordings(judged: readonly CheckedRecordedRuns[]): LoggedRaftGroup | null {
   const groups = judged.map(({ group }) => group);
   const writers = groups.flatMap(({ runs }) => [...new Set(runs.flat().map(({ server }) => server))]);
@@ -211,7 +217,7 @@ function warningsOf(
   return warningsNearLeaderChanges(read, changes).map((one) => ({ type: 'warning', group: null, ...one }));
 }
 
-/** Clocks that are wrong by the order of events, then differences that the servers measured. */
+/** The findings about clocks: first the skew that the order of events proves, then the drift that servers measured. */
 function clocksOf(
   { clocks, timeOf }: LoggedEventOrder,
   servers: ServerIdentities,

@@ -26,14 +26,14 @@ export type ReportCaveat =
     }
   | { readonly type: 'noEntries'; readonly isLab: boolean }
   | { readonly type: 'passedOver'; readonly lines: number }
-  /** Files without lines about Raft, next to files that have some. */
+  /** Files that have no lines about Raft, when other files do. */
   | { readonly type: 'noRaft'; readonly files: readonly string[] }
   | { readonly type: 'unread'; readonly file: string; readonly why: UnsupportedFileKind };
 
 const isRead = ({ raftLines, recorded }: ParsedLogFile): boolean =>
   raftLines > 0 || (recorded?.runs.some(({ ok }) => ok) ?? false);
 
-/** Whether the run mentions any entries. False for a run that cannot be read. */
+/** Whether the run mentions any entries. A run that can't be read is assumed to have some. */
 function holdsEntries(run: RecordingDecodeResult): boolean {
   if (!run.ok) return true;
   const { initial, steps } = run.recording;

@@ -1,23 +1,26 @@
-/** Every finding names the lines that it rests on. */
+/** References to the log lines that a finding cites as evidence. */
 
-/** A file by its number in the report, and a line in it. */
+/** A line in a file, where `file` is the file's index in the report. */
 export interface LogLineReference {
   readonly file: number;
   readonly line: number;
 }
 
 export interface LogFilePosition extends LogLineReference {
-  /** Milliseconds, from 1970 if the files have dates. */
+  /** The time in milliseconds, since 1970 if the files have dates. */
   readonly at: number | null;
 }
 
-/** Never empty: without a line there is no finding. */
+/** The lines that a finding cites. Every finding has at least one. */
 export type EvidenceLines = readonly [LogLineReference, ...LogLineReference[]];
 
 /** Maximum number of lines that a finding cites. */
 const MAX_PROOF_LINES = 24;
 
-/** Each line once, in the order of the files. Put the most important first. */
+/**
+ * Removes duplicate lines and sorts the rest by file and line. Pass the most important lines first, because the list
+ * may be truncated.
+ */
 export function toEvidenceLines(
   first: LogLineReference,
   ...rest: readonly (LogLineReference | null | undefined)[]

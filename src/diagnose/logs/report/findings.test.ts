@@ -1,4 +1,4 @@
-/** Reasons, durations and culprits, in the words of the report. */
+/** Tests the reasons, durations, and culprits in the report's sentences. */
 import { describe, expect, test } from 'vitest';
 import { LOG_REPORT_TEXTS } from '../../../i18n';
 import {
@@ -39,7 +39,7 @@ function sentenceOf(finding: Parameters<typeof english.finding>[0]): string {
   return english.finding(finding).replaceAll('\u00a0', ' ');
 }
 
-/** The leaderships, then all that stands out. */
+/** The report's sentences about the leaderships, followed by those about all other findings. */
 function sentences(...files: (readonly Line[])[]): string[] {
   const { groups, findings } = read(...files.map((lines) => logOf(lines)));
   const all = [...groups[0].leaderships.map(leadershipAsFinding), ...findings.filter(({ type }) => type !== 'ended')];

@@ -1,4 +1,4 @@
-/** The most important findings in logs, as facts. The page turns them into sentences. */
+/** Selects the most important findings in a set of logs, as structured data. The page turns them into sentences. */
 import { groupBy } from '../../../engine/utils';
 import type { FailedElections } from '../analysis/failed-elections';
 import { type BoundedDuration, type LeadershipPeriod, NOTICEABLE_OUTAGE_MS } from '../analysis/leadership-periods';
@@ -28,7 +28,7 @@ export type ReportFinding = LogFilePosition & {
     | ({ readonly type: 'removed' } & MemberRemoval)
     | ({ readonly type: 'notice' } & ReportedNotice)
     | ({ readonly type: 'warning' } & ReportedWarning)
-    /** A server lost its leadership repeatedly. `withTrouble` times after this trouble. */
+    /** A server lost its leadership repeatedly. `withTrouble` is how many of those times followed `trouble`. */
     | {
         readonly type: 'unsteady';
         readonly server: string;
@@ -36,7 +36,7 @@ export type ReportFinding = LogFilePosition & {
         readonly over: number;
         readonly trouble: TroubleKind | null;
         readonly withTrouble: number;
-        /** The shortest duration of all cases, in milliseconds. */
+        /** The shortest duration of the trouble in those cases, in milliseconds. */
         readonly least: number;
       }
     /** The time between two leaders. */
@@ -44,21 +44,21 @@ export type ReportFinding = LogFilePosition & {
         readonly type: 'leaderless';
         readonly lasted: BoundedDuration;
         readonly term: number | null;
-        /** Whether a term in between may have had a leader of which no line tells. */
+        /** Whether a term in between may have had a leader that the logs don't show. */
         readonly mayHaveHadLeader: boolean;
-        /** Whether its times come from several clocks. Not every wrong clock shows. */
+        /** Whether the times come from different clocks, which could be skewed without the logs showing it. */
         readonly comparesClocks: boolean;
         /** The servers that a peer lost its connection to when the leaderless period began. */
         readonly disconnected: readonly string[];
       }
     | ({ readonly type: 'searched' } & FailedElections)
     | ({ readonly type: 'ended'; readonly cause: TroubleKind | null; readonly worst: number } & LeadershipPeriod)
-    /** A transfer of leadership that no line shows to have succeeded. */
+    /** A leadership transfer that isn't known to have succeeded. */
     | { readonly type: 'transfer'; readonly server: string; readonly target: string }
     /** Consecutive terms without an elected leader. */
     | {
         readonly type: 'failed';
-        /** Null if the lines tell no terms. */
+        /** The first term, or null if the logs have no terms. */
         readonly from: number | null;
         readonly to: number;
         readonly stood: readonly string[];
@@ -70,7 +70,7 @@ export type ReportFinding = LogFilePosition & {
         readonly times: number;
         readonly worst: number;
       }
-    /** The clock of a server is ahead of another one, or behind, by at least so many milliseconds. */
+    /** A server's clock is ahead of another's by at least `by` milliseconds, or behind if `by` is negative. */
     | {
         readonly type: 'clock';
         readonly server: string;
@@ -78,7 +78,7 @@ export type ReportFinding = LogFilePosition & {
         readonly by: number;
         readonly isZone: boolean;
       }
-    /** A server measured that its clock and that of another one differ. */
+    /** A server measured a difference between its clock and another server's. */
     | {
         readonly type: 'drift';
         readonly server: string;
@@ -98,8 +98,8 @@ export function reportFindings(groups: readonly RaftGroupReport[], sums: readonl
   const name = (group: RaftGroupReport) => (groups.length > 1 ? group.name : null);
   const of = (find: (group: RaftGroupReport) => readonly Ungrouped[]): ReportFinding[] =>
     groups.flatMap((group) => find(group).map((one) => ({ ...one, group: name(group) })));
-  // Conclusions are unsafe if several groups may be mixed up. In a recording everything is known, and changes of leader
-  // alone are no trouble.
+  // Skip these findings if several groups may be mixed together, which makes them unreliable. Skip them for recordings
+  // too, where everything is known and a leader change isn't a problem in itself.
   const clear = (find: (group: RaftGroupReport) => readonly Ungrouped[]) =>
     of((group) => (group.unclear.length > 0 || group.program === 'trace' ? [] : find(group)));
   return [
@@ -117,7 +117,7 @@ export function reportFindings(groups: readonly RaftGroupReport[], sums: readonl
   ];
 }
 
-/** The findings under their headings. Ended leaderships stand in the list of leaders instead. */
+/** Sorts findings under their headings. Ended leaderships are left out, because they're in the list of leaders. */
 export function groupFindingsByHeading(
   findings: readonly ReportFinding[],
 ): Record<'notable' | 'warnings', ReportFinding[]> {
@@ -128,7 +128,7 @@ export function groupFindingsByHeading(
   };
 }
 
-/** Excludes changes of leader that somebody asked for. */
+/** The ways that a leadership can end without anyone asking for it. */
 const UNREQUESTED_ENDS: ReadonlySet<LeadershipPeriod['end']> = new Set([
   'lostQuorum',
   'outvoted',
@@ -166,7 +166,7 @@ function mostFrequent(causes: readonly TroubleOccurrence[]): readonly TroubleOcc
   return [...kinds].reduce<readonly TroubleOccurrence[]>((most, all) => (all.length > most.length ? all : most), []);
 }
 
-/** The longest time between two leaders, if people notice it. */
+/** The longest gap between two leaders, if it's long enough for people to notice. */
 function leaderlessFindings({ leaderships, searches }: RaftGroupReport): Extract<Ungrouped, { type: 'leaderless' }>[] {
   let longest: Extract<Ungrouped, { type: 'leaderless' }> | null = null;
   for (const [i, { vacancy, isEndExact, isTermGuessed, run, term, file, line, proof }] of leaderships.entries()) {
@@ -195,7 +195,7 @@ function leaderlessFindings({ leaderships, searches }: RaftGroupReport): Extract
   return longest === null ? [] : [longest];
 }
 
-/** Whether somebody looked for a leader all the time, but for the pauses between two elections. */
+/** Whether some server was asking for votes the whole time, apart from the pauses between elections. */
 function isSpentSearching(searches: readonly FailedElections[], from: number, to: number): boolean {
   let reached = from;
   for (const { at, lasted } of searches)
@@ -204,7 +204,8 @@ function isSpentSearching(searches: readonly FailedElections[], from: number, to
 }
 
 /**
- * Whether an ordinary election could have these refusals. Several without a stated reason are not taken as ordinary.
+ * Whether these denied votes could occur in an ordinary election. Several denials with no stated reason aren't
+ * ordinary.
  */
 const isOrdinary = ({ servers, reason }: FailedElections['refusals'][number]): boolean =>
   reason === null ? servers.length < 2 : reason !== 'logBehind' && reason !== 'notMember' && reason !== 'notVoter';
@@ -269,7 +270,7 @@ function endingFindings({ leaderships }: RaftGroupReport): Ungrouped[] {
   return leaderships.filter(({ end }) => end !== 'open').map(leadershipAsFinding);
 }
 
-/** A leadership as a finding, placed where it ended, or else where it began. */
+/** Converts a leadership to a finding, dated at its end, or at its start if it hasn't ended. */
 export function leadershipAsFinding(leadership: LeadershipPeriod): Extract<ReportFinding, { type: 'ended' }> {
   const { at, until, end, causes } = leadership;
   return {

@@ -22,7 +22,7 @@ interface FailedElection extends LogFilePosition {
   readonly proof: EvidenceLines;
 }
 
-/** The message that a server of a recording was handling. */
+/** The message that a server in a recording was handling. */
 export interface HandledMessageRef {
   readonly type: MessageType | 'heartbeat';
   readonly from: string;
@@ -31,7 +31,7 @@ export interface HandledMessageRef {
 
 export interface ReportedViolation extends LogFilePosition {
   readonly property: PropertyId;
-  /** Null if the description of the violation names everything. */
+  /** Null if `text` already describes the violation completely. */
   readonly term: number | null;
   readonly servers: readonly string[];
   /** Servers that voted for both leaders. */
@@ -41,7 +41,7 @@ export interface ReportedViolation extends LogFilePosition {
   readonly proof: EvidenceLines;
 }
 
-/** A mistake of a server in a recording. */
+/** A mistake that a server made in a recording. */
 export interface ReportedMistake extends LogFilePosition {
   readonly mistake: ImplementationMistake;
   readonly message: HandledMessageRef | null;
@@ -62,34 +62,34 @@ export interface RaftGroupReport {
   readonly isCounted: boolean;
   readonly runs: number;
   readonly leaderships: readonly LeadershipPeriod[];
-  /** Servers that looked for a leader. */
+  /** The periods in which a server kept asking for votes. */
   readonly searches: readonly FailedElections[];
   readonly removals: readonly MemberRemoval[];
   readonly losses: readonly ReportedDataLoss[];
-  /** In how many terms somebody is known to have stood for election. */
+  /** The number of terms in which an election is known to have happened. */
   readonly elections: number;
   /** Terms without a known leader. */
   readonly failed: readonly FailedElection[];
-  /** Broken properties, in order of time. */
+  /** Safety violations, in chronological order. */
   readonly broken: readonly ReportedViolation[];
-  /** From recordings only, in order of time. */
+  /** Implementation mistakes, in chronological order. They can only be found in recordings. */
   readonly mistakes: readonly ReportedMistake[];
   /** Terms that several servers led, without proof that this breaks Election Safety. */
   readonly unclear: readonly { readonly term: number; readonly servers: readonly string[] }[];
-  /** The first and the last event. */
+  /** The times of the first and last events. */
   readonly first: number | null;
   readonly last: number | null;
-  /** When the logs end, with lines that may have nothing to do with Raft. */
+  /** The time of the last line in the logs, which may have nothing to do with Raft. */
   readonly logsEnd: number | null;
-  /** All events by run, with servers by id. */
+  /** The events of each run. They identify servers by ID, not by name. */
   readonly happenings: LoggedRaftGroup['runs'];
-  /** The name of a server by its id. */
+  /** Returns the display name for a server ID. */
   call(server: string): string;
 }
 
 export type RaftGroupSafetyVerdicts = Pick<RaftGroupReport, 'broken' | 'mistakes' | 'unclear'>;
 
-/** Whether the lines prove two leaders in a term, and the terms in which they prove nothing. */
+/** Sorts the terms with two leaders into proven violations of Election Safety and unclear cases. */
 export function raftGroupSafetyVerdicts({ runs }: LoggedRaftGroup, servers: ServerIdentities): RaftGroupSafetyVerdicts {
   const doubles = runs.flatMap((run) => termsWithTwoLeaders(run, (server) => servers.idsOf(server)));
   const name = (server: string) => servers.name(server);
@@ -156,7 +156,7 @@ export function buildRaftGroupReport(
   };
 }
 
-/** Whether the logs tell of the election, not only of its winner. */
+/** Whether the logs show the election itself, and not just its winner. */
 const isElection = ({ term, stood, leaders, refused }: AnalyzedTerm): boolean =>
   Number.isInteger(term) &&
   (stood.length + refused.length > 0 ||
@@ -164,7 +164,7 @@ const isElection = ({ term, stood, leaders, refused }: AnalyzedTerm): boolean =>
 
 function failedOf(terms: readonly AnalyzedTerm[], { run, nameOf }: LeadershipContext): FailedElection[] {
   const elections = terms.filter(({ stood }) => stood.length > 0);
-  // A leader of an unknown term may have won the last election before it was named.
+  // A leader whose term is unknown may have won the last election before it was first mentioned.
   const mayBeLed = new Set(
     terms
       .flatMap(({ term, leaders }) => (Number.isInteger(term) ? [] : leaders))
@@ -192,7 +192,7 @@ function lossesOf(all: readonly LoggedEvent[], nameOf: LeadershipContext['nameOf
     const { kind, server, isOwn } = one;
     if (isOwn && kind !== 'lostData') crashes.delete(server);
     const crash = crashes.get(server);
-    // One crash is logged twice: by the logger, and by the runtime.
+    // Each crash is logged twice, once by the logger and once by the runtime.
     if (kind !== 'lostData' || (crash !== undefined && (one.at ?? 0) - (crash.at ?? one.at ?? 0) <= 1000)) continue;
     crashes.set(server, one);
     const known = losses.get(server) ?? {

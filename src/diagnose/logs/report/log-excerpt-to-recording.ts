@@ -28,7 +28,7 @@ const MAX_EVENTS = 5000;
 type TraceLine = Readonly<Record<string, unknown>>;
 
 /**
- * The events of a group around a line of its logs, or its whole last run if that is requested.
+ * Builds a recording of a group's events around a log line, or of the line's whole run if `isWhole` is set.
  *
  * @returns null if there are no events, or if the whole run is requested and has too many events
  */
@@ -125,7 +125,7 @@ class Writer {
     return this.latest;
   }
 
-  /** What the servers know at an instant, after all events before it. */
+  /** The servers' states at the start of the excerpt, after all earlier events. */
   stateAt(zero: number): TraceLine {
     this.latest = zero;
     // Some programs log terms only for candidates and leaders, so assume that other servers are in the highest term.

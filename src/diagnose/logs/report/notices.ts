@@ -1,4 +1,4 @@
-/** Lines in which a program itself states why a server has no leader. */
+/** Reports notices, which are lines in which the program itself says why a server has no leader. */
 import { groupBy } from '../../../engine/utils';
 import { UNKNOWN_LOG_WRITER } from '../analysis/logged-event';
 import type { LoggedEventOrder } from '../analysis/order-logged-events';
@@ -9,17 +9,17 @@ import { type EvidenceLines, type LogFilePosition, toEvidenceLines } from './evi
 export interface ReportedNotice extends LogFilePosition {
   readonly notice: NoticeKind;
   readonly program: LoggingProgram;
-  /** Its writer; empty if that is not known. */
+  /** The server that logged the notice, or an empty string if that's unknown. */
   readonly server: string;
-  /** The server that the lines name, as they call it. */
+  /** The server that the notice mentions, as it's written in the log. */
   readonly other: string | null;
   readonly times: number;
   readonly proof: EvidenceLines;
 }
 
 /**
- * @param hasLeaders whether any leadership is known. Then only `otherCluster` is reported, because every new server
- * logs that it lacks peers.
+ * @param hasLeaders whether any leader is known. If so, only `otherCluster` is reported, because every new server logs
+ * that it has no peers.
  */
 export function reportNotices(
   { notices }: LogFactCollector,

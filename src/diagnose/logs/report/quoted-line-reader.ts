@@ -1,4 +1,4 @@
-/** Some lines of the files, read again on request so that files need not stay in memory. */
+/** Rereads specific log lines on request, so that the files don't have to stay in memory. */
 
 import type { UnpackedTextSink } from '../parse/unpack-archives';
 import type { LogLineReference } from './evidence-lines';
@@ -7,10 +7,10 @@ export interface QuotedLogLine extends LogLineReference {
   readonly text: string;
 }
 
-/** Longer lines are cut. */
+/** Longer lines are truncated. */
 const MAX_QUOTE_CHARS = 2000;
 
-/** Feed it the same files as the reader, in the same order: it numbers them alike. */
+/** Feed this reader the same files as the `LogFileReader`, in the same order, so that it numbers them the same way. */
 export class QuotedLogLineReader implements UnpackedTextSink {
   readonly lines: QuotedLogLine[] = [];
   private readonly wanted: Set<string>;

@@ -4,7 +4,7 @@ import type { ParsedLogFile } from '../parse/log-reader';
 
 export type UnsupportedFileKind =
   | { readonly type: 'quiet' | 'ownWords' | 'noRaft' | 'packed' | 'binary' | 'broken' | 'empty' }
-  /** A log of a program that can be read, but without elections. */
+  /** A log from a supported program that contains no elections. */
   | { readonly type: 'noElection'; readonly program: string }
   | { readonly type: 'program'; readonly program: OtherProgram }
   /** A recording with an error. */
@@ -14,11 +14,11 @@ export type UnsupportedFileKind =
 interface OtherProgram {
   readonly name: string;
   readonly sign: RegExp;
-  /** Its protocol, if that is not Raft; null if it has no name. */
+  /** The program's protocol if it isn't Raft, or null if that protocol has no name. */
   readonly protocol?: 'Zab' | null;
-  /** The command that shows who leads in that program. */
+  /** The command that shows which server is the leader in that program. */
   readonly ask?: string;
-  /** The flag that makes it log elections in a way that can be read. */
+  /** The flag that makes the program log its elections in a supported format. */
   readonly flag?: string;
 }
 
@@ -103,7 +103,7 @@ const ORDER: readonly UnsupportedFileKind['type'][] = [
   'binary',
 ];
 
-/** Why there is nothing to report: the file that is closest to a readable one. */
+/** Explains why there's nothing to report, by classifying the file that comes closest to being readable. */
 export function explainEmptyReport(files: readonly ParsedLogFile[]): {
   readonly name: string;
   readonly kind: UnsupportedFileKind;
