@@ -56,7 +56,7 @@ export function applyServerStatePatch(
   else if (electionAt !== undefined) Object.assign(host, { electionAt, electionSetAt: at, electionCause: seq });
 }
 
-/** A log that only grew can change the configuration only by its new entries. */
+/** Updates the configuration after the log changes. If the log only grew, just the new entries need to be checked. */
 function updateConfiguration(server: RaftServer, before: Log): void {
   if (entryAt(server.log, before.index) !== before) {
     refreshConfiguration(server);
@@ -75,7 +75,7 @@ function changeRole(server: RaftServer, role: RaftServer['role']): void {
   server.matchIndex = [];
 }
 
-/** The entries applied by a new lastApplied, for recordings that do not list them. */
+/** The entries that a higher lastApplied implies were applied, for recordings that don't list them. */
 export function entriesAppliedBetween(
   { server }: ServerHost,
   { lastApplied, log = server.log }: ServerStatePatch,
@@ -84,7 +84,7 @@ export function entriesAppliedBetween(
   return entriesBetween(log, server.lastApplied + 1, lastApplied);
 }
 
-/** Stores term, vote, log and snapshot on the disk, or only the parts that a line names. */
+/** Writes the term, vote, log, and snapshot to disk, or only the parts that the line names. */
 export function persistRecordedHost(host: ServerHost, part: ServerStatePatch | null): void {
   const { currentTerm, votedFor, log, snapshot } = host.server;
   const { durable } = host;
@@ -137,7 +137,7 @@ function begin(host: ServerHost, durable: Readonly<PersistentState>): void {
   host.store = storeOf(durable.snapshot);
 }
 
-/** Adds a computer with a server that is not a member yet. */
+/** Adds a host whose server isn't a member of the cluster yet. */
 export function addRecordedHost(cluster: SimulatedCluster, patch: ServerStatePatch, at: Microseconds): void {
   const { hosts, options, timing } = cluster;
   const durable = { currentTerm: 0, votedFor: null, log: EMPTY_LOG, snapshot: null };
@@ -155,8 +155,8 @@ export function addRecordedHost(cluster: SimulatedCluster, patch: ServerStatePat
 }
 
 /**
- * Applies an entry and returns the new value of its key. Commands without a client's sequence number never count as
- * repeated.
+ * Applies an entry and returns the new value of its key. A command without a client sequence number is never treated as
+ * a duplicate.
  */
 export function applyRecordedEntry(store: KeyValueStore, entry: Entry): string | null {
   const { command } = entry;
@@ -166,7 +166,7 @@ export function applyRecordedEntry(store: KeyValueStore, entry: Entry): string |
 /** The state machine of each snapshot, computed once. */
 const stores = new WeakMap<Entry, KeyValueStore>();
 
-/** The state machine after a snapshot, as far as the entries behind it are known. */
+/** The state machine that a snapshot represents. It's empty unless all the entries in the snapshot are known. */
 function storeOf(snapshot: Snapshot | null): KeyValueStore {
   if (snapshot === null) return createKeyValueStore();
   const { last } = snapshot;

@@ -1,13 +1,13 @@
-/** The commands of recorded log entries. Raft does not look inside them, so a recording may leave them out. */
+/** Parses the commands in recorded log entries. Raft doesn't look inside them, so a recording may leave them out. */
 
 import type { Command, Operation } from '../../engine/cluster-model';
 import { isRecord } from '../../engine/utils';
 import type { JsonFieldReader, JsonObject } from './json-field-reader';
 import type { NodeIdRegistry } from './node-id-registry';
 
-/** How much is shown of a command that the key-value store does not know, in characters. */
+/** How many characters are shown of a command that the key-value store doesn't understand. */
 const MAX_COMMAND_CHARS = 40;
-/** The number of unanswered requests a client may have. Older ones are never repeated. */
+/** How many unanswered requests a client can have. Assume that older requests are never retried. */
 const MAX_PENDING_REQUESTS = 100;
 
 const OPERATIONS = ['put', 'append', 'get', 'inc', 'cas'] as const;
@@ -66,7 +66,7 @@ export class RecordedCommandParser {
     return { type: 'client', client, serial, oldest, operation: this.operation(value, `${field}.`) };
   }
 
-  /** An operation of the store: `f` on `key`, with `value` and `value2`. */
+  /** Parses a key-value operation from the fields `f` (its type), `key`, `value`, and `value2`. */
   operation(line: JsonObject, prefix: string): Operation {
     const { reader } = this.parts;
     const type = reader.oneOf(line.f, `${prefix}f`, OPERATIONS);
@@ -84,7 +84,7 @@ export class RecordedCommandParser {
     }
   }
 
-  /** A value as text; null if there is none. */
+  /** Converts a value to a string, or to null if it's missing. */
   value(value: unknown, field: string): string | null {
     if (value === null || value === undefined) return null;
     if (typeof value === 'number' || typeof value === 'boolean') return String(value);
@@ -97,7 +97,7 @@ function isNoop(value: unknown): boolean {
   return typeof value === 'string' && /^no-?op$/i.test(value);
 }
 
-/** Common notations for writing a value: set x 5, x=5, x<-5. */
+/** Parses common notations for writing a value, such as `set x 5`, `x=5`, and `x<-5`. */
 function writtenPut(text: string): Operation | null {
   const found =
     /^(?:set|put)\s+(\S{1,32})\s+(\S.{0,63})$/i.exec(text) ?? /^(\w{1,32})\s*(?::?=|<-|←)\s*(\S.{0,63})$/.exec(text);

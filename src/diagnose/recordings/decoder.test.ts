@@ -252,7 +252,7 @@ describe('damaged files give a usable recording or an error message', () => {
       });
     let fine = 0;
     fc.assert(
-      // Values first: their positions refer to the original text.
+      // Change the values first, because their positions refer to the original text.
       fc.property(fc.array(value, { maxLength: 2 }), fc.array(line, { maxLength: 3 }), (first, then) => {
         if (survives([...first, ...then].reduce((whole, change) => change(whole), text))) fine++;
       }),

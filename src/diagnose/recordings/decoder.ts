@@ -1,4 +1,7 @@
-/** Reads raft-trace/1 in pieces. Never throws: returns a recording, or the first error with its position. */
+/**
+ * Decodes raft-trace/1 in chunks. Instead of throwing, it returns either a recording or the first error and its
+ * position.
+ */
 
 import { SAFETY_PROPERTY_IDS } from '../../engine/invariants/property-ids';
 import type { RecordingCaveat } from '../../engine/trace/trace-types';
@@ -20,14 +23,14 @@ export type RecordingDecodeResult =
 const MAX_LINE_CHARS = 16_000_000;
 
 export interface RecordingDecoder {
-  /** Reads the next piece. Returns the first error, or null. After an error, the rest is ignored. */
+  /** Reads the next chunk, and returns the first error or null. After an error, the rest of the input is ignored. */
   feed(text: string): RecordingParseError | null;
   /** Ends the input. */
   end(): RecordingDecodeResult;
 }
 
 /**
- * @param more remarks of the converter that made the text
+ * @param more caveats from the converter that produced the text
  * @param before how many lines of the file precede the header
  */
 export function createRecordingDecoder(more: readonly RecordingCaveat[] = [], before = 0): RecordingDecoder {
@@ -112,8 +115,7 @@ class TraceDecoder extends RecordingParserContext implements RecordingDecoder {
       atFirst: this.atFirst,
       voters,
       initial: this.initial,
-      // If the recording never mentions a disk, everything counts as stored. Otherwise a crash would seem to lose it
-      // all.
+      // If the recording never mentions a disk, treat all state as persisted. Otherwise a crash would seem to erase it.
       features: { ...features, autoPersist: features.autoPersist || !seen.disk },
       electionTimeout,
       zero: lines.zero,
@@ -122,7 +124,7 @@ class TraceDecoder extends RecordingParserContext implements RecordingDecoder {
       remarks: [...remarks.all(), ...this.more],
       isWhole,
       coverage,
-      // With lines missing, only State Machine Safety can be checked: it depends only on what was applied.
+      // If lines are missing, only State Machine Safety can be checked, because it depends only on what was applied.
       unproven: isWhole ? coverage.unproven : SAFETY_PROPERTY_IDS.filter((id) => id !== 'stateMachineSafety'),
     };
   }

@@ -1,6 +1,6 @@
-/** Recognises the encoding of a file, and recordings, by the beginning. */
+/** Detects a file's encoding, and whether it's a recording, from its beginning. */
 
-/** How much of the text is needed, in characters. */
+/** How many characters are needed to recognize a recording. */
 export const FILE_SNIFF_LENGTH = 200_000;
 
 const TRACE = /^\uFEFF?\s*\{[^\n]{0,400}?"(?:v"\s*:\s*"raft-trace|kind"\s*:\s*")/;
@@ -14,12 +14,12 @@ export const stripCodeFences = (text: string): string =>
 
 const ENCODING_SAMPLE_BYTES = 1024;
 
-/** Text has fewer control characters than this share. */
+/** A file with a larger share of control characters than this isn't text. */
 const MAX_CONTROL_CHAR_SHARE = 0.02;
 
 /**
- * The name of the encoding; null if the file is not text. Western text in UTF-16 has a zero in every other byte. Other
- * text may have zeros, too: a power cut leaves runs of them in a log.
+ * Returns the name of the encoding, or null if the file isn't text. Western text in UTF-16 has a zero in every other
+ * byte. Other text can have zeros too, because a power failure leaves runs of them in a log.
  */
 export function detectEncoding(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' | null {
   const head = bytes.subarray(0, ENCODING_SAMPLE_BYTES);

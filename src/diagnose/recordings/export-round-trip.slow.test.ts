@@ -1,4 +1,4 @@
-/** An exported run looks the same when it is opened again, at every transition. */
+/** Tests that an exported run looks the same at every transition when it's imported again. */
 import { describe, expect, test } from 'vitest';
 import { counterexampleScenarioFor, findScenario } from '../../content/scenarios';
 import { createSafetyMonitor } from '../../engine/invariants/safety-monitor';
@@ -24,7 +24,9 @@ function imported(text: string): RaftTrace {
   return trace;
 }
 
-/** The first time at which the two look different, with both looks; null if there is none. */
+/**
+ * The first time at which a run and its imported copy look different, and how each looks then. Null if they never do.
+ */
 function difference(run: Run, until: number) {
   const text = exported(run, until);
   const copy = imported(text);
@@ -40,7 +42,10 @@ function difference(run: Run, until: number) {
 
 type Look = ReturnType<typeof comparableFrameAt>;
 
-/** The format says when a timer is set, but not when it stops, and nothing about timers moved by the user. */
+/**
+ * Hides the timers that `other` doesn't have. The format records when a timer is set, but not when it stops or when the
+ * user changes it.
+ */
 function withTimersOf(look: Look, other: Look): Look {
   const servers = look.servers.map((one, i) => (other.servers[i].timer === null ? { ...one, timer: null } : one));
   return { ...look, servers };
@@ -63,7 +68,7 @@ const SHOWN = [
   'break-noTruncate',
 ];
 
-/** The first difference, because the whole looks are too long to read. */
+/** Finds the first field that differs, because the whole objects are too long to read in a failure message. */
 function firstPart(a: object, b: object): { path: string; original: unknown; copy: unknown } {
   for (const [key, one] of Object.entries(a)) {
     const other = (b as Record<string, unknown>)[key];

@@ -1,4 +1,4 @@
-/** Reads the first line: servers, voters and initial states. */
+/** Parses a recording's first line, which lists the servers, the voters, and their initial states. */
 
 import type { Microseconds } from '../../engine/sim';
 import { isRecord } from '../../engine/utils';
@@ -10,13 +10,13 @@ export interface RecordingHeader {
   readonly voters: number;
   readonly features: RecordingFeatures;
   readonly electionTimeout: { readonly min: Microseconds; readonly max: Microseconds } | null;
-  /** The header's time, in the file's milliseconds. */
+  /** The header's time in milliseconds, as written in the file. */
   readonly t: number;
-  /** The initial states by name. They are read once all names are known. */
+  /** The initial states by server name. They're parsed once all the names are known. */
   readonly initial: JsonObject;
 }
 
-/** Reads the header and registers its nodes. Voters get the first numbers; otherwise the order stays. */
+/** Parses the header and registers its nodes. Voters get the lowest IDs, and otherwise the order is preserved. */
 export function parseRecordingHeader(
   line: JsonObject,
   reader: JsonFieldReader,

@@ -1,4 +1,4 @@
-/** Every error and remark about a recording has a sentence in each language. */
+/** Tests that every error and caveat about a recording has a sentence in each language. */
 import { expect, test } from 'vitest';
 import { RECORDING_CAVEAT_TYPES } from '../../engine/trace/trace-types';
 import { LANGUAGES, RECORDING_TEXTS } from '../../i18n';

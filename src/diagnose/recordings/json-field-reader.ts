@@ -1,4 +1,4 @@
-/** Reads fields of unknown objects and keeps the first error. */
+/** Reads and validates the fields of untrusted JSON, and remembers the first error. */
 import { isRecord } from '../../engine/utils';
 import { abbreviateValue, type ExpectedFieldValue, type RecordingParseError } from './parse-error';
 
@@ -10,7 +10,7 @@ const MAX_INTEGER = 1_000_000_000_000;
 export class JsonFieldReader {
   /** The first error. Values read after it are meaningless. */
   problem: RecordingParseError | null = null;
-  /** The current line, from 1. */
+  /** The current line number, starting at 1. */
   line = 0;
 
   /** Reports a field with an unexpected value. */

@@ -1,4 +1,4 @@
-/** Turns the lines after the header into parts of steps. */
+/** Parses the lines after the header and adds them to the recording's steps. */
 
 import { EMPTY_LOG, type Entry, entryAt, type Operation, type Role, type ServerId } from '../../engine/cluster-model';
 import type { Message } from '../../engine/raft';
@@ -13,7 +13,7 @@ import type { UnfinishedRecordedStep } from './step-builder';
 /** The longest recording that can be played, in days and in microseconds. */
 const MAX_DAYS = 11;
 const MAX_TIME: Microseconds = MAX_DAYS * 86_400_000_000;
-/** If the first event is this much (a day) later than the header, the file uses wall-clock time. */
+/** If the first event is more than a day later than the header, assume that the file uses wall-clock time. */
 const WALL_CLOCK_THRESHOLD_MS = 86_400_000;
 
 const ROLE_OF: Readonly<Record<string, Role>> = {
@@ -32,12 +32,12 @@ export class RecordingLineParser {
   readonly seen = { disk: false, applied: false, deadline: false };
   /** Whether a server sent a request before any line recorded its state. */
   startsLate = false;
-  /** The time of the header, in the file's milliseconds. */
+  /** The time in the file, in milliseconds, that corresponds to the start of the recording. */
   zero = 0;
   private readonly parts: RecordingParserContext;
   private isFirst = true;
   private latest: Microseconds = 0;
-  /** Pending operations of clients. */
+  /** Client operations that are waiting for a response. */
   private readonly asked = new Map<string, Operation>();
 
   constructor(parts: RecordingParserContext) {
@@ -54,7 +54,7 @@ export class RecordingLineParser {
     else this.nodeLine(kind, line, t, names.server(line.node, 'node'));
   }
 
-  /** Converts a time of the file to microseconds since its start. */
+  /** Converts a time in the file to microseconds since the start of the recording. */
   private readonly from = (t: number): Microseconds => Math.round((t - this.zero) * 1000);
 
   private time(value: unknown): Microseconds {
@@ -170,7 +170,7 @@ export class RecordingLineParser {
     this.begun(step, { type: 'added', patch: this.patchOf(line, node, '') });
   }
 
-  /** A line that belongs to the same handler as the server's last input. */
+  /** Parses a line that continues the server's handling of its last input. */
   private continueHandler(kind: string, line: JsonObject, t: Microseconds, node: ServerId): void {
     const { steps } = this.parts;
     const step =
@@ -200,7 +200,7 @@ export class RecordingLineParser {
     }
   }
 
-  /** What is on the disk from now on; null if everything is. */
+  /** The state that a `persist` line writes to disk, or null if it writes everything. */
   private durable(line: JsonObject, node: ServerId): ServerStatePatch | null {
     const { reader, names, states } = this.parts;
     if (line.durable === undefined || line.durable === null) return null;
@@ -238,7 +238,9 @@ export class RecordingLineParser {
     this.state(step, line, node);
   }
 
-  /** The entry in the server's log, unless the line names another one. */
+  /**
+   * The entry that a line applies. It's the one in the server's log, unless the line gives a different term or command.
+   */
   private applied(line: JsonObject, index: number, node: ServerId): Entry {
     const { reader, commands, states } = this.parts;
     const held = entryAt(states.of(node).log, index);
@@ -355,7 +357,7 @@ export class RecordingLineParser {
 const answerOf = (operation: Operation): string | null =>
   operation.type === 'put' || operation.type === 'cas' ? operation.value : null;
 
-/** A change of role starts a new step, even if the clock has not moved. */
+/** Whether a line changes the server's role, which starts a new step even if the time is the same. */
 function changesRole(kind: string, { state }: JsonObject): boolean {
   return kind in ROLE_OF || (isRecord(state) && state.role !== undefined);
 }
@@ -363,6 +365,6 @@ function changesRole(kind: string, { state }: JsonObject): boolean {
 const hasRole = ({ items }: UnfinishedRecordedStep): boolean =>
   items.some((item) => item.type === 'state' && item.patch.role !== undefined);
 
-/** Results may be anything. Objects are shown as JSON. */
+/** A result can be any JSON value, so convert objects and arrays to strings. */
 const scalar = (value: unknown): unknown =>
   typeof value === 'object' && value !== null ? JSON.stringify(value) : value;

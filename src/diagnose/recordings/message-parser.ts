@@ -1,4 +1,4 @@
-/** Converts messages of raft-trace/1 to those of the engine. Missing fields are empty. */
+/** Converts raft-trace/1 messages to the engine's messages. Missing fields get empty values. */
 
 import {
   appendToLog,
@@ -35,14 +35,14 @@ interface Parts {
 export class RecordedMessageParser {
   private readonly parts: Parts;
   private readonly sent = new Map<number, Message>();
-  /** Numbers for ids that are texts. */
+  /** The numbers assigned to message IDs that are strings. */
   private readonly ids = new Map<string, number>();
 
   constructor(parts: Parts) {
     this.parts = parts;
   }
 
-  /** The number of an id, which may be a number or a text. */
+  /** Converts a message ID, which may be a number or a string, to a number. */
   id(value: unknown, field: string): number {
     if (typeof value === 'number') return this.parts.reader.integer(value, field);
     const text = this.parts.reader.text(value, field);
@@ -140,7 +140,7 @@ export class RecordedMessageParser {
     }
   }
 
-  /** The entries of the sender's log if it has them, else new ones. */
+  /** Parses a message's entries, reusing the entry objects in the sender's log where they match. */
   private entries(
     value: unknown,
     field: string,

@@ -1,4 +1,4 @@
-/** Messages in transit in a recording. Later lines decide the fate of each copy. */
+/** Tracks a recording's messages in flight. Later lines decide whether each copy is delivered or lost. */
 import type { Message } from '../../engine/raft';
 import {
   type Flight,
@@ -30,7 +30,7 @@ export class RecordedMessagesInFlight {
   /** Counter for the keys of message copies. */
   private keys = 0;
   private firstSent: number | null = null;
-  /** Received messages that were never sent. */
+  /** The IDs of messages that were received but never recorded as sent. */
   private readonly unsent = new Set<number>();
 
   /** How many messages are recorded as sent. */
@@ -42,7 +42,7 @@ export class RecordedMessagesInFlight {
     return this.copies.has(id);
   }
 
-  /** The message with an id, even if it has arrived already; null if it was never sent. */
+  /** The message with this ID, even if it has already arrived. Null if it was never sent. */
   message(id: number): Message | null {
     return (this.copies.get(id)?.[0].flight.packet as Message | undefined) ?? null;
   }
@@ -54,7 +54,7 @@ export class RecordedMessagesInFlight {
     return copy.flight;
   }
 
-  /** Another copy, as far along as the first; null if there is no such message. */
+  /** Adds a copy of a message, with the same send time as the original. Returns null if there's no such message. */
   duplicate(id: number): Flight | null {
     const known = this.copies.get(id);
     if (known === undefined) return null;
@@ -64,7 +64,7 @@ export class RecordedMessagesInFlight {
     return copy.flight;
   }
 
-  /** Delivers a copy; null if none is left. */
+  /** Delivers a copy of a message. Returns null if none is in flight. */
   receive(id: number, at: Microseconds): Flight | null {
     const copy = this.copies.get(id)?.find(({ state }) => state === 'open');
     if (copy === undefined) return null;
@@ -76,7 +76,10 @@ export class RecordedMessagesInFlight {
     return flight;
   }
 
-  /** Loses a copy, at the point where lost messages are drawn; null if none is left. */
+  /**
+   * Drops a copy of a message, timing its flight so that it vanishes where lost messages are normally drawn. Returns
+   * null if none is in flight.
+   */
   drop(id: number, at: Microseconds, reason: MessageLossReason): Flight | null {
     const copy = this.copies.get(id)?.findLast(({ state }) => state === 'open');
     if (copy === undefined) return null;
@@ -88,14 +91,14 @@ export class RecordedMessagesInFlight {
     return flight;
   }
 
-  /** Notes a received message that was never sent. */
+  /** Records that a message was received but never recorded as sent. */
   miss(id: number): void {
     this.unsent.add(id);
   }
 
   /**
-   * Whether no line is known to be missing: whatever was received had been sent, and whatever was answered had been
-   * received. Numbered messages from before the recording do not count.
+   * Whether no line is known to be missing, meaning that every received message was sent and every answered request was
+   * received. Messages whose numeric IDs show that they were sent before the recording began don't count.
    */
   get isWhole(): boolean {
     const first = this.firstSent ?? 0;
@@ -113,10 +116,10 @@ export class RecordedMessagesInFlight {
   }
 
   /**
-   * Loses messages that are never mentioned again, after the usual travel time and with the next step. Those sent
-   * shortly before the end stay in transit.
+   * Drops the messages that are never mentioned again, timing each loss from the median latency and attaching it to the
+   * next step. Messages sent shortly before the end stay in flight.
    *
-   * @returns how many were lost
+   * @returns the number of messages dropped
    */
   settle(steps: readonly UnfinishedRecordedStep[], end: Microseconds): number {
     const latency = median(this.latencies) ?? DEFAULT_LATENCY;

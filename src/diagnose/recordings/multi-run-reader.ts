@@ -1,5 +1,6 @@
 /**
- * Finds the runs in a file. A restarted program appends a run with its own header, and tests print lines in between.
+ * Finds the recorded runs in a file. A restarted program appends a run with its own header, and tests print other lines
+ * in between.
  */
 import { COLOR_CODES } from '../../engine/share/text-damage';
 import { isRecord, parseJson } from '../../engine/utils';
@@ -7,9 +8,9 @@ import { createRecordingDecoder, type RecordingDecodeResult, type RecordingDecod
 import { MAX_RECORDING_BYTES, MAX_RECORDING_MEGABYTES } from './recording';
 
 export interface RecordedRuns {
-  /** In the order of the file. An error in one does not affect the others. */
+  /** The runs in file order. An error in one doesn't affect the others. */
   readonly runs: readonly RecordingDecodeResult[];
-  /** Lines that are not part of a trace. */
+  /** The number of lines that aren't part of a trace. */
   readonly skipped: number;
 }
 
@@ -77,7 +78,7 @@ class Reader implements MultiRunRecordingReader {
   }
 }
 
-/** The part of a line that may belong to a trace, or null. Log collectors add prefixes. */
+/** The part of a line that may belong to a trace, without any prefix from a log collector. Null if there's none. */
 function traceLine(raw: string): string | null {
   const text = raw.replace(COLOR_CODES, '').trim();
   const begin = text.startsWith('{') ? 0 : text.indexOf('{"');

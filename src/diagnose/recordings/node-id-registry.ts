@@ -1,4 +1,4 @@
-/** Numbers for the names of servers and clients: S1, S2, …, and client 1, 2, … */
+/** Assigns numeric IDs to the server and client names in a recording. */
 
 import { type Configuration, EMPTY_CONFIGURATION, type ServerId } from '../../engine/cluster-model';
 import { isRecord } from '../../engine/utils';
@@ -8,7 +8,7 @@ import type { JsonFieldReader } from './json-field-reader';
 export const MAX_RECORDED_SERVERS = 9;
 
 export class NodeIdRegistry {
-  /** Index 0 is S1. */
+  /** The servers' names. Index 0 is S1. */
   readonly nodes: string[] = [];
   private readonly clients = new Map<string, number>();
   private readonly reader: JsonFieldReader;
@@ -35,7 +35,7 @@ export class NodeIdRegistry {
     return this.reader.list(value, field).map((one, i) => this.server(one, `${field}[${i}]`));
   }
 
-  /** A configuration: a list of voters, or both halves of a joint configuration. */
+  /** Parses a configuration, which is either a list of voters or both halves of a joint configuration. */
   configuration(value: unknown, field: string): Configuration {
     if (Array.isArray(value)) return { voters: ascending(this.servers(value, field)), next: null };
     if (!isRecord(value)) {
@@ -46,7 +46,7 @@ export class NodeIdRegistry {
     return { voters, next: ascending(this.servers(value.new, `${field}.new`)) };
   }
 
-  /** Converts an object of indexes by name to an array by ServerId. */
+  /** Converts an object that maps server names to log indexes into an array indexed by `ServerId`. */
   indexes(value: unknown, field: string): number[] {
     const indexes: number[] = [];
     for (const [name, index] of Object.entries(this.reader.object(value, field))) {
@@ -57,7 +57,7 @@ export class NodeIdRegistry {
     return Array.from(indexes, (index) => index ?? 0);
   }
 
-  /** The number in a client's name, or else the first free one. */
+  /** A client's ID, which is the number in its name if that's available, or else the next free number. */
   client(value: unknown, field: string): number {
     const name = typeof value === 'number' ? String(value) : this.reader.text(value, field, 64);
     const known = this.clients.get(name);

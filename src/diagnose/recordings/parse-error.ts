@@ -1,9 +1,9 @@
-/** An error in a file, as facts: the line, the field, and the expected and actual value. */
+/** Describes an error in a file by its line, its field, and the expected and actual values. */
 
 export interface RecordingParseError {
-  /** From 1; 0 means the whole file. */
+  /** The line number, starting at 1. For an error in the file as a whole, it's 0. */
   readonly line: number;
-  /** Such as state.currentTerm; null means the whole line. */
+  /** The field's path, such as state.currentTerm, or null for the whole line. */
   readonly field: string | null;
   readonly expected: ExpectedFieldValue;
   /** The actual value, shortened; empty if it is missing. */
@@ -23,13 +23,13 @@ export type ExpectedFieldValue =
   | { readonly type: 'names'; readonly low: number; readonly high: number }
   /** As many items as another field has. */
   | { readonly type: 'asMany'; readonly as: string; readonly count: number }
-  /** Between the last entry of the snapshot and the end of the log. */
+  /** An index between the snapshot's last entry and the end of the log. */
   | { readonly type: 'within'; readonly low: number; readonly high: number }
-  /** At most this many days after the first line. */
+  /** A time at most this many days after the first line. */
   | { readonly type: 'days'; readonly days: number }
   /** An id that no other message has. */
   | { readonly type: 'newId' }
-  /** The server that the line is about. */
+  /** The name of the server that sent or received the message. */
   | { readonly type: 'own'; readonly node: string }
   | { readonly type: 'shorter'; readonly most: number }
   | { readonly type: 'smaller'; readonly megabytes: number }

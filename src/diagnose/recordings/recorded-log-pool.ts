@@ -1,4 +1,7 @@
-/** Recorded logs as chains of entries. Equal entries after equal logs share one object, as in a simulated cluster. */
+/**
+ * Stores recorded logs as chains of entries. Logs with the same prefix share its entry objects, as they do in a
+ * simulated cluster.
+ */
 import {
   appendToLog,
   type Command,
@@ -21,7 +24,7 @@ interface Parts {
 
 export class RecordedLogPool {
   private readonly parts: Parts;
-  /** The entry after each entry. Logs that differ have several. */
+  /** The first known successor of each entry. Where logs diverge, the other successors are in `others`. */
   private readonly next = new Map<Entry, Entry>();
   private readonly others = new Map<Entry, Entry[]>();
   private readonly roots = new Map<string, Entry>();
@@ -32,7 +35,7 @@ export class RecordedLogPool {
     this.parts = parts;
   }
 
-  /** Appends an entry. Without a command, it uses that of a known equal entry. */
+  /** Appends an entry, reusing an equal one if it exists. An unknown command matches any command. */
   append(log: Log, term: Term, command: Command): Log {
     const known = this.followers(log).find(
       (entry) => entry.term === term && (entry.command === command || command === UNKNOWN_COMMAND),
@@ -63,7 +66,7 @@ export class RecordedLogPool {
     return this.extend(truncateFrom(log, from), delta.terms, delta.cmds, [`${field}.terms`, `${field}.cmds`]);
   }
 
-  /** Appends entries with these terms, and with commands if there are any. */
+  /** Appends entries with the given terms, and with their commands if the line has any. */
   extend(log: Log, terms: unknown, cmds: unknown, [termsField, cmdsField]: readonly [string, string]): Log {
     const { reader, commands } = this.parts;
     const all = reader.list(terms, termsField);
@@ -81,7 +84,7 @@ export class RecordedLogPool {
     return end;
   }
 
-  /** The entry at an index in any of the logs. If none has it, a new entry with nothing before it. */
+  /** Finds the entry with this index and term in any of the logs. If none has it, creates one with no predecessor. */
   entry(index: LogIndex, term: Term, logs: readonly Log[]): Entry {
     if (index === 0) return EMPTY_LOG;
     for (const log of logs) {

@@ -1,4 +1,4 @@
-/** One step of a recording, as it was read. */
+/** Types for the steps of a recording, as they were parsed. */
 import type { Entry, Log, LogIndex, Operation, Role, ServerId, Term } from '../../engine/cluster-model';
 import type { Snapshot } from '../../engine/raft';
 import type {
@@ -10,15 +10,15 @@ import type {
   TransitionNumber,
 } from '../../engine/sim';
 
-/** A step becomes one transition. */
+/** One step of a recording, which becomes one transition when it's replayed. */
 export interface RecordedStep {
   readonly at: Microseconds;
-  /** The first of its lines in the file. */
+  /** The line number of the step's first line. */
   readonly line: number;
   readonly kind: TransitionKind;
   readonly server: ServerId | null;
   readonly client: number | null;
-  /** The step that caused it; 0 if unknown. */
+  /** The step that caused this one, or 0 if that's unknown. */
   readonly cause: TransitionNumber;
   /** The copy of a message that is received or lost. */
   readonly flight: Flight | null;
@@ -61,7 +61,7 @@ export interface ServerStatePatch {
   commitIndex?: LogIndex;
   lastApplied?: LogIndex;
   votesGranted?: ServerId[];
-  /** By ServerId. */
+  /** Indexed by `ServerId`. */
   nextIndex?: LogIndex[];
   matchIndex?: LogIndex[];
   /** When the election timer fires. */

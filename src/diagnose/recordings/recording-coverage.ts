@@ -10,8 +10,9 @@ type Invocation = Extract<RecordedStepItem, { type: 'invoke' }>;
 type Kind = MessageType | 'entries' | 'leaderCommit' | 'confirmation';
 
 /**
- * Which kinds of facts a recording includes. A missing line proves something only if there are others of its kind: from
- * the same server or, for messages, from any server if this one records messages.
+ * Tracks which kinds of facts a recording includes. The absence of a line only proves something if the recording has
+ * other lines of that kind. For state, they must come from the same server. For messages, they can come from any
+ * server, as long as this one records messages at all.
  */
 export class RecordingCoverage {
   /** Whether the recording includes crashes or restarts. */
@@ -22,7 +23,7 @@ export class RecordingCoverage {
   private readonly receivers = new Set<ServerId>();
   private readonly addressees = new Set<ServerId>();
   private readonly leaders = new Set<ServerId>();
-  /** Servers whose messages speak of entries in their logs. */
+  /** Servers whose messages show that their logs aren't empty. */
   private readonly owners = new Set<ServerId>();
   /** Whether every write in a log also has a recorded client request. */
   private readonly hasClients: boolean;
@@ -110,7 +111,7 @@ function namesOf({ client, serial, operation }: Pick<Invocation, 'client' | 'ser
   return serial > 0 ? [`${client} ${serial}`, stepResult] : [stepResult];
 }
 
-/** The last entry that the sender has, as far as a message says it. */
+/** The index of the last entry that the message shows its sender to have, or 0 if it shows none. */
 function lastIn(message: Message): LogIndex {
   if (message.type === 'RequestVote') return message.lastLogIndex;
   if (message.type === 'AppendEntries') return message.prevLogIndex + message.entries.length;

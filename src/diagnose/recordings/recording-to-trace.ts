@@ -20,7 +20,7 @@ import type { Recording } from './recording';
 import { nextRecordedStepTime, replayRecording } from './replay';
 
 /**
- * The trace of a recording. It is still empty: call `extendTrace` to read it to the end.
+ * Creates the trace of a recording. The trace starts out empty, so call `extendTrace` to fill it.
  *
  * @param name the name of the file, or null
  */
@@ -43,7 +43,7 @@ export function traceOfRecording(
   return createTraceFromSource(RAFT_KIT, run, source, createCompanion);
 }
 
-/** The run behind a recording: servers, voters and outside actions. It is never simulated. */
+/** Builds a `Run` with the recording's servers, voters, and outside actions. The run is never simulated. */
 function runOf({ atFirst, voters, initial, features, electionTimeout, steps }: Recording): Run {
   const config = defaultRunConfig(atFirst);
   const { heartbeat, electionMin, electionMax } = config.timing;

@@ -12,14 +12,14 @@ export interface Recording {
   /** How many servers exist at the start, and how many of them, from S1 on, are voters. */
   readonly atFirst: number;
   readonly voters: number;
-  /** The initial state of each server; null if empty. Index 0 is S1. */
+  /** The initial state of each server, or null if it starts empty. Index 0 is S1. */
   readonly initial: readonly (ServerStatePatch | null)[];
   readonly features: RecordingFeatures;
   /** Bounds of the election timeout, if known. */
   readonly electionTimeout: { readonly min: Microseconds; readonly max: Microseconds } | null;
   /** The file's own time at the start of the recording, in milliseconds. */
   readonly zero: number;
-  /** In order of time. Sequence numbers start at 1. */
+  /** The steps in chronological order. Their sequence numbers start at 1. */
   readonly steps: readonly RecordedStep[];
   readonly lines: number;
   readonly remarks: readonly RecordingCaveat[];
@@ -31,13 +31,13 @@ export interface Recording {
 }
 
 export interface RecordingFeatures {
-  /** Every change is stored on the disk at once. */
+  /** Whether every state change is written to disk immediately. */
   readonly autoPersist: boolean;
   readonly preVote: boolean;
   readonly stickyLeader: boolean;
 }
 
-/** Whether the tracer of MIT's course made it, which counts servers from 0. */
+/** Whether the recording comes from the tracer for MIT's Raft lab, which numbers servers from 0. */
 export const isMitLabRecording = ({ nodes }: Recording): boolean => nodes[0] === 'S0';
 
 export const MAX_RECORDING_MEGABYTES = 64;

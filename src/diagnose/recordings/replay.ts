@@ -147,7 +147,9 @@ class StepApplier {
     }
   }
 
-  /** If only election wins are recorded, a server that adopts a newer term without one is a follower. */
+  /**
+   * If the recording has no role changes except election wins, makes a leader step down when it adopts a newer term.
+   */
   private withRole(patch: ServerStatePatch, { id, server }: ServerHost): ServerStatePatch {
     const isNewer = (patch.currentTerm ?? 0) > server.currentTerm && server.role === 'leader';
     return isNewer && !this.coverage.has(id, 'role') ? { role: 'follower', ...patch } : patch;
@@ -165,7 +167,10 @@ class StepApplier {
   }
 }
 
-/** Updates what a server learns from a message and no line records: the leader, refused votes, granted pre-votes. */
+/**
+ * Updates the state that a server learns from a message but that recordings don't include: the leader, denied votes,
+ * and granted pre-votes.
+ */
 function learnFromMessage({ server }: ServerHost, message: Message): void {
   const isOfTerm = message.term === server.currentTerm;
   switch (message.type) {

@@ -18,12 +18,12 @@ import type { ServerStatePatch } from './recorded-step';
 
 const ROLES = ['follower', 'precandidate', 'candidate', 'leader', 'learner'] as const;
 
-/** The latest state of a server, as far as later lines build on it. */
+/** The parts of a server's latest state that are needed to parse later lines. */
 interface KnownState {
   log: Log;
   snapshot: Snapshot | null;
   crashed: boolean;
-  /** Whether any line told its term. */
+  /** Whether any line has recorded the server's term. */
   hasTerm: boolean;
 }
 
@@ -35,9 +35,8 @@ interface Parts {
 
 export class RecordedStateParser {
   private readonly parts: Parts;
-  /** By ServerId. */
   readonly servers = new Map<ServerId, KnownState>();
-  /** The configuration while no log contains one. */
+  /** The configuration that applies until a log contains one. */
   initial: Configuration = { voters: [], next: null };
 
   constructor(parts: Parts) {
@@ -58,9 +57,9 @@ export class RecordedStateParser {
   }
 
   /**
-   * Reads a state and remembers it.
+   * Parses a state and remembers it for later lines.
    *
-   * @param time converts a time of the file to one of the recording
+   * @param time converts a time in the file to a time in the recording
    */
   patch(id: ServerId, value: unknown, field: string, time: (t: number) => number): ServerStatePatch {
     const patch: ServerStatePatch = {};
@@ -126,7 +125,10 @@ export class RecordedStateParser {
     server.snapshot = { last, configuration: this.placed(last, configuration, known), image: null };
   }
 
-  /** The configuration at an entry, and its index: from the log, or else as the line states it. */
+  /**
+   * The configuration in effect at an entry, and its index. It comes from the log, unless the line states a different
+   * one.
+   */
   private placed(last: Entry, stated: Configuration | null, known: Snapshot | null): LoggedConfiguration {
     const before = known?.configuration ?? { configuration: this.initial, index: 0 };
     const found = configurationBefore(last, before.index) ?? before;
@@ -134,7 +136,7 @@ export class RecordedStateParser {
     return { configuration: stated, index: last.index };
   }
 
-  /** The entry at an index in any known log, the server's own first. */
+  /** Finds the entry with this index and term in any known log, trying the server's own log first. */
   entry(index: LogIndex, term: Term, own: Log): Log {
     return this.parts.logs.entry(index, term, [own, ...[...this.servers.values()].map(({ log }) => log)]);
   }

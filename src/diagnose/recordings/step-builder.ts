@@ -1,4 +1,4 @@
-/** Groups lines into steps. A step is what one server did at one moment, and no two steps share an instant. */
+/** Groups lines into steps. A step is what one server did at one moment, and no two steps have the same time. */
 import type { ServerId } from '../../engine/cluster-model';
 import type { Action, Flight, Microseconds, TransitionKind, TransitionNumber } from '../../engine/sim';
 import type { RecordedStep, RecordedStepItem } from './recorded-step';
@@ -19,20 +19,20 @@ interface StepHeader {
 
 export class RecordedStepBuilder {
   readonly all: UnfinishedRecordedStep[] = [];
-  /** The current line. */
+  /** The current line number. */
   line = 0;
   /** The time of the open step as written in the file. */
   private time: Microseconds = Number.NEGATIVE_INFINITY;
   /** The last step of each server, by ServerId. */
   private readonly latest = new Map<ServerId, TransitionNumber>();
 
-  /** When a step with this time will take place. */
+  /** The time that a new step will get, which is always later than the previous step's. */
   timeOf(time: Microseconds): Microseconds {
     const last = this.all.at(-1)?.at ?? 0;
     return Math.max(last + 1, time);
   }
 
-  /** The number of the open step. */
+  /** The sequence number of the open step. */
   get sequence(): TransitionNumber {
     return this.all.length;
   }
@@ -55,13 +55,13 @@ export class RecordedStepBuilder {
     return step;
   }
 
-  /** The open step if it has this time and `fits`; null if a new one has to start. */
+  /** The open step, if it has this time and satisfies `fits`. Null means that a new step has to start. */
   open(time: Microseconds, fits: (step: UnfinishedRecordedStep) => boolean): UnfinishedRecordedStep | null {
     const step = this.all.at(-1);
     return step !== undefined && time === this.time && fits(step) ? step : null;
   }
 
-  /** The last step of a server; 0 if there is none. */
+  /** The sequence number of a server's last step, or 0 if it has none. */
   lastOf(server: ServerId): TransitionNumber {
     return this.latest.get(server) ?? 0;
   }
