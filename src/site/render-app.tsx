@@ -3,7 +3,7 @@ import { createRoot } from 'react-dom/client';
 import { isLoadFailure } from '../i18n';
 import { App, preloadApp } from './App';
 
-/** The browser has already logged a failed download, and the page says so. */
+/** Logs caught errors, except failed downloads, which the browser has already logged and the page reports. */
 function onCaughtError(error: unknown): void {
   if (!isLoadFailure(error)) console.error(error);
 }

@@ -12,7 +12,7 @@ import { PageHeading } from '../../views/layout/PageHeading';
 import { LessonLink } from './LessonLink';
 import { useReview } from './useReview';
 
-/** The score by topic, where to learn each mistake, and what to do next. */
+/** Shows the score by topic, where to study each missed question, and what to do next. */
 export function QuizResult({ questions }: { readonly questions: readonly WorksheetItem[] }) {
   const texts = useTexts(WORKSHEET_TEXTS).quiz;
   const contents = useTexts(CHALLENGE_LIST_TEXTS);

@@ -18,7 +18,7 @@ interface Entry {
   readonly onClick?: () => void;
 }
 
-/** One subject with several ways in. */
+/** A subject that has several links. */
 interface SharedEntry {
   readonly title: string;
   readonly links: readonly (readonly [href: string, label: string])[];

@@ -14,11 +14,11 @@ import { type ChapterSandboxSettings, IN_WORDS } from './chapter-sandbox-setting
 
 export interface ChapterSandboxProps {
   readonly back: ChapterLink;
-  /** Null: there is no such chapter. */
+  /** Renders the sandbox. `taken` is null if there's no such chapter. */
   readonly children: (taken: ChapterSandboxSettings | null) => ReactNode;
 }
 
-/** A taken-over tour or chapter: the sandbox with its cluster, its sentence and its task. */
+/** The sandbox after the reader takes over a tour or chapter, with that step's cluster, caption, and task. */
 export function ChapterSandbox({ back, children }: ChapterSandboxProps) {
   const key = storyKeyOf(back.chapter, back.stepId);
   const { data: story, failed } = useLocalizedResource(key === '' ? null : STORY_CACHE, key);
@@ -53,7 +53,7 @@ export function ChapterSandbox({ back, children }: ChapterSandboxProps) {
 
 interface TakenChapterProps extends Pick<ChapterSandboxProps, 'children'> {
   readonly story: Story;
-  /** Undefined if the address names no step of the chapter. */
+  /** Undefined if the URL doesn't name a step of the chapter. */
   readonly step: Step | undefined;
 }
 
@@ -65,13 +65,13 @@ function TakenChapter({ story, step, children }: TakenChapterProps) {
     ({ session }) => session.run.actions.filter(({ action }) => action.type === 'clientRequest').length,
   );
   const [before] = useState(writes);
-  // After the reader's first write, logs and client are shown, even in a chapter without them.
+  // After the reader's first write, show the logs and the client, even in a chapter that hides them.
   const hasWritten = writes > before;
   const without = view.without?.filter((part) => !hasWritten || (part !== 'logs' && part !== 'client'));
   return children({ view: { ...view, without }, step });
 }
 
-/** Shown even if the step hid them: the reader may crash the leader, and then has to see the election. */
+/** These are drawn even if the step hid them, because a reader who crashes the leader needs to see the election. */
 const ALWAYS_DRAWN: readonly StagePart[] = ['messages', 'tallies'];
 
 function viewToTakeOver(steps: readonly Step[], step: Step): StageView {
@@ -86,7 +86,8 @@ function useTask({ steps, tryIt: chapterTask = '' }: Story, step: Step): void {
   const { text, isForLeader } = useMemo(() => {
     const last = steps[steps.length - 1];
     const own = step.tryIt === chapterTask ? undefined : step.tryIt;
-    // A step's task applies at its instant; the chapter's task at a given instant, or else to any working cluster.
+    // A step's task applies at that step. The chapter's task applies at the step that it specifies, or else to any
+    // working cluster.
     const isForAny = own === undefined && last.tryAt === undefined;
     const isForOther = own === undefined && !isForAny && stepToTakeOver(steps, step) !== stepToTakeOver(steps, last);
     const asked = isForOther ? pages.story.free : (own ?? chapterTask);
@@ -124,10 +125,10 @@ function useTask({ steps, tryIt: chapterTask = '' }: Story, step: Step): void {
   }, [store, task]);
 }
 
-/** Servers that have no leader after so many timeouts may never have one. */
+/** Stop waiting for a leader after this many election timeouts, because the cluster may never elect one. */
 const MAX_ELECTION_TIMEOUTS = 2;
 
-/** Whether enough voters run and hear each other. */
+/** Whether a majority of the voters are running and can reach each other. */
 function canElect({ servers, network: { groups, isolated } }: Frame): boolean {
   const voters = servers.filter(({ membership }) => membership === 'voter');
   const up = voters.filter(({ id, status }) => status === 'up' && !isolated[id - 1]);

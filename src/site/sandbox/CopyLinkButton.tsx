@@ -4,7 +4,7 @@ import { useAppStore } from '../../store';
 import { useIsViewingRecording } from '../../store/commands/command-hooks';
 import { Button } from '../../ui';
 
-/** Copies a link to this run and instant. */
+/** Copies a link to this run at the current time. */
 export function CopyLinkButton() {
   const store = useAppStore();
   const texts = useTexts().app.header;

@@ -18,7 +18,7 @@ const Algorithm = lazyComponent<object>(async (language) => {
   return (await Promise.all([import('../../tools/algorithm/AlgorithmPane'), ...texts]))[0].AlgorithmPane;
 });
 
-/** From top to bottom. The timeline opens in the footer. */
+/** The tools beside the stage, from top to bottom. The timeline isn't one, because it opens in the footer. */
 const SIDE_TOOLS = { algorithm: Algorithm, diagram: Diagram, inspector: Inspector, clients: ClientPane };
 
 type SideTool = keyof typeof SIDE_TOOLS;

@@ -10,14 +10,14 @@ import { hasSeenHowToCut } from './how-to-cut';
 
 const IDS = Object.keys(PROPOSALS) as ProposalId[];
 
-/** In real milliseconds. */
+/** How long the cluster must be calm before a suggestion appears, in real milliseconds. */
 const CALM_FOR = 3000;
 
-/** What the reader has tried since the page was loaded. */
+/** The suggestions that the reader has tried since the page loaded. */
 const tried = new Set<ProposalId>();
 
 export interface ProposalProps {
-  /** Gets the sentence that says what it showed, and null once the reader acts again. */
+  /** Called with a sentence about what the experiment showed, and with null once the reader acts again. */
   readonly onFinding: (finding: string | null) => void;
   /** Explains how to draw a partition. Left out where the picture can't be drawn on. */
   readonly onDraw?: () => void;

@@ -16,7 +16,7 @@ import { SandboxBackLink } from './SandboxBackLink';
 import { SandboxOverflowMenu } from './SandboxOverflowMenu';
 import { useViewItems } from './tools';
 
-/** One row: the site, what is on stage, and the menus. */
+/** The sandbox's header, which is one row with the site's links, the name of the run, and the menus. */
 export function SandboxHeader({ back }: { readonly back: SandboxOrigin | null }) {
   const { form } = usePageLayout();
   const { label } = useTexts().app.tools;
@@ -61,7 +61,7 @@ function RulesOff() {
   );
 }
 
-/** The name of a recording, or of the protocol and the scenario. A new cluster of Raft has none. */
+/** The name of the recording, or of the protocol and the scenario. A new Raft cluster has no name. */
 function RunName() {
   const recorded = useIsViewingRecording();
   const name = useScenarioName(useAppState((state) => state.session.scenario));

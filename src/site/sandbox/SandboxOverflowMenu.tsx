@@ -9,7 +9,7 @@ import { usePageLayout } from '../../views/layout/layout-hooks';
 import { linkItem, usePreferenceItems } from '../shell/site-menu';
 import { useViewItems } from './tools';
 
-/** The menu of the page. What only experts use is left to the search. */
+/** The page's menu. Commands that only experts use are left to the search. */
 export function SandboxOverflowMenu() {
   const store = useAppStore();
   const texts = useTexts();

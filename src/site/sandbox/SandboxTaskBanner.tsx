@@ -18,7 +18,7 @@ export interface SandboxTaskBannerProps {
   readonly id: string;
 }
 
-/** Above the sandbox: the task, the progress of the run, and the link to the solution. */
+/** The banner above the sandbox, which shows the task, the run's progress, and a link to the solution. */
 export function SandboxTaskBanner({ id }: SandboxTaskBannerProps) {
   const tasks = useTasks();
   const contents = useLocalizedResource(CHALLENGE_LIST_TEXTS).data;
@@ -88,7 +88,7 @@ function useTaskState(task: SandboxGoalTask, watcher: SandboxGoalTracker): Sandb
     if (!isDone) return;
     const note = (link: string) =>
       getChallengeProgressStore().change((progress) => progressWithCompletedTask(progress, task.id, link));
-    // Without a link the solution is not saved, but the task is shown as done.
+    // If the link can't be created, the solution isn't saved, but the task still shows as done.
     store.link().then(note, () => undefined);
   }, [isDone, store, task]);
   return state;
@@ -99,7 +99,7 @@ type Tasks = Awaited<ReturnType<typeof loadSandboxTasks>>;
 function useTasks(): Tasks | null {
   const [tasks, setTasks] = useState<Tasks | null>(null);
   useEffect(() => {
-    // The sandbox works without them.
+    // Ignore a failure, because the sandbox works without the tasks.
     loadSandboxTasks().then(setTasks, () => undefined);
   }, []);
   return tasks;

@@ -1,14 +1,14 @@
 import type { StageView } from '../../picture/stage/stage-view';
 import type { Step } from '../../steps/step';
 
-/** What the sandbox keeps of a story, so that the cluster looks the same and stays where it was. */
+/** The settings that the sandbox takes from a story, so that the cluster looks the same and doesn't move. */
 export interface ChapterSandboxSettings {
   readonly view: StageView;
-  /** Its sentence is shown until the reader acts. */
+  /** The step that was taken over. Its caption is shown until the reader acts. */
   readonly step?: Step;
 }
 
-/** The cluster of the first page or of a tour, which stores words. */
+/** The settings for a cluster from the home page or a tour, whose entries are drawn as words. */
 export const IN_WORDS: ChapterSandboxSettings = {
   view: { arrangement: 'ring', without: ['keys'], expectsClient: true },
 };

@@ -1,4 +1,4 @@
-/** The hint that the picture can be drawn on. The page offers it by itself only until the reader has seen it. */
+/** The hint that explains how to draw a partition. It's only offered automatically until the reader has seen it. */
 import type { AppStore } from '../../store';
 
 let isSeen = false;

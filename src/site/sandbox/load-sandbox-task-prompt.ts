@@ -4,7 +4,7 @@ import { loadFaqTexts } from '../../i18n/faq-text-loaders';
 import type { SandboxOrigin } from '../../store/route';
 import type { SandboxTaskPrompt } from '../../views/sandbox-task-prompt';
 
-/** Null if there is none. */
+/** Loads the task for a sandbox that was opened from a challenge or an FAQ answer. Null if there's none. */
 export async function loadSandboxTaskPrompt(texts: Texts, back: SandboxOrigin): Promise<SandboxTaskPrompt | null> {
   if ('challenge' in back) {
     const { challengeFollowUpTask } = await import('../../activities/challenge/follow-up-task');

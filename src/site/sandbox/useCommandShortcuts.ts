@@ -10,11 +10,11 @@ const IN_DIALOGS = ['close', 'help', 'palette'];
 /** Elements that Space would press again after a click, although users expect it to play or pause. */
 const PRESSED = 'button, summary, [role="button"], input[type="radio"]';
 
-/** Whether a key that is meant for playback would act on this element, which has the focus only from a click. */
+/** Whether a playback key would instead act on this element, which only has the focus because it was clicked. */
 const wouldTake = (pointed: Element, key: string): boolean =>
   key === ' ' ? pointed.matches(PRESSED) : /^Arrow(Left|Right)$/.test(key) && pointed.matches('input[type="radio"]');
 
-/** Handles all shortcuts of the registry, wherever the focus is. */
+/** Handles the shortcuts of all registered commands, wherever the focus is. */
 export function useCommandShortcuts(): void {
   const store = useAppStore();
   // A layout effect, so that the shortcuts work from the first paint.
@@ -72,7 +72,7 @@ export function useCommandShortcuts(): void {
   }, [store]);
 }
 
-/** When a shortcut removes the focused element, the focus moves to what replaced it. */
+/** If a shortcut removes the focused element, this moves the focus to the stage. */
 function restoreFocus(): void {
   const { activeElement } = document;
   setTimeout(() => {
@@ -90,7 +90,7 @@ function meantServer(store: AppStore): StageSelection | null {
   return id ? { type: 'server', id: Number(id) } : null;
 }
 
-/** Explains why a shortcut did nothing, because a disabled button cannot. */
+/** Tells the user that a shortcut did nothing because a recording can't be changed. */
 function refuse(store: AppStore): void {
   store.notify({ type: 'refused', reason: 'recorded', action: { type: 'heal' } });
 }

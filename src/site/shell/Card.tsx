@@ -23,7 +23,7 @@ export function Card({ href, title, about, children }: CardProps) {
   );
 }
 
-/** Picture of a split brain: two leaders with a cut between them. */
+/** The illustration of a split brain, which is two leaders with a partition between them. */
 export function PlayFigure() {
   return (
     <svg className="card__figure" viewBox="0 0 176 78" width="176" height="78" aria-hidden="true">
@@ -39,7 +39,7 @@ export function PlayFigure() {
   );
 }
 
-/** Picture of a scenario: lines of text become servers. */
+/** The illustration of a scenario, in which lines of text become servers. */
 export function TextFigure() {
   return (
     <svg className="card__figure" viewBox="0 0 240 78" width="240" height="78" aria-hidden="true">

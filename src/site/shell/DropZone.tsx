@@ -7,7 +7,10 @@ import { droppedFiles, openFiles, openPastedText, openScenario } from '../../too
 import { useSandboxContext } from '../../views/useSandboxContext';
 
 interface DropZoneProps {
-  /** Other pages open the sandbox for dropped files, and ignore links, because their own links can be dragged. */
+  /**
+   * Whether this is the sandbox. Other pages open dropped files there, and ignore links because their own can be
+   * dragged.
+   */
   readonly isSandbox: boolean;
 }
 

@@ -7,7 +7,7 @@ import { Button } from '../../ui';
 
 interface BoundaryProps {
   readonly store: AppStore;
-  /** The error page goes when this changes. */
+  /** The error page is dismissed when the route changes. */
   readonly route: Route;
   readonly onResume: () => void;
   readonly children: ReactNode;
@@ -46,7 +46,7 @@ class Boundary extends Component<BoundaryProps, BoundaryState> {
     this.stopWatching?.();
   }
 
-  /** The error page links to this instant, so the run must not go on behind it. */
+  /** The error page links to the current time, so the run must not keep playing behind it. */
   private pause(): void {
     attempt(() => this.props.store.pause());
   }
@@ -72,7 +72,7 @@ const isPromised = (): boolean => CSS.supports('color', 'color-mix(in srgb, red,
 function Failure({ error, onResume }: { readonly error: unknown; readonly onResume: () => void }) {
   const store = useAppStore();
   const texts = useTexts().app.error;
-  // A chapter's own address names its step. Elsewhere the run is what a reader would lose.
+  // A chapter's URL already names its step. On other pages, link to the run, which the reader would otherwise lose.
   const run = attempt(() => (parseRoute(location.hash)?.page === 'story' ? null : store.address()));
   const address = `${location.href.split('#')[0]}${run ?? location.hash}`;
   const detail = error instanceof Error ? (error.stack ?? `${error.name}: ${error.message}`) : String(error);
@@ -115,7 +115,7 @@ function copy(text: string): void {
   navigator.clipboard?.writeText(text).catch(() => {});
 }
 
-/** The result, or null if it throws: the error page must not fail itself. */
+/** Returns the result, or null if `work` throws, because the error page itself must not fail. */
 function attempt<Value>(work: () => Value): Value | null {
   try {
     return work();

@@ -90,7 +90,7 @@ function wasJustReloaded(): boolean {
 /** How long after a page load we can still switch versions without interrupting the reader. */
 const JUST_LOADED_MS = 3000;
 
-/** Other tabs keep the old version, which stays cached for them. */
+/** Activates the new service worker and reloads. Other tabs keep the old version, which stays cached for them. */
 function takeOver(worker: ServiceWorker): void {
   const reload = () => location.reload();
   if (worker.state === 'activated') reload();

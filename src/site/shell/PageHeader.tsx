@@ -12,15 +12,15 @@ import { linkItem, usePageItems, usePreferenceItems } from './site-menu';
 
 interface PageHeaderProps {
   readonly page: PageId;
-  /** The id of the element that the page is about; its heading if there is none. */
+  /** The ID of the page's main element, for the skip link. Defaults to the page's heading. */
   readonly content?: string;
-  /** On phones, between name and menu, in place of the links to the sections. */
+  /** Shown on phones between the site's name and the menu, in place of the links to the sections. */
   readonly title?: ReactNode;
-  /** The commands of the sandbox work here. */
+  /** Whether the sandbox's commands work on this page. */
   readonly sandbox?: boolean;
 }
 
-/** The header of all pages: name, links to the pages, language and theme; a menu on phones. */
+/** The header for all pages, with the site's name, page links, language, and theme. Phones get a menu. */
 export function PageHeader({ page, content, title, sandbox }: PageHeaderProps) {
   const { form } = usePageLayout();
   return (
@@ -49,7 +49,7 @@ interface HeaderFrameProps extends Pick<PageHeaderProps, 'page' | 'content' | 's
   readonly children: ReactNode;
 }
 
-/** What every header has: the name, which leads home, and the search's shortcut. */
+/** The parts that every header has: the skip link, the site's name, which links home, and the search. */
 export function HeaderFrame({ page, content = '', sandbox = page === 'play', children }: HeaderFrameProps) {
   const { form } = usePageLayout();
   return (
@@ -63,7 +63,7 @@ export function HeaderFrame({ page, content = '', sandbox = page === 'play', chi
   );
 }
 
-/** Phone menus name the other language. Rendering it early keeps the slow font lookup out of the tap. */
+/** Phone menus name the other language. Rendering that name early avoids a slow font lookup when the menu opens. */
 function OtherLanguage() {
   const { language } = useTexts();
   const [isWanted, setWanted] = useState(false);
@@ -75,7 +75,7 @@ function OtherLanguage() {
   ) : null;
 }
 
-/** The link to the home page. The sandbox has no other heading. */
+/** The link to the home page. In the sandbox, which has no other heading, it's also the page's heading. */
 function Name({ page }: { readonly page: PageId }) {
   const { app, pages } = useTexts();
   const link = (
@@ -109,7 +109,7 @@ export function PageLinks({ page }: Pick<PageHeaderProps, 'page'>) {
   );
 }
 
-/** On phones: pages, language and theme. */
+/** The menu on phones, with the pages, the language, and the theme. */
 function PageMenu() {
   const texts = useTexts();
   const pages = usePageItems();

@@ -9,7 +9,7 @@ interface PageShellProps extends ComponentProps<typeof PageHeader> {
   readonly children: ReactNode;
 }
 
-/** A page below its header, in the layout for the window. */
+/** Wraps a page with its header, using the layout that suits the window. */
 export function PageShell({ look = 'learn', className = '', children, ...header }: PageShellProps) {
   const layout = useMeasuredPageLayout();
   return (

@@ -11,7 +11,7 @@ const STILLS = createLazyCache(async (language, key = '') => {
   return stillOfStep(step, [step]);
 });
 
-/** A step of a tour or chapter, standing still. It fills its parent, which stays empty if the chapter cannot be loaded. */
+/** A still picture of a step in a tour or chapter. It fills its parent, which stays empty if loading fails. */
 export function StepStill({ chapter, stepId }: ChapterStepRef) {
   const { stage } = useTexts();
   const still = useLocalizedResource(STILLS, `${chapter} ${stepId}`).data;

@@ -3,7 +3,7 @@
 import type { AppStore } from '../../store';
 import { openFiles } from '../../tools/files/open-file';
 
-/** A folder on the page's own host: files of other hosts are never read. */
+/** Matches only a folder on the page's own host, because files from other hosts must never be read. */
 const OFFER = /^#play&file=(opened\/[\w-]+)$/;
 
 export async function openFilesFromCli(store: AppStore, hash: string): Promise<void> {
@@ -12,7 +12,7 @@ export async function openFilesFromCli(store: AppStore, hash: string): Promise<v
   store.pause();
   const files = await fetchAll(folder).catch(() => null);
   if (files === null) store.notify({ type: 'notOpened', name: null, part: null, error: null });
-  // Reloading opens the files again.
+  // Put the hash back, so that reloading opens the files again.
   else if (await openFiles(store, files)) window.history.replaceState(window.history.state, '', hash);
 }
 

@@ -1,7 +1,7 @@
 import './print-listener.css';
 import { printVersionAddress } from '../../store/route';
 
-/** What fits within the margins of A4 and of Letter, in pixels. */
+/** The size that fits within the margins of both A4 and Letter paper, in pixels. */
 const LONG = 960;
 const SHORT = 700;
 
@@ -14,7 +14,7 @@ function onKeyDown(event: KeyboardEvent): void {
   window.location.hash = printed;
 }
 
-/** The window as it is, scaled to one sheet: its pictures were measured on screen, and would be cut off. */
+/** CSS that scales the window to fit one sheet. Its pictures were measured on screen and would otherwise be cut off. */
 function sheetOf({ innerWidth: width, innerHeight: height }: Window): string {
   const isWide = width > height;
   const [x, y] = isWide ? [LONG, SHORT] : [SHORT, LONG];
@@ -23,7 +23,7 @@ function sheetOf({ innerWidth: width, innerHeight: height }: Window): string {
   return `@page{${page}}@media print{:root{${root}}}`;
 }
 
-/** Listens to Ctrl+P and to the browser's own menu, as long as the page is open. */
+/** Handles printing through Ctrl+P or the browser's menu, for as long as the page is open. */
 export function listenToPrinting(): void {
   const { dataset } = document.documentElement;
   const sheet = document.createElement('style');
@@ -31,7 +31,7 @@ export function listenToPrinting(): void {
   document.addEventListener('keydown', onKeyDown);
   window.addEventListener('beforeprint', () => {
     if (document.querySelector('.handout') !== null) return;
-    // Such a page lays itself out for paper.
+    // A page with `data-paper` has its own print layout.
     sheet.textContent = document.querySelector('[data-paper]') === null ? sheetOf(window) : '';
     document.head.append(sheet);
     isDark = dataset.theme === 'dark';

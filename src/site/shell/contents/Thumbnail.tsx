@@ -3,7 +3,7 @@ import { createLazyCache, type LazyCache, useLocalizedResource, useTexts } from 
 import type { StageTexts } from '../../../picture/stage/stage-types';
 import { useIsSeen } from '../../../ui/useIsSeen';
 
-/** The contents appear without it, and without the tours. */
+/** Thumbnails load lazily, so that the table of contents doesn't wait for the drawing code or the tours. */
 export const PART_THUMBNAILS = createLazyCache(async (language, key = '') =>
   (await import('./load-thumbnail')).loadThumbnail(language, key),
 );
@@ -18,7 +18,7 @@ export function Thumbnail({ pictures, id }: ThumbnailProps) {
   const { stage } = useTexts();
   const box = useRef<HTMLDivElement>(null);
   const { data: draw } = useLocalizedResource(useIsSeen(box) ? pictures : null, id);
-  // The stage leaves room for what later steps add, which a thumbnail has no use for.
+  // Crop to what's drawn. The stage leaves room for what later steps add, which a thumbnail doesn't need.
   useLayoutEffect(() => {
     const svg = draw && box.current?.querySelector('svg');
     const { x, y, width, height } = svg?.getBBox() ?? {};

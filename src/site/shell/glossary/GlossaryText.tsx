@@ -40,7 +40,7 @@ function BoundTerm({ term, text, before, after }: GlossaryMatch) {
   );
 }
 
-/** How the card was opened: one opened by hovering closes by itself. */
+/** How the card was opened. A card that was opened by hovering closes by itself. */
 type OpenTrigger = 'pointed' | 'pressed' | null;
 
 /** The hover delays for opening and closing a definition, in milliseconds. */

@@ -4,7 +4,7 @@ import type { GlossaryTermId, GlossaryTexts } from '../../../i18n/faq-text-loade
 export interface GlossaryMatch {
   readonly term: GlossaryTermId;
   readonly text: string;
-  /** What must stay on the same line: a bracket before the word, a full stop after it. */
+  /** Punctuation that must stay on the same line, such as a bracket before the term or a period after it. */
   readonly before: string;
   readonly after: string;
 }
@@ -29,7 +29,7 @@ function finderOf(terms: GlossaryTexts): Finder {
       forms.map((form) => [form.toLowerCase(), id as GlossaryTermId] as const),
     ),
   );
-  // The longest first: an election timeout is more than an election.
+  // Try the longest forms first, so that "election timeout" isn't matched as just "election".
   const forms = [...ids.keys()].sort((a, b) => b.length - a.length);
   const pattern = forms.map((form) => (/^[\x20-\x7e]+$/.test(form) ? `(?<![a-z])${form}(?:s|es)?(?![a-z])` : form));
   const made = { pattern: new RegExp(`(${pattern.join('|')})`, 'gi'), ids };
@@ -48,7 +48,7 @@ export function markGlossaryTerms(
     const [first, ...rest] = piece.split(pattern);
     const parts: TextSegment[] = [];
     let between = first;
-    // Each word is followed by the text up to the next.
+    // The array alternates between a matched term and the text up to the next one.
     for (let i = 0; i < rest.length; i += 2) {
       const [text, next] = rest.slice(i);
       const form = text.toLowerCase();

@@ -195,6 +195,6 @@ function resultsOf({ documents, index }: Library, query: string, isSandbox: bool
   return OFTEN_ASKED.flatMap((wanted) => documents.find(({ kind, id }) => kind === 'question' && id === wanted) ?? []);
 }
 
-/** Commands that need a server, a message or an instant are only offered in the sandbox. */
+/** Whether a result is offered on every page. Commands that need a server, a message, or a time are sandbox-only. */
 const isForAll = ({ kind, id }: SearchDocument): boolean =>
   kind !== 'command' || ['view', 'run', 'client', 'network'].includes(uiCommandById(id as UiCommandId).group);

@@ -49,7 +49,7 @@ export type SearchDocumentKind =
   | 'command';
 
 export interface SearchDocument {
-  /** Unique among those of its kind. */
+  /** Unique among the documents of the same kind. */
   readonly id: string;
   readonly kind: SearchDocumentKind;
   /** A URL relative to the page; null for commands. */

@@ -96,7 +96,7 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['lossy network', 'experiment:churn-loss'],
   ['丢包会怎样', 'experiment:churn-loss'],
   ['follower 落后太多怎么办', 'question:who-needs-snapshot'],
-  // The same in Chinese.
+  // Common questions in Chinese.
   ['votedFor 更高任期', 'question:voted-for-null'],
   ['候选人收到 AppendEntries', 'question:candidate-hears-leader'],
   ['跨机房 选举超时', 'question:timeouts-across-sites'],
@@ -139,7 +139,7 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['新建集群', 'command:newCluster'],
   ['share', 'command:share'],
   ['kubectl etcdserver: leader changed', 'question:leader-changed'],
-  // Words of the paper and of other systems.
+  // Terms from the paper and from other systems.
   ['log matching property', 'question:log-matching'],
   ['日志匹配', 'question:log-matching'],
   ['election safety', 'question:election-safety'],
