@@ -1,6 +1,6 @@
 /**
- * An inline script at the top of `index.html`. Shows the HTML that the build has prerendered for this address, language
- * and window, until React has rendered the page itself.
+ * An inline script at the top of `index.html`. It shows the HTML that the build prerendered for this URL, language, and
+ * window size, until React has rendered the page itself.
  */
 import { negotiateLanguage, preferredLanguages } from '../../i18n/language';
 import { type HtmlRootAttributes, prerenderedFileOf, showPrerendered } from '../../store/loading/prerendered';
@@ -9,7 +9,7 @@ import { loadSettings } from '../../store/settings-storage';
 import { bufferEarlyDrops } from '../../tools/files/buffer-early-drops';
 import { layoutClassNames, pageLayoutFor } from '../../views/layout/window-layout';
 
-/** Inserted by the build: the addresses that it has prerendered, such as `#play`. */
+/** Inserted by the build: the URL hashes that it has prerendered, such as `#play`. */
 declare const PRERENDERED: readonly string[];
 
 const formAt = (width: number) => (pageLayoutFor(width, window.innerHeight).form === 'narrow' ? 'narrow' : 'wide');
@@ -17,7 +17,7 @@ const formAt = (width: number) => (pageLayoutFor(width, window.innerHeight).form
 const parsed = new Promise((done) => document.addEventListener('readystatechange', done));
 
 bufferEarlyDrops();
-// Without the prerendered picture, the page opens all the same.
+// Ignore errors, because the page still opens without the prerendered HTML.
 start().catch(() => undefined);
 
 async function start(): Promise<void> {
@@ -37,7 +37,7 @@ async function homeHtml(language: string): Promise<string | undefined> {
   return document.querySelector(`script[lang="${language}"][data-form="${formAt(window.innerWidth)}"]`)?.innerHTML;
 }
 
-/** Other pages are prerendered for phones only. */
+/** Fetches the prerendered HTML for a page other than the home page. Those are only prerendered for phones. */
 async function fetchHtml(language: string): Promise<string | undefined> {
   const address = window.location.hash;
   // This early, a phone may not have fitted its window to its screen yet.

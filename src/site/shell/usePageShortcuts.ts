@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { type UiCommandId, useAppStore } from '../../store';
 import { uiCommandForKey } from '../../store/commands/shortcuts';
 
-/** Keys of the sandbox that mean the same on another page, such as S for what the page can present. */
+/** Gives a page the same shortcut keys as the sandbox, such as S to present it as a lecture. */
 export function usePageShortcuts(actions: Partial<Readonly<Record<UiCommandId, () => void>>>): void {
   const store = useAppStore();
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** Restores the scroll position when going back. The browser cannot: all pages share one document. */
+/** Restores the scroll position when going back. The browser can't, because all pages share one document. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { storedJson } from '../../store/browser-storage';
 import type { Route } from '../../store/route';
@@ -24,7 +24,7 @@ export function useScrollRestoration(route: Route): void {
       leave();
       savePositions();
     };
-    // Comes before `hashchange`, which renders the next page.
+    // `popstate` fires before `hashchange`, which renders the next page.
     window.addEventListener('popstate', onMove);
     window.addEventListener('pagehide', onHide);
     return () => {
@@ -37,12 +37,14 @@ export function useScrollRestoration(route: Route): void {
     const isFirst = shown.current === null;
     shown.current = page;
     const place = positions.get(currentHistoryEntry()) ?? 0;
-    // The summary scrolls to the line that its address names.
+    // The summary scrolls by itself to the line that its URL names.
     return place === 0 && (isFirst || page === 'summary line') ? undefined : scrollWhenLong(place);
   }, [page]);
 }
 
-/** What scrolls to its top when opened: a chapter does, its steps do not. */
+/**
+ * A key for the page, which scrolls to the top when the key changes. A new chapter changes it, but a new step doesn't.
+ */
 function pageOf(route: Route): string {
   if (route.page === 'story') return `story ${route.chapter}`;
   if (route.page === 'questions') return `question ${route.question}`;
@@ -68,7 +70,7 @@ export function currentHistoryEntry(): string {
   try {
     window.history.replaceState({ ...state, entry }, '');
   } catch {
-    // The browser refuses; the page opens at its top.
+    // The browser refused to update the history entry, so the page will open at its top.
   }
   return entry;
 }

@@ -2,7 +2,7 @@ import { REAL_BUGS } from '../../content/faq/bugs';
 import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 import { useBugTitles } from './useBugTitles';
 
-/** The end of the summary, for a reader who has to program Raft next. */
+/** The last section of the summary, for a reader who is about to implement Raft. */
 export function OwnRaft() {
   const { own } = useTexts(SUMMARY_TEXTS);
   const titles = useBugTitles();

@@ -16,7 +16,7 @@ import { useBugTitles } from './useBugTitles';
 
 export interface SummaryFigureProps {
   readonly line: KnownLine;
-  /** The reader has not chosen this line, so the figure does not start playing. */
+  /** Set if the reader didn't choose this line, in which case the figure doesn't start playing. */
   readonly isStill?: boolean;
 }
 

@@ -20,7 +20,7 @@ import { SummaryParts } from './SummaryParts';
 import { SummaryRoles } from './SummaryRoles';
 
 interface SummaryPageProps {
-  /** `place`: a name for `findSummaryLine`, `pseudocode`, `glossary`, `own`, or empty. */
+  /** `place` is a name for `findSummaryLine`, one of `pseudocode`, `glossary`, and `own`, or empty. */
   readonly link: { readonly place: string };
 }
 

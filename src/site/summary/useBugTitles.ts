@@ -3,5 +3,5 @@ import { loadFaqTexts } from '../../i18n/faq-text-loaders';
 
 const BUG_TEXTS = createLazyCache((language) => loadFaqTexts(language, ['bugs']));
 
-/** The answers about real bugs, by id; undefined while they load. */
+/** The FAQ texts about real bugs, by ID. Undefined while they load. */
 export const useBugTitles = () => useLocalizedResource(BUG_TEXTS).data;

@@ -14,7 +14,7 @@ interface AddStepsProps {
   readonly room: number;
   /** The number of steps in the lecture. */
   readonly count: number;
-  /** The index at which new steps are inserted; null: at the end. */
+  /** The index at which to insert new steps, or null to append them. */
   readonly place: number | null;
   readonly onPlace: (place: number | null) => void;
   readonly onAdd: (steps: readonly LectureStep[]) => void;

@@ -5,7 +5,7 @@ import { publicPageUrl } from '../../store/address/public-url';
 import { Button, Icon } from '../../ui';
 import { downloadBlob } from '../../ui/download';
 
-/** A line to copy, and the file that reference managers read. */
+/** A citation to copy, and a file for reference managers. */
 export function CiteThisProject({ texts }: { readonly texts: TeachPageTexts }) {
   const [isCopied, setCopied] = useState(false);
   const line = texts.citation(2026, publicPageUrl() ?? '').trim();

@@ -62,7 +62,7 @@ async function loadContent(language: Language, address: string): Promise<Handout
 }
 
 interface HandoutPageProps {
-  /** The address of the lecture with the same steps. */
+  /** The URL hash of the lecture whose steps the handout shows. */
   readonly lecture: string;
   readonly notes: boolean;
   /** Prints one step per page, for a PDF of slides. */
@@ -193,7 +193,7 @@ function Handout(props: HandoutProps) {
       <Suspense fallback={null}>
         {slides ? (
           <div className="handout__slides">
-            {/* The browser takes one size for all pages. */}
+            {/* The browser uses one size for all pages. */}
             <style>{'@page { size: 640px 360px; margin: 0 }'}</style>
             {steps.map((step, i) => (
               <SlidePicture key={step.id} step={step} still={stills[i]} />

@@ -15,7 +15,7 @@ export interface LmsQuizDownloadsProps {
   readonly questions: readonly WorksheetQuestion[];
 }
 
-/** Pixels of a picture for each pixel of the layout. */
+/** The number of image pixels per layout pixel. */
 const SCALE = 2;
 
 interface Shot {

@@ -3,7 +3,7 @@ import { decodeLecture, encodeLecture, withoutSpeakerNotes } from '../../engine/
 import { TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { type LectureAddress, parseLectureAddress } from '../../presenting/lecture-address';
 
-/** The lecture as an address spells it, and the same without notes. Null if it has none. */
+/** The lecture as it's encoded in a link, with and without its speaker notes. Null if it has no notes. */
 function spellingsOf(source: LectureAddress['source'] | undefined): readonly [string, string] | null {
   if (source?.type === 'own') {
     const bare = linkWithoutSpeakerNotes(source.run);
@@ -15,7 +15,7 @@ function spellingsOf(source: LectureAddress['source'] | undefined): readonly [st
   return bare === encodeLecture(read.value) ? null : [source.steps, bare];
 }
 
-/** A page for students whose address holds the lecturer's notes says so, and links to one that does not. */
+/** Warns when the URL of a page for students contains the instructor's notes, and links to a version without them. */
 export function NotesWarning({ lecture }: { readonly lecture: string }) {
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const spellings = spellingsOf(parseLectureAddress(lecture)?.source);

@@ -20,7 +20,7 @@ export function OfflineStatus() {
   );
 }
 
-/** A worker finishes installing only when it has cached every file. */
+/** Caches the site and reports the result. A service worker only finishes installing once it has cached every file. */
 async function saveSite(): Promise<Status> {
   const registration = await registerServiceWorker();
   if (registration?.active || registration?.waiting) return 'ready';

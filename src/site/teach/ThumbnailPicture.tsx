@@ -5,7 +5,7 @@ import type { SlideStep } from '../../presenting/plan/lecture-plan';
 
 const WIDTH = 110;
 
-/** The editor makes new steps with each key. A picture is drawn again only if it shows something else. */
+/** The editor creates new steps on every keystroke, so a picture is only redrawn if what it shows has changed. */
 export const ThumbnailPicture = memo(
   function ThumbnailPicture({ step }: { readonly step: SlideStep }) {
     return (

@@ -28,7 +28,7 @@ const LmsQuizDownloads = lazyComponent<LmsQuizDownloadsProps>(
   () => null,
 );
 
-/** A first choice: an election, a log, a commit and a cut. */
+/** The default selection, with one question each on elections, logs, commits, and partitions. */
 const FIRST = 'first-candidate.1,short-log.1,whose-answer.1,healing.1';
 
 /** What can be printed: the two sheets and their solutions. */
@@ -42,7 +42,7 @@ interface SheetPageProps {
 
 /** Chooses exercises and shows them as they will be printed. */
 export function WorksheetPage({ lecture, ...props }: SheetPageProps & { readonly lecture?: string }) {
-  // Local state: the address updates a moment later, and a checkbox must not wait for it.
+  // Keep local state, because the URL updates a moment later and a checkbox must not wait for it.
   const [{ items, show }, setChoice] = useState(props);
   useEffect(() => setChoice({ items: props.items, show: props.show }), [props.items, props.show]);
   usePageTitle(useTexts(WORKSHEET_TEXTS).pageTitle);
@@ -56,7 +56,7 @@ export function WorksheetPage({ lecture, ...props }: SheetPageProps & { readonly
       shown={shown}
       onChoose={(choice) => {
         setChoice(choice);
-        // Replaced, so that Back leads to the page before this one.
+        // Replace the history entry, so that Back goes to the previous page.
         window.location.replace(`${addressOf(choice)}${lecture?.replace('#', '&') ?? ''}`);
       }}
     />
@@ -65,7 +65,7 @@ export function WorksheetPage({ lecture, ...props }: SheetPageProps & { readonly
 
 interface SheetsProps {
   readonly lecture?: string;
-  /** The address names a question that does not exist. */
+  /** Whether the URL names a question that doesn't exist. */
   readonly lacks: boolean;
   readonly chosen: readonly WorksheetItem[];
   readonly shown: readonly SheetPart[];
@@ -81,7 +81,7 @@ function Sheets({ lecture, lacks, chosen, shown, onChoose }: SheetsProps) {
   const asked = useLocalizedResource(loadWrittenQuestions, lecture ?? '');
   const written = asked.data?.questions.length ? asked.data : null;
   const isReady = data !== undefined && asked.data !== undefined;
-  // While others load, the previous ones stay.
+  // Keep showing the previous questions while new ones load.
   const [questions, setQuestions] = useState<readonly WorksheetQuestion[]>([]);
   if (data !== undefined && data !== questions) setQuestions(data);
   const isEmpty = chosen.length === 0 && written === null;
@@ -164,7 +164,7 @@ const choiceOf = (items: readonly WorksheetItem[], shown: readonly SheetPart[]):
 
 const VARIANTS = Array.from({ length: MAX_CHALLENGE_VARIANTS }, (_, i) => i + 1);
 
-/** All challenges, each with its variant. */
+/** The form for choosing challenges, each with its variant. */
 function Chooser({ chosen, shown, onChoose }: Omit<SheetsProps, 'lacks'>) {
   const texts = useTexts(WORKSHEET_TEXTS);
   const contents = useTexts(CHALLENGE_LIST_TEXTS);

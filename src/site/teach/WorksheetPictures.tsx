@@ -1,4 +1,4 @@
-/** What an exercise shows of the instant at which it is asked. */
+/** The pictures of a worksheet exercise, which show the cluster at the moment that the question is about. */
 import { type ReactNode, useMemo } from 'react';
 import { ServerNoteList, serverNotesAt, shortServerNotes } from '../../activities/challenge/server-notes';
 import type { Challenge, ChallengeInstance } from '../../content/challenges';
@@ -17,12 +17,12 @@ import { minReadableLogHeight } from '../../views/log-pane-height';
 const STAGE = { width: 352, height: 256 };
 /** The width of the paper between its margins. */
 const WIDTH = 696;
-/** So many of the clients' latest operations are shown. */
+/** How many of the clients' latest operations to show. */
 const OPERATIONS = 2;
 
 interface RowProps {
   readonly stage: ReactNode;
-  /** Beside the cluster. */
+  /** Shown beside the cluster. */
   readonly children: ReactNode;
 }
 
@@ -40,18 +40,18 @@ function Row({ stage, children }: RowProps) {
 interface PicturesProps {
   readonly situation: ChallengeInstance;
   readonly challenge: Pick<Challenge, 'logs' | 'hidesCommits'>;
-  /** The title of the clients, or null to leave them out. */
+  /** The heading for the clients' operations, or null to leave them out. */
   readonly clients: string | null;
   /** The exercise's name, for its tables. */
   readonly name: string;
-  /** Beside the cluster. */
+  /** Shown beside the cluster. */
   readonly children: ReactNode;
 }
 
-/** A picture of this size has no room for words beside more servers. */
+/** With more servers than this, the picture has no room for notes beside them. */
 const MAX_LABELLED_SERVERS = 5;
 
-/** The cluster, the logs and the clients, as far as there is something to see. */
+/** Shows the cluster, the logs, and the clients, leaving out any that have nothing to show. */
 export const WorksheetPictures = (props: PicturesProps) => (
   <ProtocolTextsProvider protocol={protocolIdOf(props.situation.run)}>
     <SituationPictures {...props} />

@@ -21,12 +21,12 @@ import type {
 interface SheetProps {
   readonly texts: WorksheetTexts;
   readonly questions: readonly WorksheetQuestion[];
-  /** They follow the others. */
+  /** The written questions, which follow the challenges. */
   readonly written: WrittenQuestions | null;
   readonly sheet: WorksheetVersion;
 }
 
-/** What students get: no solutions, and no address that leads to them. */
+/** The sheet that students get, which has no solutions and no links to them. */
 export function QuestionWorksheet({ texts, questions, written, sheet }: SheetProps) {
   const names: Readonly<Record<string, string>> = useTexts().app.header.protocols;
   const [first, ...others] = new Set(questions.map(({ protocol }) => names[protocol]));
@@ -62,7 +62,7 @@ export function QuestionWorksheet({ texts, questions, written, sheet }: SheetPro
   );
 }
 
-/** The situation on one of the two sheets, in words. */
+/** A question's situation on one of the two sheets, along with its wording. */
 function usePosed({ words, posed }: WorksheetQuestion, sheet: WorksheetVersion) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const texts = useTexts();
@@ -122,7 +122,7 @@ interface PartProps {
   readonly texts: WorksheetTexts;
 }
 
-/** One part of the question, with boxes to tick. */
+/** One part of the question, with boxes to check. */
 function Part({ part, label, wording, texts }: PartProps) {
   const { choices } = useTexts(CHALLENGE_LIST_TEXTS);
   return (
@@ -149,7 +149,7 @@ function Part({ part, label, wording, texts }: PartProps) {
 }
 
 interface SolutionSheetProps extends SheetProps {
-  /** The public address of the page, or null if phones cannot open it. */
+  /** The site's public URL, or null if phones can't reach it. */
   readonly site: string | null;
 }
 
@@ -190,7 +190,7 @@ export function SolutionWorksheet({ texts, questions, written, sheet, site }: So
   );
 }
 
-/** The QR code of a longer address is too dense to print. The question links to its run, too. */
+/** The QR code for a longer URL is too dense to print, so it then links to the challenge instead of its run. */
 const CODE_MOST = 300;
 
 /** What happened and why, with a link to the run. */
@@ -202,7 +202,7 @@ function Solution({ texts, question, sheet, number, site }: ExerciseProps & Pick
   const place = { challenge: challenge.id, variant };
   const run = `${site ?? ''}${withSandboxOrigin(address, place)}`;
   const letters = `${site ?? ''}${challengeAddress(place)}`;
-  // Without a public address, the links work on this screen only, and are not printed.
+  // Without a public URL, the links only work on this computer, so they aren't printed.
   const local = site === null ? ' is-local' : '';
   return (
     <li className="solution">
@@ -239,7 +239,7 @@ function Solution({ texts, question, sheet, number, site }: ExerciseProps & Pick
   );
 }
 
-/** The rule behind the answer, and where it is written. */
+/** The rule behind the answer, and a citation of its source. */
 function Source({
   situation,
   text,
@@ -251,7 +251,7 @@ function Source({
   return `${name} ${section === undefined ? '' : common.capital(citation(section))}`.trim();
 }
 
-/** Logs are drawn, everything else is text. */
+/** Shows the correct answer. Logs are drawn, and everything else is text. */
 function Answer({ part, wording }: { readonly part: ChallengeQuestionPart; readonly wording: ChallengeTextFormatter }) {
   const right = part.answer.map((place) => part.choices[place]);
   if (right[0]?.type !== 'log') return wording.answer(part, part.answer);

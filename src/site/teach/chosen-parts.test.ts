@@ -71,7 +71,8 @@ test('each part stands between its opening and its rule, and names a few key ste
     expect([slides[0].heading, slides[1].id, slides.at(-1)?.heading]).toEqual([title, `${i + 1}`, en.lecture.rule]);
     expect(own.filter(({ isKey }) => isKey).length, title).toBeGreaterThanOrEqual(2);
     expect(own.filter(({ isKey }) => isKey).length, title).toBeLessThan(own.length);
-    // The first step may be left out, and its answer is not that of later questions.
+    // The opening slide carries the first step's notes, since that step may be left out. No answer leaks to the last
+    // slide.
     expect(slides[0].notes).toContain(own[0].notes);
     expect(slides[slides.length - 1].notes).not.toMatch(matching(en.stepQuestion.answerIs([ANY_TEXT])));
     const animation = stageAnimationOf(

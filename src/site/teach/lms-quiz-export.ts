@@ -4,9 +4,9 @@ import { type ZipEntry, zipFiles } from '../../engine/share/zip';
 export interface LmsQuizItem {
   readonly title: string;
   readonly question: string;
-  /** The cluster at the instant of the question, as a PNG; null if there is nothing to see. */
+  /** A PNG of the cluster at the moment of the question, or null if there's nothing to show. */
   readonly picture: Uint8Array | null;
-  /** What the parts say below the question, each with its choices. */
+  /** The parts of the question, each with its choices. */
   readonly parts: readonly QuizPart[];
   /** Why the answer is right, shown after answering. */
   readonly why: string;
@@ -16,11 +16,11 @@ interface QuizPart {
   readonly label: string;
   readonly choices: readonly string[];
   readonly answer: readonly number[];
-  /** Exactly one choice is right. */
+  /** Whether exactly one choice is right. */
   readonly isOne: boolean;
 }
 
-/** One question of a learning platform, which has no parts. */
+/** One question on a learning platform. Platforms don't support parts, so each part becomes its own question. */
 interface LmsQuestion extends QuizPart {
   readonly id: string;
   readonly title: string;
@@ -33,8 +33,8 @@ const escaped = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
 
 /**
- * @param none the choice that no other one is right
- * @param addressOf where a platform keeps a picture with this name
+ * @param none the label of the "none of these" choice
+ * @param addressOf returns the URL at which the platform stores a picture with this name
  */
 function askedOf(
   items: readonly LmsQuizItem[],
@@ -61,7 +61,7 @@ function askedOf(
   });
 }
 
-/** In percent, as precise as Moodle compares it. */
+/** One of `count` equal shares, in percent, to the precision that Moodle compares. */
 const share = (count: number): string => String(Number((100 / count).toFixed(5)));
 
 const base64 = (bytes: Uint8Array): string => {

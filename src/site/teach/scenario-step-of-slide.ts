@@ -8,7 +8,10 @@ import type { SlideStep } from '../../presenting/plan/lecture-plan';
 import { showsStage } from '../../steps/step';
 import { traceOfStep } from '../../steps/step-stage';
 
-/** The step with its cluster as a table that can be edited, and the same words. Null if no table can hold the cluster. */
+/**
+ * Converts a slide to a scenario step with an editable table and the same caption. Null if no table can represent its
+ * cluster.
+ */
 export function scenarioStepOfSlide({ minutes, notes }: LectureStep, step: SlideStep): LectureScenarioStep | null {
   const table = showsStage(step) ? tableOfFrame(frameAt(traceOfStep(step), step.time)) : '';
   if (typeof table === 'string') return null;

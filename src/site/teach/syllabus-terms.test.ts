@@ -1,4 +1,4 @@
-/** Lectures, their key steps and the courses use no word of the glossary before it is introduced. */
+/** Checks that lectures, their key steps, and the courses never use a glossary term before introducing it. */
 
 import { describe, expect, test } from 'vitest';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
@@ -38,7 +38,7 @@ describe.each(['en', 'zh-CN'] as const)('in %s', async (language) => {
     importLinkCodec(),
   ]);
 
-  /** All that the audience reads. */
+  /** All the text that the audience reads. */
   async function wordsOf(item: SyllabusItem): Promise<readonly string[]> {
     const puzzle = item.kind === 'puzzle' && findPuzzle(item.id);
     if (puzzle) return puzzles[puzzle.id].split('\n').filter((line) => /^(>|hint|提示)/.test(line));

@@ -1,4 +1,4 @@
-/** The questions of a sheet, with all that their pages need. */
+/** Loads a worksheet's questions, with everything that their pages need. */
 
 import { loadChallenge } from '../../activities/challenge/load-challenge';
 import { runAddress } from '../../activities/challenge/run-address';
@@ -11,20 +11,20 @@ import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adap
 import { parseLectureAddress } from '../../presenting/lecture-address';
 import { importLinkCodec } from '../../store';
 
-/** Neighbouring students get different versions. */
+/** Neighboring students get different versions. */
 export type WorksheetVersion = 'a' | 'b';
 
 /** A challenge as it appears in one version of the worksheet. */
 export interface WorksheetQuestionVariant {
   readonly variant: number;
   readonly situation: ChallengeInstance;
-  /** The run from the question on, from `#` on. */
+  /** The URL hash that opens the run at the moment of the question. */
   readonly address: string;
 }
 
 export interface WorksheetQuestion {
   readonly challenge: Challenge;
-  /** By its id. */
+  /** The protocol's ID. */
   readonly protocol: string;
   readonly words: ChallengeTexts;
   readonly posed: Readonly<Record<WorksheetVersion, WorksheetQuestionVariant>>;
@@ -58,14 +58,14 @@ function pose(challenge: Challenge, variant: number): WorksheetQuestionVariant {
   return { variant, situation, address: runAddress({ run, time: from }) };
 }
 
-/** The questions of a lecture's parts that are answered in words. */
+/** The free-response questions for a lecture's parts. */
 export interface WrittenQuestions {
   readonly title: string;
   readonly language?: string;
   readonly questions: readonly (PartTeaching & { readonly id: string; readonly part?: string })[];
 }
 
-/** Null if the address names no lecture. Rejects if something cannot be loaded. */
+/** Resolves to null if the URL doesn't name a lecture, and rejects if something can't be loaded. */
 export async function loadWrittenQuestions(language: Language, address: string): Promise<WrittenQuestions | null> {
   const place = parseLectureAddress(address);
   if (place === null) return null;

@@ -1,6 +1,6 @@
 import { USER_PROTOCOL_TEXTS, useTexts } from '../../i18n';
 
-/** All that one needs to know, below the code. */
+/** The reference for writing a protocol, which is shown below the code. */
 export function UserProtocolApiReference() {
   const { manual, parts, given, calls, tools, judged, facts } = useTexts(USER_PROTOCOL_TEXTS);
   return (

@@ -35,7 +35,7 @@ import { UserProtocolApiReference } from './UserProtocolApiReference';
 
 export interface UserProtocolPageProps {
   readonly className: string;
-  /** The text in the link, packed. */
+  /** The compressed source code from the link. */
   readonly code: string | null;
 }
 
@@ -43,7 +43,7 @@ const RUNS = 1000;
 const SERVERS = 5;
 const SEED = 11;
 
-/** Playback starts this long before the violation, so that one sees it coming. */
+/** Playback starts this long before the violation, so that the reader can see it coming. */
 const LEAD: Microseconds = 60_000;
 
 type Result =
@@ -151,7 +151,7 @@ function useOwnCode(source: string, isTrusted: boolean) {
   };
   const hunt = () => {
     const code = allowUserCode(source);
-    // The panel may still show a violation by earlier code.
+    // Close the panel, which may still show a violation from an earlier version of the code.
     store.showPanel(null);
     store.openRun(createUserProtocolRun({ source, code }, SEED, SERVERS), 0);
     setResult({ type: 'searching', done: 0 });

@@ -19,11 +19,11 @@ import type { UserProtocolPageProps } from './UserProtocolPage';
 export interface WriteCodePageProps {
   /** The function to write; null for the list. */
   readonly id: string | null;
-  /** The text in the link, packed. */
+  /** The compressed source code from the link. */
   readonly code: string | null;
 }
 
-/** Functions of a server to write, or one of them. */
+/** Shows the list of coding exercises, one exercise, or the editor for a whole protocol. */
 export function WriteCodePage({ id, code }: WriteCodePageProps) {
   const layout = useMeasuredPageLayout();
   const exercise = USER_FUNCTION_EXERCISES.find((one) => one.id === id) ?? null;
