@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 
 interface ButtonProps {
   readonly isMain?: boolean;
-  /** It keeps the focus, which a disabled button would lose. */
+  /** Sets `aria-disabled`, because a `disabled` button would lose focus. */
   readonly isOff?: boolean;
   /** Names a button that shows only an icon. */
   readonly label?: string;

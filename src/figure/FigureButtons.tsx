@@ -9,15 +9,15 @@ import { SandboxLink, type SiteProps } from './SandboxLink';
 interface FigureButtonsProps {
   readonly player: FigurePlayer;
   readonly state: FigureState;
-  /** The server that the buttons of a sandbox act on. */
+  /** The server that the buttons of `figure sandbox` act on. */
   readonly selected: ServerId;
   readonly site: SiteProps;
   readonly texts: FigureWords;
-  /** A slide deck steps through the figure, so it needs no Back and Next buttons. */
+  /** Whether a slide deck steps through the figure, which then needs no Back and Next buttons. */
   readonly isSteppedByDeck: boolean;
 }
 
-/** What plays the steps, and what the reader may do. */
+/** The buttons that play a figure's steps, and those for the actions that the reader may take. */
 export function FigureButtons(props: FigureButtonsProps) {
   const { player, state, texts, isSteppedByDeck } = props;
   const { buttons, figure } = state.step.scene;

@@ -8,16 +8,16 @@ interface FigureCaptionProps {
   /** All steps, so that room can be reserved for the longest caption. */
   readonly steps: readonly Step[];
   readonly step: Step;
-  /** The options of its turn that have been played. */
+  /** The options of the step's question that have already been played. */
   readonly tried?: readonly number[];
-  /** Plays an option of a turn. Without it, the answer is only marked. */
+  /** Plays the outcome of an option. If this is omitted, the answer is only marked right or wrong. */
   readonly onChoose?: (option: number) => void;
-  /** Whether screen readers say each new sentence. */
+  /** Whether screen readers announce each new caption. */
   readonly isLive: boolean;
   readonly texts: FigureWords;
 }
 
-/** The sentence or question of a step; nothing if the author wrote none. */
+/** A step's caption or question. Renders nothing if the author wrote none for any step. */
 export function FigureCaption({ steps, step, isLive, texts, ...turn }: FigureCaptionProps) {
   if (steps.every(({ sentence, question }) => sentence.text === '' && !question)) return null;
   const possible = steps.flatMap((one, i) => [one, ...stepsBehindTurn(steps, i).map((behind) => behind.step)]);
@@ -44,7 +44,7 @@ function StepWords({
 }: Omit<FigureCaptionProps, 'steps' | 'isLive'>) {
   const options = question?.options;
   const [chosen, setChosen] = useState<number | null>(null);
-  // A question may leave its answer to the next step.
+  // A question may have no option marked correct, leaving its answer to the next step.
   const isJudged = chosen !== null && options?.some(({ correct }) => correct);
   return (
     <>

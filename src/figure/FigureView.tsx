@@ -101,7 +101,7 @@ interface PlayerFigureProps extends Omit<FigureViewProps, 'text'> {
   readonly language?: string | null;
 }
 
-/** Shows a player of any list of steps. It must be rendered in a figure's shadow root. */
+/** Renders a player with any list of steps. It must be inside a figure's shadow root. */
 export function PlayerFigure({ player, texts, title = null, language, ...site }: PlayerFigureProps) {
   const figure = useRef<HTMLElement>(null);
   const { isOnSlide, isSteppedByDeck } = useHostPage(figure, title, player, texts);
@@ -186,7 +186,7 @@ interface FigureStageProps {
   readonly onSelect?: (server: ServerId) => void;
 }
 
-/** A narrower stage is laid out at this width, and shrunk. */
+/** A narrower stage is laid out at this width and then scaled down. */
 const LEAST_WIDTH = 320;
 
 /**

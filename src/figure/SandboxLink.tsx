@@ -6,17 +6,20 @@ import type { TextStep } from '../steps/scenario-steps';
 export interface SiteProps {
   /** The URL of a Raftarium site. If it's empty, there's no link to the sandbox. */
   readonly base?: string;
-  /** Where a site might be, if the author didn't name one. */
+  /** A URL to probe for a Raftarium site, if the author didn't name one. */
   readonly likelyBase?: string;
 }
 
-/** Opens a step in the sandbox, unless the author uploaded nothing but `figure.js`. */
+/**
+ * A link that opens a step in the sandbox. It's omitted if there's no site, as when the author only uploaded
+ * `figure.js`.
+ */
 export function SandboxLink(props: SiteProps & { readonly step: TextStep; readonly children: ReactNode }) {
   const { base, likelyBase, step, children } = props;
   const [found, setFound] = useState('');
   useEffect(() => {
     if (base !== undefined || likelyBase === undefined) return;
-    // Unlike `fetch`, an image also loads from another origin and from a file.
+    // Probe with an image, which unlike `fetch` also works across origins and from a file.
     const probe = new Image();
     probe.onload = () => setFound(likelyBase);
     probe.src = `${likelyBase}cluster.svg`;

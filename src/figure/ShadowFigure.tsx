@@ -4,7 +4,7 @@ import { FigureBoundary, FigureView, type FigureViewProps } from './FigureView';
 import { figureCss, figureRootOf } from './figure-styles';
 
 interface PortalProps {
-  /** From react-dom, which `raftarium/react` may not need until a figure is shown; null while it loads. */
+  /** `createPortal` from react-dom, which `raftarium/react` loads only once a figure is shown. Null until then. */
   readonly portal: typeof createPortal | null;
 }
 
@@ -16,8 +16,8 @@ export interface ShadowFigureProps extends FigureViewProps, PortalProps {
 }
 
 /**
- * A figure in a React page, behind a shadow root. On a server it renders its first still as a template. The browser
- * makes that the shadow root while it parses, so React finds the empty element that it expects.
+ * A figure in a React page, inside a shadow root. On a server, it renders its first picture as a template. The browser
+ * turns that into the shadow root while parsing, so React finds the empty element that it expects.
  */
 export function ShadowFigure({ text, texts, base, likelyBase, portal, ...attributes }: ShadowFigureProps) {
   const view = <FigureView text={text} texts={texts} base={base} likelyBase={likelyBase} />;

@@ -1,4 +1,4 @@
-/** Any instant of any run, drawn as `raftarium draw` draws a step. */
+/** Draws a run at any time, the same way that `raftarium draw` draws a step. */
 import { compileLesson } from '../engine/scenario-text';
 import type { StageView } from '../picture/stage/stage-view';
 import { longestLogUntil, pictureOfRun, viewOfStep } from '../steps/step-stage';

@@ -1,4 +1,4 @@
-/** Stills of the stage as a file: cut to what is drawn, without heading or footer. */
+/** Draws still pictures of the stage as SVG files, cropped to their content and without a heading or footer. */
 
 import type { ReactNode } from 'react';
 import type { Violation } from '../engine/invariants/safety-property';
@@ -16,24 +16,26 @@ import { type DrawingTheme, escapeXml, svgMarkup } from './svg-markup';
 
 export interface Still extends StageMoment {
   readonly broken: Violation<string> | null;
-  /** Written below the picture. Without a sentence nothing is dimmed, because nothing would explain why. */
+  /** The caption below the picture. Without one, nothing is dimmed, because nothing would explain why. */
   readonly sentence?: string;
-  /** Written above it. */
+  /** A warning shown above the picture. */
   readonly warning?: string;
-  /** In a film: how far it has come from the still before. */
+  /** In a video, the state of the animation from the previous still. */
   readonly animation?: StageAnimation | null;
 }
 
 export interface DrawingOptions {
   readonly texts: StageTexts;
   readonly theme: DrawingTheme;
-  /** The room for the layout, in pixels. The picture may need less. */
+  /** The width available for the layout, in pixels. The picture may need less. */
   readonly width?: number;
   /** Names the picture for screen readers. */
   readonly title?: string | null;
-  /** A picture with the theme `auto` always has a background, since the page around it may not change its theme. */
+  /**
+   * Whether to draw a background. The `auto` theme always gets one, since the page around it may not change its theme.
+   */
   readonly hasBackground?: boolean;
-  /** The `@font-face` rules of our own type, with the fonts inside. Only browsers read them. */
+  /** The `@font-face` rules for our own fonts, with the font data embedded. Only browsers use them. */
   readonly fontFaces?: string;
 }
 
@@ -43,7 +45,7 @@ export interface Drawing {
   readonly height: number;
 }
 
-/** LibreOffice and PowerPoint try only the first. Every system has Arial, or a font of its widths in its place. */
+/** LibreOffice and PowerPoint only try the first font. Every system has Arial or a substitute with the same widths. */
 const FONTS = "Arial, 'Liberation Sans', Helvetica, 'Noto Sans CJK SC', 'PingFang SC', sans-serif";
 const OWN_FONTS = `'Source Sans 3', 'Raftarium Arrows', ${FONTS}`;
 const MARGIN = 6;
@@ -62,7 +64,7 @@ export function around(boxes: readonly Box[], margin = MARGIN): Box {
   return { x, y, width: right - x, height: bottom - y };
 }
 
-/** Breaks at spaces that no number follows, and before Chinese characters. */
+/** Wraps a caption. Lines can break at a space, unless a number follows it, and before any Chinese character. */
 export function linesOf(sentence: string, width: number): string[] {
   const lines: string[] = [];
   for (const paragraph of sentence.match(/.+/g) ?? []) {
@@ -75,7 +77,7 @@ export function linesOf(sentence: string, width: number): string[] {
   return lines.map((line) => line.trim());
 }
 
-/** A line of words beside the stage. `y` is its baseline. */
+/** A line of text outside the stage. `y` is its baseline. */
 export function lineAt(x: number, y: number, text: string, style?: Partial<TextMark>): TextMark {
   const font = style?.font ?? SENTENCE.font;
   return { ...textMark({ key: `line ${x} ${y}`, text, look: 'plain' }, x, y - font * 0.34, font, 'start'), ...style };
@@ -84,7 +86,7 @@ export function lineAt(x: number, y: number, text: string, style?: Partial<TextM
 const warningAt = (x: number, y: number, { warning }: Still) =>
   warning ? [lineAt(x + MARGIN, y, warning, { look: 'fault' })] : [];
 
-/** @param moreHeight beyond that of a figure */
+/** @param moreHeight the height to add to a figure's usual height */
 export function layOut(still: Still, { texts, width = USUAL_WIDTH }: DrawingOptions, moreHeight = 0) {
   const height = stageHeightOf(still.trace.run.config.servers, still.view.arrangement) + moreHeight;
   const view = still.sentence || still.animation !== undefined ? still.view : { ...still.view, subject: undefined };
@@ -101,11 +103,11 @@ export function layOut(still: Still, { texts, width = USUAL_WIDTH }: DrawingOpti
 
 type Panel = ReturnType<typeof layOut>;
 
-/** The stills below each other, in one picture. */
+/** Stacks the stills in one picture. */
 export const drawStills = (stills: readonly Still[], options: DrawingOptions): Drawing =>
   drawPanels(panelsOf(stills, options), options);
 
-/** A picture of each still. All are cut alike, so that nothing moves from one slide to the next. */
+/** Draws each still as its own picture. They're all cropped alike, so that nothing moves from one slide to the next. */
 export const drawEachStill = (stills: readonly Still[], options: DrawingOptions): Drawing[] =>
   panelsOf(stills, options).map((panel) => drawPanels([panel], options));
 
@@ -140,7 +142,7 @@ function drawPanels(panels: readonly Panel[], options: DrawingOptions): Drawing 
   return fileOf(drawn, { width, height, still: panels[panels.length - 1].still }, options);
 }
 
-/** The still is described to screen readers. */
+/** Wraps a drawing as an SVG file, with a description of `still` for screen readers. */
 export function fileOf(
   drawn: ReactNode,
   { width, height, still }: Size & Pick<Panel, 'still'>,

@@ -10,7 +10,7 @@ import { ruleOffNoteOf, stillOfStep } from '../steps/step-stage';
 import { stepsBehindTurn } from '../steps/turns';
 import { violationAt } from '../steps/violation-at';
 
-/** The width of a figure that cannot be measured: on a server, or in a file. */
+/** The width to assume when a figure can't be measured, as on a server or in a file. */
 export const USUAL_WIDTH = 680;
 
 function usualPictureOf({ figure: { arrangement, without, sandbox }, buttons }: CompiledScenario): StepPicture {
@@ -18,7 +18,9 @@ function usualPictureOf({ figure: { arrangement, without, sandbox }, buttons }: 
   return { arrangement, without, expectsClient };
 }
 
-/** The page around a figure has its title. */
+/**
+ * A lesson's steps for a figure. The first step has no caption, because the page around the figure provides the title.
+ */
 export const stepsOfFigure = (lesson: Lesson): readonly TextStep[] =>
   withOpenings(stepsOfLesson(lesson, { usual: usualPictureOf })).map((step) =>
     step.id === '0' ? { ...step, sentence: SILENCE } : step,
@@ -28,7 +30,9 @@ export const stepsOfFigure = (lesson: Lesson): readonly TextStep[] =>
 export const indexOfStep = (steps: readonly TextStep[], name: string): number =>
   name === '0' ? 0 : steps.findIndex(({ id, number, standsAt }) => id === name || (`${number}` === name && !standsAt));
 
-/** In pixels. It depends on neither the width nor the step, so the page around a figure stays put. */
+/**
+ * The stage's height in pixels. It depends on neither the width nor the step, so the page around a figure stays put.
+ */
 export function stageHeightOf(servers: number, arrangement: Arrangement): number {
   if (arrangement === 'rows') return 40 + servers * (servers > 5 ? 56 : 68);
   return servers > 5 ? 480 : servers > 3 || arrangement === 'roles' ? 400 : 320;
@@ -49,7 +53,7 @@ export function stillOfFigure(step: TextStep, steps: readonly TextStep[], texts:
   return { ...still, broken: violationAt(still.trace, still.time), warning: ruleOffNoteOf(step, texts) };
 }
 
-/** The sentence of a step, or its question with a line for each answer. */
+/** A step's caption and question, with a line for each answer. */
 export function wordsOf({ sentence, question }: TextStep): string {
   const options = (question?.options ?? []).map(({ text }) => `○ ${text}`);
   return [sentence.text, question?.sentence?.text ?? [], options].flat().join('\n');

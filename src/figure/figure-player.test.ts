@@ -159,7 +159,7 @@ go on`);
     return [player.state().step.sentence.text, leaders()];
   };
   player.choose(0);
-  // The harm is told only once it is seen.
+  // The caption for a wrong answer only appears once its outcome has been shown.
   expect([player.state().step.sentence.text, player.state().tried]).toEqual(['You are S2.', [0]]);
   expect(seenAfter(() => {})).toEqual(['S1 wins.', [1]]);
   expect(seenAfter(() => player.next())).toEqual(['You are S2.', []]);

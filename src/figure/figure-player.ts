@@ -49,7 +49,7 @@ export class FigurePlayer {
   private currentPicture: FigurePicture | null = null;
   private isSeen = false;
   private isFrozen = false;
-  /** A live cluster stands still under reduced motion, and jumps to the outcome of each action. */
+  /** Whether a live cluster jumps to the outcome of each action instead of playing, as it does with reduced motion. */
   private jumps = false;
   private onVisibility = () => {};
   private stopHolding = () => {};
@@ -212,7 +212,7 @@ export class FigurePlayer {
     return hasLeft;
   }
 
-  /** @param end when the timers run again */
+  /** @param end the time at which the reader's action is over and the timers run again */
   private continueLive(step: TextStep, time: Microseconds = step.time, end = time): void {
     this.jumps = !this.currentState.isLooping && this.playback.isMotionReduced();
     this.playback.fork(step.run, this.jumps ? restOf(step.run, end) : time);

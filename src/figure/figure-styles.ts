@@ -3,7 +3,7 @@ import { tolerateTranslation } from '../ui/tolerate-translation';
 import figure from './figure.css?inline';
 import { coloursOf, STAGE_CSS } from './stage-styles';
 
-/** Our colours, each under the name `--usual-…`, for `figure.css` to fall back on. */
+/** Defines our colors under `--usual-…` names, for `figure.css` to fall back on. */
 function palette(): string {
   const [light, dark] = [coloursOf('light'), coloursOf('dark')];
   const names = Object.keys(light).filter((name) => name.startsWith('--') && name in dark);
@@ -19,7 +19,9 @@ function palette(): string {
   }`;
 }
 
-/** `color-mix` with an unset property is invalid, so our default colour applies unless the host sets the term's. */
+/**
+ * `color-mix` with an unset property is invalid, so our default color applies unless the host sets one for the term.
+ */
 const termColours = (term: string) => `
   --own-${term}-fill: color-mix(in srgb, var(--raft-term-${term}) 16%, var(--surface));
   --own-${term}-full: color-mix(in srgb, var(--raft-term-${term}) 45%, var(--surface));
@@ -32,10 +34,12 @@ const termColours = (term: string) => `
 
 export const figureCss = (): string => `${STAGE_CSS}${palette()}${figure}`;
 
-/** A sheet works only in the document whose window has made it. */
+/** A constructed style sheet only works in the document whose window created it. */
 const sheets = new WeakMap<Document, CSSStyleSheet>();
 
-/** An empty shadow root with the styles. Strict policies allow a constructed sheet, and no `<style>`. */
+/**
+ * Returns an empty shadow root with the styles. It uses a constructed sheet, because strict policies block `<style>`.
+ */
 export function figureRootOf(host: HTMLElement): ShadowRoot {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
   if (root.adoptedStyleSheets.length > 0) return root;
@@ -46,7 +50,7 @@ export function figureRootOf(host: HTMLElement): ShadowRoot {
     sheet.replaceSync(figureCss());
     sheets.set(page, sheet);
   }
-  // A server may have rendered a still into it.
+  // Remove any picture that was rendered on the server.
   root.replaceChildren();
   root.adoptedStyleSheets = [sheet];
   tolerateTranslation(root);

@@ -11,9 +11,9 @@ import { asWord, type ToldSituation, withWord } from '../steps/narration/told-si
 import { holds } from '../steps/narration/writes';
 
 /**
- * The sentence under a live cluster.
+ * The caption under a live cluster.
  *
- * @param jumps the reader sees only the outcome of each action
+ * @param jumps whether the reader sees only the outcome of each action
  */
 export function narrate({ trace, view }: StageMoment, frame: Frame, texts: FigureWords, jumps = false): ToldSituation {
   const situation = situationWithoutEventsAt(trace, frame, jumps);
@@ -27,7 +27,7 @@ export function narrate({ trace, view }: StageMoment, frame: Frame, texts: Figur
 
 const lastWriteIn = ({ command }: Log) => (command.type === 'client' ? formatOperation(command.operation) : null);
 
-/** The point of the two-leader demo, once the reader has written to both sides. */
+/** Contrasts the committed write with the stuck one, once the reader has written to the leaders on both sides. */
 function contrastOfWrites(frame: Frame, texts: FigureWords, inWords: boolean): string | null {
   const able = ableLeaderOf(frame);
   const stranded = leadersOf(frame).find((one) => !reachesMajority(frame, one));

@@ -1,4 +1,4 @@
-/** On paper a figure is all its steps with their sentences, dark on light. */
+/** Prints a figure as all of its steps with their captions, in dark ink on a light background. */
 
 import type { StageTexts } from '../picture/stage/stage-types';
 import type { TextStep } from '../steps/scenario-steps';
@@ -6,16 +6,16 @@ import { drawEachStill } from './draw-stills';
 import { stillOfFigure, wordsOf } from './figure-content';
 import { figureRootOf } from './figure-styles';
 
-/** Width by height of what a slide leaves below its heading. */
+/** The aspect ratio of the space below a slide's heading. */
 const SLIDE_ASPECT = 2;
 
-/** As many columns as make the pictures on a slide largest. `picture`: width by height of one. */
+/** The number of columns that makes the pictures on a slide largest. `picture` is the aspect ratio of one picture. */
 function columnsFor(count: number, picture: number): number {
   const widthWith = (columns: number) => Math.min(SLIDE_ASPECT / columns, picture / Math.ceil(count / columns));
   return Array.from({ length: count }, (_, i) => i + 1).reduce((a, b) => (widthWith(b) > widthWith(a) ? b : a));
 }
 
-/** Draws steps into a box. It does without React, which need not have rendered by the time the browser prints. */
+/** Draws steps into a box. It doesn't use React, which may not have rendered by the time the browser prints. */
 export function drawSheet(box: HTMLElement, shown: readonly TextStep[], all: readonly TextStep[], texts: StageTexts) {
   const drawings = drawEachStill(
     shown.map((step) => stillOfFigure(step, all, texts)),
@@ -34,7 +34,7 @@ export function drawSheet(box: HTMLElement, shown: readonly TextStep[], all: rea
   );
 }
 
-/** More steps than these cannot be read on one slide. */
+/** With more steps than this, one slide is unreadable. */
 const MOST_ON_A_SLIDE = 4;
 
 /** The steps for a slide that is printed on one page: its first question if it has one, or else the last few. */
@@ -57,7 +57,7 @@ function stillCopyOf(slide: Element): Element {
   return copy;
 }
 
-/** Marp prints each slide once. So while it prints, a copy of the slide stands before it for each step but the last. */
+/** Marp prints each slide only once, so during printing this inserts a copy of the slide for each step but the last. */
 export function printPageForEachStep(host: Element, steps: readonly TextStep[], draw: (step: TextStep) => void): void {
   const slide = host.closest('svg[data-marpit-svg]');
   if (slide === null) return;
@@ -71,8 +71,8 @@ export function printPageForEachStep(host: Element, steps: readonly TextStep[], 
 }
 
 /**
- * Calls `fill` when a page is about to be printed, and `empty` afterwards. Returns a function that ends it.
- * `hasPages` is false where a tool only takes pictures of the page in its styles for print.
+ * Calls `fill` before a page is printed and `empty` afterward. Returns a function that stops listening. `hasPages` is
+ * false if a tool is only taking screenshots of the page with its print styles.
  */
 export function whilePrinting(page: Window, fill: (hasPages: boolean) => void, empty: () => void): () => void {
   const paper = page.matchMedia('print');

@@ -1,9 +1,14 @@
-/** Lets the text around figures choose their steps: `data-raft-step` when pressed, `data-raft-scroll` when reached. */
+/**
+ * Lets the text around a figure choose its step: `data-raft-step` when clicked, and `data-raft-scroll` when scrolled
+ * to.
+ */
 
 export interface DrivenFigure {
   readonly host: Element;
   readonly title: string | null;
-  /** @param isPressed the reader clicked: scroll the figure into view, and replay the step even if it is current */
+  /**
+   * @param isPressed whether the reader clicked, which scrolls to the figure and replays the step even if it's current
+   */
   play(step: string, isPressed: boolean): void;
 }
 
@@ -12,7 +17,7 @@ const listening = new Map<Document, () => void>();
 
 const figuresIn = (page: Document) => [...figures].filter(({ host }) => host.ownerDocument === page);
 
-/** Returns a function that takes the figure out again. */
+/** Registers a figure, and returns a function that unregisters it. */
 export function letProseDrive(figure: DrivenFigure): () => void {
   const page = figure.host.ownerDocument;
   figures.add(figure);
@@ -27,7 +32,10 @@ export function letProseDrive(figure: DrivenFigure): () => void {
 
 const precedes = (a: Node, b: Node) => (a.compareDocumentPosition(b) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0;
 
-/** The one that `data-raft-figure` names by id or title; else the last one before the text, or the first after it. */
+/**
+ * The figure that a piece of text controls. That's the one that `data-raft-figure` names by ID or title, or else the
+ * last one before the text, or else the first one after it.
+ */
 function figureOf(text: Element): DrivenFigure | undefined {
   const all = figuresIn(text.ownerDocument).sort((a, b) => (precedes(a.host, b.host) ? -1 : 1));
   const name = text.closest('[data-raft-figure]')?.getAttribute('data-raft-figure');
@@ -50,13 +58,13 @@ function press(event: MouseEvent | KeyboardEvent): void {
 
 const heightOf = (page: Document) => page.defaultView?.innerHeight ?? 0;
 
-/** A paragraph is reached at this part of the window: low enough to be read under a figure that sticks to the top. */
+/** A paragraph counts as reached this far down the window, which is low enough to read it under a sticky figure. */
 const READING_LINE = 0.7;
 
 /** The observed area is everything above that line, because fast scrolling can skip over a thin strip. */
 const READ = `1000000px 0px ${Math.round((READING_LINE - 1) * 100)}% 0px`;
 
-/** A figure shows the step of its last paragraph that was reached. Above the first one, it is at its start. */
+/** Moves each figure to the step of the last of its paragraphs that has been reached, or to its start if none has. */
 function scroll(page: Document, entries: readonly IntersectionObserverEntry[]): void {
   const reached = [...page.querySelectorAll('[data-raft-scroll]')].filter(
     (paragraph) => (paragraph.getClientRects()[0]?.top ?? Number.NaN) <= heightOf(page) * READING_LINE + 1,

@@ -1,4 +1,4 @@
-/** What the reader of a figure does, as one more step. */
+/** Turns a reader's action in a figure into an extra step. */
 import { continueRun, type ScenarioResult } from '../engine/scenario-text';
 import { MILLISECOND, type Microseconds, type Run, type ServerSummary, simulateRaftRun } from '../engine/sim';
 import type { TextStep } from '../steps/scenario-steps';
@@ -9,7 +9,7 @@ const HORIZON: Microseconds = 1000 * MILLISECOND;
 
 const VISIBLE: readonly (keyof ServerSummary)[] = ['role', 'currentTerm', 'log', 'commitIndex'];
 
-/** The instant of the last change that follows when timers run again. */
+/** The time at which the cluster settles, which is its last visible change after the timers start running again. */
 export function restOf(run: Run, from: Microseconds): Microseconds {
   let last = from;
   simulateRaftRun(run, from + HORIZON, ({ at, before, after }) => {
@@ -19,8 +19,8 @@ export function restOf(run: Run, from: Microseconds): Microseconds {
 }
 
 /**
- * A step without a sentence that carries out a line at an instant of another step's run, and ends when the cluster has
- * settled.
+ * Creates a step without a caption that runs one scenario line at `time` in another step's run. It ends when the
+ * cluster has settled.
  */
 export function stepAfterAction(
   { run: before, picture, scene, voice, number }: TextStep,

@@ -1,6 +1,7 @@
 /**
- * A figure on a slide of reveal.js, Marp or Slidev. Each step after the first is one of the deck's own fragments, an
- * empty element in the figure. So keys, clickers, swipes, addresses and the speaker's window all step it.
+ * Supports figures on reveal.js, Marp, and Slidev slides. Each step after the first is one of the deck's own fragments,
+ * which is an empty element in the figure. That way, keys, clickers, swipes, URLs, and the speaker window can all step
+ * it.
  */
 import type { FigurePlayer } from './figure-player';
 
@@ -8,12 +9,12 @@ const SLIDE = '.reveal .slides section, svg[data-marpit-svg] section, .marpit > 
 
 const REVEALED = '.visible, [data-bespoke-marp-fragment="active"], .slidev-vclick-target:not(.slidev-vclick-hidden)';
 
-/** Null in an article. */
+/** The slide that contains a figure, or null if the figure isn't on a slide. */
 export const slideOf = (host: Element): HTMLElement | null => host.closest(SLIDE);
 
 const fragmentsIn = (host: Element) => [...host.querySelectorAll('[data-raft-fragment]')];
 
-/** Slidev counts its fragments when it compiles a slide, so there the plugin for markdown-it writes them. */
+/** Adds a fragment for each step. Slidev counts fragments at compile time, so the markdown-it plugin writes those. */
 function addFragments(host: Element, count: number): void {
   const present = fragmentsIn(host);
   for (const fragment of present.slice(count)) fragment.remove();
@@ -25,10 +26,13 @@ function addFragments(host: Element, count: number): void {
   }
 }
 
-/** Fragments that a deck knows of. Marp looks for them only once, and a page without its script never does. */
+/**
+ * Matches fragments that a deck has registered. Marp only looks for them once, and a page without its script never
+ * does.
+ */
 const KNOWN = '.reveal .fragment, [data-bespoke-marp-fragment], .slidev-vclick-target';
 
-/** Calls `onDriven` once the deck has taken the steps over. Returns a function that ends it. */
+/** Lets the deck step the figure, and calls `onDriven` once it has taken over. Returns a cleanup function. */
 export function letDeckDrive(host: Element, player: FigurePlayer, onDriven: () => void): () => void {
   if (host.closest('.slidev-layout') === null) addFragments(host, player.steps.length - 1);
   const follow = () => {
@@ -43,21 +47,21 @@ export function letDeckDrive(host: Element, player: FigurePlayer, onDriven: () =
   return () => changes.disconnect();
 }
 
-/** reveal.js prints a page for each fragment, unless it is told to show them all at once. */
+/** Whether reveal.js prints a page for each fragment, as it does unless it's set to show them all at once. */
 export function hasPageForEachStep(host: Element): boolean {
   const fragments = fragmentsIn(host);
   const isAllAtOnce = fragments.every((fragment) => fragment.matches('.visible:not(.current-fragment)'));
   return host.closest('.pdf-page') !== null && !(isAllAtOnce && !slideOf(host)?.querySelector('.current-fragment'));
 }
 
-/** `slidev export` prints the page as it is on a screen. */
+/** Whether `slidev export` is printing the page, which it does with the screen styles. */
 export const isExportOfSlidev = (host: Element): boolean =>
   host.closest('.slidev-layout') !== null && /[?&]print=true\b/.test(host.ownerDocument.URL);
 
-/** The least height of a picture, in the slide's pixels. A slide that has less room overflows. */
+/** The minimum height of a picture, in the slide's pixels. A slide with less room overflows. */
 const LEAST_ROOM = 160;
 
-/** Shares the height that the rest of a slide leaves among its figures. */
+/** Divides the height that's left on a slide among its figures. */
 function shareRoom(slide: HTMLElement): void {
   const hosts = [...slide.querySelectorAll('*')].filter((host) => host.shadowRoot?.querySelector('.figure__stage'));
   const figures = hosts.flatMap((host) => host.shadowRoot?.querySelector<HTMLElement>('.figure') ?? []);
@@ -68,7 +72,7 @@ function shareRoom(slide: HTMLElement): void {
   };
   const style = getComputedStyle(slide);
   const scale = slide.getBoundingClientRect().width / slide.offsetWidth;
-  // A slide of reveal.js is only as high as its content.
+  // A reveal.js slide is only as tall as its content, so prefer the deck's slide height.
   const whole = Number.parseFloat(style.getPropertyValue('--slide-height')) || slide.clientHeight;
   const height = whole - Number.parseFloat(style.paddingTop) - Number.parseFloat(style.paddingBottom);
   const fits = () => {
@@ -85,14 +89,14 @@ function shareRoom(slide: HTMLElement): void {
     if (fits()) room += more;
   }
   give(room);
-  // reveal.js centres its slides again on this event.
+  // reveal.js centers its slides again on this event.
   if (before !== `${room}px`) slide.ownerDocument.defaultView?.dispatchEvent(new Event('resize'));
 }
 
-/** Keeps the figures of a slide as large as they can be. Returns a function that ends it. */
+/** Keeps a slide's figures as large as they can be. Returns a cleanup function. */
 export function fillSlide(slide: HTMLElement): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  // A size that changes inside the callback of a ResizeObserver is reported as an error of the page.
+  // Defer the work, because resizing inside a ResizeObserver's callback is reported as an error on the page.
   const sizes = new ResizeObserver(() => {
     clearTimeout(timer);
     timer = setTimeout(() => shareRoom(slide));

@@ -1,4 +1,4 @@
-/** The style sheets of the stage and the colours of the themes, as text: a figure is outside our page. */
+/** The stage's style sheets and the themes' colors as text, because a figure doesn't have our page's styles. */
 
 import marks from '../picture/marks/marks.css?inline';
 import symbols from '../picture/primitives/symbols.css?inline';
@@ -7,13 +7,13 @@ import tokens from '../ui/tokens.css?inline';
 
 export const STAGE_CSS = [symbols, marks, stage].join('\n');
 
-/** `name: value; …` as an object. */
+/** Parses `name: value; …` into an object. */
 export const declarationsIn = (block: string): Record<string, string> =>
   Object.fromEntries([...block.matchAll(/([\w-]+)\s*:\s*([^;]+)/g)].map(([, name, value]) => [name, value.trim()]));
 
 export const withoutComments = (css: string): string => css.replace(/\/\*[\s\S]*?\*\//g, '');
 
-/** The colours of a theme, by the names of their custom properties. */
+/** A theme's colors, by the names of their custom properties. */
 export function coloursOf(theme: 'light' | 'dark'): Readonly<Record<string, string>> {
   const block = new RegExp(`\\[data-theme="?${theme}"?\\][^{]*\\{([^}]*)`).exec(withoutComments(tokens))?.[1] ?? '';
   return Object.fromEntries(

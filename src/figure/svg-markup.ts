@@ -1,6 +1,6 @@
 /**
- * Marks as SVG text, without a browser. Their styles become attributes, because Inkscape, LaTeX and PowerPoint know
- * neither custom properties nor today's selectors.
+ * Renders marks as SVG text, without a browser. Styles become attributes, because Inkscape, LaTeX, and PowerPoint
+ * support neither custom properties nor modern selectors.
  */
 import { isValidElement, type ReactNode } from 'react';
 import { estimateTextWidth } from '../picture/primitives/geometry';
@@ -8,7 +8,7 @@ import { coloursOf, declarationsIn, STAGE_CSS, withoutComments } from './stage-s
 
 type Style = Readonly<Record<string, string>>;
 
-/** What a selector can ask about. */
+/** An element, reduced to what a selector can match. */
 interface Place {
   readonly tag: string;
   readonly classes: readonly string[];
@@ -16,12 +16,12 @@ interface Place {
 }
 
 interface Rule {
-  /** Compound selectors and `>`, the subject first. */
+  /** The selector's compound selectors and `>` combinators, from right to left. */
   readonly parts: readonly string[];
   readonly style: Style;
 }
 
-/** `a :is(b, c)` is `a b` and `a c`. */
+/** Expands `:is()`, so that `a :is(b, c)` becomes `a b` and `a c`. */
 function spelledOut(selector: string): string[] {
   const [, before, choices, after] = /^(.*?):is\(([^()]*)\)(.*)$/s.exec(selector) ?? [];
   if (choices === undefined) return [selector.trim()];
@@ -56,7 +56,7 @@ function matches([part, ...rest]: readonly string[], place: Place | null): boole
   return rest.length === 0;
 }
 
-/** Follows `var()` to a value, or to the name of one of the theme's colours. */
+/** Resolves `var()` to a value, or to the name of one of the theme's colors. */
 function resolved(value: string, variables: Style): string {
   const [, name, fallback] = /^var\((--[\w-]+)(?:,\s*(.*))?\)$/.exec(value) ?? [];
   if (name === undefined) return value;
@@ -68,7 +68,7 @@ export const escapeXml = (text: string): string =>
   text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`).replace(/[^\P{Cc}\n\t]|[\ufffe\uffff]/gu, '\ufffd');
 
 const PAINTED = /^(?:fill|stroke|opacity|paint-order|text-anchor|font-(?:size|weight|style))/;
-/** Preact adds `class` beside `className`. */
+/** Attributes that are left out of the file. They include `class`, which Preact adds beside `className`. */
 const PAGE_ONLY = /^(?:aria-|data-|role$|tabindex$|class$)/i;
 
 const attributeOf = (prop: string) => (prop === 'viewBox' ? prop : prop.replace(/[A-Z]/g, '-$&').toLowerCase());
@@ -80,19 +80,19 @@ const kebab = (props: object): Style =>
     ),
   );
 
-/** Fixes a text to the width that the layout has assumed, whatever font the viewer has. */
+/** Attributes that fix a text to the width that the layout assumed, whatever font the viewer has. */
 function lengthOf(words: ReactNode, style: Style): string {
   const size = Number.parseFloat(style['font-size']);
   if (typeof words !== 'string' || words.length < 4 || Number.isNaN(size)) return '';
   return ` textLength="${estimateTextWidth(words, size).toFixed(1)}" lengthAdjust="spacingAndGlyphs"`;
 }
 
-/** `auto` is light, and dark where the viewer asks for that. */
+/** `auto` is light unless the viewer prefers a dark theme. */
 export type DrawingTheme = 'auto' | 'light' | 'dark';
 
 let rules: readonly Rule[] | undefined;
 
-/** The content of an `<svg>` of these classes. Its components must be functions of their props, without hooks. */
+/** Renders the content of an `<svg>` that has these classes. Its components must be plain functions without hooks. */
 export function svgMarkup(content: ReactNode, classes: readonly string[], theme: DrawingTheme): string {
   rules ??= rulesOf(STAGE_CSS);
   const colours = coloursOf(theme === 'dark' ? 'dark' : 'light');

@@ -1,12 +1,12 @@
 import { type CSSProperties, type RefObject, useEffect, useState } from 'react';
 
-/** The element and those around it, across shadow roots. */
+/** An element and its ancestors, across shadow roots. */
 function* outwardsFrom(start: Element): Generator<Element> {
   for (let at: Element | undefined = start; at; at = at.parentElement ?? (at.getRootNode() as ShadowRoot).host)
     yield at;
 }
 
-/** Red, green, blue and alpha from 0 to 255, in whatever notation the colour is written. */
+/** A color's red, green, blue, and alpha values from 0 to 255, whatever notation it's written in. */
 function channelsOf(colour: string): ArrayLike<number> {
   const written = /^rgba?\((.*)\)/.exec(colour)?.[1].split(',').map(Number);
   if (written) return [...written.slice(0, 3), 255 * (written[3] ?? 1)];
@@ -27,7 +27,7 @@ function pageColoursAt(element: Element): CSSProperties {
   const backgrounds = [...outwardsFrom(element)].map((at) => getComputedStyle(at).backgroundColor);
   const background = backgrounds.find((colour) => channelsOf(colour)[3] > 200);
   const text = lightnessOf(getComputedStyle(element).color);
-  // An image or a gradient may cover the background colour. So it counts only if it contrasts with the text.
+  // An image or a gradient may cover the background color, so that only counts if it contrasts with the text.
   const isBehindText = background !== undefined && Math.abs(lightnessOf(background) - text) > 60;
   const isDark = text > (isBehindText ? lightnessOf(background) : 128);
   return {
@@ -36,7 +36,7 @@ function pageColoursAt(element: Element): CSSProperties {
   } as CSSProperties;
 }
 
-/** Whether the page around an element is light or dark, and the colour behind it, as styles. Kept up to date. */
+/** Tracks whether the page around an element is light or dark, and the color behind it. Returns both as styles. */
 export function usePageColours(ref: RefObject<Element | null>): CSSProperties | undefined {
   const [colours, setColours] = useState<CSSProperties>();
   useEffect(() => {
