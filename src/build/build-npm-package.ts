@@ -1,6 +1,6 @@
 /**
- * Builds the npm package: `lib/` has the modules, their types, and the command. Everything is bundled, so it has no
- * dependencies.
+ * Builds the npm package. `lib/` gets the modules, their types, and the CLI. Everything is bundled, so the package has
+ * no dependencies.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -35,7 +35,7 @@ const TREESHAKE = {
   moduleSideEffects: [{ external: true, sideEffects: false }],
 };
 
-/** @param peers what is not bundled */
+/** @param peers matches the imports to leave unbundled */
 async function buildLibrary(entry: Record<string, string>, format: 'es' | 'cjs', peers?: RegExp) {
   const ending = format === 'es' ? 'js' : 'cjs';
   const chunkFileNames = `parts/${Object.keys(entry)[0]}-[name].${ending}`;
@@ -88,17 +88,17 @@ export async function main(): Promise<number> {
   return 0;
 }
 
-/** Peer dependencies of the components. `draw` works without them, so it has its own copy of React's elements. */
+/** The components' peer dependencies. `draw` must work without them, so it bundles its own copy of React's elements. */
 const REACT = /^react(-dom)?(\/|$)/;
 
-/** What the embed's component and element need, so that it does not end up in the figure's file. */
+/** A chunk for the code that the embed's component and element need, which keeps it out of the figure's file. */
 const EMBED_GROUP = {
   name: 'embed',
   test: /\/src\/embed\/(protocol|element)\/(?!npm-)/,
   priority: 4,
 };
 
-/** A file of its own, which bundlers leave out of apps without figures. */
+/** The figure gets its own file, so that bundlers can leave it out of apps that have no figures. */
 const FIGURE_GROUP = { name: 'figure', test: /\/src\/embed\/react\/Figure\.tsx$/ };
 
 /**
@@ -142,7 +142,7 @@ function writeTypes(): void {
   }
 }
 
-/** Copies the types of a module and its imports. Node needs complete file names. */
+/** Copies the type declarations of a module and its imports, completing the import paths as Node requires. */
 function copyTypes(made: string, entry: string): void {
   const reached = new Set([entry]);
   for (const path of reached) {

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { OLDEST_SUPPORTED_BROWSERS } from '../i18n/oldest-browser-versions.ts';
 
-/** The public address of the page, if the build knows it. QR codes use it when the page is opened as a file. */
+/** The site's public URL, if the build knows it. QR codes use it when the page is opened as a file. */
 export const SITE_URL_DEFINE = { 'import.meta.env.RAFTARIUM_SITE': JSON.stringify(process.env.RAFTARIUM_SITE ?? '') };
 
 /** The browsers that bundles support. */
@@ -12,7 +12,7 @@ export const BROWSER_TARGETS = Object.entries({
   ios: OLDEST_SUPPORTED_BROWSERS.safari,
 }).map(([name, version]) => `${name}${version}`);
 
-/** The folders of languages in `src/i18n`. */
+/** The language folders in `src/i18n`. */
 export const LANGUAGE_FOLDERS = readdirSync('src/i18n', { withFileTypes: true }).flatMap((entry) =>
   entry.isDirectory() ? entry.name : [],
 );

@@ -6,7 +6,7 @@ const QUERY = /\?raw&compiled$/;
 type Compiler = typeof import('../content/tours/compile-tour');
 let compiler: Promise<{ module: Compiler }> | undefined;
 
-/** Compiles the tours, so that a reader's phone neither loads the compiler nor runs it. */
+/** Compiles the tours at build time, so that a reader's phone neither loads the compiler nor runs it. */
 export const compiledToursPlugin = (): Plugin => ({
   name: 'raftarium:compiled-tours',
   apply: 'build',

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
 import { cspMetaTag, embedCsp } from '../embed/frame/loader/content-security-policy.ts';
 
-/** React and the widgets set inline styles. */
+/** The site's policy allows inline styles, because React and the widgets set them. */
 const PAGE = [
   "default-src 'self'",
   "style-src 'self' 'unsafe-inline'",
@@ -21,7 +21,7 @@ export const LINK_PREVIEW_CSP = ["default-src 'none'", "script-src 'self'", "img
 /** The static question pages have a style sheet and a picture. */
 export const STATIC_PAGE_CSP = ["default-src 'none'", "style-src 'self'", "img-src 'self'", "base-uri 'none'"];
 
-/** Figures need nothing but their script. */
+/** The policy for the sample blog post, whose figures need nothing but their script. */
 export const ARTICLE_CSP = [...STATIC_PAGE_CSP, "script-src 'self'"];
 
 const hashesOf = (scripts: readonly string[]): string =>
@@ -57,10 +57,10 @@ export const withCspMeta = (page: string, policy: readonly string[]): string =>
   insertAfter(/<meta charset="utf-8" \/>/, cspMetaTag(policy), page);
 
 /**
- * Builds `embed.html`. The preload links come before the policy, because browsers do not scan past a policy for files
- * to load early. `embed-start.js` runs the first preloaded script. In a sandboxed frame or from `file://` it also
- * writes its own policy, and comments out this one up to the empty comment. Its query changes with each build, so that
- * it is never taken from the cache of an older build.
+ * Builds `embed.html`. The preload links come before the policy, because browsers don't scan past a policy for files to
+ * load early. `embed-start.js` runs the first preloaded script. In a sandboxed frame or from `file://`, it also writes
+ * its own policy and comments out this one, up to the empty comment. Its query string changes with each build, so that
+ * a copy from an older build is never taken from the cache.
  */
 export const embedPageWithCsp = (source: string, scripts: readonly string[], sheets: readonly string[]): string => {
   const preload = [

@@ -11,10 +11,10 @@ import { embedPageWithCsp } from './content-security-policy.ts';
 import { licences } from './licences.ts';
 import { cachedUntilEdit, serveGenerated } from './serve-generated.ts';
 
-/** Runs first in `embed.html`. */
+/** The script that runs first in `embed.html`. */
 export const EMBED_BOOTSTRAP_FILE = 'embed-start.js';
 
-/** Replaced when the embeds have been prerendered. */
+/** A placeholder that's replaced once the embeds have been prerendered. */
 const NOT_PRERENDERED = 'const PRERENDERED = null;';
 
 export function inlinePrerenderedEmbeds(start: string, embeds: PrerenderedEmbeds): string {
@@ -29,7 +29,7 @@ const SCRIPTS: Readonly<Record<string, string>> = {
   'old-browser.js': 'src/embed/frame/loader/old-browser-warning.ts',
 };
 
-/** These must also run in old browsers, to show a message there. */
+/** These scripts must also run in old browsers, to show a message there. */
 const FOR_OLD_BROWSERS = [EMBED_BOOTSTRAP_FILE, 'old-browser.js'];
 
 export async function buildEmbedScript(name: string): Promise<string> {
@@ -81,7 +81,7 @@ function dependenciesOf(chunk: Rolldown.OutputChunk, chunks: readonly Rolldown.O
   return [...files];
 }
 
-/** Embeds load no fonts. */
+/** Removes the `@font-face` rules that would download a font, because embeds load none. */
 const withoutFonts = (styles: string) => styles.replaceAll(/@font-face\s*\{[^}]*url\([^}]*\}/g, '');
 
 /** `embed.html`, its chunks, and the list of those chunks. */

@@ -2,7 +2,7 @@
 import { escapeHtml } from '../engine/share/text-encoding';
 import { LANGUAGES, type Language, languageInfo, languageSuffix } from '../i18n';
 
-/** A file of the build. */
+/** A file that the build writes. */
 export interface BuildOutputFile {
   readonly path: string;
   readonly text: string;
@@ -11,13 +11,13 @@ export interface BuildOutputFile {
 /** The size of the pictures in `preview`. */
 export const PREVIEW_IMAGE_SIZE = { width: 800, height: 420 };
 
-/** Links to the same page in every language. Search engines want whole addresses. */
+/** Links to the same page in every language. Search engines want absolute URLs. */
 export const hreflangLinks = (root: string | null, pathIn: (language: Language) => string): string[] =>
   LANGUAGES.map(
     (one) => `<link rel="alternate" hreflang="${one}" href="${escapeHtml((root ?? '../') + pathIn(one))}" />`,
   );
 
-/** The first page in a language, from the site's folder. */
+/** The path of a language's home page, relative to the site's root. */
 export const homeOf = (language: Language) =>
   languageSuffix(language) === '' ? '' : `index${languageSuffix(language)}.html`;
 
@@ -28,7 +28,7 @@ interface Card {
   readonly language: Language;
   readonly title: string;
   readonly about: string;
-  /** From the site's folder. */
+  /** The picture's path, relative to the site's root. */
   readonly picture: string;
   /** What the picture shows. */
   readonly alt: string;
@@ -63,5 +63,5 @@ export function socialCardTags({ type, language, title, about, picture, alt }: C
   ];
 }
 
-/** The page's canonical address, without the query or hash that a shared link may add. */
+/** The tag for the page's canonical URL, without the query or hash that a shared link may add. */
 export const canonicalLink = (address: string): string => `<meta property="og:url" content="${escapeHtml(address)}" />`;

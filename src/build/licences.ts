@@ -1,4 +1,4 @@
-/** The notices that go with every copy of the site, the embed and the package. */
+/** The license notices that go with every copy of the site, the embed, and the package. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -22,7 +22,7 @@ const BUNDLED = [
   'zustand',
 ];
 
-/** Our licence, and those of these libraries, of their dependencies, and of the fonts. Each names its source. */
+/** Our license, and those of the bundled libraries, their dependencies, and the fonts. Each names its source. */
 export function licences(): string {
   const namesOf = new Map([
     [readFileSync('LICENSE', 'utf8').trim(), ['Raftarium']],

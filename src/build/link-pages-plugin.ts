@@ -3,10 +3,11 @@ import { dirname, join } from 'node:path';
 import { type Plugin, runnerImport } from 'vite';
 
 /**
- * Writes the small pages that links to chapters, scenarios and questions point at, and the first page in each language.
+ * Writes the small pages that shared links to chapters, scenarios, and questions point to, and the home page in each
+ * language.
  *
- * @param site the address of the site. With it, the pages have link previews: pictures, oEmbed and a sitemap.
- * @param deepLinks false: only the first page
+ * @param site the site's URL. With it, the pages get preview images, oEmbed, and a sitemap.
+ * @param deepLinks if false, only the home pages are written
  */
 export const linkPagesPlugin = ({
   site,

@@ -99,7 +99,7 @@ test('a page describes its subject in its language and links to it', () => {
   expect(found('c/tour.zh.html')).toContain('<a href="../index.zh.html#story=tour">');
   expect(found('s/two-leaders.zh.html')).toContain('<a href="../index.zh.html#scenario=two-leaders">');
   expect(found('c/leader-election.html')).toContain('<a href="../#story=leader-election">');
-  // The general picture replaces a missing one.
+  // A scenario without its own preview image gets the site's default.
   expect(found('s/replication.html')).toContain(`content="${site}/preview/c-leader-election.jpg"`);
 });
 
@@ -114,7 +114,7 @@ test('the oEmbed file exists and contains a frame', () => {
     height: 480,
   });
   expect(answer.html).toContain(`<iframe src="${site}/embed.html#scenario=two-leaders"`);
-  // Embeds show one cluster.
+  // A chapter that shows several clusters can't be embedded, so it has no oEmbed link.
   expect(found('c/same-trouble.html')).toContain('og:image');
   expect(found('c/same-trouble.html')).not.toContain('oembed');
 });

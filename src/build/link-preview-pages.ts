@@ -47,8 +47,8 @@ interface Subject {
 const FRAME = { width: 720, height: 480 };
 
 /**
- * @param site the address of the site. If null, there are no pictures and no oEmbed, which need absolute addresses.
- * @param pictures the names of the existing pictures, without extension
+ * @param site the site's URL. If it's null, there are no images and no oEmbed, which need absolute URLs.
+ * @param pictures the names of the existing images, without their extensions
  */
 export function linkPreviewPages(site: string | null, pictures: ReadonlySet<string>): BuildOutputFile[] {
   const root = rootOf(site);

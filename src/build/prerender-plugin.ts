@@ -10,7 +10,7 @@ import { EMBED_BOOTSTRAP_FILE, inlinePrerenderedEmbeds } from './embed-plugin.ts
 import type { PrerenderedPages } from './prerender-child-process.ts';
 import { runRenderer } from './run-renderer.ts';
 
-/** @param deepLinks also every listed chapter, question and scenario, which takes minutes */
+/** @param deepLinks whether to also prerender every listed chapter, question, and scenario, which takes minutes */
 export const prerenderPlugin = ({ deepLinks }: { readonly deepLinks: boolean }): Plugin => ({
   name: 'raftarium:prerender',
   apply: 'build',
@@ -35,7 +35,7 @@ export const prerenderPlugin = ({ deepLinks }: { readonly deepLinks: boolean }):
   },
 });
 
-/** Every page needs these, but Vite does not preload them, because `src/main.tsx` imports them dynamically. */
+/** The chunks that every page needs. Vite doesn't preload them, because `src/main.tsx` imports them dynamically. */
 function appChunks(bundle: Rolldown.OutputBundle): string[] {
   const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
   const app = chunks.find(({ name }) => name === 'app');
@@ -47,7 +47,7 @@ function appChunks(bundle: Rolldown.OutputBundle): string[] {
 const renderIn = (languageFolder: string, deepLinks: boolean) =>
   runRenderer<PrerenderedPages>('src/build/prerender-child-process.ts', languageFolder, deepLinks ? 'deep-links' : '');
 
-/** The first page goes into `index.html`, each other one into a file. */
+/** Inlines the home page in `index.html`, and writes each of the other pages to its own file. */
 async function writePages(dir: string, pages: PrerenderedPages['pages']): Promise<void> {
   const home = pages.filter(({ address }) => address === '#home');
   const others = pages.filter((page) => !home.includes(page));
@@ -59,7 +59,7 @@ async function writePages(dir: string, pages: PrerenderedPages['pages']): Promis
   const addresses = new Set(others.map(({ address }) => address));
   const code = await bundleScript('src/site/shell/show-prerendered.ts');
   const script = `const PRERENDERED = ${JSON.stringify([...addresses])};\n${code}`;
-  // Script elements, so that the browser parses only the variant that it shows.
+  // Store the variants in script elements, so that the browser only parses the one that it shows.
   const templates = home.map(
     ({ language, form, html }) => `<script type="text/html" lang="${language}" data-form="${form}">${html}</script>`,
   );
@@ -72,7 +72,9 @@ async function writePages(dir: string, pages: PrerenderedPages['pages']): Promis
   writeFileSync(file, withCspMeta(html, pagePolicy([script])));
 }
 
-/** The disabled link is for hosts that forbid inline styles: `src/main.tsx` then enables it. */
+/**
+ * Inlines a style sheet. The disabled link is a fallback that `src/main.tsx` enables if the host forbids inline styles.
+ */
 function inlineStyles(dir: string, path: string): string {
   const styles = readFileSync(join(dir, path), 'utf8').replaceAll('url(./', `url(./${dirname(path)}/`);
   return `<style>${styles.trim()}</style>\n    <link rel="stylesheet" disabled href="./${path}" />`;

@@ -1,4 +1,4 @@
-/** Renders the page with the React components that readers get, and simplifies the result. */
+/** Renders a page with the same React components that readers get, and simplifies the result. */
 import { act, createElement } from 'react';
 import { createRoot } from 'react-dom/client';
 import { startEmbed } from '../embed/frame/start-embed';
@@ -22,7 +22,7 @@ function setSizes({ width, height }: Size): void {
 
 const frames = new Set<number>();
 
-/** Animation frames with a timestamp of 0: nothing moves, but pending seeks complete. */
+/** Installs animation frames with a timestamp of 0, so that nothing moves but pending seeks complete. */
 function runFrames(): void {
   globalThis.requestAnimationFrame = (draw) => {
     const id = Number(setTimeout(draw, 0, 0));
@@ -32,13 +32,13 @@ function runFrames(): void {
   globalThis.cancelAnimationFrame = clearTimeout;
 }
 
-/** Otherwise the clusters of unmounted pages would keep running and change the URL. */
+/** Cancels pending frames, or the clusters of unmounted pages would keep running and change the URL. */
 function endFrames(): void {
   for (const id of frames) clearTimeout(id);
   frames.clear();
 }
 
-/** Sets the address and blocks later changes, or the page would react to its own `replaceState`. */
+/** Sets the URL and blocks later changes, or the page would react to its own `replaceState`. */
 function setAddress(address: string): void {
   History.prototype.replaceState.call(window.history, null, '', address);
   window.history.replaceState = () => undefined;
@@ -50,7 +50,7 @@ function emptyRoot(): HTMLElement {
   return root;
 }
 
-/** The simplified HTML of what is in an element, as soon as it no longer changes. */
+/** Waits until an element stops changing, and returns a simplified copy of it. */
 async function settled(root: HTMLElement): Promise<HTMLElement> {
   for (let before = ''; ; ) {
     await act(() => new Promise((done) => setTimeout(done, SETTLE_MS)));
@@ -67,7 +67,7 @@ async function settled(root: HTMLElement): Promise<HTMLElement> {
 const written = (drawn: HTMLElement): string =>
   drawn.innerHTML.replace(/\d+\.\d{2,}/g, (number) => String(Math.round(Number(number) * 10) / 10));
 
-/** The HTML of the page at this address. */
+/** Prerenders the page for a URL hash. */
 export async function prerenderPageHtml(hash: string, language: string, stage: Size): Promise<string> {
   setSizes(stage);
   runFrames();
@@ -82,9 +82,9 @@ export async function prerenderPageHtml(hash: string, language: string, stage: S
 }
 
 /**
- * The HTML of an embed with a new cluster. Its policy forbids styles in the HTML, so they are in `data-style`.
+ * Prerenders an embed with a new cluster. Its policy forbids inline styles, so they're moved to `data-style`.
  *
- * @param options as in the address of an embed
+ * @param options the embed's query string
  */
 export async function prerenderEmbedHtml(options: string, stage: Size): Promise<string> {
   setSizes(stage);
@@ -100,7 +100,7 @@ export async function prerenderEmbedHtml(options: string, stage: Size): Promise<
   return written(drawn);
 }
 
-/** What cannot be seen, needs a script, or is below the first screen. */
+/** Matches the elements that are invisible, need a script, or are below the first screen. */
 const REMOVED_SELECTORS = [
   '.unseen, .skip, .newer, .probe, canvas, .stage-elsewhere, .hit, .arcs, g:empty, [display=none], [visibility=hidden]',
   '.client, .question__more, .embed__logs > *, .embed__track *',
@@ -132,7 +132,7 @@ const UNUSED_ATTRIBUTES = [
 
 function simplify(drawn: HTMLElement): void {
   for (const element of drawn.querySelectorAll(REMOVED_SELECTORS)) element.remove();
-  // Shapes refer to these by their id.
+  // Skip clip paths, because shapes refer to them by ID.
   for (const element of drawn.querySelectorAll(':not(clipPath)')) {
     for (const name of UNUSED_ATTRIBUTES) element.removeAttribute(name);
   }

@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { extname } from 'node:path';
 import type { ViteDevServer } from 'vite';
 
-/** Undefined if there's no such file. */
+/** A generated file's content, or undefined if there's no such file. */
 type Content = string | Uint8Array | undefined;
 
 const CONTENT_TYPES: Readonly<Record<string, string>> = { '.js': 'text/javascript', '.html': 'text/html' };
@@ -19,7 +19,7 @@ export function cachedUntilEdit<Result>(server: ViteDevServer, generate: (name: 
   };
 }
 
-/** Returns a function that generates a file before it's requested. */
+/** Serves generated files whose names match. Returns a function that generates one ahead of its first request. */
 export function serveGenerated(
   server: ViteDevServer,
   matches: (name: string, request: IncomingMessage) => boolean,

@@ -5,7 +5,7 @@ import type { Plugin } from 'vite';
 import { bundleScript } from './bundle-script.ts';
 import { insertAfter } from './content-security-policy.ts';
 
-/** Not cached: files for other sites, downloads, and installation. */
+/** Matches the files that aren't cached, which are for other sites, downloads, or installation. */
 const NOT_CACHED =
   /^\.vite\/|^(?:book-)?sw\.js$|^raftarium\.html$|^(?:old-browser|redirect|figure)\.js$|^article\.|^(?:[cqs]|first|oembed|preview)\/|^(?:pages\.css|sitemap\.xml)$|\.png$|\.map$/;
 

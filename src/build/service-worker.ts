@@ -71,7 +71,8 @@ async function install(): Promise<void> {
     await Promise.all(Array.from({ length: CONCURRENT_FETCHES }, () => keepEach(cache, rest)));
     await remember({ older, pages: [] });
   } catch (error) {
-    // Keep the cache if it was already complete, as after a rollback, or if only the network failed.
+    // Only delete the cache if the host has a different build and the cache wasn't already complete, as it is after a
+    // rollback.
     if (error instanceof NotOfBuild && !isWhole) await caches.delete(NAME);
     throw error;
   }
@@ -165,7 +166,7 @@ const isArticle = (file: string) => file.startsWith(addressOf('book.'));
 
 const NETWORK_TIMEOUT_MS = 3000;
 
-/** Undefined if the host is unreachable, failing, or too slow. */
+/** Fetches a file from the network. Resolves to undefined if the host is unreachable, failing, or too slow. */
 async function fetchLatest(request: Request): Promise<Response | undefined> {
   const fetching = fetch(request, { cache: 'no-cache' }).catch(() => undefined);
   const response = await Promise.race([fetching, wait(NETWORK_TIMEOUT_MS)]);

@@ -27,7 +27,7 @@ function inlineWorkers(): Plugin {
   };
 }
 
-/** The fonts are data URLs in the style sheet. */
+/** Removes the font preloads, because the fonts are data URLs in the style sheet. */
 const withoutFontPreloads: Plugin = {
   name: 'raftarium:without-font-preloads',
   transformIndexHtml: { order: 'pre', handler: (html) => html.replace(/\s*<link rel="preload"[^>]*>/g, '') },
@@ -104,7 +104,7 @@ export function inlineIntoSingleFile(parts: readonly BundledFile[], first: strin
       /\s*<link (?:vite-ignore )?rel="(?:stylesheet|manifest|apple-touch-icon|modulepreload|alternate)"[^>]*>/g,
       '',
     )
-    // Other pages are not in the file.
+    // Remove the links to other pages, which aren't in the file.
     .replace(/\s*<p><a href="\.\/[^>]*>[^<]*<\/a><\/p>/g, '')
     .replace(
       '</head>',

@@ -19,7 +19,7 @@ import {
 
 const QUESTIONS = FAQ_TOPICS.flatMap(({ questions }) => questions);
 
-/** Top-level await: Vite closes its module runner after the import, so later dynamic imports fail. */
+/** Uses top-level await, because dynamic imports fail once Vite has loaded this file and closed its module runner. */
 const TEXTS_BY_LANGUAGE = await Promise.all(
   LANGUAGES.map(async (language) => ({
     language,
@@ -39,7 +39,7 @@ type Texts = (typeof TEXTS_BY_LANGUAGE)[number];
 
 const pathOf = (id: string, language: Language) => `q/${id}${languageSuffix(language)}.html`;
 
-/** @param root the address of the site with a slash at its end, or null */
+/** @param root the site's URL with a trailing slash, or null if the build doesn't know it */
 export function staticFaqPages(root: string | null, pictures: ReadonlySet<string>): BuildOutputFile[] {
   return TEXTS_BY_LANGUAGE.flatMap((texts) => [
     { path: pathOf('index', texts.language), text: listOf(texts, root) },
@@ -50,7 +50,7 @@ export function staticFaqPages(root: string | null, pictures: ReadonlySet<string
   ]);
 }
 
-/** The picture of the question, or of what it shows. */
+/** The question's preview image, falling back to that of its scenario or chapter, and then to the site's default. */
 function pictureOf({ id, at }: FaqQuestion, pictures: ReadonlySet<string>): string {
   const name = [`q-${id}`, 'scenario' in at ? `s-${at.scenario}` : `c-${at.chapter}`].find((one) => pictures.has(one));
   return `preview/${name ?? 'c-leader-election'}.jpg`;

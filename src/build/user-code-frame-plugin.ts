@@ -1,6 +1,6 @@
 /**
- * Builds the sandboxed iframe that runs user code. It has no origin, hence no storage; its CSP forbids the network; and
- * the code runs in a worker, so that it can be terminated.
+ * Builds the sandboxed iframe that runs user code. It has no origin and therefore no storage, its CSP blocks the
+ * network, and the code runs in a worker so that it can be terminated.
  *
  * A sandboxed iframe with `src` bypasses the service worker, and one with `srcdoc` inherits the surrounding CSP, which
  * forbids `eval`. So `own-code.html` sits between the page and the iframe.
