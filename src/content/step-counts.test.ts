@@ -10,7 +10,7 @@ import { TOURS } from './tours/catalogue';
 
 const HEAD = `// Written by \`npm run golden -- step-counts\`. Do not edit.
 
-/** The length of each tour and chapter, to tell whether a reader has finished it. */
+/** The number of steps in each tour and chapter, used to tell whether a reader has finished it. */
 export const STEP_COUNTS: Readonly<Record<string, { readonly steps: number }>> = {`;
 
 const lineOf = (id: string, counts: string) => `  ${id.includes('-') ? `'${id}'` : id}: { ${counts} },`;
@@ -30,7 +30,7 @@ test('the counts of steps are those of the tours and chapters', async () => {
 
 const IDS_HEAD = `// Written by \`npm run golden -- step-counts\`. Do not edit.
 
-/** The steps that a lesson's line \`chapter\` can lead to, with spaces between them. */
+/** The space-separated IDs of the steps that a lesson's \`chapter\` line can link to, for each tour and chapter. */
 export const STEP_IDS: Readonly<Record<string, string>> = Object.fromEntries([`;
 
 test('the ids of steps are those of the tours and chapters', async () => {
@@ -50,17 +50,17 @@ test('the ids of steps are those of the tours and chapters', async () => {
 
 const OUTLINE_HEAD = `// Written by \`npm run golden -- step-counts\`. Do not edit.
 
-/** A part of a tour, for pages that do not load the tours. */
+/** A summary of one part of a tour, for pages that don't load the tours themselves. */
 export interface OutlinedPart {
-  /** As \`TOUR/STEP\`, with its first step. */
+  /** The part's key, as \`TOUR/STEP\`, where \`STEP\` is the ID of its first step. */
   readonly key: string;
   readonly tour: string;
-  /** By the folder of each language. */
+  /** The part's title in each language, keyed by the language's folder in \`src/i18n\`. */
   readonly titles: Readonly<Record<string, string>>;
   readonly steps: readonly string[];
-  /** The steps at which the reader decides. */
+  /** The IDs of the steps that ask the reader to make a decision. */
   readonly turns: readonly string[];
-  /** The length of its English captions and questions, without the asides. */
+  /** The number of words in the part's English captions and questions, not counting its optional steps. */
   readonly words: number;
 }
 

@@ -1,6 +1,6 @@
 // Written by `npm run golden -- step-counts`. Do not edit.
 
-/** The length of each tour and chapter, to tell whether a reader has finished it. */
+/** The number of steps in each tour and chapter, used to tell whether a reader has finished it. */
 export const STEP_COUNTS: Readonly<Record<string, { readonly steps: number }>> = {
   tour: { steps: 75 },
   'tour-2': { steps: 126 },

@@ -1,6 +1,6 @@
 // Written by `npm run golden -- step-counts`. Do not edit.
 
-/** The steps that a lesson's line `chapter` can lead to, with spaces between them. */
+/** The space-separated IDs of the steps that a lesson's `chapter` line can link to, for each tour and chapter. */
 export const STEP_IDS: Readonly<Record<string, string>> = Object.fromEntries([
   [
     'tour',

@@ -1,16 +1,16 @@
 // Written by `npm run golden -- step-counts`. Do not edit.
 
-/** A part of a tour, for pages that do not load the tours. */
+/** A summary of one part of a tour, for pages that don't load the tours themselves. */
 export interface OutlinedPart {
-  /** As `TOUR/STEP`, with its first step. */
+  /** The part's key, as `TOUR/STEP`, where `STEP` is the ID of its first step. */
   readonly key: string;
   readonly tour: string;
-  /** By the folder of each language. */
+  /** The part's title in each language, keyed by the language's folder in `src/i18n`. */
   readonly titles: Readonly<Record<string, string>>;
   readonly steps: readonly string[];
-  /** The steps at which the reader decides. */
+  /** The IDs of the steps that ask the reader to make a decision. */
   readonly turns: readonly string[];
-  /** The length of its English captions and questions, without the asides. */
+  /** The number of words in the part's English captions and questions, not counting its optional steps. */
   readonly words: number;
 }
 
