@@ -27,10 +27,10 @@ type LinkAction = Extract<AnyWorldAction, { from: ServerId }>;
 const isOfWorld = (action: AnyAction): action is AnyWorldAction => WORLD_ACTION_TYPES.includes(action.type);
 
 /**
- * Returns why the action is refused on this cluster, or null. Changes nothing.
+ * Returns the reason that the action would be refused on this cluster, or null if it's allowed. Has no side effects.
  *
- * @param links an action that a link cannot hold is refused, so that every run can be shared; null while the codec is
- * loading
+ * @param links the link codec, or null while it's loading. Actions that don't fit in a link are refused, so that every
+ * run can be shared.
  */
 export function actionRefusalReason(
   kit: KitActionRules,
@@ -45,7 +45,7 @@ export function actionRefusalReason(
   return reason ?? (isFaulty() ? 'outOfRange' : null);
 }
 
-/** Only the protocol knows whether its own actions make sense. */
+/** Checks a protocol-specific action. Only the protocol knows whether those make sense. */
 function refuseOwn(
   kit: KitActionRules,
   cluster: AnyCluster,
@@ -183,7 +183,7 @@ function refuseRequest(
   return to !== null && hosts[to - 1] === undefined ? 'noServer' : null;
 }
 
-/** Nothing is cut, so `heal` would do nothing. */
+/** Whether the network has no partitions, cut links, or held messages, in which case `heal` would do nothing. */
 function isHealthy({ network }: AnyCluster): boolean {
   const { groups, isolated, cuts, holds } = network;
   return new Set(groups).size < 2 && ![isolated, cuts, holds].some((flags) => flags.includes(true));

@@ -22,25 +22,25 @@ export interface AppState {
 export interface RunSession {
   /** The run with all its groups. */
   readonly run: AnyRun;
-  /** The Raft group that is shown, from 1. */
+  /** The number of the Raft group that's shown, starting at 1. */
   readonly group: number;
-  /** The trace of that group. It grows in place; `revision` tells when it was replaced. */
+  /** The trace of that group. It grows in place, and `revision` changes when it's replaced. */
   readonly trace: Trace;
   /** The other branches, oldest first. */
   readonly branches: readonly RunBranch[];
-  /** The name of the current branch; null while there is no other. */
+  /** The name of the current branch, or null while it's the only one. */
   readonly current: BranchName | null;
   readonly scenario: string | null;
   /** Increases whenever run and trace are replaced. */
   readonly revision: number;
   readonly undoable: boolean;
-  /** How many safety monitors are loaded: each protocol has its own. */
+  /** How many safety monitors have loaded. Each protocol has its own. */
   readonly watched: number;
 }
 
 export interface BranchName {
   readonly id: number;
-  /** One or more letters, starting with A; i18n turns them into a name. */
+  /** One or more letters, starting at A, which the translations turn into a display name. */
   readonly name: string;
   /** The title given by the user, or null. */
   readonly title: string | null;
@@ -73,17 +73,20 @@ export interface ScenarioClimaxState {
   readonly at: Microseconds;
   /** The time at which the suggested action is no longer shown. */
   readonly until: Microseconds;
-  /** The reader has acted on the suggestion. */
+  /** Whether the reader has tried the suggested action. */
   readonly hasTriedSuggestion: boolean;
   /** Whether to show the suggested task. False if the reader acted at a time when it wasn't showing. */
   readonly isAsked: boolean;
 }
 
 export interface PlaybackState {
-  /** Updated about four times a second while playing, exact while paused; `store.time()` is always exact. */
+  /**
+   * The play head's time. It's exact while paused, but updates only about four times a second during playback.
+   * `store.time()` is always exact.
+   */
   readonly time: Microseconds;
   readonly playing: boolean;
-  /** Virtual time per real time. */
+  /** The playback speed, as virtual time divided by real time. */
   readonly rate: number;
   /** Whether playback slows down automatically near key moments. `rate` is the speed to return to. */
   readonly auto: boolean;
@@ -91,7 +94,7 @@ export interface PlaybackState {
   /** The breakpoints that pause playback. */
   readonly breakpoints: readonly Breakpoint[];
   readonly climax: ScenarioClimaxState | null;
-  /** The play head is at the end of the simulated part. */
+  /** Whether the play head is at the end of what has been simulated so far. */
   readonly live: boolean;
 }
 
@@ -99,20 +102,20 @@ export interface ViewState {
   readonly selection: StageSelection | null;
   readonly panel: PanelId | null;
   readonly notice: Notice | null;
-  /** The selected client, from 1. */
+  /** The number of the selected client, starting at 1. */
   readonly client: number;
   /** The reader's requests that wait behind an earlier one until there's a leader. */
   readonly queued: readonly QueuedRequest[];
-  /** Progress of an export, from 0 to 1; null when there is none. */
+  /** The progress of an export from 0 to 1, or null if none is running. */
   readonly saving: number | null;
-  /** The recording being read, with its progress from 0 to 1; null when there is none. */
+  /** The recording that's being read and its progress from 0 to 1, or null if there's none. */
   readonly reading: { readonly name: string | null; readonly share: number } | null;
   /** The open report on log files, or null. */
   readonly report: OpenedLogReport | null;
   readonly sideView: SideView | null;
-  /** The line that the Algorithm pane lights at one instant, in place of the line that it would choose. */
+  /** A line for the Algorithm pane to highlight at time `at`, instead of the one that it would choose itself. */
   readonly line: { readonly id: string; readonly at: Microseconds } | null;
-  /** The server whose step the Algorithm pane shows, which the picture marks. */
+  /** The server whose step is shown in the Algorithm pane, so that the stage can mark it. */
   readonly running: RunningServer | null;
   /** The current task for the reader, or null. While it is set, playback continues after each action. */
   readonly task: string | null;
@@ -125,7 +128,7 @@ export interface ViewState {
 export interface QueuedRequest {
   readonly client: number;
   readonly operation: Operation;
-  /** Null sends it to the leader. */
+  /** The server to send the request to, or null for the leader. */
   readonly chosen: ServerId | null;
 }
 
@@ -188,7 +191,7 @@ export type NoticeContent =
   | { readonly type: 'branchKept'; readonly branch: number; readonly name: string }
   | { readonly type: 'branchMade'; readonly branch: number; readonly name: string }
   | { readonly type: 'branchOpened' | 'branchDeleted'; readonly branch: BranchName }
-  /** `kept`: the branch that holds what was undone, or null. */
+  /** An action was undone. `kept` is the name of the branch that preserves it, or null. */
   | { readonly type: 'undone'; readonly at: Microseconds; readonly kept: string | null }
   | { readonly type: 'nothingToUndo' }
   | { readonly type: 'queued'; readonly count: number }
@@ -198,7 +201,7 @@ export type NoticeContent =
   | { readonly type: 'noMoment'; readonly direction: TimeDirection }
   /** Stepping by server events requires a selected server. */
   | { readonly type: 'noServer' }
-  /** No such event in the next ten virtual seconds. */
+  /** There's no event to step to in the next ten virtual seconds. */
   | { readonly type: 'noStep' }
   /** Playback paused at a breakpoint. */
   | { readonly type: 'stopped'; readonly stop: BreakpointHit }
@@ -221,7 +224,7 @@ export type NoticeContent =
       readonly name: string | null;
       readonly problem: RecordingParseError | 'tooLong' | 'unreadable';
     }
-  /** The end of the recording. */
+  /** The user tried to step past the end of a recording. */
   | { readonly type: 'recordingEnds' }
   | { readonly type: 'saved'; readonly name: string }
   | { readonly type: 'notSaved' }
@@ -240,13 +243,13 @@ export type TimeDirection = -1 | 1;
 
 export interface UserSettings {
   readonly theme: 'auto' | 'light' | 'dark' | 'projector';
-  /** Lectures have a white background instead of black, whatever the theme. */
+  /** Whether lectures have a white background instead of a black one, regardless of the theme. */
   readonly lightSlides: boolean;
   readonly language: 'auto' | Language;
   readonly motion: 'auto' | 'reduce' | 'full';
-  /** Single-key shortcuts (WCAG 2.1.4). */
+  /** Whether single-key shortcuts are on (WCAG 2.1.4). */
   readonly shortcuts: boolean;
-  /** Announce role changes and commits with sounds. */
+  /** Whether to play sounds for role changes and commits. */
   readonly sound: boolean;
   /** Scale of text and marks, one of `UI_SCALES`. */
   readonly scale: number;
@@ -275,7 +278,7 @@ export const PLAYBACK_RATES = [1 / 200, 1 / 100, 1 / 50, 1 / 20, 1 / 10, 1 / 5, 
 
 export const DEFAULT_BREAKPOINTS: readonly Breakpoint[] = [{ type: 'violation' }];
 
-/** Recordings and other protocols don't run our pseudocode. */
+/** Whether the Algorithm pane applies to this run. Recordings and other protocols don't follow our pseudocode. */
 export const canShowAlgorithm = ({ session: { trace } }: AppState): boolean =>
   trace.kit.hasListing === true && trace.source.origin === null;
 

@@ -8,7 +8,7 @@ import { createFakeEnvironment } from './fake-environment';
 const MS = 1000;
 const run: Run = createRaftRun(7, { ...defaultRunConfig(5) });
 
-/** A store paused at an instant of a known run. */
+/** A store with a known run, paused at the given time. */
 function paused(time = 0) {
   const fake = createFakeEnvironment({ reduced: true });
   fake.store.openRun(run, time);
@@ -535,7 +535,7 @@ test('with few tools, an action on a paused run plays it up to what follows', as
   store.act({ type: 'restart', server: follower });
   expect(store.getState().playback.playing).toBe(false);
 
-  // The speed given to `playTo` holds only for that move: an action returns to the automatic speed.
+  // The speed passed to `playTo` only applies to that request, so an action restores the automatic speed.
   store.playTo({ until: store.time() + MS, rate: 1 });
   store.act(write);
   expect(store.getState().playback.auto).toBe(true);

@@ -37,23 +37,23 @@ import {
 /** These panels refer to the current moment in the run, so opening one pauses playback. */
 const ABOUT_THE_INSTANT: readonly PanelId[] = ['why', 'ask', 'addToLecture', 'share'];
 
-/** The store's methods, as functions of the core; the store binds that first argument. */
+/** The store's methods. Each takes the store's internals as its first argument, which the store binds. */
 const COMMANDS = {
   /** Real time in milliseconds. */
   now: ({ environment }: StoreInternals) => environment.now(),
-  /** The exact instant of the play head. */
+  /** The exact time at the play head. */
   time: ({ playhead }: StoreInternals) => playhead.time,
-  /** Virtual time per real time; 0 while paused. */
+  /** The playback speed as virtual time divided by real time, or 0 while paused. */
   speed: ({ playhead, state }: StoreInternals) => (state.getState().playback.playing ? playhead.speed : 0),
   /** The target time of a long seek that's still being simulated, or null once it's reached. */
   goal: ({ playhead }: StoreInternals) => playhead.goal,
-  /** The cluster at the play head. Read-only, and valid only until the next call of the store. */
+  /** The cluster at the play head. It's read-only and only valid until the next call to the store. */
   cluster: ({ playhead }: StoreInternals) => clusterAt(playhead.trace, playhead.time),
-  /** The state of the safety properties at a simulated instant; null before the monitor is loaded. */
+  /** The state of the safety properties at a time that has been simulated, or null until the monitor has loaded. */
   safety: ({ playhead }: StoreInternals, time: Microseconds) => safetyStatusAt(playhead.trace, time),
   /** The latest violation as of this time, or else the next known one. Null if there are none. */
   violation: ({ playhead }: StoreInternals, time: Microseconds) => violationToExplainAt(playhead.trace, time),
-  /** The state of every group at the play head. Valid only until the next call of the store. */
+  /** The state of every Raft group at the play head. It's only valid until the next call to the store. */
   groups: raftGroupStates,
   groupTraces: raftGroupTraces,
   /** Why the action would be refused now, or null. */
@@ -66,7 +66,7 @@ const COMMANDS = {
   isHeld: ({ isHeld }: StoreInternals) => isHeld,
   toggle: (core: StoreInternals) =>
     core.state.getState().playback.playing ? playback.hold(core) : playback.play(core),
-  /** Moves to an instant, and simulates up to it if necessary. */
+  /** Moves the play head, simulating up to the new time if necessary. */
   seek: playback.seek,
   playTo: playback.playTo,
   finishPlayRequest: playback.finishPlayRequest,
@@ -75,7 +75,9 @@ const COMMANDS = {
   animate: ({ clock }: StoreInternals, draw: (elapsed: number) => boolean) => clock.animate(draw),
   stepEvent: playback.seekToAdjacentEvent,
   stepMark: playback.seekToAdjacentKeyMoment,
-  /** Moves to the next or previous event of the selected server, or step of a message exchange, and pauses. */
+  /**
+   * Moves to the selected server's next or previous event, or to the adjacent step of a message exchange, and pauses.
+   */
   stepBy: (core: StoreInternals, by: 'server' | 'round', direction: TimeDirection) =>
     by === 'server' ? stepOfServer(core, direction) : stepOfRound(core, direction),
   setBreakpoints,
@@ -95,7 +97,7 @@ const COMMANDS = {
   act: session.performAction,
   undo: session.undo,
   setBookmarks,
-  /** Opens another run, paused at an instant. The previous run is lost. */
+  /** Opens another run, paused at the given time. The previous run is lost. */
   openRun: (core: StoreInternals, run: AnyRun, time: Microseconds, scenario?: string | null) =>
     session.openRun(core, run, time, scenario),
   show: session.showRun,
@@ -114,7 +116,7 @@ const COMMANDS = {
   deleteBranch: branches.deleteBranch,
   compareWith: branches.compareWithBranch,
   compareWithRun: branches.compareWithRun,
-  /** The link to this run at this instant, from `#` on. Rejects when the link codec cannot be loaded. */
+  /** The URL hash for this run at the play head. Rejects for a recording, or if the link codec can't be loaded. */
   link: async (core: StoreInternals) => {
     if (isImportedRecording(core.playhead.trace)) throw new Error('a recording has no link');
     return runAddressAt(core, core.playhead.time, await loadLinkCodec(core));
@@ -138,7 +140,7 @@ const COMMANDS = {
     if (panel !== null && ABOUT_THE_INSTANT.includes(panel)) playback.pause(core);
     patchAppState(core, 'view', { panel });
   },
-  /** Selects the client that receives new operations. */
+  /** Selects the client that sends the reader's operations. */
   chooseClient: (core: StoreInternals, client: number) => patchAppState(core, 'view', { client }),
   setQueued: (core: StoreInternals, queued: ViewState['queued']) => patchAppState(core, 'view', { queued }),
   showSideView: (core: StoreInternals, sideView: ViewState['sideView']) => {
@@ -152,15 +154,15 @@ const COMMANDS = {
     syncAddressBar(core);
   },
   markRunning: (core: StoreInternals, running: ViewState['running']) => patchAppState(core, 'view', { running }),
-  /** Sets what the page tells the reader to do; null ends it. */
+  /** Sets the task that the page asks the reader to do. Null clears it. */
   setTask: (core: StoreInternals, task: string | null) => patchAppState(core, 'view', { task }),
   notify: (core: StoreInternals, content: NoticeContent) => showNotice(core, content),
   dismissNotice: (core: StoreInternals) => patchAppState(core, 'view', { notice: null }),
-  /** Sets the progress of an export; null when it is done or cancelled. */
+  /** Sets the progress of an export. Pass null when it's done or canceled. */
   setSaving: (core: StoreInternals, saving: number | null) => patchAppState(core, 'view', { saving }),
-  /** Sets the progress of reading a recording; null when it is done or cancelled. */
+  /** Sets the progress of reading a recording. Pass null when it's done or canceled. */
   setReading: (core: StoreInternals, reading: ViewState['reading']) => patchAppState(core, 'view', { reading }),
-  /** Opens the report on log files; null closes it. */
+  /** Opens the report on log files. Null closes it. */
   showReport: (core: StoreInternals, report: ViewState['report']) => patchAppState(core, 'view', { report }),
   /** Copies the previous page's settings without saving them, which would overwrite changes made in other tabs. */
   adoptSettings: (core: StoreInternals, settings: UserSettings) => patchAppState(core, 'settings', settings),
@@ -195,7 +197,7 @@ export interface AppStore extends Bound<typeof COMMANDS>, Omit<FramePublisher, '
 }
 
 /**
- * @param openAddress also called when the address changes
+ * @param openAddress opens the current URL. It's called at startup and whenever the hash changes.
  * @param protocol the initial cluster's protocol, which must already be loaded
  */
 export function createAppStoreWithEnvironment(

@@ -20,7 +20,7 @@ export function saveAsBranch(core: StoreInternals): void {
   showNotice(core, { type: 'branchMade', branch: id, name });
 }
 
-/** Restores the branches of the last visit, unless there are new ones. */
+/** Restores the branches from the last visit, unless new ones have been created since. */
 export function restoreBranches(core: StoreInternals, { branches, current }: SavedBranches): void {
   if (core.state.getState().session.branches.length > 0) return;
   patchAppState(core, 'session', { branches, current });
@@ -36,13 +36,13 @@ export function compareWithRun(core: StoreInternals, run: AnyRun, title: string)
   compareWithBranch(core, branch.id);
 }
 
-/** Shows a branch side by side with the current run; null hides it. */
+/** Shows a branch side by side with the current run. Null ends the comparison. */
 export function compareWithBranch(core: StoreInternals, comparedTo: number | null): void {
   patchAppState(core, 'view', { comparedTo, comparedFirst: false, sideView: null });
   syncAddressBar(core);
 }
 
-/** Sets the title of a branch; null or an empty title restores its letter. */
+/** Sets the title of a branch. With null or an empty title, the branch goes by its letter again. */
 export function renameBranch(core: StoreInternals, id: number, title: string | null): void {
   const { branches } = core.state.getState().session;
   const next = title?.replaceAll(/\s+/g, ' ').trim().slice(0, TITLE_MAX) || null;

@@ -7,11 +7,11 @@ import type { LinkCodec } from './link-codec-type';
 export function browserEnvironment(
   findScenario: StoreEnvironment['findScenario'] = () => null,
   links: LinkCodec | null = null,
-  // The first access to storage takes milliseconds, so it is optional.
+  // The first access to storage takes a few milliseconds, so callers that don't need it can pass null.
   storage: StoreEnvironment['storage'] = browserStorage('localStorage'),
 ): StoreEnvironment {
   const motion = window.matchMedia('(prefers-reduced-motion: reduce)');
-  // Read in every frame; a media query each time would recalculate styles.
+  // Cache the preference, because it's read on every frame and a media query would recalculate styles each time.
   let isReduced = motion.matches;
   motion.addEventListener('change', () => {
     isReduced = motion.matches;

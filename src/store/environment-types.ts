@@ -1,4 +1,4 @@
-/** Everything the store needs from a browser, in one object, so that tests can supply time, storage and address. */
+/** Everything the store needs from a browser, in one object, so that tests can supply the time, storage, and URL. */
 
 import type { AnyRun, Microseconds } from '../engine/sim';
 import type { ProtocolKit } from '../engine/trace/protocol-kit';
@@ -6,14 +6,14 @@ import type { TraceObserverFactory } from '../engine/trace/trace-observer';
 import type { ClockEnvironment } from '../steps/animation-clock';
 import type { LinkCodec } from './link-codec-type';
 
-/** A prepared run. */
+/** A scenario's run, ready to be opened. */
 export interface ResolvedScenario {
-  /** Its full id, if the address may use a shorter one. */
+  /** The scenario's full ID, since the URL may use a shorter one. */
   readonly id?: string;
   readonly run: AnyRun;
-  /** The instant that it is about; null if it has none. */
+  /** The time of the scenario's key moment, or null if it has none. */
   readonly climax: Microseconds | null;
-  /** Where to begin to watch; by default shortly before the moment. */
+  /** The time to start playback at. Defaults to shortly before the key moment. */
   readonly start?: Microseconds;
 }
 
@@ -32,10 +32,10 @@ export interface StoreEnvironment extends ClockEnvironment {
   /** A random integer in [0, 2^32). */
   randomSeed(): number;
   findScenario(id: string): ResolvedScenario | null;
-  /** The link codec once loaded; opening an address that names a run requires it. */
+  /** The link codec, or null until it has loaded. It's needed to open a URL that contains a run. */
   readonly links: LinkCodec | null;
-  /** Loads the link codec, which the first picture does not need. */
+  /** Loads the link codec, which isn't needed for the first render. */
   loadLinks(): Promise<LinkCodec>;
-  /** Loads the safety monitor, which the first picture does not need. */
+  /** Loads the safety monitor, which isn't needed for the first render. */
   loadMonitor(kit: ProtocolKit): Promise<TraceObserverFactory>;
 }

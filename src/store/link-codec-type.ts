@@ -1,7 +1,7 @@
 import type { AnyAction, AnyRun } from '../engine/sim';
 import type { Result } from '../engine/utils';
 
-/** The link codec, and whether an action is valid in a run with this many servers. */
+/** Encodes and decodes the runs in links, and checks that an action is valid for a given number of servers. */
 export interface LinkCodec {
   encodeRun(run: AnyRun): string;
   decodeRun(text: string): Result<AnyRun>;

@@ -3,7 +3,10 @@ import { importLinkCodec, type LinkCodec } from '..';
 import { type SandboxOrigin, withSandboxOrigin } from '../route';
 import { serializeAddress } from './serialize-address';
 
-/** The run as it is at its instant. From there on only the reader acts, so what its script does later is left out. */
+/**
+ * The URL hash that opens a run in the sandbox at the given time. Scripted actions after that time are left out,
+ * because the reader takes over from there.
+ */
 export function sandboxAddressAtInstant(
   { run, time }: RunInstant,
   back: SandboxOrigin | null,

@@ -17,10 +17,10 @@ import { parseAddress, protocolForNewCluster, sideViewOf } from './parse-address
 export const createAppStore = (environment: StoreEnvironment): AppStore =>
   createAppStoreWithEnvironment(environment, openAddress);
 
-/** Opening an address that names a run requires the link codec. */
+/** Stands in for the link codec until it loads. Without the codec, a URL that contains a run can't be opened. */
 const MISSING_LINK_CODEC = { decodeRun: () => errorResult('What reads links is not loaded.') };
 
-/** Opens what the address names. If it names nothing valid, opens a new cluster. */
+/** Opens the run, scenario, or cluster in the URL hash. If the hash is invalid, opens a new cluster. */
 function openAddress(core: StoreInternals): void {
   const { hash } = core.environment.location;
   if (hash !== '' && hash === core.address) return;
@@ -78,7 +78,7 @@ function openAddress(core: StoreInternals): void {
   if (address.fault !== null) showNotice(core, { type: 'badLink', ...address.fault });
 }
 
-/** Restores a run's branches after browser Back: the address does not contain them. */
+/** Restores a run's branches after the browser's Back button is used, because the URL doesn't contain them. */
 function regainBranches(core: StoreInternals): void {
   const { links, past, state } = core;
   const isOpen = (run: AnyRun) =>

@@ -1,4 +1,4 @@
-/** Opens a dropped file or pasted text. If that fails, the current run stays. */
+/** Opens a dropped file or pasted text. If that fails, the current run stays open. */
 
 import { loadDetectedProtocol } from '../../engine/protocols/load-detected-protocol';
 import { decodeAnyRun } from '../../engine/protocols/run-link';
@@ -19,7 +19,7 @@ interface ImportedRun {
   /** Null if the link or file doesn't specify a time. */
   readonly time: Microseconds | null;
   readonly scenario: string | null;
-  /** To be played into; null: opens at `time`. */
+  /** The scenario's key moment to play up to, or null to open the run paused at `time`. */
   readonly climax?: Microseconds | null;
 }
 
@@ -29,11 +29,11 @@ interface ImportError {
 }
 
 /**
- * Opens a run in JSON or any kind of link. `undo` returns to the previous run.
+ * Opens a run from JSON or any kind of link. `undo` returns to the previous run.
  *
- * @param text null if it could not be read
+ * @param text the input, or null if it couldn't be read
  * @param name the file name, or null
- * @returns whether it was opened; otherwise a notice says why
+ * @returns whether the run was opened. If it wasn't, a notice says why.
  */
 export async function importRun(core: StoreInternals, text: string | null, name: string | null): Promise<boolean> {
   if (text !== null) await loadDetectedProtocol(text);
@@ -50,7 +50,7 @@ export async function importRun(core: StoreInternals, text: string | null, name:
   return true;
 }
 
-/** The instant at which the page saved a file; null if it has been renamed. */
+/** The play head's time when a file was saved, which is part of its name. Null if the name doesn't have one. */
 function timeInName(name: string | null): Microseconds | null {
   const text = /\.(\d+(?:\.\d+)?)ms\b/.exec(name ?? '')?.[1];
   return text === undefined ? null : parseLinkTime(text);
@@ -65,7 +65,7 @@ function find(core: StoreInternals, text: string): ImportedRun | ImportError {
   return { run: found.value.run, time: found.value.time, scenario: null };
 }
 
-/** Seeks to the outcome of the last action. A run without actions is simulated ahead, and opens at its start. */
+/** Seeks to the outcome of the last action. A run with no actions is simulated ahead but opens at its start. */
 function seekLastOutcome(core: StoreInternals, { actions }: AnyRun): void {
   const last = actions.at(-1)?.at ?? 0;
   seek(core, last);
@@ -75,7 +75,7 @@ function seekLastOutcome(core: StoreInternals, { actions }: AnyRun): void {
   if (actions.length === 0) seek(core, 0);
 }
 
-/** Links to a scenario or a fresh cluster. */
+/** Resolves a link to a scenario or a new cluster. */
 function findFields(core: StoreInternals, fields: string): ImportedRun | ImportError {
   const address = parseAddress(fields, { decodeRun: decodeAnyRun });
   if (address.type === 'none' || address.type === 'run') return { part: 'link', error: null };

@@ -14,7 +14,7 @@ const run: Run = createRaftRun(3_141_592_653, {
   timing: { electionMin: 240_000_000, electionMax: 480_000_000, heartbeat: 80_000_000 },
 });
 
-/** Actions a user may try next, some of them invalid at that moment. */
+/** A random action that a user might try next, which may be invalid at that moment. */
 function randomAction(store: AppStore, pick: (low: number, high: number) => number): Action {
   const server = pick(1, 5);
   const other = (server % 5) + 1;
@@ -43,7 +43,10 @@ function randomAction(store: AppStore, pick: (low: number, high: number) => numb
   return all[pick(0, all.length - 1)];
 }
 
-/** Acts many times within 28 hours: while playing, while paused at an odd instant, and right after an event. */
+/**
+ * Simulates a user who acts many times over 28 hours: during playback, while paused at an arbitrary time, and right
+ * after an event.
+ */
 function visit(seed: number, acts: number): AppStore {
   let draws = 0;
   const pick = (low: number, high: number) => seededRandomBetween(seed, 1, draws++, low, high);

@@ -1,8 +1,8 @@
 import type { AppStore } from '..';
 
 /**
- * Opens the run as a lecture, from this instant on, or its steps to print. Whoever stands at the last bookmark has just
- * made it, so the lecture begins with the first.
+ * Opens the run as a lecture or a printable handout, starting at the play head. A user who is at or past the last
+ * bookmark has probably just added it, so in that case the lecture starts from the beginning.
  */
 export function openAsLectureOrHandout(page: 'lecture' | 'handout', store: AppStore): void {
   store.pause();

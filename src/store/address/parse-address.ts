@@ -16,13 +16,13 @@ import { SERVER_COUNT_RANGE } from '../new-cluster-run';
 import { ALGORITHM_ADDRESS } from '../route';
 
 type Address =
-  /** An empty address: a first visit. */
+  /** The hash names no run, as on a first visit. */
   | { readonly type: 'none' }
   | {
       readonly type: 'run';
       readonly run: AnyRun;
       readonly time: Microseconds;
-      /** The Raft group that is shown, from 1. */
+      /** The number of the Raft group to show, starting at 1. */
       readonly group: number;
       /** The scenario ID in the URL, or null if there isn't one. */
       readonly scenario: string | null;
@@ -47,7 +47,7 @@ type Address =
 /** What is wrong with a link. */
 interface AddressFault {
   readonly part: InvalidLinkPart;
-  /** Why the run cannot be read. */
+  /** Why the run couldn't be decoded, or null if the problem is in another part of the link. */
   readonly error: RunLinkError | null;
 }
 
@@ -56,7 +56,6 @@ const LENGTH_MAX = RUN_LIMITS.link + 1000;
 
 const SEEDS = 2 ** 32;
 
-/** Parses the address from `#` on. */
 export function parseAddress(hash: string, { decodeRun }: Pick<LinkCodec, 'decodeRun'>): Address {
   // Email clients often include trailing punctuation in a link.
   const text = hash.replace(/^#/, '').replace(/[>)\].,;:!?]{1,4}$/, '');
@@ -87,7 +86,9 @@ export function parseAddress(hash: string, { decodeRun }: Pick<LinkCodec, 'decod
   return fields.has('t') ? fresh({ part: 'link', error: null }) : { type: 'none' };
 }
 
-/** The protocol of a new cluster: the one that a link names, or Raft if it names none or a user protocol. */
+/**
+ * The protocol for a new cluster, which is the one in the link unless that's unknown or user-written. Defaults to Raft.
+ */
 export const protocolForNewCluster = (named: string): string =>
   findProtocolKit(named) === null || named === 'own' ? DEFAULT_PROTOCOL : named;
 

@@ -3,7 +3,7 @@ import { loadText, storeText } from '../browser-storage';
 
 const KEY = 'raftarium.public-page';
 
-/** Safari has `URL.parse` only from version 18. */
+/** Parses a URL or returns null. Safari didn't have `URL.parse` until version 18. */
 function parseUrl(address: string): URL | null {
   try {
     return new URL(address);
@@ -12,7 +12,7 @@ function parseUrl(address: string): URL | null {
   }
 }
 
-/** The address without its hash; null if other devices cannot open it. */
+/** The page's URL without its query or hash, or null if other devices can't open it. */
 export function toPublicUrl(address: string): string | null {
   const url = parseUrl(address);
   if (url === null) return null;
@@ -23,7 +23,10 @@ export function toPublicUrl(address: string): string | null {
   return origin + pathname.replace(/embed\.html$/, '');
 }
 
-/** The current address if it is public, else the one entered by the user or set in the build; null: ask for it. */
+/**
+ * The current URL if it's public, or else the one that the user entered or the build set. Null means that the user has
+ * to be asked for one.
+ */
 export function publicPageUrl(
   here = window.location.href,
   built: string = import.meta.env.RAFTARIUM_SITE ?? '',
@@ -32,7 +35,7 @@ export function publicPageUrl(
   return toPublicUrl(here) ?? toPublicUrl(saved) ?? toPublicUrl(built);
 }
 
-/** Saves an address typed by the user, with or without its protocol. Returns false if it is not public. */
+/** Saves a URL that the user typed, with or without `https://`. Returns false if it isn't public. */
 export function setPublicPageUrl(typed: string): boolean {
   const text = typed.trim();
   const page = toPublicUrl(/^[a-z]+:\/\//i.test(text) ? text : `https://${text}`);

@@ -6,7 +6,7 @@ import type { LinkCodec } from '../link-codec-type';
 
 interface AddressOptions {
   readonly sideView?: SideView | null;
-  /** The ID of the line that the Algorithm pane lights. */
+  /** The ID of the line to highlight in the Algorithm pane. */
   readonly line?: string | null;
   readonly scenario?: string | null;
 }

@@ -8,7 +8,10 @@ const NONE: readonly Bookmark[] = [];
 
 const bookmarksOf = ({ store }: UiCommandContext) => store.getState().session.run.bookmarks ?? NONE;
 
-/** Adds a bookmark, unless there is one, and opens the panel to edit it. It goes after the previous one in the list. */
+/**
+ * Adds a bookmark at the play head, unless there already is one, and opens the panel to edit it. In the list, it goes
+ * after the last bookmark with an earlier time.
+ */
 function mark({ store }: UiCommandContext, all: readonly Bookmark[]): void {
   store.pause();
   const at = store.time();
@@ -19,7 +22,7 @@ function mark({ store }: UiCommandContext, all: readonly Bookmark[]): void {
   store.showPanel('bookmarks');
 }
 
-/** The next bookmark after the play head; the first one follows the last. */
+/** Plays to the next bookmark after the play head, wrapping around to the first. */
 function next({ store }: UiCommandContext, all: readonly Bookmark[]): void {
   const times = all.map(({ at }) => at).sort((a, b) => a - b);
   const { climax } = store.getState().playback;

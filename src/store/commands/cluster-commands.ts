@@ -1,4 +1,4 @@
-/** Commands on servers, links and messages. */
+/** Commands that act on servers, network links, and messages. */
 import type { ServerId } from '../../engine/cluster-model';
 import type { Action, AnyAction, HostStatus } from '../../engine/sim';
 import { protocolSupportsAction } from '../../engine/trace/supported-actions';
@@ -11,7 +11,7 @@ interface ActionEntry<Id extends string> {
   readonly id: Id;
   readonly keys?: readonly string[];
   readonly acts: UiCommand['acts'];
-  /** The action to run now; null without a target. */
+  /** The action to run now, or null if the command has no target. */
   action(context: UiCommandContext): AnyAction | null;
   state?(context: UiCommandContext): 0 | 1;
 }
@@ -36,7 +36,7 @@ export function defineActionCommand<Id extends string>(
   };
 }
 
-/** A command whose action needs options: opens the panel for them. */
+/** Defines a command that opens a panel, usually to choose the options for an action. */
 export function definePanelCommand<Id extends string>(
   group: UiCommandGroup,
   id: Id,
@@ -44,7 +44,7 @@ export function definePanelCommand<Id extends string>(
   acts: UiCommand['acts'] = [],
   keys: readonly string[] = [],
 ): UiCommand<Id> {
-  // Panels of actions are of no use in a recording, nor in a protocol without these actions.
+  // A panel of actions is useless in a recording, or in a protocol that doesn't have those actions.
   const enabled = ({ store }: UiCommandContext) => {
     const { trace } = store.getState().session;
     return (
@@ -77,7 +77,7 @@ const hasStatus = (context: UiCommandContext, status: HostStatus): 0 | 1 =>
 
 const isIsolated = (context: UiCommandContext): 0 | 1 => (serverView(context)?.isolated ? 1 : 0);
 
-/** Runs the first action in state 0, the second in state 1. */
+/** Defines a toggle that runs the first action in state 0 and the second in state 1. */
 function opposites(
   types: readonly ['crash' | 'pause' | 'isolate', 'restart' | 'resume' | 'rejoin'],
   state: (context: UiCommandContext) => 0 | 1,

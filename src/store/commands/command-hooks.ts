@@ -17,7 +17,7 @@ import {
 import { activeDiagramControl } from '../active-diagram-registry';
 import { openAsLectureOrHandout } from '../address/open-as-lecture';
 
-/** The export code loads on first use. */
+/** Downloads the run or its trace. The export code loads on first use. */
 function save(store: AppStore, what: 'run' | 'trace'): void {
   import('./download-run').then(
     ({ downloadRun, downloadTrace }) => (what === 'run' ? downloadRun(store) : downloadTrace(store)),
@@ -36,12 +36,12 @@ export function uiCommandContextOf(store: AppStore, target?: StageSelection | nu
   };
 }
 
-/** The allowed commands; an embed's author may restrict them. */
+/** Says which commands are allowed, because an embed's author can restrict them. */
 const AllowedContext = createContext<(id: UiCommandId) => boolean>(() => true);
 
 export const AllowedCommandsProvider = AllowedContext.Provider;
 
-/** The current label and state of a command; updates with the cluster, and without a target with the selection. */
+/** A command's current label and state. They follow the cluster and, if no target is given, the selection. */
 export function useUiCommand(id: UiCommandId, target?: StageSelection | null) {
   const store = useAppStore();
   const texts = useTexts();
@@ -62,9 +62,7 @@ export function useUiCommand(id: UiCommandId, target?: StageSelection | null) {
   };
 }
 
-// Recordings
-
-/** Whether a recording is on stage, which is read-only. */
+/** Whether the stage is showing a recording, which is read-only. */
 export function useIsViewingRecording(): boolean {
   return useAppState((state) => isImportedRecording(state.session.trace));
 }

@@ -2,7 +2,7 @@ import type { Texts } from '../../i18n';
 import type { MenuItem } from '../../ui';
 import { commandSuitsProtocol, type UiCommandContext, type UiCommandId, uiCommandById, uiCommandLabel } from '..';
 
-/** The commands that the protocol on stage has, as items of a menu, with their keys. */
+/** Builds menu items, with their shortcut keys, for those of the commands that the current protocol supports. */
 export function commandMenuItems(ids: readonly UiCommandId[], context: UiCommandContext, texts: Texts) {
   const { kit } = context.store.getState().session.trace;
   const hasKeyboard = !globalThis.matchMedia?.('(pointer: coarse)').matches;

@@ -1,4 +1,4 @@
-/** Downloads: the run, and the trace simulated so far. */
+/** Downloads the run, or the trace simulated so far. */
 
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import { createAnyTraceExporter, serializeAnyRun } from '../../engine/protocols/serialize-any-run';
@@ -7,22 +7,22 @@ import { downloadBlob } from '../../ui/download';
 import type { AppStore } from '..';
 import { nextTurn } from '../next-turn';
 
-/** The virtual time to write before checking the clock, in microseconds. */
+/** How much virtual time to export before checking the real clock, in microseconds. */
 const SLICE = 20_000;
-/** The longest slice, in real milliseconds. */
+/** How long an export can work before it yields to the page, in real milliseconds. */
 const MAX_SLICE_MS = 16;
-/** Longer exports show their progress with a cancel button, in real milliseconds. */
+/** An export that takes longer than this shows its progress and a cancel button, in real milliseconds. */
 const PROGRESS_DELAY_MS = 1000;
 /** How often the progress updates, in real milliseconds. */
 const PROGRESS_INTERVAL_MS = 200;
-/** The characters to collect in a string before they become a Blob. */
+/** How many characters to collect before turning them into a Blob. */
 const BLOB_CHARS = 1 << 18;
 
 let isSaving = false;
 
 export function downloadRun(store: AppStore): void {
   const { run } = store.getState().session;
-  // The format has no place for the instant, so the name holds it.
+  // The file format has no field for the play head's time, so it goes in the file name.
   downloadRunFile(
     store,
     new Blob([serializeAnyRun(run)], { type: 'application/json' }),
@@ -45,7 +45,7 @@ export async function downloadTrace(store: AppStore): Promise<void> {
   }
 }
 
-/** Writes the simulated part of the run in short slices; null if the user cancelled. */
+/** Exports the simulated part of the run in short slices. Returns null if the user cancels. */
 async function writeTrace(store: AppStore): Promise<Blob | null> {
   const { trace } = store.getState().session;
   const until = trace.horizon;
@@ -95,7 +95,7 @@ class LineBuffer {
   }
 }
 
-/** Starts a download. */
+/** Downloads a file that's named after the current run, and shows a notice. */
 export function downloadRunFile(store: AppStore, blob: Blob, ending: string): void {
   const { run, scenario } = store.getState().session;
   const subject = scenario ?? qualifiedScenarioName(run.protocol, `seed-${run.seed}`);

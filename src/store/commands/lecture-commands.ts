@@ -87,9 +87,9 @@ const BY_KEY = new Map<string, LectureEntry>([
 ]);
 
 /**
- * Returns the lecture command for a key, with the key; null when the key is not ours.
+ * Returns the lecture command for a key press, along with the key's name, or null if it isn't a shortcut.
  *
- * @param shortcuts whether single-character shortcuts are on; the keys of a remote always work
+ * @param shortcuts whether single-character shortcuts are on. The keys on a remote always work.
  */
 export function lectureCommandForKey(
   press: KeyPress,

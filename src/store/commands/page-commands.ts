@@ -88,7 +88,7 @@ const write: UiCommand<'write'> = {
 
 const clientOf = ({ store }: UiCommandContext) => store.frame().clients[store.getState().view.client - 1] ?? null;
 
-/** `readHere` asks the selected server, which answers from its own copy. */
+/** Defines a read command. With `readHere`, the selected server answers from its own copy of the data. */
 const read = <Id extends 'read' | 'readHere'>(id: Id): UiCommand<Id> => ({
   id,
   group: 'client',
@@ -126,7 +126,7 @@ function nextTheme({ store }: UiCommandContext): void {
   store.setSettings({ theme: THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length] });
 }
 
-/** In the space-time diagram, zooms the time axis. */
+/** Changes the UI scale, or zooms the time axis if the space-time diagram is shown. */
 function zoom({ store, diagram }: UiCommandContext, direction: TimeDirection): void {
   if (diagram != null) {
     diagram.zoom(direction);

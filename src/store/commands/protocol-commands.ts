@@ -17,7 +17,7 @@ function leaderOf({ store }: UiCommandContext): ServerView | null {
 const isIn = (leader: ServerView | null, id: ServerId | null): boolean =>
   leader !== null && id !== null && isMember(leader.configuration, id);
 
-/** 0: the server would leave the cluster; 1: it would join. */
+/** Returns 0 if the command would remove the server from the cluster, or 1 if it would add it. */
 function membership(context: UiCommandContext): 0 | 1 {
   const leader = leaderOf(context);
   return leader === null || isIn(leader, commandTargetServer(context)) ? 0 : 1;
@@ -32,7 +32,7 @@ function changeMembership(context: UiCommandContext): Action | null {
   return { type: 'changeMembers', server: leader.id, voters, joint: false };
 }
 
-/** Starts a server, and has it join as soon as a leader can take it. */
+/** Starts a new server and adds it to the cluster as soon as a leader can accept it. */
 function addMember(context: UiCommandContext): void {
   const { store } = context;
   if (!store.act({ type: 'addServer' }).ok) return;
@@ -42,7 +42,7 @@ function addMember(context: UiCommandContext): void {
   let isWaiting = true;
   const tryToJoin = () => {
     const last = actions().at(-1);
-    // Acting in the past would replace what the reader has done since.
+    // Wait while the play head is in the past, where acting would replace what the reader has done since.
     if (!isWaiting || (last?.at ?? 0) > store.time()) return;
     const join = changeMembership(newcomer);
     const isWanted = actions().some((one) => one === added) && !isIn(leaderOf(context), commandTargetServer(newcomer));
@@ -69,8 +69,8 @@ const onServer =
   };
 
 /**
- * Whether a participant of two-phase commit is set to vote no. Its label does not show that while it waits for a
- * decision.
+ * Returns 1 if a two-phase commit participant is set to vote no. It checks whether the action would change anything,
+ * because the server's label doesn't show the setting while it waits for a decision.
  */
 const refuses = (context: UiCommandContext): 0 | 1 => {
   const server = commandTargetServer(context);
@@ -120,7 +120,7 @@ export const protocolUiCommands = [
   definePanelCommand('run', 'scenarios', 'scenarios', [], ['Shift+e']),
 ] as const;
 
-/** Switching between groups. */
+/** Commands for switching between Raft groups. */
 export const raftGroupUiCommands = [
   {
     id: 'nextGroup',

@@ -29,7 +29,7 @@ export function uiCommandById(id: UiCommandId): UiCommand<UiCommandId> {
   return UI_COMMAND_REGISTRY.find((other) => other.id === id) as UiCommand<UiCommandId>;
 }
 
-/** Whether a command applies to runs of a protocol. Those of other protocols are not offered. */
+/** Whether a command applies to a protocol. Commands that belong to other protocols aren't offered. */
 export const commandSuitsProtocol = (
   { acts }: Pick<UiCommand, 'acts'>,
   kit: Pick<ProtocolKit, 'actions' | 'idle'>,
@@ -41,9 +41,10 @@ export function uiCommandsInGroup(group: UiCommandGroup): readonly UiCommand<UiC
 }
 
 /**
- * The label of a command; with a context, what it would do now: "Restart" rather than "Crash or restart".
+ * A command's label. With a context, it says what the command would do now, such as "Restart" instead of "Crash or
+ * restart".
  *
- * @param words `texts.actions`
+ * @param words the command labels, from `texts.actions`
  */
 export function uiCommandLabel(
   { id, state }: UiCommand<UiCommandId>,

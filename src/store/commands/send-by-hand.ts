@@ -9,8 +9,9 @@ import type { AppStore } from '../app-store';
 import { hasRunningLeader } from '../store-internals';
 
 /**
- * Sends a request to the chosen server, or else to the leader. Each open request retries on its own timer, so several
- * would reach a new leader in any order. Those behind the first therefore wait in a queue, and follow it one by one.
+ * Sends a request to the chosen server, or to the leader by default. Each pending request retries on its own timer, so
+ * several of them could reach a new leader in any order. To prevent that, later requests wait in a queue and are sent
+ * one at a time.
  */
 export function sendByHand(store: AppStore, operation: Operation, chosen: ServerId | null = null): boolean {
   const { queued, client } = store.getState().view;
@@ -24,7 +25,7 @@ export function sendByHand(store: AppStore, operation: Operation, chosen: Server
   return true;
 }
 
-/** Whether a client's request still looks for a leader, and there is none to send the next request to. */
+/** Whether a client has a request that's still looking for a leader, and there's no leader to send the next one to. */
 function isBlocked(store: AppStore, client: number): boolean {
   const frame = store.frame();
   const { pending = [], interval } = frame.clients[client - 1] ?? {};
@@ -46,7 +47,7 @@ function drainQueue(store: AppStore): void {
   };
   const sendNext = () => {
     const [next, ...rest] = store.getState().view.queued;
-    // Acting in the past would replace what the reader has done since.
+    // Wait while the play head is in the past, where acting would replace what the reader has done since.
     const isPast = (actions().at(-1)?.at ?? 0) > store.time();
     if (next === undefined || isPast || isBlocked(store, next.client) || requestsInFlight(store).length > 0) return;
     update(rest);
@@ -55,14 +56,17 @@ function drainQueue(store: AppStore): void {
   };
   const stops = [
     store.subscribeTransition(() => queueMicrotask(sendNext)),
-    // Undo, or another cluster, takes away the request that the queue waits behind.
+    // Clear the queue if an undo or a new cluster removes the request that it's waiting behind.
     store.subscribe(({ session }, before) => {
       if (session.run !== before.session.run && !actions().some((one) => one === ahead)) update([]);
     }),
   ];
 }
 
-/** Sends a request now. If an earlier one still looks for a leader, that one goes first, or it would win later. */
+/**
+ * Sends a request now. If an earlier request is still looking for a leader, that one is sent first, so that it can't
+ * overwrite this one later.
+ */
 function send(store: AppStore, { client, operation, chosen }: QueuedRequest): boolean {
   const { session, playback } = store.getState();
   const request = requestByHand(session.trace, store.frame(), client, operation, chosen);
@@ -83,11 +87,14 @@ function send(store: AppStore, { client, operation, chosen }: QueuedRequest): bo
   return isSent;
 }
 
-/** A read goes through the log, unless leaders answer without a check: that switch is about reads that bypass it. */
+/**
+ * An ordinary read, which goes through the log. If the `readLocal` switch lets leaders answer without a check, this
+ * returns a ReadIndex read instead, because that switch only affects reads that bypass the log.
+ */
 export const plainRead = (store: AppStore, key: string): Operation =>
   store.frame().options.off.includes('readLocal') ? { type: 'read', key, mode: 'readIndex' } : { type: 'get', key };
 
-/** Reads the key of the last request. `isLocal`: the server answers from its own copy. */
+/** Reads the key of the last request. With `isLocal`, the server answers from its own copy of the data. */
 export function readByHand(store: AppStore, chosen: ServerId | null, isLocal = false): void {
   const last = store.frame().clients[store.getState().view.client - 1];
   const { key = 'x' } = ((last?.pending.at(-1) ?? last?.recent.at(-1))?.operation ?? {}) as Partial<Operation>;

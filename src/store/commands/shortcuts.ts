@@ -1,4 +1,4 @@
-/** Finds the command for a key press. Pure; the caller listens to the keyboard. */
+/** Finds the command for a key press. These functions are pure, and the caller listens to the keyboard. */
 
 import { UI_COMMAND_REGISTRY, type UiCommandId } from './registry';
 import type { UiCommand } from './ui-command';
@@ -10,9 +10,9 @@ export interface KeyPress {
   readonly metaKey: boolean;
   readonly altKey: boolean;
   readonly shiftKey: boolean;
-  /** The key repeats because it is held down. */
+  /** Whether the key is repeating because it's held down. */
   readonly repeat?: boolean;
-  /** Text is being composed, for example with a Chinese input method. */
+  /** Whether text is being composed, for example with a Chinese input method. */
   readonly isComposing?: boolean;
   readonly defaultPrevented?: boolean;
   readonly target?: unknown;
@@ -35,9 +35,9 @@ const REPEATED: readonly UiCommandId[] = [
 const BY_KEY = new Map(UI_COMMAND_REGISTRY.flatMap((entry) => entry.keys.map((key) => [key, entry] as const)));
 
 /**
- * Returns the command for a key press with its key as the registry writes it, or null when it is not a shortcut.
+ * Returns the command for a key press, along with the key's name in the registry, or null if it isn't a shortcut.
  *
- * @param shortcuts whether single-key shortcuts are on; Ctrl combinations and Esc always work
+ * @param shortcuts whether single-key shortcuts are on. Ctrl combinations and Esc always work.
  */
 export function uiCommandForKey(
   press: KeyPress,
@@ -99,14 +99,17 @@ const MOVED_BY_ARROWS = [
   'spinbutton',
 ];
 
-/** Whether the focused element handles the key: text fields all of them, buttons Space, sliders the arrows. */
+/**
+ * Whether the focused element handles the key itself. Text fields take every key, buttons take Space, and sliders take
+ * the arrow keys.
+ */
 function takesKeys(target: unknown, key: string): boolean {
   if (takesText(target)) return true;
   if (typeof target !== 'object' || target === null) return false;
   const element = target as ElementLike;
   const role = element.getAttribute?.('role') ?? '';
   const type = element.tagName === 'INPUT' ? String(element.type) : '';
-  // A slider has no use for Space, and whoever has just dragged one wants to pause.
+  // A slider has no use for Space, and someone who has just dragged one probably wants to pause.
   if (key === ' ' && type !== 'range')
     return (
       ['BUTTON', 'SUMMARY', 'INPUT'].includes(String(element.tagName)) ||

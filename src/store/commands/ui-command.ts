@@ -9,7 +9,7 @@ export type UiCommandGroup = (typeof UI_COMMAND_GROUPS)[number];
 /** What a command needs to decide whether it is available, and to run. */
 export interface UiCommandContext {
   readonly store: AppStore;
-  /** The target of an open menu; without one, the selection is used. */
+  /** The target of an open menu. Defaults to the selection. */
   readonly target?: StageSelection | null;
   /** Absent if the browser doesn't support full screen. */
   toggleFullScreen?(): void;
@@ -62,7 +62,9 @@ export interface DiagramKeyboardActions {
   readonly canHighlight: boolean;
 }
 
-/** The texts of one command. `states`: labels for the two directions of a toggle. `also`: synonyms for the search. */
+/**
+ * A command's texts. `states` has the labels for the two directions of a toggle, and `also` has synonyms for searching.
+ */
 export interface UiCommandTexts {
   readonly label: string;
   readonly states?: readonly [string, string];

@@ -7,7 +7,7 @@ const RECORDED = /^(?:.|Enter|Escape|Backspace|Arrow\w+|Page\w+|Home|End)$/u;
 export const isSearchShortcut = ({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): boolean =>
   key.toLowerCase() === 'k' && (ctrlKey || metaKey) && !altKey && !shiftKey;
 
-/** Shown while a component loads: records key presses and replays them once it is there. */
+/** Render this while a component loads. It records key presses and replays them once the component is ready. */
 export function KeyPressBuffer() {
   // Use a layout effect so that no key press is missed when one loading fallback replaces another.
   useLayoutEffect(() => {
@@ -18,7 +18,7 @@ export function KeyPressBuffer() {
 }
 
 const held: KeyboardEvent[] = [];
-/** Several components may load at once: keys are replayed when all have loaded. */
+/** How many components are loading. Keys are replayed once all of them have loaded. */
 let loading = 0;
 let isReplaying = false;
 let replayed: KeyboardEvent | null = null;

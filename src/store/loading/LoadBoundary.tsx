@@ -4,7 +4,9 @@ import { Button } from '../../ui';
 import { retryDownload } from './retry-download';
 
 interface LoadBoundaryProps {
-  /** What to show meanwhile. It gets null while loading, and the message with a retry button if that fails. */
+  /**
+   * Renders the placeholder. Its argument is null while loading, or an error message with a retry button on failure.
+   */
   readonly fallback?: (failure: ReactNode) => ReactNode;
   readonly children: ReactNode;
 }
@@ -13,7 +15,7 @@ interface LoadBoundaryState {
   readonly caught: { readonly error: unknown } | null;
 }
 
-/** `Suspense` for code and texts. It also catches a failed download, and lets other errors pass. */
+/** A `Suspense` boundary for lazily loaded code and texts. It also catches failed downloads, but no other errors. */
 export class LoadBoundary extends Component<LoadBoundaryProps, LoadBoundaryState> {
   override state: LoadBoundaryState = { caught: null };
 

@@ -4,7 +4,7 @@ import { Icon, IconButton } from '../../ui';
 import { KeyPressBuffer } from './KeyPressBuffer';
 
 interface AwaitedProps {
-  /** The load error; null while it loads. */
+  /** The error message if loading failed, or null while it's in progress. */
   readonly children: ReactNode;
   readonly onClose: () => void;
 }

@@ -1,16 +1,21 @@
-/** Like `React.lazy`, but it can be preloaded, keeps its place meanwhile, and can try again after a failed download. */
+/**
+ * Like `React.lazy`, but the component can be preloaded, reserves its space while loading, and can retry a failed
+ * download.
+ */
 import { type ComponentType, type ReactNode, use, useState } from 'react';
 import { createLazyCache, type Language, loadTexts, type useLocalizedResource, useTexts } from '../../i18n';
 import { LoadBoundary, LoadErrorFallback } from './LoadBoundary';
 
-/** Reserves the space of a component that is loading. Its children are the error if that fails, else null. */
+/**
+ * Reserves the space for a component that's loading. Its children are the error message if loading fails, or else null.
+ */
 export type LazyPlaceholder<Props> = ComponentType<Props & { readonly children: ReactNode }>;
 
 export interface LazyComponent<Props> {
   (props: Props): ReactNode;
-  /** Preloads it, so that it is rendered without a fallback. */
+  /** Preloads the component, so that it renders without a fallback. */
   load(language: Language): Promise<unknown>;
-  /** Undefined until it is loaded. */
+  /** The loaded component, or undefined if it hasn't loaded yet. */
   peek(language: Language): unknown;
 }
 
@@ -31,7 +36,7 @@ export function lazyComponent<Props extends object>(
 
   function Lazy(props: Props) {
     const { language, protocolOverrides } = useTexts();
-    // Another language must not bring the fallback back.
+    // Stick to the first language, so that switching languages doesn't show the fallback again.
     const [firstLanguage] = useState(language);
     const fallback = (failure: ReactNode) => <Fallback {...props}>{failure}</Fallback>;
     // Waits for a non-Raft protocol's texts, or the component would show Raft's.
