@@ -8,23 +8,23 @@ import { clamp } from '../engine/utils';
 
 export const SERVER_COUNT_RANGE = { min: 3, max: 9, usual: 5 } as const;
 
-/** How often the client writes: enough to see something happen, not too much to follow. */
+/** The time between the client's writes, chosen so that there's something to see but not too much to follow. */
 export const DEFAULT_CLIENT_INTERVAL = 350 * MILLISECOND;
 
 const SEEDS_TRIED = 64;
 
-/** Options of a new cluster. Those that its protocol does not have are left out. */
+/** The options for a new cluster. Options that its protocol doesn't have are ignored. */
 export type NewClusterOptions = Partial<Pick<RunConfig, 'voters' | 'options' | 'groups'>> & {
-  /** By default that of the cluster on stage. */
+  /** Defaults to the current cluster's protocol in `openNewCluster`, and to Raft otherwise. */
   readonly protocol?: string;
   readonly clients?: Partial<ClientConfig>;
-  /** No client writes by itself, whatever the protocol. */
+  /** Whether to keep clients from writing automatically, regardless of the protocol. */
   readonly isQuiet?: boolean;
   /** The code of a protocol that a reader wrote. */
   readonly code?: string | undefined;
 };
 
-/** A new cluster with 3 to 9 servers. Without a seed, one is looked for whose first moments are good to watch. */
+/** Creates a cluster of 3 to 9 servers. If no seed is given, it looks for one whose opening is easy to follow. */
 export function createNewClusterRun(
   servers: number,
   seed: number | null,

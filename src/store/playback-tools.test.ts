@@ -12,7 +12,7 @@ const MS = MILLISECOND;
 const config = defaultRunConfig();
 const run: Run = createRaftRun(7, { ...config, clients: { ...config.clients, interval: 80 * MS } });
 
-/** A store paused at an instant. */
+/** A store that's paused at the given time. */
 function paused(time = 0, storage: Map<string, string> | null = null) {
   const kept =
     storage === null

@@ -7,19 +7,19 @@ import { clusterAt, createTrace, forkTrace } from '../engine/trace/trace-operati
 import type { Trace } from '../engine/trace/trace-types';
 import { replaceSession, type StoreInternals, syncAfterSeek } from './store-internals';
 
-/** One group at an instant. */
+/** One Raft group's state at a point in time. */
 export interface RaftGroupState {
-  /** From 1. */
+  /** The group's number, starting at 1. */
   readonly group: number;
-  /** The running leader of its highest term, or null. */
+  /** The running leader with the highest term, or null. */
   readonly leader: ServerId | null;
-  /** Its highest term. */
+  /** The highest term in the group. */
   readonly term: Term;
   /** Index 0 is S1. */
   readonly members: readonly Pick<ServerView, 'id' | 'role' | 'status' | 'term'>[];
 }
 
-/** Shows another group at the same instant; ignores unknown numbers. */
+/** Shows another Raft group at the same time. Ignores an unknown group number. */
 export function showRaftGroup(core: StoreInternals, group: number): void {
   const { session } = core.state.getState();
   if (group === session.group || group < 1 || group > (session.run.config.groups ?? 1)) return;
@@ -38,7 +38,7 @@ export function raftGroupStates(core: StoreInternals): readonly RaftGroupState[]
   return Array.from({ length: run.config.groups ?? 1 }, (_, i) => stateOf(core, i + 1));
 }
 
-/** The traces of all groups; none if there is only one. */
+/** The traces of all Raft groups, or an empty list if there's only one group. */
 export function raftGroupTraces(core: StoreInternals): readonly Trace[] {
   const { groups = 1 } = core.state.getState().session.run.config;
   return groups === 1 ? [] : Array.from({ length: groups }, (_, i) => traceOf(core, i + 1));
@@ -53,7 +53,9 @@ function stateOf(core: StoreInternals, group: number): RaftGroupState {
   return { group, leader: leader?.id ?? null, term: Math.max(...members.map(({ term }) => term)), members };
 }
 
-/** The trace of a group. Reuses the simulation it shares with the last trace created. */
+/**
+ * The trace of a Raft group. If the run has changed, it reuses what the group's previous trace has in common with it.
+ */
 function traceOf(core: StoreInternals, group: number): Trace {
   const { session } = core.state.getState();
   if (group === session.group) return core.playhead.trace;

@@ -1,4 +1,4 @@
-/** Recordings on stage: played to their end, read-only, and closed to return to the previous run. */
+/** Tests that a recording plays to its end, is read-only, and returns to the previous run when it's closed. */
 import { expect, test } from 'vitest';
 import { decodeRecording, traceOfRecording } from '../diagnose/recordings';
 import { createSafetyMonitor } from '../engine/invariants/safety-monitor';

@@ -1,10 +1,10 @@
-/** Maps addresses to pages. The sandbox's own addresses are parsed in store/address. */
+/** Maps URL hashes to pages. The sandbox's own URLs are parsed in store/address. */
 import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
 
 /** A step of a chapter in a link. */
 export interface ChapterLink {
   readonly chapter: string;
-  /** Null: the start of the chapter. */
+  /** The step to open, or null for the start of the chapter. */
   readonly stepId: string | null;
   /** An encoded run that contains a custom lesson. `chapter` is then `own`. */
   readonly run?: string;
@@ -19,7 +19,7 @@ export interface ChallengeLink {
   readonly challenge: string;
   /** The 1-based variant number, or NaN if the link's value is invalid. */
   readonly variant: number;
-  /** As in `PuzzleLink`. */
+  /** Where the reader continues afterward: `STORY/STEP` or `summary`. */
   readonly from?: string | undefined;
 }
 
@@ -28,7 +28,7 @@ export interface PuzzleLink {
   readonly puzzle: string;
   /** An encoded run that contains a custom puzzle. `puzzle` is then `own`. */
   readonly run?: string | undefined;
-  /** Read in engine/board/move-list-format.ts. */
+  /** The moves played so far, which are parsed in engine/board/move-list-format.ts. */
   readonly moves?: string | undefined;
   /** Where the reader continues afterward: `STORY/STEP` or `summary`. */
   readonly from?: string | undefined;
@@ -66,22 +66,22 @@ export type Route =
   | { readonly page: 'games' }
   | { readonly page: 'reference' }
   | ({ readonly page: 'story' } & ChapterLink)
-  /** `question`: null for the list. */
+  /** `question` is the question to show, or null for the list. */
   | { readonly page: 'questions'; readonly question: string | null }
   /** Parsed in site/lab/lab-address.ts. */
   | { readonly page: 'lab'; readonly address: string }
   /** Parsed in presenting/lecture-address.ts. */
   | { readonly page: 'lecture'; readonly address: string }
-  /** `variant`: assigned to a class or student by the link, or null. */
+  /** `variant` is the variant that the link assigns to a class or student, or null. */
   | { readonly page: 'challenges'; readonly variant: number | null }
-  /** `link`: the run to embed, from `#` on. */
+  /** `link` is the URL hash of the run to embed. */
   | { readonly page: 'embed'; readonly link: string | null }
   | ({ readonly page: 'challenge' } & ChallengeLink)
   | ({ readonly page: 'puzzle' } & PuzzleLink)
   | ({ readonly page: 'practise' } & PracticeLink)
   /** The free-response question for a course part, given as `TOUR/STEP`. See `PuzzleLink` for `from`. */
   | { readonly page: 'explain'; readonly part: string; readonly from: string | undefined }
-  /** "Raft on one page". `place`: a line or the glossary; empty for the top. */
+  /** "Raft on one page". `place` is the line or glossary to scroll to, or empty for the top. */
   | { readonly page: 'summary'; readonly place: string }
   /** The list of the levels of "Be a server". */
   | { readonly page: 'levels' }
@@ -91,7 +91,7 @@ export type Route =
   | { readonly page: 'teach'; readonly lecture: string | null }
   /** A syllabus for students: what to read, answer and try. */
   | { readonly page: 'course'; readonly course: string }
-  /** A lecture to print. `lecture`: its address. `slides`: one page for each step. */
+  /** A lecture to print. `lecture` is its URL hash, and `slides` prints one page for each step. */
   | { readonly page: 'handout'; readonly lecture: string; readonly notes: boolean; readonly slides: boolean }
   /**
    * A printable worksheet. `items` lists its exercises (null for the default selection), `show` the parts to print, and
@@ -108,7 +108,7 @@ export type Route =
   /** `id` is the function to write, or null for the list. `code` is source code packed into the link. */
   | { readonly page: 'write'; readonly id: string | null; readonly code: string | null }
   | ({ readonly page: 'example' } & ExampleLink)
-  /** `back`: the step, challenge or task from which the sandbox was opened. */
+  /** The sandbox. `back` is the step, challenge, or task that it was opened from. */
   | { readonly page: 'play'; readonly back: SandboxOrigin | null };
 
 export type PageId = Route['page'];
@@ -182,7 +182,7 @@ export function parseRoute(hash: string): Route | null {
     : null;
 }
 
-/** The address of a step, from `#` on. */
+/** The URL hash of a chapter step. */
 export function chapterAddress({ chapter, run, stepId, from }: ChapterLink): string {
   const fields = Object.entries({ story: chapter, run, cue: stepId, from }).filter(([, value]) => value != null);
   return `#${fields.map((field) => field.join('=')).join('&')}`;
@@ -242,7 +242,7 @@ export const SELF_TEST_ADDRESS = '#quiz=core';
 export const ALGORITHM_ADDRESS = '#algorithm';
 /** The Algorithm pane beside a cluster of three, paused just before its first timeout. */
 export const ALGORITHM_START_ADDRESS = '#run=AQBAAP-4&t=200&view=algorithm';
-/** Where the story of a failure leads back to. The pane sets it when the reader leaves for one. */
+/** The URL that a failure story links back to. The Algorithm pane sets it when the reader leaves for such a story. */
 export const algorithmToReturnTo = { address: ALGORITHM_START_ADDRESS };
 export const TOUR_ADDRESS = '#story=tour';
 
@@ -254,7 +254,7 @@ export const exampleAddress = (text: string, stepId: string | null = null): stri
 
 export const levelAddress = (level: string): string => `#server=${level}`;
 
-/** The address of the place from which the sandbox was opened. */
+/** The URL hash of the page that the sandbox was opened from. */
 export function sandboxOriginAddress(back: SandboxOrigin): string {
   if ('home' in back) return '#home';
   if ('chapter' in back) return chapterAddress(back);
@@ -319,7 +319,7 @@ export function scenarioAddress(id: string): string {
   return name === undefined ? `#scenario=${id}` : `#protocol=${protocol}&scenario=${name}`;
 }
 
-/** The page, chapter or challenge that an address names; an anchor within the page names none. */
+/** The page, chapter, puzzle, or challenge in a URL hash. For an anchor within the page, it's an empty string. */
 const placeOf = (hash: string): string => {
   const route = parseRoute(hash);
   if (route?.page === 'story') return `story ${route.chapter}`;
@@ -327,7 +327,7 @@ const placeOf = (hash: string): string => {
   return route?.page === 'challenge' ? `challenge ${route.challenge}` : (route?.page ?? '');
 };
 
-/** Updates the address to what the page shows, unless the reader has just navigated to another page. */
+/** Updates the URL to match what the page shows, unless the reader has just navigated to another page. */
 export function replaceAddressUnlessNavigated(address: string): void {
   if (!['', placeOf(address)].includes(placeOf(window.location.hash))) return;
   try {

@@ -1,4 +1,4 @@
-/** The run on stage: actions, undo, branches, links and new clusters. */
+/** Operations on the current run: actions, undo, branches, links, and new clusters. */
 
 import type { FoundMistake } from '../diagnose/causes';
 import { withRulesDisabled } from '../engine/protocols/default-config';
@@ -44,15 +44,18 @@ import {
   type UndoRecord,
 } from './store-internals';
 
-/** When the user acts in the past, a future shorter than this is dropped: one second of watching at 1/20. */
+/**
+ * When the user acts in the past, a future with no actions or bookmarks is only saved as a branch if it's longer than
+ * this, which is one second of watching at 1/20 speed.
+ */
 const MIN_KEPT_FUTURE: Microseconds = 50_000;
 
 /** One frame at full speed. */
 const FRAME: Microseconds = 16_667;
-/** Too short to notice even at the slowest speed. */
+/** A time difference that's too small to notice, even at the slowest speed. */
 const NEAR: Microseconds = 500;
 
-/** The climax state for a task that applies at every instant, once the reader has started it. */
+/** The climax state for a task that applies at any time, once the reader has started it. */
 const ALWAYS_ACTIVE_CLIMAX: ScenarioClimaxState = {
   from: 0,
   at: 0,
@@ -65,9 +68,9 @@ const UNDO_MAX = 100;
 const BRANCHES_MAX = 50;
 
 /**
- * Runs an action on the cluster at the play head, or shows why it is refused.
+ * Runs an action on the cluster at the play head, or shows why it's refused.
  *
- * @param continued part of the previous action: `undo` reverts both together
+ * @param continued whether this is part of the previous action, so that `undo` reverts both together
  */
 export function performAction(core: StoreInternals, action: AnyAction, continued = false): Result<void> {
   const { playhead } = core;
@@ -105,14 +108,14 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
     // Encoding the link is slow, so let the browser paint the action first.
     core.environment.afterFrame(() => syncAddressBar(core));
   } else syncAfterSeek(core);
-  // The next frame only shows the action: advancing in it too would slow the response by half.
+  // Let the next frame only draw the action. Advancing time in that frame too would make the response 50% slower.
   if (playback.playing && core.publisher.isWatched()) core.startDelayMs ||= 1;
   // A run that was already paused stays paused after an action on a message, because the user may want to act on the next one too.
   const waits = core.isHeld || (!playback.playing && isOnMessage && !resumes);
   const hasTask = core.state.getState().view.task !== null;
   const isShown =
     core.showsOutcomes && !playback.playing && !resumes && !waits && (!hasTask || action.type === 'clientRequest');
-  // A steady load has no single outcome: pausing would look as if it had stalled.
+  // A steady client load has no single outcome, and pausing would make it look stalled.
   const isSteady = action.type === 'setClients' && action.interval > 0;
   const isAnswered = isInvited || isShown;
   if (isAnswered && !isSteady) playToAnswer(core, waits);
@@ -122,9 +125,9 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
 }
 
 /**
- * After the reader has tried what the page suggests, plays up to the outcome, or to the deadline if there is none.
+ * After the reader has tried the suggested action, plays up to its outcome, or to the deadline if it has none.
  *
- * @param waits stay paused until the reader presses Play
+ * @param waits whether to stay paused until the reader presses Play
  */
 function playToAnswer(core: StoreInternals, waits: boolean): void {
   const { trace, time } = core.playhead;
@@ -216,7 +219,7 @@ function takeOut(core: StoreInternals, recorded: AnyRun['actions'][number]): voi
   syncAfterSeek(core);
 }
 
-/** Opens another run, paused at an instant. The previous one is lost unless it is in `past`. */
+/** Opens another run, paused at the given time. The previous run is lost unless it's in `past`. */
 export function openRun(
   core: StoreInternals,
   run: AnyRun,
@@ -242,7 +245,7 @@ export function openRun(
   syncAfterSeek(core);
 }
 
-/** Pauses at an instant of a run, which is opened unless it is on stage. */
+/** Pauses at the given time in a run, opening the run first if it isn't the current one. */
 export function showRun(core: StoreInternals, run: AnyRun, time: Microseconds): void {
   core.playRequest = null;
   pause(core);
@@ -256,7 +259,8 @@ const mistakesIn = new WeakMap<Trace['source'], readonly FoundMistake[]>();
 export const recordingMistakes = ({ source }: Trace): readonly FoundMistake[] => mistakesIn.get(source) ?? [];
 
 /**
- * Opens a recording at its first mistake, else its first violation, else at `time`. `undo` returns to the previous run.
+ * Opens a recording at its first mistake. If it has none, it opens at the first violation, or else at `time`. `undo`
+ * returns to the previous run.
  */
 export function openRecording(
   core: StoreInternals,
@@ -300,8 +304,8 @@ export function replaceRunKeepingPast(core: StoreInternals, run: AnyRun): void {
 }
 
 /**
- * Opens another run. If the user changed the previous one, `undo` returns to it. What a chapter or lecture plays is its
- * script, and is not undone.
+ * Opens another run. If the user changed the previous one, `undo` returns to it. A scenario's scripted actions, as in a
+ * chapter or lecture, don't count as changes.
  */
 export function replaceRun(
   core: StoreInternals,
@@ -343,10 +347,10 @@ export function openNewCluster(
 }
 
 /**
- * Disables exactly these rules: from the play head on or, if the protocol cannot change while it runs, in the same run
- * from its start. Other branches keep their rules.
+ * Disables exactly these rules from the play head on. If the protocol can't change its rules while running, the run
+ * restarts from the beginning instead. Other branches keep their rules.
  *
- * @param isInvited the scenario asks for it, so its question stays while the run plays again
+ * @param isInvited whether the scenario suggested this change, in which case its task stays visible during the replay
  */
 export function setDisabledRules(core: StoreInternals, off: readonly string[], isInvited = false): void {
   const { session } = core.state.getState();
@@ -376,7 +380,7 @@ export function switchBranch(core: StoreInternals, id: number): void {
   core.opened = {};
   const left = branchOf(core, session.current);
   const branches = [...session.branches.filter((other) => other !== branch), left];
-  // If both branches were shown side by side, they still are, in the same places and at the same instant.
+  // If the two branches were side by side, keep them in the same panes and at the same time.
   const { comparedTo, comparedFirst } = core.state.getState().view;
   const isCompared = comparedTo === id;
   replaceSession(
@@ -397,9 +401,9 @@ export function switchBranch(core: StoreInternals, id: number): void {
 }
 
 /**
- * Chooses the instant at which an action is recorded. An instant names an exact state, so an action never shares its
- * time with an earlier event. Until the next transition all instants are equivalent; the roundest one within the next
- * frame makes the shortest link.
+ * Chooses the time at which an action is recorded. A time must identify an exact state, so an action never shares its
+ * time with an earlier event. All times before the next transition are equivalent, so this picks the roundest one
+ * within the next frame, which makes the shortest link.
  */
 function timeToAct({ playhead, state }: StoreInternals, { actions, bookmarks = [], config }: AnyRun): Microseconds {
   const { trace, time } = playhead;
@@ -428,7 +432,7 @@ export function sessionWithRunAsBranch(core: StoreInternals): RunSession {
   return { ...session, branches, current: session.current ?? nextBranchName(core) };
 }
 
-/** The current run as a branch of this name; null: a new one. */
+/** The current run as a branch with the given name, or with a new name if that's null. */
 function branchOf(core: StoreInternals, name: BranchName | null): RunBranch {
   const { time, trace } = core.playhead;
   return {

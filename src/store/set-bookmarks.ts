@@ -4,9 +4,9 @@ import { undoStackWithCurrent } from './session-actions';
 import { patchAppState, type StoreInternals, syncAddressBar } from './store-internals';
 
 /**
- * Replaces the bookmarks of the current run; the trace stays.
+ * Replaces the current run's bookmarks without changing its trace.
  *
- * @param continued part of the previous change, such as typing: `undo` reverts both together
+ * @param continued whether this is part of the previous change, as in typing, so that `undo` reverts both together
  */
 export function setBookmarks(core: StoreInternals, bookmarks: readonly Bookmark[], continued = false): void {
   if (!continued || core.past.length === 0) core.past = undoStackWithCurrent(core);

@@ -1,4 +1,4 @@
-/** Steps that follow one server, or one exchange of messages. */
+/** Steps through the events of one server, or through one exchange of messages. */
 import { type AnyTransition, isServerToServerPacket, type Microseconds } from '../engine/sim';
 import {
   findAdjacentRpcPhase,
@@ -12,7 +12,7 @@ import type { TimeDirection } from './app-state';
 import { pause, seek } from './playback/playback';
 import { patchAppState, type StoreInternals, showNotice } from './store-internals';
 
-/** The message exchange followed by the last step, and the instant where it ended. */
+/** The message exchange that the last step followed, and the time where that step ended. */
 interface SteppedExchange {
   readonly trace: Trace;
   readonly time: Microseconds;
@@ -32,8 +32,9 @@ export function stepOfServer(core: StoreInternals, direction: TimeDirection): vo
 }
 
 /**
- * Moves to the next or previous step of an exchange: a request is sent, it arrives, its reply arrives. Follows the
- * exchange of the selected message, else that of the last such step, else the nearest one of the selected server.
+ * Moves to the next or previous step of an exchange, in which a request is sent, the request arrives, and the reply
+ * arrives. It follows the selected message's exchange if there is one, then the exchange that it followed last, and
+ * then the selected server's nearest exchange.
  */
 export function stepOfRound(core: StoreInternals, direction: TimeDirection): void {
   const { trace, time } = core.playhead;

@@ -29,7 +29,7 @@ export function useAppState<Part>(selector: (state: AppState) => Part): Part {
 
 const wholeFrame = (frame: Frame): Frame => frame;
 
-/** The whole frame, as often as `useFrameSelector` changes. */
+/** The whole frame, updated as often as `useFrameSelector` is. */
 export const useSettledFrame = (): Frame => useFrameSelector(wholeFrame);
 
 /**
@@ -82,7 +82,7 @@ export function useSafetyStatus(): SafetyStatus | null {
 export const useLatestViolation = (): Violation<string> | null =>
   useAppState(({ session, playback }) => latestViolationAt(session.trace, playback.time));
 
-/** The violation to explain at the play head, or null; the same object until it changes. */
+/** The violation to explain at the play head, or null. It's the same object until the violation changes. */
 export function useViolationToExplain(): Violation<string> | null {
   const store = useAppStore();
   return useFrameSelector((frame) => store.violation(frame.time));

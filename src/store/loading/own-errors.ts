@@ -1,11 +1,11 @@
-/** Extensions and some browsers inject scripts, whose errors reach the window as ours do. */
+/** Tells our own uncaught errors apart from those in scripts that extensions and some browsers inject. */
 
-/** The address of each script in a stack. */
+/** The URL of each script in an error's stack trace. */
 const scriptsOf = ({ stack = '' }: Error): string[] => stack.match(/\w+:\/\/[^\s?#]*?(?=[?#]|:\d+:\d+)/g) ?? [];
 
 /**
  * Whether an error passed through one of our scripts, which are in this script's folder or named like it, such as
- * `embed-start.js`. Injected code has no address, or that of an extension or of the page.
+ * `embed-start.js`. Injected code has no URL, or has the URL of an extension or of the page.
  */
 function isOwn(error: Error): boolean {
   // Embeds are classic scripts, which have no `import.meta.url`.
@@ -15,7 +15,7 @@ function isOwn(error: Error): boolean {
   return scriptsOf(error).some((script) => script === here || (script.startsWith(folder) && /\.[jt]sx?$/.test(script)));
 }
 
-/** Reports each uncaught error and rejection that has passed through our code. Returns how to stop. */
+/** Reports each uncaught error and rejection that passed through our code. Returns a function that stops watching. */
 export function watchOwnErrors(onError: (error: Error) => void): () => void {
   const watching = new AbortController();
   const { signal } = watching;

@@ -1,4 +1,4 @@
-/** Loads what is needed to read an address: scenarios and the link codec. */
+/** Loads the scenarios, protocols, and link codec that are needed to open a URL. */
 import { importLinkCodec, type LinkCodec, type ResolvedScenario } from '..';
 
 let usual: readonly ResolvedScenario[] = [];
@@ -10,12 +10,15 @@ export function loadedScenario(id: string): ResolvedScenario | null {
   return find(id);
 }
 
-/** The link codec; null before it is loaded. */
+/** The link codec, or null until it has loaded. */
 export function loadedLinkCodec(): LinkCodec | null {
   return links;
 }
 
-/** Loads what it takes to read an address. False if that fails: to read it then would lose the link. */
+/**
+ * Loads everything that's needed to open a URL hash. Returns false if that fails, in which case opening it anyway would
+ * lose the link.
+ */
 export async function preloadForAddress(hash: string): Promise<boolean> {
   try {
     await Promise.all([loadNamedScenarios(hash), loadNamedProtocol(hash)]);
@@ -31,14 +34,14 @@ export async function loadAllScenarios(): Promise<void> {
   find = (await import('../../content/scenario-registry')).resolveScenarioByName;
 }
 
-/** Loads the scenarios if a text names one: only those of Raft, if they are enough. */
+/** Loads the scenarios if the text names one. If it's a Raft scenario, only Raft's scenarios are loaded. */
 async function loadNamedScenarios(text: string): Promise<void> {
   if (!/[#&](scenario|protocol)=/.test(text)) return;
   if (NON_RAFT_ADDRESS_PATTERN.test(text)) await loadAllScenarios();
   else usual = (await import('../../content/scenarios/linkable-scenarios')).LINKABLE_RAFT_SCENARIOS;
 }
 
-/** Matches the addresses of protocols other than Raft. Their encoded runs all begin with the same letters. */
+/** Matches the URLs for protocols other than Raft. Their encoded runs all begin with the same letters. */
 export const NON_RAFT_ADDRESS_PATTERN = /protocol=|scenario=[\w-]+(?:\/|%2F)|run=B[AQ]/i;
 
 /** Loads the protocol that a text names. */

@@ -1,24 +1,24 @@
-/** Shows the HTML that the build has prerendered, until the page itself is there. */
+/** Shows the HTML that was prerendered at build time until the real page is ready. */
 
-/** How embeds of a new cluster look at first, in narrow frames. */
+/** The prerendered HTML for embeds that show a new cluster in a narrow frame. */
 export interface PrerenderedEmbeds {
-  /** By language, then by the number of servers. */
+  /** The HTML, keyed by language and then by number of servers. */
   readonly html: Readonly<Record<string, Readonly<Record<number, string>>>>;
-  /** The number of servers in the scenarios that begin with a new cluster. */
+  /** The number of servers in each scenario that begins with a new cluster. */
   readonly scenarios: Readonly<Record<string, number>>;
 }
 
-/** Where the build puts the prerendered HTML of an address. */
+/** The path where the build puts the prerendered HTML for a URL hash. */
 export const prerenderedFileOf = (address: string, language: string): string =>
   `first/${address.slice(1).replace(/[=/&]/g, '-')}.${language}.html`;
 
-/** Whether the page is there, with all that it waits for. */
+/** Whether the page has rendered and isn't waiting for anything to load. */
 const isReady = (root: HTMLElement) => root.textContent !== '' && root.querySelector('[aria-busy=true]') === null;
 
-/** What the page will set on its root element, too. */
+/** The attributes that the real page will also set on its root element. */
 export interface HtmlRootAttributes {
   readonly language: string;
-  /** As chosen; whatever is neither light nor dark stands for that of the system. */
+  /** The user's chosen theme. Any value other than light or dark means the system's theme. */
   readonly theme: string | null;
 }
 
@@ -26,10 +26,10 @@ export interface HtmlRootAttributes {
 const INTERACTIVE = 'a, button, input, select, textarea, label, [role=button]';
 
 /**
- * Records the last unhandled click on the prerendered HTML, and text typed after it. The clicked element shows feedback
- * at once.
+ * Records the last unhandled click on the prerendered HTML, and any text typed after it. The clicked element shows
+ * feedback immediately.
  *
- * @returns does the same in the page
+ * @returns a function that replays the click and the text on the real page
  */
 function keepPress(drawn: Element): () => void {
   let kept: MouseEvent | null = null;
@@ -78,7 +78,8 @@ function isAt(element: Element, { clientX, clientY }: MouseEvent): boolean {
 }
 
 /**
- * Covers the page until it is ready. Clicks reach what is below, or count as soon as it is there.
+ * Covers the page with the prerendered HTML until it's ready. Clicks either go through to the page or are replayed once
+ * it's ready.
  */
 export function showPrerendered(root: HTMLElement, drawn: Node, { language, theme }: HtmlRootAttributes): void {
   if (isReady(root)) return;
@@ -100,7 +101,7 @@ export function showPrerendered(root: HTMLElement, drawn: Node, { language, them
     cover.remove();
     root.style.opacity = '';
     observer.disconnect();
-    // After the effects of the first render, which attach the listeners.
+    // Wait for the first render's effects, which attach the listeners.
     setTimeout(pressAgain);
   });
   observer.observe(root, { childList: true, subtree: true, attributes: true, attributeFilter: ['aria-busy'] });

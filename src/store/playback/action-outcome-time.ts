@@ -16,16 +16,16 @@ const NEVER = Number.POSITIVE_INFINITY;
 /** How many timeouts to wait for an outcome before giving up. */
 const MAX_TIMEOUTS = 4;
 
-/** The deadline for the outcome of an action at an instant. */
+/** How long to wait for the outcome of an action that was taken at `time`, as an absolute time. */
 export const actionOutcomeDeadline = (trace: Trace, time: Microseconds): Microseconds =>
   time + MAX_TIMEOUTS * clusterAt(trace, time).timing.electionMax;
 
 /**
- * When the outcome of the action at an instant is visible; Infinity if nothing follows.
+ * The time when the outcome of the action taken at `time` becomes visible, or Infinity if it has none.
  *
- * If a client is waiting, that is when it gets its answer, or when it or its server retries in vain. Otherwise it is
- * when a majority follows a new leader. If neither happens soon, it is when a leader steps down, or another server
- * retries in vain or learns what it asked for.
+ * If a client is waiting, the outcome is its response, or a failed retry by the client or its server. Otherwise, it's a
+ * majority following a new leader. If neither happens soon, it's a leader stepping down, or another server retrying in
+ * vain or getting the replies that it was waiting for.
  */
 export function actionOutcomeTime(trace: Trace, time: Microseconds): Microseconds {
   const asked = transitionAt(trace, time)?.events.find((event) => event.type === 'invoke');
@@ -37,7 +37,7 @@ export function actionOutcomeTime(trace: Trace, time: Microseconds): Microsecond
     : clients.flatMap(({ id, pending }) => pending.map(({ serial }) => ({ client: id, serial })));
   const { electionMin, electionMax } = cluster.timing;
   let until = actionOutcomeDeadline(trace, time);
-  /** The servers that the client has tried, as long as all of them are down. */
+  /** The servers that the client has tried, or null once it has reached one that's running. */
   let tried: Set<ServerId | undefined> | null = new Set();
   let again = NEVER;
   let waits = NEVER;
@@ -47,7 +47,7 @@ export function actionOutcomeTime(trace: Trace, time: Microseconds): Microsecond
   let known = NEVER;
   let fallen: number | null = null;
   let elected: ServerId | null = null;
-  /** The servers that the request made contact the others. */
+  /** The servers that contacted the others because of the request. */
   const askers = new Set<ServerId | null>();
   const isOutcome = (step: AnyTransition): boolean => {
     const { at, kind, flight, rules, server, before, after } = step;
@@ -64,7 +64,8 @@ export function actionOutcomeTime(trace: Trace, time: Microseconds): Microsecond
     if (isOpen) again = Math.min(again, at);
     // A leader exists, but this client's request is still open.
     if (isOpen && led < NEVER) waits = Math.min(waits, at);
-    // A timeout of a server that was already waiting for replies is a retry. Only retries with a rule have a sentence.
+    // A timeout on a server that was already waiting for replies is a retry. Only count retries that fire a rule,
+    // because the others have no narration.
     const isAgain = asks(before) && kind.endsWith('Timeout') && rules.length > 0 && at > time + electionMin;
     if (asked) {
       if (flight?.packet.type === 'ClientRequest') {
@@ -98,7 +99,7 @@ export function actionOutcomeTime(trace: Trace, time: Microseconds): Microsecond
 /** The fields that tell which leader a server follows. */
 type FollowerState = Pick<ProtocolServerView, 'role' | 'term' | 'majority'>;
 
-/** Whether a majority is in the leader's term and no longer campaigns. Term 0 means that it does not serve yet. */
+/** Whether a majority is in the leader's term and no longer campaigning. A leader with term 0 isn't serving yet. */
 function isFollowed(servers: readonly FollowerState[], leader: ServerId): boolean {
   const { term, majority } = servers[leader - 1];
   return term > 0 && servers.filter((server) => server.term === term && !asks(server)).length >= majority;

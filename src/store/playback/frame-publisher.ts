@@ -1,6 +1,6 @@
 /**
- * Notifies subscribers when there is something new to draw. Motion follows each frame; discrete state, such as roles,
- * logs and sentences, changes together in ticks, so that the whole page shows the same instant.
+ * Notifies subscribers when there's something new to draw. Motion updates on every frame. Discrete state, such as
+ * roles, logs, and captions, updates together in less frequent "ticks," so that the whole page shows the same moment.
  */
 
 import type { Microseconds } from '../../engine/sim';
@@ -12,16 +12,16 @@ import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
 import type { Playhead } from './playhead';
 
-/** While only timers and the play head move, the shortest gap between two frames, in real milliseconds. */
+/** The minimum time between frames while only timers and the play head are moving, in real milliseconds. */
 const CALM_INTERVAL = 48;
 /**
- * During playback, the shortest gap between two ticks, in real milliseconds. Nobody reads faster, and nothing flashes
- * more than three times a second.
+ * The minimum time between ticks during playback, in real milliseconds. Nobody can read faster, and it keeps anything
+ * from flashing more than three times a second.
  */
 const READING_INTERVAL = 180;
 /**
- * On slow devices that gap grows, so that motion stays smooth: to `share` times the delay of the frame after a tick, up
- * to `most` milliseconds. Changes of role or status wait less, or elections would pass unseen.
+ * On a slow device, the time between ticks grows so that motion stays smooth. It becomes `share` times the delay that a
+ * tick causes, up to `most` milliseconds. Role and status changes don't wait that long, or elections would go unseen.
  */
 const REST = { share: 50, most: 1000 };
 /** The frame interval of a fast device, in real milliseconds. */
@@ -33,7 +33,7 @@ export type FrameListener = (frame: Frame) => void;
 export type TimeListener = (time: Microseconds) => void;
 
 export interface FramePublisher {
-  /** The frame at the play head; the same object while neither run nor time change. */
+  /** The frame at the play head. It's the same object until the run or the time changes. */
   frame(): Frame;
   /** The frame of the last tick. */
   settledFrame(): Frame;
@@ -51,14 +51,14 @@ export interface FramePublisher {
   /** Called only on ticks that follow an event. Throttled during playback. */
   subscribeTransition(listener: FrameListener): () => void;
   /**
-   * Notifies the subscribers that draw motion. Builds a frame only if somebody needs it.
+   * Notifies the subscribers that draw motion. It only builds a frame if one of them needs it.
    *
    * @param now real time in milliseconds
-   * @param playing if false, nothing is throttled, as after a jump
+   * @param playing whether playback is running steadily. If not, as after a jump, nothing is throttled.
    * @returns whether a tick is due
    */
   move(now: number, playing: boolean): boolean;
-  /** Notifies the subscribers of discrete state. The React state should sync with it. */
+  /** Notifies the subscribers of discrete state. The React state should be updated at the same time. */
   tick(now: number, playing: boolean): void;
 }
 
@@ -68,7 +68,7 @@ interface PublishedFrame {
   readonly time: Microseconds;
   /** The number of the last transition. */
   readonly transitions: number;
-  /** In real milliseconds. */
+  /** When it was published, in real milliseconds. */
   readonly at: number;
 }
 
@@ -152,7 +152,8 @@ export function createFramePublisher(playhead: Playhead): FramePublisher {
       published.tick = now;
       unpainted = playing ? 2 : 0;
       settle();
-      // A seek can return to the last published instant after a render has read a later one.
+      // While paused, notify on any change since the last tick, because a seek can return to the last published time
+      // after a render has read a later one.
       if (isNews(now, playing) || (isLater && !playing)) {
         published.settled = now;
         for (const listener of onTransition) listener(settled.frame);
@@ -166,17 +167,17 @@ function isOther(published: PublishedFrame, now: PublishedFrame): boolean {
   return published.trace !== now.trace || published.time !== now.time;
 }
 
-/** During playback, the mere passing of time does not count. */
+/** Whether anything has happened since the published frame. During playback, the mere passing of time doesn't count. */
 function happened(published: PublishedFrame, now: PublishedFrame, playing: boolean): boolean {
   return playing ? published.trace !== now.trace || published.transitions !== now.transitions : isOther(published, now);
 }
 
-/** Whether a server has changed its role, its term or its status between two instants. */
+/** Whether any server changed its role, term, or status between the two times. */
 function hasNewRole({ spans }: Trace, after: Microseconds, upTo: Microseconds): boolean {
   return spans.some((each) => (rolePeriodAt(each, upTo)?.from ?? 0) > after);
 }
 
-/** No message is in flight or has just arrived. */
+/** Whether no message is in flight or has just arrived. */
 function isCalm({ messages, eventHighlights }: Frame): boolean {
   return (
     messages.every(({ phase }) => phase !== 'flying') &&

@@ -3,8 +3,8 @@ import type { Trace } from '../../engine/trace/trace-types';
 import { actionOutcomeTime } from './action-outcome-time';
 
 /**
- * When the outcome of the last action is visible; without actions, when the first leader is elected. Files do not
- * record the instant at which they were saved, and this is the best guess.
+ * The time when the last action's outcome becomes visible or, if there are no actions, when the first leader is
+ * elected. It's the best guess at where to open a saved file, since its contents don't include the play head's time.
  */
 export function lastActionOutcomeTime(trace: Trace): Microseconds {
   const last = trace.run.actions.at(-1)?.at;

@@ -1,4 +1,4 @@
-/** A part of the run that repeats. */
+/** Controls the playback loop, which repeats a part of the run. */
 import type { Microseconds } from '../../engine/sim';
 import type { PlaybackLoop } from '../app-state';
 import { patchAppState, type StoreInternals } from '../store-internals';
@@ -15,14 +15,14 @@ export function keepPlayheadInLoop({ playhead, state }: StoreInternals): void {
 /** The shortest loop, in virtual microseconds. */
 const LOOP_LEAST: Microseconds = 1000;
 
-/** The loop within its limits; null if invalid. */
+/** Validates the bounds of a loop. Returns null if they're out of range or too close together. */
 export function clampPlaybackLoop(from: Microseconds, to: Microseconds | null): PlaybackLoop | null {
   if (!Number.isSafeInteger(from) || from < 0 || from > MAX_PLAYHEAD_TIME) return null;
   if (to === null) return { from, to };
   return Number.isSafeInteger(to) && to <= MAX_PLAYHEAD_TIME && to - from >= LOOP_LEAST ? { from, to } : null;
 }
 
-/** Repeats a part of at least a millisecond during playback; null ends it. Ignores invalid values. */
+/** Sets the loop, which must be at least a millisecond long, or clears it if `from` is null. Ignores invalid values. */
 export function setPlaybackLoop(core: StoreInternals, from: Microseconds | null, to: Microseconds | null = null): void {
   const loop = from === null ? null : clampPlaybackLoop(from, to);
   if (from === null || loop !== null) patchAppState(core, 'playback', { loop });

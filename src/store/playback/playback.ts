@@ -22,13 +22,15 @@ import {
 import { keepPlayheadInLoop } from './loop';
 import { advancePlayhead, movePlayheadTo, simulateTowardsSeekTarget } from './playhead';
 
-/** The greatest speed just before the moment that a run is about, and for how long, in virtual time. */
+/** Playback slows to at most this speed for the last `LEAD` of virtual time before the climax (a run's key moment). */
 const INTO_CLIMAX = 1 / 80;
 const LEAD: Microseconds = 15 * MILLISECOND;
-/** The caption comes first; the motion follows after this many real milliseconds. */
+/** How long a caption is shown before playback starts, in real milliseconds. */
 const CAPTION_LEAD_MS = 300;
 
-/** One animation frame: advances time, then draws, then syncs state and address, which may lag behind. */
+/**
+ * Handles one animation frame. It advances time, draws, and then updates the state and the URL, which may lag behind.
+ */
 export function onAnimationFrame(core: StoreInternals, elapsed: number): void {
   const { playhead, environment, state } = core;
   const { playing, rate } = state.getState().playback;
@@ -48,7 +50,7 @@ export function onAnimationFrame(core: StoreInternals, elapsed: number): void {
     core.publisher.tick(environment.now(), isSteady);
     syncStateWithPlayhead(core);
   };
-  // On a slow phone, a tick and its painting are too long for one task.
+  // Run the tick in a separate task, because on a slow phone, drawing and ticking together take too long for one.
   if (!core.publisher.move(environment.now(), isSteady)) {
     if (playing && isAddressUpdateDue(core)) syncAddressBar(core);
   } else if (isSteady) environment.afterFrame(tick);
@@ -77,7 +79,7 @@ function advance(core: StoreInternals, elapsed: number, usual: number): void {
   const arrives = playRequest !== null && hasArrived(playRequest, playhead.time);
   if (arrives) movePlayheadTo(playhead, playRequest.until);
   const after = Math.max(before, playhead.time);
-  // Seeking does not stop at a violation: whoever seeks has named an instant.
+  // Only playback stops at a violation. A seek doesn't, because the user asked for a specific time.
   const isWatched = breakpoints.some(({ type }) => type === 'violation');
   const found = isWatched ? violationBetween(playhead.trace, before, after) : null;
   if (found !== null && playRequest?.passesViolations) showNotice(core, { type: 'broken', violation: found });
@@ -97,13 +99,13 @@ function playRequestToClimax({ state, playhead, playRequest }: StoreInternals): 
   const { climax, loop } = state.getState().playback;
   if (climax === null || loop?.to != null || playhead.time >= climax.at) return null;
   if (playRequest !== null && playRequest.until <= climax.at && playRequest.applies?.() !== false) return null;
-  // The caption of a scenario's moment explains the violation.
+  // Don't stop at a violation on the way to a scenario's climax, because its caption explains the violation.
   return { until: climax.at, passesViolations: !climax.hasTriedSuggestion };
 }
 
 /**
- * Plays to an instant and stops there, or jumps there if motion is reduced. The request ends on arrival, with the
- * next request, and with the next run that is opened. Returns a function that withdraws it.
+ * Plays to a given time and stops there, or jumps there if motion is reduced. The request ends when playback arrives,
+ * another request is made, or another run is opened. Returns a function that cancels it.
  */
 export function playTo(core: StoreInternals, playRequest: PlayRequest): () => void {
   if (playRequest.rate !== undefined) {
@@ -132,8 +134,8 @@ export function finishPlayRequest(core: StoreInternals): void {
 }
 
 /**
- * Ends the request if playback has reached its end. For a window that gets its time from another one, which never stops
- * by itself.
+ * Ends the play request if playback has reached its end. A synchronized window needs this, because it gets its time
+ * from another window and never stops by itself.
  */
 export function stopIfArrived(core: StoreInternals): void {
   const { playRequest, playhead, state } = core;
@@ -141,7 +143,7 @@ export function stopIfArrived(core: StoreInternals): void {
     finishPlayRequest(core);
 }
 
-/** Notices that only apply to the instant on stage. */
+/** Notices that only apply to the moment that's on the stage. */
 const OF_INSTANT: readonly NoticeContent['type'][] = [
   'offerPlay',
   'stopped',
@@ -197,7 +199,10 @@ export function seek(core: StoreInternals, time: Microseconds): void {
   syncAfterSeek(core);
 }
 
-/** Says which instant the run is about: playback slows down before it, and stops there. */
+/**
+ * Sets the climax, which is the run's key moment. Playback slows down before it and stops there. Returns the time to
+ * start playing from.
+ */
 export function pauseAtScenarioClimax(core: StoreInternals, at: Microseconds, start?: Microseconds): Microseconds {
   const from = start ?? Math.max(0, at - LEAD);
   // The scenario's next action would do the reader's task, so the task ends there.
@@ -207,21 +212,21 @@ export function pauseAtScenarioClimax(core: StoreInternals, at: Microseconds, st
   return from;
 }
 
-/** Whether a moment's task is pending: the reader has reached it, and has not seen the answer. */
+/** Whether the climax's task is pending, meaning that the reader has reached it but hasn't seen the outcome yet. */
 export const isClimaxTaskPending = (
   { from, at, until, hasTriedSuggestion, isAsked }: ScenarioClimaxState,
   time: Microseconds,
 ): boolean => isAsked && time >= (hasTriedSuggestion ? from : at) && time < until;
 
 /**
- * Makes an instant the moment that the run is about, and plays into it. Jumps to it if motion is reduced.
+ * Sets the climax and plays up to it, or jumps to it if motion is reduced.
  *
- * @param start where to begin; by default shortly before it
+ * @param start the time to start playing from. Defaults to shortly before the climax.
  */
 export function playIntoClimax(core: StoreInternals, at: Microseconds, start?: Microseconds): void {
   pause(core);
   const from = pauseAtScenarioClimax(core, at, start);
-  // With nothing before it, playback would never come to the instant at which it is to stop.
+  // If playback started at or after the climax, it would never arrive there and stop.
   if (isMotionReduced(core) || from >= at) {
     seek(core, at);
     return;
@@ -265,7 +270,7 @@ export function seekToAdjacentKeyMoment(core: StoreInternals, direction: TimeDir
 /** @param rate virtual time per real time, limited to the range of `PLAYBACK_RATES` */
 export function setPlaybackRate(core: StoreInternals, rate: number): void {
   core.hasRateOfPlayRequest = false;
-  // A speed that somebody chooses replaces the pace of the request.
+  // An explicitly chosen speed replaces the play request's pace.
   if (core.playRequest !== null && !core.playRequest.backwards) core.playRequest.pace = undefined;
   patchAppState(core, 'playback', {
     rate: clamp(rate, PLAYBACK_RATES[0], PLAYBACK_RATES[PLAYBACK_RATES.length - 1]),
@@ -273,7 +278,7 @@ export function setPlaybackRate(core: StoreInternals, rate: number): void {
   });
 }
 
-/** A pace for watching. Choosing a rate turns it off. */
+/** Turns automatic speed on or off. Choosing a rate also turns it off. */
 export function setAutoSpeed(core: StoreInternals, auto: boolean): void {
   // The timeline chooses its level of detail by the rate, so automatic speed resets it.
   patchAppState(core, 'playback', auto ? { auto, rate: DEFAULT_PLAYBACK_RATE } : { auto });

@@ -1,4 +1,4 @@
-/** The exact position of the user in a trace. The React state follows it a few times a second. */
+/** The user's exact position in a trace. The React state catches up with it a few times a second. */
 
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import type { Microseconds } from '../../engine/sim';
@@ -6,7 +6,7 @@ import { extendTrace, transitionAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
 
-/** The last instant that links accept. */
+/** The latest time that a link can hold. */
 export const MAX_PLAYHEAD_TIME: Microseconds = RUN_LIMITS.time;
 
 /** Virtual time to simulate before checking the real time again. */
@@ -17,15 +17,18 @@ const FRAME_BUDGET_MS = 12;
 export interface Playhead {
   trace: Trace;
   time: Microseconds;
-  /** Fractions of a microsecond and, with reduced motion, the time since the last event. */
+  /**
+   * Time that has passed but isn't in `time` yet: fractions of a microsecond or, with reduced motion, the time since
+   * the last event.
+   */
   carry: number;
   /** Virtual time per real time in the last frame of playback. */
   speed: number;
-  /** The distant instant that is being simulated over several frames, or null. */
+  /** The target of a long seek that's being simulated over several frames, or null. */
   goal: Microseconds | null;
 }
 
-/** Advances by virtual microseconds; with `byEvents`, only in whole events. */
+/** Advances the play head by `length` virtual microseconds. With `byEvents`, it only jumps from event to event. */
 export function advancePlayhead(playhead: Playhead, length: number, byEvents: boolean): void {
   const { end, known } = playhead.trace.source;
   const exact = Math.min(
@@ -40,7 +43,7 @@ export function advancePlayhead(playhead: Playhead, length: number, byEvents: bo
   playhead.carry = exact - playhead.time;
 }
 
-/** Moves the play head. An instant far beyond the simulated part becomes a goal for the next frames. */
+/** Moves the play head. A time far beyond the simulated part becomes the `goal`, which later frames work toward. */
 export function movePlayheadTo(playhead: Playhead, time: Microseconds): void {
   const { end, known } = playhead.trace.source;
   const target = Math.round(clamp(time, 0, Math.min(MAX_PLAYHEAD_TIME, end)));
@@ -54,7 +57,7 @@ export function movePlayheadTo(playhead: Playhead, time: Microseconds): void {
   }
 }
 
-/** Simulates towards the goal for part of a frame, and moves the play head along. */
+/** Simulates toward the goal for part of a frame, moving the play head along with it. */
 export function simulateTowardsSeekTarget(playhead: Playhead, now: () => number): void {
   const { goal, trace } = playhead;
   if (goal === null) return;

@@ -13,18 +13,20 @@ import { useAppStore } from '../store-hooks';
 /** The shortest time between two announcements, in real milliseconds. */
 export const ANNOUNCE_INTERVAL_MS = 1500;
 
-/** A longer step in virtual time between two checks is a jump, after which nothing "just happened". */
+/**
+ * If virtual time advances by more than this between two checks, it's a jump, and the skipped events aren't announced.
+ */
 const MIN_JUMP: Microseconds = 5_000_000;
 
 interface Announcer {
-  /** An announcement is waiting for the interval to pass. */
+  /** Whether an announcement is waiting for the interval to pass. */
   isWaiting(): boolean;
   /**
-   * Records the play head and returns the text to announce, or null.
+   * Records the play head's position and returns the text to announce, or null.
    *
-   * @param time the play head
-   * @param run the run on stage. A different configuration is a jump; otherwise the user has acted
-   * @param playing while paused nothing happens by itself, and each step has its own announcement
+   * @param time the play head's time
+   * @param run the current run. A different `config` counts as a jump, and any other change means that the user acted.
+   * @param playing whether playback is running. While it's paused, each step is announced separately.
    * @param transitions returns what happened after the first time, up to and including the second
    * @param now real time in milliseconds
    */
@@ -48,10 +50,10 @@ export function createAnnouncer(): Announcer {
       const isOn = seen?.run.config === run.config && time >= seen.time && time - seen.time <= MIN_JUMP;
       if (seen === null || !isOn) pending = EMPTY_ANNOUNCEMENT;
       else if (!playing && !seen.playing) {
-        // Only what is pending.
+        // Steps taken while paused are announced separately, so there's nothing to add.
       } else if (seen.run === run) pending = addToAnnouncement(pending, transitions(seen.time, time));
       else {
-        // The action may share its instant with the last check.
+        // The user's action may have the same time as the last check.
         const { time: last } = seen;
         const news = transitions(last - 1, time).filter(({ at, action }) => at > last || action !== null);
         pending = addToAnnouncement(pending, news);
@@ -66,7 +68,7 @@ export function createAnnouncer(): Announcer {
   };
 }
 
-// The React hook is here and not in `store-hooks.ts` because it loads after the first picture.
+// This React hook isn't in `store-hooks.ts`, so that it can load after the first render.
 
 /** The text for a polite live region; changes at most every 1.5 seconds. */
 export function useAnnouncement(): ScreenReaderAnnouncement | null {

@@ -2,10 +2,10 @@ import type { Microseconds } from '../../engine/sim';
 import { clamp } from '../../engine/utils';
 import type { AppStore } from '../app-store';
 
-/** Virtual time to simulate in one call: beyond it, the store would continue in animation frames. */
+/** How much virtual time to simulate per seek. For a longer seek, the store would continue in animation frames. */
 const STRIDE: Microseconds = 4_000_000;
 
-/** Seeks to any instant synchronously, for pages that get no animation frames. */
+/** Seeks to any time synchronously, for pages that get no animation frames. */
 export function seekSynchronously(store: AppStore, time: Microseconds): void {
   for (;;) {
     const { horizon } = store.getState().session.trace;

@@ -3,9 +3,9 @@ import type { StepPlayback } from '../../steps/step';
 import { type AppStore, seekSynchronously } from '..';
 
 /**
- * Lets a player of steps drive a page's store.
+ * Adapts a page's store so that a step player can drive it.
  *
- * @param isSame whether two runs count as one
+ * @param isSame whether two runs count as the same run
  */
 export function storePlayback(store: AppStore, isSame = (a: AnyRun, b: AnyRun) => a === b): StepPlayback {
   const { time, subscribeTime, playTo, play, pause, animate, isMotionReduced } = store;

@@ -1,4 +1,4 @@
-/** Pictures of other runs that follow the play head of the store. */
+/** Frame sources for other runs that follow the store's play head. */
 import { useSyncExternalStore } from 'react';
 import type { Microseconds } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
@@ -8,9 +8,9 @@ import { type FrameSource, throttledFrameSourceOf } from '../../picture/stage/st
 import type { AppStore } from '..';
 
 /**
- * The frames of another trace at the times of the play head.
+ * A source of another trace's frames at the play head's time.
  *
- * @param shift how much later everything happens there
+ * @param shift how much later everything happens in that trace
  */
 export function frameSourceAtPlayhead(store: AppStore, trace: Trace, shift: Microseconds = 0): FrameSource {
   const framesOf = (now: () => Microseconds) => {
@@ -30,7 +30,7 @@ export function frameSourceAtPlayhead(store: AppStore, trace: Trace, shift: Micr
   };
 }
 
-/** The frame of a source for what is read beside its picture. */
+/** A source's current frame, throttled for text that's shown next to its stage. */
 export function useThrottledFrame(source: FrameSource): Frame {
   const { subscribe, current } = throttledFrameSourceOf(source);
   return useSyncExternalStore(subscribe, current);
