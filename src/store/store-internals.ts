@@ -36,23 +36,23 @@ export interface StoreInternals {
   readonly clock: AnimationClock;
   /** The undo stack, oldest first. */
   past: UndoRecord[];
-  /** An identity token, new for each opened run, that tells its undo records from those of earlier runs. */
+  /** An identity token that's new for each opened run, to distinguish its undo records from those of earlier runs. */
   opened: object;
   /** Traces of hidden groups by number, created on first use. */
   others: Map<number, { readonly whole: AnyRun; readonly trace: Trace }>;
-  /** The link codec; null until loaded. */
+  /** The link codec, or null until it has loaded. */
   links: LinkCodec | null;
-  /** Creates the safety monitor of each protocol, once loaded. */
+  /** The safety monitor factories that have loaded, by protocol. */
   readonly monitors: Map<ProtocolKit, TraceObserverFactory>;
   /** Where playback is to stop, and how it gets there; see `playTo`. */
   playRequest: PlayRequest | null;
   notices: number;
   branches: number;
-  /** The user moved the play head since the last frame. */
+  /** Whether the user has moved the play head since the last frame. */
   hasJumped: boolean;
   /** Whether an action on a paused run starts playback, up to the action's outcome. */
   showsOutcomes: boolean;
-  /** The reader paused, as opposed to the page pausing by itself. */
+  /** Whether the reader paused playback, as opposed to the page pausing by itself. */
   isHeld: boolean;
   /** The time at which selecting a message paused playback. Playback resumes once the reader acts on the message. */
   interruptedAt: Microseconds | null;
@@ -60,7 +60,7 @@ export interface StoreInternals {
   hasRateOfPlayRequest: boolean;
   /** The remaining delay before playback starts, in real milliseconds, which gives the reader time to read. */
   startDelayMs: number;
-  /** When the address was last written, in real milliseconds, and its text. */
+  /** When the URL hash was last written, in real milliseconds, and what was written. */
   addressedAt: number;
   address: string;
 }
@@ -169,7 +169,7 @@ export function attachSafetyMonitor(core: StoreInternals): void {
   );
 }
 
-/** Loads the link codec and keeps the address up to date from then on. Rejects when loading fails. */
+/** Loads the link codec and keeps the URL up to date from then on. Rejects if loading fails. */
 export async function loadLinkCodec(core: StoreInternals): Promise<LinkCodec> {
   if (core.links !== null) return core.links;
   const links = await core.environment.loadLinks();
@@ -190,7 +190,10 @@ export function showNotice(core: StoreInternals, content: NoticeContent): void {
   patchAppState(core, 'view', { notice: { id: ++core.notices, ...content } });
 }
 
-/** Call after the user moved the play head: updates state and address at once, and draws in the next frame. */
+/**
+ * Call this after the user moves the play head. It updates the state and the URL immediately and draws on the next
+ * frame.
+ */
 export function syncAfterSeek(core: StoreInternals): void {
   core.hasJumped = true;
   syncStateWithPlayhead(core);
@@ -208,7 +211,7 @@ export function syncStateWithPlayhead(core: StoreInternals): void {
   if (time !== playhead.time || live !== isLive) patchAppState(core, 'playback', { time: playhead.time, live: isLive });
 }
 
-/** The link to an instant of the current run, from `#` on. */
+/** The URL hash for the current run at the given time. */
 export function runAddressAt({ state, environment }: StoreInternals, time: Microseconds, links: LinkCodec): string {
   const { session, view, playback } = state.getState();
   const { run, scenario } = session;
@@ -220,10 +223,10 @@ export function runAddressAt({ state, environment }: StoreInternals, time: Micro
   return serializeAddress(run, time, links, { sideView: view.sideView, line, scenario: isWhole ? scenario : null });
 }
 
-/** Updates the address. When the browser refuses, only the address is out of date. */
+/** Updates the URL. If the browser refuses, the URL is stale but the page still works. */
 export function syncAddressBar(core: StoreInternals): void {
   const { playhead, environment, links } = core;
-  // A recording has no link, so the address keeps naming the previous run.
+  // A recording has no link, so the URL keeps pointing to the previous run.
   if (links === null || isImportedRecording(playhead.trace)) return;
   core.addressedAt = environment.now();
   const address = runAddressAt(core, playhead.goal ?? playhead.time, links);
@@ -243,8 +246,8 @@ export function isAddressUpdateDue({ environment, addressedAt, publisher }: Stor
 /**
  * Replaces the current run with a different run or an updated version of it.
  *
- * @param goal an instant to move to from `time` before subscribers are notified, so that synced windows get the run
- * together with its final instant
+ * @param goal a time to seek to from `time` before subscribers are notified, so that synchronized windows get the run
+ * together with its final position
  */
 export function replaceSession(
   core: StoreInternals,

@@ -11,13 +11,13 @@ const hasStored = (key: string): boolean => (loadText(key) ?? '[]') !== '[]';
 
 export const hasReadChapters = (): boolean => hasStored(READING_KEY);
 
-/** Whether something may be due. */
+/** Whether the reader has read or practiced anything, in which case exercises may be due. */
 export const hasProgress = (): boolean => hasReadChapters() || hasStored(PRACTICE_KEY);
 
-/** Whether a lecture is saved on this device. Buttons for lecturers are shown only then. */
+/** Whether a lecture is saved on this device. Buttons for instructors are only shown if so. */
 export const hasLecture = (): boolean => hasStored(LECTURES_KEY);
 
-/** The reader's word has to fit into a server. */
+/** The word that the reader writes has to be short enough to be drawn inside a server. */
 export const MAX_WORD_LENGTH = 16;
 
 /** Empty: the usual one. */

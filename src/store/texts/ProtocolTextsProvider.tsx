@@ -4,7 +4,7 @@ import { type ProtocolTextAdapter, protocolTextAdapterOf } from '../../picture/t
 
 export interface OwnTextsProps {
   readonly children: ReactNode;
-  /** The fallback until all texts of a protocol are loaded. */
+  /** The adapter to use until all of the protocol's texts have loaded. */
   readonly first?: ProtocolTextAdapter | undefined;
 }
 

@@ -1,6 +1,8 @@
 import { type Language, languageSuffix } from '../../i18n/language';
 
-/** The single-file build has no other pages beside it. */
+/**
+ * Whether the article is available. The single-file build, which is opened from disk, has no other pages next to it.
+ */
 export const hasArticle = (): boolean => globalThis.location?.protocol !== 'file:';
 
 export const articleAddress = (language: Language, anchor?: string): string =>

@@ -18,7 +18,10 @@ export function splitCaption(caption: string): readonly CaptionPart[] {
   });
 }
 
-/** The subject of a text that comes without one, such as a lecturer's own caption. Steps of chapters state theirs. */
+/**
+ * Infers what a caption is about, for steps that don't declare a subject as chapter steps do, such as an instructor's
+ * own.
+ */
 export function mentionsInCaption(caption: string): StepSubject {
   return {
     servers: [...new Set(splitCaption(caption).flatMap((part) => (part.type === 'server' ? part.id : [])))],

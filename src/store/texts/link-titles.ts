@@ -18,7 +18,7 @@ import { titleOfPart } from './part-title';
 
 type Titles = Readonly<Record<string, string>>;
 
-/** What an address can name, and where its title comes from. */
+/** For each kind of page that a URL can point to, a function that loads its title. */
 const TITLES: Readonly<Record<string, (language: Language, id: string) => Promise<string | undefined>>> = {
   story: async (language, id) => (await CHAPTER_LIST_TEXTS.load(language))[id]?.title,
   question: async (language, id) => {
@@ -51,7 +51,10 @@ export interface TitledLink {
   readonly title: string;
 }
 
-/** A link to an unlisted chapter points to its replacement instead. Rejects if a title can't be fetched. */
+/**
+ * Loads the titles for links. A link to an unlisted chapter points to its replacement instead. Rejects if a title can't
+ * be fetched.
+ */
 export function loadLinkTitles(language: Language, addresses: readonly string[]): Promise<readonly TitledLink[]> {
   const listed = addresses.map((address) =>
     address.replace(/^story=(.*)/, (_, id) => `story=${REPLACED_CHAPTERS[id] ?? id}`),

@@ -6,7 +6,10 @@ import { isTour, TOURS } from '../../content/tours/catalogue';
 import type { ChapterListTexts } from '../../i18n';
 import { type ChapterLink, chapterAddress, stepAddress } from '../route';
 
-/** Chapters that only repeat a part of the course, or another chapter. Their addresses work, but nothing lists them. */
+/**
+ * Chapters that only repeat a part of the course or another chapter. Their URLs still work, but they aren't listed
+ * anywhere.
+ */
 export const REPLACED_CHAPTERS: Readonly<Record<string, PartKey | 'two-phase-commit' | undefined>> = {
   'replicated-state': 'tour/server',
   'log-replication': 'tour/ready',
@@ -35,7 +38,7 @@ export const CHAPTER_SUBJECTS = {
   protocols: ['two-phase-commit', 'paxos', 'zab', 'viewstamped-replication', 'same-trouble'],
 } as const satisfies Record<string, readonly string[]>;
 
-/** The address of a step, or of what has replaced its chapter. */
+/** The URL hash of a step, or of the replacement for its chapter. */
 export function listedAddressOf(link: ChapterLink): string {
   const replacement = REPLACED_CHAPTERS[link.chapter];
   return replacement === undefined ? chapterAddress(link) : stepAddress(replacement);

@@ -1,17 +1,20 @@
-/** Operations as the reader types and reads them. */
+/** Parses the operations that the reader types, and formats them for display. */
 import type { Operation } from '../../engine/cluster-model';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { beginsWithCommandVerb, readOperation } from '../../engine/sim/operation-text';
 
 export { formatOperation } from '../../engine/sim/operation-text';
 
-/** A single letter is a key whose value has not been typed yet. */
+/** Matches a word or phrase to write. A single letter doesn't count, because it's a key whose value isn't typed yet. */
 const WORD = /^(?![a-z]$)[\p{L}\p{N}]+(?:[ '’-][\p{L}\p{N}]+)*$/iu;
 
-/** Our store cannot do this, and it must not be taken for a value. */
+/** Commands that our key-value store doesn't support, which must not be mistaken for values to write. */
 const UNKNOWN_VERB = /^(?:del|delete|remove|decr?|decrement|删除)$/i;
 
-/** Parses an operation, or returns null. A word alone sets x, as the first page and the first chapters do. */
+/**
+ * Parses an operation, or returns null. A word by itself is written to x, as on the home page and in the first
+ * chapters.
+ */
 export function parseOperation(text: string): Operation | null {
   const trimmed = text.trim();
   const operation = readOperation(trimmed);
@@ -23,7 +26,7 @@ export function parseOperation(text: string): Operation | null {
 /** Whether the operation returns a value. */
 export const returnsValue = ({ type }: Operation): boolean => type === 'get' || type === 'read';
 
-/** A sentence with its writes as they were typed: a word alone is written to x. */
+/** Removes the `x←` from the writes in a sentence, so that they appear as the plain words that the reader typed. */
 export const withoutWordKey = (sentence: string): string => sentence.replace(/\bx←/g, '');
 
 function withinLimits(operation: Operation): Operation | null {

@@ -5,11 +5,11 @@ import { formatOperation, returnsValue } from './operation-text';
 
 type SafetyTexts = Pick<NoticeTexts, 'safety'>;
 
-/** The texts about a safety property. Those of user protocols have only a name. */
+/** The texts for a safety property. A property from a user-written protocol has only a name. */
 export const propertyTextsOf = (id: string, { safety }: SafetyTexts): NoticeTexts['safety']['properties'][string] =>
   safety.properties[id] ?? { name: id, statement: '', broken: () => safety.broken(id) };
 
-/** The texts that describe a proof. Some properties need none. */
+/** The values that are filled into the text for a proof step, with defaults for any that are missing. */
 function proofFacts(step: Partial<ProofStep> = {}) {
   const { server, other, client, term = 0, index = 0, entryTerm = 0, operation = null, value = null } = step;
   return {
@@ -30,7 +30,7 @@ export function proofStepText(step: ProofStep, { safety }: SafetyTexts): string 
   return safety.proof[step.role](proofFacts(step));
 }
 
-/** Says that lost disks caused the violation, and no rule. Null if that is not so. */
+/** A sentence saying that the violation was caused by lost disks and not by a disabled rule, or null if it wasn't. */
 export function lostDisksText({ proof }: Violation<string>, { safety }: SafetyTexts): string | null {
   const wiped = proof.flatMap(({ role, server }) => (role === 'wiped' && server !== null ? server : []));
   return wiped.length === 0 ? null : safety.lostDisks(wiped);
