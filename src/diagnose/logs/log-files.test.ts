@@ -109,7 +109,7 @@ describe('the same leaders are found', () => {
     ],
   ])('%s', (_, files) => {
     const found = leaders(read(...files));
-    // A server that never stood for election learns of the first leader only when it votes.
+    // The third server didn't vote in the first election, so its log doesn't show the first leader.
     expect(found).toEqual(files[1]?.length === 0 ? RIGHT.slice(1) : RIGHT);
   });
 
