@@ -1,4 +1,4 @@
-/** Without a network: the page as one file, and the hosted page after the first visit, including updates. */
+/** Tests offline use of the single-file build, and of the hosted page after a first visit, including updates. */
 import { randomUUID } from 'node:crypto';
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';

@@ -144,7 +144,7 @@ test('the snippets for figures work in Markdown, without delaying or moving the 
 
 test('a live figure can be crashed and partitioned before it has a leader', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  // A figure that's out of sight stays at its start.
+  // A figure that's off screen stays at its start.
   const leaderless = snippetsIn('README.md')[0].replace('elect S1\n', '');
   await openPost(page, `<div style="height: 200vh"></div>\n\n${leaderless}`);
   for (const [name, opposite] of [

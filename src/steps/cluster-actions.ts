@@ -8,7 +8,10 @@ export interface ClusterActions {
   readonly leader: ServerId | null;
   /** Whether a button can say "the leader." With two leaders, it has to name the server. */
   readonly hasOneLeader: boolean;
-  /** Where a write can go: to either of two leaders, the older one first. Null lets the client find the leader. */
+  /**
+   * The servers that a write can go to. With two leaders, the older one comes first. Null lets the client find the
+   * leader.
+   */
   readonly writeTargets: readonly (ServerId | null)[];
   readonly crashed: readonly ServerId[];
   readonly canHeal: boolean;

@@ -1,10 +1,13 @@
-/** What a reader keeps in localStorage. A page can ask whether there is any, without the code that reads it. */
+/**
+ * The storage keys for the reader's data. A page can check whether any data exists without loading the code that reads
+ * it.
+ */
 import { loadText, storeText } from './browser-storage';
 
 export const READING_KEY = 'raftarium.reading';
 export const PRACTICE_KEY = 'raftarium.practice';
 export const LECTURES_KEY = 'raftarium.lectures';
-/** In sessionStorage: the reader's own word, which the first page passes on to the tours. */
+/** The sessionStorage key for the word that the reader wrote on the home page, which the tours then use. */
 const TOUR_WORD_KEY = 'raftarium.tour-word';
 
 const hasStored = (key: string): boolean => (loadText(key) ?? '[]') !== '[]';
@@ -20,7 +23,7 @@ export const hasLecture = (): boolean => hasStored(LECTURES_KEY);
 /** The word that the reader writes has to be short enough to be drawn inside a server. */
 export const MAX_WORD_LENGTH = 16;
 
-/** Empty: the usual one. */
+/** The word that the reader wrote, or an empty string if the tours should use their default. */
 export const storedWord = (): string => (loadText(TOUR_WORD_KEY, 'sessionStorage') ?? '').slice(0, MAX_WORD_LENGTH);
 
 export const storeWord = (word: string): void => void storeText(TOUR_WORD_KEY, word, 'sessionStorage');

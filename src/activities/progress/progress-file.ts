@@ -1,4 +1,4 @@
-/** The reader's progress as a file, to keep it or to take it to another device. */
+/** Exports and imports the reader's progress as a file, to back it up or move it to another device. */
 import { CHALLENGE_PROGRESS_FORMAT_VERSION, challengeProgressOf } from '../../content/challenges/challenge-progress';
 import { isRecord, parseJson } from '../../engine/utils';
 import { getChallengeProgressStore } from '../challenge/progress-store';
@@ -39,7 +39,7 @@ export function openProgressFile(text: string): OpeningResult {
   return 'opened';
 }
 
-/** Joins two records. `choose` settles the keys that both have. */
+/** Merges two records, calling `choose` for the keys that both have. */
 function joined<Value>(
   own: Readonly<Record<string, Value>>,
   other: Readonly<Record<string, Value>>,

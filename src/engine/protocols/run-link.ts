@@ -58,7 +58,7 @@ function decodeOther(text: string): Result<AnyRun> {
   return fields.ok ? validateNonRaftRun(fields.value) : fields;
 }
 
-/** The text of any run, in the shortest version that holds it. */
+/** Encodes a run of any protocol for a link, using the shortest format version that can hold it. */
 export const encodeAnyRun = (run: AnyRun): string =>
   run.protocol === undefined ? encodeRaftRun(run as Run) : encodeOther(run);
 

@@ -1,4 +1,4 @@
-/** Reads a run from whatever somebody gives: a link, JSON, or a scenario's text. */
+/** Reads a run from any supported input: a link, JSON, or a scenario's source. */
 
 import { linkFragmentOf, type ParsedRunText, runFromText } from '../share/parse-run-text';
 import { COLOR_CODES, jsonDamageOf } from '../share/text-damage';
@@ -25,7 +25,10 @@ export function isScenarioText(text: string): boolean {
   return linesOf(head.replace(COLOR_CODES, '')).some((line) => isTelling(inEnglish(normalize(line))));
 }
 
-/** Stricter, for where a text may also be a log of some program: its first two statements must be those of a table. */
+/**
+ * A stricter `isScenarioText`, for input that might be a program's log. If the text has errors, its first two
+ * statements must look like a table.
+ */
 export function beginsAsScenario(given: string): boolean {
   const text = given.replace(COLOR_CODES, '');
   const statements = linesOf(text.slice(0, SCENARIO_LIMITS.characters)).filter(

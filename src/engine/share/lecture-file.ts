@@ -133,7 +133,7 @@ export function lectureToJson({ name, steps }: Lecture): string {
 /** Reads a file. Never throws. */
 export function lectureFromJson(json: string): LectureReading {
   if (json.length > RUN_LIMITS.json) return fault('tooLong');
-  // Also removes a byte order mark.
+  // Trimming also removes a byte order mark.
   const value = parseJson(json.trim());
   if (value === undefined) return fault(jsonDamageOf(json) ?? 'notJson');
   if (!isObject(value) || value.format !== LECTURE_FORMAT) return fault('notALecture');

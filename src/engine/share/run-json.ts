@@ -39,7 +39,7 @@ function versionOf({ text, bookmarks, config, actions }: Run): number {
  */
 export function runFromJson(text: string): Result<Run> {
   if (text.length > RUN_LIMITS.json) return errorResult(runLinkErrorMessage('tooLong'));
-  // Also removes a byte order mark.
+  // Trimming also removes a byte order mark.
   const value = parseJson(text.trim());
   if (value === undefined) return errorResult(runLinkErrorMessage(jsonDamageOf(text) ?? 'notJson'));
   if (!isObject(value) || value.version === undefined) return validateRunWithBookmarks(complete(value));

@@ -57,7 +57,7 @@ function pageOf(route: Route): string {
 
 const stored = storedJson('raftarium.places', (saved) => (Array.isArray(saved) ? saved.filter(Array.isArray) : []));
 
-/** By history entry, in pixels. */
+/** The scroll position of each history entry, in pixels. */
 const positions = new Map(stored.load('sessionStorage') as [string, number][]);
 
 const savePositions = () => void stored.update(() => [...positions].slice(-50), 'sessionStorage');

@@ -1,4 +1,4 @@
-/** The public address of the page: other devices cannot open local files or localhost. */
+/** Finds the page's public URL, because other devices can't open local files or localhost. */
 import { loadText, storeText } from '../browser-storage';
 
 const KEY = 'raftarium.public-page';

@@ -41,7 +41,7 @@ export interface LogReport {
   readonly ledAlone: readonly string[];
   /** What was recognized, but isn't part of any group or leadership in the report. */
   readonly unused: readonly LoggedEvent[];
-  /** Whether lines of several servers are mixed, and some do not tell which one wrote them. */
+  /** Whether lines from several servers are mixed together, and some of them don't say which server wrote them. */
   readonly isMixed: boolean;
   /**
    * Whether the report assumes that a single server wrote all the unattributed lines in the only log. Excerpts from

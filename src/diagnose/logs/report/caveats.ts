@@ -1,4 +1,4 @@
-/** Notes on what the files of a report leave open. */
+/** Lists the caveats of a report, which say what its files can't show. */
 import { groupBy } from '../../../engine/utils';
 import { isMitLabRecording, type RecordingDecodeResult, type ServerStatePatch } from '../../recordings';
 import type { ParsedLogFile } from '../parse/log-reader';

@@ -39,7 +39,7 @@ const EXACT: readonly Instruction['type'][] = [
   'waitUntilTime',
 ];
 
-/** Compilation is deterministic, and each scene's run stores the lesson's full text. Never throws. */
+/** Compiles a lesson deterministically. Each scene's run stores the lesson's full source. Never throws. */
 export function compileLesson(text: string): ScenarioResult<Lesson> {
   const compile = (source: string) => attempt(() => lessonOf(source, COMPILER_VERSIONS[0]));
   const result = compile(text);

@@ -1,4 +1,6 @@
-/** Resolves the servers that a line names, when the line is carried out. Refuses one that cannot do what is asked. */
+/**
+ * Resolves the servers that a line names at the time it runs, and rejects a server that can't do what the line asks.
+ */
 import { isMember, type ServerId, type Term } from '../../cluster-model';
 import { mayStartElection } from '../../raft';
 import { isLinkCut, type ServerHost } from '../../sim';

@@ -26,7 +26,7 @@ export const figureTexts = {
   restartAny: 'Restart server',
   /** Resets a live cluster. “Reset” would look too much like the button that restarts a server. */
   startOver: 'Start over',
-  /** What readers write to a live cluster. */
+  /** The values that readers write to a live cluster. */
   words: ['tea', 'milk', 'jam', 'cake', 'rice', 'egg', 'pie', 'soup', 'fig', 'nut', 'corn', 'kiwi'],
   bothSides: (leader: string, committed: string, stranded: string, stuck: string): string =>
     `${leader} has a majority, so ${committed} commits. ${stranded} doesn’t, so ${stuck} can’t.`,

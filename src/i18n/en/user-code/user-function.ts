@@ -1,4 +1,4 @@
-/** Functions of a server that readers write themselves. */
+/** Texts for the exercises in which readers write one of a server's functions. */
 import type { DecisionAnswer } from '../../../engine/raft/decision-functions';
 import { formatNumber } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
