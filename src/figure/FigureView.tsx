@@ -102,7 +102,7 @@ interface PlayerFigureProps extends Omit<FigureViewProps, 'text'> {
 }
 
 /** Renders a player with any list of steps. It must be inside a figure's shadow root. */
-export function PlayerFigure({ player, texts, title = null, language, ...site }: PlayerFigureProps) {
+function PlayerFigure({ player, texts, title = null, language, ...site }: PlayerFigureProps) {
   const figure = useRef<HTMLElement>(null);
   const { isOnSlide, isSteppedByDeck } = useHostPage(figure, title, player, texts);
   const state = useSyncExternalStore(player.subscribe, player.state, player.state);

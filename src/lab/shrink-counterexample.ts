@@ -205,7 +205,7 @@ function fewerServers(run: Run): readonly Run[] {
   return [{ ...run, config: { ...run.config, servers: servers - 1, voters: voters >= servers - 1 ? 0 : voters } }];
 }
 
-export function actionMentionsServer(action: Action, server: number): boolean {
+function actionMentionsServer(action: Action, server: number): boolean {
   return (
     JSON.stringify(action, (key, value) => (key === 'message' ? null : value)).includes(String(server)) ||
     action.type === 'addServer'

@@ -150,7 +150,7 @@ export function traceOfStep(step: Step): Trace {
   return trace;
 }
 
-export const groupTracesOf = (step: Step): readonly Trace[] =>
+const groupTracesOf = (step: Step): readonly Trace[] =>
   Array.from({ length: step.run.config.groups ?? 1 }, (_, i) => traceOfStep({ ...step, group: i + 1 }));
 
 export const stillOfStep = (step: Step, steps: readonly Step[]): StageMoment => ({

@@ -52,7 +52,7 @@ function UpToPlayhead({ axis, children }: Pick<PastProps, 'axis' | 'children'>) 
  * Calls `move` with the play head's position in pixels, now and whenever it changes. This bypasses React because the
  * position changes constantly.
  */
-export function usePlayheadPosition(axis: TimeAxis, move: (x: number) => void): void {
+function usePlayheadPosition(axis: TimeAxis, move: (x: number) => void): void {
   const store = useAppStore();
   const latest = useLatest(move);
   useEffect(() => {

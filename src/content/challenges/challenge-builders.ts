@@ -209,10 +209,7 @@ export function challengeInstanceOf(challenge: Pick<Challenge, 'id' | 'draw'>, v
 }
 
 /** Generates a variant, retrying with new random numbers until its situation is fair. */
-export function generateFairChallengeInstance(
-  challenge: Pick<Challenge, 'id' | 'draw'>,
-  variant: number,
-): ChallengeInstance {
+function generateFairChallengeInstance(challenge: Pick<Challenge, 'id' | 'draw'>, variant: number): ChallengeInstance {
   for (let attempt = 0; attempt < MAX_DRAWS; attempt++) {
     const posed = challenge.draw(new SeededRandom(seededRandom(streamOf(challenge.id), variant, attempt), variant));
     if (posed !== null) return posed;

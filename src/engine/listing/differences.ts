@@ -10,7 +10,7 @@ export function variablesOf(server: RaftServer): Variables {
 }
 
 /** The names of the variables that differ, among those that the server's role uses. */
-export function differingVariables(ours: Variables, theirs: Variables, peers: readonly number[]): string[] {
+function differingVariables(ours: Variables, theirs: Variables, peers: readonly number[]): string[] {
   const { role } = theirs;
   const numbers = ['role', 'currentTerm', 'votedFor', 'commitIndex', 'lastApplied'] as const;
   const lists = role === 'leader' ? (['nextIndex', 'matchIndex', 'sentIndex'] as const) : [];

@@ -18,7 +18,7 @@ export function createLookaheadTrace(trace: Trace): Trace {
  * Runs `look` after each quarter of a second simulated beyond the horizon. Returns null after ten virtual seconds or
  * 50,000 transitions.
  */
-export function searchBeyondHorizon<Found>(
+function searchBeyondHorizon<Found>(
   trace: Trace,
   time: Microseconds,
   look: (probe: Trace) => Found | null | undefined,

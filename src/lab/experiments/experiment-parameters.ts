@@ -81,7 +81,7 @@ const PARAMETERS = {
 } as const satisfies Record<string, Parameter>;
 
 export type ExperimentParameterId = keyof typeof PARAMETERS;
-export const EXPERIMENT_PARAMETER_IDS = Object.keys(PARAMETERS) as ExperimentParameterId[];
+const EXPERIMENT_PARAMETER_IDS = Object.keys(PARAMETERS) as ExperimentParameterId[];
 
 /** A value for every parameter. */
 export type ExperimentSettings = Readonly<Record<ExperimentParameterId, number>>;

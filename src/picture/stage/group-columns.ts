@@ -28,7 +28,7 @@ export function groupsLedBy({ groups, time, texts }: StageScene, id: ServerId): 
 }
 
 /** The prefix shown on a group's keys, which makes it clear that each group stores different data. */
-export const keyPrefixOf = (group: number): string => `${'abcdefghi'.charAt(group - 1)}/`;
+const keyPrefixOf = (group: number): string => `${'abcdefghi'.charAt(group - 1)}/`;
 
 export const hasGroupColumns = ({ groups = [], view }: StageMoment, { size, isSpoken }: StageOptions): boolean =>
   !isSpoken && view.arrangement === 'rows' && groups.length > 1 && size.width / groups.length >= MIN_WIDTH;

@@ -15,7 +15,7 @@ import type { ProjectedRunState } from '../../presenting/phone-mirroring';
 import type { AppStore } from '../../store';
 
 /** One server times out well before the others, so the first election is uncontested. */
-export const CLASS_ROLE_PLAY_RUN: Run = createRaftRun(3, randomTimeoutConfig());
+const CLASS_ROLE_PLAY_RUN: Run = createRaftRun(3, randomTimeoutConfig());
 
 const STUDENT_DECISIONS: BeAServerLevel['decides'] = [
   'standForElection',

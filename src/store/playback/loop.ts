@@ -16,7 +16,7 @@ export function keepPlayheadInLoop({ playhead, state }: StoreInternals): void {
 const LOOP_LEAST: Microseconds = 1000;
 
 /** Validates the bounds of a loop. Returns null if they're out of range or too close together. */
-export function clampPlaybackLoop(from: Microseconds, to: Microseconds | null): PlaybackLoop | null {
+function clampPlaybackLoop(from: Microseconds, to: Microseconds | null): PlaybackLoop | null {
   if (!Number.isSafeInteger(from) || from < 0 || from > MAX_PLAYHEAD_TIME) return null;
   if (to === null) return { from, to };
   return Number.isSafeInteger(to) && to <= MAX_PLAYHEAD_TIME && to - from >= LOOP_LEAST ? { from, to } : null;

@@ -49,7 +49,7 @@ const RULES_OF_LINE: Readonly<Record<string, readonly RuleId[]>> = {
   advanceMatch: ['advanceMatch'],
 };
 
-export function factsOfStep({ transition, before, after }: ListingStep): StepFacts {
+function factsOfStep({ transition, before, after }: ListingStep): StepFacts {
   const [old, now] = [before.server, after.server];
   const m = (transition.flight?.packet ?? {}) as Partial<Omit<AppendEntries, 'type'> & Omit<RequestVote, 'type'>>;
   const { from = 0, entries = [], prevLogIndex = 0, lastLogIndex = 0, lastLogTerm = 0 } = m;

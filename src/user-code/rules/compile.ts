@@ -28,7 +28,7 @@ export function syntaxErrorOffset(source: string): number | null {
   return at;
 }
 
-export const lineAtOffset = (source: string, at: number): number => source.slice(0, at).split('\n').length;
+const lineAtOffset = (source: string, at: number): number => source.slice(0, at).split('\n').length;
 
 const LOOPS = new Set(['ForStatement', 'WhileStatement', 'DoStatement']);
 /** Nodes whose result is size-checked. Object literals count, because Array.from({ length: 1e9 }) cannot be stopped. */

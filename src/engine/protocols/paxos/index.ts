@@ -25,7 +25,7 @@ import {
   proposerOf,
 } from './server';
 
-export const PAXOS_DEFINITION: ProtocolDefinition<PaxosTypes> = {
+const PAXOS_DEFINITION: ProtocolDefinition<PaxosTypes> = {
   id: 'paxos',
   create: createPaxos,
   firstDurable: () => EMPTY_PAXOS_DISK,

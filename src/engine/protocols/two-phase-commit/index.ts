@@ -19,7 +19,7 @@ import {
   type TwoPhaseServer,
 } from './server';
 
-export const TWO_PHASE_COMMIT_DEFINITION: ProtocolDefinition<TwoPhaseCommitTypes> = {
+const TWO_PHASE_COMMIT_DEFINITION: ProtocolDefinition<TwoPhaseCommitTypes> = {
   id: 'two-phase-commit',
   create: createTwoPhaseCommit,
   firstDurable: () => EMPTY_TWO_PHASE_DISK,

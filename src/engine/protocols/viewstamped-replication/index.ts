@@ -20,7 +20,7 @@ import {
   type ViewstampedTypes,
 } from './server';
 
-export const VIEWSTAMPED_REPLICATION_DEFINITION: ProtocolDefinition<ViewstampedTypes> = {
+const VIEWSTAMPED_REPLICATION_DEFINITION: ProtocolDefinition<ViewstampedTypes> = {
   id: 'viewstamped-replication',
   create: createViewstampedReplication,
   firstDurable: () => ({}),

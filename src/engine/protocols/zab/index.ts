@@ -23,7 +23,7 @@ import {
   type ZabTypes,
 } from './server';
 
-export const ZAB_DEFINITION: ProtocolDefinition<ZabTypes> = {
+const ZAB_DEFINITION: ProtocolDefinition<ZabTypes> = {
   id: 'zab',
   create: createZab,
   firstDurable: () => EMPTY_ZAB_DISK,

@@ -4,7 +4,7 @@ import type { Run, Transition } from '../../sim';
 import type { PartialTransitionFacts } from './transition-fact-types';
 import type { ExplanationTopic } from './transition-topics';
 
-export const hasUserDecisions = ({ actions }: Pick<Run, 'actions'>): boolean =>
+const hasUserDecisions = ({ actions }: Pick<Run, 'actions'>): boolean =>
   actions.some(({ action }) => action.type === 'decide');
 
 export function userDecisionFacts(transition: Transition, topic: ExplanationTopic, run: Run): PartialTransitionFacts {

@@ -28,7 +28,7 @@ const JITTER = 0.05;
 const WRITE_EVERY = 800 * MILLISECOND;
 
 /** Round trip between two regions in milliseconds. Regions are numbered from 1. */
-export function regionRoundTripMs(one: number, other: number): number {
+function regionRoundTripMs(one: number, other: number): number {
   return one === other ? LOCAL_TRIP : ROUND_TRIPS[one - 1][other - 1];
 }
 

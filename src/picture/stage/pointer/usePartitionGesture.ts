@@ -37,7 +37,7 @@ export function sideOfDrawnLine(line: readonly Point[]): ((point: Point) => bool
 }
 
 /** Whether a line actually passes between two seats, instead of just pointing at the gap from a distance. */
-export function passesBetween(line: readonly Point[], seats: readonly Point[]): boolean {
+function passesBetween(line: readonly Point[], seats: readonly Point[]): boolean {
   const crosses = ([a, b]: readonly Point[], c: Point, d: Point) =>
     sideOfLine(a, b, c) * sideOfLine(a, b, d) < 0 && sideOfLine(c, d, a) * sideOfLine(c, d, b) <= 0;
   return pairs(line).some((step) => seats.some((one) => seats.some((other) => crosses(step, one, other))));
@@ -47,7 +47,7 @@ export function passesBetween(line: readonly Point[], seats: readonly Point[]): 
 const SLACK = { start: 6, end: 20 };
 
 /** The server at a point, or undefined. */
-export function serverNear(
+function serverNear(
   { seating, seats, r }: Pick<StageLayout, 'seating' | 'seats' | 'r'>,
   point: Point,
   slack: number,
