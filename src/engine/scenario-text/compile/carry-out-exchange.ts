@@ -9,6 +9,7 @@ import { forgetLeader } from './carry-out-timing';
 import { isAnswer, type LineEnds } from './line-ends';
 import type { RunRecorder, Watch } from './run-recorder';
 import type { ScenarioServers } from './scenario-servers';
+import { refuseUnreached } from './unreached-end';
 
 export class ExchangeRunner {
   /** If the latest line deliberately stopped with messages in flight, the time at which the first of them was sent. */
@@ -53,7 +54,7 @@ export class ExchangeRunner {
     const subject = line.type === 'goOn' ? null : senders[0];
     const last = recorder.isLegacy ? line : this.prepare(line, senders);
     const watch = { loses: this.loses, ...(line.until && { ends: this.ends.endOf(subject, line.until) }) };
-    if (!this.start(last, senders, watch)) this.ends.refuseUnreached(subject, line.until, null);
+    if (!this.start(last, senders, watch)) refuseUnreached(this.servers, subject, line.until, null);
     if (line.until?.type === 'answers') this.sentSince = recorder.now;
     if (line.until?.type !== 'sent') return;
     const sent = this.ends.justSent();

@@ -11,6 +11,7 @@ import { carryOutTiming } from './carry-out-timing';
 import { LineEnds } from './line-ends';
 import { type RunRecorder, TIE } from './run-recorder';
 import { ScenarioServers } from './scenario-servers';
+import { refuseUnreached } from './unreached-end';
 
 /** The pause between two lines, so that the effect of each can be seen separately. */
 const GAP = 8 * MILLISECOND;
@@ -156,7 +157,8 @@ export class InstructionRunner {
       return hasHappened || transition.seq > most;
     };
     recorder.runTimers(now + SCENARIO_LIMITS.wait * SECOND, { ends });
-    if (!hasHappened) this.ends.refuseUnreached(null, until, Math.max(1, Math.round((recorder.now - now) / SECOND)));
+    if (!hasHappened)
+      refuseUnreached(this.servers, null, until, Math.max(1, Math.round((recorder.now - now) / SECOND)));
   }
 
   /** The servers whose status can change in this way. If there are none, one that makes the line fail with a reason. */

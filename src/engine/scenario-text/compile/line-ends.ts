@@ -1,9 +1,8 @@
-/** Detects the event that `until` waits for, and gives the reason if it never happens. */
+/** Detects the event that a line's `until` clause waits for. */
 
-import { entryAt, type LogIndex, type ServerId } from '../../cluster-model';
+import type { ServerId } from '../../cluster-model';
 import { responseSuccessOrNull } from '../../raft';
 import { type Flight, isServerToServerPacket, type Packet, type Transition } from '../../sim';
-import { refuse } from '../scenario-errors';
 import type { Until } from '../scenario-types';
 import { type RunRecorder, TIE } from './run-recorder';
 import type { ScenarioServers } from './scenario-servers';
@@ -25,89 +24,65 @@ export class LineEnds {
     );
   }
 
-  /** Whether the condition is already met. When it asks for any leader, only one that can reach a majority counts. */
+  /** Whether the condition is already met, so that there's nothing to wait for. */
   holds(until: Until): boolean {
-    const { hosts } = this.recorder.cluster;
-    if (until.type === 'commits') return hosts.some(({ server }) => server.commitIndex >= until.index);
-    if (until.type === 'sent') return this.justSent().length > 0;
-    if (until.type !== 'leads') return false;
-    if (until.server !== null) return this.servers.leads(this.servers.id(until.server));
-    const id = this.servers.currentLeader();
-    const voters = id === null ? [] : this.servers.host(id).server.configuration.voters;
-    const reached = voters.filter(
-      (other) => id !== null && !this.servers.silenceOf(id, other) && !this.servers.silenceOf(other, id),
-    );
+    switch (until.type) {
+      case 'commits':
+        return this.recorder.cluster.hosts.some(({ server }) => server.commitIndex >= until.index);
+      case 'sent':
+        return this.justSent().length > 0;
+      case 'leads':
+        return until.server === null ? this.leaderReachesMajority() : this.servers.leads(this.servers.id(until.server));
+      default:
+        return false;
+    }
+  }
+
+  private leaderReachesMajority(): boolean {
+    const { servers } = this;
+    const leader = servers.currentLeader();
+    if (leader === null) return false;
+    const { voters } = servers.host(leader).server.configuration;
+    const reached = voters.filter((other) => !servers.silenceOf(leader, other) && !servers.silenceOf(other, leader));
     return 2 * reached.length > voters.length;
   }
 
   /**
-   * Returns a test for the transition that ends the line. `id` is the server that the line is about, or null for any.
+   * Returns a test for the transition that ends the line.
+   *
+   * @param subject the server that the line is about, or null if the line only lets time pass
    */
-  endOf(id: ServerId | null, until: Until): (transition: Transition) => boolean {
-    const who = 'server' in until && until.server !== null ? this.servers.id(until.server) : null;
-    const isOfIt = ({ server }: Transition) => server !== null && (who === null || server === who);
-    const { flightCount } = this.recorder.cluster;
+  endOf(subject: ServerId | null, until: Until): (transition: Transition) => boolean {
+    const awaited = 'server' in until && until.server !== null ? this.servers.id(until.server) : null;
+    const isOnAwaited = ({ server }: Transition) => server !== null && (awaited === null || server === awaited);
     switch (until.type) {
       case 'commits':
-        return () => (id === null ? this.holds(until) : this.servers.host(id).server.commitIndex >= until.index);
+        return () =>
+          subject === null ? this.holds(until) : this.servers.host(subject).server.commitIndex >= until.index;
       case 'leads':
-        return ({ rules }) => (who === null ? rules.includes('winElection') : this.servers.leads(who));
+        return ({ rules }) => (awaited === null ? rules.includes('winElection') : this.servers.leads(awaited));
       case 'timesOut':
-        return (transition) => transition.kind === 'electionTimeout' && isOfIt(transition);
+        return (transition) => transition.kind === 'electionTimeout' && isOnAwaited(transition);
       case 'hears':
-        return (transition) => transition.kind === 'deliver' && isOfIt(transition);
+        return (transition) => transition.kind === 'deliver' && isOnAwaited(transition);
       case 'clientHears':
         return ({ kind, client }) => kind === 'deliver' && client !== null;
       case 'answers':
-        return (transition) => isOfIt(transition) && sentIn(transition).some(isAnswer);
+        return (transition) => isOnAwaited(transition) && sentIn(transition).some(isAnswer);
       case 'sent':
-        return () => {
-          const { flights, hosts } = this.recorder.cluster;
-          const isNew = ({ key }: Flight) => key > flightCount;
-          const isDue = hosts.some(
-            ({ status, electionAt }) => status === 'up' && electionAt <= this.recorder.cluster.time,
-          );
-          // A line that only continues the run must first deliver all the messages that were already in flight.
-          return !isDue && flights.some(isNew) && (id !== null || flights.every(isNew));
-        };
+        return this.newMessagesTest(subject === null);
     }
   }
 
-  /** Refuses a wait for an election or a timeout if a working leader is the reason that it never came. */
-  private refuseOutlasted(until: Until): void {
-    if (until.type !== 'leads' && until.type !== 'timesOut') return;
-    const { servers } = this;
-    const id = until.server === null ? null : servers.standing(until.server);
-    const leader = servers.currentLeader();
-    if (id !== null && servers.leads(id)) refuse({ type: 'leaderHasNoTimeout', server: servers.name(id) });
-    if (leader === null || (id === null ? until.type === 'leads' : servers.silenceOf(id, leader))) return;
-    const server = id ?? servers.named().find((host) => host.id !== leader && host.status === 'up')?.id;
-    const type = until.type === 'timesOut' ? 'heartbeats' : 'otherWins';
-    if (server !== undefined) refuse({ type, server: servers.name(server), other: servers.name(leader) });
-  }
-
-  refuseUnreached(id: ServerId | null, until: Until | null, seconds: number | null): void {
-    if (until === null) return;
-    if (seconds !== null) this.refuseOutlasted(until);
-    if (until.type === 'commits') {
-      const leader = id ?? this.servers.currentLeader() ?? refuse({ type: 'neverCommits', index: until.index });
-      this.refuseUncommitted(leader, until.index);
-    }
-    const named = 'server' in until && until.server !== null ? this.servers.id(until.server) : null;
-    const own = named === null ? null : this.servers.absenceAmong([named]);
-    const others = this.servers.named().flatMap((host) => (host.id === named ? [] : host.id));
-    // Waiting for one server to hear something depends only on that server and the sender.
-    const suspects = named === null || until.type === 'leads' ? others : [id ?? this.servers.currentLeader() ?? named];
-    const server = named === null ? null : this.servers.name(named);
-    refuse({ type: 'never', what: until.type, server, seconds, absence: own ?? this.servers.absenceAmong(suspects) });
-  }
-
-  private refuseUncommitted(id: ServerId, index: LogIndex): never {
-    const { log, currentTerm } = this.servers.host(id).server;
-    const server = this.servers.name(id);
-    const entry = entryAt(log, index) ?? refuse({ type: 'noSuchEntry', server, index });
-    const isOld = this.servers.leads(id) && log.term < currentTerm;
-    return refuse(isOld ? { type: 'oldTermEntry', server, index, term: entry.term } : { type: 'neverCommits', index });
+  /** Returns a test for whether new messages are in flight, and every server whose timer has run out has acted. */
+  private newMessagesTest(mustDeliverOlder: boolean): () => boolean {
+    const { flightCount } = this.recorder.cluster;
+    const isNew = ({ key }: Flight) => key > flightCount;
+    return () => {
+      const { flights, hosts, time } = this.recorder.cluster;
+      const isTimeoutDue = hosts.some(({ status, electionAt }) => status === 'up' && electionAt <= time);
+      return !isTimeoutDue && flights.some(isNew) && (!mustDeliverOlder || flights.every(isNew));
+    };
   }
 }
 
