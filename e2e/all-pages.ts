@@ -1,6 +1,6 @@
 /** Every kind of page, with a seeded sample of the chapters, challenges, and questions. */
-import { CHALLENGES } from '../src/content/challenges/catalogue.ts';
-import { CHAPTERS } from '../src/content/chapters/catalogue.ts';
+import { CHALLENGES } from '../src/content/challenges/catalog.ts';
+import { CHAPTERS } from '../src/content/chapters/catalog.ts';
 import { FAQ_QUESTIONS } from '../src/content/faq/index.ts';
 import type { Route } from '../src/store/route.ts';
 import { randomSample } from '../src/testing/seeded-sample.ts';

@@ -36,7 +36,7 @@ const alreadyVoted = (to: number) =>
 const sentence = (page: Page) => page.locator('.tour__sentence');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
-async function centreOf(page: Page, id: number): Promise<[number, number]> {
+async function centerOf(page: Page, id: number): Promise<[number, number]> {
   const box = await page.locator(`[data-server="${id}"] .hit`).boundingBox();
   if (box === null) throw new Error(`S${id} is not drawn`);
   return [box.x + box.width / 2, box.y + box.height / 2];
@@ -44,9 +44,9 @@ async function centreOf(page: Page, id: number): Promise<[number, number]> {
 
 /** @param words the preview of the move, shown before the mouse button is released */
 async function drag(page: Page, from: number, to: number, words: string): Promise<void> {
-  await page.mouse.move(...(await centreOf(page, from)));
+  await page.mouse.move(...(await centerOf(page, from)));
   await page.mouse.down();
-  await page.mouse.move(...(await centreOf(page, to)), { steps: 3 });
+  await page.mouse.move(...(await centerOf(page, to)), { steps: 3 });
   await expect(page.getByText(words, { exact: true })).toBeVisible();
   await page.mouse.up();
 }
@@ -152,7 +152,7 @@ test.describe('on a phone in Chinese', () => {
     await emulateReducedMotion(page);
     await page.goto('./#puzzle=figure-8');
     const talk = async (from: number, to: number) => {
-      for (const id of [from, to]) await page.touchscreen.tap(...(await centreOf(page, id)));
+      for (const id of [from, to]) await page.touchscreen.tap(...(await centerOf(page, id)));
     };
     await button(page, zh.board.actions.write(1)).tap();
     await talk(1, 2);

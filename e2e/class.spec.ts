@@ -72,7 +72,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await expect(projector.getByRole('button', { name: en.classPoll.groups.start, exact: true })).toBeVisible();
   await projector.reload();
   await phone.getByRole('button', { name: 'S4', exact: true }).click();
-  await expect(projector.getByText(en.common.labelled('S4', en.classPoll.groups.size(1)))).toBeVisible();
+  await expect(projector.getByText(en.common.labeled('S4', en.classPoll.groups.size(1)))).toBeVisible();
   await projector.getByRole('button', { name: en.classPoll.groups.start, exact: true }).click();
   await expect(phone.getByRole('heading', { name: en.levels.ask.standForElection })).toBeVisible();
   await phone.getByRole('button', { name: en.levels.answers.standForElection[0] }).click();

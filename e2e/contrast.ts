@@ -8,45 +8,45 @@ export function findLowContrastText(page: Page, within = 'body'): Promise<string
 
 /** Runs in the page. */
 function findPaleText(within: string): string[] {
-  type Colour = readonly [red: number, green: number, blue: number, alpha: number];
+  type Color = readonly [red: number, green: number, blue: number, alpha: number];
   const brush = new OffscreenCanvas(1, 1).getContext('2d', { willReadFrequently: true });
   if (brush === null) throw new Error('There is no canvas.');
-  const known = new Map<string, Colour>();
-  const read = (colour: string): Colour => {
-    const found = known.get(colour);
+  const known = new Map<string, Color>();
+  const read = (color: string): Color => {
+    const found = known.get(color);
     if (found !== undefined) return found;
     brush.clearRect(0, 0, 1, 1);
-    brush.fillStyle = colour;
+    brush.fillStyle = color;
     brush.fillRect(0, 0, 1, 1);
     const [red, green, blue, alpha] = brush.getImageData(0, 0, 1, 1).data;
     const made = [red, green, blue, alpha / 255] as const;
-    known.set(colour, made);
+    known.set(color, made);
     return made;
   };
-  const over = ([r, g, b, a]: Colour, [x, y, z]: Colour): Colour => [
+  const over = ([r, g, b, a]: Color, [x, y, z]: Color): Color => [
     r * a + x * (1 - a),
     g * a + y * (1 - a),
     b * a + z * (1 - a),
     1,
   ];
-  const luminance = (colour: Colour) => {
-    const [r, g, b] = colour.slice(0, 3).map((value) => {
+  const luminance = (color: Color) => {
+    const [r, g, b] = color.slice(0, 3).map((value) => {
       const part = value / 255;
       return part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4;
     });
     return 0.2126 * r + 0.7152 * g + 0.0722 * b;
   };
   /** The color behind the text, or null if it's an image. */
-  const ground = (element: Element): Colour | null => {
-    const layers: Colour[] = [];
+  const ground = (element: Element): Color | null => {
+    const layers: Color[] = [];
     for (let at: Element | null = element; at !== null; at = at.parentElement) {
       const { backgroundColor, backgroundImage } = getComputedStyle(at);
       if (backgroundImage !== 'none' && !backgroundImage.includes(backgroundColor)) return null;
-      const colour = read(backgroundColor);
-      if (colour[3] > 0) layers.push(colour);
-      if (colour[3] === 1) break;
+      const color = read(backgroundColor);
+      if (color[3] > 0) layers.push(color);
+      if (color[3] === 1) break;
     }
-    return layers.reduceRight<Colour>((below, layer) => over(layer, below), [255, 255, 255, 1]);
+    return layers.reduceRight<Color>((below, layer) => over(layer, below), [255, 255, 255, 1]);
   };
   const texts = [...document.querySelectorAll<HTMLElement>(`:is(${within}) *`)].filter(
     (element) =>

@@ -2,7 +2,7 @@
 
 import type { Page } from '@playwright/test';
 import { STEP_COUNTS } from '../src/content/step-counts';
-import { TOURS } from '../src/content/tours/catalogue.ts';
+import { TOURS } from '../src/content/tours/catalog.ts';
 import {
   ANY,
   ANY_TEXT,

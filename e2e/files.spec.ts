@@ -116,7 +116,7 @@ test('the exported trace equals that of the command line, and passes the checker
   expect(checkTrace(text)).toEqual([]);
 });
 
-test('a long export shows its progress and can be cancelled, and the page stays responsive', async ({ page }) => {
+test('a long export shows its progress and can be canceled, and the page stays responsive', async ({ page }) => {
   await openAt(page, busyRun(), 5000);
   let downloads = 0;
   page.on('download', () => downloads++);

@@ -2,8 +2,8 @@
 
 import { writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { CHAPTERS } from '../src/content/chapters/catalogue.ts';
-import { TOURS } from '../src/content/tours/catalogue.ts';
+import { CHAPTERS } from '../src/content/chapters/catalog.ts';
+import { TOURS } from '../src/content/tours/catalog.ts';
 import { en } from '../src/testing/wording';
 import { PAGES } from './all-pages.ts';
 import { openWebKit } from './browser-engines.ts';
@@ -148,7 +148,7 @@ test.describe('with a touch screen, and without what iOS 16.4 lacks', () => {
     }
   });
 
-  test('a figure has its colours, light and dark', async ({ page }) => {
+  test('a figure has its colors, light and dark', async ({ page }) => {
     await page.goto('article.html');
     await page.evaluate(() => document.body.style.setProperty('--raft-leader', 'initial'));
     const leader = page.getByRole('figure', { name: 'A write' }).locator('.is-leader .server__disc').first();

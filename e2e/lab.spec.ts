@@ -118,7 +118,7 @@ test('a custom experiment can be shared as a link', async ({ page }) => {
   await expect(values).toHaveValue('5, 50');
   await button(page, en.lab.run).click();
   await expect(status(page)).toContainText(en.lab.finished(en.lab.done(40, 40)));
-  await page.getByRole('button', { name: en.common.labelled(en.lab.openMax, `${en.lab.parameters.lag} 50`) }).click();
+  await page.getByRole('button', { name: en.common.labeled(en.lab.openMax, `${en.lab.parameters.lag} 50`) }).click();
   await expect(page).toHaveURL(/#run=/);
 });
 

@@ -41,7 +41,7 @@ test('in the network panel, single directions are cut and held, and links lose m
 
   await direction(other, leader).click();
   await expect(direction(other, leader)).toHaveAccessibleName(
-    en.common.labelled(en.panels.network.direction(other, leader), en.panels.network.states.cut),
+    en.common.labeled(en.panels.network.direction(other, leader), en.panels.network.states.cut),
   );
   await expect(words(page)).toContainText(en.stage.link('one', other, leader));
   await direction(other, leader).click();

@@ -10,7 +10,7 @@ import { CHAPTERS } from '../src/content/chapters';
 import { FAQ_QUESTIONS, FAQ_TOPICS } from '../src/content/faq';
 import { SCENARIOS } from '../src/content/scenarios';
 import { THUMBNAIL_STEPS } from '../src/content/thumbnail-steps';
-import { TOURS } from '../src/content/tours/catalogue';
+import { TOURS } from '../src/content/tours/catalog';
 import {
   advanceCluster,
   createRaftCluster,

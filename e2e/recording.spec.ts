@@ -136,7 +136,7 @@ test('a recording opens at its mistake, plays, cannot be changed, and makes way 
   expect(await pageState(page)).toBe(before);
 });
 
-test('a long recording shows its progress and can be cancelled, and nothing is lost', async ({ page }) => {
+test('a long recording shows its progress and can be canceled, and nothing is lost', async ({ page }) => {
   await openAt(page, quietRun(8, 4), 500);
   await waitForPaint(page);
   const before = await pageState(page);

@@ -89,7 +89,7 @@ test('with a rule off, a search finds a violation, and the cluster plays into it
   expect(await displayedTime(page)).toBe(Math.floor(violation.at / 1000));
 });
 
-test('a search that finds nothing can be paused, resumed and cancelled', async ({ page }) => {
+test('a search that finds nothing can be paused, resumed and canceled', async ({ page }) => {
   await openAt(page, quietRun(), 400);
   await runPaletteCommand(page, en.commands.rules.also![0]);
   const rules = page.getByRole('dialog', { name: en.panels.panels.rules });

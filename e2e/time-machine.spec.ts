@@ -99,7 +99,7 @@ test('a scenario with and without its rule, side by side in step', async ({ page
   const both = page.getByRole('region', { name: en.playback.beside.region });
   await expect(both).toContainText(en.playback.beside.first(52_000));
   await expect(both).toContainText(
-    en.common.labelled(
+    en.common.labeled(
       en.branch.name('A'),
       en.ruleExplanations.holdBackOldTerm.step(facts({ server: 1, index: 1, otherTerm: 1 })),
     ),
@@ -122,7 +122,7 @@ test('a scenario with and without its rule, side by side in step', async ({ page
   await server.click();
   await page.getByRole('menuitem', { name: en.commands.crash.states![0] }).click();
   await expect(both).toContainText(
-    en.common.labelled(en.branch.name('A'), en.simulatorEventExplanations.crash.step(facts({ server: 3, broken: '' }))),
+    en.common.labeled(en.branch.name('A'), en.simulatorEventExplanations.crash.step(facts({ server: 3, broken: '' }))),
   );
   await page.keyboard.press('Control+z');
   await both.getByRole('button', { name: en.playback.beside.swap }).click();

@@ -17,7 +17,7 @@ async function goOnTo(page: Page, stepId: string): Promise<void> {
   }
 }
 
-async function centreOf(page: Page, id: number) {
+async function centerOf(page: Page, id: number) {
   const box = await page.locator(`[data-server="${id}"] .hit`).boundingBox();
   if (box === null) throw new Error(`S${id} is out of sight`);
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
@@ -26,7 +26,7 @@ async function centreOf(page: Page, id: number) {
 /** Draws a line from between two servers to between two others. */
 async function drawBetween(page: Page, ...pairs: readonly (readonly [number, number])[]): Promise<void> {
   for (const [i, [one, other]] of pairs.entries()) {
-    const [a, b] = [await centreOf(page, one), await centreOf(page, other)];
+    const [a, b] = [await centerOf(page, one), await centerOf(page, other)];
     await page.mouse.move((a.x + b.x) / 2, (a.y + b.y) / 2, { steps: 3 });
     await (i === 0 ? page.mouse.down() : page.mouse.up());
   }

@@ -76,7 +76,7 @@ test('2.1.4, 2.2.2, 2.5.7, 4.1.3: keys can be turned off, motion stops, nothing 
   expect(await displayedTime(page)).toBe(stopped);
 });
 
-test('1.4.12 and forced colours: with spaced letters nothing is cut, and log entries can be read', async ({ page }) => {
+test('1.4.12 and forced colors: with spaced letters nothing is cut, and log entries can be read', async ({ page }) => {
   await openPage(page, '#scenario=two-leaders&t=1400');
   await expect(page.locator('.why__sentence')).toHaveText(/S\d/);
   // WCAG requires support for a user's own style sheet.

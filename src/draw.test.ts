@@ -27,7 +27,7 @@ test('a small cluster gives a small picture', () => {
   expect(sizeOf(draw('S1: 1 / S2: 1 / S3: 1'))[0]).toBeLessThan(680 / 2);
 });
 
-test('colours are attributes, and only a picture that adapts has a style sheet and a background', () => {
+test('colors are attributes, and only a picture that adapts has a style sheet and a background', () => {
   const [auto, light, dark] = (['auto', 'light', 'dark'] as const).map((theme) => draw(TEXT, { theme }));
   expect(light).toMatch(/<circle [^>]*fill="#025ec4"/);
   expect(dark).toMatch(/<circle [^>]*fill="#5a9cfe"/);

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { build, type InlineConfig } from 'vite';
 import { treeshakeOptions } from './build-options.ts';
-import { licences } from './licences.ts';
+import { licenses } from './licenses.ts';
 
 const FOLDER = 'lib';
 
@@ -83,7 +83,7 @@ export async function main(): Promise<number> {
       },
     },
   });
-  writeFileSync(join(FOLDER, 'licences.txt'), licences());
+  writeFileSync(join(FOLDER, 'licences.txt'), licenses());
   writeTypes();
   return 0;
 }

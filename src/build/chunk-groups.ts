@@ -159,7 +159,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
     ),
   },
   { name: 'motion', test: modules('usePanelMotion') },
-  { name: 'rules', test: modules('rule-catalogue') },
+  { name: 'rules', test: modules('rule-catalog') },
   {
     name: 'challenges',
     test: modules(
@@ -175,7 +175,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'exercises',
       'passed-levels',
       'worksheet-items',
-      'levels/catalogue',
+      'levels/catalog',
       'useWayOn',
       'MainLinks',
     ),

@@ -8,7 +8,7 @@ import { bundleScript, viteBuildInMemory } from './bundle-script.ts';
 import { EMBED_CHUNKS } from './chunk-groups.ts';
 import { compiledToursPlugin } from './compiled-tours-plugin.ts';
 import { embedPageWithCsp } from './content-security-policy.ts';
-import { licences } from './licences.ts';
+import { licenses } from './licenses.ts';
 import { cachedUntilEdit, serveGenerated } from './serve-generated.ts';
 
 /** The script that runs first in `embed.html`. */
@@ -120,12 +120,12 @@ export const embedPlugin = (): Plugin => ({
     const frame = cachedUntilEdit(server, buildFrame);
     serveGenerated(server, isForDownload, async (name) => (await frame()).get(name));
     serveGenerated(server, (name) => Object.hasOwn(SCRIPTS, name), buildEmbedScript);
-    serveGenerated(server, (name) => name === 'licences.txt', licences);
+    serveGenerated(server, (name) => name === 'licences.txt', licenses);
   },
   async generateBundle() {
     const emit = (fileName: string, source: string | Uint8Array) => this.emitFile({ type: 'asset', fileName, source });
     for (const [name, source] of await buildFrame()) emit(name, source);
-    emit('licences.txt', licences());
+    emit('licences.txt', licenses());
     for (const name of Object.keys(SCRIPTS)) emit(name, await buildEmbedScript(name));
   },
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { CHAPTERS } from '../content/chapters';
 import { FAQ_QUESTIONS } from '../content/faq';
 import { SCENARIOS } from '../content/scenarios';
-import { TOURS } from '../content/tours/catalogue';
+import { TOURS } from '../content/tours/catalog';
 import { LANGUAGES, languageSuffix } from '../i18n';
 import { en, zh } from '../testing/wording';
 import { linkPreviewPages, localizedHomePages } from './link-preview-pages';

@@ -6,7 +6,7 @@
 
 import { CHAPTERS } from '../content/chapters';
 import { SCENARIOS } from '../content/scenarios';
-import { TOURS } from '../content/tours/catalogue';
+import { TOURS } from '../content/tours/catalog';
 import { cspMetaTag } from '../embed/frame/loader/content-security-policy';
 import { escapeHtml } from '../engine/share/text-encoding';
 import {

@@ -7,7 +7,7 @@ import { SCENARIO_PLANS } from '../content/protocols';
 import { PUZZLES } from '../content/puzzles';
 import { listedScenariosOf } from '../content/scenario-registry';
 import { SCENARIOS } from '../content/scenarios';
-import { TOURS } from '../content/tours/catalogue';
+import { TOURS } from '../content/tours/catalog';
 import type { Run } from '../engine/sim';
 import { frameAt } from '../engine/trace/frame-at';
 import type { ServerView } from '../engine/trace/frame-types';

@@ -6,7 +6,7 @@ import { SITE_URL_DEFINE } from './build-options.ts';
 import { viteBuildInMemory } from './bundle-script.ts';
 import { singleFileCsp, withCspMeta } from './content-security-policy.ts';
 import { buildEmbedScript } from './embed-plugin.ts';
-import { licences } from './licences.ts';
+import { licenses } from './licenses.ts';
 import { sandboxedFrameHtml, USER_CODE_FRAME_RELAY_SCRIPT } from './user-code-frame-plugin.ts';
 
 const THREAD = /new Worker\(new URL\('(\.\/[\w-]+\.ts)', import\.meta\.url\), \{ type: 'module' \}\)/;
@@ -40,7 +40,7 @@ export const singleFilePlugin = (): Plugin => ({
   async writeBundle({ dir = 'dist' }) {
     writeFileSync(
       join(dir, 'raftarium.html'),
-      `${await buildSingleFile()}<!--\n${licences().replaceAll('--', '==')}-->\n`,
+      `${await buildSingleFile()}<!--\n${licenses().replaceAll('--', '==')}-->\n`,
     );
   },
 });

@@ -1,8 +1,8 @@
 /** The course outline refers only to content that exists, and leaves none out. */
 import { expect, test } from 'vitest';
 import { CHAPTER_SUBJECTS, LISTED_CHAPTERS } from '../store/texts/listed-chapters';
-import { CHALLENGES } from './challenges/catalogue';
-import { findChapter } from './chapters/catalogue';
+import { CHALLENGES } from './challenges/catalog';
+import { findChapter } from './chapters/catalog';
 import { COURSE, placeAfter, readingMinutesOf } from './course';
 import { PUZZLES } from './puzzles';
 import { STEP_IDS } from './step-ids';

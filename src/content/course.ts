@@ -1,7 +1,7 @@
 /** Defines the course: the parts of the three tours, with the exercises and further reading for each. */
 import type { SummaryLineId } from './summary/summary-lines';
 import { type OutlinedPart, TOUR_OUTLINE } from './tour-outline';
-import { TOURS } from './tours/catalogue';
+import { TOURS } from './tours/catalog';
 
 interface PartPlan {
   /** The ID of the part's section in the article, which is also the name of that section's Markdown files. */

@@ -1,5 +1,5 @@
 /** Outlines of the ready-made lectures. Their own text is in each language's `teaching/ready-lecture.ts`. */
-import type { LectureEdition } from './tours/catalogue';
+import type { LectureEdition } from './tours/catalog';
 
 export interface TourSection {
   readonly minutes: number;

@@ -4,9 +4,9 @@ import { loadTour } from '../activities/chapter/load-lesson';
 import { LANGUAGES, languageFolder } from '../i18n/language';
 import { partsOf } from '../steps/parts';
 import { expectGoldenFile } from '../testing/golden';
-import { CHAPTERS } from './chapters/catalogue';
+import { CHAPTERS } from './chapters/catalog';
 import { isAside } from './course';
-import { TOURS } from './tours/catalogue';
+import { TOURS } from './tours/catalog';
 
 const HEAD = `// Written by \`npm run golden -- step-counts\`. Do not edit.
 

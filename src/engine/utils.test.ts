@@ -42,7 +42,7 @@ describe('random draws', () => {
     `);
   });
 
-  test('are independent for neighbouring seeds, streams and numbers', () => {
+  test('are independent for neighboring seeds, streams and numbers', () => {
     const seen = new Set<number>();
     for (let seed = 0; seed < 20; seed++) {
       for (let stream = 0; stream < 20; stream++) for (let n = 0; n < 20; n++) seen.add(seededRandom(seed, stream, n));

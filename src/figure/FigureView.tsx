@@ -28,7 +28,7 @@ import { FigurePlayer } from './figure-player';
 import { LiveControls } from './LiveControls';
 import type { SiteProps } from './SandboxLink';
 import { prefersReducedMotion, useHostPage } from './useHostPage';
-import { usePageColours } from './usePageColours';
+import { usePageColors } from './usePageColors';
 
 export interface FigureViewProps extends SiteProps {
   readonly text: string;
@@ -77,7 +77,7 @@ export class FigureBoundary extends Component<BoundaryProps, { readonly text: st
 function FaultyFigure({ text, error, texts }: FigureViewProps & { readonly error: ScenarioError }) {
   const figure = useRef<HTMLElement>(null);
   return (
-    <figure className="figure is-faulty" ref={figure} style={usePageColours(figure)}>
+    <figure className="figure is-faulty" ref={figure} style={usePageColors(figure)}>
       <p>{texts.errors.error(error)}</p>
       <code translate="no">{linesOf(text)[error.line - 1]?.trim().slice(0, 200)}</code>
     </figure>
@@ -108,7 +108,7 @@ function PlayerFigure({ player, texts, title = null, language, ...site }: Player
   const state = useSyncExternalStore(player.subscribe, player.state, player.state);
   const [clicked, setSelected] = useState<ServerId>(1);
   const selected = clicked <= state.step.scene.table.rows.length ? clicked : 1;
-  const colours = usePageColours(figure);
+  const colors = usePageColors(figure);
   const { play } = player.steps[0].scene.figure;
   const { sandbox } = state.step.scene.figure;
 
@@ -128,7 +128,7 @@ function PlayerFigure({ player, texts, title = null, language, ...site }: Player
     <figure
       ref={figure}
       className={`figure${sandbox || player.isLive ? ' is-sandbox' : ''}${isOnSlide ? ' is-slide' : ''}`}
-      style={{ ...colours, '--stage-height': `${height}px` } as CSSProperties}
+      style={{ ...colors, '--stage-height': `${height}px` } as CSSProperties}
       lang={language ?? undefined}
       aria-label={title ?? texts.stage.name}
       onKeyDown={onKeyDown}

@@ -1,17 +1,17 @@
 /** The one style sheet of all figures on a page. */
 import { tolerateTranslation } from '../ui/tolerate-translation';
 import figure from './figure.css?inline';
-import { coloursOf, STAGE_CSS } from './stage-styles';
+import { colorsOf, STAGE_CSS } from './stage-styles';
 
 /** Defines our colors under `--usual-…` names, for `figure.css` to fall back on. */
 function palette(): string {
-  const [light, dark] = [coloursOf('light'), coloursOf('dark')];
+  const [light, dark] = [colorsOf('light'), colorsOf('dark')];
   const names = Object.keys(light).filter((name) => name.startsWith('--') && name in dark);
-  const usual = (colourOf: (name: string) => string) =>
-    names.map((name) => `--usual${name.slice(1)}:${colourOf(name)};`).join('');
+  const usual = (colorOf: (name: string) => string) =>
+    names.map((name) => `--usual${name.slice(1)}:${colorOf(name)};`).join('');
   const used = names.map((name) => `${name}:var(--usual${name.slice(1)});`);
-  const terms = names.flatMap((name) => /^--term-(\d)-line$/.exec(name)?.[1] ?? []).map(termColours);
-  // `light-dark` works before any script has run. Browsers without it rely on the style from `usePageColours`.
+  const terms = names.flatMap((name) => /^--term-(\d)-line$/.exec(name)?.[1] ?? []).map(termColors);
+  // `light-dark` works before any script has run. Browsers without it rely on the style from `usePageColors`.
   return `.figure{${usual((name) => `light-dark(${light[name]},${dark[name]})`)}${used.join('')}${terms.join('')}}
   @supports not (color:light-dark(red,red)){
     .figure{${usual((name) => light[name])}}
@@ -22,7 +22,7 @@ function palette(): string {
 /**
  * `color-mix` with an unset property is invalid, so our default color applies unless the host sets one for the term.
  */
-const termColours = (term: string) => `
+const termColors = (term: string) => `
   --own-${term}-fill: color-mix(in srgb, var(--raft-term-${term}) 16%, var(--surface));
   --own-${term}-full: color-mix(in srgb, var(--raft-term-${term}) 45%, var(--surface));
   --own-${term}-on-full: color-mix(in srgb, var(--raft-term-${term}) 0%, currentColor);

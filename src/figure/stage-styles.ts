@@ -14,7 +14,7 @@ export const declarationsIn = (block: string): Record<string, string> =>
 export const withoutComments = (css: string): string => css.replace(/\/\*[\s\S]*?\*\//g, '');
 
 /** A theme's colors, by the names of their custom properties. */
-export function coloursOf(theme: 'light' | 'dark'): Readonly<Record<string, string>> {
+export function colorsOf(theme: 'light' | 'dark'): Readonly<Record<string, string>> {
   const block = new RegExp(`\\[data-theme="?${theme}"?\\][^{]*\\{([^}]*)`).exec(withoutComments(tokens))?.[1] ?? '';
   return Object.fromEntries(
     Object.entries(declarationsIn(block)).filter(([, value]) => /^(?:#\w+|[a-z]+)$/.test(value)),

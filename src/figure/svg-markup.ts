@@ -4,7 +4,7 @@
  */
 import { isValidElement, type ReactNode } from 'react';
 import { estimateTextWidth } from '../picture/primitives/geometry';
-import { coloursOf, declarationsIn, STAGE_CSS, withoutComments } from './stage-styles';
+import { colorsOf, declarationsIn, STAGE_CSS, withoutComments } from './stage-styles';
 
 type Style = Readonly<Record<string, string>>;
 
@@ -95,8 +95,8 @@ let rules: readonly Rule[] | undefined;
 /** Renders the content of an `<svg>` that has these classes. Its components must be plain functions without hooks. */
 export function svgMarkup(content: ReactNode, classes: readonly string[], theme: DrawingTheme): string {
   rules ??= rulesOf(STAGE_CSS);
-  const colours = coloursOf(theme === 'dark' ? 'dark' : 'light');
-  const dark = coloursOf('dark');
+  const colors = colorsOf(theme === 'dark' ? 'dark' : 'light');
+  const dark = colorsOf('dark');
   const darkRules = new Set<string>();
 
   const attributesOf = (style: Style, variables: Style) => {
@@ -108,7 +108,7 @@ export function svgMarkup(content: ReactNode, classes: readonly string[], theme:
         // LibreOffice applies the rules of any `@media`, but skips a selector that it does not know.
         darkRules.add(`:is(.${name}${value}){${name}:${dark[value]}}`);
       }
-      const plain = value.startsWith('--') ? colours[value] : value;
+      const plain = value.startsWith('--') ? colors[value] : value;
       return plain === undefined ? '' : ` ${name}="${escapeXml(plain)}"`;
     });
     return written.join('') + (switches.length > 0 ? ` class="${switches.join(' ')}"` : '');

@@ -13,7 +13,7 @@
  * - `optional=1`: selects the full edition of a ready-made lecture
  */
 import { editionHasSlide } from '../content/ready-lectures';
-import { defaultEditionOf, editionsOf, readyLectureOf } from '../content/tours/catalogue';
+import { defaultEditionOf, editionsOf, readyLectureOf } from '../content/tours/catalog';
 import { formatLinkTime, parseLinkTime } from '../engine/share/link-time-format';
 import { RUN_LIMITS } from '../engine/share/run-limits';
 import type { Microseconds } from '../engine/sim';

@@ -1,5 +1,5 @@
 /** Finds and names an instructor's copies of a lecture. */
-import { type ReadyLectureId, readyLectureOf } from '../content/tours/catalogue';
+import { type ReadyLectureId, readyLectureOf } from '../content/tours/catalog';
 import { LECTURE_LIMITS, type Lecture } from '../engine/share/lecture-file';
 import type { LectureEditorTexts } from '../i18n';
 import type { SavedLecture } from './saved-lectures';

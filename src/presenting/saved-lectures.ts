@@ -1,6 +1,6 @@
 /** The lectures saved on this device, in localStorage if available. Never throws. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { isReadyLecture, readyLectureOf } from '../content/tours/catalogue';
+import { isReadyLecture, readyLectureOf } from '../content/tours/catalog';
 import {
   decodeLecture,
   encodeLecture,

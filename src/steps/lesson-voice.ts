@@ -33,7 +33,7 @@ export function stageWordingOf({ labels, isForeign }: Voice): StageView['wording
   if (!isForeign && !STAGE_LABELS.some((label) => label in labels)) return undefined;
   const known = new WeakMap<StageTexts, StageTexts>();
   return (texts) => {
-    const own = known.get(texts) ?? labelledStage(texts, { ...texts.labels, ...labels });
+    const own = known.get(texts) ?? labeledStage(texts, { ...texts.labels, ...labels });
     known.set(texts, own);
     return own;
   };
@@ -47,7 +47,7 @@ const shares: StageTexts['votes'] = (counts) => counts.map(({ granted, all }) =>
 const tally = (rows: readonly VoteTallyRow[]) =>
   shares(rows.map((row) => ({ granted: grantedVotersIn(row).length, all: row.voters.length })));
 
-function labelledStage(texts: StageTexts, labels: Labels): StageTexts {
+function labeledStage(texts: StageTexts, labels: Labels): StageTexts {
   const { leader, follower, candidate, crashed, term, vote, committed } = labels;
   const role = { leader, follower, candidate, precandidate: `${candidate}?` };
   return {
@@ -67,11 +67,11 @@ function labelledStage(texts: StageTexts, labels: Labels): StageTexts {
     copies: shares,
     standing: { voter: '', learner: `${vote}: –`, spare: '–', leaving: '→', removed: '–' },
     half: { old: '①', new: '②', both: '① ②' },
-    verdicts: labelledVerdicts(texts.verdicts, labels),
+    verdicts: labeledVerdicts(texts.verdicts, labels),
   };
 }
 
-function labelledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageTexts['verdicts'] {
+function labeledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageTexts['verdicts'] {
   const { leader, client, term, entry, log, vote, majority, committed, heartbeat, snapshot, members } = labels;
   return {
     ...usual,

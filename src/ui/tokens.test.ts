@@ -80,13 +80,13 @@ function deltaE([l1, a1, b1]: Rgb, [l2, a2, b2]: Rgb): number {
   const g = 0.5 * (1 - Math.sqrt(mean ** 7 / (mean ** 7 + 25 ** 7)));
   const [c1, c2] = [Math.hypot((1 + g) * a1, b1), Math.hypot((1 + g) * a2, b2)];
   const [h1, h2] = [hue((1 + g) * a1, b1), hue((1 + g) * a2, b2)];
-  const grey = c1 * c2 === 0;
-  const turn = grey ? 0 : ((h2 - h1 + 540) % 360) - 180;
+  const gray = c1 * c2 === 0;
+  const turn = gray ? 0 : ((h2 - h1 + 540) % 360) - 180;
   const dH = 2 * Math.sqrt(c1 * c2) * Math.sin(rad(turn / 2));
   const l = (l1 + l2) / 2;
   const c = (c1 + c2) / 2;
   const far = Math.abs(h1 - h2) > 180;
-  const h = grey ? h1 + h2 : (h1 + h2 + (far ? (h1 + h2 < 360 ? 360 : -360) : 0)) / 2;
+  const h = gray ? h1 + h2 : (h1 + h2 + (far ? (h1 + h2 < 360 ? 360 : -360) : 0)) / 2;
   const t =
     1 -
     0.17 * Math.cos(rad(h - 30)) +
@@ -194,7 +194,7 @@ test('the formulas agree with published values', () => {
   expect(deltaE([6.7747, -0.2908, -2.4247], [5.8714, -0.0985, -2.2286])).toBeCloseTo(0.6377, 4);
 });
 
-test('the check finds colours that are too close', () => {
+test('the check finds colors that are too close', () => {
   expect(below(tokensOf('light'), [['rule', 'surface']], 3)).toHaveLength(1);
   expect(distance(rgbOf('4a8a3c'), rgbOf('a0662a'), 'usual')).toBeGreaterThan(
     2 * distance(rgbOf('4a8a3c'), rgbOf('a0662a'), 'deutan'),

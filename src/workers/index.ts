@@ -1,7 +1,7 @@
 export { createBrowserWorkerPool, createMainThreadWorkerPort } from './browser-pool';
 export type { WorkerPort, WorkerRequest, WorkerResponse } from './message-handler';
 export { createWorkerHandler } from './message-handler';
-export { JobCancelledError } from './worker-job';
+export { JobCanceledError } from './worker-job';
 export {
   createWorkerPool,
   type RunningJob,

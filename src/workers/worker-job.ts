@@ -10,8 +10,8 @@ export interface WorkerJobOptions<N extends WorkerTaskName> {
 }
 
 /** The job was canceled by its owner. */
-export class JobCancelledError extends Error {
-  override readonly name = 'Cancelled';
+export class JobCanceledError extends Error {
+  override readonly name = 'Canceled';
 }
 
 /** Keeps track of a job's parts: waiting, in progress, finished. Knows nothing about workers. */
@@ -98,7 +98,7 @@ export class WorkerJob {
   }
 
   cancel(): void {
-    this.fail(new JobCancelledError('cancelled'));
+    this.fail(new JobCanceledError('canceled'));
   }
 
   private endIfDone(): void {

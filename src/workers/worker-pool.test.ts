@@ -5,7 +5,7 @@ import { type FuzzInput, fuzzUntilViolation, runGeneratorToEnd } from '../lab';
 import {
   createMainThreadWorkerPort,
   createWorkerPool,
-  JobCancelledError,
+  JobCanceledError,
   type WorkerPort,
   type WorkerRequest,
   type WorkerResponse,
@@ -100,7 +100,7 @@ test('cancelling rejects at once and stops all callbacks', async () => {
   const pool = createWorkerPool(2, createMainThreadWorkerPort);
   const job = pool.start('tryRuns', INPUTS, { watch: () => heard++, done: () => heard++ });
   job.cancel();
-  await expect(job.result).rejects.toThrow(JobCancelledError);
+  await expect(job.result).rejects.toThrow(JobCanceledError);
   expect(await pool.start('tryRuns', INPUTS).result).toEqual(OUTPUTS);
   expect(heard).toBe(0);
 });

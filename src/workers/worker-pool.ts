@@ -16,7 +16,7 @@ const ATTEMPTS = 3;
 export interface RunningJob<O> {
   /**
    * The outputs in the order of the inputs, up to the first one that's `enough`, regardless of the number of workers.
-   * Rejects if the task fails or keeps crashing its workers, or with `JobCancelledError` if it's canceled.
+   * Rejects if the task fails or keeps crashing its workers, or with `JobCanceledError` if it's canceled.
    */
   readonly result: Promise<readonly O[]>;
   pause(): void;

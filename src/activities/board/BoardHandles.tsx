@@ -6,7 +6,7 @@ import type { ServerId } from '../../engine/cluster-model';
 import type { ServerHost } from '../../engine/sim';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
 import type { Mark } from '../../picture/marks/mark-types';
-import { interpolatePoint, type Point, type QuadraticCurve, towards } from '../../picture/primitives/geometry';
+import { interpolatePoint, type Point, type QuadraticCurve, toward } from '../../picture/primitives/geometry';
 import { arrowHeadPath, curvePath } from '../../picture/primitives/svg-paths';
 import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import type { LogColumns } from '../../picture/table/log-columns';
@@ -108,7 +108,7 @@ export function BoardHandles(props: BoardHandlesProps) {
 }
 
 function wayTo({ seats, r }: StageLayout, from: ServerId, b: Point): QuadraticCurve {
-  const a = towards(seats[from - 1], b, r + 5);
+  const a = toward(seats[from - 1], b, r + 5);
   return { a, control: interpolatePoint(a, b), b };
 }
 

@@ -27,14 +27,14 @@ export function ChallengeDescription({
       {frame.servers.map(({ id, name, log, base }) => {
         const note = notes?.[id - 1];
         const entries = entriesBetween(log, base + 1, log.index).map(({ index, term, command }) =>
-          common.labelled(
+          common.labeled(
             term === 0 ? String(index) : contents.choices.entry(index, term),
             wordOf(logCommandLabel(command, contents.emptyEntry)),
           ),
         );
         return (
           <li key={id}>
-            {contents.logOf(name, entries)} {note ? common.labelled(name, note) : null}
+            {contents.logOf(name, entries)} {note ? common.labeled(name, note) : null}
           </li>
         );
       })}

@@ -9,7 +9,7 @@ import { AnswerChoiceContent } from './AnswerChoiceContent';
 import type { ChallengeTextFormatter } from './challenge-text-formatter';
 
 /** Whether the reader thinks that each log is possible, keyed by the choice's index. */
-export type Judgements = Readonly<Record<number, boolean>>;
+export type Judgments = Readonly<Record<number, boolean>>;
 
 interface LogsToJudgeProps {
   readonly part: ChallengeQuestionPart;
@@ -17,9 +17,9 @@ interface LogsToJudgeProps {
   /** The cluster that the question is about. */
   readonly frame: Frame;
   readonly wording: ChallengeTextFormatter;
-  readonly judged: Judgements;
+  readonly judged: Judgments;
   /** Null once the reader has answered. */
-  readonly onJudge: ((judged: Judgements) => void) | null;
+  readonly onJudge: ((judged: Judgments) => void) | null;
   /** Null until the answer has been revealed. */
   readonly onWatch: ((stretch: RunSegment) => void) | null;
 }

@@ -2,7 +2,7 @@
 import type { Challenge, ChallengeInstance } from '../../content/challenges';
 import type { RunSegment } from '../../content/challenges/challenge-builders';
 import { coreTopicOf } from '../../content/core-topics';
-import { TOURS } from '../../content/tours/catalogue';
+import { TOURS } from '../../content/tours/catalog';
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import type { RuleId } from '../../engine/raft';
 import { type AnyProtocolTypes, type AnyRun, isServerToServerPacket, SECOND } from '../../engine/sim';

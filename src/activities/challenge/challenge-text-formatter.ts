@@ -63,7 +63,7 @@ export function createChallengeTextFormatter(
   const told = fill(words.ask[puzzle.ask ?? 'ask']);
   const added = [...(noop === false ? [conditions.noNoop] : []), ...(puzzle.needsLuck ? [conditions.luck] : [])];
   const protocol = puzzle.run.protocol as keyof ChallengeListTexts['topics'] | undefined;
-  const situation = protocol === undefined ? told : common.labelled(contents.topics[protocol], told);
+  const situation = protocol === undefined ? told : common.labeled(contents.topics[protocol], told);
   return {
     situation,
     conditions: added,

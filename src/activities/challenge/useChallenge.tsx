@@ -20,7 +20,7 @@ import { ChallengeRule, WhyButton } from './ChallengeRule';
 import type { ChallengePlayer } from './challenge-player';
 import { type PosedChallenge, questionStep } from './challenge-steps';
 import { challengeFollowUpText, createChallengeTextFormatter, firstSentenceOf } from './challenge-text-formatter';
-import { type Judgements, LogsToJudge } from './LogsToJudge';
+import { type Judgments, LogsToJudge } from './LogsToJudge';
 import { runAddress } from './run-address';
 import { serverNotesAt } from './server-notes';
 
@@ -75,7 +75,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
   const groups = useRaftGroups();
   const { phase, steps } = useSyncExternalStore(player.subscribe, player.state);
   const [answers, setAnswers] = useState<ChallengeAnswers>([]);
-  const [judged, setJudged] = useState<Judgements>({});
+  const [judged, setJudged] = useState<Judgments>({});
   const [confidence, setConfidence] = useState<AnswerConfidence>('fair');
   const [isRuleOpen, setRuleOpen] = useState(false);
   const [isExample, setExample] = useState(false);
@@ -210,7 +210,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
 
   const { open = (address) => window.location.assign(address) } = options;
   const change = {
-    label: texts.common.labelled(contents.changeOne, wording.fill(challengeFollowUpText(words, situation))),
+    label: texts.common.labeled(contents.changeOne, wording.fill(challengeFollowUpText(words, situation))),
     go: () => open(withSandboxOrigin(runAddress(situation.change), { challenge: posed.id, variant })),
   };
   const [right, count] = table

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { FAILURE_OUTLINES, type FailureRule } from '../../content/failure-stories';
-import { failureStoryId } from '../../content/tours/catalogue';
+import { failureStoryId } from '../../content/tours/catalog';
 import { findViolations } from '../../engine/invariants';
 import { LINE_SWITCHES } from '../../engine/listing/line-switches';
 import { listingStepsBetween, needsRule } from '../../engine/listing/listing-step';

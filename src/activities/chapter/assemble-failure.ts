@@ -1,6 +1,6 @@
 /** Uses steps from existing lessons to assemble a story about what goes wrong without one line of the pseudocode. */
 import { FAILURE_OUTLINES, type FailureOutline, type FailureRule } from '../../content/failure-stories';
-import { failureStoryId } from '../../content/tours/catalogue';
+import { failureStoryId } from '../../content/tours/catalog';
 import { parseSentence } from '../../engine/scenario-text/syntax/sentences';
 import { FAILURE_TEXTS, type Language } from '../../i18n';
 import { type Step, type Story, stepsWithWord } from '../../steps/step';

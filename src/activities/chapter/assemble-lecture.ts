@@ -7,7 +7,7 @@ import {
   type TourSection,
   tourSectionsOf,
 } from '../../content/ready-lectures';
-import { defaultEditionOf, type LectureEdition, readyLectureOf } from '../../content/tours/catalogue';
+import { defaultEditionOf, type LectureEdition, readyLectureOf } from '../../content/tours/catalog';
 import type { CompiledScenario, Lesson, ScenarioStep } from '../../engine/scenario-text';
 import { parseSentence } from '../../engine/scenario-text/syntax/sentences';
 import { CHAPTER_LIST_TEXTS, type Language, READY_LECTURE_TEXTS } from '../../i18n';

@@ -1,7 +1,7 @@
 /** Caches each chapter with its text, so that nothing flickers when a reader leaves to experiment and comes back. */
 
 import type { Chapter } from '../../content/chapters';
-import { chapterTextsId, findChapterByTextsId } from '../../content/chapters/catalogue';
+import { chapterTextsId, findChapterByTextsId } from '../../content/chapters/catalog';
 import { type ChapterCaptions, createLazyCache, type Language, loadChapterCaptions } from '../../i18n';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { STEP_COUNTS } from '../../content/step-counts';
 import { THUMBNAIL_STEPS } from '../../content/thumbnail-steps';
-import { TOURS } from '../../content/tours/catalogue';
+import { TOURS } from '../../content/tours/catalog';
 import { decodeRun, encodeRun } from '../../engine/share/run-link';
 import { type AnyRun, type Run, SECOND } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
@@ -18,7 +18,7 @@ import { loadTour } from './load-lesson';
 const tour = await loadTour('en', 'tour');
 const stepWith = (word: string, stepId: string) => stepsWithWord(tour, word).filter(({ id }) => id === stepId)[0];
 
-test.each(TOURS)('the catalogue tells the truth about $id', async ({ id }) => {
+test.each(TOURS)('the catalog tells the truth about $id', async ({ id }) => {
   for (const language of ['en', 'zh-CN']) {
     const { title, steps } = await loadTour(language, id);
     expect([title, steps.length]).toEqual([(await CHAPTER_LIST_TEXTS.load(language))[id].title, STEP_COUNTS[id].steps]);

@@ -1,7 +1,7 @@
 /** Loads the steps of a story, which is a tour, a ready-made lecture, a failure story, or a chapter. */
 
-import { chapterTextsId, findChapter } from '../../content/chapters/catalogue';
-import { isFailureStory, isReadyLecture, isTour } from '../../content/tours/catalogue';
+import { chapterTextsId, findChapter } from '../../content/chapters/catalog';
+import { isFailureStory, isReadyLecture, isTour } from '../../content/tours/catalog';
 import { CHAPTER_LIST_TEXTS, createLazyCache, type Language, loadTexts } from '../../i18n';
 import type { Story } from '../../steps/step';
 import { CHAPTER_CACHE } from './chapter-cache';

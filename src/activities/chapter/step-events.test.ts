@@ -1,6 +1,6 @@
 /** A caption stays on screen while its step plays, so it has to agree with every event, not only the last frame. */
 import { describe, expect, test } from 'vitest';
-import { isReadyLecture, LECTURE_EDITIONS, TOURS } from '../../content/tours/catalogue';
+import { isReadyLecture, LECTURE_EDITIONS, TOURS } from '../../content/tours/catalog';
 import { LANGUAGES } from '../../i18n';
 import { expectGolden } from '../../testing/golden';
 import { findUnmentionedEvents } from '../../testing/teaching/find-unmentioned-events';

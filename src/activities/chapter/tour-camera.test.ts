@@ -1,7 +1,7 @@
 /** A server keeps its place and its size on the screen from the first step of a scene to the last. */
 import { cross, pairs } from 'd3';
 import { expect, test } from 'vitest';
-import { TOURS } from '../../content/tours/catalogue';
+import { TOURS } from '../../content/tours/catalog';
 import type { Size } from '../../picture/primitives/geometry';
 import type { StagePicture } from '../../picture/stage/scene/stage-scene';
 import { LAPTOP_STAGE, PHONE_STAGE, stepsOfChapter, stillsOfChapter } from '../../testing/pictures/chapter-films';

@@ -1,7 +1,7 @@
 /** Requirements for the tours' pictures that must hold even after the golden files are regenerated. */
 
 import { describe, expect, test } from 'vitest';
-import { TOURS } from '../../content/tours/catalogue';
+import { TOURS } from '../../content/tours/catalog';
 import { frameAt } from '../../engine/trace/frame-at';
 import { stageHeightOf } from '../../figure/figure-content';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';

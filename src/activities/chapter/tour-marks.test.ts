@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { TOURS } from '../../content/tours/catalogue';
+import { TOURS } from '../../content/tours/catalog';
 import { expectGolden } from '../../testing/golden';
 import { stillsOfTour } from '../../testing/pictures/chapter-films';
 import { formatMarks } from '../../testing/pictures/format-marks';

@@ -1,6 +1,6 @@
 /** The parts of all the tours, in course order. */
 
-import { TOURS } from '../../content/tours/catalogue';
+import { TOURS } from '../../content/tours/catalog';
 import { createLazyCache } from '../../i18n';
 import { type Part, partsOf } from '../../steps/parts';
 import type { Story } from '../../steps/step';

@@ -1,7 +1,7 @@
 /** Pictures that once contradicted their captions. */
 import { range } from 'd3';
 import { expect, test } from 'vitest';
-import { TOURS } from '../../content/tours/catalogue';
+import { TOURS } from '../../content/tours/catalog';
 import { frameAt } from '../../engine/trace/frame-at';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { boxOfMark } from '../../picture/marks/mark-box';

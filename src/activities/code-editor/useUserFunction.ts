@@ -78,7 +78,7 @@ export function useUserFunction(written: UserFunctionSource, isTrusted: boolean,
         onJudged(found.type === 'right');
         watch(found);
       })
-      .catch((error: Error) => error.name !== 'Cancelled' && setResult(toUserFunctionFault(error)));
+      .catch((error: Error) => error.name !== 'Canceled' && setResult(toUserFunctionFault(error)));
   };
   return { result, printed, hunt, stop, watch, play };
 }

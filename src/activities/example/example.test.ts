@@ -28,7 +28,7 @@ describe('a click', () => {
     expect(printed(withEntryAdded(table, 0))).toContain('S1: 1 1:x←1 2 2 /');
   });
 
-  test('moves the neighbours of a term, the bar and the term of the server as far as it must', () => {
+  test('moves the neighbors of a term, the bar and the term of the server as far as it must', () => {
     expect(printed(withEntryTerm(table, 2, 1, 5))).toContain('S3: 1 5 5 |, leader, term 5');
     expect(printed(withLogCut(table, 2, 1))).toContain('S3: 1 |, leader');
   });

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { allLevelDecisions, levelRunWithAnswers, withLevelAnswer } from '../../content/levels/judge-decisions';
 import { LEVELS } from '../../content/levels/levels';
 import { consequenceOfMistake } from '../../content/levels/mistake-consequences';
-import { TOURS } from '../../content/tours/catalogue';
+import { TOURS } from '../../content/tours/catalog';
 import { entryAt } from '../../engine/cluster-model';
 import { frameAt } from '../../engine/trace/frame-at';
 import { stageHeightOf, stepsOfFigure, USUAL_WIDTH } from '../../figure/figure-content';

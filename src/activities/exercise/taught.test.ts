@@ -2,12 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import { challengeInstanceOf, findChallenge } from '../../content/challenges';
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
-import { variantToPractise } from '../../content/challenges/self-test';
+import { variantToPractice } from '../../content/challenges/self-test';
 import { GLOSSARY_TERMS } from '../../content/faq/glossary';
 import { allLevelDecisions } from '../../content/levels/judge-decisions';
 import type { LevelId } from '../../content/levels/level-ids';
 import { findLevel } from '../../content/levels/levels';
-import { TOURS } from '../../content/tours/catalogue';
+import { TOURS } from '../../content/tours/catalog';
 import { CHALLENGE_LIST_TEXTS, LEVEL_TEXTS } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { stagePicture } from '../../picture/stage/stage-picture';
@@ -55,7 +55,7 @@ async function wordsOfChallenge(id: string): Promise<string> {
   const contents = await CHALLENGE_LIST_TEXTS.load('en');
   const answers: Record<string, SavedAnswers[string]> = {};
   return Array.from({ length: 3 }, () => {
-    const variant = variantToPractise(id, answers);
+    const variant = variantToPractice(id, answers);
     answers[`${id}.${variant}`] = { right: true, confidence: 'fair', times: 1 };
     const situation = challengeInstanceOf(challenge, variant);
     const posed = { ...challenge, situation };

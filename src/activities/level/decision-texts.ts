@@ -114,7 +114,7 @@ export function decisionPromptLines(
   const notes = note === null ? [] : [note];
   if (head === null) return [said(rows.map(([name, cell]) => [name, cell])), ...notes].filter((line) => line !== '');
   if (head[0] !== '') return [...rows.map((row) => said(row.map((cell, i) => [head[i], cell]))), ...notes];
-  return head.slice(1).map((who, i) => common.labelled(who, said(rows.map(([name, ...cells]) => [name, cells[i]]))));
+  return head.slice(1).map((who, i) => common.labeled(who, said(rows.map(([name, ...cells]) => [name, cells[i]]))));
 }
 
 /** The label of an answer's button. */

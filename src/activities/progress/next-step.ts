@@ -10,7 +10,7 @@ import {
 import { SELF_TESTS } from '../../content/challenges/variant-numbers';
 import { quizReviewAddress } from '../../content/challenges/worksheet-items';
 import { COURSE, type CoursePart, partWithStep } from '../../content/course';
-import { isTour, TOURS } from '../../content/tours/catalogue';
+import { isTour, TOURS } from '../../content/tours/catalog';
 import { chapterAddress, SELF_TEST_ADDRESS, stepAddress, summaryAddress } from '../../store/route';
 import type { Progress } from './progress';
 

@@ -94,12 +94,12 @@ const SECONDS: Readonly<Record<CourseExercise['kind'], number>> = {
 };
 const ROUND_SECONDS = 300;
 
-export const hasPractisedToday = ({ practice: { practisedAt } }: Progress, now = Date.now()): boolean =>
+export const hasPracticedToday = ({ practice: { practisedAt } }: Progress, now = Date.now()): boolean =>
   practisedAt !== undefined && daysUntil(now, practisedAt) === 0;
 
 /** Picks one exercise per due rule, up to five minutes in total. Empty if the reader has already practiced today. */
 export function todaysRound(progress: Progress, now = Date.now()): readonly CourseExercise[] {
-  if (hasPractisedToday(progress, now)) return [];
+  if (hasPracticedToday(progress, now)) return [];
   let left = ROUND_SECONDS;
   return dueRules(progress, now).flatMap((rule) => {
     const exercise = drawExercise(rule, progress);

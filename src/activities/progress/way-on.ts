@@ -1,7 +1,7 @@
 /** Navigation from the end of a part to its exercises. */
 
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
-import { variantToPractise } from '../../content/challenges/self-test';
+import { variantToPractice } from '../../content/challenges/self-test';
 import { challengeAddress, explainAddress, puzzleAddress } from '../../store/route';
 
 /** @param from where the reader continues after the exercise: `STORY/STEP` or `summary` */
@@ -9,5 +9,5 @@ export function exerciseAddress(key: string, from: string, answers: SavedAnswers
   const id = key.slice(key.indexOf('/') + 1);
   if (key.startsWith('written/')) return explainAddress(id, from);
   if (key.startsWith('puzzle/')) return puzzleAddress({ puzzle: id, from });
-  return challengeAddress({ challenge: id, variant: variantToPractise(id, answers), from });
+  return challengeAddress({ challenge: id, variant: variantToPractice(id, answers), from });
 }

@@ -72,7 +72,7 @@ export function runUserProtocolInStore(
     };
     tell(next, (store.goal() ?? store.time()) + LOOKAHEAD).then(
       go,
-      (error: Error) => error.name !== 'Cancelled' && go(userCodeWorkerFaultOf(error)),
+      (error: Error) => error.name !== 'Canceled' && go(userCodeWorkerFaultOf(error)),
     );
   };
   const stop = store.subscribe(follow);

@@ -1,11 +1,11 @@
 export {
   CHALLENGE_TOPICS,
   CHALLENGES,
-  type ChallengeCatalogueEntry,
+  type ChallengeCatalogEntry,
   findChallenge,
   PROTOCOL_CHALLENGE_TOPICS,
   type ProtocolChallengeTopic,
-} from './catalogue';
+} from './catalog';
 export {
   type AnswerChoice,
   type Challenge,

@@ -49,7 +49,7 @@ export const nextToReview = (items: readonly WorksheetItem[], answers: SavedAnsw
   items.find((item) => answerTo(item, answers)?.right === false && answerTo(item, answers)?.times === 1);
 
 /** The next variant of a challenge for a reader of the tours to practice. */
-export const variantToPractise = (id: string, answers: SavedAnswers): number =>
+export const variantToPractice = (id: string, answers: SavedAnswers): number =>
   tellingFirst(id, ASCENDING).find((variant) => !answerTo({ id, variant }, answers)) ?? MAX_CHALLENGE_VARIANTS;
 
 /** The questions in one of a reader's tests, which are numbered from 0. */

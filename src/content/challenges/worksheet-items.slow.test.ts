@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { CHALLENGES, findChallenge } from './catalogue';
+import { CHALLENGES, findChallenge } from './catalog';
 import { challengeInstanceOf } from './challenge-builders';
-import { parseWorksheet, serializeWorksheet, variantForNeighbouringStudent } from './worksheet-items';
+import { parseWorksheet, serializeWorksheet, variantForNeighboringStudent } from './worksheet-items';
 
 it('an address holds the challenges and their variants', () => {
   const items = parseWorksheet('near-tie.3,figure-8,unknown.1,near-tie.4,twice.0,who-waits.2,healing.x,stale-read.99');
@@ -10,10 +10,10 @@ it('an address holds the challenges and their variants', () => {
   expect(parseWorksheet('')).toEqual([]);
 });
 
-it('neighbours get the same question about another run', async () => {
+it('neighbors get the same question about another run', async () => {
   for (const entry of CHALLENGES) {
     const challenge = await entry.load();
-    const other = variantForNeighbouringStudent(challenge, 1);
+    const other = variantForNeighboringStudent(challenge, 1);
     const [own, next] = [1, other].map((variant) => challengeInstanceOf(challenge, variant));
     expect(other, entry.id).not.toBe(1);
     expect(next.ask, entry.id).toBe(own.ask);
@@ -21,13 +21,13 @@ it('neighbours get the same question about another run', async () => {
   }
 });
 
-it('printed sheets keep their neighbours', async () => {
+it('printed sheets keep their neighbors', async () => {
   const load = (id: string) => findChallenge(id)?.load();
   const [tie, vote] = await Promise.all([load('near-tie'), load('forgotten-vote')]);
   if (tie === undefined || vote === undefined) throw new Error('There is no such challenge.');
   expect([
-    variantForNeighbouringStudent(tie, 99),
-    variantForNeighbouringStudent(vote, 1),
-    variantForNeighbouringStudent(vote, 3),
+    variantForNeighboringStudent(tie, 99),
+    variantForNeighboringStudent(vote, 1),
+    variantForNeighboringStudent(vote, 3),
   ]).toEqual([2, 2, 8]);
 });

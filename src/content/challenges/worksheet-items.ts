@@ -1,7 +1,7 @@
 /**
  * A worksheet is a list of challenges with one variant each. A second version is made for the student in the next seat.
  */
-import { findChallenge } from './catalogue';
+import { findChallenge } from './catalog';
 import {
   type Challenge,
   type ChallengeInstance,
@@ -46,7 +46,7 @@ export const quizReviewAddress = (items: readonly WorksheetItem[], place: string
 const MAX_VARIANTS_TRIED = 12;
 
 /** The variant for the next seat: the same question about another run, with a different answer if possible. */
-export function variantForNeighbouringStudent(challenge: Challenge, variant: number): number {
+export function variantForNeighboringStudent(challenge: Challenge, variant: number): number {
   const own = challengeInstanceOf(challenge, variant);
   const others = Array.from({ length: MAX_VARIANTS_TRIED }, (_, i) => ((variant + i) % MAX_CHALLENGE_VARIANTS) + 1);
   const same = (other: number) => challengeInstanceOf(challenge, other).ask === own.ask;

@@ -17,7 +17,7 @@ import { findProtocolViolations } from '../../testing/runs/protocol-run-helpers'
 import { findContradictedClaims } from '../../testing/teaching/find-false-caption-claims';
 import { findScenario } from '../scenarios';
 import { THUMBNAIL_STEPS } from '../thumbnail-steps';
-import { READY_LECTURES, TOURS } from '../tours/catalogue';
+import { READY_LECTURES, TOURS } from '../tours/catalog';
 import {
   CHAPTERS,
   type Chapter,

@@ -1,4 +1,4 @@
-export { CHAPTERS, chapterTextsId, findChapter } from './catalogue';
+export { CHAPTERS, chapterTextsId, findChapter } from './catalog';
 export {
   type Chapter,
   type ChapterFigure,

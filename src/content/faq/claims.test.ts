@@ -4,7 +4,7 @@ import { type Run, SECOND } from '../../engine/sim';
 import { loadAnswerStep } from '../../site/questions/load-answer-step';
 import { runStateAt } from '../challenges/run-queries';
 import { type ClusterAtStep, clusterAtStep, findChapter } from '../chapters';
-import { isBuiltInLesson } from '../tours/catalogue';
+import { isBuiltInLesson } from '../tours/catalog';
 import { ms } from '../vocabulary';
 import { FAQ_QUESTIONS, FAQ_TOPICS } from '.';
 import type { FaqIllustration } from './faq-types';

@@ -1,6 +1,6 @@
 /** Passed levels are saved along with the challenges' completed tasks. */
 import type { ChallengeProgress } from '../challenges';
-import { levelChallengeId } from './catalogue';
+import { levelChallengeId } from './catalog';
 import type { LevelId } from './level-ids';
 import { LEVEL_IDS } from './level-ids';
 

@@ -119,7 +119,7 @@ const worldwide: LinkQuality = {
 
 export const highLatencyScenario: Scenario = {
   id: 'far-apart',
-  about: 'Five servers far apart, with the timeouts of a single data centre: one election after the other.',
+  about: 'Five servers far apart, with the timeouts of a single data center: one election after the other.',
   run: {
     ...createRaftRun(2, { ...randomTimeoutConfig(), network: worldwide }),
     actions: toRecordedActions([20, act.expireTimer(1)]),

@@ -4,7 +4,7 @@ import { loadTour } from '../../activities/chapter/load-lesson';
 import { compileLesson, linesOf } from '../../engine/scenario-text';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import { sampleUnlessFull } from '../../testing/seeded-sample';
-import { TOURS } from './catalogue';
+import { TOURS } from './catalog';
 
 const textOf = async (language: string, id: string) => (await loadTour(language, id)).lesson?.text ?? '';
 

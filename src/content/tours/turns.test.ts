@@ -6,7 +6,7 @@ import { stepsOfLesson } from '../../steps/scenario-steps';
 import type { Step, StepPair } from '../../steps/step';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { type Claim, factsAt, tourText, withChineseWords } from '../../testing/teaching/tour-helpers';
-import { TOURS } from './catalogue';
+import { TOURS } from './catalog';
 
 const LOST = 'leaderCompleteness';
 const OVERWRITTEN = 'leaderCompleteness stateMachineSafety';

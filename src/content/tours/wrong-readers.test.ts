@@ -9,7 +9,7 @@ import type { Step } from '../../steps/step';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { tourText } from '../../testing/teaching/tour-helpers';
 import { isAside } from '../course';
-import { TOURS } from './catalogue';
+import { TOURS } from './catalog';
 
 const tours = TOURS.slice(1).map(({ id }) => ({
   id,

@@ -7,7 +7,7 @@ import { highestValueOnQuorum, isQuorum, type ServerId } from './configuration';
 import { entryAt, isUpToDate, type LogIndex, type Term } from './log';
 import type { AppendEntries, RequestVote } from './message';
 import { isRuleDisabled } from './options';
-import type { RuleId } from './rule-catalogue';
+import type { RuleId } from './rule-catalog';
 import { mayStartElection, type RaftServer, snapshotLastIndex } from './server';
 
 interface Decision<Message, Answer> {

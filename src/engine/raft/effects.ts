@@ -4,7 +4,7 @@ import type { ServerId } from './configuration';
 import type { AnswerWithRule, DecisionAnswerOf, DecisionId, DecisionMessage } from './decision-functions';
 import type { Entry } from './log';
 import type { Message } from './message';
-import type { RuleId } from './rule-catalogue';
+import type { RuleId } from './rule-catalog';
 import type { RaftServer } from './server';
 import type { Snapshot } from './snapshot-types';
 

@@ -52,7 +52,7 @@ export {
 } from './message';
 export { defaultRaftOptions, isRuleDisabled, type RaftOptions, RULE_SWITCHES, type RuleSwitch } from './options';
 export { changeServerSettings, hasLease, leaseLeft } from './reads';
-export { RAFT_RULES, RULE_IDS, type RuleId } from './rule-catalogue';
+export { RAFT_RULES, RULE_IDS, type RuleId } from './rule-catalog';
 export { lastQuorumConfirmedStamp } from './send-entries';
 export {
   bootServer,

@@ -19,7 +19,7 @@ import {
   handleInstallSnapshotResponse,
 } from './replication';
 import { adoptTerm } from './role-changes';
-import type { RuleId } from './rule-catalogue';
+import type { RuleId } from './rule-catalog';
 import { cloneServer, type RaftServer } from './server';
 
 export interface ServerStepResult {

@@ -19,7 +19,7 @@ import {
   runTrialBatch,
   seriesResultsOf,
   splitIntoTrialBatches,
-  summariseSample,
+  summarizeSample,
   trialSetupOf,
   validateExperiment,
   wilsonInterval,
@@ -143,9 +143,9 @@ describe('the parts of an experiment', () => {
 
 describe('summaries of trials', () => {
   it('have quantiles that count unfinished trials as the largest', () => {
-    const summary = summariseSample([4, 1, null, 3, 2]);
+    const summary = summarizeSample([4, 1, null, 3, 2]);
     expect(summary).toMatchObject({ count: 5, never: 1, median: 3, max: Number.POSITIVE_INFINITY, mean: 2.5 });
-    expect(summariseSample([])).toMatchObject({ count: 0, never: 0 });
+    expect(summarizeSample([])).toMatchObject({ count: 0, never: 0 });
     expect([0, 0.5, 0.75, 1].map((p) => quantile([1, 2, 3, 4], p))).toEqual([1, 2, 3, 4]);
   });
 
@@ -154,7 +154,7 @@ describe('summaries of trials', () => {
     expect(share).toBe(0.5);
     expect(shareLow).toBeCloseTo(0.2366, 3);
     expect(shareHigh).toBeCloseTo(0.7634, 3);
-    expect(summariseSample([0, 0, 3, 1]).share).toBe(0.5);
+    expect(summarizeSample([0, 0, 3, 1]).share).toBe(0.5);
   });
 
   it('are saved with parameters and seeds', () => {

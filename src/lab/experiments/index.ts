@@ -1,6 +1,6 @@
 export { TRIAL_SETUP_IDS, type TrialSetupId, trialSetupOf } from './bases';
 export { AWS_REGIONS } from './bases/continents';
-export { EXPERIMENT_IDS, EXPERIMENTS, findExperiment, timeoutRangeVariant } from './catalogue';
+export { EXPERIMENT_IDS, EXPERIMENTS, findExperiment, timeoutRangeVariant } from './catalog';
 export {
   EXPERIMENT_LIMITS,
   type Experiment,
@@ -40,4 +40,4 @@ export {
   type TrialBatch,
   type TrialOutcome,
 } from './run-trials';
-export { quantile, summariseSample, wilsonInterval } from './statistics';
+export { quantile, summarizeSample, wilsonInterval } from './statistics';

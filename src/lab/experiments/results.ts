@@ -3,7 +3,7 @@ import { trialSetupOf } from './bases';
 import { type Experiment, type ExperimentSeries, experimentSeriesOf, experimentUnit, trialSeed } from './experiment';
 import { experimentMeasureById } from './measures';
 import type { TrialOutcome } from './run-trials';
-import { type SampleSummary, summariseSample } from './statistics';
+import { type SampleSummary, summarizeSample } from './statistics';
 
 /** The outcomes of each series, in order of the trials. While the experiment runs there may be gaps. */
 export type ExperimentResults = readonly (readonly TrialOutcome[])[];
@@ -17,7 +17,7 @@ export interface SeriesResult {
 export function seriesResultsOf(experiment: Experiment, results: ExperimentResults): SeriesResult[] {
   return experimentSeriesOf(experiment).map((line) => {
     const outcomes = results[line.index] ?? [];
-    return { line, outcomes, summary: summariseSample(outcomes.map(({ value }) => value)) };
+    return { line, outcomes, summary: summarizeSample(outcomes.map(({ value }) => value)) };
   });
 }
 

@@ -27,7 +27,7 @@ export interface SampleSummary {
 }
 
 /** @param values one value per trial, or null if the trial didn't finish */
-export function summariseSample(values: readonly (number | null)[]): SampleSummary {
+export function summarizeSample(values: readonly (number | null)[]): SampleSummary {
   const ended = values.filter((value): value is number => value !== null).sort((a, b) => a - b);
   const never = values.length - ended.length;
   const all = [...ended, ...new Array<number>(never).fill(Number.POSITIVE_INFINITY)];
@@ -44,7 +44,7 @@ export function wilsonInterval(hits: number, count: number) {
   const z = 1.96;
   const share = hits / count;
   const scale = 1 + (z * z) / count;
-  const centre = (share + (z * z) / (2 * count)) / scale;
+  const center = (share + (z * z) / (2 * count)) / scale;
   const half = (z * Math.sqrt((share * (1 - share)) / count + (z * z) / (4 * count * count))) / scale;
-  return { share, shareLow: Math.max(0, centre - half), shareHigh: Math.min(1, centre + half) };
+  return { share, shareLow: Math.max(0, center - half), shareHigh: Math.min(1, center + half) };
 }

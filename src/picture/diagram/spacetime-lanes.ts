@@ -53,7 +53,7 @@ export function laneSegments(spans: readonly ServerRolePeriod[], axis: TimeAxis,
 const MIN_FOLLOWER_LABEL_PX = 18;
 
 /** The role periods that are candidates for a label. */
-export function rolePeriodsWorthLabelling(
+export function rolePeriodsWorthLabeling(
   all: readonly ServerRolePeriod[],
   axis: TimeAxis,
 ): readonly ServerRolePeriod[] {

@@ -22,7 +22,7 @@ import {
 import { AXIS_FOLD_WIDTH_PX, axisFoldsAtScale, foldedTimeAxis, type TimeViewport } from './collapse-idle-time';
 import { type LaneEventDot, laneEventDots, spacetimeKeyMomentMarkers } from './spacetime-event-markers';
 import type { SpacetimeLayout } from './spacetime-lanes';
-import { type LaneSegment, laneSegments, rolePeriodsWorthLabelling } from './spacetime-lanes';
+import { type LaneSegment, laneSegments, rolePeriodsWorthLabeling } from './spacetime-lanes';
 import { spacetimeLines, type VisibleMessageLines } from './spacetime-lines';
 
 export interface SpacetimeLane {
@@ -106,7 +106,7 @@ function laneOf(
   return {
     y,
     runs: laneSegments(spans, axis, known),
-    labels: laneLabels(rolePeriodsWorthLabelling(spans, axis), axis, trace.kit.hasRoles),
+    labels: laneLabels(rolePeriodsWorthLabeling(spans, axis), axis, trace.kit.hasRoles),
   };
 }
 

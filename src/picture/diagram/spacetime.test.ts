@@ -202,7 +202,7 @@ describe('links blocked in one direction', () => {
   const gates = (from: number, to: number) =>
     sceneOf(ONE_WAY, 2 * SECOND, { from, to }).scene.gates.map(({ lane, side, text }) => `${lane} ${side} ${text}`);
 
-  it('are labelled at both ends, next to the other server', () => {
+  it('are labeled at both ends, next to the other server', () => {
     expect(gates(1.12 * SECOND, 1.15 * SECOND)).toEqual(['2 below →S5 ×', '5 above S2→ ×']);
     expect(gates(1.45 * SECOND, 1.48 * SECOND)).toEqual(['2 below ↔S5 ×', '5 above ↔S2 ×']);
     expect(gates(1.32 * SECOND, 1.38 * SECOND)).toEqual(['2 below ↔S5 ×  S5→ ‖', '5 above ↔S2 ×  →S2 ‖']);

@@ -106,7 +106,7 @@ test('another protocol speaks neither of roles and terms nor of a commit index',
   expect(stage.describe(2, does, 25, [stage.isolated])).toMatchInlineSnapshot(`"S2, promised 25, isolated"`);
 });
 
-test('what a server has promised has a column of its own, and an entry has the colour of its number', () => {
+test('what a server has promised has a column of its own, and an entry has the color of its number', () => {
   const link =
     'BAJbMSw1LHt9LFtbMTk2MDAwLHsidHlwZSI6InNldENsaWVudHMiLCJpbnRlcnZhbCI6MTAwMDAwfV0sWzE5NzAwMDAseyJ0eXBlIjoiY3Jhc2giLCJzZXJ2ZXIiOjR9XV1dmsU';
   const run = decodeAnyRun(link);

@@ -103,9 +103,9 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
     // Text that wraps differently gets a new key, so that it fades instead of jumping between lines.
     const offset = Math.round((2 * (top - place.y)) / line) + 2 * row;
     // Text also gets a new key when the other parts on its line change.
-    const neighbours = parts.length === 1 ? '' : ` among ${parts.map(nameOf)}`;
+    const neighbors = parts.length === 1 ? '' : ` among ${parts.map(nameOf)}`;
     return parts.map(({ isWrapped, ...own }): Mark => {
-      const setting = offset === 0 && parts.length === 1 ? '' : ` @${offset}${neighbours}`;
+      const setting = offset === 0 && parts.length === 1 ? '' : ` @${offset}${neighbors}`;
       const part = { ...own, key: own.key + setting };
       const [width, y] = [widthOf(part), top + row * line + clearance];
       const x = left + width * ('text' in part ? { start: 0, middle: 0.5, end: 1 }[anchor] : 0.5);

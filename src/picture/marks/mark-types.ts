@@ -65,7 +65,7 @@ export interface DiskMark extends MarkBase {
  */
 export interface EntryMark extends MarkBase, Size {
   readonly type: 'entry';
-  readonly look: 'stored' | 'travelling' | 'deleted' | 'lost' | 'snapshot';
+  readonly look: 'stored' | 'traveling' | 'deleted' | 'lost' | 'snapshot';
   /** The entry's text, already shortened to fit. */
   readonly label: string;
   readonly font: number;

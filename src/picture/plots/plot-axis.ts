@@ -13,7 +13,7 @@ export interface PlotTick {
   readonly value: number;
   readonly at: number;
   /** Whether the tick is labeled with its value. */
-  readonly labelled: boolean;
+  readonly labeled: boolean;
 }
 
 export interface PlotAxis {
@@ -28,7 +28,7 @@ export function linearAxis(low: number, high: number, range: readonly [number, n
   const scale = scaleLinear([low, high > low ? high : low + 1], [...range])
     .nice(count)
     .clamp(true);
-  const ticks = scale.ticks(count).map((value) => ({ value, at: scale(value), labelled: true }));
+  const ticks = scale.ticks(count).map((value) => ({ value, at: scale(value), labeled: true }));
   return { log: false, ticks, of: scale };
 }
 
@@ -44,7 +44,7 @@ export function logarithmicAxis(low: number, high: number, range: readonly [numb
     .map((value) => ({
       value,
       at: scale(value),
-      labelled: named.includes(Number(value.toExponential()[0])),
+      labeled: named.includes(Number(value.toExponential()[0])),
     }));
   return { log: true, ticks, of: scale };
 }
@@ -73,8 +73,8 @@ const GAP = 8;
  */
 export function tickLabelRows(ticks: readonly PlotTick[], text: (value: number) => string): (0 | 1 | null)[] {
   const ends = [Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY];
-  return ticks.map(({ value, at, labelled }) => {
-    if (!labelled) return null;
+  return ticks.map(({ value, at, labeled }) => {
+    if (!labeled) return null;
     const half = estimateTextWidth(text(value), SIZE) / 2;
     const row = at - half >= ends[0] + GAP ? 0 : at - half >= ends[1] + GAP ? 1 : null;
     if (row !== null) ends[row] = at + half;

@@ -17,14 +17,14 @@ describe('axes', () => {
     const axis = logarithmicAxis(10, 1000, [0, 600]);
     expect(axis.of(100)).toBeCloseTo(300);
     expect(axis.ticks.map(({ value }) => value).slice(0, 11)).toEqual([10, 20, 30, 40, 50, 60, 70, 80, 90, 100, 200]);
-    expect(axis.ticks.filter(({ labelled }) => labelled).map(({ value }) => value)).toEqual([10, 30, 100, 300, 1000]);
-    const wide = logarithmicAxis(70, 100_000, [0, 600]).ticks.filter(({ labelled }) => labelled);
+    expect(axis.ticks.filter(({ labeled }) => labeled).map(({ value }) => value)).toEqual([10, 30, 100, 300, 1000]);
+    const wide = logarithmicAxis(70, 100_000, [0, 600]).ticks.filter(({ labeled }) => labeled);
     expect(wide.map(({ value }) => value)).toEqual([100, 1000, 10_000, 100_000]);
   });
 });
 
 describe('texts below an axis', () => {
-  const ticks = [0, 40, 80, 200].map((at, value) => ({ value, at, labelled: value !== 3 }));
+  const ticks = [0, 40, 80, 200].map((at, value) => ({ value, at, labeled: value !== 3 }));
 
   it('use a second row where they would touch, and are left out if that is full', () => {
     expect(tickLabelRows(ticks, () => '1')).toEqual([0, 0, 0, null]);

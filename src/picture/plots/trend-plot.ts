@@ -101,9 +101,9 @@ function onValues(axis: PlotAxis, xs: readonly number[]): PlotAxis {
   let last = Number.NEGATIVE_INFINITY;
   const ticks = xs.map((value): PlotTick => {
     const at = axis.of(value);
-    const labelled = at - last > 40;
-    if (labelled) last = at;
-    return { value, at, labelled };
+    const labeled = at - last > 40;
+    if (labeled) last = at;
+    return { value, at, labeled };
   });
   return { ...axis, ticks };
 }

@@ -51,7 +51,7 @@ export function interpolatePoint(a: Point, b: Point, t = 0.5): Point {
 }
 
 /** The point that's `length` away from `from`, in the direction of `to`. */
-export const towards = (from: Point, to: Point, length: number): Point =>
+export const toward = (from: Point, to: Point, length: number): Point =>
   interpolatePoint(from, to, length / Math.max(1e-9, distance(from, to)));
 
 /** The point at a distance and angle from `center`, clockwise from 3 o'clock. */

@@ -10,7 +10,7 @@ import {
   type QuadraticCurve,
   type Size,
   TAU,
-  towards,
+  toward,
 } from '../primitives/geometry';
 import { bordersIn } from '../stage/layout/sides';
 import type { ClientPlace, StageLayout } from '../stage/layout/stage-layout';
@@ -73,7 +73,7 @@ export function ringPaths(
   const seatOf = (id: ServerId) => pointOnRing(ring, seating.indexOf(id));
   /** Where a path meets a server. One that comes from above stops short, or a crown would hide its arrowhead. */
   const edgeOf = (seat: Point, control: Point, gap = 4): Point =>
-    towards(
+    toward(
       seat,
       control,
       r + gap + crownHeight(r) * clamp(((seat.y - control.y) / distance(seat, control) - 0.88) * 20),
@@ -145,7 +145,7 @@ export function ringPaths(
         .slice(0, -1)
         .map(({ from, size }) => {
           const [a, b] = [from, from + size].map(endOfCut);
-          const around = interpolatePoint(interpolatePoint(a, b), towards(pointOnRing(ring, from), hub, 2 * r), 2);
+          const around = interpolatePoint(interpolatePoint(a, b), toward(pointOnRing(ring, from), hub, 2 * r), 2);
           // Cutting off one of many servers only takes a shallow curve, but in the lower half that curve would cross
           // its crown.
           const isAlone = size === 1 && count > 5 && directionOf(from, count).y < 0.3;

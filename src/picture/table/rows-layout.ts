@@ -5,7 +5,7 @@ import type { ServerId } from '../../engine/cluster-model';
 import { clamp } from '../../engine/utils';
 import type { LabelPlace } from '../marks/label';
 import { crownHeight, MIN_FONT, radiusInHeight, type Sizes, sizesFor } from '../marks/sizes';
-import { type Box, interpolatePoint, type Point, type QuadraticCurve, towards } from '../primitives/geometry';
+import { type Box, interpolatePoint, type Point, type QuadraticCurve, toward } from '../primitives/geometry';
 import { bordersIn } from '../stage/layout/sides';
 import {
   byServer,
@@ -215,13 +215,13 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
       const rows = Math.abs(a.y - b.y) / pitch;
       const bend = lane * (0.3 + (0.36 * (rows - 1)) / Math.max(1, seating.length - 2) + (a.y < b.y ? 0.18 : 0));
       const control = { x: x - 2 * (r * 0.65 + bend), y: (a.y + b.y) / 2 };
-      return { a: towards(a, control, r + 3), control, b: towards(b, control, r + 4) };
+      return { a: toward(a, control, r + 3), control, b: toward(b, control, r + 4) };
     },
     wayOfClient(client, server, isRequest) {
       const seat = { x, y: rowOf(server) };
       const start = { x: client.x + sizes.client + 8, y: client.y };
       const control = { x: (start.x + x) / 2, y: (start.y + seat.y) / 2 + (isRequest ? -line : line) * 1.5 };
-      const [a, b] = [start, towards(seat, control, r + 4)];
+      const [a, b] = [start, toward(seat, control, r + 4)];
       return isRequest ? { a, control, b } : { a: b, control, b: a };
     },
     cutsBetween: (sides) =>

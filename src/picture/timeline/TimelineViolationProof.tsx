@@ -20,7 +20,7 @@ interface TimelineViolationProofProps {
 /** Numbered rings on the timeline, around the events that prove a violation. */
 export function TimelineViolationProof({ parts, axis, layout }: TimelineViolationProofProps) {
   const texts = useTexts(NOTICE_TEXTS).safety;
-  const { labelled, parts: join } = useTexts().common;
+  const { labeled, parts: join } = useTexts().common;
   const { marks, radius, path } = useMemo(() => violationProofLayout(parts, axis, layout), [parts, axis, layout]);
   if (layout.lanes.length === 0 || marks.length === 0) return null;
   return (
@@ -29,7 +29,7 @@ export function TimelineViolationProof({ parts, axis, layout }: TimelineViolatio
       width={layout.width}
       height={layout.height}
       role="img"
-      aria-label={labelled(
+      aria-label={labeled(
         texts.markTitle,
         join(marks.flatMap(({ part, others }) => [part, ...others]).map(({ text }) => text)),
       )}

@@ -38,7 +38,7 @@ describe.each(['en', 'zh-CN'] as const)('%s', (language) => {
     ];
     const html = render(<TimelineViolationProof parts={parts} axis={axis} layout={layout} />);
     expect(html).toContain(
-      `aria-label="${texts.common.labelled(texts.safety.markTitle, texts.common.parts(['one', 'two']))}"`,
+      `aria-label="${texts.common.labeled(texts.safety.markTitle, texts.common.parts(['one', 'two']))}"`,
     );
     expect(html.match(/timeline-proof-mark__tag/g)).toHaveLength(2);
     const phone = timelineLayout(390, 64, 5, true);

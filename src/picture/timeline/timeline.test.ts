@@ -420,7 +420,7 @@ test('of terms in quick succession, the one that lasts is shown, too', () => {
   expect(laneLabels(spans, axis, false).map(({ term }) => term)).toEqual([21, 25]);
 });
 
-test('a coordinator that crashes as soon as it has decided is labelled as crashed', () => {
+test('a coordinator that crashes as soon as it has decided is labeled as crashed', () => {
   const leader = { server: 1, status: 'up', role: 'leader', term: 0 } as const;
   const spans = [
     { ...leader, from: ms(500), to: ms(501) },

@@ -1,8 +1,8 @@
 /** Creates lecture steps from a run, a Raftarium link, or a file. */
 
 import { loadStory } from '../../activities/chapter/load-story';
-import { findChallenge } from '../../content/challenges/catalogue';
-import { levelChallengeId } from '../../content/levels/catalogue';
+import { findChallenge } from '../../content/challenges/catalog';
+import { levelChallengeId } from '../../content/levels/catalog';
 import { LEVEL_IDS } from '../../content/levels/level-ids';
 import { loadDetectedProtocol } from '../../engine/protocols/load-detected-protocol';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { levelChallengeId } from '../../content/levels/catalogue';
+import { levelChallengeId } from '../../content/levels/catalog';
 import { LEVEL_IDS } from '../../content/levels/level-ids';
 import { nonRaftScenarioById } from '../../content/protocols';
 import { emptyRun } from '../../engine/protocols/default-config';

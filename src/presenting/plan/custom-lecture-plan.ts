@@ -4,7 +4,7 @@ import { loadChallenge } from '../../activities/challenge/load-challenge';
 import { serverNoteValues } from '../../activities/challenge/server-notes';
 import { storyKeyOf } from '../../activities/chapter/load-story';
 import { type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../content/challenges';
-import { loadLevel } from '../../content/levels/catalogue';
+import { loadLevel } from '../../content/levels/catalog';
 import { protocolInLink } from '../../engine/protocols/detect-protocol';
 import { loadProtocol } from '../../engine/protocols/kit-registry';
 import type { Sentence } from '../../engine/scenario-text';

@@ -1,7 +1,7 @@
 /** Each slide must follow from the previous one, even when the lecture skips steps between them. */
 import { describe, expect, test } from 'vitest';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
-import { LECTURE_EDITIONS } from '../../content/tours/catalogue';
+import { LECTURE_EDITIONS } from '../../content/tours/catalog';
 import { LANGUAGES, loadTexts } from '../../i18n';
 import type { TextStep } from '../../steps/scenario-steps';
 import { importLinkCodec } from '../../store';

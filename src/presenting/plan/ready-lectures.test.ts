@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { COMPILED_TOURS, loadTour } from '../../activities/chapter/load-lesson';
 import { loadStory } from '../../activities/chapter/load-story';
 import { slidesOfSection, tourSectionsOf } from '../../content/ready-lectures';
-import { defaultEditionOf, editionsOf, LECTURE_EDITIONS, READY_LECTURES } from '../../content/tours/catalogue';
+import { defaultEditionOf, editionsOf, LECTURE_EDITIONS, READY_LECTURES } from '../../content/tours/catalog';
 import { candidatesOf } from '../../engine/log-questions';
 import { LECTURE_LIMITS } from '../../engine/share/lecture-file';
 import { frameAt } from '../../engine/trace/frame-at';

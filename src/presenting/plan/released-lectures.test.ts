@@ -1,6 +1,6 @@
 /** Links and saved copies refer to the ready-made lectures by edition and slide, so these must keep their meaning. */
 import { describe, expect, test } from 'vitest';
-import { defaultEditionOf, readyLectureOf } from '../../content/tours/catalogue';
+import { defaultEditionOf, readyLectureOf } from '../../content/tours/catalog';
 import { loadTexts } from '../../i18n';
 import { importLinkCodec } from '../../store';
 import releasedSlides from '../../testing/released/lecture-slides.txt?raw';

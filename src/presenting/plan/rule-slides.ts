@@ -3,7 +3,7 @@ import { loadTour } from '../../activities/chapter/load-lesson';
 import { ruleCodeOf } from '../../activities/chapter/rule-code';
 import { partWithStep } from '../../content/course';
 import { slideIdsOf, tourSectionsOf } from '../../content/ready-lectures';
-import { isReadyLecture } from '../../content/tours/catalogue';
+import { isReadyLecture } from '../../content/tours/catalog';
 import { type Language, LISTING_TEXTS } from '../../i18n';
 import type { SlideStep } from './lecture-plan';
 

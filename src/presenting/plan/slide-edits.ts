@@ -1,5 +1,5 @@
 /** Finds the step of a saved lecture that stands for a slide, so that the slide can be edited on its own. */
-import { readyLectureOf } from '../../content/tours/catalogue';
+import { readyLectureOf } from '../../content/tours/catalog';
 import type { Lecture, LectureStep } from '../../engine/share/lecture-file';
 import type { Language } from '../../i18n';
 import { placeInLaterVersion } from '../lecture-edits';

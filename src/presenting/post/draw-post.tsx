@@ -43,7 +43,7 @@ const stacked = (blocks: readonly Block[]): Block =>
   );
 
 /** A block of caption text, wrapped to `width`. */
-function wordsOf(spans: readonly SentenceSpan[], width: number, colour = 'var(--ink)'): Block {
+function wordsOf(spans: readonly SentenceSpan[], width: number, color = 'var(--ink)'): Block {
   const text = spans.map((span) => span.text).join('');
   const isBold = spans.flatMap((span) => Array<boolean>(span.text.length).fill(span.bold === true));
   let end = 0;
@@ -55,7 +55,7 @@ function wordsOf(spans: readonly SentenceSpan[], width: number, colour = 'var(--
     );
     const y = VOICE.font + row * VOICE.leading;
     return (
-      <text key={y} y={y} fontFamily={SERIF} fontSize={VOICE.font} fill={colour}>
+      <text key={y} y={y} fontFamily={SERIF} fontSize={VOICE.font} fill={color}>
         {cuts.map((cut, i) => (
           <tspan key={cut} fontWeight={isBold[cut] ? 600 : 400}>
             {text.slice(cut, cuts[i + 1] ?? end)}

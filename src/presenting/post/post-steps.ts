@@ -1,6 +1,6 @@
 /** Chooses which of a part's steps go into a post, which is an exported image, GIF, or video. */
 import { CENTRAL_MOMENTS } from '../../content/central-moments';
-import { isReadyLecture } from '../../content/tours/catalogue';
+import { isReadyLecture } from '../../content/tours/catalog';
 import { partsOf } from '../../steps/parts';
 import { showsStage } from '../../steps/step';
 import { traceOfStep } from '../../steps/step-stage';

@@ -37,9 +37,9 @@ const LAYOUTS = {
   above: { title: TITLE, body: { x: 0.6, y: 5.7, w: 12.1, h: 1.4 }, picture: { x: 1.55, y: 1.1, w: 10.24, h: 4.48 } },
 } as const;
 
-const COLOURS = { ink: '16191D', quiet: '555C66', wrong: 'B3261E' };
+const COLORS = { ink: '16191D', quiet: '555C66', wrong: 'B3261E' };
 
-const PART_NAME = { fontSize: 24, color: COLOURS.quiet, valign: 'bottom' } as const;
+const PART_NAME = { fontSize: 24, color: COLORS.quiet, valign: 'bottom' } as const;
 
 /** XML cannot hold control characters. */
 const printable = (text: string) => text.replace(/(?![\n\t])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '');
@@ -75,7 +75,7 @@ function wordsOf(step: SlideStep, lang: string): PptxGenJS.TextProps[] {
   });
   const answered = answeredQuestionOf(step);
   const question = answered ?? step.asks;
-  const color = step.played === undefined ? COLOURS.ink : COLOURS.wrong;
+  const color = step.played === undefined ? COLORS.ink : COLORS.wrong;
   const poll = [
     ...(question ? paragraphOf(question, { lang, fontSize: fontSize - 4, bold: true }) : []),
     ...(step.lines ?? []).flatMap((line) => lineOf(line, { fontSize: fontSize - 4, color })),
@@ -97,7 +97,7 @@ export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOp
   for (const [name, { title, body, picture }] of Object.entries(LAYOUTS)) {
     const [heading, text] = picture
       ? [PART_NAME, 'middle' as const]
-      : [{ fontSize: 44, color: COLOURS.ink }, 'top' as const];
+      : [{ fontSize: 44, color: COLORS.ink }, 'top' as const];
     deck.defineSlideMaster({
       title: name,
       objects: [
@@ -109,7 +109,7 @@ export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOp
         },
         {
           placeholder: {
-            options: { name: 'body', type: 'body', ...body, color: COLOURS.ink, valign: text },
+            options: { name: 'body', type: 'body', ...body, color: COLORS.ink, valign: text },
             text: '',
           },
         },
@@ -131,7 +131,7 @@ export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOp
         altText: printable(picture.description),
         ...LAYOUTS[layout].picture,
       });
-    slide.addText(number, { x: 12.1, y: 6.95, w: 0.8, h: 0.35, fontSize: 12, color: COLOURS.quiet });
+    slide.addText(number, { x: 12.1, y: 6.95, w: 0.8, h: 0.35, fontSize: 12, color: COLORS.quiet });
     if (options.withNotes && step.notes) slide.addNotes(printable(step.notes));
     if (url === null) continue;
     slide.addText([{ text: options.linkLabel, options: { hyperlink: { url }, lang } }], {

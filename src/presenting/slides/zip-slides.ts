@@ -22,7 +22,7 @@ export async function zipRevealDeck(
   pictures: readonly Uint8Array[],
   language: Language,
 ): Promise<Deck> {
-  const [live, { default: reveal }, { default: style }, { default: notes }, { default: revealLicence }, licence] =
+  const [live, { default: reveal }, { default: style }, { default: notes }, { default: revealLicense }, license] =
     await Promise.all([
       loadLive().catch(() => null),
       import('../../../node_modules/reveal.js/dist/reveal.js?raw'),
@@ -34,11 +34,11 @@ export async function zipRevealDeck(
   const files: readonly ZipEntry[] = [
     ['index.html', revealDeckHtml(plan, language, live !== null)],
     ...pictures.map((picture, i) => [slideImageName(i), picture] as const),
-    ['LICENSE', licence.default],
+    ['LICENSE', license.default],
     ['reveal/reveal.js', reveal],
     ['reveal/reveal.css', style],
     ['reveal/notes.js', notes],
-    ['reveal/LICENSE', revealLicence],
+    ['reveal/LICENSE', revealLicense],
     ...(await loadFonts().catch(() => [])),
     ...(live ?? []),
   ];

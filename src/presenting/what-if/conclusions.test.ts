@@ -1,6 +1,6 @@
 /** Presses C and P on the default slides, and checks the last sentence against a simulation of the resulting run. */
 import { describe, expect, test } from 'vitest';
-import { defaultEditionOf } from '../../content/tours/catalogue';
+import { defaultEditionOf } from '../../content/tours/catalog';
 import { type Entry, entriesBetween } from '../../engine/cluster-model';
 import type { Run } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { READY_LECTURES } from '../../content/tours/catalogue';
+import { READY_LECTURES } from '../../content/tours/catalog';
 import { decodeRun, encodeRun } from '../../engine/share/run-link';
 import { type Action, type Run, SECOND, withRecordedAction } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { COMPILED_TOURS } from '../../activities/chapter/load-lesson';
-import { isBuiltInLesson } from '../../content/tours/catalogue';
+import { isBuiltInLesson } from '../../content/tours/catalog';
 import { ANSWER_TEXTS, ARTICLE_TEXTS, EXAMPLE_TEXTS, type Language } from '../../i18n';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import { ClusterFigure } from './ClusterFigure';

@@ -5,7 +5,7 @@ import { linkTo, menuItem } from '../../activities/exercise/ExerciseFrame';
 import { createLevelPlayer, type LevelPlayer } from '../../activities/level/level-player';
 import { useLevel } from '../../activities/level/useLevel';
 import { progressWithCompletedTask } from '../../content/challenges';
-import { levelChallengeId } from '../../content/levels/catalogue';
+import { levelChallengeId } from '../../content/levels/catalog';
 import type { BeAServerLevel } from '../../content/levels/level-types';
 import { findLevel, LEVELS } from '../../content/levels/levels';
 import { passedLevels } from '../../content/levels/passed-levels';

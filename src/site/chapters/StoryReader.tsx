@@ -10,7 +10,7 @@ import { ReaderControls, useAutoplay } from '../../activities/reader/ReaderContr
 import { runToTakeOver } from '../../activities/reader/take-over';
 import { findChapter, type SideBySideRun } from '../../content/chapters';
 import { partEndingAt } from '../../content/course';
-import { isFailureStory, isReadyLecture, isTour } from '../../content/tours/catalogue';
+import { isFailureStory, isReadyLecture, isTour } from '../../content/tours/catalog';
 import { type ChapterListTexts, type Language, TOUR_TEXTS, useTexts } from '../../i18n';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
 import { type Step, type Story, stepsWithWord, stepToTakeOver, toldStepIndex } from '../../steps/step';

@@ -1,7 +1,7 @@
 /** Loads a story along with the reader component that shows it. */
 
 import { STORY_CACHE, storyKeyOf } from '../../activities/chapter/load-story';
-import { isFailureStory, isTour } from '../../content/tours/catalogue';
+import { isFailureStory, isTour } from '../../content/tours/catalog';
 import { CHAPTER_LIST_TEXTS, createLazyCache, STEP_QUESTION_TEXTS, TOUR_TEXTS } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
 import type { ChapterLink } from '../../store/route';

@@ -1,6 +1,6 @@
 /** Which steps of a story a link shows. Embeds and lectures always have all of them. */
 import { type CoursePart, isAside, partEndingAt, partWithStep } from '../../content/course';
-import { isFailureStory, isReadyLecture, isTour } from '../../content/tours/catalogue';
+import { isFailureStory, isReadyLecture, isTour } from '../../content/tours/catalog';
 import { stepSaying, withOpenings, withRules } from '../../steps/parts';
 import { plainSentence, type Step, type Story } from '../../steps/step';
 import type { ChapterLink } from '../../store/route';

@@ -1,7 +1,7 @@
 /** Where the primary button leads at the end of a part or story. */
 
 import { type CoursePart, findPart, partEndingAt, placeAfter } from '../../content/course';
-import { isFailureStory } from '../../content/tours/catalogue';
+import { isFailureStory } from '../../content/tours/catalog';
 import type { ChapterListTexts, Texts } from '../../i18n';
 import type { tourTexts } from '../../i18n/en/site/tour';
 import { algorithmToReturnTo, explainAddress, placeAddress, puzzleAddress, stepAddress } from '../../store/route';

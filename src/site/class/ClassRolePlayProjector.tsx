@@ -134,7 +134,7 @@ function Turn({ rolePlay, store }: TurnProps) {
         <ul className="flow">
           {sizes.map((count, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: servers keep their places.
-            <li key={i}>{texts.common.labelled(texts.common.server(i + 1), words.groups.size(count))}</li>
+            <li key={i}>{texts.common.labeled(texts.common.server(i + 1), words.groups.size(count))}</li>
           ))}
         </ul>
         <Button variant="primary" onClick={rolePlay.start}>
@@ -148,7 +148,7 @@ function Turn({ rolePlay, store }: TurnProps) {
       <PageHeading className="challenge__ask" aria-live="polite">
         {due === null
           ? words.groups.playing
-          : texts.common.labelled(texts.common.server(due.by), decisionPromptContent(due, levels, texts).question)}
+          : texts.common.labeled(texts.common.server(due.by), decisionPromptContent(due, levels, texts).question)}
       </PageHeading>
       {due === null ? (
         <p>{words.groups.playingAbout}</p>

@@ -151,8 +151,8 @@ function Code({ place, draft, options, width, height, preview, shown, onChange }
   const scenario = useLocalizedResource(draft.content === 'scenario' ? SCENARIO_CHOICES : null).data?.find(
     ({ value }) => value === draft.scenario,
   );
-  const about = scenario === undefined ? texts.captionOf(protocol) : common.labelled(protocol, scenario.label);
-  const lesson = story?.title && part ? common.labelled(story.title, part.title) : story?.title;
+  const about = scenario === undefined ? texts.captionOf(protocol) : common.labeled(protocol, scenario.label);
+  const lesson = story?.title && part ? common.labeled(story.title, part.title) : story?.title;
   const usual = isChallenge ? texts.captionChallenge : lesson || about;
   const caption = draft.caption.trim() || usual;
   const picture = usePreviewPicture(preview, shown, draft.kind === 'element' && draft.picture);
@@ -188,7 +188,7 @@ function Code({ place, draft, options, width, height, preview, shown, onChange }
           />
         )}
         <span>{texts.length(code.length)}</span>
-        <span>{common.labelled(texts.addressTitle, texts.length(address.length))}</span>
+        <span>{common.labeled(texts.addressTitle, texts.length(address.length))}</span>
       </div>
       <SegmentedControl
         label={texts.code}

@@ -1,5 +1,5 @@
 import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
-import { levelChallengeId } from '../../content/levels/catalogue';
+import { levelChallengeId } from '../../content/levels/catalog';
 import { LEVEL_IDS } from '../../content/levels/level-ids';
 import { PUZZLES } from '../../content/puzzles';
 import { BUILT_IN_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
@@ -63,7 +63,7 @@ export function EmbedOptionsForm(props: ChoicesProps) {
     <form className="builder__choices" onSubmit={(event) => event.preventDefault()}>
       <ContentFields {...props} />
       <Look {...props} />
-      <BehaviourOptions {...props} />
+      <BehaviorOptions {...props} />
     </form>
   );
 }
@@ -235,16 +235,16 @@ function Challenge({ draft, faults, onChange }: Pick<ChoicesProps, 'draft' | 'fa
       : [
           ...PUZZLES.map(({ id }) => ({
             value: `puzzle-${id}`,
-            label: common.labelled(pages.puzzles, puzzleTitleOf(puzzles[id])),
+            label: common.labeled(pages.puzzles, puzzleTitleOf(puzzles[id])),
           })),
           ...Object.entries(titles).map(([value, label]) => ({ value, label })),
           ...LEVEL_IDS.map((id) => ({
             value: levelChallengeId(id),
-            label: common.labelled(levels.title, levels.titles[id]),
+            label: common.labeled(levels.title, levels.titles[id]),
           })),
           ...USER_FUNCTION_EXERCISES.map(({ id }) => ({
             value: exerciseChallengeId(id),
-            label: common.labelled(written.title, written.exercises[id].title),
+            label: common.labeled(written.title, written.exercises[id].title),
           })),
         ];
   return (
@@ -370,7 +370,7 @@ function Look({ draft, views, height, fitting, onChange }: ChoicesProps) {
   );
 }
 
-function BehaviourOptions({ draft, faults, onChange }: ChoicesProps) {
+function BehaviorOptions({ draft, faults, onChange }: ChoicesProps) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
   const { options } = draft;
   const set = (fields: Partial<EmbedDraft['options']>) => onChange({ options: { ...options, ...fields } });

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { loadStory } from '../../activities/chapter/load-story';
 import { resolveScenarioByName } from '../../content/scenario-registry';
-import { TOURS } from '../../content/tours/catalogue';
+import { TOURS } from '../../content/tours/catalog';
 import { emptyRun } from '../../engine/protocols/default-config';
 import { loadAllProtocols, loadProtocol } from '../../engine/protocols/kit-registry';
 import { BUILT_IN_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';

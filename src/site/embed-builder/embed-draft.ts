@@ -2,7 +2,7 @@
 
 import { storyOfRun } from '../../activities/chapter/typed-lesson';
 import { challengeVariantOfSeed } from '../../content/challenges/variant-numbers';
-import { levelChallengeId, levelIdOfChallenge } from '../../content/levels/catalogue';
+import { levelChallengeId, levelIdOfChallenge } from '../../content/levels/catalog';
 import { LEVEL_IDS } from '../../content/levels/level-ids';
 import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
 import { protocolInLink } from '../../engine/protocols/detect-protocol';

@@ -7,7 +7,7 @@ import { PlotFrame } from './PlotFrame';
 import { matchesPaperSetup, paperFiguresForSeries } from './paper-comparison';
 import { finishedTrials } from './pick-and-open-trials';
 import type { TrialPlotPoint } from './plot-cursor';
-import { measuredValueText, seriesColour, seriesName, trialPointText } from './plot-labels';
+import { measuredValueText, seriesColor, seriesName, trialPointText } from './plot-labels';
 import type { PlotProps } from './plot-types';
 
 /** The end of the time axis, in milliseconds. Slower trials are not drawn. */
@@ -61,7 +61,7 @@ export function CumulativePlot({ experiment, results, panel, width, height }: Pl
       note={note === null || noted === undefined ? null : { spot: noted, lines: note.lines }}
     >
       {scene.references.map(({ id, path, points }) => (
-        <g key={id} style={{ stroke: lineOf(id).colour, fill: lineOf(id).colour }}>
+        <g key={id} style={{ stroke: lineOf(id).color, fill: lineOf(id).color }}>
           <path className="plot__paper" d={path} />
           {points.map(([x, y]) => (
             <circle key={y} className="plot__reading" cx={x} cy={y} r={3.5} stroke="none" />
@@ -73,7 +73,7 @@ export function CumulativePlot({ experiment, results, panel, width, height }: Pl
           key={id}
           className={lines[i].count < lines[i].result.line.trials ? 'plot__line plot__line--open' : 'plot__line'}
           d={path}
-          style={{ stroke: lines[i].colour }}
+          style={{ stroke: lines[i].color }}
         />
       ))}
       {/* Series with no finished trials lie on the axis and are labeled there. */}
@@ -82,7 +82,7 @@ export function CumulativePlot({ experiment, results, panel, width, height }: Pl
           <path
             className="plot__flat"
             d={`M${scene.box.left} ${scene.box.bottom - 1}H${scene.box.right}`}
-            style={{ stroke: lineOf(id).colour }}
+            style={{ stroke: lineOf(id).color }}
           />
           <text className="plot__name" x={scene.box.right - 4} y={scene.box.bottom - 12 - i * 19} textAnchor="end">
             {texts.neverWithin(lineOf(id).name, timeOf(LIMIT))}
@@ -92,8 +92,8 @@ export function CumulativePlot({ experiment, results, panel, width, height }: Pl
       <g className="plot__labels">
         {scene.labels.map(({ id, x, y, from, to }) => (
           <g key={id}>
-            <path className="plot__lead" d={`M${from}L${to}`} style={{ stroke: lineOf(id).colour }} />
-            <circle cx={to[0]} cy={to[1]} r={3.2} style={{ fill: lineOf(id).colour }} />
+            <path className="plot__lead" d={`M${from}L${to}`} style={{ stroke: lineOf(id).color }} />
+            <circle cx={to[0]} cy={to[1]} r={3.2} style={{ fill: lineOf(id).color }} />
             <text className="plot__name" x={x} y={y}>
               {lineOf(id).name}
             </text>
@@ -110,7 +110,7 @@ const linesOf = (results: readonly SeriesResult[], texts: LabTexts, experiment: 
     result,
     id: result.line.variant.id,
     name: seriesName(texts, experiment, result.line),
-    colour: seriesColour(i),
+    color: seriesColor(i),
     sorted: finishedTrials(result).map(({ value }) => value),
     count: result.outcomes.length,
   }));

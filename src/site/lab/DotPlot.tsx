@@ -9,7 +9,7 @@ import type { TrialPlotPoint } from './plot-cursor';
 import {
   measuredValueText,
   parameterValueText,
-  seriesColour,
+  seriesColor,
   seriesName,
   trialPointText,
   variantName,
@@ -30,7 +30,7 @@ export function DotPlot(props: PlotProps) {
   const texts = useTexts(LAB_TEXTS);
   const variants = variantsInChart(experiment, panel);
   if (experiment.sweep === null || variants.length === 1) {
-    return <Dots {...props} title={texts.measures[experiment.measure]} axisOf={results} colour={null} />;
+    return <Dots {...props} title={texts.measures[experiment.measure]} axisOf={results} color={null} />;
   }
   const columns = width >= 640 ? 2 : 1;
   const part = Math.floor((width - (columns - 1) * 24) / columns);
@@ -47,7 +47,7 @@ export function DotPlot(props: PlotProps) {
           height={tall}
           title={variantName(texts, experiment, variant)}
           axisOf={results}
-          colour={i}
+          color={i}
         />
       ))}
     </div>
@@ -59,10 +59,10 @@ interface DotsProps extends PlotProps {
   /** The trials of all charts, which share an axis. */
   readonly axisOf: readonly SeriesResult[];
   /** The index of the color for all the dots, or null to give each column its own color. */
-  readonly colour: number | null;
+  readonly color: number | null;
 }
 
-function Dots({ experiment, results, width, height, title, axisOf, colour }: DotsProps) {
+function Dots({ experiment, results, width, height, title, axisOf, color }: DotsProps) {
   const texts = useTexts(LAB_TEXTS);
   const box = useMemo(() => boxOf(width, height), [width, height]);
   const scene = useMemo(() => {
@@ -102,7 +102,7 @@ function Dots({ experiment, results, width, height, title, axisOf, colour }: Dot
     >
       {scene.columns.map(({ id, x, width: wide, path, median }, i) => (
         <g key={id}>
-          <path className="plot__dots" d={path} style={{ stroke: seriesColour(colour ?? i) }} />
+          <path className="plot__dots" d={path} style={{ stroke: seriesColor(color ?? i) }} />
           {median === null ? null : <path className="plot__median" d={`M${x - wide / 2} ${median}h${wide}`} />}
           <text className="plot__tick" x={x} y={box.bottom + 22} textAnchor="middle">
             {names[i]}

@@ -90,8 +90,8 @@ function Axes({ box, x, y, xText, yText, xTitle, yTitle }: AxesProps) {
   const rows = x === null ? [] : tickLabelRows(x.ticks, xText);
   return (
     <g className="plot__axes">
-      {y.ticks.map(({ value, at, labelled }) =>
-        labelled ? (
+      {y.ticks.map(({ value, at, labeled }) =>
+        labeled ? (
           <g key={value}>
             <line className="plot__rule" x1={box.left} x2={box.right} y1={at} y2={at} />
             <text className="plot__tick" x={box.left - 10} y={at + 4} textAnchor="end">

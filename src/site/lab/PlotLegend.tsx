@@ -3,7 +3,7 @@ import { LAB_TEXTS, useTexts } from '../../i18n';
 import { type Experiment, type SeriesResult, timeoutRangeVariant, validateExperiment } from '../../lab';
 import { Button, Icon } from '../../ui';
 import { experimentPreset } from './lab-address';
-import { seriesColour, variantName, variantsInChart } from './plot-labels';
+import { seriesColor, variantName, variantsInChart } from './plot-labels';
 
 interface LegendProps {
   readonly experiment: Experiment;
@@ -32,7 +32,7 @@ export function PlotLegend({ experiment, results, panel, busy, onChange }: Legen
           const name = variantName(texts, experiment, variant);
           return (
             <li key={variant.id} className="legend-list__line">
-              <span className="legend-list__key" style={{ background: seriesColour(i) }} />
+              <span className="legend-list__key" style={{ background: seriesColor(i) }} />
               <span>{name}</span>
               {ownRanges.has(variant) ? (
                 <button

@@ -135,7 +135,7 @@ function OpenLink({ experiment, result, outcome, label }: OpenLinkProps) {
     <button
       type="button"
       className="link-button"
-      aria-label={common.labelled(label, seriesName(texts, experiment, result.line))}
+      aria-label={common.labeled(label, seriesName(texts, experiment, result.line))}
       onClick={() => openTrialInSandbox(experiment, result, outcome)}
     >
       {label}

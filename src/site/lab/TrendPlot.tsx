@@ -8,7 +8,7 @@ import { medianTrialOutcome } from './pick-and-open-trials';
 import type { TrialPlotPoint } from './plot-cursor';
 import {
   parameterValueText,
-  seriesColour,
+  seriesColor,
   seriesName,
   summaryValueText,
   variantName,
@@ -45,7 +45,7 @@ export function TrendPlot({ experiment, results, panel, width, height }: PlotPro
   if (sweep === null) return null;
   const describe = ({ result: { line, summary } }: TrialPlotPoint): string[] => {
     const value = summaryValueText(texts, experiment, seriesSummaryValue(experiment, summary));
-    return [common.labelled(seriesName(texts, experiment, line), value), texts.open];
+    return [common.labeled(seriesName(texts, experiment, line), value), texts.open];
   };
   return (
     <PlotFrame
@@ -64,7 +64,7 @@ export function TrendPlot({ experiment, results, panel, width, height }: PlotPro
       describe={describe}
     >
       {scene.lines.map(({ id, path, marks }, i) => (
-        <g key={id} style={{ stroke: seriesColour(i), fill: seriesColour(i) }}>
+        <g key={id} style={{ stroke: seriesColor(i), fill: seriesColor(i) }}>
           <path className="plot__line" d={path} />
           {marks.map((mark) => (
             <g key={mark.index}>
@@ -86,7 +86,7 @@ function Labels({ scene, names }: { readonly scene: TrendPlotLayout; readonly na
         const place = scene.lines.findIndex((line) => line.id === id);
         return (
           <g key={id}>
-            <path className="plot__lead" d={`M${from}L${to}`} style={{ stroke: seriesColour(place) }} />
+            <path className="plot__lead" d={`M${from}L${to}`} style={{ stroke: seriesColor(place) }} />
             <text className="plot__name" x={x} y={y}>
               {names[place]}
             </text>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Experiment, experimentSeriesOf, summariseSample } from '../../lab';
+import { type Experiment, experimentSeriesOf, summarizeSample } from '../../lab';
 import { paperDifferenceReasons } from './ExperimentFindings';
 import { experimentPreset } from './lab-address';
 
@@ -9,7 +9,7 @@ const lines = experimentSeriesOf(experimentPreset('figure-16') as Experiment);
 function resultOf(range: string, count: number, value: number | null) {
   const line = lines.find(({ variant }) => variant.id === range) as (typeof lines)[number];
   const values = new Array<number | null>(count).fill(value);
-  return { line, outcomes: [], summary: summariseSample(values) };
+  return { line, outcomes: [], summary: summarizeSample(values) };
 }
 
 it('every difference from the paper has an explanation, and equal numbers have none', () => {

@@ -79,4 +79,4 @@ export function seriesInChart(experiment: Experiment, panel: number): Experiment
 }
 
 /** The color of a chart's nth line. */
-export const seriesColour = (place: number): string => `var(--series-${(place % 6) + 1})`;
+export const seriesColor = (place: number): string => `var(--series-${(place % 6) + 1})`;

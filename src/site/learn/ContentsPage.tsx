@@ -6,7 +6,7 @@ import { ProgressFileButtons } from '../../activities/progress/ProgressFileButto
 import { type Progress, useProgress } from '../../activities/progress/progress';
 import { isLastChapterStep } from '../../activities/progress/reading-progress';
 import { type CoursePart, partsOfTour, readingMinutesOf } from '../../content/course';
-import { isTour, TOURS } from '../../content/tours/catalogue';
+import { isTour, TOURS } from '../../content/tours/catalog';
 import { CHAPTER_LIST_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { chapterAddress, practiceAddress, SELF_TEST_ADDRESS, stepAddress, summaryAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { readyLectureOf } from '../../content/tours/catalogue';
+import { readyLectureOf } from '../../content/tours/catalog';
 import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
 import {
   decodeLecture,

@@ -1,6 +1,6 @@
 import '../../presenting/lecture.css';
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
-import { findChapter } from '../../content/chapters/catalogue';
+import { findChapter } from '../../content/chapters/catalog';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { LECTURE_EDITOR_TEXTS, LECTURE_TEXTS, type Texts, useTexts } from '../../i18n';
 import { ClassConnectionWarning } from '../../presenting/ClassConnectionWarning';

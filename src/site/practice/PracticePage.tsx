@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { type CourseExercise, findExercise } from '../../activities/progress/exercises';
 import { saveAttempt, saveFinishedRound } from '../../activities/progress/practice-record';
-import { daysToNextRound, hasPractisedToday, todaysRound } from '../../activities/progress/practice-round';
+import { daysToNextRound, hasPracticedToday, todaysRound } from '../../activities/progress/practice-round';
 import { loadProgress, useProgress } from '../../activities/progress/progress';
 import type { AttemptResult } from '../../activities/progress/schedule';
 import { useNextStep } from '../../activities/progress/useNextStep';
@@ -18,7 +18,7 @@ import { titleOfPart } from '../../store/texts/part-title';
 import { Button } from '../../ui';
 import { HasNavigatedProvider, PageHeading } from '../../views/layout/PageHeading';
 import { Buttons, PracticeFrame } from '../activity/PracticeFrame';
-import { PractisedExercise } from './PractisedExercise';
+import { PracticedExercise } from './PracticedExercise';
 
 interface Round {
   readonly queue: readonly CourseExercise[];
@@ -75,7 +75,7 @@ function PracticeRound({ exercises }: PracticeLink) {
         {exercise === undefined ? (
           <RoundEnd round={round} />
         ) : (
-          <PractisedExercise
+          <PracticedExercise
             key={place}
             exercise={exercise}
             onResult={onResult}
@@ -101,7 +101,7 @@ function RoundEnd({ round: { queue, results, isNamed } }: { readonly round: Roun
     if (isTodays) saveFinishedRound();
     replaceAddressUnlessNavigated(practiceAddress());
   }, [isTodays]);
-  const isDone = queue.length > 0 || hasPractisedToday(progress);
+  const isDone = queue.length > 0 || hasPracticedToday(progress);
   return (
     <>
       <main id="narration" className="practice-end" tabIndex={-1}>

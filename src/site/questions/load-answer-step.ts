@@ -4,7 +4,7 @@ import { stepOfLocated } from '../../activities/chapter/chapter-steps';
 import { captionValuesAt, chapterTextsId, clusterAtStep, findChapter } from '../../content/chapters';
 import type { ChapterStepRef, FaqIllustration } from '../../content/faq/faq-types';
 import { loadFaqIllustration } from '../../content/faq/load-faq-illustration';
-import { isBuiltInLesson } from '../../content/tours/catalogue';
+import { isBuiltInLesson } from '../../content/tours/catalog';
 import { assert } from '../../engine/utils';
 import {
   fillCaptionPlaceholders,

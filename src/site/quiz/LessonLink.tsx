@@ -1,4 +1,4 @@
-import { CHAPTERS } from '../../content/chapters/catalogue';
+import { CHAPTERS } from '../../content/chapters/catalog';
 import { coreTopicOf } from '../../content/core-topics';
 import { COURSE, partWithStep } from '../../content/course';
 import { CHAPTER_LIST_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';

@@ -7,7 +7,7 @@ import { loadChallenge } from '../../activities/challenge/load-challenge';
 import { useChallengeProgress } from '../../activities/challenge/progress-store';
 import { ExerciseControls, ExerciseScene, linkTo } from '../../activities/exercise/ExerciseFrame';
 import { findChallenge } from '../../content/challenges';
-import { answerTo, currentSelfTest, variantToPractise } from '../../content/challenges/self-test';
+import { answerTo, currentSelfTest, variantToPractice } from '../../content/challenges/self-test';
 import { parseWorksheet, type WorksheetItem, worksheetQuizAddress } from '../../content/challenges/worksheet-items';
 import {
   CHALLENGE_LIST_TEXTS,
@@ -145,7 +145,7 @@ function ReviewedQuestion(missed: QuestionProps) {
   const { answers } = useChallengeProgress();
   const [variant, setVariant] = useState<number | null>(null);
   if (variant !== null) return <Question {...missed} variant={variant} />;
-  return <Question {...missed} end={{ label: newCase, go: () => setVariant(variantToPractise(missed.id, answers)) }} />;
+  return <Question {...missed} end={{ label: newCase, go: () => setVariant(variantToPractice(missed.id, answers)) }} />;
 }
 
 function Question({ heading, action, ...question }: QuestionProps) {

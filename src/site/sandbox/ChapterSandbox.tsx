@@ -1,7 +1,7 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { STORY_CACHE, storyKeyOf } from '../../activities/chapter/load-story';
 import { hiddenAfterTakeOver } from '../../activities/reader/take-over';
-import { isTour } from '../../content/tours/catalogue';
+import { isTour } from '../../content/tours/catalog';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useLocalizedResource, useTexts } from '../../i18n';
 import type { StagePart, StageView } from '../../picture/stage/stage-view';

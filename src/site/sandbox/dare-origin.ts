@@ -1,4 +1,4 @@
-import { isTour } from '../../content/tours/catalogue';
+import { isTour } from '../../content/tours/catalog';
 import type { SandboxOrigin } from '../../store/route';
 
 /**

@@ -29,7 +29,7 @@ export function ThemeButton() {
     <MenuButton
       hideArrow
       className="button button--plain button--icon"
-      label={common.labelled(texts.theme, texts.themes[theme])}
+      label={common.labeled(texts.theme, texts.themes[theme])}
       items={items}
     >
       <Icon name="sun" size={18} />

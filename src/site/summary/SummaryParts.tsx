@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import { partsOfTour } from '../../content/course';
-import { TOURS } from '../../content/tours/catalogue';
+import { TOURS } from '../../content/tours/catalog';
 import { CHAPTER_LIST_TEXTS, createLazyCache, SUMMARY_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { stepAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';

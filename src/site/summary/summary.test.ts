@@ -4,7 +4,7 @@ import { COURSE } from '../../content/course';
 import { GLOSSARY_TERMS } from '../../content/faq/glossary';
 import { SUMMARY_FIGURES, type SummaryFigureId, summaryFigureText } from '../../content/summary/summary-figures';
 import { findSummaryLine, SUMMARY_LINES } from '../../content/summary/summary-lines';
-import { isTour } from '../../content/tours/catalogue';
+import { isTour } from '../../content/tours/catalog';
 import { RAFT_RULES, RULE_IDS } from '../../engine/raft';
 import { compileScenario } from '../../engine/scenario-text';
 import type { Run } from '../../engine/sim';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { CHALLENGES } from '../../content/challenges/catalogue';
+import { CHALLENGES } from '../../content/challenges/catalog';
 import { LECTURE_LIMITS, type LectureStep } from '../../engine/share/lecture-file';
 import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { lectureStepsOfLinkOrText } from '../../presenting/plan/create-lecture-steps';

@@ -44,7 +44,7 @@ import { StepThumbnail } from './StepThumbnail';
 import { type LectureFileActions, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
 import { STORY_CACHE } from '../../activities/chapter/load-story';
-import { isTour, readyLectureOf } from '../../content/tours/catalogue';
+import { isTour, readyLectureOf } from '../../content/tours/catalog';
 import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
 import { editableNotesOf } from '../../presenting/plan/slide-edits';
 
@@ -328,8 +328,8 @@ function useSources(): (step: LectureStep) => string {
   const titleOf = (story: string) => chapters[readyLectureOf(story) ?? story]?.title ?? story;
   return (step) => {
     if (step.type === 'chapter') return titleOf(step.chapter);
-    if (step.type === 'part') return common.labelled(texts.part, titleOf(step.chapter));
-    if (step.type === 'challenge') return common.labelled(texts.challenge, titles[step.challenge] ?? step.challenge);
+    if (step.type === 'part') return common.labeled(texts.part, titleOf(step.chapter));
+    if (step.type === 'challenge') return common.labeled(texts.challenge, titles[step.challenge] ?? step.challenge);
     if (step.type === 'scenario') return texts.scenario;
     if (step.type === 'text') return texts.textStep;
     return step.name ?? texts.run(step.at, protocols[protocolInLink(step.run) ?? '']);

@@ -1,5 +1,5 @@
 import { LECTURE_OUTLINES, slideIdsOf } from '../../content/ready-lectures';
-import { defaultEditionOf, type ReadyLectureId } from '../../content/tours/catalogue';
+import { defaultEditionOf, type ReadyLectureId } from '../../content/tours/catalog';
 import { lectureToJson } from '../../engine/share/lecture-file';
 import { CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { lectureFieldsOfStory } from '../../presenting/lecture-address';

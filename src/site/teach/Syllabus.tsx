@@ -36,7 +36,7 @@ export function Syllabus({ id, alone = false }: SyllabusProps) {
   const titles: Readonly<Record<string, string>> = challenges.titles;
   const titleOf = (item: SyllabusItem): string => {
     const part = partOf(item);
-    if (part !== undefined) return common.labelled(part.tour.title, part.title);
+    if (part !== undefined) return common.labeled(part.tour.title, part.title);
     if (item.kind === 'chapter') return chapters[item.id].title;
     if (item.kind === 'puzzle') return puzzleTitleOf(puzzles[item.id as keyof typeof puzzles]);
     if (item.kind === 'quiz') return texts.quizOf(parseWorksheet(item.id).length);
@@ -70,7 +70,7 @@ export function Syllabus({ id, alone = false }: SyllabusProps) {
     setAsking(address === null);
     if (address === null) return;
     const lines = items.map((item) => ({
-      when: common.labelled(whenOf(item), texts.kinds[item.kind]),
+      when: common.labeled(whenOf(item), texts.kinds[item.kind]),
       title: titleOf(item),
       href: `${address}${hrefOf(item)}`,
     }));

@@ -146,9 +146,9 @@ function Teach() {
             {texts.openPlay}
           </a>
         </Fold>
-        <Fold title={texts.licence}>
+        <Fold title={texts.license}>
           <p>
-            {texts.licenceAbout} {import.meta.env.MODE !== 'single' && <a href="licences.txt">{texts.notices}</a>}
+            {texts.licenseAbout} {import.meta.env.MODE !== 'single' && <a href="licences.txt">{texts.notices}</a>}
           </p>
           <CiteThisProject texts={texts} />
         </Fold>

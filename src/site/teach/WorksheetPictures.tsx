@@ -49,7 +49,7 @@ interface PicturesProps {
 }
 
 /** With more servers than this, the picture has no room for notes beside them. */
-const MAX_LABELLED_SERVERS = 5;
+const MAX_LABELED_SERVERS = 5;
 
 /** Shows the cluster, the logs, and the clients, leaving out any that have nothing to show. */
 export const WorksheetPictures = (props: PicturesProps) => (
@@ -79,7 +79,7 @@ function SituationPictures({ situation, challenge: { logs, hidesCommits }, clien
   return (
     <>
       <Row stage={cluster}>
-        {notes !== undefined && frame.servers.length > MAX_LABELLED_SERVERS ? <ServerNoteList notes={notes} /> : null}
+        {notes !== undefined && frame.servers.length > MAX_LABELED_SERVERS ? <ServerNoteList notes={notes} /> : null}
         {children}
       </Row>
       {logs ? (

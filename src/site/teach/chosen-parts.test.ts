@@ -107,7 +107,7 @@ test('a puzzle follows the part that teaches it, and each of its slides has its 
   );
 });
 
-test('neighbours are embedded as a range of their tour, others as a lesson', async () => {
+test('neighbors are embedded as a range of their tour, others as a lesson', async () => {
   const [first, second, third] = await TOUR_PARTS.load('en');
   expect(embedAddressOfParts('', [first, second])).toBe(`#embed&story=tour&cue=server&to=${second.steps.at(-1)?.id}`);
   expect(embedAddressOfParts('Mine', [first, third])).toMatch(/^#embed&story=own&run=/);

@@ -6,7 +6,7 @@ import { parseWorksheet } from '../../content/challenges/worksheet-items';
 import { GLOSSARY_TERMS } from '../../content/faq/glossary';
 import { findPuzzle } from '../../content/puzzles';
 import { SYLLABI, type SyllabusItem } from '../../content/syllabi';
-import { defaultEditionOf, READY_LECTURES } from '../../content/tours/catalogue';
+import { defaultEditionOf, READY_LECTURES } from '../../content/tours/catalog';
 import type { LectureStep } from '../../engine/share/lecture-file';
 import { loadTexts, PUZZLE_TEXTS } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';

@@ -3,7 +3,7 @@
 import { loadChallenge } from '../../activities/challenge/load-challenge';
 import { runAddress } from '../../activities/challenge/run-address';
 import { type Challenge, type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../content/challenges';
-import { variantForNeighbouringStudent, type WorksheetItem } from '../../content/challenges/worksheet-items';
+import { variantForNeighboringStudent, type WorksheetItem } from '../../content/challenges/worksheet-items';
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import type { PartTeaching } from '../../engine/scenario-text';
 import { type ChallengeTexts, type Language, loadTexts } from '../../i18n';
@@ -42,9 +42,7 @@ export async function loadWorksheetQuestions(
     const { challenge, words } = await loadChallenge(entry, language);
     // Finding a fair run takes up to a second, so yield to the event loop before each.
     await new Promise((resolve) => setTimeout(resolve));
-    const [a, b] = [variant, variantForNeighbouringStudent(challenge, variant)].map((number) =>
-      pose(challenge, number),
-    );
+    const [a, b] = [variant, variantForNeighboringStudent(challenge, variant)].map((number) => pose(challenge, number));
     const protocol = protocolIdOf(a.situation.run);
     await preloadProtocolPageTexts(language, protocol);
     questions.push({ challenge, protocol, words, posed: { a, b } });

@@ -168,7 +168,7 @@ function useOwnCode(source: string, isTrusted: boolean) {
         else if (found.type === 'right') openNew(code);
       })
       .catch((error: Error) => {
-        if (error.name !== 'Cancelled') setResult({ type: 'fault', fault: userCodeWorkerFaultOf(error) });
+        if (error.name !== 'Canceled') setResult({ type: 'fault', fault: userCodeWorkerFaultOf(error) });
       });
   };
   const playHere = () => {

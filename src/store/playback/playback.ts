@@ -20,7 +20,7 @@ import {
   syncStateWithPlayhead,
 } from '../store-internals';
 import { keepPlayheadInLoop } from './loop';
-import { advancePlayhead, movePlayheadTo, simulateTowardsSeekTarget } from './playhead';
+import { advancePlayhead, movePlayheadTo, simulateTowardSeekTarget } from './playhead';
 
 /** Playback slows to at most this speed for the last `LEAD` of virtual time before the climax (a run's key moment). */
 const INTO_CLIMAX = 1 / 80;
@@ -35,7 +35,7 @@ export function onAnimationFrame(core: StoreInternals, elapsed: number): void {
   const { playhead, environment, state } = core;
   const { playing, rate } = state.getState().playback;
   if (playhead.goal !== null) {
-    simulateTowardsSeekTarget(playhead, environment.now);
+    simulateTowardSeekTarget(playhead, environment.now);
     // The seek waits here while user code has not been simulated that far; the worker's reply resumes it.
     if (playhead.goal === null) syncAfterSeek(core);
     else if (playhead.trace.horizon < playhead.trace.source.known) core.clock.request();

@@ -58,7 +58,7 @@ export function movePlayheadTo(playhead: Playhead, time: Microseconds): void {
 }
 
 /** Simulates toward the goal for part of a frame, moving the play head along with it. */
-export function simulateTowardsSeekTarget(playhead: Playhead, now: () => number): void {
+export function simulateTowardSeekTarget(playhead: Playhead, now: () => number): void {
   const { goal, trace } = playhead;
   if (goal === null) return;
   const until = now() + FRAME_BUDGET_MS;

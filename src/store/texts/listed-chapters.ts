@@ -1,8 +1,8 @@
 /** The chapters that the site lists, and the replacements for the unlisted ones. */
 
-import { CHAPTERS, type ChapterCatalogueEntry } from '../../content/chapters/catalogue';
+import { CHAPTERS, type ChapterCatalogEntry } from '../../content/chapters/catalog';
 import { COURSE, type PartKey } from '../../content/course';
-import { isTour, TOURS } from '../../content/tours/catalogue';
+import { isTour, TOURS } from '../../content/tours/catalog';
 import type { ChapterListTexts } from '../../i18n';
 import { type ChapterLink, chapterAddress, stepAddress } from '../route';
 
@@ -44,7 +44,7 @@ export function listedAddressOf(link: ChapterLink): string {
   return replacement === undefined ? chapterAddress(link) : stepAddress(replacement);
 }
 
-export type ListedChapter = Pick<ChapterCatalogueEntry, 'id' | 'together'>;
+export type ListedChapter = Pick<ChapterCatalogEntry, 'id' | 'together'>;
 
 const isListed = ({ id }: ListedChapter) => REPLACED_CHAPTERS[id] === undefined;
 

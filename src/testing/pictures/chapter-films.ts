@@ -2,7 +2,7 @@
 
 import { loadStory } from '../../activities/chapter/load-story';
 import { CHAPTERS } from '../../content/chapters';
-import { TOURS } from '../../content/tours/catalogue';
+import { TOURS } from '../../content/tours/catalog';
 import { type Language, loadTexts } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import type { Mark } from '../../picture/marks/mark-types';

@@ -43,7 +43,7 @@ function shapesOf(mark: Mark): Shape[] {
       return [{ key, ...boxAround(mark, 2 * mark.r), disc: mark }, ...(crown.height > 0 ? [{ key, ...crown }] : [])];
     }
     case 'entry':
-      return mark.look === 'travelling' ? [] : [{ key, ...shrunk(box, 0.5, 1) }];
+      return mark.look === 'traveling' ? [] : [{ key, ...shrunk(box, 0.5, 1) }];
     case 'pill':
       return key.startsWith('leading row') ? [{ key, ...box }] : [];
     case 'strip':

@@ -114,16 +114,15 @@ function unreadableCommands(marks: readonly Mark[], size: Size): string[] {
     const box = boxAround(mark, width * 0.8, mark.font * 0.5);
     const isInside = box.x >= 0 && box.y >= 0 && box.x + box.width <= size.width && box.y + box.height <= size.height;
     // Paths cross in the ring layout, so one entry may pass over another, but must not travel along on top of it.
-    const passes = (over: EntryMark) =>
-      over.look === 'travelling' && Math.abs(over.y - mark.y) > 2 && over.x !== mark.x;
+    const passes = (over: EntryMark) => over.look === 'traveling' && Math.abs(over.y - mark.y) > 2 && over.x !== mark.x;
     const covers = (over: EntryMark) =>
       over.label !== mark.label && !passes(over) && boxesOverlap(box, boxAround(over, over.width, over.height));
     return isInside && !entries.slice(i + 1).some(covers);
   };
-  const travelling = entries.flatMap((mark) =>
-    mark.look === 'travelling' && mark.label !== '' && mark.opacity > 0.9 ? mark.label : [],
+  const traveling = entries.flatMap((mark) =>
+    mark.look === 'traveling' && mark.label !== '' && mark.opacity > 0.9 ? mark.label : [],
   );
-  return [...new Set(travelling)].filter(
+  return [...new Set(traveling)].filter(
     (label) => !entries.some((mark, i) => mark.label === label && isLegible(mark, i)),
   );
 }

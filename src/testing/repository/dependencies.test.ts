@@ -1,7 +1,7 @@
 /** Every imported package is declared, and every bundled one has its license notice. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { licences } from '../../build/licences';
+import { licenses } from '../../build/licenses';
 
 const FILES = ['src', 'e2e']
   .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file}`))
@@ -26,7 +26,7 @@ test('every imported package is declared', () => {
 
 test('every package that is shipped has its notice', () => {
   const shipped = FILES.filter((file) => !/^e2e\/|^src\/(?:build|testing)\/|\.test\.|run\.mjs$/.test(file));
-  const notices = licences();
+  const notices = licenses();
   const bundled = packagesIn(shipped).filter((name) => name !== own && !(name in peerDependenciesMeta));
   expect(bundled.filter((name) => !notices.includes(`/package/${name})`))).toEqual([]);
   expect(notices).toContain('Mozilla Public License');

@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, describe, expect, test } from 'vitest';
 import { loadTour } from '../../activities/chapter/load-lesson';
 import { loadStory } from '../../activities/chapter/load-story';
-import { TOURS } from '../../content/tours/catalogue';
+import { TOURS } from '../../content/tours/catalog';
 import { fetchEmbedContent } from '../../embed/frame/content/load-content';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson, LESSON_LABELS } from '../../engine/scenario-text';

@@ -1,4 +1,4 @@
-import { failureStoryId } from '../../content/tours/catalogue';
+import { failureStoryId } from '../../content/tours/catalog';
 import type { RuleSwitch } from '../../engine/raft';
 import { ALGORITHM_TEXTS, useTexts } from '../../i18n';
 import { useAppStore } from '../../store';

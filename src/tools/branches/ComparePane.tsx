@@ -213,10 +213,10 @@ function byFacet(differences: readonly ServerDifference[]) {
 }
 
 function BranchEvent({ name, text }: { readonly name: string; readonly text: string }) {
-  const { labelled } = useTexts().common;
+  const { labeled } = useTexts().common;
   return (
     <li>
-      <em>{labelled(name, '')}</em>
+      <em>{labeled(name, '')}</em>
       {text}
     </li>
   );

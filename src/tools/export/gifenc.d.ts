@@ -12,7 +12,7 @@ declare module 'gifenc' {
     readonly dispose: number;
   }
 
-  export function quantize(rgba: Uint8Array, colours: number): Palette;
+  export function quantize(rgba: Uint8Array, colors: number): Palette;
   export function applyPalette(rgba: Uint8Array, palette: Palette): Uint8Array;
   export function GIFEncoder(): {
     writeFrame(indexes: Uint8Array, width: number, height: number, options: FrameOptions): void;

@@ -15,7 +15,7 @@ test('a GIF has at most 300 frames, among them each one at which a step rests', 
   }
 });
 
-test('where a digit goes, its cell gets its exact colour back', () => {
+test('where a digit goes, its cell gets its exact color back', () => {
   const [width, cell, digit] = [40, 0xfff3e2d1, 1500];
   // In the same frame, 800 other pixels change to shades close to the cell's color, and compete for the palette.
   const pixels = Uint32Array.from({ length: width * width }, (_, i) => (i < 800 ? cell + 1 + i : cell));

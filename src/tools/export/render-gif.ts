@@ -91,6 +91,6 @@ export function changesOf(
   for (let i = 0, next = 0; i < pixels.length; i++) {
     if (pixels[i] !== before[i]) indexes[i] = indexOfFill.get(pixels[i]) ?? fills.length + found[next++];
   }
-  const colours = [...fills.map((pixel) => [...new Uint8Array(Uint32Array.of(pixel).buffer, 0, 3)]), ...rounded];
-  return { indexes, palette: Array.from({ length: UNCHANGED + 1 }, (_, i) => colours[i] ?? [0, 0, 0]) };
+  const colors = [...fills.map((pixel) => [...new Uint8Array(Uint32Array.of(pixel).buffer, 0, 3)]), ...rounded];
+  return { indexes, palette: Array.from({ length: UNCHANGED + 1 }, (_, i) => colors[i] ?? [0, 0, 0]) };
 }

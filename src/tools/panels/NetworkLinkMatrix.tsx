@@ -98,7 +98,7 @@ function Direction({ from, to, mode, cut, held, apart }: DirectionProps) {
       type="button"
       className={`matrix__cell ${cut ? 'is-cut' : apart ? 'is-apart' : ''} ${held ? 'is-held' : ''}`}
       aria-pressed={pressed}
-      aria-label={common.labelled(words.direction(from, to), words.states[state])}
+      aria-label={common.labeled(words.direction(from, to), words.states[state])}
       onClick={() => store.act({ type, from, to })}
     >
       <svg

@@ -59,7 +59,7 @@ test('pausing freezes the numbers, resuming continues them', async () => {
   hunter.cancel();
 });
 
-test('a cancelled search reports nothing more', async () => {
+test('a canceled search reports nothing more', async () => {
   const hunter = createViolationSearchStore(makePool, impatientClock());
   hunter.start({ protocol: 'raft', off: ['noPreVote'], seed: 1 });
   await until(hunter, (state) => state.phase === 'hunting' && state.moves > 0);

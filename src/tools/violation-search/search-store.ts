@@ -4,7 +4,7 @@
  */
 import { createStore } from 'zustand/vanilla';
 import { counterexampleLength, type GuidedSearchInput, searchMovesPerRound, type ViolatingRun } from '../../lab';
-import { createBrowserWorkerPool, JobCancelledError, type RunningJob, type WorkerPool } from '../../workers';
+import { createBrowserWorkerPool, JobCanceledError, type RunningJob, type WorkerPool } from '../../workers';
 
 export type ViolationSearchState =
   | { readonly phase: 'idle' }
@@ -93,7 +93,7 @@ export function createViolationSearchStore(
       hunt(what, pool)
         .finally(pool.close)
         .then(report, (error: unknown) => {
-          if (error instanceof JobCancelledError) return;
+          if (error instanceof JobCanceledError) return;
           report({ phase: 'failed', reason: error instanceof Error ? error.message : String(error) });
         });
     },

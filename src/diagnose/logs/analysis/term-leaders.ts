@@ -40,7 +40,7 @@ export const LEADER_ONLY_LOG_FACTS: ReadonlySet<LogFactKind> = new Set([
 
 /** For this long after it's replaced, a leader may still log as the leader, and others may still name it as theirs. */
 const DEPOSED_MS = 60_000;
-const MAX_NEIGHBOURS = 50;
+const MAX_NEIGHBORS = 50;
 const UNKNOWN_TERM_STEP = 2 ** -16;
 
 /** Returns the terms that had a candidate or a leader, in ascending order. */
@@ -151,7 +151,7 @@ function addUnstatedLeaders(run: readonly LoggedEvent[], leaders: LoggedLeader[]
 function leadersNear(mention: LoggedEvent, leaders: readonly LoggedLeader[]): LoggedLeader[] {
   const { min, max } = possibleTermsOf(mention);
   const index = countLeadingMatches(leaders, ({ term, place }) => term < min || (term <= max && place < mention.place));
-  return leaders.slice(Math.max(0, index - MAX_NEIGHBOURS), index + MAX_NEIGHBOURS);
+  return leaders.slice(Math.max(0, index - MAX_NEIGHBORS), index + MAX_NEIGHBORS);
 }
 
 /** Just after a leader steps down, some of its threads may still log as if it were the leader. */

@@ -103,12 +103,12 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     (fact) => (fact.server ?? servers.writer(fact.section, fact.program, fact.group, fact)) === null,
   );
   // A log in which nothing was recognized could be from any server.
-  const recognised = new Set(evidence.facts.map(({ section }) => logStreamKey(section)));
+  const recognized = new Set(evidence.facts.map(({ section }) => logStreamKey(section)));
   const areWritersKnown =
     !isMixed &&
     unnamed.length === 0 &&
     new Set(evidence.facts.map(({ section }) => section.file)).size === files.length &&
-    evidence.sections.every((section) => section.from === null || recognised.has(logStreamKey(section)));
+    evidence.sections.every((section) => section.from === null || recognized.has(logStreamKey(section)));
   const lacks = evidence.sections.some((one) => one.lacks === 'nothing')
     ? 'nothing'
     : (evidence.sections[0]?.lacks ?? (times.every((time) => time < YEAR_MS) ? 'date' : 'nothing'));
@@ -133,7 +133,7 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     unused: unusedEvents(order.happenings, groups),
     isMixed,
     assumesOneWriter:
-      (recognised.size === 1 || (files.length === 1 && noticers.length > 0)) &&
+      (recognized.size === 1 || (files.length === 1 && noticers.length > 0)) &&
       evidence.sections.every((section) => section.from === null && !servers.pasted.has(section)) &&
       (noticers.length > 0 ||
         evidence.facts.some(({ server }) => server === null) ||

@@ -6,7 +6,7 @@ import type { ExercisePlayer } from '../../../activities/exercise/exercise-playe
 import type { LevelPlayer } from '../../../activities/level/level-player';
 import { findChallenge, MAX_CHALLENGE_VARIANTS } from '../../../content/challenges';
 import { isSameAnswer } from '../../../content/challenges/challenge-builders';
-import { levelIdOfChallenge } from '../../../content/levels/catalogue';
+import { levelIdOfChallenge } from '../../../content/levels/catalog';
 import {
   CHALLENGE_LIST_TEXTS,
   type ChallengeTexts,

@@ -1,6 +1,6 @@
 import type { LevelPlayer } from '../../../activities/level/level-player';
 import { useLevel } from '../../../activities/level/useLevel';
-import { levelChallengeId } from '../../../content/levels/catalogue';
+import { levelChallengeId } from '../../../content/levels/catalog';
 import type { BeAServerLevel } from '../../../content/levels/level-types';
 import { LEVELS } from '../../../content/levels/levels';
 import { LEVEL_TEXTS, useTexts } from '../../../i18n';

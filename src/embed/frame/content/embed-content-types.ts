@@ -2,7 +2,7 @@
 
 import type { createChallengePlayer } from '../../../activities/challenge/challenge-player';
 import type { createLevelPlayer } from '../../../activities/level/level-player';
-import type { ChallengeCatalogueEntry, ChallengeInstance } from '../../../content/challenges';
+import type { ChallengeCatalogEntry, ChallengeInstance } from '../../../content/challenges';
 import type { BeAServerLevel } from '../../../content/levels/level-types';
 import type { ProtocolId } from '../../../engine/protocols/protocol-registry';
 import type { EmbedOptions } from '../../../engine/share/embed-options';
@@ -59,7 +59,7 @@ export interface EmbedCodeExerciseContent extends EmbedExerciseIdentity {
 
 /** A variant of a challenge, paused at its question. */
 export interface EmbedChallengeContent extends EmbedExerciseIdentity {
-  readonly topic: ChallengeCatalogueEntry['topic'];
+  readonly topic: ChallengeCatalogEntry['topic'];
   readonly logs: boolean;
   readonly client: boolean;
   readonly situation: ChallengeInstance;

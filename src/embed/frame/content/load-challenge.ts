@@ -25,7 +25,7 @@ export async function fetchEmbedChallenge(
   }
   if (id.startsWith('write-')) return fetchExercise(plain, id, code);
   const [{ findChallenge }, { challengeInstanceOf }] = await Promise.all([
-    import('../../../content/challenges/catalogue'),
+    import('../../../content/challenges/catalog'),
     import('../../../content/challenges/challenge-builders'),
   ]);
   const entry = findChallenge(id);
@@ -45,7 +45,7 @@ export async function fetchEmbedChallenge(
 }
 
 async function fetchLevel(plain: EmbedContent, id: string): Promise<EmbedContent> {
-  const { loadLevel } = await import('../../../content/levels/catalogue');
+  const { loadLevel } = await import('../../../content/levels/catalog');
   const [level, { createLevelPlayer: createPlayer }] = await Promise.all([
     loadLevel(id),
     import('../../../activities/level/level-player'),

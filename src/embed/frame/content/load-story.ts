@@ -1,7 +1,7 @@
 /** Loads a tour, a chapter, or a typed lesson. */
 
 import { STORY_CACHE, storyKeyOf } from '../../../activities/chapter/load-story';
-import { findChapter } from '../../../content/chapters/catalogue';
+import { findChapter } from '../../../content/chapters/catalog';
 import type { Language } from '../../../i18n';
 import { type Story, stepsWithWord } from '../../../steps/step';
 import { createStepPlayer, pressNext } from '../../../steps/step-player';

@@ -121,26 +121,26 @@ class TableReader {
       if (VARIABLE.test(text)) refuseRow({ line, text });
       // The line counts as a row if the table would have too few servers without it.
       if (/^\S+: /.test(text) && !this.areEnough(rows - 1)) return true;
-      const neighbour = (lines[i + 1] ?? lines[i - 1])?.text ?? '';
+      const neighbor = (lines[i + 1] ?? lines[i - 1])?.text ?? '';
       const isEdge = i === 0 || i === lines.length - 1;
       const numbers = numbersIn(text);
       const isSaid =
         INDEX_WORD.test(text.slice(0, 200).split(/[\d"]/)[0]) ||
         (i === 0 && line === ruled && !/^\S{0,16}[a-z]\d|^\p{L}[\s:,]/iu.test(text) && !/:.*\d/.test(text));
-      const isLabelled =
+      const isLabeled =
         HEADER_LABEL.test(text.slice(0, 60)) &&
         !/^\S+ \d(?: ?[:(]|[\t,] ?[^\d\s]|$)/.test(text) &&
-        !HEADER_LABEL.test(neighbour.slice(0, 60));
+        !HEADER_LABEL.test(neighbor.slice(0, 60));
       // Above rows S1, S2 and so on, another word in the top left cell of a grid is a label, not a server.
       const isCorner =
-        i === 0 && /^[^\d:]{2,40}?[\t,] ?\d+[\t,]/.test(text) && /^[a-z]\d/i.test(neighbour) && !IS_ROLE.test(text);
-      const isLetterI = /^i:? 1 2/.test(text) && /^[a-z]\d/i.test(neighbour);
-      const isBare = BARE_INDEXES.test(text) && neighbour !== '' && !NAMELESS.test(neighbour);
-      if (!isSaid && !(isEdge && countsUp(numbers) && (isLabelled || isCorner || isLetterI || isBare))) return true;
+        i === 0 && /^[^\d:]{2,40}?[\t,] ?\d+[\t,]/.test(text) && /^[a-z]\d/i.test(neighbor) && !IS_ROLE.test(text);
+      const isLetterI = /^i:? 1 2/.test(text) && /^[a-z]\d/i.test(neighbor);
+      const isBare = BARE_INDEXES.test(text) && neighbor !== '' && !NAMELESS.test(neighbor);
+      if (!isSaid && !(isEdge && countsUp(numbers) && (isLabeled || isCorner || isLetterI || isBare))) return true;
       // A single number counts as a line of indexes only if it has just a label, or if it heads a ruled table.
       if (numbers.length === 1 && line !== ruled && !/^(?:log ?|日志)?\p{L}+:?\s?\d+$/iu.test(text))
         refuseRow({ line, text });
-      if (!isSaid && !isLabelled) this.note('indexes', { line, text });
+      if (!isSaid && !isLabeled) this.note('indexes', { line, text });
       if (numbers.length === 0 && line !== ruled && !text.includes('\t')) this.note('heading', { line, text });
       this.setFirstIndex(line, numbers);
       return false;

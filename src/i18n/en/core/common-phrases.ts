@@ -18,7 +18,7 @@ export const commonPhrases = {
   /** Joins related items, such as a name and its state. */
   parts: (items: readonly string[]): string => items.join(', '),
   /** Joins a label and its value. */
-  labelled: (label: string, value: string): string => `${label}: ${value}`,
+  labeled: (label: string, value: string): string => `${label}: ${value}`,
   /** Formats a question, followed by its choices. */
   asked: (label: string, choices: readonly string[]): string => `${label}? ${choices.join(' · ')}`,
   /** Spells out small numbers, and uses digits for the rest. */

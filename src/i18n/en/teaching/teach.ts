@@ -79,9 +79,9 @@ export const teachPageTexts = {
   copyLine: 'Copy',
   citation: (year: number, address: string) =>
     `The Raftarium authors. Raftarium: an interactive visualization of the Raft consensus algorithm. ${year}. ${address}`,
-  licence: 'License and citation',
+  license: 'License and citation',
   notices: 'Third-party licenses',
-  licenceAbout:
+  licenseAbout:
     'The text, pictures, and code are under the MIT license. You can copy, change, print, or sell them, as long as you keep the notice “Copyright 2026 The Raftarium authors”.',
   withNotes: 'Include notes',
   addressHasNotes: 'This page’s URL contains your notes, and your browser may print the URL.',

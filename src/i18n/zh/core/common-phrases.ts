@@ -20,7 +20,7 @@ export const commonPhrases: typeof en = {
   servers: (ids) => list(ids.map(server)),
   list,
   parts: (items) => items.join('，'),
-  labelled: (label, value) => `${label}：${value}`,
+  labeled: (label, value) => `${label}：${value}`,
   asked: (label, choices) => `${label}？${choices.join(' · ')}`,
   number,
   term: (term) => `任期 ${term}`,

@@ -79,9 +79,9 @@ export const teachPageTexts: typeof english = {
   copyLine: '复制',
   citation: (year: number, address: string) =>
     `The Raftarium authors. Raftarium: an interactive visualization of the Raft consensus algorithm. ${year}. ${address}`,
-  licence: '许可与引用',
+  license: '许可与引用',
   notices: '所用库和字体的许可声明',
-  licenceAbout:
+  licenseAbout:
     '文字、图片和代码都采用 MIT 许可证：可以复制、修改、打印，也可以用来赚钱，只要保留“Copyright 2026 The Raftarium authors”这行声明。',
   withNotes: '附上备注',
   addressHasNotes: '本页的网址里有你的备注，浏览器打印时也可能印出网址。',

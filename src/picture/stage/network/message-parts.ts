@@ -163,7 +163,7 @@ export function partsInColumns(
   const sender = scene.frame.servers[packet.from - 1];
   const cells = chipsInGap(scene, packet.to, entries).map(({ entry, ...chip }): EntryMark => {
     const mark = entryMark(scene, sender, entry, `carried ${key} ${entry.index}`, { ...chip, y: 0 });
-    return { ...mark, ...wordsOfEntry(scene, sender, entry, chip), look: 'travelling', layer: LAYER.messages };
+    return { ...mark, ...wordsOfEntry(scene, sender, entry, chip), look: 'traveling', layer: LAYER.messages };
   });
   const parts: (EntryMark | PillMark)[] = [...cells];
   if (isChecked(scene, journey, request)) {
@@ -247,7 +247,7 @@ function asChip(mark: EntryMark, word: string, sizes: Sizes): EntryMark {
     ...mark,
     ...size,
     ...commandIn([word], size, { ...sizes, word: font }),
-    look: 'travelling',
+    look: 'traveling',
     layer: word === '' ? LAYER.signs : LAYER.messages,
   };
 }
@@ -325,7 +325,7 @@ export function partsOfMessage(scene: StageScene, journey: Journey, message: Mes
     } as const;
     const term = scene.hueOf(Number.parseInt(note, 10) || 0);
     return asChip(
-      { ...cell, look: 'travelling', term, solid, isNeutral },
+      { ...cell, look: 'traveling', term, solid, isNeutral },
       text || scene.texts.verdicts.noop,
       layout.sizes,
     );

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadTour } from '../../../activities/chapter/load-lesson';
-import { TOURS } from '../../../content/tours/catalogue';
+import { TOURS } from '../../../content/tours/catalog';
 import { GLOSSARY_TEXTS } from '../../../i18n/faq-text-loaders';
 import { markGlossaryTerms } from './find-terms';
 

@@ -1,7 +1,7 @@
 /** Everything that the search finds, in one language. */
 
 import { articleSectionsIn, notesOf, paragraphsOf } from '../../../activities/chapter/article-sections';
-import { findChallenge, PROTOCOL_CHALLENGE_TOPICS } from '../../../content/challenges/catalogue';
+import { findChallenge, PROTOCOL_CHALLENGE_TOPICS } from '../../../content/challenges/catalog';
 import { COURSE } from '../../../content/course';
 import { FAQ_TOPICS, findFaqQuestion } from '../../../content/faq';
 import { GLOSSARY_TERMS, TERMS_WITH_QUESTION } from '../../../content/faq/glossary';

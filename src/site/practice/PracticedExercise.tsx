@@ -13,7 +13,7 @@ import { usePuzzleResult } from '../../activities/progress/usePuzzleResult';
 import { LessonScene } from '../../activities/reader/LessonScene';
 import { ReaderControls, useAutoplay } from '../../activities/reader/ReaderControls';
 import { findChallenge } from '../../content/challenges';
-import { variantToPractise } from '../../content/challenges/self-test';
+import { variantToPractice } from '../../content/challenges/self-test';
 import type { Puzzle } from '../../engine/board';
 import {
   BOARD_TEXTS,
@@ -57,9 +57,9 @@ async function loadCase(language: Language, exercise: CourseExercise, number: nu
 }
 
 /** The variant is chosen on mount, so callers must change the `key` to get a new one. */
-export function PractisedExercise(props: ExerciseProps) {
+export function PracticedExercise(props: ExerciseProps) {
   const { exercise, onResult, end } = props;
-  if (exercise.kind !== 'written') return <PractisedCase {...props} />;
+  if (exercise.kind !== 'written') return <PracticedCase {...props} />;
   const onMarked = (share: number) => {
     const result = share > 0.5 ? 'right' : 'wrong';
     saveAttempt(exercise.key, result);
@@ -69,19 +69,19 @@ export function PractisedExercise(props: ExerciseProps) {
   return <WrittenQuestion part={exercise.part} isFromMemory end={{ label: end.label, go: onMarked }} />;
 }
 
-function PractisedCase(props: ExerciseProps) {
+function PracticedCase(props: ExerciseProps) {
   const { exercise, onResult, end } = props;
   const { answers, practice } = useProgress();
   const [number] = useState(
     exercise.kind === 'challenge'
-      ? variantToPractise(exercise.id, answers)
+      ? variantToPractice(exercise.id, answers)
       : (practice.attempts[exercise.key]?.count ?? 0) + 1,
   );
   const load = useCallback((language: Language) => loadCase(language, exercise, number), [exercise, number]);
   const { data, failed, retry } = useLocalizedResource(load);
   if (data === undefined) return <PageLoadingFallback failed={failed} retry={retry} />;
   if (data.steps) return <Turn key={data.language} {...props} steps={data.steps} />;
-  if (data.puzzle) return <PractisedPuzzle key={data.language} {...props} puzzle={data.puzzle} />;
+  if (data.puzzle) return <PracticedPuzzle key={data.language} {...props} puzzle={data.puzzle} />;
   return (
     <Main>
       <data.InlineChallenge
@@ -126,7 +126,7 @@ function PlayedTurn({ exercise, onResult, end, player }: ExerciseProps & { reado
   );
 }
 
-function PractisedPuzzle({ exercise, onResult, end, puzzle }: ExerciseProps & { readonly puzzle: Puzzle }) {
+function PracticedPuzzle({ exercise, onResult, end, puzzle }: ExerciseProps & { readonly puzzle: Puzzle }) {
   const [state, dispatch] = useReducer(puzzleReducer, puzzle, (first) => openPuzzle(first, []));
   usePuzzleResult(exercise.id, state, onResult);
   return (

@@ -8,7 +8,7 @@ import {
   testServer,
 } from '../../testing/runs/raft-test-helpers';
 import { appendToLog } from './log';
-import { RAFT_RULES, RULE_IDS, type RuleId } from './rule-catalogue';
+import { RAFT_RULES, RULE_IDS, type RuleId } from './rule-catalog';
 import type { RaftServer } from './server';
 import { type ServerStepResult, stepServer } from './step';
 

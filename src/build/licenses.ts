@@ -23,7 +23,7 @@ const BUNDLED = [
 ];
 
 /** Our license, and those of the bundled libraries, their dependencies, and the fonts. Each names its source. */
-export function licences(): string {
+export function licenses(): string {
   const namesOf = new Map([
     [readFileSync('LICENSE', 'utf8').trim(), ['Raftarium']],
     [readFileSync('src/ui/fonts/OFL.txt', 'utf8').trim(), ['Fonts']],

@@ -117,7 +117,7 @@ test('every kind of question occurs, including all of the user study', () => {
 test('challenges and tasks have titles in all languages, and every text belongs to a challenge', () => {
   for (const language of LANGUAGES) {
     const text = challengeListTextsByLanguage.get(language);
-    expect(Object.keys(text?.titles ?? {}), 'titles in contents.ts, in the order of the catalogues').toEqual(
+    expect(Object.keys(text?.titles ?? {}), 'titles in contents.ts, in the order of the catalogs').toEqual(
       CHALLENGES.map(({ id }) => id),
     );
     expect(Object.keys(words.get(language) ?? {}).sort()).toEqual(CHALLENGES.map(({ id }) => id).sort());

@@ -7,25 +7,25 @@ function* outwardsFrom(start: Element): Generator<Element> {
 }
 
 /** A color's red, green, blue, and alpha values from 0 to 255, whatever notation it's written in. */
-function channelsOf(colour: string): ArrayLike<number> {
-  const written = /^rgba?\((.*)\)/.exec(colour)?.[1].split(',').map(Number);
+function channelsOf(color: string): ArrayLike<number> {
+  const written = /^rgba?\((.*)\)/.exec(color)?.[1].split(',').map(Number);
   if (written) return [...written.slice(0, 3), 255 * (written[3] ?? 1)];
   const pixel = document.createElement('canvas').getContext('2d');
   if (pixel === null) return [0, 0, 0, 0];
-  pixel.fillStyle = colour;
+  pixel.fillStyle = color;
   pixel.fillRect(0, 0, 1, 1);
   return pixel.getImageData(0, 0, 1, 1).data;
 }
 
-function lightnessOf(colour: string): number {
-  const channels = channelsOf(colour);
+function lightnessOf(color: string): number {
+  const channels = channelsOf(color);
   return channels[0] * 0.3 + channels[1] * 0.59 + channels[2] * 0.11;
 }
 
 /** Text that is lighter than its background means a dark page, whether the page says so or not. */
-function pageColoursAt(element: Element): CSSProperties {
+function pageColorsAt(element: Element): CSSProperties {
   const backgrounds = [...outwardsFrom(element)].map((at) => getComputedStyle(at).backgroundColor);
-  const background = backgrounds.find((colour) => channelsOf(colour)[3] > 200);
+  const background = backgrounds.find((color) => channelsOf(color)[3] > 200);
   const text = lightnessOf(getComputedStyle(element).color);
   // An image or a gradient may cover the background color, so that only counts if it contrasts with the text.
   const isBehindText = background !== undefined && Math.abs(lightnessOf(background) - text) > 60;
@@ -37,12 +37,12 @@ function pageColoursAt(element: Element): CSSProperties {
 }
 
 /** Tracks whether the page around an element is light or dark, and the color behind it. Returns both as styles. */
-export function usePageColours(ref: RefObject<Element | null>): CSSProperties | undefined {
-  const [colours, setColours] = useState<CSSProperties>();
+export function usePageColors(ref: RefObject<Element | null>): CSSProperties | undefined {
+  const [colors, setColors] = useState<CSSProperties>();
   useEffect(() => {
     const element = ref.current;
     if (element === null) return;
-    const read = () => setColours(pageColoursAt(element));
+    const read = () => setColors(pageColorsAt(element));
     const afterFade = ({ target, propertyName }: TransitionEvent) => {
       if (propertyName === 'background-color' && [...outwardsFrom(element)].includes(target as Element)) read();
     };
@@ -54,5 +54,5 @@ export function usePageColours(ref: RefObject<Element | null>): CSSProperties | 
       element.ownerDocument.removeEventListener('transitionend', afterFade);
     };
   }, [ref]);
-  return colours;
+  return colors;
 }

@@ -1,7 +1,7 @@
 import type { Challenge } from './challenge-builders';
 
 /** A challenge's entry in the catalog, which is available before the challenge is loaded. */
-export interface ChallengeCatalogueEntry {
+export interface ChallengeCatalogEntry {
   /** Identifies the challenge in links and texts. */
   readonly id: string;
   readonly topic: ChallengeTopic;
@@ -41,7 +41,7 @@ const entry = (
   id: string,
   study: string | null = null,
   loader = LOADERS[topic],
-): ChallengeCatalogueEntry => ({
+): ChallengeCatalogEntry => ({
   id,
   topic,
   kind,
@@ -57,7 +57,7 @@ const entry = (
 const loadRemedies: Loader = () => import('./kinds/remedies');
 
 /** All challenges, in the recommended order. */
-export const CHALLENGES: readonly ChallengeCatalogueEntry[] = [
+export const CHALLENGES: readonly ChallengeCatalogEntry[] = [
   entry('elections', 1, 'first-candidate'),
   entry('elections', 2, 'near-tie'),
   entry('elections', 3, 'short-log'),
@@ -107,6 +107,6 @@ export const CHALLENGES: readonly ChallengeCatalogueEntry[] = [
   entry('viewstamped-replication', 43, 'all-at-once'),
 ];
 
-export function findChallenge(id: string): ChallengeCatalogueEntry | null {
+export function findChallenge(id: string): ChallengeCatalogEntry | null {
   return CHALLENGES.find((challenge) => challenge.id === id) ?? null;
 }

@@ -1,7 +1,7 @@
 import type { Chapter } from './chapter-types';
 
 /** A chapter's entry in the catalog, which is available before the chapter is loaded. */
-export interface ChapterCatalogueEntry {
+export interface ChapterCatalogEntry {
   /** Identifies the chapter in links and texts. */
   readonly id: string;
   /** The IDs of the challenges offered at the end of the chapter. */
@@ -26,7 +26,7 @@ interface ReleasedChapter {
 }
 
 /** All chapters in order. Each one is loaded when it is opened. */
-export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
+export const CHAPTERS: readonly ChapterCatalogEntry[] = [
   {
     id: 'replicated-state',
     load: () => import('./scripts/one-server'),
@@ -103,7 +103,7 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
 ];
 
 /** Finds the chapter whose texts have this ID. */
-export function findChapterByTextsId(captions: string): ChapterCatalogueEntry | null {
+export function findChapterByTextsId(captions: string): ChapterCatalogEntry | null {
   const entry = CHAPTERS.find((chapter) => chapterTextsId(chapter) === captions);
   if (entry !== undefined) return entry;
   const newer = CHAPTERS.find(({ id, released }) => id === captions && released !== undefined);
@@ -111,11 +111,10 @@ export function findChapterByTextsId(captions: string): ChapterCatalogueEntry | 
 }
 
 /** The ID of a chapter's texts. */
-export const chapterTextsId = ({ id, captions = id }: Pick<ChapterCatalogueEntry, 'id' | 'captions'>): string =>
-  captions;
+export const chapterTextsId = ({ id, captions = id }: Pick<ChapterCatalogEntry, 'id' | 'captions'>): string => captions;
 
 /** The chapter with this id, or its released version if `stepId` is one of that version's steps. */
-export function findChapter(id: string, stepId: string | null = null): ChapterCatalogueEntry | null {
+export function findChapter(id: string, stepId: string | null = null): ChapterCatalogEntry | null {
   const entry = CHAPTERS.find((chapter) => chapter.id === id) ?? null;
   const isReleased = stepId !== null && entry?.released?.steps.split(' ').includes(stepId);
   return isReleased ? findChapterByTextsId(id) : entry;
