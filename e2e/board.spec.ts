@@ -78,17 +78,17 @@ test('giving up on the last puzzle replays a win, then offers a search that can 
   await button(page, en.board.tryAgain).click();
   await expect(page).toHaveURL(/#puzzle=forgotten-vote$/);
   await page.goto('./#puzzle=raft');
-  await button(page, en.dare.giveUp).click();
+  await button(page, en.unwinnable.giveUp).click();
   await expect(sentence(page)).toHaveText(alreadyVoted(1));
-  await button(page, en.dare.next).click();
-  await button(page, en.dare.start).click();
-  await expect(page.getByRole('row', { name: new RegExp(`^${en.dare.depth(6)} \\d`) })).toBeVisible();
-  await button(page, en.dare.stop).click();
-  await expect(sentence(page)).toHaveText(matching(en.dare.safe(ANY)));
-  await expect(page.getByRole('link', { name: en.dare.proof })).toBeVisible();
+  await button(page, en.unwinnable.next).click();
+  await button(page, en.unwinnable.start).click();
+  await expect(page.getByRole('row', { name: new RegExp(`^${en.unwinnable.depth(6)} \\d`) })).toBeVisible();
+  await button(page, en.unwinnable.stop).click();
+  await expect(sentence(page)).toHaveText(matching(en.unwinnable.safe(ANY)));
+  await expect(page.getByRole('link', { name: en.unwinnable.proof })).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
-  await chooseFromMenu(page, en.dare.switchOff, en.dare.rules['two-votes']);
-  await expect(page.getByText(matching(en.dare.found(2, ANY, ANY_TEXT)))).toBeVisible();
+  await chooseFromMenu(page, en.unwinnable.switchOff, en.unwinnable.rules['two-votes']);
+  await expect(page.getByText(matching(en.unwinnable.found(2, ANY, ANY_TEXT)))).toBeVisible();
 });
 
 test('a sandboxed embed, which can start no worker, gives a hint from the current position @slow', async ({ page }) => {

@@ -36,10 +36,10 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await expect(phone.getByText(en.classPoll.sent)).toBeVisible();
   // The presenter's remote reveals the poll results first and then the answer.
   await projector.keyboard.press('PageDown');
-  await expect(projector.locator('.hall__bars')).toBeVisible();
-  await expect(projector.locator('.hall__bars .is-right')).toHaveCount(0);
+  await expect(projector.locator('.class-poll__bars')).toBeVisible();
+  await expect(projector.locator('.class-poll__bars .is-right')).toHaveCount(0);
   await projector.keyboard.press('PageDown');
-  await expect(projector.locator('.hall__bars .is-right').first()).toBeVisible();
+  await expect(projector.locator('.class-poll__bars .is-right').first()).toBeVisible();
   // The text of an instructor's own question appears on the phones and in the exported answers.
   const text = 'S1: 1 / S2: 2 / S3: 2\n? Can S1 win?\n- [ ] Sure\n- [x] Never\n> Both refuse.\nS1 times out';
   const own = encodeLecture({ name: '', steps: [{ type: 'scenario', text }] });
@@ -51,7 +51,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await phone.getByRole('button', { name: 'B. Never' }).click();
   await expect(projector.getByText(en.classPoll.answered(1, 1))).toBeVisible();
   await projector.keyboard.press('PageDown');
-  await expect(projector.locator('.hall__bars')).toBeVisible();
+  await expect(projector.locator('.class-poll__bars')).toBeVisible();
   await projector.keyboard.press('PageDown');
   await expect(phone.getByText(en.stepQuestion.right)).toBeVisible();
   await expect(phone.locator('.class__stage').getByText(en.stage.chip(3)).first()).toBeVisible();

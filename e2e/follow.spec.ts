@@ -336,15 +336,15 @@ test('an audience follows without leading, a preview stands still, and a sandbox
   page.on('pageerror', ({ message }) => {
     if (!message.includes("'serviceWorker' property")) warnings.push(`thrown: ${message}`);
   });
-  const hall = (options: Partial<EmbedOptions>, sandbox = '') => {
+  const syncedEmbed = (options: Partial<EmbedOptions>, sandbox = '') => {
     const address = embedRelativeUrl({ views: ['cluster'], sync: 'hall', ...options }).replaceAll('&', '&amp;');
     return `<iframe ${sandbox} width="600" height="300" src="${sites.build.url}${address}"></iframe>`;
   };
   pages['hall.html'] = `<!doctype html><title>Hall</title>${[
-    hall({ origin: new URL(sites.hosts.url).origin }),
-    hall({ role: 'audience' }),
-    hall({ role: 'preview', autoplay: true }),
-    hall({ speed: 1 }, 'sandbox="allow-scripts"'),
+    syncedEmbed({ origin: new URL(sites.hosts.url).origin }),
+    syncedEmbed({ role: 'audience' }),
+    syncedEmbed({ role: 'preview', autoplay: true }),
+    syncedEmbed({ speed: 1 }, 'sandbox="allow-scripts"'),
   ].join('')}`;
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto(`${sites.hosts.url}hall.html`);
@@ -421,7 +421,7 @@ test('an audience follows without leading, a preview stands still, and a sandbox
   const { length } = embedsOf(page);
   await page.evaluate(
     (html) => document.body.insertAdjacentHTML('beforeend', html),
-    hall({ t: { type: 'time', at: 50_000 }, role: 'presenter' }),
+    syncedEmbed({ t: { type: 'time', at: 50_000 }, role: 'presenter' }),
   );
   await expect.poll(() => embedsOf(page).length).toBe(length + 1);
   const late = embedsOf(page)[length];

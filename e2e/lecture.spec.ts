@@ -154,36 +154,36 @@ test('a lecturer adds bookmarks, presents them with a remote, and reloads in bet
 
 test('the windows of lecturer and audience follow each other, even while one is hidden', async ({ page, context }) => {
   // A covered window is hidden and gets no animation frames.
-  const hall = await context.newPage();
-  await hall.addInitScript(() => {
+  const classroom = await context.newPage();
+  await classroom.addInitScript(() => {
     Object.defineProperty(document, 'hidden', { get: () => true });
     window.requestAnimationFrame = () => 0;
   });
   await page.goto('./#lecture=45-minutes&cue=tour-log&with=test&role=presenter');
-  await hall.goto('./#lecture=45-minutes&cue=tour-log&with=test');
+  await classroom.goto('./#lecture=45-minutes&cue=tour-log&with=test');
   const others = page.locator('.presenter__others');
   await expect(others).toHaveAttribute('data-others', 'same');
   expect(await accessibilityViolations(page)).toEqual([]);
 
   await page.keyboard.press('PageDown');
-  await expect(caption(hall)).toContainText(slideCaptionOf('tour-confirm'));
-  await expect(step(hall)).toHaveText(startingWith(en.lecture.step(15, ANY)));
+  await expect(caption(classroom)).toContainText(slideCaptionOf('tour-confirm'));
+  await expect(step(classroom)).toHaveText(startingWith(en.lecture.step(15, ANY)));
   await expect(others).toHaveAttribute('data-others', 'same');
-  expect(timeInAddress(hall)).toBe(timeInAddress(page));
+  expect(timeInAddress(classroom)).toBe(timeInAddress(page));
 
-  await hall.keyboard.press('PageUp');
+  await classroom.keyboard.press('PageUp');
   await expect(step(page)).toHaveText(startingWith(en.lecture.step(14, ANY)));
   // Jumping to the slide ends the rewind, so the crash comes at a known moment.
   await page.getByRole('navigation').getByRole('button', { name: /^14 / }).click();
   await expect(others).toHaveAttribute('data-others', 'same');
-  await hall.keyboard.press('2');
-  await hall.keyboard.press('c');
+  await classroom.keyboard.press('2');
+  await classroom.keyboard.press('c');
   await expect(page.locator('.slide__step em')).toBeVisible();
   await expect(page.getByRole('button', { name: serverLabel(2, 'crashed') })).toHaveCount(1);
   await expect(others).toHaveAttribute('data-others', 'same');
 
   await page.keyboard.press('PageDown');
-  for (const window of [page, hall])
+  for (const window of [page, classroom])
     await expect(caption(window)).toHaveText(en.whatIf.says.replicates(facts({ servers: [3], entry: '“tea”' })));
 
   await page.getByRole('button', { name: en.lecture.actions.ink.label }).click();
@@ -192,9 +192,9 @@ test('the windows of lecturer and audience follow each other, even while one is 
   await page.mouse.down();
   await page.mouse.move((pad?.x ?? 0) + 160, (pad?.y ?? 0) + 90);
   await page.mouse.up();
-  await expect(hall.locator('.slide__ink path')).toHaveCount(1);
+  await expect(classroom.locator('.slide__ink path')).toHaveCount(1);
   await page.getByRole('button', { name: en.lecture.actions.black.label }).click();
-  await expect(hall.locator('.slide__black')).toBeVisible();
+  await expect(classroom.locator('.slide__black')).toBeVisible();
 
   await page.reload();
   await expect(page.getByRole('button', { name: en.lecture.actions.black.label })).toHaveAttribute(
@@ -203,7 +203,7 @@ test('the windows of lecturer and audience follow each other, even while one is 
   );
   await expect(page.getByRole('button', { name: serverLabel(2, 'crashed') })).toHaveCount(1);
   await expect(others).toHaveAttribute('data-others', 'same');
-  await hall.goto('about:blank');
+  await classroom.goto('about:blank');
   await expect(others).toHaveAttribute('data-others', 'none');
 });
 
@@ -295,8 +295,8 @@ test('a lecturer collects steps, and takes them away as slides that live without
     await writeFile(info.outputPath(name), bytes);
   }
 
-  const hall = await browser.newContext({ offline: true });
-  const deck = await hall.newPage();
+  const classroom = await browser.newContext({ offline: true });
+  const deck = await classroom.newPage();
   await deck.goto(pathToFileURL(info.outputPath('index.html')).href);
   await expect(
     deck.getByRole('heading', { name: matching(en.leaderElectionChapter.steps.vote.say.replace('{actor}', 'S5')) }),
@@ -308,7 +308,7 @@ test('a lecturer collects steps, and takes them away as slides that live without
   await deck.goto(`${pathToFileURL(info.outputPath('index.html')).href}?print-pdf`);
   await expect(deck.locator('.pdf-page img').first()).toBeVisible();
   await expect(deck.locator('iframe')).toHaveCount(0);
-  await hall.close();
+  await classroom.close();
 });
 
 test('a slide is drawn once all it shows is there', async ({ page }) => {
@@ -407,7 +407,7 @@ test('the class votes by hand twice, and the answer is marked', async ({ page })
   await expect(row.getByRole('cell')).toHaveText(['12', '30']);
   expect(await accessibilityViolations(page)).toEqual([]);
   await page.keyboard.press('PageDown');
-  await expect(page.locator('.hall__bars .is-right')).toHaveCount(3, { timeout: 20_000 });
+  await expect(page.locator('.class-poll__bars .is-right')).toHaveCount(3, { timeout: 20_000 });
 });
 
 test('a slide keeps its first stage so that no click is lost, and the sandbox’s keys work on it', async ({ page }) => {

@@ -23,7 +23,7 @@ const PARTS = ['.head', '.stage-pane', '.client', '.why', '.transport', '.time__
 const PARTS_PROJECTED = PARTS.filter((part) => part !== '.client');
 
 /** The smallest text that an audience can read, in pixels on a 1920 × 1080 screen. */
-const HALL_TEXT = 21;
+const MIN_PROJECTED_TEXT = 21;
 
 /** Lists layout problems: parts that are off screen or overlap, and truncated text. */
 async function layoutFaults(page: Page, expected: readonly string[] = PARTS): Promise<string[]> {
@@ -208,7 +208,7 @@ for (const servers of [3, 9]) {
     await waitForPaint(page);
     expect(await layoutFaults(page, PARTS_PROJECTED)).toEqual([]);
     expect(await stageFaults(page)).toEqual([]);
-    expect(await smallTexts(page, HALL_TEXT)).toEqual([]);
+    expect(await smallTexts(page, MIN_PROJECTED_TEXT)).toEqual([]);
     await runPaletteCommand(page, en.commands.compose.label);
     await expect(page.getByRole('dialog').getByRole('button', { name: en.client.send })).toBeVisible();
   });

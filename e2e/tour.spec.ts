@@ -145,7 +145,7 @@ test('a term in bold opens its line, and a chapter that was opened from a step l
   await expect(page).toHaveURL(/#story=tour-2&cue=log-matching$/);
 });
 
-test('a lecture plays the choice of the hall, also in its other window', async ({ page, context }) => {
+test('a lecture plays the class’s choice, also in its other window', async ({ page, context }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#lecture=tour-2&cue=turn-vote');
   await page.getByRole('button', { name: en.classPoll.hands }).click();

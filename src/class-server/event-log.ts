@@ -39,7 +39,7 @@ export const CLASS_IDLE_EXPIRY_SECONDS = 12 * 60 * 60;
 const CODE_ALPHABET = 'bcdfghjkmnpqrstvwxz';
 
 /** Code lengths that resist guessing. Online students click a link, so their code can be longer. */
-const CODE_LENGTH = { hall: 7, online: 12 };
+const CODE_LENGTH = { local: 7, online: 12 };
 
 export const newClassSecrets = (where: keyof typeof CODE_LENGTH): ClassSecrets => ({
   code: Array.from({ length: CODE_LENGTH[where] }, () => CODE_ALPHABET[randomInt(CODE_ALPHABET.length)]).join(''),

@@ -54,10 +54,10 @@ export function createClassRequestHandler(
   let isCounting = false;
   let isSaved = true;
   let trouble: StorageTrouble | null = null;
-  const beat = setInterval(() => {
+  const keepAlive = setInterval(() => {
     for (const one of [...phones, ...desks]) one.write(':\n\n');
   }, SSE_KEEPALIVE_MS);
-  beat.unref();
+  keepAlive.unref();
 
   const counted = (): ServerToLecturerMessage => ({
     ...room.count(),

@@ -31,7 +31,7 @@ const OPENINGS = ['', '21-32', 'w1-12-13', 'w1-12-21-32-32'];
 export function slowestHintMs(): number {
   const puzzles = Object.keys(puzzleTexts).flatMap((id) => builtInPuzzle(id, puzzleTexts, 'en') ?? []);
   const times = puzzles
-    .filter(({ start, isDare }) => start.hosts.length <= 4 && !isDare)
+    .filter(({ start, isUnwinnable }) => start.hosts.length <= 4 && !isUnwinnable)
     .flatMap((puzzle) =>
       OPENINGS.map((opening) => {
         const game = replay(puzzle, parseMoves(opening));

@@ -23,7 +23,7 @@ export async function chooseClassStorage(flags: CliFlags, isRehearsal: boolean):
   if (room !== undefined && (redis !== undefined || isRehearsal))
     return errorResult(`--room cannot be used with ${isRehearsal ? '--rehearse' : '--redis'}`);
   if (typeof redis === 'string') return redisStorage(redis, isNew === true);
-  const secrets = newClassSecrets(address === undefined ? 'hall' : 'online');
+  const secrets = newClassSecrets(address === undefined ? 'local' : 'online');
   if (isRehearsal) return okResult(storageOf(createMemoryClassLog(secrets)));
   if (typeof room === 'string') {
     if (isNew && existsSync(room))

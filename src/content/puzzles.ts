@@ -27,7 +27,7 @@ export const PUZZLES = [
 export type PuzzleId = (typeof PUZZLES)[number]['id'];
 
 /** The unwinnable puzzle, and the step at which the tours prove that it can't be won. */
-export const DARE = { id: 'raft', proof: 'tour-2/completeness' } as const;
+export const UNWINNABLE_PUZZLE = { id: 'raft', proof: 'tour-2/completeness' } as const;
 
 export const findPuzzle = (id: string): (PuzzleEntry & { readonly id: PuzzleId }) | null =>
   PUZZLES.find((puzzle) => puzzle.id === id) ?? null;

@@ -16,7 +16,7 @@ export function ClassConnectionWarning() {
           ...(surplus === null ? [] : [words.surplus(surplus.answers, surplus.phones)]),
         ];
   return warnings.length === 0 ? null : (
-    <p className="hall__outage" role="alert">
+    <p className="class-poll__outage" role="alert">
       {warnings.join(' ')}
     </p>
   );

@@ -14,7 +14,7 @@ interface ClassDialogProps {
 
 /** Explains how to run a class, in which students answer a lecture's questions on their phones. */
 export function ClassDialog({ title, file, address, onClose }: ClassDialogProps) {
-  const { hall, present } = useTexts(TEACH_PAGE_TEXTS);
+  const { classroom, present } = useTexts(TEACH_PAGE_TEXTS);
   const isRunning = useLecturerState()?.outage === null;
   const name = `${
     title
@@ -23,10 +23,10 @@ export function ClassDialog({ title, file, address, onClose }: ClassDialogProps)
       .slice(0, 40) ?? 'my'
   }.${file.ending}`;
   return (
-    <Dialog title={hall.title} closeLabel={useTexts().app.close} onClose={onClose}>
-      <PanelBody label={hall.title}>
+    <Dialog title={classroom.title} closeLabel={useTexts().app.close} onClose={onClose}>
+      <PanelBody label={classroom.title}>
         <div className="sections">
-          <p>{isRunning ? hall.running : hall.about}</p>
+          <p>{isRunning ? classroom.running : classroom.about}</p>
           {!isRunning && (
             <>
               <div>
@@ -35,12 +35,12 @@ export function ClassDialog({ title, file, address, onClose }: ClassDialogProps)
                   icon={<Icon name="save" />}
                   onClick={() => downloadBlob(new Blob([file.text]), name)}
                 >
-                  {hall.save}
+                  {classroom.save}
                 </Button>
               </div>
-              <p>{hall.run}</p>
+              <p>{classroom.run}</p>
               <pre translate="no" style={{ whiteSpace: 'pre-wrap' }}>{`npm install\nnpx raftarium class ${name}`}</pre>
-              <p className="quiet">{hall.hands}</p>
+              <p className="quiet">{classroom.hands}</p>
             </>
           )}
           <div>

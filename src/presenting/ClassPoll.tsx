@@ -13,7 +13,7 @@ import { SlideLines } from './SlideWords';
 import type { PollTally } from './sync/class-messages';
 import { displayUrl, useLecturerState } from './sync/lecturer-client';
 
-interface HallProps {
+interface ClassPollProps {
   readonly poll: ClassPollQuestion;
   /** The slide's default lines, shown while there are no votes. */
   readonly lines: readonly string[];
@@ -39,9 +39,9 @@ function usePollWords(): ClassPollTexts {
 }
 
 /** Shows the options, or the results once the class has voted. */
-export const ClassPoll = (props: HallProps) => (
+export const ClassPoll = (props: ClassPollProps) => (
   <LoadBoundary fallback={() => <SlideLines lines={props.lines} />}>
-    <HallContent {...props} />
+    <ClassPollContent {...props} />
   </LoadBoundary>
 );
 
@@ -56,7 +56,7 @@ function useVotes(poll: ClassPollQuestion) {
   };
 }
 
-function HallContent({ poll, lines, isRevealed, played }: HallProps) {
+function ClassPollContent({ poll, lines, isRevealed, played }: ClassPollProps) {
   const words = usePollWords();
   const { isReachable, asked, close, rounds } = useVotes(poll);
   const { index, goal, turn } = useLectureState().place;
@@ -75,7 +75,7 @@ function HallContent({ poll, lines, isRevealed, played }: HallProps) {
     <>
       {hasBars && <Bars poll={poll} rounds={rounds} isRevealed={isRevealed} wrong={wrong} words={words} />}
       {!hasBars && played === undefined && <SlideLines lines={lines} />}
-      {wrong !== null && <p className="hall__choice">{say(choices[wrong].replace(/^[A-Z]\. /, ''))}</p>}
+      {wrong !== null && <p className="class-poll__choice">{say(choices[wrong].replace(/^[A-Z]\. /, ''))}</p>}
     </>
   );
 }
@@ -99,12 +99,12 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
   };
   if (isCounting) return <HandCountForm poll={poll} words={words} onDone={count} />;
   return (
-    <div className="hall__acts wrap">
+    <div className="class-poll__acts wrap">
       {isOpen ? (
         <>
           <output>{words.answered(answered, desk?.phones ?? 0)}</output>
           <Button onClick={() => close(false)}>{words.show}</Button>
-          {desk === null ? null : <span className="hall__address">{displayUrl(desk.address)}</span>}
+          {desk === null ? null : <span className="class-poll__address">{displayUrl(desk.address)}</span>}
         </>
       ) : (
         <>
@@ -142,7 +142,7 @@ const CHOICES_MOST = 7;
 const longOf = ({ parts }: ClassPollQuestion): string =>
   parts.flatMap(({ choices }) => choices).length > CHOICES_MOST ? ' is-long' : '';
 
-interface BarsProps extends Pick<HallProps, 'poll' | 'isRevealed'> {
+interface BarsProps extends Pick<ClassPollProps, 'poll' | 'isRevealed'> {
   readonly rounds: readonly PollTally[];
   /** The wrong option that has been played. */
   readonly wrong: number | null;
@@ -153,7 +153,7 @@ interface BarsProps extends Pick<HallProps, 'poll' | 'isRevealed'> {
 function Bars({ poll, rounds, isRevealed, wrong, words }: BarsProps) {
   const shown = rounds.slice(-2);
   return (
-    <div className={`hall__bars${longOf(poll)}`}>
+    <div className={`class-poll__bars${longOf(poll)}`}>
       {poll.parts.map(({ label, choices, answer }, part) => (
         <table key={label}>
           <caption>{label}</caption>
@@ -185,7 +185,7 @@ function Bars({ poll, rounds, isRevealed, wrong, words }: BarsProps) {
                 {pollBarLengths(shown.map((tally) => tally[part])).map((bars, round) => (
                   // biome-ignore lint/suspicious/noArrayIndexKey: rounds keep their order.
                   <td key={round}>
-                    <span className="hall__bar">
+                    <span className="class-poll__bar">
                       <span style={{ width: `${80 * bars[place]}%` }} />
                       {shown[round][part][place]}
                     </span>
@@ -208,7 +208,7 @@ interface HandCountFormProps extends Pick<BarsProps, 'poll' | 'words'> {
 function HandCountForm({ poll, words, onDone }: HandCountFormProps) {
   return (
     <form
-      className={`hall__hands${longOf(poll)}`}
+      className={`class-poll__hands${longOf(poll)}`}
       onSubmit={(event) => {
         event.preventDefault();
         const fields = new FormData(event.currentTarget);

@@ -1,6 +1,6 @@
 /** A class poll on a question of a lecture, and how a presenter's remote steps through it. */
 import { useLayoutEffect, useRef } from 'react';
-import { choiceOfHall } from '../steps/turns';
+import { choiceOfClass } from '../steps/turns';
 import type { LectureSession } from './lecture-session';
 import type { LectureOverlayState } from './overlay-state';
 import { type ProjectedRunState, projectionOf, writeLook } from './phone-mirroring';
@@ -83,7 +83,7 @@ export function usePollRemoteControl(session: LectureSession): void {
       const isAtQuestion = side === 0 && place.goal === null && !improvised;
       const vote = `${poll.question} ${rounds.length}`;
       const isNew = isAtQuestion && !playedVotes.current.has(vote);
-      const choice = isNew ? choiceOfHall(steps, place, rounds.at(-1)?.[0] ?? []) : null;
+      const choice = isNew ? choiceOfClass(steps, place, rounds.at(-1)?.[0] ?? []) : null;
       if (hasClass && asked?.isOpen) close(false);
       else if (choice !== null) {
         playedVotes.current.add(vote);

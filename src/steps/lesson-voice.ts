@@ -93,7 +93,7 @@ function labeledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageTe
     deletedCopy: `${committed} ✕`,
     deletedBy: (server) => `${server} ✕`,
     stalls: { noLeader: `${leader} ✕`, clientWaits: `${client} …`, noCommit: `${committed} ✕` },
-    beats: {
+    changes: {
       leads: leader,
       committed,
       deleted: '✕',

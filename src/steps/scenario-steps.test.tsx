@@ -31,7 +31,7 @@ test('a question keeps the entries and servers of the step before it, but no ver
     marks.flatMap((mark) => (mark.type === 'entry' ? [[mark.key, mark.solid]] : []));
   expect(fates(asking)).toEqual(fates(told));
   // The label "times out" replaces the candidate's role.
-  expect(told.map(({ key }) => key.replace(/^beat timesOut (\d).*/, 'state $1'))).toEqual(
+  expect(told.map(({ key }) => key.replace(/^change timesOut (\d).*/, 'state $1'))).toEqual(
     expect.arrayContaining(asking.map(({ key }) => key)),
   );
   expect([told, asking].map((marks) => marks.some(({ key }) => key.startsWith('verdict')))).toEqual([true, false]);

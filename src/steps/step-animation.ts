@@ -6,7 +6,12 @@
 import type { Microseconds } from '../engine/sim';
 import { clamp } from '../engine/utils';
 import { roleChangesBetween } from '../picture/roles/role-changes';
-import { type Beat, beatsBetween, isDecisive, SAME_BEAT } from '../picture/stage/scene/beats';
+import {
+  isDecisive,
+  type LabeledChange,
+  labeledChangesBetween,
+  SAME_EVENT,
+} from '../picture/stage/scene/labeled-changes';
 import { revealsMachines, showsMachines } from '../picture/stage/servers/machine-marks';
 import type { Hold } from '../picture/stage/stage-view';
 import { AN_INSTANT, type PacingSegment, pacingSegmentsOf } from './pacing';
@@ -66,10 +71,13 @@ function animationOf<S extends Step>(
   start: Microseconds,
   segments: readonly PacingSegment[],
   { leadMs, settleMs }: typeof FORWARD,
-  beats: readonly PacingSegment[] = [],
+  changes: readonly PacingSegment[] = [],
 ): StepAnimation<S> {
   const plain = { start, segments, departure: leadMs };
-  const holds = beats.map((beat, i) => ({ ...beat, begins: playedUntil(plain, beat.to) + totalOf(beats.slice(0, i)) }));
+  const holds = changes.map((change, i) => ({
+    ...change,
+    begins: playedUntil(plain, change.to) + totalOf(changes.slice(0, i)),
+  }));
   const settling = leadMs + totalOf(segments) + totalOf(holds);
   const arrival = settling - totalOf(holds.filter((hold) => hold.to === to.time));
   return { ...plain, from, to, holds, arrival, settling, duration: settling + settleMs };
@@ -96,8 +104,8 @@ export function planCut<S extends Step>(from: S, to: S): StepAnimation<S> {
 const startOf = (from: Step, to: Step) => (from.run === to.run ? from.time : null);
 
 /** Where changes follow each other closely, this keeps only the last, so that they share one hold. */
-const lastOfEach = (beats: readonly { readonly at: Microseconds }[]) =>
-  beats.filter(({ at }, i) => (beats[i + 1]?.at ?? Infinity) > at + SAME_BEAT);
+const lastOfEach = (changes: readonly { readonly at: Microseconds }[]) =>
+  changes.filter(({ at }, i) => (changes[i + 1]?.at ?? Infinity) > at + SAME_EVENT);
 
 /** The times at which the animation pauses to show a change. */
 function holdsOf(step: Step, start: Microseconds): PacingSegment[] {
@@ -105,18 +113,18 @@ function holdsOf(step: Step, start: Microseconds): PacingSegment[] {
     return lastOfEach(roleChangesBetween(traceOfStep(step), start, step.time))
       .slice(-MAX_HOLDS.roles)
       .map(({ at }) => ({ to: at, lasts: HOLD_MS.role }));
-  const isApplied = ({ kind }: Beat) =>
+  const isApplied = ({ kind }: LabeledChange) =>
     (kind === 'learned' || kind === 'committed') && !!step.picture && showsMachines(step.picture);
-  const beats = showsStage(step)
-    ? beatsBetween(traceOfStep(step), start, step.time, step.picture ?? {}).filter(
-        (beat) => isDecisive(beat) || isApplied(beat),
+  const changes = showsStage(step)
+    ? labeledChangesBetween(traceOfStep(step), start, step.time, step.picture ?? {}).filter(
+        (change) => isDecisive(change) || isApplied(change),
       )
     : [];
-  return lastOfEach(beats)
+  return lastOfEach(changes)
     .slice(-MAX_HOLDS.usual)
     .map(({ at }) => {
-      const isLong = beats.some(
-        (beat) => (beat.kind === 'deleted' || isApplied(beat)) && Math.abs(beat.at - at) <= SAME_BEAT,
+      const isLong = changes.some(
+        (change) => (change.kind === 'deleted' || isApplied(change)) && Math.abs(change.at - at) <= SAME_EVENT,
       );
       return { to: at, lasts: isLong ? HOLD_MS.long : HOLD_MS.usual };
     });

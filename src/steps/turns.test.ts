@@ -7,7 +7,7 @@ import { clusterFacts, lessonOrThrow } from '../testing/runs/scenario-helpers';
 import { stepsOfLesson } from './scenario-steps';
 import { createStepPlayer, pressNext, type StepPlayer } from './step-player';
 import { parseStepPosition } from './step-position';
-import { choiceOfHall } from './turns';
+import { choiceOfClass } from './turns';
 
 const firstCase = (rest: string) => `S1: 1 / S2: 1 2 / S3: 1 2, down
 > Before.
@@ -138,8 +138,8 @@ test('another window follows the choice', () => {
   expect(player.steps[player.position().index].sentence.text).toBe('Harm.');
 });
 
-describe('the hall', () => {
-  const choiceOf = (votes: number[]) => choiceOfHall(player.steps, player.position(), votes);
+describe('the class', () => {
+  const choiceOf = (votes: number[]) => choiceOfClass(player.steps, player.position(), votes);
 
   test('gets the option with the most votes, and in a tie the wrong one', () => {
     expect([[3, 9], [9, 3], [5, 5], [0, 0], []].map(choiceOf)).toEqual([1, 0, 0, null, null]);

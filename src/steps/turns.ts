@@ -93,7 +93,7 @@ export function onlyOptionLeft(steps: readonly Step[], position: StepPosition): 
  * The option with the most votes. Ties go to a wrong option, which is more instructive. Returns null if the step isn't
  * a turn, nobody voted, or that option has already been played.
  */
-export function choiceOfHall(
+export function choiceOfClass(
   steps: readonly Step[],
   { index, turn }: StepPosition,
   votes: readonly number[],

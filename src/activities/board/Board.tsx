@@ -10,11 +10,11 @@ import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { focusNext } from '../reader/ReaderControls';
 import { BoardHandles } from './BoardHandles';
 import { BoardControls, BoardScene } from './BoardScene';
-import { DareEnding } from './dare/DareEnding';
 import { MoveList } from './MoveList';
 import type { PuzzleAction, PuzzleState } from './puzzle-state';
 import { asideOf, gestureInWords, movesShown, sentenceOf } from './puzzle-words';
 import { ServerActions } from './ServerActions';
+import { UnwinnableEnding } from './unwinnable/UnwinnableEnding';
 import { useBoardGesture } from './useBoardGesture';
 import { useClip } from './useClip';
 import { useAdvice, useFewest } from './usePuzzleSearch';
@@ -42,15 +42,15 @@ export function Board(props: BoardProps) {
   const [hasGivenUp, setGivenUp] = useState(false);
   if (!hasGivenUp) return <PlayedBoard {...props} onGiveUp={() => setGivenUp(true)} />;
   return (
-    <DareEnding
-      dare={state.puzzle}
+    <UnwinnableEnding
+      unwinnable={state.puzzle}
       wins={wins}
       proofAddress={lessonAddress}
       onKeepTrying={() => setGivenUp(false)}
       layOut={layOut}
     >
       {children}
-    </DareEnding>
+    </UnwinnableEnding>
   );
 }
 
@@ -159,8 +159,8 @@ function PlayedBoard({ onGiveUp, ...props }: BoardProps & { readonly onGiveUp: (
               {hint?.type === 'words' || hint?.type === 'distance' ? texts.nextHint : texts.hint}
             </Button>
           )}
-          {puzzle.isDare && isOpen ? (
-            <Button onClick={onGiveUp}>{texts.dare.giveUp}</Button>
+          {puzzle.isUnwinnable && isOpen ? (
+            <Button onClick={onGiveUp}>{texts.unwinnable.giveUp}</Button>
           ) : (
             <Button variant={isOpen ? 'plain' : 'primary'} disabled={game.length === 0} onClick={() => back(0)}>
               {texts.startOver}

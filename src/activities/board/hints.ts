@@ -22,9 +22,9 @@ const hintOf = (advice: Advice): Hint =>
   advice.type === 'way' ? { type: 'distance', moves: advice.moves.length } : advice;
 
 /** Advances to the next hint. If no win is known, the author's hints start over. */
-export function nextHint({ hint, seen, advice }: Hints, { task, isDare }: Puzzle): Hints {
+export function nextHint({ hint, seen, advice }: Hints, { task, isUnwinnable }: Puzzle): Hints {
   const written = task.hints ?? [];
-  const read = hint?.type === 'none' || (isDare && seen === written.length) ? 0 : seen;
+  const read = hint?.type === 'none' || (isUnwinnable && seen === written.length) ? 0 : seen;
   if (read < written.length) return { hint: { type: 'words', text: written[read] }, seen: read + 1, advice };
   if (advice === null) return { hint: { type: 'searching' }, seen, advice };
   if (advice.type === 'way' && (hint?.type === 'distance' || hint?.type === 'move'))

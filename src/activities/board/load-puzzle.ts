@@ -1,4 +1,4 @@
-import { DARE, findPuzzle } from '../../content/puzzles';
+import { findPuzzle, UNWINNABLE_PUZZLE } from '../../content/puzzles';
 import { type Puzzle, puzzleOfText } from '../../engine/board';
 import type { PuzzleTexts } from '../../i18n';
 
@@ -6,6 +6,13 @@ import type { PuzzleTexts } from '../../i18n';
 export function builtInPuzzle(id: string, texts: PuzzleTexts, language: string): Puzzle | null {
   const entry = findPuzzle(id);
   const puzzle = entry && puzzleOfText(texts[entry.id], language);
-  const isDare = id === DARE.id;
-  return puzzle && { ...puzzle, chapter: isDare ? DARE.proof : (entry?.taughtAt ?? null), isBuiltIn: true, isDare };
+  const isUnwinnable = id === UNWINNABLE_PUZZLE.id;
+  return (
+    puzzle && {
+      ...puzzle,
+      chapter: isUnwinnable ? UNWINNABLE_PUZZLE.proof : (entry?.taughtAt ?? null),
+      isBuiltIn: true,
+      isUnwinnable,
+    }
+  );
 }

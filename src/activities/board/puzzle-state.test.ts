@@ -4,10 +4,10 @@ import { boardTexts as texts } from '../../i18n/en/board/board';
 import { puzzleTexts as en } from '../../i18n/en/board/puzzles';
 import { play, puzzleIn } from '../../testing/board-games';
 import { facts } from '../../testing/wording';
-import { againstRaft } from './dare/against-raft';
 import { needsAdvice } from './hints';
 import { openPuzzle, type PuzzleAction, puzzleReducer } from './puzzle-state';
 import { asideOf, gestureInWords, movesShown, sentenceOf } from './puzzle-words';
+import { againstRaft } from './unwinnable/against-raft';
 
 const movesOf = (moves: string) => parseMoves(moves) as BoardMove[];
 

@@ -8,7 +8,7 @@ import { useBoardTask } from './useBoardTask';
 /** Searches for a win from the current position once the player asks for a hint. */
 export function useAdvice(state: PuzzleState, dispatch: (action: PuzzleAction) => void): void {
   const { puzzle, game } = state;
-  const input = needsAdvice(state) && !puzzle.isDare ? { text: puzzle.lesson.text, moves: movesOf(game) } : null;
+  const input = needsAdvice(state) && !puzzle.isUnwinnable ? { text: puzzle.lesson.text, moves: movesOf(game) } : null;
   const { output, hasFailed } = useBoardTask('adviseOnPuzzle', input);
   const isWaiting = state.hint?.type === 'searching';
   useEffect(() => {

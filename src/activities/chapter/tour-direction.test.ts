@@ -95,7 +95,7 @@ describe.each(TOURS.map(({ id }) => id))('in %s', (tour) => {
 test.each([
   ['tour', 'leader', 'elected'],
   ['tour', 'committed', 'committed'],
-  ['tour', 'refused', texts.verdicts.beats.refuses],
+  ['tour', 'refused', texts.verdicts.changes.refuses],
   ['tour', 'steps-down', 'steps down'],
   ['tour-2', 'conflict', 'deleted'],
   ['tour-3', 'joint-commits', 'committed'],
@@ -107,7 +107,7 @@ test.each([
   expect(film(begins + lasts - 150)).toEqual(film(begins + lasts - 1));
 });
 
-test('the entry that follows a commit appears only after its beat', async () => {
+test('the entry that follows a commit appears only after the commit’s label', async () => {
   const { animation, film } = await moveTo('tour-3', 'joint-commits');
   expect(wordsOf(film(animation.settling - 1))).not.toContain(en.decisionCard.change.newOnly());
   expect(wordsOf(film(animation.duration))).toContain(en.decisionCard.change.newOnly());

@@ -82,7 +82,7 @@ describe.each([LAPTOP_STAGE, PHONE_STAGE])('at a width of $width', (size) => {
 
   test('a label stays in the column of its entry', async () => {
     const marks = await marksAt('tour-2', 'index');
-    expect(matching(marks, /^beat /)).toMatchObject([{ x: matching(marks, /^cell 1 1 /)[0].x }]);
+    expect(matching(marks, /^change /)).toMatchObject([{ x: matching(marks, /^cell 1 1 /)[0].x }]);
   });
 
   test('a joint entry keeps its words while it commits', async () => {

@@ -40,7 +40,7 @@ test('a leader’s + covers no word at its log', async () => {
   let words = 0;
   for (const { id, moment } of await stillsOfTour('tour')) {
     const picture = stagePicture(moment, null, { texts, size: LAPTOP_STAGE });
-    const boxes = picture.marks.flatMap((mark) => (/^beat committed/.test(mark.key) && boxOfMark(mark)) || []);
+    const boxes = picture.marks.flatMap((mark) => (/^change committed/.test(mark.key) && boxOfMark(mark)) || []);
     const leaders = frameAt(moment.trace, moment.time).servers.filter(({ role }) => role === 'leader');
     words += boxes.length;
     for (const leader of leaders) {
@@ -78,7 +78,7 @@ test('a voter’s “no” is gone before it votes yes', () => {
     .map(filmOf(animation, steps, LAPTOP_STAGE))
     .map(wordsOf);
   const lastNo = frames.findLastIndex(
-    (words) => words.includes(texts.verdicts.beats.refuses) || /✕/.test(words.join()),
+    (words) => words.includes(texts.verdicts.changes.refuses) || /✕/.test(words.join()),
   );
   expect(lastNo).toBeGreaterThan(0);
   expect(frames.findIndex((words) => words.includes(texts.verdicts.answers.granted))).toBeGreaterThan(lastNo);

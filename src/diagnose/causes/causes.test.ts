@@ -621,8 +621,8 @@ test('whoever takes the term of another leader and goes on leading breaks Electi
       .leads('S2', 'S1', 2)
       .call('S2', 'S0', 'AppendEntries', { ...HEARTBEAT, term: 2 }, { currentTerm: 2, ...state }, { success: true });
   const broken = (story: Story) => buildLogReport(read(story)).groups[0].broken.map(({ text }) => text);
-  const beats = (story: Story) => story.lose('S0', 'S1', 'AppendEntries', { ...HEARTBEAT, term: 2 });
-  expect(broken(beats(heard({})))).toEqual(['S2 and S0 both led term 2']);
+  const heartbeats = (story: Story) => story.lose('S0', 'S1', 'AppendEntries', { ...HEARTBEAT, term: 2 });
+  expect(broken(heartbeats(heard({})))).toEqual(['S2 and S0 both led term 2']);
   // A recording may have the new term on one line and the new role on the next.
   expect(broken(heard({}).is('S0', { role: 'follower' }))).toEqual([]);
   expect(broken(heard({ role: 'follower' }))).toEqual([]);

@@ -27,7 +27,7 @@ export interface Puzzle {
   /** Whether the puzzle is built in, in which case its solution is already the shortest one known. */
   readonly isBuiltIn?: boolean;
   /** Whether the puzzle is unwinnable, so that it ends only when the player gives up. */
-  readonly isDare?: boolean;
+  readonly isUnwinnable?: boolean;
   /** The scenario's source without the solution. */
   readonly head: string;
 }

@@ -58,8 +58,8 @@ describe('a read at a follower', () => {
     expect(isAnswered(stepWithMessage(asked.server, response(2)))).toBe(true);
     const behind = stepWithMessage(asked.server, response(3));
     expect(isAnswered(behind)).toBe(false);
-    const beat = { ...testMessage.heartbeat({ term: 2, log: [1, 2, 2] }), leaderCommit: 3 };
-    const caughtUp = stepWithMessage(behind.server, beat);
+    const nextHeartbeat = { ...testMessage.heartbeat({ term: 2, log: [1, 2, 2] }), leaderCommit: 3 };
+    const caughtUp = stepWithMessage(behind.server, nextHeartbeat);
     expect(isAnswered(caughtUp)).toBe(true);
     expect(caughtUp.server.reads).toEqual([]);
   });

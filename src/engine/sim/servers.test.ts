@@ -349,7 +349,7 @@ describe('the timing', () => {
     const timing = { electionMin: ms(1e5), electionMax: ms(2e5), heartbeat: ms(5) };
     const { transitions } = calm([[25, { type: 'setTiming', timing }]], 110);
 
-    const beats = transitions.filter(({ kind }) => kind === 'heartbeatTimeout').map(({ at }) => at);
-    expect(beats.slice(0, 3)).toEqual([71_002, 76_002, 81_002]);
+    const nextHeartbeats = transitions.filter(({ kind }) => kind === 'heartbeatTimeout').map(({ at }) => at);
+    expect(nextHeartbeats.slice(0, 3)).toEqual([71_002, 76_002, 81_002]);
   });
 });

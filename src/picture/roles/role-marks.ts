@@ -2,7 +2,7 @@
 import { labelMarks, textMark } from '../marks/label';
 import { LAYER, type Mark } from '../marks/mark-types';
 import { arrowHeadPath, formatSvgPoint } from '../primitives/svg-paths';
-import { SAME_BEAT } from '../stage/scene/beats';
+import { SAME_EVENT } from '../stage/scene/labeled-changes';
 import type { StageScene } from '../stage/scene/stage-scene';
 import { type RoleChange, roleChangesBetween } from './role-changes';
 import { RECENT, recentChangesOf } from './role-seats';
@@ -16,7 +16,7 @@ function litChanges(scene: StageScene) {
     ? roleChangesBetween(trace, view.playedFrom ?? frame.time, frame.time)
     : recentChangesOf(scene);
   return changes.flatMap((change) => {
-    const next = changes.find(({ at }) => at > change.at + SAME_BEAT)?.at ?? Infinity;
+    const next = changes.find(({ at }) => at > change.at + SAME_EVENT)?.at ?? Infinity;
     const end = isStep ? next : Math.min(next, change.at + RECENT * 0.9);
     // The arrow lights up quickly, long before its server arrives.
     const opacity = Math.min(1, 12 * scene.effect(change.at)) - Math.min(1, 12 * scene.effect(end));

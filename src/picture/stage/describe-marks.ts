@@ -71,9 +71,13 @@ function marksOf({ view, ...moment }: StageMoment, options: SpokenOptions): read
 const discsOf = (marks: readonly Mark[]) => marks.filter((mark) => mark.type === 'server');
 
 const subjectOf = (marks: readonly Mark[]): string[] =>
-  [/^(violation|harm)/, /^((?:beat \w+|deleted) \d+)/, /^(cause \w+)/, /^(verdict)/, /^((?:tally|claim) \w+)/].flatMap(
-    (pattern) => sentencesOf(marks, pattern),
-  );
+  [
+    /^(violation|harm)/,
+    /^((?:change \w+|deleted) \d+)/,
+    /^(cause \w+)/,
+    /^(verdict)/,
+    /^((?:tally|claim) \w+)/,
+  ].flatMap((pattern) => sentencesOf(marks, pattern));
 
 /** A server's description, followed by any labels next to it that add something. */
 function serverOf(marks: readonly Mark[], { id }: ServerMark, said: string): string {

@@ -22,7 +22,7 @@ import { clientMarks } from './network/client-marks';
 import { messageMarks } from './network/message-marks';
 import { networkMarks } from './network/network-marks';
 import { replyMarks } from './network/reply-marks';
-import { beatMarks } from './notes/beat-marks';
+import { changeMarks } from './notes/change-marks';
 import { endsWithNote, noteMarks } from './notes/note-marks';
 import { runningMarks } from './notes/running-marks';
 import { withVeil } from './notes/veil-marks';
@@ -155,9 +155,9 @@ function marksOf(scene: StageScene): Mark[] {
   const deleted = deletedMarks(scene);
   const bodies = bodyMarks(scene);
   const isHarmMarked = [...bodies, ...deleted].some((mark) => mark.type === 'text' && mark.look === 'fault');
-  const beats = beatMarks(scene, isHarmMarked);
+  const changes = changeMarks(scene, isHarmMarked);
   const standing = [
-    ...withoutSlotsUnder([...beats, ...deleted], bodies),
+    ...withoutSlotsUnder([...changes, ...deleted], bodies),
     ...deleted,
     ...machineMarks(scene),
     ...timerMarks(scene, clocks),
@@ -168,7 +168,7 @@ function marksOf(scene: StageScene): Mark[] {
         ? rivalCountMarks(scene, tally, tally.owner === last[0].owner)
         : largeCountMarks(scene, tally, place ?? 'hub'),
     ),
-    ...beats,
+    ...changes,
     ...stripsBesideRows(scene, tallies),
     ...(place === 'below' ? [] : noteMarks(scene, isHarmMarked)),
   ];
@@ -201,7 +201,7 @@ function bodyMarks(scene: StageScene): readonly Mark[] {
     ),
   ].map((at) => scene.effect(at));
   return effects.every(Number.isInteger)
-    ? remember(frame, `bodies ${effects.join('')} ${detail} ${scene.slack} ${scene.beats.length} ${id}`, draw)
+    ? remember(frame, `bodies ${effects.join('')} ${detail} ${scene.slack} ${scene.changes.length} ${id}`, draw)
     : draw();
 }
 
@@ -231,7 +231,7 @@ function givingWay(standing: readonly Mark[], all: readonly Mark[]): readonly Ma
     if (own === null) return mark;
     // An event's label hides other labels, and only a message can hide it.
     const isOnTop = mark.layer === LAYER.messages;
-    const over = covers.filter(({ isMessage }) => !isOnTop || (isMessage && mark.key.startsWith('beat ')));
+    const over = covers.filter(({ isMessage }) => !isOnTop || (isMessage && mark.key.startsWith('change ')));
     const covered = Math.max(0, ...over.map(({ box, opacity }) => opacity * clamp(overlapDepth(own, box) / 3)));
     return covered === 0 ? mark : { ...mark, opacity: mark.opacity * (1 - covered) };
   });

@@ -14,7 +14,7 @@ import { type EntryMark, LAYER, type Mark } from '../marks/mark-types';
 import { MIN_FONT } from '../marks/sizes';
 import { boxAround, boxesOverlap, estimateTextWidth, mix } from '../primitives/geometry';
 import type { LogsLayout } from '../stage/layout/stage-layout';
-import { SAME_BEAT } from '../stage/scene/beats';
+import { SAME_EVENT } from '../stage/scene/labeled-changes';
 import type { Deletion } from '../stage/scene/stage-instant';
 import type { StageScene } from '../stage/scene/stage-scene';
 import { commitmentOf, entryMark, wordsOfEntry } from './entry-marks';
@@ -51,7 +51,7 @@ export function deletedMarks(scene: StageScene): Mark[] {
     const isRepeated =
       isLoss &&
       !scene.options.isSpoken &&
-      all[i + 1]?.at <= at + SAME_BEAT &&
+      all[i + 1]?.at <= at + SAME_EVENT &&
       all[i + 1].entries[0].index === entries[0].index;
     return marksOf(scene, server, deletion, place, logs).filter(({ type }) => !isRepeated || type !== 'text');
   });
@@ -103,13 +103,13 @@ function marksOf(
   });
   const { verdicts } = scene.texts;
   const lost = gone.find(isFault);
-  const word = lost === undefined ? verdicts.beats.deleted : isGone(lost) ? verdicts.lost : verdicts.deletedCopy;
+  const word = lost === undefined ? verdicts.changes.deleted : isGone(lost) ? verdicts.lost : verdicts.deletedCopy;
   const labels = gone.map((entry) => scene.labelOf(entry)).join(', ');
   const named = verdicts.withReason(lost ? scene.labelOf(lost) : labels, word);
-  const all = verdicts.withReason(labels, verdicts.beats.deleted);
+  const all = verdicts.withReason(labels, verdicts.changes.deleted);
   const says = `${scene.nameOf(id)}, ${named}${lost && gone.length > 1 ? `; ${all}` : ''}`;
   // When the step also shows an election win, routine log repair is secondary.
-  const isAside = lost === undefined && scene.beats.some(({ kind }) => kind === 'leads');
+  const isAside = lost === undefined && scene.changes.some(({ kind }) => kind === 'leads');
   const words = {
     key: `deleted ${id}`,
     says,

@@ -153,7 +153,7 @@ function Turn({ rolePlay, store }: TurnProps) {
       {due === null ? (
         <p>{words.groups.playingAbout}</p>
       ) : (
-        <div className="hall__acts wrap">
+        <div className="class-poll__acts wrap">
           <output>{words.answered(answered, size)}</output>
           <Button onClick={() => rolePlay.decide(answered > 0 ? chosen : right)}>
             {answered > 0 ? words.groups.decide : words.groups.skip}

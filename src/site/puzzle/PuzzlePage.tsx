@@ -109,7 +109,7 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
           isFirst={link.puzzle === PUZZLES[0].id}
           notice={isFromLink && first.isCutShort ? texts.cutShort(game.length + 1) : undefined}
           lessonAddress={puzzle.chapter === null ? undefined : stepAddress(puzzle.chapter)}
-          wins={puzzle.isDare ? wonGames(Object.keys(solvedPuzzles())) : undefined}
+          wins={puzzle.isUnwinnable ? wonGames(Object.keys(solvedPuzzles())) : undefined}
           end={end}
           layOut={(scene, controls) => (
             <>

@@ -281,7 +281,7 @@ interface ToTakeAwayProps {
 }
 
 function ToTakeAway({ lecture, tools }: ToTakeAwayProps) {
-  const { hall, download } = useTexts(TEACH_PAGE_TEXTS);
+  const { classroom, download } = useTexts(TEACH_PAGE_TEXTS);
   const [isInClass, setInClass] = useState(false);
   const [isDownloading, setDownloading] = useState(false);
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
@@ -302,7 +302,7 @@ function ToTakeAway({ lecture, tools }: ToTakeAwayProps) {
           {texts.save}
         </Button>
         <Button onClick={() => setDownloading(true)}>{download}</Button>
-        <Button onClick={() => setInClass(true)}>{hall.title}</Button>
+        <Button onClick={() => setInClass(true)}>{classroom.title}</Button>
         <p className="quiet">{getSavedLectureStore().isSaved() ? texts.about : texts.notKept}</p>
       </div>
       {isDownloading && <LazyDownloadDialog address={lectureAddress(lecture)} onClose={() => setDownloading(false)} />}

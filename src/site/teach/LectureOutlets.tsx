@@ -55,7 +55,7 @@ export function LectureOutlets(props: LectureOutletsProps) {
   const embed = go((address, embedAddress) => embedAddress?.() ?? address);
   const canEmbed = isEmbeddable && availablePages().some(({ id }) => id === 'embed');
   const items = (): MenuItem[] => [
-    { type: 'item', id: 'class', label: texts.hall.title, onSelect: show('class') },
+    { type: 'item', id: 'class', label: texts.classroom.title, onSelect: show('class') },
     ...(canEmbed
       ? [{ type: 'item', id: 'embed', label: isCopy ? texts.embedOriginal : texts.embed, onSelect: embed } as const]
       : []),

@@ -72,7 +72,7 @@ describe('the independent checker detects faults in elections:', () => {
       'a leader gives up though all answer',
       'role',
       calm,
-      isBeat,
+      isHeartbeat,
       editLineState({ role: 'follower', votesGranted: [], nextIndex: {}, matchIndex: {} }),
     ],
     ['a voter calls itself a learner', 'role', calm, receives('AppendEntries'), editLineState({ role: 'learner' })],
@@ -123,7 +123,7 @@ describe('the independent checker detects faults in elections:', () => {
   function isRefusal({ msg }: TraceLine): boolean {
     return msg?.granted === false;
   }
-  function isBeat({ kind }: TraceLine, at: number, lines: readonly TraceLine[]): boolean {
+  function isHeartbeat({ kind }: TraceLine, at: number, lines: readonly TraceLine[]): boolean {
     return kind === 'tick' && lines.slice(0, at).filter((line) => line.kind === 'tick').length > 1;
   }
   function isTimerSet({ state, node }: TraceLine, at: number, lines: readonly TraceLine[]): boolean {

@@ -65,7 +65,7 @@ function isPresent(key: string, visible: ReadonlyMap<string, Mark>, marks: reado
   const server = /^(?:state|standing) (\d+)/.exec(key)?.[1];
   return (
     [...visible.keys()].some((other) => other.split(' @')[0] === name) ||
-    marks.some((mark) => new RegExp(`^(tally|beat \\w+) ${server} `).test(mark.key))
+    marks.some((mark) => new RegExp(`^(tally|change \\w+) ${server} `).test(mark.key))
   );
 }
 

@@ -1,6 +1,6 @@
 /** Finds the events that a reader would notice during a step but that its caption doesn't mention. */
 import type { Language } from '../../i18n';
-import { beatsBetween } from '../../picture/stage/scene/beats';
+import { labeledChangesBetween } from '../../picture/stage/scene/labeled-changes';
 import { traceOfStep } from '../../steps/step-stage';
 import type { PlayedStep } from './played-steps';
 import { eventsDuring } from './step-events';
@@ -28,7 +28,7 @@ export function findUnmentionedEvents(played: PlayedStep, language: Language): s
   // After a wrong choice, the reader already knows that their own server said no.
   const chooser = step.picture?.isHarm ? before.picture?.you : undefined;
   const happened = {
-    'a “says no” label': beatsBetween(traceOfStep(step), before.time, time, picture).some(
+    'a “says no” label': labeledChangesBetween(traceOfStep(step), before.time, time, picture).some(
       ({ kind, server }) => kind === 'refuses' && server !== chooser,
     ),
     'an election that the winner loses first':

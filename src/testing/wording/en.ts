@@ -4,7 +4,7 @@ import { startupTexts } from '../../i18n/en/core/startup-texts';
 export const { stage } = startupTexts;
 
 export { boardTexts as board } from '../../i18n/en/board/board';
-export { dareTexts as dare } from '../../i18n/en/board/dare';
+export { unwinnableTexts as unwinnable } from '../../i18n/en/board/unwinnable';
 export { challengeTexts as commitsChallenges } from '../../i18n/en/challenges/commits';
 export { challengeListTexts as challenges } from '../../i18n/en/challenges/contents';
 export { challengeTexts as electionsChallenges } from '../../i18n/en/challenges/elections';

@@ -13,10 +13,10 @@ export function TimingForm() {
   const { timing } = store.frame();
   const [min, setMin] = useState(formatNumberInput(timing.electionMin, RANGE));
   const [max, setMax] = useState(formatNumberInput(timing.electionMax, RANGE));
-  const [beat, setBeat] = useState(formatNumberInput(timing.heartbeat, RANGE));
+  const [heartbeatText, setHeartbeatText] = useState(formatNumberInput(timing.heartbeat, RANGE));
   const least = parseNumberInput(min, RANGE, texts.faults);
   const most = parseNumberInput(max, RANGE, texts.faults);
-  const heartbeat = parseNumberInput(beat, RANGE, texts.faults);
+  const heartbeat = parseNumberInput(heartbeatText, RANGE, texts.faults);
   const order = least.fault === null && most.fault === null && most.value <= least.value ? texts.faults.above : null;
   const isFaulty = [least, most, heartbeat].some(({ fault }) => fault !== null) || order !== null;
   return (
@@ -32,7 +32,13 @@ export function TimingForm() {
       <p>{words.intro}</p>
       <NumberField label={words.electionMin} unit="ms" text={min} fault={least.fault} onChange={setMin} />
       <NumberField label={words.electionMax} unit="ms" text={max} fault={most.fault ?? order} onChange={setMax} />
-      <NumberField label={words.heartbeat} unit="ms" text={beat} fault={heartbeat.fault} onChange={setBeat} />
+      <NumberField
+        label={words.heartbeat}
+        unit="ms"
+        text={heartbeatText}
+        fault={heartbeat.fault}
+        onChange={setHeartbeatText}
+      />
       {!isFaulty && heartbeat.value >= least.value ? <p className="warning">{words.risky}</p> : null}
       <div className="wrap">
         <Button type="submit" variant="primary" disabled={isFaulty}>

@@ -117,15 +117,15 @@ const RANDOM_STREAM = 79;
 /** Wall-clock time between two liveness reports of the worker. */
 const LIVENESS_INTERVAL_MS = 200;
 // Start at -Infinity so that the first call reports immediately, even though a new worker's clock starts at 0.
-let lastBeat = Number.NEGATIVE_INFINITY;
-let beat = () => {};
+let lastHeartbeat = Number.NEGATIVE_INFINITY;
+let heartbeat = () => {};
 
 /**
  * Makes the worker report that calls are still returning. It needs a watchdog because guards can't stop native code,
  * such as a slow regular expression.
  */
 export const sendWatchdogPingsDuringCalls = (tell: () => void): void => {
-  beat = tell;
+  heartbeat = tell;
 };
 
 /**
@@ -176,9 +176,9 @@ export function evaluateUserCode(
   const run = <T>(call: UserCodeCallContext, work: () => T): T => {
     current = call;
     begun = performance.now();
-    if (begun - lastBeat > LIVENESS_INTERVAL_MS) {
-      lastBeat = begun;
-      beat();
+    if (begun - lastHeartbeat > LIVENESS_INTERVAL_MS) {
+      lastHeartbeat = begun;
+      heartbeat();
     }
     turns = 0;
     room = 0;

@@ -4,7 +4,7 @@ import { useEffect, useMemo, useReducer, useState } from 'react';
 import { Board } from '../../../activities/board/Board';
 import { builtInPuzzle } from '../../../activities/board/load-puzzle';
 import { openPuzzle, puzzleReducer } from '../../../activities/board/puzzle-state';
-import { DARE, PUZZLES } from '../../../content/puzzles';
+import { PUZZLES, UNWINNABLE_PUZZLE } from '../../../content/puzzles';
 import { formatMoves, type Puzzle, parseMoves, puzzleOfText } from '../../../engine/board';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../../i18n';
 import { puzzleAddress, stepAddress } from '../../../store/route';
@@ -73,7 +73,7 @@ function Game({ embed, challenge, puzzle }: EmbedPuzzleProps & { readonly puzzle
       state={state}
       dispatch={dispatch}
       isFirst={challenge.puzzle.puzzle === PUZZLES[0].id}
-      lessonAddress={puzzle.isDare ? fullPageUrl(stepAddress(DARE.proof)) : undefined}
+      lessonAddress={puzzle.isUnwinnable ? fullPageUrl(stepAddress(UNWINNABLE_PUZZLE.proof)) : undefined}
       layOut={(scene, controls) => (
         <main className={`embed ${className}`} data-wanted={HEIGHT}>
           {scene}

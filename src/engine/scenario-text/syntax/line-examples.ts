@@ -86,7 +86,7 @@ export const LESSON_EXAMPLES = examples([
   ['label leader "Boss"', '标签 leader "主节点"'],
   ['word tea', '读者的词 茶'],
   ['name first-vote', '名称 first-vote'],
-  ['note Ask the hall.', '备注 先问问大家。'],
+  ['note Ask the class.', '备注 先问问大家。'],
   ['about S1, entry 2, client', '关于 S1，条目 2，客户端'],
   ['invite crash', '请读者 宕机'],
   ['next "Send"', '下一步 "发送"'],

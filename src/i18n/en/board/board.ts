@@ -1,8 +1,8 @@
 /** The texts that surround a puzzle's board. */
 import type { ServerAction } from '../../../engine/scenario-text';
 import { commonPhrases } from '../core/common-phrases';
-import { dareTexts } from './dare';
 import { moveTexts } from './moves';
+import { unwinnableTexts } from './unwinnable';
 
 const { list, number, capital } = commonPhrases;
 
@@ -12,7 +12,7 @@ const TAPS = { restart: 'restart it', read: 'read from it', wipe: 'wipe its disk
 
 export const boardTexts = {
   ...moveTexts,
-  dare: dareTexts,
+  unwinnable: unwinnableTexts,
   title: 'Puzzles',
   notRaft: 'Not Raft',
   firstGesture: (from: string, to: string): string => `Drag from ${from} to ${to}, or tap one and then the other.`,

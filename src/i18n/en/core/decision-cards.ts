@@ -229,7 +229,7 @@ export const decisionCardTexts = {
     noCommit: 'Nothing gets committed',
   },
   /** Short labels next to whatever has just changed. */
-  beats: {
+  changes: {
     leads: 'elected',
     committed: 'committed',
     deleted: 'deleted',

@@ -44,7 +44,7 @@ export const teachPageTexts = {
     ['F2', 'Edit this slide'],
     ['Q', 'Show a QR code that opens this slide on students’ phones'],
   ],
-  hall: {
+  classroom: {
     title: 'Poll the class',
     about:
       'Students can follow your slides and answer questions on their phones. To do that, they connect to a small server on your computer.',

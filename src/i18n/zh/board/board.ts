@@ -1,12 +1,12 @@
 import type { boardTexts as english } from '../../en/board/board';
-import { dareTexts } from './dare';
 import { moveTexts } from './moves';
+import { unwinnableTexts } from './unwinnable';
 
 const TAPS = { restart: '重启', read: '读取', wipe: '清空磁盘' };
 
 export const boardTexts: typeof english = {
   ...moveTexts,
-  dare: dareTexts,
+  unwinnable: unwinnableTexts,
   title: '谜题',
   notRaft: '不是 Raft',
   firstGesture: (from, to) => `从 ${from} 拖到 ${to}，或者先点一个，再点另一个。`,

@@ -206,7 +206,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   },
   doneYetLost: '✕ 完成了却丢了',
   stalls: { noLeader: '没有领导者', clientWaits: '客户端一直在等', noCommit: '什么也提交不了' },
-  beats: {
+  changes: {
     leads: '当选',
     committed: '已提交',
     deleted: '已删除',

@@ -46,7 +46,7 @@ export const teachPageTexts: typeof english = {
     ['F2', '编辑本页'],
     ['Q', '显示此刻的二维码，让学生用手机打开'],
   ],
-  hall: {
+  classroom: {
     title: '手机互动',
     about: '学生的手机会同步显示幻灯片，还能回答问题。为此，要由你的电脑向教室提供页面。',
     save: '保存这堂课',

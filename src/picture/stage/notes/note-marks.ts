@@ -90,7 +90,7 @@ export function endsWithNote(scene: StageScene): boolean {
 
 /** A note that the network was just partitioned or healed, unless the step has a more important event. */
 function networkNote(scene: StageScene): readonly Mark[] {
-  const { view, history, frame, beats, texts, layout } = scene;
+  const { view, history, frame, changes, texts, layout } = scene;
   const sides = sidesAmong(layout.seating, frame.network);
   // The state diagram can't draw a partition line, so describe the partition in text.
   if (layout.roles && sides.length > 1)
@@ -98,10 +98,10 @@ function networkNote(scene: StageScene): readonly Mark[] {
   const change = history.networkChange;
   if (view.subject === undefined || change === undefined || change.at <= (view.playedFrom ?? Infinity)) return [];
   const [before, after] = [change.before(), frame.network].map((network) => sidesAmong(layout.seating, network).length);
-  if (before === after || view.isQuestion || beats.length > 0) return [];
+  if (before === after || view.isQuestion || changes.length > 0) return [];
   const text = after > before ? texts.verdicts.network.splits : texts.verdicts.network.heals;
   return faded(
-    lineMarks(scene, { key: 'beat network 0', text, look: 'strong', font: layout.sizes.word }),
+    lineMarks(scene, { key: 'change network 0', text, look: 'strong', font: layout.sizes.word }),
     scene.effect(change.at),
   );
 }

@@ -60,7 +60,7 @@ export const atRest = (time: Microseconds): SceneProgress => ({ since: time, unt
  * A leader appends its own new entry at the same time as the win or commit that causes it. Dating the entry this much
  * later makes it wait until the pause for that change is over.
  */
-export const AFTER_BEAT: Microseconds = 0.5;
+export const AFTER_CHANGE: Microseconds = 0.5;
 
 /** The progress of the effect of an event that happened at `at`, from 0 to 1. */
 export function effectAt(

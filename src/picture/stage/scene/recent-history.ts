@@ -17,7 +17,7 @@ import type { Trace } from '../../../engine/trace/trace-types';
 import { clamp } from '../../../engine/utils';
 import { committedEntries } from '../../logs/committed-entries';
 import { entryAtIndex } from '../../logs/log-lookup';
-import { AFTER_BEAT } from './effects';
+import { AFTER_CHANGE } from './effects';
 import { remember } from './remember';
 
 /** A message that's in flight, or that has just arrived or been lost. */
@@ -125,12 +125,12 @@ function readHistory(trace: Trace, frame: Frame): RecentHistory {
 function eventsOf(id: ServerId, { time, servers, eventHighlights }: Frame): ServerEvent[] {
   const own = eventHighlights.flatMap((event) => ('server' in event && event.server === id ? event : []));
   const { log, term } = servers[id - 1];
-  const followsBeat = (event: ServerHighlight) =>
+  const followsHeartbeat = (event: ServerHighlight) =>
     event.type === 'append' &&
     own.some(({ seq, type }) => seq === event.seq && (type === 'role' || type === 'commit')) &&
     servers[id - 1].role === 'leader' &&
     entryAtIndex(log, event.from)?.term === term;
-  return own.map((event) => ({ ...event, at: time - event.age + (followsBeat(event) ? AFTER_BEAT : 0) }));
+  return own.map((event) => ({ ...event, at: time - event.age + (followsHeartbeat(event) ? AFTER_CHANGE : 0) }));
 }
 
 /** An earlier frame, cached because going back means simulating from a keyframe. */

@@ -15,9 +15,9 @@ import { framingOf } from '../layout/framing';
 import { castOf, layoutNeedsOf, showsStrips } from '../layout/layout-needs';
 import { sidesAmong } from '../layout/sides';
 import type { StageLayout } from '../layout/stage-layout';
-import { type Beat, beatsBetween, WORD_STAYS } from './beats';
 import { atRest } from './effects';
 import { type Emphasis, emphasisOf } from './emphasis';
+import { type LabeledChange, labeledChangesBetween, WORD_STAYS } from './labeled-changes';
 import { remember } from './remember';
 import { StageInstant } from './stage-instant';
 
@@ -39,7 +39,7 @@ export class StageScene extends StageInstant {
   /** The position of the line of text below the picture. */
   readonly note: LabelPlace | null;
   /** The state changes to label during the step's animation, including those that haven't happened yet. */
-  readonly beats: readonly Beat[];
+  readonly changes: readonly LabeledChange[];
   /** The servers and clients that are drawn. */
   readonly servers: readonly ServerView[];
   readonly clients: readonly number[];
@@ -68,7 +68,7 @@ export class StageScene extends StageInstant {
     this.layout = layout.roles ? { ...layout, seats: seatsAtRoles(this, layout, layout.roles) } : layout;
     this.viewBox = viewBox;
     this.note = note;
-    this.beats = beatsOf(this);
+    this.changes = labeledChangesOf(this);
     const hasRowEnd = layout.machines !== undefined || layout.seats[servers[0].id - 1].values !== null;
     const hasRoomForValue = layout.r >= MIN_RADIUS_FOR_VALUE[this.shows('terms') ? 'withTerm' : 'alone'];
     this.hasOneValue = this.shows('values') && needs.values === 1 && !hasRowEnd && hasRoomForValue;
@@ -138,10 +138,12 @@ export class StageScene extends StageInstant {
   }
 }
 
-function beatsOf({ trace, view, time, frame, progress }: StageInstant): readonly Beat[] {
+function labeledChangesOf({ trace, view, time, frame, progress }: StageInstant): readonly LabeledChange[] {
   if (view.subject !== undefined)
-    return view.playedFrom === undefined ? [] : beatsBetween(trace, view.playedFrom, progress.until ?? time, view);
-  const recent = view.isTelling ? beatsBetween(trace, frame.time - 2 * WORD_STAYS, frame.time, view) : [];
+    return view.playedFrom === undefined
+      ? []
+      : labeledChangesBetween(trace, view.playedFrom, progress.until ?? time, view);
+  const recent = view.isTelling ? labeledChangesBetween(trace, frame.time - 2 * WORD_STAYS, frame.time, view) : [];
   return recent.filter(({ kind }) => kind === 'committed');
 }
 

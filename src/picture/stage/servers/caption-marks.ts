@@ -12,7 +12,7 @@ import { serverStateText, specialStandingText } from '../../texts/server-labels'
 import { talliesAtEnd } from '../counts/ring-count';
 import { type Count, countStatements } from '../counts/strip-marks';
 import { groupsLedBy } from '../group-columns';
-import { beatStatement } from '../notes/beat-marks';
+import { changeStatement } from '../notes/change-marks';
 import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
 import { countsDown, gaugeOf } from './gauges';
@@ -22,7 +22,7 @@ import { hasElectionTimer } from './timer-marks';
 import { valueStatements } from './value-marks';
 
 /** If room is short, the lowest rank is dropped first. A role ranks lowest, because the disc shows it. */
-const RANK = { role: 0, value: 1, standing: 2, count: 3, own: 4, beat: 5 };
+const RANK = { role: 0, value: 1, standing: 2, count: 3, own: 4, change: 5 };
 
 export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[], tallies: readonly Count[]): Mark[] {
   if (!scene.shows('captions')) return [];
@@ -32,7 +32,7 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
     const { server } = clock;
     const seat = layout.seats[server.id - 1];
     const tally = layout.logs?.table?.strips ? undefined : tallies.find(({ owner }) => owner === server.id);
-    const beat = beatStatement(scene, server.id, RANK.beat);
+    const change = changeStatement(scene, server.id, RANK.change);
     const { place, sizes } = sizeOfLabel(scene, server.id, tally);
     const moving = [
       ...waitingStatements(scene, clock, first),
@@ -44,8 +44,8 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
     // A new candidate keeps its role label next to the event label, because the role just changed too.
     const isNewCandidate = server.role === 'candidate' && server.status === 'up' && layout.arrangement === 'ring';
     const draw = () => {
-      const standing = standingStatements(scene, server, beat !== null && !isNewCandidate);
-      const statements = [...(beat === null ? [] : [beat]), ...standing, ...moving];
+      const standing = standingStatements(scene, server, change !== null && !isNewCandidate);
+      const statements = [...(change === null ? [] : [change]), ...standing, ...moving];
       const label = place && moved(place, place.grows === 'both' ? -scene.slack : 0, drop);
       const end = seat.values && moved(seat.values, -scene.slack, 0);
       return end === null || seat.values === seat.label
@@ -54,7 +54,7 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
     };
     return remember(
       frame,
-      `caption ${server.id} ${JSON.stringify([beat, moving, values, scene.slack, sizes.note])} ${scene.id}`,
+      `caption ${server.id} ${JSON.stringify([change, moving, values, scene.slack, sizes.note])} ${scene.id}`,
       draw,
     );
   });
@@ -71,7 +71,7 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
  */
 const isYouAtLeft = (scene: StageScene, id: ServerId): boolean =>
   scene.layout.arrangement === 'rows' &&
-  (scene.layout.seats[id - 1].label?.grows !== 'down' || beatStatement(scene.atEnd(), id, 0) !== null);
+  (scene.layout.seats[id - 1].label?.grows !== 'down' || changeStatement(scene.atEnd(), id, 0) !== null);
 
 /** The scale for a server's label when the step is about its tally, and the number of lines that must still fit. */
 const MAGNIFIED = { factor: 1.4, lines: 2 };
@@ -100,14 +100,14 @@ const moved = (place: LabelPlace, dx: number, dy: number): LabelPlace => ({
 });
 
 /** Labels for a server's role (or its state in another protocol) and for its vote or other special status. */
-function standingStatements(scene: StageScene, server: ServerView, hasBeat: boolean): Statement[] {
+function standingStatements(scene: StageScene, server: ServerView, hasChange: boolean): Statement[] {
   const { texts, view, kit, frame, layout } = scene;
   const { id, role, status, votedFor, leader, term } = server;
   const say = (name: string, text: string, look: Words['look'], rank: number, font?: number): Statement => ({
     parts: [{ key: `${name} ${id}`, text, look, font }],
     rank,
   });
-  const you = hasBeat ? `(${texts.verdicts.you})` : texts.verdicts.you;
+  const you = hasChange ? `(${texts.verdicts.you})` : texts.verdicts.you;
   const own = [
     say('you', view.you === id && !isYouAtLeft(scene, id) ? you : '', 'strong', RANK.own, layout.sizes.word),
     say('note', view.notes?.[id - 1] ?? '', 'plain', RANK.own),
@@ -124,7 +124,7 @@ function standingStatements(scene: StageScene, server: ServerView, hasBeat: bool
     (isOpen || !scene.shows('logs'));
   const tellsVote =
     scene.shows('terms') && role === 'follower' && status !== 'crashed' && (view.showsVotes || isNews());
-  const mayHaveForgotten = hasBeat && scene.trace.run.config.options.off.includes('noPersistVote');
+  const mayHaveForgotten = hasChange && scene.trace.run.config.options.off.includes('noPersistVote');
   const vote = !tellsVote ? '' : votedFor !== null ? texts.voted(votedFor) : mayHaveForgotten ? texts.noVote : '';
   // In rows or with a claim, the tallies already show which half of a joint configuration a server is in.
   const half = layout.arrangement === 'rows' || scene.subject.claim !== undefined ? null : state.half;
@@ -147,7 +147,7 @@ function standingStatements(scene: StageScene, server: ServerView, hasBeat: bool
   const namesTerm =
     isLit &&
     isAtDisc &&
-    !hasBeat &&
+    !hasChange &&
     view.subject === undefined &&
     scene.shows('terms') &&
     termInDisc([texts.chip(term)], layout.r) === '';
@@ -156,7 +156,7 @@ function standingStatements(scene: StageScene, server: ServerView, hasBeat: bool
     {
       ...say(
         'state',
-        isShownByDisc && (hasBeat || isTaken || !isAtDisc) ? '' : text,
+        isShownByDisc && (hasChange || isTaken || !isAtDisc) ? '' : text,
         isLit ? 'plain' : 'quiet',
         isShownByDisc ? RANK.role : RANK.own,
       ),

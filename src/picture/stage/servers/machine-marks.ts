@@ -102,7 +102,7 @@ function marksOfRow(scene: StageScene, server: ServerView, { left, start, width 
     { ...arrow, key: `apply ${id} taken ${word}`, look: 'taken', opacity: light },
     {
       ...textMark(
-        { key: `beat applies ${id} ${word}`, text: verb, says, look: 'strong' },
+        { key: `change applies ${id} ${word}`, text: verb, says, look: 'strong' },
         (a.x + b.x) / 2,
         y - Math.max(sizes.line, height * 0.31 + sizes.cause * 0.6),
         sizes.cause,

@@ -5,7 +5,7 @@ import { LAYER, type Mark, type ServerMark } from '../../marks/mark-types';
 import { describeServer, serverHint } from '../../texts/server-labels';
 import { groupsLedBy } from '../group-columns';
 import { isTerse } from '../layout/layout-needs';
-import { isDecisive } from '../scene/beats';
+import { isDecisive } from '../scene/labeled-changes';
 import type { StageScene } from '../scene/stage-scene';
 import { currentLeader } from './membership-status';
 import { stageServerStateOf } from './server-state';
@@ -14,7 +14,7 @@ export function serverMarks(scene: StageScene): Mark[] {
   const { layout, subject, servers, view } = scene;
   // Skip the outline if an entry or a change is already highlighted, or if it could be mistaken for a timer ring.
   const hasOtherEmphasis =
-    scene.beats.some(isDecisive) || (subject.cells !== undefined && scene.shows('logs')) || subject.timers === true;
+    scene.changes.some(isDecisive) || (subject.cells !== undefined && scene.shows('logs')) || subject.timers === true;
   const told = hasOtherEmphasis ? [] : (subject.servers ?? []);
   const named = layout.roles !== undefined ? [] : view.you === undefined ? told : [view.you];
   // An outline singles servers out, so it's pointless if the caption names all of them.

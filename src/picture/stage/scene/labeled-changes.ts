@@ -25,15 +25,15 @@ const DECISIVE = ['leads', 'committed', 'deleted', 'refuses', 'stepsDown'] as co
 /** Lesser log changes, in priority order. An animation labels only the highest-priority kind that occurs. */
 const LESSER_IN_LOG = ['compacted', 'copied', 'appended', 'learned'] as const;
 
-export type BeatKind = (typeof DECISIVE | typeof LESSER_IN_LOG)[number] | 'crashes' | 'restarts' | 'timesOut';
+export type ChangeKind = (typeof DECISIVE | typeof LESSER_IN_LOG)[number] | 'crashes' | 'restarts' | 'timesOut';
 
-const isAmong = (kinds: readonly BeatKind[]) => (beat: Pick<Beat, 'kind'>) => kinds.includes(beat.kind);
+const isAmong = (kinds: readonly ChangeKind[]) => (change: Pick<LabeledChange, 'kind'>) => kinds.includes(change.kind);
 
 export const isDecisive = isAmong(DECISIVE);
 export const isInLog = isAmong(['committed', 'deleted', ...LESSER_IN_LOG]);
 
-export interface Beat {
-  readonly kind: BeatKind;
+export interface LabeledChange {
+  readonly kind: ChangeKind;
   readonly server: ServerId;
   readonly at: Microseconds;
   /** The index of the last log entry affected. */
@@ -41,13 +41,13 @@ export interface Beat {
 }
 
 /** Changes this close together are treated as one event. */
-export const SAME_BEAT: Microseconds = 3 * MILLISECOND;
+export const SAME_EVENT: Microseconds = 3 * MILLISECOND;
 
 /** How long an event's label stays visible outside of lesson steps. A rejection's label always has this limit. */
 export const WORD_STAYS: Microseconds = 60 * MILLISECOND;
 
 /** For each kind of change, the parts of the picture that must be visible to show it. */
-const NEEDS: Readonly<Record<BeatKind, readonly StagePart[]>> = {
+const NEEDS: Readonly<Record<ChangeKind, readonly StagePart[]>> = {
   leads: ['roles'],
   committed: ['logs', 'commit'],
   deleted: ['logs'],
@@ -63,14 +63,14 @@ const NEEDS: Readonly<Record<BeatKind, readonly StagePart[]>> = {
 };
 
 /** The state changes between two times that are visible in this view, oldest first. */
-export function beatsBetween(
+export function labeledChangesBetween(
   trace: Trace,
   after: Microseconds,
   until: Microseconds,
   { without = [], focus, isQuestion, showsNext, subject = {} }: Partial<StageView>,
-): readonly Beat[] {
+): readonly LabeledChange[] {
   if (isQuestion || !trace.kit.hasRoles || after >= until) return [];
-  const all = remember(trace, `beats ${after} ${until}`, () => {
+  const all = remember(trace, `changes ${after} ${until}`, () => {
     const { servers } = frameAt(trace, until);
     return transitionsBetween(trace, after, until).flatMap((transition) => {
       const { server, at } = transition;
@@ -97,18 +97,21 @@ export function beatsBetween(
   );
   const about = [...(subject.servers ?? []), ...(subject.cells ?? []).flatMap(({ servers }) => servers)];
   const told = seen.filter(
-    (beat) => isDecisive(beat) || !isInLog(beat) || about.length === 0 || about.includes(beat.server),
+    (change) => isDecisive(change) || !isInLog(change) || about.length === 0 || about.includes(change.server),
   );
-  const named = told.some((beat) => isDecisive(beat) && isInLog(beat))
+  const named = told.some((change) => isDecisive(change) && isInLog(change))
     ? undefined
-    : LESSER_IN_LOG.find((kind) => told.some((beat) => beat.kind === kind));
-  const isLatest = (beat: Beat) =>
-    told.findLast((one) => one.server === beat.server && (isInLog(beat) ? one.kind === beat.kind : !isInLog(one))) ===
-    beat;
-  return told.filter((beat) => isDecisive(beat) || ((!isInLog(beat) || beat.kind === named) && isLatest(beat)));
+    : LESSER_IN_LOG.find((kind) => told.some((change) => change.kind === kind));
+  const isLatest = (change: LabeledChange) =>
+    told.findLast(
+      (one) => one.server === change.server && (isInLog(change) ? one.kind === change.kind : !isInLog(one)),
+    ) === change;
+  return told.filter(
+    (change) => isDecisive(change) || ((!isInLog(change) || change.kind === named) && isLatest(change)),
+  );
 }
 
-type Change = Pick<Beat, 'kind' | 'index'> & { readonly isEmpty?: boolean; readonly isMismatch?: boolean };
+type Change = Pick<LabeledChange, 'kind' | 'index'> & { readonly isEmpty?: boolean; readonly isMismatch?: boolean };
 
 function changesIn(trace: Trace, transition: AnyTransition, view: ServerView): Change[] {
   const decisive = decisiveChangesIn(trace, transition, view);

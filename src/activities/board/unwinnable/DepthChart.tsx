@@ -9,7 +9,7 @@ interface DepthChartProps extends SearchProgress {
 }
 
 export function DepthChart({ counts, covered, moves }: DepthChartProps) {
-  const texts = useTexts(BOARD_TEXTS).dare;
+  const texts = useTexts(BOARD_TEXTS).unwinnable;
   const most = Math.max(1, ...counts);
   return (
     <table className="depth-chart">

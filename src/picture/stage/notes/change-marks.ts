@@ -8,7 +8,7 @@ import { LAYER, type Mark } from '../../marks/mark-types';
 import { estimateTextWidth, type Point } from '../../primitives/geometry';
 import { dropOfBar } from '../../table/commit-bars';
 import { outlineMarks } from '../../table/log-marks';
-import { type Beat, isDecisive, isInLog, SAME_BEAT, WORD_STAYS } from '../scene/beats';
+import { isDecisive, isInLog, type LabeledChange, SAME_EVENT, WORD_STAYS } from '../scene/labeled-changes';
 import type { StageScene } from '../scene/stage-scene';
 
 /** The gap between a label and its log cell, in pixels. */
@@ -18,23 +18,23 @@ const MARGIN = 11;
  * An event's label stays visible until its server changes state or a later event replaces it. The label for an election
  * win can be replaced only by another win.
  */
-function opacityOf(scene: StageScene, beat: Beat): number {
-  const { kind, server, at } = beat;
+function opacityOf(scene: StageScene, labeledChange: LabeledChange): number {
+  const { kind, server, at } = labeledChange;
   const { role, status } = scene.frame.servers[server - 1];
   const changes = [
     ...scene.events('status', server),
-    ...(isInLog(beat) ? [] : scene.events('role', server)),
+    ...(isInLog(labeledChange) ? [] : scene.events('role', server)),
     ...(kind === 'refuses' ? scene.events('append', server) : []),
-  ].filter((change) => change.at > at + SAME_BEAT);
+  ].filter((change) => change.at > at + SAME_EVENT);
   const isTrue = (status === 'crashed') === (kind === 'crashes') && (kind !== 'leads' || role === 'leader');
   if (!isTrue && changes.length === 0) return 0;
-  const replacing = scene.beats.filter(
+  const replacing = scene.changes.filter(
     (other) =>
-      (other.at > at + SAME_BEAT &&
-        isDecisive(beat) &&
+      (other.at > at + SAME_EVENT &&
+        isDecisive(labeledChange) &&
         isDecisive(other) &&
         (kind !== 'leads' || other.kind === kind)) ||
-      (other.at > at + SAME_BEAT && kind === 'timesOut' && other.kind === kind) ||
+      (other.at > at + SAME_EVENT && kind === 'timesOut' && other.kind === kind) ||
       (other.at > at && other.server === server && other.kind === kind),
   );
   const end = min([...changes, ...replacing], (one) => one.at) ?? Infinity;
@@ -42,26 +42,26 @@ function opacityOf(scene: StageScene, beat: Beat): number {
   return scene.during(at, Math.min(end, scene.view.subject ? Infinity : at + WORD_STAYS));
 }
 
-const wordOf = (scene: StageScene, { kind }: Beat): string =>
-  scene.texts.verdicts.beats[kind === 'learned' && scene.shows('values') ? 'applied' : kind];
+const wordOf = (scene: StageScene, { kind }: LabeledChange): string =>
+  scene.texts.verdicts.changes[kind === 'learned' && scene.shows('values') ? 'applied' : kind];
 
 /** Whether the event's text fits in its server's label area. */
-function fitsLabel(scene: StageScene, beat: Beat): boolean {
+function fitsLabel(scene: StageScene, labeledChange: LabeledChange): boolean {
   const { seats, sizes } = scene.layout;
-  const { label } = seats[beat.server - 1];
-  return label !== null && estimateTextWidth(wordOf(scene, beat), sizes.note) <= label.right - label.left;
+  const { label } = seats[labeledChange.server - 1];
+  return label !== null && estimateTextWidth(wordOf(scene, labeledChange), sizes.note) <= label.right - label.left;
 }
 
 /** The label for a server's latest event, shown in place of the server's role. */
-export function beatStatement(scene: StageScene, id: ServerId, rank: number): Statement | null {
-  const beat = scene.beats.findLast((one) => one.server === id && !isInLog(one) && one.at <= scene.time);
-  const opacity = beat === undefined ? 0 : opacityOf(scene, beat);
-  if (beat === undefined || opacity < 0.01 || !fitsLabel(scene, beat)) return null;
-  const text = wordOf(scene, beat);
+export function changeStatement(scene: StageScene, id: ServerId, rank: number): Statement | null {
+  const labeledChange = scene.changes.findLast((one) => one.server === id && !isInLog(one) && one.at <= scene.time);
+  const opacity = labeledChange === undefined ? 0 : opacityOf(scene, labeledChange);
+  if (labeledChange === undefined || opacity < 0.01 || !fitsLabel(scene, labeledChange)) return null;
+  const text = wordOf(scene, labeledChange);
   return {
     parts: [
       {
-        key: `beat ${beat.kind} ${id} ${beat.at}`,
+        key: `change ${labeledChange.kind} ${id} ${labeledChange.at}`,
         text,
         says: `${scene.nameOf(id)} ${text}`,
         look: 'strong',
@@ -77,18 +77,18 @@ export function beatStatement(scene: StageScene, id: ServerId, rank: number): St
  * Draws the labels for log events, and for server events that don't fit next to their server. Log events aren't labeled
  * if a red label already shows what went wrong (`isHarmMarked`).
  */
-export function beatMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
+export function changeMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
   const { layout, texts } = scene;
-  return scene.beats.flatMap((beat): readonly Mark[] => {
-    const { kind, server, index } = beat;
-    const hasOwnMark = isInLog(beat) ? kind !== 'deleted' && !isHarmMarked : !fitsLabel(scene, beat);
-    const opacity = hasOwnMark && scene.isSeated(server) ? opacityOf(scene, beat) : 0;
+  return scene.changes.flatMap((labeledChange): readonly Mark[] => {
+    const { kind, server, index } = labeledChange;
+    const hasOwnMark = isInLog(labeledChange) ? kind !== 'deleted' && !isHarmMarked : !fitsLabel(scene, labeledChange);
+    const opacity = hasOwnMark && scene.isSeated(server) ? opacityOf(scene, labeledChange) : 0;
     if (opacity === 0) return [];
-    const key = `beat ${kind} ${server} ${beat.at}`;
-    const text = wordOf(scene, beat);
+    const key = `change ${kind} ${server} ${labeledChange.at}`;
+    const text = wordOf(scene, labeledChange);
     const font = layout.sizes.word;
     const half = estimateTextWidth(text, font) / 2;
-    const place = placeOf(scene, beat, half);
+    const place = placeOf(scene, labeledChange, half);
     const entry = index === undefined || !scene.shows('indexes') ? '' : ` ${texts.verdicts.entries(index, index)}`;
     const says = `${scene.nameOf(server)} ${text}${entry}`;
     const words = place ? [textMark({ key, text, says, look: 'strong' }, place.x, place.y, font)] : [];
@@ -96,11 +96,14 @@ export function beatMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
       words.push({ ...words[0], key: `${key} arrow`, text: '←', says: '', x: place.x - half - font * 0.6 });
     const isNamed = scene.subject.cells?.some(({ servers }) => servers.includes(server));
     const outline =
-      index === undefined || isNamed || !isDecisive(beat)
+      index === undefined || isNamed || !isDecisive(labeledChange)
         ? []
         : outlineMarks(scene, 'outline', { server, index }, 'named');
     return faded(
-      [...outline, ...words.map((word) => ({ ...word, layer: isDecisive(beat) ? LAYER.messages : LAYER.notes }))],
+      [
+        ...outline,
+        ...words.map((word) => ({ ...word, layer: isDecisive(labeledChange) ? LAYER.messages : LAYER.notes })),
+      ],
       opacity,
     );
   });
@@ -113,7 +116,7 @@ export function beatMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
  */
 function placeOf(
   scene: StageScene,
-  { kind, server, index }: Beat,
+  { kind, server, index }: LabeledChange,
   half: number,
 ): (Point & { hasArrow?: boolean }) | null {
   const { layout, viewBox } = scene;

@@ -24,7 +24,7 @@ function scope({ servers, words, reads, actions }: Scope): string {
   return `${counted(servers, 'server')}, with ${list(all.filter((kind) => kind !== false))}`;
 }
 
-export const dareTexts = {
+export const unwinnableTexts = {
   giveUp: 'I give up',
   keepTrying: 'Keep trying',
   /** @param isOwn false if the player's moves weren't saved and the built-in solution is replayed instead */

@@ -18,7 +18,7 @@ test('the class’s wrong answer is named, played once, and undone, and phones f
   await phone.getByRole('button', { name: `A. ${turnOf('tour/lacks').wrong}` }).click();
   await expect(projector.getByText(en.classPoll.answered(1, 1))).toBeVisible();
   await projector.keyboard.press('PageDown');
-  await expect(projector.locator('.hall__bars')).toBeVisible();
+  await expect(projector.locator('.class-poll__bars')).toBeVisible();
   const bothTell = async (key: string, sentence: string) => {
     await projector.keyboard.press(key);
     await expect(projector.locator('.slide__caption')).toContainText(sentence);
@@ -27,13 +27,13 @@ test('the class’s wrong answer is named, played once, and undone, and phones f
   await projector.emulateMedia({ reducedMotion: 'no-preference' });
   await projector.keyboard.press('PageDown');
   // Read the text without retrying, because it must appear while the choice is still playing.
-  expect(await projector.locator('.hall__choice').textContent()).toContain(
+  expect(await projector.locator('.class-poll__choice').textContent()).toContain(
     en.classPoll.chose(turnOf('tour/lacks').wrong),
   );
   await projector.emulateMedia({ reducedMotion: 'reduce' });
   await expect(phone.locator('.class__sentence')).toContainText(turnOf('tour/lacks').harm);
   await expect(projector.getByText(en.classPoll.chose(turnOf('tour/lacks').wrong))).toBeVisible();
-  await expect(projector.locator('.hall__bars .is-right')).toHaveCount(0);
+  await expect(projector.locator('.class-poll__bars .is-right')).toHaveCount(0);
   await bothTell('PageDown', slideCaptionOf('tour-lacks'));
   await expect(projector.getByText(en.classPoll.takenBack(turnOf('tour/lacks').wrong))).toBeVisible();
   await bothTell('PageDown', slideCaptionOf('tour-refused'));

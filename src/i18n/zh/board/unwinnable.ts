@@ -1,4 +1,4 @@
-import type { dareTexts as english, Scope } from '../../en/board/dare';
+import type { unwinnableTexts as english, Scope } from '../../en/board/unwinnable';
 
 const grouped = (count: number): string => count.toLocaleString('zh-CN');
 
@@ -11,7 +11,7 @@ function scope({ servers, words, reads, actions }: Scope): string {
   ].join('，');
 }
 
-export const dareTexts: typeof english = {
+export const unwinnableTexts: typeof english = {
   giveUp: '我认输',
   keepTrying: '接着试',
   replay: (title, isOwn, place, count) =>

@@ -12,8 +12,8 @@ import { builtInPuzzle } from '../load-puzzle';
 import { againstRaft } from './against-raft';
 import { useEveryGame } from './useEveryGame';
 
-interface DareEndingProps {
-  readonly dare: Puzzle;
+interface UnwinnableEndingProps {
+  readonly unwinnable: Puzzle;
   /** The winning moves for each solved puzzle, in URL format. The string is empty if the moves weren't saved. */
   readonly wins: Readonly<Record<string, string>>;
   readonly proofAddress?: string;
@@ -23,11 +23,18 @@ interface DareEndingProps {
   readonly layOut: (scene: ReactNode, controls: ReactNode) => ReactNode;
 }
 
-export function DareEnding({ dare, wins, proofAddress, onKeepTrying, children, layOut }: DareEndingProps) {
-  const texts = useTexts(BOARD_TEXTS).dare;
+export function UnwinnableEnding({
+  unwinnable,
+  wins,
+  proofAddress,
+  onKeepTrying,
+  children,
+  layOut,
+}: UnwinnableEndingProps) {
+  const texts = useTexts(BOARD_TEXTS).unwinnable;
   const solved = PUZZLES.flatMap(({ id }) => (id in wins ? id : []));
   const [index, setIndex] = useState(0);
-  const search = useEveryGame(dare, proofAddress, onKeepTrying);
+  const search = useEveryGame(unwinnable, proofAddress, onKeepTrying);
   // The "I give up" button is gone, so move the focus to the primary button.
   useEffect(focusNext, []);
   const id = solved.at(index);
@@ -64,7 +71,7 @@ interface WinProps {
 function WinAgainstRaft({ id, moves, place, count }: WinProps) {
   const { language } = useTexts();
   const all = useTexts(PUZZLE_TEXTS);
-  const texts = useTexts(BOARD_TEXTS).dare;
+  const texts = useTexts(BOARD_TEXTS).unwinnable;
   const { state, isOwn } = useMemo(
     () => againstRaft(builtInPuzzle(id, all, language) as Puzzle, parseMoves(moves)),
     [id, moves, all, language],

@@ -12,7 +12,7 @@ import { useBoardTask } from '../useBoardTask';
 import { DepthChart } from './DepthChart';
 
 /** Each rule is identified by the ID of the puzzle that turns it off. */
-type Rule = keyof BoardTexts['dare']['rules'];
+type Rule = keyof BoardTexts['unwinnable']['rules'];
 
 /** These bounds are deep enough for an election followed by Figure 8, and small enough for a phone's memory. */
 const EVERY_GAME = { moves: 9, words: 2, reads: 1, positions: 5_000_000 };
@@ -23,14 +23,17 @@ const NOT_BEGUN: SearchProgress = { counts: [], covered: 0 };
 
 const sumOf = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0);
 
-export function useEveryGame(dare: Puzzle, proofAddress: string | undefined, onKeepTrying: () => void) {
+export function useEveryGame(unwinnable: Puzzle, proofAddress: string | undefined, onKeepTrying: () => void) {
   const { language } = useTexts();
   const all = useTexts(PUZZLE_TEXTS);
-  const { dare: texts, failed } = useTexts(BOARD_TEXTS);
+  const { unwinnable: texts, failed } = useTexts(BOARD_TEXTS);
   const [rule, setRule] = useState<Rule | null>(null);
   /** The saved progress of the search with all rules on, or null once the reader starts that search. */
   const [kept, setKept] = useState<SearchProgress | null>(NOT_BEGUN);
-  const raft = useBoardTask('searchPuzzle', kept === null ? { text: dare.lesson.text, bounds: EVERY_GAME } : null);
+  const raft = useBoardTask(
+    'searchPuzzle',
+    kept === null ? { text: unwinnable.lesson.text, bounds: EVERY_GAME } : null,
+  );
   const puzzle = useMemo(() => rule && builtInPuzzle(rule, all, language), [rule, all, language]);
   const broken = useBoardTask('searchPuzzle', puzzle && { text: puzzle.lesson.text, bounds: ONE_PUZZLE });
   const found = useMemo(
@@ -80,7 +83,7 @@ export function useEveryGame(dare: Puzzle, proofAddress: string | undefined, onK
     return { scene, others: menu, main: { label: texts.allOn, go: () => setRule(null) } };
   }
 
-  const scope = { ...EVERY_GAME, servers: dare.start.hosts.length, actions: dare.task.allows ?? [] };
+  const scope = { ...EVERY_GAME, servers: unwinnable.start.hosts.length, actions: unwinnable.task.allows ?? [] };
   const hasResult = !isRunning && reached.covered > 0;
   const said = hasResult ? texts.safe(reached.covered) : raft.hasFailed ? failed : texts.offer;
   const scene: ReactNode = (
