@@ -29,7 +29,7 @@ export const failureTexts = {
     },
     lengthOnly: {
       title: 'Comparing only length',
-      stop: 'S1 is about to ask for votes. The correct line compares the last terms first, so S3 would vote no.',
+      stop: 'S1 is about to ask for votes. The crossed-out line compares the last terms first, so S3 would vote no.',
       captions: {
         longest:
           'Suppose voters simply prefer the longer log. S1’s is the longest, but its last two entries, from term 1, never committed.',
@@ -38,11 +38,11 @@ export const failureTexts = {
     },
     lastTermOnly: {
       title: 'Comparing only terms',
-      stop: 'The correct line breaks that tie by length. S3’s log is shorter, so S2 would vote no.',
+      stop: 'The crossed-out line breaks that tie by length. S3’s log is shorter, so S2 would vote no.',
     },
     termAndLength: {
       title: 'Requiring a longer log too',
-      stop: 'S3 will ask next. Its log ends in a later term, so the correct line would give it S1’s vote.',
+      stop: 'S3 will ask next. Its log ends in a later term, so the crossed-out line would give it S1’s vote.',
       captions: {
         'log-comparison':
           'Suppose voters also turn down every shorter log. Each entry shows its term. S1’s log is longer, but S3’s ends in a later term.',
@@ -55,20 +55,21 @@ export const failureTexts = {
     },
     commitNoMin: {
       title: 'Committing an unchecked entry',
-      stop: 'The next request will check only entry 1. The correct line would keep S1 from committing any further.',
+      stop: 'The next request will prove only that entry 1 matches, so the crossed-out line would commit no further.',
     },
     commitOldTerm: {
       title: 'Committing an old entry',
-      stop: 'S1’s entry 2 is from term 1, and S1 is in term 3. The correct line wouldn’t commit it by counting replicas.',
+      stop: 'S1’s entry 2 is from term 1, and S1 is in term 3. The crossed-out line wouldn’t commit it by counting replicas.',
+      captions: { 'rival-returns': 'S1 crashes, and S3 restarts. S3 loses its first election, so it will try again.' },
     },
     noPersistVote: {
       title: 'Forgetting a vote',
-      stop: 'S2’s vote is only in its memory. The correct line would have written it to disk before S2 replied.',
+      stop: 'S2’s vote is only in its memory. The crossed-out line would have written it to disk before S2 replied.',
       captions: { grants: 'S1 starts an election. It can reach only S2, which votes for it.' },
     },
     noPersistTerm: {
       title: 'Forgetting the term',
-      stop: 'S2 is in term 2, but its disk doesn’t say so. The correct line would have written the term before S2 voted.',
+      stop: 'S2 is in term 2, but its disk doesn’t say so. The crossed-out line would have written the term before S2 voted.',
     },
     ackBeforeFsync: {
       title: 'Replying before the disk is done',

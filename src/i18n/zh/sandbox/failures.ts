@@ -30,7 +30,7 @@ export const failureTexts: typeof en = {
     },
     termAndLength: {
       title: '还要求日志更长',
-      stop: '接下来轮到 S3 请求投票。它的日志止于更高的任期，按正确的写法，S1 会投给它。',
+      stop: '接下来轮到 S3 请求投票。它的日志止于更高的任期，按划掉的那一行，S1 会投给它。',
       captions: {
         'log-comparison':
           '假设只要候选人的日志更短，节点就拒绝投票。条目上的数字是任期。S1 的日志更长，S3 的却止于更高的任期。',
@@ -43,20 +43,21 @@ export const failureTexts: typeof en = {
     },
     commitNoMin: {
       title: '提交没核对过的条目',
-      stop: '下一个请求只核对条目 1。按正确的写法，S1 最多只提交到那里。',
+      stop: '下一个请求只能证明条目 1 一致。按划掉的那一行，S1 最多只提交到那里。',
     },
     commitOldTerm: {
       title: '提交以前任期的条目',
-      stop: 'S1 的条目 2 属于任期 1，而 S1 已在任期 3。按正确的写法，不能靠数副本来提交它。',
+      stop: 'S1 的条目 2 属于任期 1，而 S1 已在任期 3。按划掉的那一行，不能靠数副本来提交它。',
+      captions: { 'rival-returns': 'S1 宕机，S3 重启。S3 第一次参选没成功，还会再试。' },
     },
     noPersistVote: {
       title: '忘掉投过的票',
-      stop: 'S2 的这一票只记在内存里。按正确的写法，它会先写入磁盘再回复。',
+      stop: 'S2 的这一票只记在内存里。按划掉的那一行，它会先写入磁盘再回复。',
       captions: { grants: 'S1 发起选举。它只联系得上 S2，S2 投给了它。' },
     },
     noPersistTerm: {
       title: '忘掉任期',
-      stop: 'S2 已在任期 2，磁盘上却没有记录。按正确的写法，它会先把任期写入磁盘再投票。',
+      stop: 'S2 已在任期 2，磁盘上却没有记录。按划掉的那一行，它会先把任期写入磁盘再投票。',
     },
     ackBeforeFsync: {
       title: '没写完盘就回复',
