@@ -155,7 +155,7 @@ export const summaryTexts = {
     },
     snapshot: {
       name: 'Take a snapshot',
-      says: 'A server can replace the entries it has applied with a snapshot, which records the last one’s index and term, along with the state machine and the cluster’s membership at that point.',
+      says: 'A server can replace the entries it has applied with a snapshot, which records the last one’s index and term, along with the state machine and the list of the cluster’s servers at that point.',
     },
     install: {
       name: 'InstallSnapshot',
