@@ -135,6 +135,7 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
             <ShadowFigure portal={createPortal} className="builder__figure" text={shown} texts={figureTexts} />
           )
         )}
+        {source === 'live' && <p className="builder__hint">{texts.aboutLive}</p>}
       </div>
       <div className="builder__column">
         <h2>{texts.tool}</h2>

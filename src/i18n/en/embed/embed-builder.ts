@@ -26,8 +26,10 @@ export const embedBuilderTexts = {
       Eleventy: 'Put it inside the function that the file exports, so that Eleventy publishes figure.js.',
       Hexo: 'It replaces the empty skip_render line, and tells Hexo to publish the file unchanged.',
     },
-    /** Pasted into pages whose encoding we don't know, so it has a straight apostrophe. */
-    notice: "This figure needs figure.js, which hasn't loaded.",
+    /** What readers see if the script is missing. It has to fit on one line of a phone. */
+    notice: 'This Raft demo needs figure.js.',
+    aboutLive:
+      'Readers can partition the network to get two leaders, and then write to both. The code starts S1 as the leader and gives S4 a short timeout, so that the second election is quick.',
     options: 'Options',
     folder: 'URL of the folder that has figure.js',
     noScripts: 'Can’t run scripts?',

@@ -26,7 +26,9 @@ export const embedBuilderTexts: typeof english = {
       Eleventy: '请加在这个文件导出的函数里，Eleventy 才会发布 figure.js。',
       Hexo: '用它替换原来空着的 skip_render 一行，Hexo 就会原样发布这个文件。',
     },
-    notice: '这张图需要 figure.js，但它还没有加载。',
+    notice: '这个 Raft 演示需要 figure.js。',
+    aboutLive:
+      '读者可以制造网络分区，得到两个领导者，再分别向它们写入。代码让 S1 先当选，并缩短 S4 的超时，这样第二次选举很快就有结果。',
     options: '选项',
     folder: 'figure.js 所在文件夹的地址',
     noScripts: '不能运行脚本？',
