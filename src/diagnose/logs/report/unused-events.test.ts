@@ -30,6 +30,11 @@ test('a step-down that fits no known leadership is mentioned', () => {
   expect(read([STEPS_DOWN, LEADS_AGAIN]).left).toEqual([{ type: 'unusedLines', file: 'a.log', lines: [1] }]);
 });
 
+test('a later term with no known leader or election is mentioned', () => {
+  const { left } = read([STEPS_DOWN, FOLLOWS, etcd('13:05', 'b2 became follower at term 47')]);
+  expect(left).toEqual([{ type: 'unusedLines', file: 'a.log', lines: [3] }]);
+});
+
 const tikv = (region: number, message: string, fields: string) =>
   `[2027/03/09 10:00:00.100 +00:00] [INFO] [raft.rs:1] ["${message}"] ${fields} [raft_id=${region}1] [region_id=${region}]`;
 const ELECTED = tikv(5, 'became leader at term 14', '[term=14]');

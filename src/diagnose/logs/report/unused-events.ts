@@ -3,18 +3,31 @@ import { CLOCK_SKEW_TOLERANCE_MS, type LoggedEvent } from '../analysis/logged-ev
 import { isOfProcess } from '../analysis/split-raft-groups';
 import type { RaftGroupReport } from './group-report';
 
-/** The events outside every reported group, and those that end a leadership that the report doesn't list. */
+/**
+ * The events outside every reported group, those that end a leadership that the report doesn't list, and those from a
+ * later term than any that the report mentions.
+ */
 export function unusedEvents(all: readonly LoggedEvent[], groups: readonly RaftGroupReport[]): LoggedEvent[] {
   const used = new Set<number>();
-  for (const { program, happenings, leaderships, call } of groups) {
-    const isListed = ({ server, file, line, at }: LoggedEvent) =>
+  for (const { program, happenings, leaderships, failed, searches, call } of groups) {
+    const events = program === 'trace' ? [] : happenings.flat();
+    const proofs = [...leaderships, ...failed].flatMap(({ proof }) => proof);
+    const cited = new Set(proofs.map(({ file, line }) => `${file} ${line}`));
+    const isCited = ({ file, line }: LoggedEvent) => cited.has(`${file} ${line}`);
+    const endsListed = ({ server, at }: LoggedEvent) =>
       leaderships.some(
-        (one) =>
-          (one.server === call(server) && Math.abs((one.until ?? 0) - (at ?? 0)) <= CLOCK_SKEW_TOLERANCE_MS) ||
-          one.proof.some((cited) => cited.line === line && cited.file === file),
+        (one) => one.server === call(server) && Math.abs((one.until ?? 0) - (at ?? 0)) <= CLOCK_SKEW_TOLERANCE_MS,
       );
-    for (const event of program === 'trace' ? [] : happenings.flat())
-      if ((event.kind !== 'lostQuorum' && event.kind !== 'resigned') || isListed(event)) used.add(event.place);
+    const mentioned = [...leaderships, ...failed, ...events.filter(isCited)];
+    // A search for votes can span any number of terms.
+    const lastTerm = mentioned.reduce(
+      (last, { term }) => Math.max(last, term ?? 0),
+      searches.length > 0 ? Infinity : 0,
+    );
+    for (const event of events) {
+      const isEnd = event.kind === 'lostQuorum' || event.kind === 'resigned';
+      if (isCited(event) || (isEnd ? endsListed(event) : (event.term ?? 0) <= lastTerm)) used.add(event.place);
+    }
   }
   return all.filter((event) => !used.has(event.place) && !isOfProcess(event));
 }
