@@ -157,10 +157,15 @@ export type ScenarioProblem =
       readonly absence: Absence | null;
     }
   /** `other` is the leader at the end of a wait for `server` to win or, with `heartbeats`, for a timeout. */
-  | { readonly type: 'otherWins' | 'heartbeats'; readonly server: string; readonly other: string }
+  | { readonly type: 'otherWins' | 'otherLeads' | 'heartbeats'; readonly server: string; readonly other: string }
   | { readonly type: 'timePassed'; readonly ms: number }
   | { readonly type: 'stillLeads'; readonly server: string; readonly term: Term }
-  | { readonly type: 'cannotWin'; readonly server: string; readonly obstacles: readonly VoteObstacle[] }
+  | {
+      readonly type: 'cannotWin';
+      readonly server: string;
+      readonly obstacles: readonly VoteObstacle[];
+      readonly absence: Absence | null;
+    }
   | {
       readonly type: 'notCopied' | 'noMessage' | 'notSentYet' | 'notCut' | 'notHeld';
       readonly server: string;

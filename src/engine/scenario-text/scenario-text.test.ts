@@ -162,7 +162,7 @@ describe('a line', () => {
       `"Line 4: S1 can’t win. S2 and S3 vote no because their last entry is from term 4 and the candidate’s is from term 3."`,
     );
     expect(errorOf('servers 5\ncrash S2\ncut S3\nelect S1 by S2 S3 S4')).toMatchInlineSnapshot(
-      `"Line 4: S1 can’t win. S2 is down. S3 is unreachable. S5 isn’t asked to vote."`,
+      `"Line 4: S1 can’t win. S2 is down. S3 is unreachable. S5 isn’t asked to vote. To ask more servers, add “restart S2” before this line."`,
     );
     expect(errorOf(`${LED}S2 sends heartbeats`)).toMatchInlineSnapshot(
       `"Line 4: S2 isn’t the leader, and only a leader can do this. Add “elect S2” before this line, or add “, leader” to its row if it should start as the leader."`,

@@ -163,6 +163,11 @@ test.each([
   ['isolate S2', 'wait until S2 hears'],
   ['pause S2', 'S1 sends heartbeats, until S2 answers'],
   ['isolate S1', 'copy S1 to S2'],
+  ['hold S1 to S2\nwrite d=1', 'copy S1 to S2'],
+  ['S1 sends heartbeats\nisolate S2', 'elect S2'],
+  ['S1 sends heartbeats\ncut S3 to S2\ncut S4 to S2\ncut S5 to S2', 'elect S2'],
+  ['S1 sends heartbeats\ncrash S3 S4 S5', 'elect S2'],
+  ['S1 sends heartbeats\nS2 times out', 'S1 sends heartbeats'],
 ])('after %j, the advice makes %j work', (before, line) => {
   for (const texts of [en, zh])
     expect(() => outcomeOf(before, adviceIn(texts.problem(errorOf(before, line))), line)).not.toThrow();

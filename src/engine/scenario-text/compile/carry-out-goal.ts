@@ -52,7 +52,9 @@ export class GoalRunner {
       if (this.servers.leads(id)) return;
     }
     const obstacles = voteObstacles(this.servers.host(id).server.log, this.nonVoters(id, hears));
-    refuse({ type: 'cannotWin', server: this.servers.name(id), obstacles });
+    const asked = this.servers.host(id).server.configuration.voters.filter(hears);
+    const absence = this.servers.absenceBetween(id, asked);
+    refuse({ type: 'cannotWin', server: this.servers.name(id), obstacles, absence });
   }
 
   /** Isolates the server and lets it time out until its next election will be for `term`. */
@@ -104,11 +106,9 @@ export class GoalRunner {
     const last = upTo ?? log.index;
     if (last > log.index) refuse({ type: 'noSuchEntry', server: this.servers.name(id), index: last });
     const followers = this.servers.ids(to).filter((other) => other !== id);
-    for (const other of followers) {
-      this.servers.running(other);
-      const absence = this.servers.silenceOf(id, other) && this.servers.absenceAmong([other, id]);
-      if (absence) refuse(absence);
-    }
+    const unreachable = followers.filter((other) => this.servers.silenceOf(id, this.servers.running(other)));
+    const absence = this.servers.absenceBetween(id, unreachable);
+    if (absence) refuse(absence);
     const hasEnough = (other: ServerId) => termAt(this.servers.host(other).server.log, last) === termAt(log, last);
     const watch: Watch = {
       loses: (packet) => isServerToServerPacket(packet) && packet.to !== id && !followers.includes(packet.to),
@@ -124,6 +124,12 @@ export class GoalRunner {
     if (lacking === undefined) return;
     if (!this.servers.leads(id))
       refuse({ type: 'deposed', server: this.servers.name(id), term: this.servers.termOf(id) });
-    refuse({ type: 'notCopied', server: this.servers.name(id), other: this.servers.name(lacking) });
+    refuse(
+      this.servers.absenceBetween(id, [lacking]) ?? {
+        type: 'notCopied',
+        server: this.servers.name(id),
+        other: this.servers.name(lacking),
+      },
+    );
   }
 }

@@ -30,18 +30,27 @@ export class ScenarioServers {
     return other !== id && isLinkCut(this.recorder.cluster.network, id, other) ? 'cutOff' : null;
   }
 
+  /** Whether a partition, a cut, or a hold stops messages between two servers in either direction. */
+  isBlockedBetween(one: ServerId, other: ServerId): boolean {
+    const { groups, cuts, holds } = this.recorder.cluster.network;
+    const links = [directedLinkIndex(one, other), directedLinkIndex(other, one)];
+    return groups[one - 1] !== groups[other - 1] || links.some((link) => cuts[link] || holds[link]);
+  }
+
+  /** What keeps `id` from exchanging messages with one of `others`, if anything does. */
+  absenceBetween(id: ServerId, others: readonly ServerId[]): Absence | null {
+    const silent = others.filter((other) => this.silenceOf(id, other) || this.isBlockedBetween(id, other));
+    return silent.length === 0 ? null : this.absenceAmong([...silent, id]);
+  }
+
   /** The first of these servers that needs bringing back. All advice on how to do that comes from here. */
   absenceAmong(ids: readonly ServerId[]): Absence | null {
     const { network, hosts } = this.recorder.cluster;
-    const isBroken = (from: ServerId, to: ServerId) =>
-      network.groups[from - 1] !== network.groups[to - 1] ||
-      network.cuts[directedLinkIndex(from, to)] ||
-      network.holds[directedLinkIndex(from, to)];
     const states: Record<Absence['type'], (id: ServerId) => boolean> = {
       down: (id) => this.host(id).status === 'crashed',
       paused: (id) => this.host(id).status === 'paused',
       isolated: (id) => network.isolated[id - 1],
-      cutOff: (id) => hosts.some((other) => isBroken(id, other.id) || isBroken(other.id, id)),
+      cutOff: (id) => hosts.some((other) => this.isBlockedBetween(id, other.id)),
       removed: (id) => !this.isMember(id),
     };
     for (const type of Object.keys(states) as Absence['type'][]) {
@@ -76,7 +85,11 @@ export class ScenarioServers {
 
   leading(ref: ServerRef): ServerId {
     const id = this.running(ref);
-    return this.leads(id) ? id : refuse({ type: 'notLeader', server: this.name(id) });
+    if (this.leads(id)) return id;
+    const [server, leader] = [this.name(id), this.currentLeader()];
+    return refuse(
+      leader === null ? { type: 'notLeader', server } : { type: 'otherLeads', server, other: this.name(leader) },
+    );
   }
 
   /**

@@ -73,6 +73,12 @@ function describeAbsence({ type, server }: Absence, isWrongLine = false): string
   return `${server} ${state}. ${isWrongLine ? `To bring it back, write “${line}”.` : `Add “${line}” before this line.`}`;
 }
 
+function adviceToCandidate({ obstacles, absence }: ScenarioProblem & { type: 'cannotWin' }): string {
+  if (absence === null) return obstacles.length === 0 ? 'Too many of its messages are lost or late.' : '';
+  if (obstacles.length === 0) return describeAbsence(absence);
+  return `To ask more servers, add “${ABSENCES[absence.type](absence.server)[1]}” before this line.`;
+}
+
 function describeNever({ what, server, seconds, absence }: ScenarioProblem & { type: 'never' }): string {
   const verb = { answers: 'answer', hears: 'receive anything', leads: 'become the leader', timesOut: 'time out' };
   if (what === 'sent') return 'This line doesn’t send any messages. Remove “until sent”.';
@@ -226,12 +232,14 @@ function describeProblem(problem: ScenarioProblem): string {
       return `${problem.server} isn’t paused. Pause it first or remove this line.`;
     case 'notLeader':
       return `${problem.server} isn’t the leader, and only a leader can do this. Add “elect ${problem.server}” before this line, or add “, leader” to its row if it should start as the leader.`;
+    case 'otherLeads':
+      return `Only a leader can do this, and the leader is now ${problem.other}. Name that server instead, or add “elect ${problem.server}” before this line.`;
     case 'leaderHasNoTimeout':
       return `${problem.server} is the leader, so it has no election timer. Let a follower time out instead.`;
     case 'never':
       return describeNever(problem);
     case 'otherWins':
-      return `${problem.other} won the election and stays the leader, so ${problem.server} never takes over. To accept any leader, write “wait until somebody leads”. To choose the winner, use an “elect” line instead.`;
+      return `${problem.other} won the election and stays the leader, so ${problem.server} never takes over. To accept any leader, write “wait until somebody leads”. To choose the winner, use an “elect” line, which also says if that server can’t win.`;
     case 'heartbeats':
       return `${problem.other} is the leader, and its heartbeats keep resetting ${problem.server}’s election timer. To force a timeout, write “${problem.server} times out”.`;
     case 'timePassed':
@@ -275,7 +283,9 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'stillLeads':
       return `${problem.server} is still the leader of term ${problem.term}, and leaders don’t start elections. Crash and restart it first.`;
     case 'cannotWin':
-      return [`${problem.server} can’t win.`, ...problem.obstacles.map(describeObstacle)].join(' ');
+      return [`${problem.server} can’t win.`, ...problem.obstacles.map(describeObstacle), adviceToCandidate(problem)]
+        .join(' ')
+        .trim();
     case 'notCopied':
       return `${problem.other} doesn’t accept the entries from ${problem.server}. Use “${problem.server} sends heartbeats” instead to see why.`;
     case 'deposed':

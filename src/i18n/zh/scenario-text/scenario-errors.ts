@@ -64,6 +64,12 @@ function describeAbsence({ type, server }: Absence, isWrongLine = false): string
   return `${server} ${state}。${isWrongLine ? '要让它回来，请写' : '请在这一行之前加上'}“${line}”。`;
 }
 
+function adviceToCandidate({ obstacles, absence }: ScenarioProblem & { type: 'cannotWin' }): string {
+  if (absence === null) return obstacles.length === 0 ? '它的消息丢得太多，或者到得太晚。' : '';
+  if (obstacles.length === 0) return describeAbsence(absence);
+  return `要争取更多选票，请在这一行之前加上“${ABSENCES[absence.type](absence.server)[1]}”。`;
+}
+
 function describeNever({ what, server, seconds, absence }: ScenarioProblem & { type: 'never' }): string {
   const cause = absence ? describeAbsence(absence) : '';
   const verb = { answers: '回复', hears: '收到消息', leads: '当选', timesOut: '超时' };
@@ -215,12 +221,14 @@ function describeProblem(problem: ScenarioProblem): string {
       return `${problem.server} 没有暂停。`;
     case 'notLeader':
       return `这件事只有领导者能做，而 ${problem.server} 不是。可以先写“${problem.server} 当选”；如果它一开始就该是领导者，请在它那一行末尾加上“，领导者”。`;
+    case 'otherLeads':
+      return `这件事只有领导者能做，而现在的领导者是 ${problem.other}。请改用它，或者先写“${problem.server} 当选”。`;
     case 'leaderHasNoTimeout':
       return `${problem.server} 是领导者，领导者没有选举定时器。`;
     case 'never':
       return describeNever(problem);
     case 'otherWins':
-      return `${problem.other} 赢得了选举，之后一直是领导者，轮不到 ${problem.server}。如果谁当选都行，请写“等到有人当选”；要指定由谁胜出，请改用“当选”。`;
+      return `${problem.other} 赢得了选举，之后一直是领导者，轮不到 ${problem.server}。如果谁当选都行，请写“等到有人当选”；要指定由谁胜出，请改用“当选”，它选不上时也会说明原因。`;
     case 'heartbeats':
       return `${problem.other} 是领导者，它的心跳不断重置 ${problem.server} 的选举定时器。要强制超时，请写“${problem.server} 超时”。`;
     case 'timePassed':
@@ -264,7 +272,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'stillLeads':
       return `${problem.server} 还是任期 ${problem.term} 的领导者，不会发起选举。先让它宕机再重启。`;
     case 'cannotWin':
-      return `${problem.server} 无法当选。${problem.obstacles.map(describeObstacle).join('')}`;
+      return `${problem.server} 无法当选。${problem.obstacles.map(describeObstacle).join('')}${adviceToCandidate(problem)}`;
     case 'notCopied':
       return `${problem.other} 没有收下 ${problem.server} 的条目。`;
     case 'deposed':
