@@ -42,7 +42,10 @@ function stringsOf(value: unknown, path = ''): [string, string][] {
   return Object.entries(value).flatMap(([key, child]) => stringsOf(child, `${path}/${key}`));
 }
 
-/** Names that stay in Latin letters in Chinese: state names of the paper, keys, symbols, units. */
+/**
+ * Matches text with only Latin letters, digits, and symbols. That's fine for a name or a unit, but a Chinese sentence
+ * that matches hasn't been translated.
+ */
 const LATIN_NAMES = /^[\w\s/.,:;()%×←→+\-−–…·§'’"“”[\]{}<>|=?!*#&@~^$]*$/;
 
 test.each(LANGUAGES)('%s has the same texts as English', (language) => {

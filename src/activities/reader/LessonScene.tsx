@@ -35,7 +35,7 @@ interface LessonSceneProps extends Pick<LiveStageProps, 'view'> {
   readonly children?: ReactNode;
 }
 
-/** A story gets a smaller font if any caption has more characters than this. A Chinese character counts as three. */
+/** A story gets a smaller font if its widest caption is longer than this, counting a Chinese character as three. */
 const SHORT_SENTENCE = 110;
 
 const widthOf = (text: string) => text.replace(/\p{Script=Han}/gu, '  ').length;

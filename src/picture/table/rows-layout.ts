@@ -88,7 +88,7 @@ function widthOfMachine({ entries, strips, value }: LayoutNeeds, sizes: Sizes, r
 export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const { seating, borders, entries, clients } = needs;
   const sizes = sizesFor(needs);
-  // A lesson gets a right margin to balance the message lane on the left.
+  // A lesson knows its longest log (`entries`) in advance, so it can spare a right margin to balance the message lane.
   const width = needs.width - (entries === null ? 0 : needs.width >= BESIDE.width ? sizes.lane / 2 : 2 * MARGIN);
   const { line, note: font } = sizes;
   const { note, height } = noteAndHeight(needs, sizes);

@@ -72,7 +72,7 @@ export function showFindingOnStage(
 ): boolean {
   const excerpt = recordingAroundLine(group, spot, isWhole);
   if (excerpt === null || !excerpt.decoded.ok) return false;
-  // Only violations that the report proved are shown.
+  // The recording's log entries are partly guessed, so check safety only if the report already proved a violation.
   const monitor = group.broken.length > 0 ? createSafetyMonitor : undefined;
   const trace = traceOfRecording(excerpt.decoded.recording, 'logs', name || null, monitor);
   extendTrace(trace, trace.source.end);

@@ -202,7 +202,7 @@ function recordFacts(
         index && logterm ? { index: Number(index), term: Number(logterm), commit: Number(slots.commit ?? 0) } : null,
     };
     if (isTrouble(says)) evidence.trouble(says, parseGoDuration(slots.took ?? null), fields);
-    // A leader that names itself only shows that it's the leader. Its election may have been long ago.
+    // If a server logs its own ID as the leader's, that shows that it's the leader, not that it has just won.
     else if (says !== 'names') evidence.tell(says === 'heard' && named === me ? 'leads' : says, fields);
     else if (fields.other !== null) evidence.isOther(fields.other);
   }

@@ -32,8 +32,8 @@ export interface StageOptions {
   /** The level of detail that can be followed at the current playback speed. Defaults to `all`. */
   readonly detail?: Detail;
   /**
-   * Whether the marks are for a screen reader. If so, overlapping ones are kept, and violations are named even without
-   * verdicts.
+   * Whether the marks are for a screen reader. If so, overlapping marks are kept, and safety violations are announced
+   * even if the view hides them, except during a question.
    */
   readonly isSpoken?: boolean;
 }
