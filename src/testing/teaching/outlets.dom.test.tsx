@@ -133,6 +133,7 @@ describe.each(['tour', ...sampleUnlessFull(['majorities', 'partition'], 1), 'own
         expect(slide.replaceAll('\u00a0', ' ')).toContain(
           renderToStaticMarkup(<SentenceText sentence={said} />)
             .replaceAll('&#x27;', "'")
+            .replaceAll('\u00a0', ' ')
             .replace(/<\/?span.*?>/g, ''),
         );
       if (question) continue;
