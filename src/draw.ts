@@ -1,7 +1,7 @@
 /** Draws a scenario as SVG, for the package and `raftarium draw`. */
 import { compileLesson } from './engine/scenario-text';
 import { drawEachStill, drawStills, type Still } from './figure/draw-stills';
-import { figureWordsFor, indexOfStep, stepsOfFigure, stillOfFigure, wordsOf } from './figure/figure-content';
+import { figureTextsFor, indexOfStep, stepsOfFigure, stillOfFigure, wordsOf } from './figure/figure-content';
 import { figureTextsIn } from './i18n/figure-texts';
 import type { TextStep } from './steps/scenario-steps';
 
@@ -54,6 +54,6 @@ function prepare(text: string, { theme = 'auto', width, language = 'en' }: DrawO
     ...stillOfFigure(step, steps, options.texts),
     sentence,
   });
-  const options = { texts: figureWordsFor(lesson, texts).stage, theme, width, title: lesson.title };
+  const options = { texts: figureTextsFor(lesson, texts).stage, theme, width, title: lesson.title };
   return { steps, stillOf, options, noStep: (step: string) => texts.noStep(step, steps[steps.length - 1].number) };
 }

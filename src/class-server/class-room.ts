@@ -1,8 +1,8 @@
 /** The state of a class, such as who's connected, what's being asked, and who chose what. It has no network code. */
 import {
   type ActivePollQuestion,
+  type CustomPollWording,
   MAX_CLASS_SERVERS,
-  type OwnPollWording,
   type PhoneDisplayState,
   type PollBallot,
   type PollCounts,
@@ -40,7 +40,7 @@ type Vote = Extract<ClassRoomEvent, { type: 'vote' }>;
 interface Poll {
   readonly question: ActivePollQuestion;
   /** A custom question's text, which includes the right answer once that has been revealed. */
-  readonly wording: OwnPollWording | undefined;
+  readonly wording: CustomPollWording | undefined;
   /** Each round's ballots, keyed by the number that `numbers` gives each phone. */
   readonly rounds: Map<number, PollBallot>[];
 }

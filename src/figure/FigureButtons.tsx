@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import type { ServerId } from '../engine/cluster-model';
 import { frameAt } from '../engine/trace/frame-at';
-import type { FigureWords } from '../i18n/figure-texts';
+import type { ScenarioFigureTexts } from '../i18n/figure-texts';
 import { Button } from './Button';
 import type { FigurePlayer, FigureState } from './figure-player';
 import { SandboxLink, type SiteProps } from './SandboxLink';
@@ -12,7 +12,7 @@ interface FigureButtonsProps {
   /** The server that the buttons of `figure sandbox` act on. */
   readonly selected: ServerId;
   readonly site: SiteProps;
-  readonly texts: FigureWords;
+  readonly texts: ScenarioFigureTexts;
   /** Whether a slide deck steps through the figure, which then needs no Back and Next buttons. */
   readonly isSteppedByDeck: boolean;
 }

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { FigureWords } from '../i18n/figure-texts';
+import type { ScenarioFigureTexts } from '../i18n/figure-texts';
 import { SentenceText } from '../steps/SentenceText';
 import type { Step } from '../steps/step';
 import { stepsBehindTurn } from '../steps/turns';
@@ -14,7 +14,7 @@ interface FigureCaptionProps {
   readonly onChoose?: (option: number) => void;
   /** Whether screen readers announce each new caption. */
   readonly isLive: boolean;
-  readonly texts: FigureWords;
+  readonly texts: ScenarioFigureTexts;
 }
 
 /** A step's caption or question. Renders nothing if the author wrote none for any step. */

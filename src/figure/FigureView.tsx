@@ -13,7 +13,7 @@ import type { ServerId } from '../engine/cluster-model';
 import { compileLesson, type Lesson, type ScenarioError } from '../engine/scenario-text';
 import { linesOf } from '../engine/scenario-text/parse/parse-lesson';
 import { clamp } from '../engine/utils';
-import type { FigureWords } from '../i18n/figure-texts';
+import type { ScenarioFigureTexts } from '../i18n/figure-texts';
 import { describeInLines } from '../picture/stage/describe-marks';
 import { StageDrawing } from '../picture/stage/Stage';
 import { browserAnimationFrames } from '../steps/animation-clock';
@@ -23,7 +23,7 @@ import { violationAt } from '../steps/violation-at';
 import { useSize } from '../ui/useSize';
 import { FigureButtons } from './FigureButtons';
 import { FigureCaption } from './FigureCaption';
-import { figureWordsFor, stageHeightOfSteps, stepsOfFigure, USUAL_WIDTH } from './figure-content';
+import { figureTextsFor, stageHeightOfSteps, stepsOfFigure, USUAL_WIDTH } from './figure-content';
 import { FigurePlayer } from './figure-player';
 import { LiveControls } from './LiveControls';
 import type { SiteProps } from './SandboxLink';
@@ -32,11 +32,11 @@ import { usePageColors } from './usePageColors';
 
 export interface FigureViewProps extends SiteProps {
   readonly text: string;
-  readonly texts: FigureWords;
+  readonly texts: ScenarioFigureTexts;
 }
 
 /** Keeps a scenario's player alive after its view unmounts. */
-export interface KeptPlayer {
+export interface CachedPlayer {
   text?: string;
   player?: FigurePlayer;
 }
@@ -44,7 +44,7 @@ export interface KeptPlayer {
 export const playerOf = (steps: readonly TextStep[]) =>
   new FigurePlayer(steps, { ...browserAnimationFrames(), prefersReducedMotion });
 
-export function FigureView({ text, kept, ...props }: FigureViewProps & { readonly kept?: KeptPlayer }) {
+export function FigureView({ text, kept, ...props }: FigureViewProps & { readonly kept?: CachedPlayer }) {
   const compiled = useMemo(() => compileLesson(text), [text]);
   if (!compiled.ok) return <FaultyFigure text={text} error={compiled.error} {...props} />;
   if (kept !== undefined && kept.text !== text)
@@ -90,7 +90,7 @@ interface LessonFigureProps extends Omit<FigureViewProps, 'text'> {
 }
 
 export function LessonFigure({ lesson, player: given, texts: usual, ...site }: LessonFigureProps) {
-  const texts = useMemo(() => figureWordsFor(lesson, usual), [lesson, usual]);
+  const texts = useMemo(() => figureTextsFor(lesson, usual), [lesson, usual]);
   const [player] = useState(() => given ?? playerOf(stepsOfFigure(lesson)));
   return <PlayerFigure player={player} texts={texts} title={lesson.title} language={lesson.language} {...site} />;
 }
@@ -170,7 +170,7 @@ function PlayerFigure({ player, texts, title = null, language, ...site }: Player
 }
 
 /** Screen reader text for a step: its number and, if it has no caption, a description of its picture. */
-function describe(step: TextStep, steps: readonly TextStep[], texts: FigureWords): string {
+function describe(step: TextStep, steps: readonly TextStep[], texts: ScenarioFigureTexts): string {
   const place = step.line === null ? [] : [texts.step(step.number, steps[steps.length - 1].number)];
   if (step.sentence.text !== '' || step.id === '0') return place.join();
   return [...place, ...describeInLines(stillOfStep(step, steps), { texts: texts.stage })].join('. ');
@@ -178,7 +178,7 @@ function describe(step: TextStep, steps: readonly TextStep[], texts: FigureWords
 
 interface FigureStageProps {
   readonly player: FigurePlayer;
-  readonly texts: FigureWords;
+  readonly texts: ScenarioFigureTexts;
   /** The height to use until the stage has been measured. */
   readonly height: number;
   readonly isOnSlide: boolean;

@@ -2,7 +2,7 @@ import { useRef, useSyncExternalStore } from 'react';
 import type { Frame } from '../engine/trace/frame-types';
 import { minorityPartition } from '../engine/trace/minority-partition';
 import { leaderOrCandidate } from '../engine/trace/reach';
-import type { FigureWords } from '../i18n/figure-texts';
+import type { ScenarioFigureTexts } from '../i18n/figure-texts';
 import { clusterActionsAt } from '../steps/cluster-actions';
 import { type HeldSentence, holdSentence } from '../steps/narration/hold-sentence';
 import { Button } from './Button';
@@ -12,7 +12,7 @@ import { narrate } from './live-narration';
 
 interface LiveControlsProps {
   readonly player: FigurePlayer;
-  readonly texts: FigureWords;
+  readonly texts: ScenarioFigureTexts;
 }
 
 /** The narration and the buttons of `figure live`. */

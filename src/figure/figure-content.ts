@@ -1,5 +1,5 @@
 import type { CompiledScenario, Lesson } from '../engine/scenario-text';
-import { type FigureWords, figureTextsIn } from '../i18n/figure-texts';
+import { figureTextsIn, type ScenarioFigureTexts } from '../i18n/figure-texts';
 import type { StageTexts } from '../picture/stage/stage-types';
 import type { Arrangement } from '../picture/stage/stage-view';
 import { voiceOf } from '../steps/lesson-voice';
@@ -60,7 +60,7 @@ export function wordsOf({ sentence, question }: TextStep): string {
 }
 
 /** The figure's own texts. The language that a scenario names takes precedence over that of the host page. */
-export function figureWordsFor(lesson: Lesson, usual: FigureWords): FigureWords {
+export function figureTextsFor(lesson: Lesson, usual: ScenarioFigureTexts): ScenarioFigureTexts {
   const { language, labels, isForeign } = voiceOf(lesson);
   const texts = language === undefined || isForeign ? usual : figureTextsIn(language);
   const { next, back, right, wrong } = { ...texts, ...labels };

@@ -6,7 +6,7 @@ import type { Frame } from '../engine/trace/frame-types';
 import type { StageAnimation, StageMoment } from '../picture/stage/stage-view';
 import type { TextStep } from '../steps/scenario-steps';
 import { createStandalonePlayback, type StandaloneEnvironment } from '../steps/standalone-playback';
-import { toldStepIndex } from '../steps/step';
+import { narratedStepIndex } from '../steps/step';
 import { createStepPlayer, type StepPlayer } from '../steps/step-player';
 import { stageAnimationOf, viewOfStep } from '../steps/step-stage';
 import { narratedStep, sequelOf } from '../steps/turns';
@@ -242,11 +242,11 @@ export class FigurePlayer {
   private follow(): void {
     const { steps, written } = this.player;
     const position = this.player.position();
-    const told = toldStepIndex(position);
+    const narratedIndex = narratedStepIndex(position);
     const step = narratedStep(steps, position);
     const tried = position.turn && steps[position.turn.index] === step ? position.turn.tried : undefined;
     const sequel = sequelOf(steps, position);
-    this.update({ step, tried, sequel, ...(written === this.steps && { index: told }) });
+    this.update({ step, tried, sequel, ...(written === this.steps && { index: narratedIndex }) });
   }
 
   private update(changes: Partial<FigureState>): void {

@@ -39,7 +39,11 @@ export function liveStepOf({ run, time, scene, voice, picture }: TextStep): Text
   };
 }
 
-export const liveViewOf = ({ picture }: TextStep): StageView => ({ arrangement: 'ring', ...picture, isTelling: true });
+export const liveViewOf = ({ picture }: TextStep): StageView => ({
+  arrangement: 'ring',
+  ...picture,
+  isDrawnAsStep: true,
+});
 
 /** Someone skimming a post won't wait as long for an election as someone who opened the sandbox. */
 const SPEEDUP = 1.5;

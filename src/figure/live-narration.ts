@@ -2,12 +2,12 @@ import type { Log } from '../engine/cluster-model';
 import { formatOperation } from '../engine/sim/operation-text';
 import type { Frame } from '../engine/trace/frame-types';
 import { ableLeaderOf, leadersOf, reachesMajority } from '../engine/trace/reach';
-import type { FigureWords } from '../i18n/figure-texts';
+import type { ScenarioFigureTexts } from '../i18n/figure-texts';
 import { withServerNames } from '../i18n/server-display-names';
 import { situationSentence } from '../i18n/situation-text-params';
 import type { StageMoment } from '../picture/stage/stage-view';
 import { situationWithoutEventsAt } from '../steps/narration/situation';
-import { asWord, type ToldSituation, withWord } from '../steps/narration/told-situation';
+import { asWord, type NarratedSituation, withWord } from '../steps/narration/told-situation';
 import { holds } from '../steps/narration/writes';
 
 /**
@@ -15,7 +15,12 @@ import { holds } from '../steps/narration/writes';
  *
  * @param jumps whether the reader sees only the outcome of each action
  */
-export function narrate({ trace, view }: StageMoment, frame: Frame, texts: FigureWords, jumps = false): ToldSituation {
+export function narrate(
+  { trace, view }: StageMoment,
+  frame: Frame,
+  texts: ScenarioFigureTexts,
+  jumps = false,
+): NarratedSituation {
   const situation = situationWithoutEventsAt(trace, frame, jumps);
   const inWords = view.without?.includes('keys') === true;
   const usual = () => situationSentence(texts.situations, inWords ? withWord(situation) : situation, true);
@@ -28,7 +33,7 @@ export function narrate({ trace, view }: StageMoment, frame: Frame, texts: Figur
 const lastWriteIn = ({ command }: Log) => (command.type === 'client' ? formatOperation(command.operation) : null);
 
 /** Contrasts the committed write with the stuck one, once the reader has written to the leaders on both sides. */
-function contrastOfWrites(frame: Frame, texts: FigureWords, inWords: boolean): string | null {
+function contrastOfWrites(frame: Frame, texts: ScenarioFigureTexts, inWords: boolean): string | null {
   const able = ableLeaderOf(frame);
   const stranded = leadersOf(frame).find((one) => !reachesMajority(frame, one));
   if (able === undefined || stranded === undefined) return null;

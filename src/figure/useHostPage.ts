@@ -1,5 +1,5 @@
 import { type RefObject, useState } from 'react';
-import type { FigureWords } from '../i18n/figure-texts';
+import type { ScenarioFigureTexts } from '../i18n/figure-texts';
 import { useBrowserLayoutEffect } from '../ui/useBrowserLayoutEffect';
 import { indexOfStep } from './figure-content';
 import type { FigurePlayer } from './figure-player';
@@ -31,7 +31,7 @@ export function useHostPage(
   figure: RefObject<HTMLElement | null>,
   title: string | null,
   player: FigurePlayer,
-  texts: FigureWords,
+  texts: ScenarioFigureTexts,
 ) {
   const [isOnSlide, setOnSlide] = useState(false);
   const [isSteppedByDeck, setSteppedByDeck] = useState(false);

@@ -4,10 +4,10 @@ import type { figureTexts } from './en/embed/figure';
 import { LANGUAGES, languageFolder, negotiateLanguage } from './language';
 import { overlayTexts } from './overlay-texts';
 
-export type FigureWords = typeof figureTexts;
+export type ScenarioFigureTexts = typeof figureTexts;
 
-const FILES = import.meta.glob<FigureWords>('./*/embed/figure.ts', { eager: true, import: 'figureTexts' });
-const STARTUP = import.meta.glob<Pick<FigureWords, 'stage'>>('./*/core/startup-texts.ts', {
+const FILES = import.meta.glob<ScenarioFigureTexts>('./*/embed/figure.ts', { eager: true, import: 'figureTexts' });
+const STARTUP = import.meta.glob<Pick<ScenarioFigureTexts, 'stage'>>('./*/core/startup-texts.ts', {
   eager: true,
   import: 'startupTexts',
 });
@@ -21,4 +21,4 @@ const TEXTS = Object.fromEntries(
 );
 
 /** Falls back to English if there are no texts for this language tag. */
-export const figureTextsIn = (tag: string): FigureWords => TEXTS[negotiateLanguage('auto', [tag])];
+export const figureTextsIn = (tag: string): ScenarioFigureTexts => TEXTS[negotiateLanguage('auto', [tag])];

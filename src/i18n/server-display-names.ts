@@ -5,7 +5,7 @@
  */
 import type { Trace } from '../engine/trace/trace-types';
 
-let own: readonly string[] | null = null;
+let customNames: readonly string[] | null = null;
 let isOfRecording = false;
 const listeners = new Set<() => void>();
 
@@ -19,8 +19,8 @@ export function setServerNames({ source, run }: Pick<Trace, 'source' | 'run'>): 
   const names = run.config.names ?? (areRecordedNamesUsable(recorded) ? recorded : []);
   const next = names.every((name, i) => name === `S${i + 1}`) ? null : names;
   isOfRecording = run.config.names === undefined;
-  if (next?.join('\n') === own?.join('\n')) return;
-  own = next;
+  if (next?.join('\n') === customNames?.join('\n')) return;
+  customNames = next;
   for (const listener of listeners) listener();
 }
 
@@ -28,20 +28,20 @@ export function setServerNames({ source, run }: Pick<Trace, 'source' | 'run'>): 
  * Calls `makeTexts` with different server names, for a run that isn't the one on stage, as in a figure or a handout.
  */
 export function withServerNames<T>(names: readonly string[] | undefined, makeTexts: () => T): T {
-  const onStage = own;
-  own = names ?? (isOfRecording ? onStage : null);
+  const onStage = customNames;
+  customNames = names ?? (isOfRecording ? onStage : null);
   try {
     return makeTexts();
   } finally {
-    own = onStage;
+    customNames = onStage;
   }
 }
 
 /** A server's display name. IDs start at 1. */
-export const serverName = (id: number): string => own?.[id - 1] ?? `S${id}`;
+export const serverName = (id: number): string => customNames?.[id - 1] ?? `S${id}`;
 
 /** The custom server names, or null if the defaults are in use. */
-export const serverNames = (): readonly string[] | null => own;
+export const serverNames = (): readonly string[] | null => customNames;
 
 export function onServerNamesChange(listener: () => void): () => void {
   listeners.add(listener);

@@ -26,19 +26,19 @@ export interface CounterexampleShrinkProgress {
 /**
  * The shortest run that can be derived from any of the findings, of which there must be at least one.
  *
- * @param judgeOwn checks runs in which servers' decisions differ from their protocol's
+ * @param customJudge checks runs in which servers' decisions differ from their protocol's
  * @param usual creates the configuration that the page would give a new cluster
  */
 export function* shrinkCounterexamples(
   findings: readonly ViolatingRun[],
-  judgeOwn: typeof findFirstViolation | null = null,
+  customJudge: typeof findFirstViolation | null = null,
   usual: DefaultConfigFactory = usualFor(findings[0].run),
 ): Generator<CounterexampleShrinkProgress, CounterexampleShrinkProgress, void> {
   let tried = 0;
   let best: ViolatingRun | null = null;
   const [first] = findings;
   const judgeRun =
-    judgeOwn ??
+    customJudge ??
     violationFinderFor(
       yield* runNestedGeneratorTask(loadMonitoredProtocol(protocolIdOf(first.run as AnyRun)), { tried, best: first }),
     );

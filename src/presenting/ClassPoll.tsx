@@ -6,7 +6,7 @@ import { isTurnAt } from '../steps/turns';
 import { LoadBoundary } from '../store/loading/LoadBoundary';
 import { Button, Icon } from '../ui';
 import { classPollStateOf } from './class-poll-state';
-import { useLectureSession, useLectureState, useToldSlideStep } from './lecture-hooks';
+import { useLectureSession, useLectureState, useNarratedSlideStep } from './lecture-hooks';
 import { projectionOf } from './phone-mirroring';
 import { type ClassPollQuestion, pollBarLengths } from './poll';
 import { SlideLines } from './SlideWords';
@@ -26,7 +26,7 @@ interface ClassPollProps {
 /** The poll's texts. The audience sees them, so a lesson's own labels replace them. */
 function usePollWords(): ClassPollTexts {
   const words = useTexts(CLASS_POLL_TEXTS);
-  const { labels = {}, isForeign = false } = useToldSlideStep().voice ?? {};
+  const { labels = {}, isForeign = false } = useNarratedSlideStep().voice ?? {};
   const { ask = words.ask, hands = words.hands, results: show = words.show } = labels;
   const signs = {
     again: `↻ ${ask}`,

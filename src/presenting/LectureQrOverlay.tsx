@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
 import { LECTURE_TEXTS, useTexts } from '../i18n';
-import { useLectureState, useToldSlideStep } from './lecture-hooks';
+import { useLectureState, useNarratedSlideStep } from './lecture-hooks';
 import { CurrentStateQrCode } from './qr/CurrentStateQrCode';
 import { QrCode } from './qr/QrCode';
 import { readerAddressOf } from './qr/step-address';
@@ -13,7 +13,7 @@ import { displayUrl, useLecturerState } from './sync/lecturer-client';
 export function LectureQrOverlay() {
   const words = useTexts(LECTURE_TEXTS);
   const room = useLecturerState()?.address;
-  const step = useToldSlideStep();
+  const step = useNarratedSlideStep();
   const isForeign = step.voice?.isForeign;
   const { improvised, side } = useLectureState();
   const ofStep = useCallback((most: number) => readerAddressOf(step, most), [step]);

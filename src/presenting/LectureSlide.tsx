@@ -20,8 +20,8 @@ import {
   useIsQuestionOpenOnSlide,
   useLectureSession,
   useLectureState,
+  useNarratedSlideStep,
   useStepOfShownCaption,
-  useToldSlideStep,
 } from './lecture-hooks';
 import { type PenStroke, SLIDE_UNITS, slidePointUnderPointer } from './overlay-state';
 import type { SlideStep } from './plan/lecture-plan';
@@ -77,7 +77,7 @@ export function LectureSlide({ quiet = false }: { readonly quiet?: boolean }) {
 function StepButtons() {
   const { controls } = useLectureSession();
   const { actions } = useTexts(LECTURE_TEXTS);
-  const labels = useToldSlideStep().voice?.labels;
+  const labels = useNarratedSlideStep().voice?.labels;
   return (
     <div className="slide__steps">
       <Button icon={<Icon name="previous" />} onClick={controls.back}>
@@ -152,7 +152,7 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
  * shows a generated explanation instead.
  */
 function Caption({ quiet }: { readonly quiet: boolean }) {
-  const { explains, voice, task } = useToldSlideStep();
+  const { explains, voice, task } = useNarratedSlideStep();
   const { improvised } = useLectureState();
   const { step, isPast } = useStepOfShownCaption();
   const isWhy = explains || improvised;
@@ -217,7 +217,7 @@ function SlideStage() {
   const box = useRef<HTMLDivElement>(null);
   const { show, side, improvised } = useLectureState();
   const { player } = useLectureSession();
-  const step = useToldSlideStep();
+  const step = useNarratedSlideStep();
   const { showsFaults, voice } = step;
   const { isPast } = useStepOfShownCaption();
   const isAsking = useIsQuestionOpenOnSlide();

@@ -7,7 +7,7 @@ import {
   useLecturePermissions,
   useLectureSession,
   useLectureState,
-  useToldSlideStep,
+  useNarratedSlideStep,
 } from './lecture-hooks';
 import { countLectureSteps } from './plan/lecture-plan';
 import { useWhatIf } from './what-if/useWhatIf';
@@ -22,7 +22,7 @@ export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
   const names: Readonly<Record<string, string>> = useTexts().app.header.protocols;
   const name = names[protocol];
   const isNamed = protocol === DEFAULT_PROTOCOL || name === undefined || plan.title.includes(name);
-  const { voice } = useToldSlideStep();
+  const { voice } = useNarratedSlideStep();
   const hint = useWhatIfHint();
   const isMidway = improvised && hint !== words.whatIf.next.lecture;
   const isForeign = voice?.isForeign;
@@ -50,7 +50,7 @@ export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
 function useWhatIfHint(): string | undefined {
   const { returned } = useTexts(LECTURE_TEXTS).whatIf;
   const whatIf = useWhatIf();
-  const { id } = useToldSlideStep();
+  const { id } = useNarratedSlideStep();
   const [changedAt, setChangedAt] = useState<string | null>(null);
   const current = whatIf || changedAt === id ? id : null;
   if (current !== changedAt) setChangedAt(current);

@@ -5,7 +5,7 @@ import type { LectureSession } from './lecture-session';
 import type { LectureOverlayState } from './overlay-state';
 import { type ProjectedRunState, projectionOf, writeLook } from './phone-mirroring';
 import type { ClassPollQuestion } from './poll';
-import { type ActivePollQuestion, LOOK_MAX, OWN_POLL_LIMITS, type OwnPollWording } from './sync/class-messages';
+import { type ActivePollQuestion, CUSTOM_POLL_LIMITS, type CustomPollWording, LOOK_MAX } from './sync/class-messages';
 import { type LecturerState, sendPhoneDisplayState, useLecturerState } from './sync/lecturer-client';
 
 /**
@@ -47,11 +47,11 @@ export function classPollStateOf(
 function wordingOf(
   { text, parts: [{ choices, answer }] }: ClassPollQuestion,
   isShown: boolean,
-): OwnPollWording | undefined {
+): CustomPollWording | undefined {
   if (text === undefined) return undefined;
   return {
-    text: text.slice(0, OWN_POLL_LIMITS.text),
-    choices: choices.map((choice) => choice.slice(0, OWN_POLL_LIMITS.choice)),
+    text: text.slice(0, CUSTOM_POLL_LIMITS.text),
+    choices: choices.map((choice) => choice.slice(0, CUSTOM_POLL_LIMITS.choice)),
     isMultiple: answer.length > 1,
     ...(isShown && { answer }),
   };

@@ -1,7 +1,7 @@
 /** Edits of a saved lecture. */
 import { LECTURE_LIMITS, type Lecture, type LectureStep } from '../engine/share/lecture-file';
 
-export interface StepWords {
+export interface LectureStepEdit {
   /** Only for text steps. */
   readonly title?: string;
   /** The source of a scenario step. */
@@ -12,7 +12,7 @@ export interface StepWords {
 }
 
 /** Edits a step's text and duration. Empty values are omitted, so that equal lectures have equal links. */
-export function withEditedLectureStep(lecture: Lecture, place: number, words: StepWords): Lecture {
+export function withEditedLectureStep(lecture: Lecture, place: number, words: LectureStepEdit): Lecture {
   const { minutes, caption, notes, ...step } = { ...lecture.steps[place], ...words };
   const next = {
     ...step,

@@ -57,7 +57,7 @@ export function useStepOfShownCaption(): Pick<CurrentStep, 'step' | 'isPast'> {
 }
 
 /** The step that the slide is about, even if playback has not reached it yet. */
-export function useToldSlideStep(): SlideStep {
+export function useNarratedSlideStep(): SlideStep {
   const { plan } = useLectureSession();
   const { place } = useLectureState();
   return useAnnouncedStep() ?? plan.steps[place.index];

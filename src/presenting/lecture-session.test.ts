@@ -37,9 +37,9 @@ afterEach(() => {
 });
 
 /** Opens a lecture window at a URL, with the history state that the browser restored. */
-function begin(plan: LecturePlan, address: string, { kept = null as unknown, reduced = false } = {}) {
+function begin(plan: LecturePlan, address: string, { savedState = null as unknown, reduced = false } = {}) {
   const { store, page } = createFakeEnvironment({ hash: '#seed=0&t=0.001', reduced });
-  const around = { state: kept, address, windows: [] as string[] };
+  const around = { state: savedState, address, windows: [] as string[] };
   const found = parseLectureAddress(address);
   if (found === null) throw new Error('no lecture');
   const session = new LectureSession(
@@ -50,7 +50,7 @@ function begin(plan: LecturePlan, address: string, { kept = null as unknown, red
       hidden: () => page.hidden,
       clock: () => 1_700_000_000_000 + page.now,
       token: () => 'abc',
-      kept,
+      savedState,
       replaceState: (state, next) => {
         around.state = structuredClone(state);
         around.address = next;
@@ -63,7 +63,7 @@ function begin(plan: LecturePlan, address: string, { kept = null as unknown, red
   open.push(session);
   const digest = () => hashStoreState(store);
   /** Simulates a reload, which only the URL and the history state survive. */
-  const reload = () => begin(plan, around.address, { kept: around.state });
+  const reload = () => begin(plan, around.address, { savedState: around.state });
   return { store, page, session, digest, around, reload, index: () => session.state().place.index };
 }
 
@@ -305,8 +305,8 @@ describe('a reload during the lecture', () => {
   });
 
   test('ignores invalid history state', () => {
-    const kept = { lecture: { show: { black: 'yes', focus: 77, qr: false }, timer: { since: -1 } } };
-    const lecture = begin(own, `${ownAddress}&cue=77&t=900000`, { kept });
+    const savedState = { lecture: { show: { black: 'yes', focus: 77, qr: false }, timer: { since: -1 } } };
+    const lecture = begin(own, `${ownAddress}&cue=77&t=900000`, { savedState });
     expect(lecture.session.state()).toMatchObject({ show: { black: false, focus: null }, timer: { since: null } });
     expect(lecture.store.time()).toBe(700_000);
   });

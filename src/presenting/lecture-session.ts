@@ -65,7 +65,7 @@ export interface LectureEnvironment {
   readonly token: () => string;
   readonly replaceState: (state: unknown, address: string) => void;
   /** The history state from before a reload. */
-  readonly kept: unknown;
+  readonly savedState: unknown;
   readonly openWindow: (address: string, name: string) => void;
   /** Whether this window decides when playback has reached a step. Used when it syncs with non-lecture windows. */
   readonly drivesPlayback?: () => boolean;
@@ -138,7 +138,7 @@ export class LectureSession {
     });
     if (first.now !== null) store.openRun(first.now, 0);
     if (first.time !== null) seekSynchronously(store, first.time);
-    const saved = readSaved(environment.kept);
+    const saved = readSaved(environment.savedState);
     this.current = { ...saved, ...this.position(), ink: [], laser: null, tool: null, others: 'none' };
     this.endings = [
       store.subscribeTime(() => this.put(this.position())),
@@ -488,8 +488,8 @@ function othersOf(sync: WindowSync, digest: string): LectureState['others'] {
   return peers.every((peer) => peer.digest === digest) ? 'same' : 'apart';
 }
 
-function readSaved(kept: unknown): { readonly show: LectureOverlayState; readonly timer: LectureTimer } {
-  const lecture = isRecord(kept) ? kept.lecture : null;
+function readSaved(savedState: unknown): { readonly show: LectureOverlayState; readonly timer: LectureTimer } {
+  const lecture = isRecord(savedState) ? savedState.lecture : null;
   const show = isRecord(lecture) ? parseLectureOverlays(lecture.show) : undefined;
   const timer = isRecord(lecture) ? (LECTURE_SYNC_PARSERS.timer(lecture.timer) as LectureTimer | undefined) : undefined;
   return { show: show ?? NO_LECTURE_OVERLAYS, timer: timer ?? { since: null } };

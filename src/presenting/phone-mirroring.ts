@@ -7,7 +7,7 @@ import type { Step } from '../steps/step';
 import { viewOfStep } from '../steps/step-stage';
 import { type AppStore, importLinkCodec, useAppStore } from '../store';
 import { loadedLinkCodec, preloadForAddress } from '../store/loading/preload-for-address';
-import { useLectureSession, useLectureState, useToldSlideStep } from './lecture-hooks';
+import { useLectureSession, useLectureState, useNarratedSlideStep } from './lecture-hooks';
 import { LOOK_MAX, type PhoneDisplayState } from './sync/class-messages';
 import { sendPhoneDisplayState, useLecturerState } from './sync/lecturer-client';
 
@@ -97,7 +97,7 @@ export function mirrorToPhones(
 export function usePhoneMirroring(leads: boolean): void {
   const { steps } = useLectureSession().plan;
   const { improvised } = useLectureState();
-  const slide = useToldSlideStep();
+  const slide = useNarratedSlideStep();
   const { poll, picture, heading } = slide;
   const store = useAppStore();
   const desk = useLecturerState();

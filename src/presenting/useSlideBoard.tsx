@@ -11,7 +11,7 @@ import { BOARD_TEXTS, useTexts } from '../i18n';
 import type { StageView } from '../picture/stage/stage-view';
 import { useAppState, useAppStore } from '../store';
 import { useMoveCaption, withMoveCaption } from './board-move-caption';
-import { useToldSlideStep } from './lecture-hooks';
+import { useNarratedSlideStep } from './lecture-hooks';
 
 /** The board position at the play head, or null during playback. */
 function usePausedPosition(): Position | null {
@@ -28,7 +28,7 @@ export function useSlideBoard(isAllowed: boolean) {
   const store = useAppStore();
   const { language } = useTexts();
   const texts = useTexts(BOARD_TEXTS);
-  const step = useToldSlideStep();
+  const step = useNarratedSlideStep();
   const run = useAppState(({ session }) => session.run) as Position['run'];
   const position = usePausedPosition();
   const hasMoved = useMoveCaption() !== null;

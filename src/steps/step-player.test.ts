@@ -6,7 +6,7 @@ import type { AppStore } from '../store';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { storePlayback } from '../store/playback/store-playback';
 import { createStandalonePlayback } from './standalone-playback';
-import { toldStepIndex } from './step';
+import { narratedStepIndex } from './step';
 import { planAnimation, sampleAnimation } from './step-animation';
 import { createStepPlayer, pressNext, type StepPlayer, type StepPlayerOptions } from './step-player';
 
@@ -89,7 +89,7 @@ describe('back', () => {
   it('rewinds in under a second, under the sentence that it goes to', () => {
     player.goTo(3);
     player.back();
-    expect(toldStepIndex(player.position())).toBe(2);
+    expect(narratedStepIndex(player.position())).toBe(2);
     const times = Array.from({ length: 58 }, () => {
       pass(1);
       return store.time();

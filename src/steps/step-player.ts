@@ -2,13 +2,13 @@
 import { MILLISECOND } from '../engine/sim';
 import { clamp } from '../engine/utils';
 import {
+  narratedStepIndex,
   type Step,
   type StepPlayback,
   type StepPosition,
   type StepProgress,
   stepIndexAt,
   type TurnState,
-  toldStepIndex,
 } from './step';
 import { elapsedAt, planAnimation, planCut, planRewind, type StepAnimation, sampleAnimation } from './step-animation';
 import { isSameTurn } from './step-position';
@@ -256,10 +256,11 @@ export function createStepPlayer<S extends Step>(
       const before = steps;
       written = next;
       steps = stepsInTurn(written, turn);
-      const told = toldStepIndex(position);
+      const narratedIndex = narratedStepIndex(position);
       // A lesson in another language stores other words, so its run differs.
-      const changesRun = playback.isOnStage(before[told].run) && steps[told]?.run !== before[told].run;
-      if (changesRun || animation !== null) arrive(within(told));
+      const changesRun =
+        playback.isOnStage(before[narratedIndex].run) && steps[narratedIndex]?.run !== before[narratedIndex].run;
+      if (changesRun || animation !== null) arrive(within(narratedIndex));
       else set(limited(position), false);
     },
     position: () => position,
@@ -292,7 +293,7 @@ export function createStepPlayer<S extends Step>(
     },
     again: () => {
       leaveDetour();
-      const index = toldStepIndex(position);
+      const index = narratedStepIndex(position);
       arrive(Math.max(0, index - 1));
       if (index > 0) go(index, planAnimation);
     },

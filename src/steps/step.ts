@@ -171,7 +171,7 @@ export interface StepPosition {
 }
 
 /** The step whose sentence is shown: during an animation, the one that it leads to. */
-export const toldStepIndex = ({ index, goal }: StepPosition): number => goal ?? index;
+export const narratedStepIndex = ({ index, goal }: StepPosition): number => goal ?? index;
 
 /** The progress of an animation between two steps, apart from the simulated time. */
 export interface StepMotion<S extends Step = Step> {

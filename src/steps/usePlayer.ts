@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState, useSyncExternalStore } from 'react';
 import { subscribeToNothing } from '../ui/useStoreSelector';
-import { type Step, toldStepIndex } from './step';
+import { narratedStepIndex, type Step } from './step';
 import type { StepPlayer } from './step-player';
 
 /**
@@ -21,7 +21,7 @@ export function usePlayer<Player extends { dispose(): void }>(start: () => Playe
 }
 
 /** The step whose sentence is shown, or undefined if there's no player. */
-export function useToldStep<S extends Step>(player: StepPlayer<S> | null | undefined): S | undefined {
-  const read = () => player?.steps[toldStepIndex(player.position())];
+export function useNarratedStep<S extends Step>(player: StepPlayer<S> | null | undefined): S | undefined {
+  const read = () => player?.steps[narratedStepIndex(player.position())];
   return useSyncExternalStore(player?.subscribe ?? subscribeToNothing, read, read);
 }

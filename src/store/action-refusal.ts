@@ -41,12 +41,12 @@ export function actionRefusalReason(
   if (!protocolSupportsAction(kit, action.type)) return 'noChange';
   if (action.type === 'clientRequest' && !kit.operations.includes(action.operation.type)) return 'onlyWrites';
   const isFaulty = () => links !== null && !links.validateAction(action, cluster.hosts.length).ok;
-  const reason = isOfWorld(action) ? reasonAgainst(cluster, action) : refuseOwn(kit, cluster, action);
+  const reason = isOfWorld(action) ? reasonAgainst(cluster, action) : refuseProtocolAction(kit, cluster, action);
   return reason ?? (isFaulty() ? 'outOfRange' : null);
 }
 
 /** Checks a protocol-specific action. Only the protocol knows whether those make sense. */
-function refuseOwn(
+function refuseProtocolAction(
   kit: KitActionRules,
   cluster: AnyCluster,
   action: AnyProtocolTypes['action'],

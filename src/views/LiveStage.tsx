@@ -6,7 +6,7 @@ import type { Arrangement, StageAnimation, StageView } from '../picture/stage/st
 import type { Step } from '../steps/step';
 import type { StepPlayer } from '../steps/step-player';
 import { pictureOfRun, stageAnimationOf, viewOfStep } from '../steps/step-stage';
-import { useToldStep } from '../steps/usePlayer';
+import { useNarratedStep } from '../steps/usePlayer';
 import { useAppState, useAppStore, useLatestViolation } from '../store';
 import { useReducedMotion } from './layout/document-hooks';
 import { useShareView } from './screen-reader/shown-view';
@@ -40,15 +40,16 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
   const reducedMotion = useReducedMotion();
   const broken = useLatestViolation();
   const { trace, time, motion: planned, detail } = useStagePlayhead(player);
-  const told = useToldStep(player);
+  const narratedStep = useNarratedStep(player);
   // A synchronized window receives the step and the run in separate messages, so they can briefly describe different
   // clusters. The step's marks are only drawn on the cluster that they belong to.
-  const isOwnCluster = told !== undefined && isSameCluster((planned?.to ?? told).run, store.getState().session.run);
+  const isOwnCluster =
+    narratedStep !== undefined && isSameCluster((planned?.to ?? narratedStep).run, store.getState().session.run);
   const motion = isOwnCluster ? planned : null;
   const [restedAt, setRestedAt] = useState(time);
   if ((paused || time < restedAt) && time !== restedAt) setRestedAt(time);
 
-  const step = motion?.to ?? told;
+  const step = motion?.to ?? narratedStep;
   const changesAt = (one: S | undefined) => (typeof changes === 'function' ? one && changes(one) : changes);
   const own: StageView = player && step ? viewOfStep(step, player.steps) : pictureOfRun(trace.run);
   // Once the reader has moved on from a step, its sentence no longer says what to look at.

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { challengeInstanceOf, findChallenge } from '../../content/challenges';
 import { createFakeEnvironment } from '../../store/fake-environment';
-import { withOwnValues } from '../exercise/own-values';
+import { withDistinctValues } from '../exercise/own-values';
 import { createChallengePlayer } from './challenge-player';
 
 async function begin(id: string, variant = 1, reduced = false) {
@@ -61,7 +61,7 @@ test('it plays how a choice can happen in a separate run', async () => {
   player.watch(made);
   pass(7500);
   expect(now()).toEqual(['revealed', made?.until]);
-  expect(store.getState().session.run).toBe(made && withOwnValues(made.run));
+  expect(store.getState().session.run).toBe(made && withDistinctValues(made.run));
 });
 
 test('it asks again, while it plays and after the outcome, and stops when disposed', async () => {

@@ -10,7 +10,7 @@ import { recentHistory } from '../../picture/stage/scene/recent-history';
 import type { StagePart } from '../../picture/stage/stage-view';
 import { SILENCE, type Step, type StepPicture } from '../../steps/step';
 import { pictureOfRun, traceOfStep } from '../../steps/step-stage';
-import { withOwnValues } from '../exercise/own-values';
+import { withDistinctValues } from '../exercise/own-values';
 
 export interface PosedChallenge extends Omit<Challenge, 'draw'> {
   readonly situation: ChallengeInstance;
@@ -67,7 +67,7 @@ function pictureOf({ id, logs, client, situation }: PosedChallenge): StepPicture
   };
 }
 
-const drawnRun = (run: AnyRun, { without }: StepPicture) => (without?.includes('keys') ? withOwnValues(run) : run);
+const drawnRun = (run: AnyRun, { without }: StepPicture) => (without?.includes('keys') ? withDistinctValues(run) : run);
 
 const leavingOut = (picture: StepPicture, ...parts: StagePart[]): StepPicture => ({
   ...picture,

@@ -7,7 +7,7 @@ import {
   STAGED_CHAPTER_IDS,
   stillsOfChapter,
 } from '../../testing/pictures/chapter-films';
-import { findCoveredMarks, findHiddenWords } from '../../testing/pictures/find-covered-marks';
+import { findCoveredMarks, findHiddenLabels } from '../../testing/pictures/find-covered-marks';
 import { findFalseCounts } from '../../testing/pictures/find-false-counts';
 import { findMiscounts } from '../../testing/pictures/find-miscounts';
 
@@ -24,7 +24,7 @@ describe.each(STAGED_CHAPTER_IDS)('%s', (id) => {
         stills.flatMap((still) =>
           [
             ...findCoveredMarks(still),
-            ...findHiddenWords(still.marks),
+            ...findHiddenLabels(still.marks),
             ...findFalseCounts(still.marks),
             ...findMiscounts(still.sentence, language, still.marks),
           ].map((fault) => `${still.id} at ${size.width}: ${fault}`),

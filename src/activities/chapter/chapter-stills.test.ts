@@ -1,7 +1,7 @@
 import { groups } from 'd3';
 import { expect, test } from 'vitest';
 import { PHONE_STAGE, stillOfChapter, stillsOfChapter, wordsOf } from '../../testing/pictures/chapter-films';
-import { findHiddenWords } from '../../testing/pictures/find-covered-marks';
+import { findHiddenLabels } from '../../testing/pictures/find-covered-marks';
 import { findMiscounts } from '../../testing/pictures/find-miscounts';
 import { en, verdictOf } from '../../testing/wording';
 
@@ -85,7 +85,7 @@ test.each([
   ['members', 'jump-entry'],
 ])('on a phone, %s/%s hides no word', async (chapter, stepId) => {
   const { marks } = await stillOfChapter(chapter, stepId, {}, PHONE_STAGE);
-  expect(findHiddenWords(marks)).toEqual([]);
+  expect(findHiddenLabels(marks)).toEqual([]);
 });
 
 test('the check of hidden words notices a message on a server, and a caption that is cut short', async () => {
@@ -94,7 +94,7 @@ test('the check of hidden words notices a message on a server, and a caption tha
   const spoilt = marks.map((mark) =>
     mark.type === 'pill' ? { ...mark, x, y } : mark.key === 'state 1' ? { ...mark, text: 'asks…' } : mark,
   );
-  expect(findHiddenWords(spoilt)).toEqual(['a message hides server 2', '"asks…" is cut short']);
+  expect(findHiddenLabels(spoilt)).toEqual(['a message hides server 2', '"asks…" is cut short']);
 });
 
 test('a client stands on the side of the server that it asks', async () => {

@@ -60,10 +60,10 @@ export function createUserFunctionCluster(
 ): UserFunctionCluster {
   let written: UserFunctionSource | null = null;
   /** The run that the worker recorded last, and the time up to which it's recorded. */
-  let told: { readonly run: unknown; readonly until: Microseconds } = { run: null, until: 0 };
+  let recorded: { readonly run: unknown; readonly until: Microseconds } = { run: null, until: 0 };
   let turn = 0;
 
-  const tell = async (run: Run, from: Microseconds, show: (run: Run) => void): Promise<StartResult> => {
+  const record = async (run: Run, from: Microseconds, show: (run: Run) => void): Promise<StartResult> => {
     const mine = ++turn;
     const until = from + LOOKAHEAD;
     const input = { ...(written as UserFunctionSource), run: withoutAnswers(run), until };
@@ -73,7 +73,7 @@ export function createUserFunctionCluster(
       if (found.type === 'played') {
         const checked = validateRunFromWorker(found.run);
         if (checked === null) return null;
-        told = { run: checked, until };
+        recorded = { run: checked, until };
         onPrinted([...found.printed].filter(isValidConsoleOutput));
         show(checked);
         return { call: found.call !== null && isUserFunctionCallReport(found.call) ? found.call : null };
@@ -89,18 +89,18 @@ export function createUserFunctionCluster(
 
   const keepAhead = ({ session, playback }: AppState) => {
     if (written === null) return;
-    const isOther = session.run !== told.run;
-    if (!isOther && playback.time < told.until - NEAR) return;
+    const isOther = session.run !== recorded.run;
+    if (!isOther && playback.time < recorded.until - NEAR) return;
     // Until the worker answers, this run is not sent again.
-    told = { run: session.run, until: Number.POSITIVE_INFINITY };
-    void tell(session.run as Run, playback.time, store.amend);
+    recorded = { run: session.run, until: Number.POSITIVE_INFINITY };
+    void record(session.run as Run, playback.time, store.amend);
   };
 
   return {
     play: (next, run = userFunctionDemoRun(next.id), from = 0) => {
       written = next;
-      told = { run: store.getState().session.run, until: Number.POSITIVE_INFINITY };
-      return tell(run, from, (found) => {
+      recorded = { run: store.getState().session.run, until: Number.POSITIVE_INFINITY };
+      return record(run, from, (found) => {
         store.openRun(found, from);
         store.play();
       });
@@ -112,7 +112,7 @@ export function createUserFunctionCluster(
       store.showPanel(null);
       store.openRun(userFunctionDemoRun(next.id), 0);
       // Marks the start as recorded, so that the function first runs when the reader plays or acts.
-      told = { run: store.getState().session.run, until: NEAR + 1 };
+      recorded = { run: store.getState().session.run, until: NEAR + 1 };
       written = next;
     },
     start: () => {

@@ -19,9 +19,9 @@ const SCENARIO_LANGUAGE = StreamLanguage.define({
       : stream.match(/^\s*(?:\/\/|(?:note|marking) |备注|评分)/)
         ? 'comment'
         : null;
-    const isSaid = type === null && stream.match(/^\s*(?:[>?＞？]|(?:predict|next|label) |预测|下一步|标签|[-*] ?\[)/);
+    const isProse = type === null && stream.match(/^\s*(?:[>?＞？]|(?:predict|next|label) |预测|下一步|标签|[-*] ?\[)/);
     stream.skipToEnd();
-    return isSaid ? 'quote' : type;
+    return isProse ? 'quote' : type;
   },
 });
 

@@ -126,17 +126,17 @@ export function ExerciseMenu({ items }: Pick<ExerciseView, 'items'>) {
 interface OpenQuestionProps {
   readonly label: string;
   /** Whether the caption above already asks the question, so that it isn't repeated here. */
-  readonly isSaid?: boolean;
+  readonly isInCaption?: boolean;
   /** A button that confirms several answers. */
   readonly confirm?: ReactNode;
   readonly children?: ReactNode;
 }
 
 /** A question and its answer buttons, styled like the questions in a tour. */
-export function OpenQuestion({ label, isSaid = false, confirm, children }: OpenQuestionProps) {
+export function OpenQuestion({ label, isInCaption = false, confirm, children }: OpenQuestionProps) {
   return (
     <fieldset tabIndex={-1} className="step-question is-open" aria-label={label}>
-      {isSaid ? null : <p>{label}</p>}
+      {isInCaption ? null : <p>{label}</p>}
       <div className="step-question__options">{children}</div>
       {confirm}
     </fieldset>

@@ -5,7 +5,7 @@ import type { AnyRun, RecordedAction, Run } from '../../engine/sim';
 const known = new WeakMap<AnyRun, AnyRun>();
 
 /** Returns the same run, but with a distinct value for every initial entry and every repeated write. */
-export function withOwnValues(run: AnyRun): AnyRun {
+export function withDistinctValues(run: AnyRun): AnyRun {
   const changed = known.get(run) ?? renumbered(run as Run);
   known.set(run, changed);
   return changed;

@@ -7,7 +7,7 @@ import { recentHistory } from '../../picture/stage/scene/recent-history';
 import type { StagePart } from '../../picture/stage/stage-view';
 import { SILENCE, type Step, type StepPicture } from '../../steps/step';
 import { traceOfStep } from '../../steps/step-stage';
-import { withOwnValues } from '../exercise/own-values';
+import { withDistinctValues } from '../exercise/own-values';
 
 const you = USER_PLAYED_SERVER_ID;
 
@@ -38,7 +38,7 @@ export function clusterStep(
   const focus = isOfLogs ? { servers: [...violation.servers, you] } : null;
   return {
     id: 'cluster',
-    run: withOwnValues(run),
+    run: withDistinctValues(run),
     time,
     sentence: SILENCE,
     picture: { ...picture, focus, isHarm: violation !== null },
@@ -49,7 +49,7 @@ export function clusterStep(
 export function decisionStep(level: BeAServerLevel, run: Run, due: PendingLevelDecision): Step {
   const isRequest = due.decision === 'grantVote' || due.decision === 'acceptEntries' || due.decision === 'keepEntries';
   const servers = isRequest ? [due.message.from, you] : undefined;
-  const step = { id: 'decision', run: withOwnValues(run), time: due.at - 1, sentence: SILENCE };
+  const step = { id: 'decision', run: withDistinctValues(run), time: due.at - 1, sentence: SILENCE };
   const { journeys } = recentHistory(traceOfStep(step), step.time);
   const arrivals = journeys.flatMap(({ flight, end }) => (end || flight.packet.to !== you ? [] : flight.arrivesAt));
   return {

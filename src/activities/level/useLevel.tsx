@@ -65,7 +65,7 @@ export function useLevel(level: BeAServerLevel, player: LevelPlayer, end: Exerci
         </>
       ),
       answers: (
-        <OpenQuestion key={due.at} label={asked.question} isSaid>
+        <OpenQuestion key={due.at} label={asked.question} isInCaption>
           {due.choices.map((choice) => (
             <Button key={String(choice)} onClick={() => player.decide(choice)}>
               {decisionAnswerText(due, choice, words)}

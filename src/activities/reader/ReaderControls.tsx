@@ -5,7 +5,7 @@ import { TOUR_TEXTS, useTexts } from '../../i18n';
 import { readingTimeOf } from '../../steps/pacing';
 import { StepProgress } from '../../steps/StepProgress';
 import { StepQuestion } from '../../steps/StepQuestion';
-import { toldStepIndex } from '../../steps/step';
+import { narratedStepIndex } from '../../steps/step';
 import { pressNext, type StepPlayer } from '../../steps/step-player';
 import { onlyOptionLeft, sequelOf } from '../../steps/turns';
 import { Button, Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
@@ -25,14 +25,14 @@ interface ReaderControlsProps {
 export const focusNext = (): void =>
   document.querySelector<HTMLElement>('.controls__next')?.focus({ preventScroll: true });
 
-export const useToldIndex = (player: StepPlayer): number =>
-  toldStepIndex(useSyncExternalStore(player.subscribe, player.position));
+export const useNarratedIndex = (player: StepPlayer): number =>
+  narratedStepIndex(useSyncExternalStore(player.subscribe, player.position));
 
 export function ReaderControls({ player, autoplay, end, isEnd = false, children }: ReaderControlsProps) {
   const { story } = useTexts().pages;
   const texts = useTexts(TOUR_TEXTS);
   const position = useSyncExternalStore(player.subscribe, player.position);
-  const index = toldStepIndex(position);
+  const index = narratedStepIndex(position);
   const { next, voice } = player.steps[index];
   const labels = { next: story.next, back: story.back, ...voice?.labels };
   const sequel = sequelOf(player.steps, position);
@@ -83,7 +83,7 @@ export function ReaderControls({ player, autoplay, end, isEnd = false, children 
 
 export function TakeOverButton({ player, onClick }: { readonly player: StepPlayer; readonly onClick: () => void }) {
   const { story } = useTexts().pages;
-  const { voice } = player.steps[useToldIndex(player)];
+  const { voice } = player.steps[useNarratedIndex(player)];
   return (
     <Button variant="plain" className="controls__hand" title={story.takeOverHint} onClick={onClick}>
       <Icon name="hand" size={18} />
@@ -103,7 +103,7 @@ interface ReaderMenuProps {
 export function ReaderMenu({ player, autoplay, items }: ReaderMenuProps) {
   const { story } = useTexts().pages;
   const texts = useTexts(TOUR_TEXTS);
-  const index = useToldIndex(player);
+  const index = useNarratedIndex(player);
   const allItems = (): MenuItem[] => [
     {
       type: 'item',
@@ -125,7 +125,7 @@ export function ReaderMenu({ player, autoplay, items }: ReaderMenuProps) {
 
 /** Menu items for the parts of a story, with the current part checked. */
 export function partItems({ steps, position, goTo }: StepPlayer): Extract<MenuItem, { type: 'item' }>[] {
-  const current = steps.slice(0, toldStepIndex(position()) + 1).findLastIndex(({ part }) => part);
+  const current = steps.slice(0, narratedStepIndex(position()) + 1).findLastIndex(({ part }) => part);
   return steps.flatMap(({ id, part }, i) =>
     part ? { type: 'item', id, label: part, checked: i === current, onSelect: () => goTo(i) } : [],
   );

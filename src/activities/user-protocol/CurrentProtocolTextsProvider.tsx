@@ -1,10 +1,10 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import { useAppStore } from '../../store';
-import { type OwnTextsProps, ProtocolTextsProvider } from '../../store/texts/ProtocolTextsProvider';
+import { type ProtocolTextsProps, ProtocolTextsProvider } from '../../store/texts/ProtocolTextsProvider';
 import { LazyUserProtocolRunner } from './LazyUserProtocolRunner';
 
 /** Provides the texts for the current run's protocol. If the protocol is user-written, this also runs its code. */
-export function CurrentProtocolTextsProvider({ children, first }: OwnTextsProps) {
+export function CurrentProtocolTextsProvider({ children, first }: ProtocolTextsProps) {
   const store = useAppStore();
   // Pages open their run during render, when other components must not be updated.
   const subscribe = useCallback((listener: () => void) => store.subscribe(() => queueMicrotask(listener)), [store]);

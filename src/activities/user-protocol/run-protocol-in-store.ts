@@ -27,11 +27,11 @@ export function runUserProtocolInStore(
   /** Runs whose code has failed, so there is nothing more to record. */
   const ended = new Set<AnyRun>();
 
-  const tell = async (run: AnyRun, until: Microseconds): Promise<UserProtocolFault | null> => {
+  const record = async (run: AnyRun, until: Microseconds): Promise<UserProtocolFault | null> => {
     const since = recordedCallsOf(run).until;
     const source = decompressUserCode(run.config.code ?? '') ?? '';
-    const [told] = await thread.start('recordUserProtocol', [{ run, source, since, until }]).result;
-    const { error, ...known } = validateUserProtocolWorkerOutput(run, told);
+    const [output] = await thread.start('recordUserProtocol', [{ run, source, since, until }]).result;
+    const { error, ...known } = validateUserProtocolWorkerOutput(run, output);
     cacheRecordedCalls(known, since);
     return error;
   };
@@ -70,7 +70,7 @@ export function runUserProtocolInStore(
         if (fault !== null) onFault(fault);
       }
     };
-    tell(next, (store.goal() ?? store.time()) + LOOKAHEAD).then(
+    record(next, (store.goal() ?? store.time()) + LOOKAHEAD).then(
       go,
       (error: Error) => error.name !== 'Canceled' && go(userCodeWorkerFaultOf(error)),
     );

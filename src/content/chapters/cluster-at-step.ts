@@ -27,7 +27,7 @@ interface SiblingClusters {
 }
 
 /** A value that a server has stored. */
-interface KeptValue extends StoredStateView {
+interface StoredValue extends StoredStateView {
   readonly text: string;
 }
 
@@ -87,7 +87,7 @@ export class ClusterAtStep {
   }
 
   /** The client values that a server has stored. */
-  kept(id: ServerId): readonly KeptValue[] {
+  storedValues(id: ServerId): readonly StoredValue[] {
     const { log, base, commitIndex, stored } = this.view(id);
     return entriesBetween(log, base + 1, log.index).map((entry) => ({
       text: textOf(entry.command),
@@ -97,8 +97,8 @@ export class ClusterAtStep {
 
   /** The servers that have stored this value. */
   serversStoring(text: string, look?: StoredStateView['look']): ServerId[] {
-    const isIt = (kept: KeptValue) => kept.text === text && (look === undefined || kept.look === look);
-    return this.ids.filter((id) => this.kept(id).some(isIt));
+    const isIt = (value: StoredValue) => value.text === text && (look === undefined || value.look === look);
+    return this.ids.filter((id) => this.storedValues(id).some(isIt));
   }
 
   get ids(): ServerId[] {

@@ -33,7 +33,8 @@ export class FollowerCommitMistakeDetector implements MistakeDetector {
       if (sent > 0) this.leaderCommits?.set(packet.to, Math.max(sent, this.leaderCommits.get(packet.to) ?? 0));
     }
     if (server === null || before === null || after === null || action !== null) return;
-    if (this.notes.tellsHeard(server, after.currentTerm, 'entries', cluster)) this.grown(server, before, after, at);
+    if (this.notes.recordsMessagesTo(server, after.currentTerm, 'entries', cluster))
+      this.grown(server, before, after, at);
     const { commitIndex: index, currentTerm: term } = after;
     if (index <= before.commitIndex || after.role === 'leader') return;
     const leader = cluster.hosts.find(
@@ -51,10 +52,10 @@ export class FollowerCommitMistakeDetector implements MistakeDetector {
       const hasLed = [before, after].some(
         (state) => state.currentTerm === 0 || this.notes.mayHaveLed(server, state.currentTerm),
       );
-      const isTold = (['entries', 'leaderCommit'] as const).every((kind) =>
-        this.notes.tellsHeard(server, term, kind, cluster),
+      const isRecorded = (['entries', 'leaderCommit'] as const).every((kind) =>
+        this.notes.recordsMessagesTo(server, term, kind, cluster),
       );
-      if (isTold && !hasLed && index > told)
+      if (isRecorded && !hasLed && index > told)
         this.pendingMistakes.push({ type: 'committedUntold', server: name(server), index, told, at });
       return;
     }
@@ -75,13 +76,13 @@ export class FollowerCommitMistakeDetector implements MistakeDetector {
   private grown(server: ServerId, before: ServerSummary, after: ServerSummary, at: Microseconds): void {
     const { index, term: entryTerm } = after.log;
     const isOffered = index <= (this.offered.get(server) ?? 0);
-    const isOwn = this.notes.mayHaveLed(server, entryTerm) || !this.notes.stood.has(entryTerm);
+    const mayBeLegitimate = this.notes.mayHaveLed(server, entryTerm) || !this.notes.stood.has(entryTerm);
     if (
       this.leaderCommits === null ||
       index <= before.log.index ||
       after.snapshot !== before.snapshot ||
       isOffered ||
-      isOwn
+      mayBeLegitimate
     )
       return;
     this.notes.reportMistake(at, { type: 'appendedAlone', server: this.notes.name(server), index, entryTerm });

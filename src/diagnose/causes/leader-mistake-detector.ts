@@ -79,8 +79,8 @@ export class LeaderMistakeDetector implements MistakeDetector {
       this.commit(server, after, at, cluster);
     }
     // A leader may ignore a vote request, for example from a removed server (§6).
-    const isSaid = packet !== null && 'term' in packet && /^Append|VoteResponse$/.test(packet.type);
-    if (isSaid && packet.term > after.currentTerm && !this.newerTerms.has(server)) {
+    const mustHeedTerm = packet !== null && 'term' in packet && /^Append|VoteResponse$/.test(packet.type);
+    if (mustHeedTerm && packet.term > after.currentTerm && !this.newerTerms.has(server)) {
       this.newerTerms.set(server, { term: after.currentTerm, newer: packet.term, at });
     }
   }
@@ -163,7 +163,7 @@ export class LeaderMistakeDetector implements MistakeDetector {
     const confirmed = this.confirmed.get(`${server} ${term}`);
     // A leader that was elected before the recording began may have received acknowledgments that aren't recorded.
     const isKnown = notes.hasStood(server, term);
-    const isTold = (id: ServerId) =>
+    const areAcksRecorded = (id: ServerId) =>
       id === server ||
       (notes.coverage.sends(server, 'entries') &&
         notes.coverage.sends(id, 'confirmation') &&
@@ -172,7 +172,7 @@ export class LeaderMistakeDetector implements MistakeDetector {
       hosts
         .filter(({ id, server: one }) => {
           const index = id === server ? undefined : confirmed?.get(id);
-          if (!this.seen.has(id) || !isTold(id)) return true;
+          if (!this.seen.has(id) || !areAcksRecorded(id)) return true;
           if (index !== undefined && (isKnown || index >= wanted.index)) return index >= wanted.index;
           return holds(one.log, wanted);
         })

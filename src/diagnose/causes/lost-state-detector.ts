@@ -89,10 +89,14 @@ export class LostStateDetector implements MistakeDetector {
   }
 
   /** Whether the recording would contain the message that made a server delete entries, had there been one. */
-  private tellsReasons(server: ServerId, { role, currentTerm }: ServerSummary, cluster: SimulatedCluster): boolean {
+  private recordsDeletionCauses(
+    server: ServerId,
+    { role, currentTerm }: ServerSummary,
+    cluster: SimulatedCluster,
+  ): boolean {
     const { notes } = this;
     const isHeard = notes.coverage.receives(server, 'AppendEntries');
-    return role === 'leader' || (isHeard && notes.tellsHeard(server, currentTerm, 'entries', cluster));
+    return role === 'leader' || (isHeard && notes.recordsMessagesTo(server, currentTerm, 'entries', cluster));
   }
 
   private live(
@@ -129,15 +133,17 @@ export class LostStateDetector implements MistakeDetector {
     }
     if (after.log === before.log || events.some(({ type }) => type === 'restore')) return;
     const sender = flight?.packet ?? messages.find(({ type }) => type === 'AppendEntries');
-    const isTold = sender?.type === 'AppendEntries';
-    if (!this.tellsReasons(server, after, cluster)) return;
-    for (const last of [this.confirmed.get(server), isTold ? undefined : this.sent.get(server)]) {
+    const isFromLeader = sender?.type === 'AppendEntries';
+    if (!this.recordsDeletionCauses(server, after, cluster)) return;
+    for (const last of [this.confirmed.get(server), isFromLeader ? undefined : this.sent.get(server)]) {
       const from = last === undefined ? null : lostFrom(before.log, after.log, last, messages);
       if (from === null || last === undefined) continue;
       const lost = { server: name, from, to: last.index };
       notes.reportMistake(
         at,
-        isTold ? { type: 'cutAcknowledged', leader: notes.name(sender.from), ...lost } : { type: 'cutOwn', ...lost },
+        isFromLeader
+          ? { type: 'cutAcknowledged', leader: notes.name(sender.from), ...lost }
+          : { type: 'cutOwn', ...lost },
       );
     }
   }
@@ -161,7 +167,7 @@ export class LostStateDetector implements MistakeDetector {
     else if (vote !== null && votedFor !== vote && state.votedFor === vote && state.currentTerm === now) {
       notes.reportMistake(at, { type: 'forgotVote', server: name, term: now, candidate: notes.name(vote) });
     }
-    if (!this.tellsReasons(server, state, cluster)) return;
+    if (!this.recordsDeletionCauses(server, state, cluster)) return;
     const sent = this.sent.get(server);
     const isSaved = sent !== undefined && saved !== null && entryAt(saved, sent.index)?.term === sent.term;
     for (const last of [this.confirmed.get(server), isSaved ? sent : undefined]) {

@@ -179,12 +179,12 @@ export class MistakeDetectorContext {
 
   /** Whether a server is known not to have been a candidate in a term, because the recording would show it. */
   hasNotStood(server: ServerId, term: Term): boolean {
-    const isTold = this.coverage.sends(server, 'RequestVote') || this.coverage.has(server, 'votedFor');
-    return isTold && !this.hasStood(server, term);
+    const wouldBeRecorded = this.coverage.sends(server, 'RequestVote') || this.coverage.has(server, 'votedFor');
+    return wouldBeRecorded && !this.hasStood(server, term);
   }
 
   /** Whether the recording has all messages of a kind that a leader may have sent to a server in a term. */
-  tellsHeard(
+  recordsMessagesTo(
     server: ServerId,
     term: Term,
     kind: Parameters<RecordingCoverage['sends']>[1],

@@ -120,8 +120,8 @@ export class WrongResponseDetector implements MistakeDetector {
         state.log.term < request.term &&
         applicableVoteRules(hosts[from - 1], state, request).includes('refuseStaleLog'),
     );
-    const isTold = after?.votedFor === to && after.currentTerm === request.term;
-    if (!isRefused || !isTold || !this.matchesCandidateLog(request, hosts[to - 1])) return;
+    const isVoteRecorded = after?.votedFor === to && after.currentTerm === request.term;
+    if (!isRefused || !isVoteRecorded || !this.matchesCandidateLog(request, hosts[to - 1])) return;
     const { lastLogIndex: index, lastLogTerm: entryTerm } = request;
     const { index: ownIndex, term: ownTerm } = after.log;
     notes.reportMistake(at, {

@@ -107,8 +107,8 @@ export class RecordingCoverage {
 
 /** Keys that match an operation to a log entry: its client and serial, if it has one, and its content. */
 function namesOf({ client, serial, operation }: Pick<Invocation, 'client' | 'serial' | 'operation'>): string[] {
-  const stepResult = JSON.stringify(operation);
-  return serial > 0 ? [`${client} ${serial}`, stepResult] : [stepResult];
+  const content = JSON.stringify(operation);
+  return serial > 0 ? [`${client} ${serial}`, content] : [content];
 }
 
 /** The index of the last entry that the message shows its sender to have, or 0 if it shows none. */

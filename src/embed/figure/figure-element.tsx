@@ -1,6 +1,6 @@
 /** The custom element `<raftarium-figure>`, which takes its scenario from its content or its `text` attribute. */
 import { createRoot, type Root } from 'react-dom/client';
-import { FigureBoundary, FigureView, type KeptPlayer } from '../../figure/FigureView';
+import { type CachedPlayer, FigureBoundary, FigureView } from '../../figure/FigureView';
 import { figureRootOf } from '../../figure/figure-styles';
 import type { SiteProps } from '../../figure/SandboxLink';
 import { figureTextsIn } from '../../i18n/figure-texts';
@@ -15,7 +15,7 @@ export function defineFigureElement({ base, likelyBase }: SiteProps): void {
 
       #root: Root | null = null;
       /** Preserves the figure's current step when the element is moved in the DOM. */
-      readonly #kept: KeptPlayer = {};
+      readonly #kept: CachedPlayer = {};
       /**
        * Renders again when the content changes, since it may be parsed after the element is created. Ignores changes by
        * a browser's translator, which adds `<font>` elements.

@@ -1,4 +1,4 @@
-import { toldStepIndex } from '../../steps/step';
+import { narratedStepIndex } from '../../steps/step';
 import { chapterAddress } from '../../store/route';
 import type { EmbedModel } from './embed-state-types';
 
@@ -15,7 +15,7 @@ export function lessonAddressOf({ state, isUntouched }: EmbedModel): string | nu
   const { challenge, story, what } = content;
   if (challenge !== null) return challenge.address;
   if (story === null || player === null || !isUntouched()) return null;
-  const { id, standsAt: stepId = id } = player.steps[toldStepIndex(player.position())];
+  const { id, standsAt: stepId = id } = player.steps[narratedStepIndex(player.position())];
   return chapterAddress(
     story.id === null ? { chapter: 'own', run: what.run ?? '', stepId } : { chapter: story.id, stepId },
   );

@@ -28,14 +28,14 @@ export interface AnswerReport {
   }[];
 }
 
-export interface AnswerWords {
+export interface AnswerTexts {
   readonly possibility: (possibility: Possibility) => string;
   readonly candidate: (candidate: Candidate) => string;
   readonly fate: (entry: EntryFate) => string;
   readonly story: (fact: StoryFact) => string;
 }
 
-export function reportOf({ possible, candidates, entries }: LogAnswers, words: AnswerWords): AnswerReport {
+export function reportOf({ possible, candidates, entries }: LogAnswers, words: AnswerTexts): AnswerReport {
   const links = new Map<string, string | undefined>();
   const linkOf = (story: ProofStory) => {
     const text = storyText(story, words.story);

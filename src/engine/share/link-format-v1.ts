@@ -277,7 +277,7 @@ function withFlags<A extends Action>(table: BitCodec<A | Flagged>): BitCodec<A> 
 }
 
 /** The actions on one of several Raft groups. They have their own table, so that `inGroup` can't be nested. */
-const ownActions = unionCodec<SingleGroupAction | Flagged>(
+const singleGroupActions = unionCodec<SingleGroupAction | Flagged>(
   {
     expireTimer: toServer,
     clientRequest: request,
@@ -334,7 +334,7 @@ const actions = unionCodec<Action | Flagged>(
     restartClient: toClient,
     inGroup: recordCodec({
       group: offsetCodec(2, smallNumberCodec(2)),
-      action: withFlags<SingleGroupAction>(ownActions),
+      action: withFlags<SingleGroupAction>(singleGroupActions),
     }),
     alignTimers: recordCodec({}),
     spreadTimers: recordCodec({}),

@@ -2,7 +2,7 @@
 import type { Command, Configuration, ServerId } from '../../engine/cluster-model';
 
 /** The wording for membership changes. */
-export interface ChangeWords {
+export interface MembershipChangeTexts {
   add(ids: readonly ServerId[]): string;
   remove(ids: readonly ServerId[]): string;
   members(ids: readonly ServerId[]): string;
@@ -12,7 +12,7 @@ export interface ChangeWords {
 }
 
 /** Symbols for places that have no room for words. */
-const SIGNS: ChangeWords = {
+const SIGNS: MembershipChangeTexts = {
   add: (ids) => `+S${ids.join(',')}`,
   remove: (ids) => `−S${ids.join(',')}`,
   members: (ids) => `S${ids.join(',')}`,

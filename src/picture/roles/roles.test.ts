@@ -5,7 +5,7 @@ import { createTrace } from '../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { planAnimation } from '../../steps/step-animation';
 import { filmOf, LAPTOP_STAGE, PHONE_STAGE, stepsOfChapter, wordsOf } from '../../testing/pictures/chapter-films';
-import { findCoveredMarks, findHiddenWords } from '../../testing/pictures/find-covered-marks';
+import { findCoveredMarks, findHiddenLabels } from '../../testing/pictures/find-covered-marks';
 import { findMotionFaults } from '../../testing/pictures/find-motion-faults';
 import { en, PARTITIONED } from '../../testing/wording';
 import type { Mark } from '../marks/mark-types';
@@ -59,7 +59,7 @@ test.each(cross(SIZES, ['en', 'zh-CN'] as const))('nine servers have room at %j 
   for (const lines of [[], ['elect S9'], [`crash ${ids.join(' ')}`], ids.map((id) => `${id} times out, until sent`)]) {
     const options = { size, texts: loadAllTextsSync(language).stage };
     const picture = stagePicture(momentOf('servers 9', ...lines), null, options);
-    expect([...findCoveredMarks(picture), ...findHiddenWords(picture.marks)], lines.join()).toEqual([]);
+    expect([...findCoveredMarks(picture), ...findHiddenLabels(picture.marks)], lines.join()).toEqual([]);
   }
 });
 

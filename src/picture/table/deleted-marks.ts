@@ -17,7 +17,7 @@ import type { LogsLayout } from '../stage/layout/stage-layout';
 import { SAME_EVENT } from '../stage/scene/labeled-changes';
 import type { Deletion } from '../stage/scene/stage-instant';
 import type { StageScene } from '../stage/scene/stage-scene';
-import { commitmentOf, entryMark, wordsOfEntry } from './entry-marks';
+import { commitmentOf, entryMark, labelOfEntry } from './entry-marks';
 
 /** The size of a deleted entry as a share of its cell, and its tilt in degrees. */
 const FALLEN = { width: 0.82, height: 0.6, degrees: 6 };
@@ -63,10 +63,10 @@ export function deletedMarks(scene: StageScene): Mark[] {
  */
 function isHarm(scene: StageScene, server: ServerView, entry: Entry, at: Microseconds): boolean {
   if (!scene.shows('commit') || !scene.kit.hasRoles || commitmentOf(scene, server, entry) !== 1) return false;
-  const wasTold = senderAt(scene, server.id, at) !== undefined;
+  const receivedMessage = senderAt(scene, server.id, at) !== undefined;
   return (
     isBeyondRepair(scene.frame.servers, server, entry) ||
-    (wasTold && entryAtIndex(server.log, entry.index)?.term !== entry.term)
+    (receivedMessage && entryAtIndex(server.log, entry.index)?.term !== entry.term)
   );
 }
 
@@ -94,7 +94,7 @@ function marksOf(
     };
     return {
       ...entryMark(scene, server, entry, `cell ${id} ${entry.index} ${entry.term} deleted`, box),
-      ...wordsOfEntry(scene, server, entry, to),
+      ...labelOfEntry(scene, server, entry, to),
       look: isFault(entry) ? 'lost' : 'deleted',
       layer: LAYER.messages,
       degrees: -FALLEN.degrees * Math.min(1, MAX_WIDTH_AT_FULL_TILT / to.width) * pushed,

@@ -87,7 +87,7 @@ export function commandIn(wordings: readonly string[], { width, height }: Size, 
 }
 
 /** The text for an entry drawn outside its row: its command, or its term if there's no command to show. */
-export function wordsOfEntry(scene: StageScene, holder: ServerView, entry: Entry, size: Size) {
+export function labelOfEntry(scene: StageScene, holder: ServerView, entry: Entry, size: Size) {
   const { sizes, logs } = scene.layout;
   const isBare = !logs?.hasCommands || scene.labelOf(entry) === '';
   return isBare

@@ -17,7 +17,7 @@ import type { LogsLayout, TableLayout } from '../stage/layout/stage-layout';
 import type { LogCellPosition } from '../stage/scene/decision-to-show';
 import type { StageScene } from '../stage/scene/stage-scene';
 import { commitBarsOf } from './commit-bars';
-import { commandIn, entryMark, termIn, wordsOfEntry } from './entry-marks';
+import { commandIn, entryMark, labelOfEntry, termIn } from './entry-marks';
 import { isCountable, snapshotsOf } from './log-columns';
 import { pointerMarks } from './pointer-marks';
 import { slotMarks } from './slot-marks';
@@ -275,7 +275,7 @@ function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout):
     const mark = entryMark(scene, server, entry, `cell ${id} ${index} ${entry.term}`, cell);
     return {
       ...mark,
-      ...wordsOfEntry(scene, server, entry, cell),
+      ...labelOfEntry(scene, server, entry, cell),
       x: mix(cell.x, box.x, done),
       opacity: 1 - done ** 2,
     };

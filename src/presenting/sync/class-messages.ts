@@ -2,7 +2,7 @@
 import { isRecord } from '../../engine/utils';
 
 /** The text of an instructor's custom question, which has one part. */
-export interface OwnPollWording {
+export interface CustomPollWording {
   readonly text: string;
   readonly choices: readonly string[];
   readonly isMultiple: boolean;
@@ -11,7 +11,7 @@ export interface OwnPollWording {
 }
 
 /** In characters. Longer texts are truncated on phones and in the table of answers. */
-export const OWN_POLL_LIMITS = { text: 1000, choice: 200 } as const;
+export const CUSTOM_POLL_LIMITS = { text: 1000, choice: 200 } as const;
 
 /** A question to the class. */
 export interface ActivePollQuestion {
@@ -26,7 +26,7 @@ export interface ActivePollQuestion {
   readonly isShown: boolean;
   /** The server whose group of students is asked. By default, the whole class is. */
   readonly server?: number;
-  readonly wording?: OwnPollWording;
+  readonly wording?: CustomPollWording;
 }
 
 /** What the phones show. */
@@ -58,7 +58,7 @@ export interface PollCounts {
   /** The rounds of each question so far, by its `id`. */
   readonly votes: Readonly<Record<string, readonly PollRoundResult[]>>;
   /** The instructor's custom questions so far, by `id`. */
-  readonly wordings?: Readonly<Record<string, OwnPollWording>>;
+  readonly wordings?: Readonly<Record<string, CustomPollWording>>;
   /** Set if the current round has more answers than the number of phones can account for. */
   readonly surplus: { readonly answers: number; readonly phones: number } | null;
 }
@@ -114,13 +114,13 @@ export function parsePollQuestion(value: unknown): ActivePollQuestion | null {
   return isCount(server, MAX_CLASS_SERVERS) ? { id, parts, round, isOpen, isShown, server } : null;
 }
 
-function parseWording(value: unknown, parts: readonly number[]): OwnPollWording | null {
+function parseWording(value: unknown, parts: readonly number[]): CustomPollWording | null {
   if (!isRecord(value) || parts.length !== 1) return null;
   const { text, choices, isMultiple, answer } = value;
   const isText = (one: unknown, most: number): one is string => typeof one === 'string' && one.length <= most;
-  if (!isText(text, OWN_POLL_LIMITS.text) || typeof isMultiple !== 'boolean') return null;
+  if (!isText(text, CUSTOM_POLL_LIMITS.text) || typeof isMultiple !== 'boolean') return null;
   if (!Array.isArray(choices) || choices.length !== parts[0]) return null;
-  if (!choices.every((choice) => isText(choice, OWN_POLL_LIMITS.choice))) return null;
+  if (!choices.every((choice) => isText(choice, CUSTOM_POLL_LIMITS.choice))) return null;
   if (answer === undefined) return { text, choices, isMultiple };
   const right = parsePollBallot([answer], { parts });
   return right && { text, choices, isMultiple, answer: right[0] };

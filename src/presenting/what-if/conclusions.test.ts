@@ -36,7 +36,7 @@ const links = await importLinkCodec();
 function playOut(plan: LecturePlan, slide: SlideStep, key: string) {
   const { store } = createFakeEnvironment({ hash: '#seed=0&t=0.001', reduced: true });
   const ignore = () => undefined;
-  const browser = { hidden: () => false, clock: () => 0, token: () => '', kept: null, onLeave: () => ignore };
+  const browser = { hidden: () => false, clock: () => 0, token: () => '', savedState: null, onLeave: () => ignore };
   const address = parseLectureAddress(`#lecture=45-minutes&cue=${slide.id}`)!;
   const session = new LectureSession(
     store,

@@ -1,14 +1,14 @@
 import type { Run } from '../../engine/sim';
 import { LECTURE_TEXTS, useTexts } from '../../i18n';
 import { useAppState } from '../../store';
-import { useLectureSession, useLectureState, useToldSlideStep } from '../lecture-hooks';
+import { useLectureSession, useLectureState, useNarratedSlideStep } from '../lecture-hooks';
 import { captionOfMoment } from './moment-caption';
 import { momentsOf, takesMoves } from './what-if';
 
 /** The latest consequence of the instructor's change, and what Next will do. Null while the slide is unchanged. */
 export function useWhatIf() {
   const texts = useTexts(LECTURE_TEXTS).whatIf;
-  const slide = useToldSlideStep();
+  const slide = useNarratedSlideStep();
   const { steps } = useLectureSession().plan;
   const { improvised } = useLectureState();
   const { run, trace } = useAppState(({ session }) => session);

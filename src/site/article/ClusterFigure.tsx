@@ -6,7 +6,7 @@ import type { FigurePlayer } from '../../figure/figure-player';
 import { LiveControls } from '../../figure/LiveControls';
 import { playWhileVisible } from '../../figure/useHostPage';
 import type { Language } from '../../i18n';
-import { type FigureWords, figureTextsIn } from '../../i18n/figure-texts';
+import { figureTextsIn, type ScenarioFigureTexts } from '../../i18n/figure-texts';
 import type { StageSelectionTarget } from '../../picture/stage/scene/decision-to-show';
 import { ArticleStage } from './ArticleStage';
 import type { ArticleFigureProps } from './figure-props';
@@ -15,7 +15,7 @@ import type { ArticleFigureProps } from './figure-props';
 const HEIGHT = 320;
 
 /** The cluster starts with a leader and a committed write, so that there's something to break right away. */
-function startCluster({ words, errors }: FigureWords): FigurePlayer {
+function startCluster({ words, errors }: ScenarioFigureTexts): FigurePlayer {
   const lesson = compileLesson(
     `servers 5\nfigure live\nhide keys\nhide indexes\nelect S1\nwrite x←${words[0]}\nS1 sends heartbeats`,
   );

@@ -13,7 +13,7 @@ import { partEndingAt } from '../../content/course';
 import { isFailureStory, isReadyLecture, isTour } from '../../content/tours/catalog';
 import { type ChapterListTexts, type Language, TOUR_TEXTS, useTexts } from '../../i18n';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
-import { type Step, type Story, stepsWithWord, stepToTakeOver, toldStepIndex } from '../../steps/step';
+import { narratedStepIndex, type Step, type Story, stepsWithWord, stepToTakeOver } from '../../steps/step';
 import { createStepPlayer, pressNext, type StepPlayer } from '../../steps/step-player';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
@@ -97,7 +97,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   const texts = useTexts(TOUR_TEXTS);
   const layout = usePageLayout();
   const autoplay = useAutoplay(player);
-  const index = toldStepIndex(usePositionInAddress(story, link, player, wanted));
+  const index = narratedStepIndex(usePositionInAddress(story, link, player, wanted));
   const step = player.steps[index];
   const here = { ...link, stepId: story.id === null ? step.id : (step.standsAt ?? step.id), from: undefined };
   const words = { language, pages, texts, contents };

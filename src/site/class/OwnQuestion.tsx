@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
-import type { OwnPollWording, PollBallot } from '../../presenting/sync/class-messages';
+import type { CustomPollWording, PollBallot } from '../../presenting/sync/class-messages';
 import { QuestionOptions } from '../../steps/StepQuestion';
 import { plainSentence, type Voice } from '../../steps/step';
 
 interface OwnQuestionProps {
-  readonly wording: OwnPollWording;
+  readonly wording: CustomPollWording;
   readonly voice?: Voice;
   readonly isOpen: boolean;
   readonly given: PollBallot | null;

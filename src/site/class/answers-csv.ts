@@ -8,7 +8,7 @@ import { downloadBlobWithSafeName } from '../../ui/download';
 
 export async function downloadClassAnswers(
   key: string,
-  { words, texts, wordings }: Omit<AnswerWords, 'levels'>,
+  { words, texts, wordings }: Omit<AnswerTexts, 'levels'>,
 ): Promise<void> {
   const levels = await LEVEL_TEXTS.load(texts.language);
   const table = await readableAnswersCsv(
@@ -25,7 +25,7 @@ const cell = (text: string): string => {
   return /[",\r\n]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain;
 };
 
-interface AnswerWords {
+interface AnswerTexts {
   readonly words: ClassPollTexts;
   readonly levels: LevelTexts;
   readonly texts: Texts;
@@ -36,7 +36,7 @@ interface AnswerWords {
 const DECISIONS = ['standForElection', 'grantVote', 'countVotes', 'acceptEntries'] as const;
 
 /** The server that a group played, and its answer. `name` is the poll ID that `ClassRolePlayProjector.tsx` creates. */
-function groupRow(name: string, chosen: string, { levels, texts }: AnswerWords): readonly [string, string] {
+function groupRow(name: string, chosen: string, { levels, texts }: AnswerTexts): readonly [string, string] {
   const [server, asked] = name.split('-');
   const decision = DECISIONS.find((id) => id.toLowerCase() === asked);
   const answer = decision === undefined ? chosen : levels.answers[decision][Number(chosen) - 1];
@@ -44,7 +44,7 @@ function groupRow(name: string, chosen: string, { levels, texts }: AnswerWords):
 }
 
 /** @param csv the output of `ClassRoomModel.csv` on the server */
-export async function readableAnswersCsv(csv: string, all: AnswerWords, links: LinkCodec): Promise<string> {
+export async function readableAnswersCsv(csv: string, all: AnswerTexts, links: LinkCodec): Promise<string> {
   const { words, texts, wordings = {} } = all;
   const load = createLectureStepLoader({ texts, links });
   const rows = csv

@@ -24,7 +24,7 @@ import type { StepSubject } from '../../engine/trace/step-subject';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
 import { SentenceText } from '../../steps/SentenceText';
 import { StepQuestion } from '../../steps/StepQuestion';
-import { plainSentence, toldStepIndex } from '../../steps/step';
+import { narratedStepIndex, plainSentence } from '../../steps/step';
 import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
 import { traceOfStep } from '../../steps/step-stage';
 import { sequelOf } from '../../steps/turns';
@@ -99,7 +99,7 @@ export function ExamplePicture({
   useEffect(() => {
     if (player === null || played.current !== preview) return;
     return player.subscribe(() => {
-      if (!tellsLine(player, latest.current.line)) onStep(player.steps[toldStepIndex(player.position())]);
+      if (!tellsLine(player, latest.current.line)) onStep(player.steps[narratedStepIndex(player.position())]);
     });
   }, [player, preview, onStep]);
   if (player === null) return <div className="example__picture" />;
@@ -120,7 +120,7 @@ export function ExamplePicture({
 
 function tellsLine({ steps, written, position }: StepPlayer<PreviewStep>, line: number): boolean {
   const { index, step } = placeOfLine(written, line);
-  return index === toldStepIndex(position()) && step.line === steps[index].line;
+  return index === narratedStepIndex(position()) && step.line === steps[index].line;
 }
 
 interface StepsProps extends Pick<ExamplePictureProps, 'preview' | 'onTable' | 'onLines' | 'onSkip' | 'fault'> {
@@ -139,7 +139,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
   const position = useSyncExternalStore(player.subscribe, player.position);
   const { steps } = player;
   const { lesson } = detour ?? preview;
-  const told = toldStepIndex(position);
+  const narratedIndex = narratedStepIndex(position);
   const step = steps[position.index];
   const scenario = step.scene;
   const sequel = sequelOf(steps, position);
@@ -182,8 +182,12 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
   );
   const takeOver = useTakeOver(steps[steps.length - 1]);
   // Next skips a later scene's initial log table, which isn't a lesson step. The editor's cursor can still select it.
-  const next = () => (steps[told + 1]?.isTable && sequel === null ? player.goTo(told + 2) : player.next());
-  const back = () => (told > 1 && steps[told - 1].isTable ? player.goTo(told - 2) : player.back() || onLeave?.());
+  const next = () =>
+    steps[narratedIndex + 1]?.isTable && sequel === null ? player.goTo(narratedIndex + 2) : player.next();
+  const back = () =>
+    narratedIndex > 1 && steps[narratedIndex - 1].isTable
+      ? player.goTo(narratedIndex - 2)
+      : player.back() || onLeave?.();
   useStepKeys(next, back);
   const countUpTo = (end: number) => steps.slice(0, end).filter(({ isTable }) => !isTable).length;
   const box = useRef<HTMLDivElement>(null);
@@ -208,8 +212,8 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
     };
     onDetour({ lesson, steps: [{ ...step, run }, after] });
   };
-  const { sentence } = steps[told];
-  const line = preview.steps[told]?.line ?? null;
+  const { sentence } = steps[narratedIndex];
+  const line = preview.steps[narratedIndex]?.line ?? null;
   return (
     <div
       className="example__picture"
@@ -251,7 +255,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
       {editor.menu}
       <div className="wrap">
         {steps.length === 1 ? null : (
-          <Button icon={<Icon name="previous" />} disabled={told === 0} onClick={back}>
+          <Button icon={<Icon name="previous" />} disabled={narratedIndex === 0} onClick={back}>
             {story.back}
           </Button>
         )}
@@ -264,14 +268,19 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
         </Button>
         {steps.length === 1 ? null : (
           <span className="quiet">
-            {steps[told].isTable ? words.table.name : story.step(countUpTo(told + 1), countUpTo(steps.length))}
+            {steps[narratedIndex].isTable
+              ? words.table.name
+              : story.step(countUpTo(narratedIndex + 1), countUpTo(steps.length))}
           </span>
         )}
-        {onSkip !== null && line !== null && line === player.written[told].line && countUpTo(steps.length) > 1 && (
-          <Button variant="plain" title={words.skip.hint} onClick={() => onSkip(line)}>
-            {words.skip.label}
-          </Button>
-        )}
+        {onSkip !== null &&
+          line !== null &&
+          line === player.written[narratedIndex].line &&
+          countUpTo(steps.length) > 1 && (
+            <Button variant="plain" title={words.skip.hint} onClick={() => onSkip(line)}>
+              {words.skip.label}
+            </Button>
+          )}
         {(isLast ? scenario.buttons : []).map((button) => (
           <Button key={button.line} onClick={() => carryOut(button)}>
             {button.label}
@@ -286,7 +295,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
         {error === undefined ? null : <p>{errors.problem(error)}</p>}
         {impossible === null || isAsking || detour !== null ? null : <p>{words.impossible}</p>}
       </div>
-      {isOutdated || isAsking || detour !== null ? null : <StepReading step={steps[told]} />}
+      {isOutdated || isAsking || detour !== null ? null : <StepReading step={steps[narratedIndex]} />}
       {isOutdated || isAsking ? null : <Happenings step={step} />}
       <section className="example__answers" aria-label={words.answers.title}>
         {isOutdated ? (

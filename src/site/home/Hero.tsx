@@ -28,7 +28,7 @@ const WORD_MAX = 12;
 const VIEW: StageView = {
   arrangement: 'ring',
   entries: 3,
-  isTelling: true,
+  isDrawnAsStep: true,
   keepsHues: true,
   without: ['terms', 'values', 'verdicts', 'indexes', 'keys'],
 };

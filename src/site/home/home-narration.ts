@@ -68,18 +68,18 @@ interface HomeNarrator {
   /** The events up to the given time, in order. */
   until(time: Microseconds): readonly NarratedHomeEvent[];
   /** The committed log at a time that `until` has already reached. */
-  keptAt(time: Microseconds): Log;
+  committedLogAt(time: Microseconds): Log;
 }
 
 export interface HomeWordLogEntry {
   readonly text: string;
   /** Whether the word is committed. */
-  readonly isKept: boolean;
+  readonly isCommitted: boolean;
 }
 
-/** The words in a server's log. A word is committed if the committed log, `kept`, has the same term at its index. */
-export function storedWordsOf(log: Log, kept: Log): readonly HomeWordLogEntry[] {
-  return putsIn(log).map(({ index, term, text }) => ({ text, isKept: entryAt(kept, index)?.term === term }));
+/** The words in a server's log. A word is committed if the `committed` log has the same term at its index. */
+export function storedWordsOf(log: Log, committed: Log): readonly HomeWordLogEntry[] {
+  return putsIn(log).map(({ index, term, text }) => ({ text, isCommitted: entryAt(committed, index)?.term === term }));
 }
 
 /** The words in a log, without the duplicates that a leader may append when a client retries. */
@@ -101,34 +101,34 @@ function putsIn(log: Log) {
  */
 export function createHomeNarrator(run: Run, from: Microseconds): HomeNarrator {
   const cluster = createRaftCluster(run);
-  const told: (NarratedHomeEvent & { seenAt?: Microseconds })[] = [];
-  const memory: Memory = { word: null, crashed: false, asked: null, kept: [{ at: 0, log: EMPTY_LOG }] };
+  const narrated: (NarratedHomeEvent & { seenAt?: Microseconds })[] = [];
+  const memory: Memory = { word: null, crashed: false, asked: null, committedLogs: [{ at: 0, log: EMPTY_LOG }] };
   const note = (transition: Transition, after: SimulatedCluster) => {
-    const last = told[told.length - 1];
+    const last = narrated[narrated.length - 1];
     if (last !== undefined && isWrittenDown(last.event, transition)) last.seenAt ??= transition.at;
     const saying = sayingOf(transition, after, memory);
     if (saying === null || transition.at < from) return;
     // Nothing that happens in a minority changes the outcome, so the narration ignores it.
     if (transition.action === null && !majorityIn(after).some((id) => id === transition.server)) return;
     // If two events happen at almost the same time, keep only the later one, which is the outcome.
-    if (told.length > 0 && transition.at - told[told.length - 1].at < SIMULTANEITY_WINDOW) told.pop();
+    if (narrated.length > 0 && transition.at - narrated[narrated.length - 1].at < SIMULTANEITY_WINDOW) narrated.pop();
     // A caption normally appears just before its event. One that gives a count must wait until the picture shows it.
     const at = transition.at + Number(['kept', 'vote', 'elected'].includes(saying.type));
-    told.push({ at, event: { ...saying, ...strengthOf(after) }, ...SCENE_DURATION_MS[saying.type] });
+    narrated.push({ at, event: { ...saying, ...strengthOf(after) }, ...SCENE_DURATION_MS[saying.type] });
   };
   // A reader who acts before the first frame acts at `from` itself.
   advanceCluster(cluster, run, from - 1, note);
   const leader = cluster.hosts.find(isLeading);
   if (leader !== undefined) {
     const event: HomeNarrationEvent = { type: 'leads', server: leader.id, ...strengthOf(cluster) };
-    told.push({ at: from - 1, event, ...SCENE_DURATION_MS.leads });
+    narrated.push({ at: from - 1, event, ...SCENE_DURATION_MS.leads });
   }
   return {
     until: (time) => {
       if (time > cluster.time) advanceCluster(cluster, run, time, note);
-      return told;
+      return narrated;
     },
-    keptAt: (time) => memory.kept.findLast(({ at }) => at <= time)?.log ?? EMPTY_LOG,
+    committedLogAt: (time) => memory.committedLogs.findLast(({ at }) => at <= time)?.log ?? EMPTY_LOG,
   };
 }
 
@@ -161,7 +161,7 @@ interface Memory {
   /** The term of the last election without a winner yet. */
   asked: number | null;
   /** A snapshot of the committed log from each time that it grew. */
-  readonly kept: { readonly at: Microseconds; readonly log: Log }[];
+  readonly committedLogs: { readonly at: Microseconds; readonly log: Log }[];
 }
 
 type Plain = HomeNarrationEvent extends infer One
@@ -208,10 +208,10 @@ function sayingOf(transition: Transition, cluster: SimulatedCluster, memory: Mem
   }
   if (before.role === 'leader' && after.role === 'follower') return { type: 'stepsDown', server: id };
   if (startedElection(transition) && majorityIn(cluster).includes(id)) return asked(id, after.currentTerm, memory);
-  const known = memory.kept[memory.kept.length - 1].log;
+  const known = memory.committedLogs[memory.committedLogs.length - 1].log;
   if (after.role === 'leader' && after.commitIndex > known.index) {
     const log = entryAt(after.log, after.commitIndex) ?? after.log;
-    memory.kept.push({ at: transition.at, log });
+    memory.committedLogs.push({ at: transition.at, log });
     const word = putsIn(log).findLast(({ index }) => index > known.index)?.text;
     return word === undefined
       ? null

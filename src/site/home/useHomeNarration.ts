@@ -69,7 +69,7 @@ export function useHomeNarration(stays: RefObject<boolean>): HomeNarrationState 
     const { servers } = recentHistory(store.getState().session.trace, time).frame;
     return {
       narration: all.at(Math.max(0, narrationIndexAt(all, time))),
-      words: servers.map(({ log }) => storedWordsOf(log, narrator.keptAt(time))),
+      words: servers.map(({ log }) => storedWordsOf(log, narrator.committedLogAt(time))),
     };
   };
   const [shown, setShown] = useState(() => ({ narrator, ...look() }));

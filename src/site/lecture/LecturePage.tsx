@@ -150,7 +150,7 @@ const isLecture = (hash: string) => parseLectureAddress(hash) !== null;
 function lectureEnvironment(): LectureEnvironment {
   return {
     ...BROWSER_SERVICES,
-    kept: window.history.state,
+    savedState: window.history.state,
     replaceState: (state, address) => {
       try {
         window.history.replaceState(state, '', address);

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { LessonScene } from '../../activities/reader/LessonScene';
-import { ReaderControls, useAutoplay, useToldIndex } from '../../activities/reader/ReaderControls';
+import { ReaderControls, useAutoplay, useNarratedIndex } from '../../activities/reader/ReaderControls';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
 import type { Step } from '../../steps/step';
 import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
@@ -42,7 +42,7 @@ interface SteppedAnswerProps extends Omit<AnswerPageProps, 'safeWay'> {
 function SteppedAnswer({ found, player, ways, ...answered }: SteppedAnswerProps) {
   const store = useAppStore();
   const turn = ways[0].steps.findIndex(({ question }) => question?.turn);
-  const isAsking = useToldIndex(player) <= turn;
+  const isAsking = useNarratedIndex(player) <= turn;
   const isNarrow = usePageLayout().form === 'narrow';
   const onTakeOver = () => {
     store.pause();
@@ -67,7 +67,7 @@ function Runs({ player, ways }: { readonly player: StepPlayer; readonly ways: re
   const isWide = usePageLayout().form === 'wide';
   const autoplay = useAutoplay(player);
   const second = ways[0].steps.length;
-  const shown = useToldIndex(player) < second ? 0 : 1;
+  const shown = useNarratedIndex(player) < second ? 0 : 1;
   return (
     <div className={`question__lesson reader${isWide ? '' : ' reader--narrow'}`}>
       {ways.length > 1 && (

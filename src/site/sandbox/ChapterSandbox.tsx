@@ -44,7 +44,7 @@ export function ChapterSandbox({ back, children }: ChapterSandboxProps) {
       entries,
       keepsHues,
       room,
-      isTelling: true,
+      isDrawnAsStep: true,
       without: hiddenAfterTakeOver(step, run),
     },
     step,

@@ -19,12 +19,12 @@ import {
 import { LazyClassDialog, LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import {
   isSame,
+  type LectureStepEdit,
   type LectureStepMove,
   lectureStepToMove,
   moveLectureStep,
   parseMinutes,
   restoreLectureStep,
-  type StepWords,
   withEditedLectureStep,
   withoutLectureStep,
 } from '../../presenting/lecture-edits';
@@ -535,7 +535,7 @@ const LazyScenarioStepEditor = lazyComponent<ScenarioStepEditorProps>(
 interface WordsProps {
   readonly slide: SlideStep | null | undefined;
   readonly step: LectureStep;
-  readonly onChange: (words: StepWords) => void;
+  readonly onChange: (words: LectureStepEdit) => void;
 }
 
 function Words({ step, slide, onChange }: WordsProps) {

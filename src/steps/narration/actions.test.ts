@@ -3,15 +3,15 @@ import { type Action, MILLISECOND as MS, type Run } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
-import { readAlong, toldAt } from '../../testing/narration/read-along';
+import { narrationAt, readAlong } from '../../testing/narration/read-along';
 import { READER_RUN_LENGTH, readerRun, seedsOfTest, THEME_NAMES } from '../../testing/narration/reader-runs';
 import { ledTrace } from '../../testing/runs/led-trace';
 import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
 import { situationWithoutEventsAt } from './situation';
-import type { ToldSituation } from './told-situation';
+import type { NarratedSituation } from './told-situation';
 
 /** Whether a sentence is about an action. Null for actions that are narrated through their consequences. */
-function isAbout(action: Action, told: ToldSituation['situation']): boolean | null {
+function isAbout(action: Action, told: NarratedSituation['situation']): boolean | null {
   const names = (id: number) =>
     'servers' in told ? told.servers.includes(id) : 'server' in told && told.server === id;
   switch (action.type) {
@@ -77,5 +77,5 @@ test('servers that one command restarts share a sentence', () => {
     [200, { type: 'restart', server: 2 }],
     [200.001, { type: 'restart', server: 4 }],
   );
-  expect(toldAt(trace, 201 * MS).situation).toMatchObject({ type: 'back', servers: [2, 4] });
+  expect(narrationAt(trace, 201 * MS).situation).toMatchObject({ type: 'back', servers: [2, 4] });
 });

@@ -24,7 +24,7 @@ const newlyIn = ({ spans }: Trace, { time }: Frame, at: Microseconds, was: strin
  * The situation that describes an action, or null if none covers this kind of action. If the action changed the
  * cluster's overall state, that state is described instead, because it says more.
  */
-export function actionTold(trace: Trace, frame: Frame, recorded: ActionOfRun): Situation | null {
+export function situationOfAction(trace: Trace, frame: Frame, recorded: ActionOfRun): Situation | null {
   const { at, action } = recorded;
   if ('server' in action && action.server > frame.servers.length) return null;
   switch (action.type) {

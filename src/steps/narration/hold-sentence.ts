@@ -6,7 +6,7 @@ import { formatOperation } from '../../engine/sim/operation-text';
 import type { Frame } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import { type ActionOfRun, readersLastAction } from './per-action';
-import type { ToldSituation } from './told-situation';
+import type { NarratedSituation } from './told-situation';
 
 /** The time to read one word, in real milliseconds. A Chinese character takes half as long. */
 const WORD_MS = 220;
@@ -15,7 +15,7 @@ const glanceTimeOf = (text: string): number =>
   (text.split(' ').length + (text.match(/\p{Script=Han}/gu)?.length ?? 0) / 2) * WORD_MS;
 
 export interface HeldSentence {
-  readonly told: ToldSituation | null;
+  readonly told: NarratedSituation | null;
   readonly trace: Trace;
   /** The last action, and the servers' states, at the last time that the sentence described the present. */
   readonly action: ActionOfRun | undefined;
@@ -79,7 +79,7 @@ function mayStay({ told, servers }: HeldSentence, frame: Frame): boolean {
  */
 export function holdSentence(
   held: HeldSentence | null,
-  present: ToldSituation | null,
+  present: NarratedSituation | null,
   trace: Trace,
   frame: Frame,
   now: number,

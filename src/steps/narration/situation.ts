@@ -12,7 +12,7 @@ import { ableLeaderOf, isUp, leadersOf, talksTo } from '../../engine/trace/reach
 import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
-import { actionTold } from './actions';
+import { situationOfAction } from './actions';
 import { disruption, election, newCrown, troublemaker } from './elections';
 import { type ActionOfRun, followsRules, frameBefore, readersLastAction } from './per-action';
 import { readResult, readUnderWay } from './reads';
@@ -53,7 +53,7 @@ function freshFault(trace: Trace, frame: Frame): ActionOfRun | undefined {
 /** The situation for a failure or repair that the reader has just caused, which nothing else can override. */
 export function justDone(trace: Trace, frame: Frame): Situation | RecentEvent | null {
   const action = freshFault(trace, frame);
-  const told = action ? actionTold(trace, frame, action) : null;
+  const told = action ? situationOfAction(trace, frame, action) : null;
   const transition = action && told === null ? transitionAt(trace as RaftTrace, action.at) : null;
   return transition?.action && explanationTopicOf(transition) !== 'quiet' ? { type: 'event', transition } : told;
 }
@@ -82,7 +82,7 @@ function situationWith<Event extends RecentEvent>(
   const afterAction = (time: Microseconds) => Math.max(time, (action?.at ?? 0) - 1);
   const since = ago(NEWS);
   const isNews = action !== undefined && action.at >= since;
-  const done = isNews ? actionTold(trace, frame, action) : null;
+  const done = isNews ? situationOfAction(trace, frame, action) : null;
   if (done !== null && freshFault(trace, frame)) return done;
   const isSafe = followsRules(trace, frame);
   const state = withoutOneLeader(trace, frame);
@@ -257,7 +257,7 @@ function snapshotSent(frame: Frame): Situation | null {
 /** The progress of the last action, if it made a leader start adding or removing one server. */
 function newMembers(trace: Trace, frame: Frame, recorded: ActionOfRun, since: Microseconds): Situation | null {
   const { at, action } = recorded;
-  if (action.type === 'addServer') return at < since ? null : actionTold(trace, frame, recorded);
+  if (action.type === 'addServer') return at < since ? null : situationOfAction(trace, frame, recorded);
   if (action.type !== 'changeMembers' || action.joint || action.server > frame.servers.length) return null;
   const { role, configuration } = frameBefore(trace, recorded).servers[action.server - 1];
   const old = membersOf(configuration);

@@ -2,7 +2,7 @@ import type { Action, Microseconds } from '../../engine/sim';
 import type { Situation, SituationText, Trouble } from '../../i18n/situation-text-params';
 import type { RecentEvent } from './situation';
 
-export interface ToldSituation extends SituationText {
+export interface NarratedSituation extends SituationText {
   readonly situation: Situation | RecentEvent | Trouble;
   /** Whether "Why?" can give a general reason, from `ReasonTexts`. */
   readonly hasReason?: boolean;

@@ -6,7 +6,7 @@ import type { Situation } from '../../i18n/situation-text-params';
 import { falseClauses, KINDS_OF_SENTENCES } from '../../testing/narration/claims';
 import { HARD_CASES, RARE_RUNS } from '../../testing/narration/hard-cases';
 import { historyOf } from '../../testing/narration/history';
-import { judge, toldAt, type Verdict } from '../../testing/narration/read-along';
+import { judge, narrationAt, type Verdict } from '../../testing/narration/read-along';
 import { READER_RUN_LENGTH, readerRun, seedsOfTest, THEME_NAMES } from '../../testing/narration/reader-runs';
 import { ledTrace } from '../../testing/runs/led-trace';
 import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
@@ -56,7 +56,7 @@ test.each<[Case, number, object]>([
   ['leaderRestarts', 235, { type: 'back', servers: [1] }],
   ['leaderRestarts', 360, { type: 'leaderless', hadLeader: true }],
 ])('%s gets no wrong cause at %i ms', (name, at, situation) => {
-  expect(toldAt(ledTrace(...HARD_CASES[name]), at * MS).situation).toMatchObject(situation);
+  expect(narrationAt(ledTrace(...HARD_CASES[name]), at * MS).situation).toMatchObject(situation);
 });
 
 describe('the checks can fail', () => {

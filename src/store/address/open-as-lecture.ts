@@ -8,10 +8,10 @@ export function openAsLectureOrHandout(page: 'lecture' | 'handout', store: AppSt
   store.pause();
   const { run, scenario } = store.getState().session;
   const { bookmarks = [] } = run;
-  const isToldHere = bookmarks.length > 0 && bookmarks.every(({ at }) => at <= store.time());
+  const hasReachedAllBookmarks = bookmarks.length > 0 && bookmarks.every(({ at }) => at <= store.time());
   store.link().then(
     (link) => {
-      const whole = isToldHere ? link.replace(/&t=[^&]*/, '') : link;
+      const whole = hasReachedAllBookmarks ? link.replace(/&t=[^&]*/, '') : link;
       window.location.hash = `${page}=own&${whole.slice(1)}${scenario === null ? '' : `&of=${scenario}`}`;
     },
     () => undefined,

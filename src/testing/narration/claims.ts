@@ -1,6 +1,6 @@
 /** What each of the sandbox's sentences claims, clause by clause. A situation without an entry doesn't compile. */
 import type { Situation, Trouble } from '../../i18n/situation-text-params';
-import type { ToldSituation } from '../../steps/narration/told-situation';
+import type { NarratedSituation } from '../../steps/narration/told-situation';
 import { eventClauses } from './event-claims';
 import {
   answers,
@@ -592,15 +592,15 @@ const TROUBLES: {
 
 export const KINDS_OF_SENTENCES = [...Object.keys(SITUATIONS), ...Object.keys(TROUBLES), 'event'];
 
-export const kindOf = ({ situation }: ToldSituation): string =>
+export const kindOf = ({ situation }: NarratedSituation): string =>
   situation.type === 'trouble' ? situation.cause : situation.type;
 
-function clausesOf({ situation, says }: ToldSituation, past: RunPast): Clauses {
+function clausesOf({ situation, says }: NarratedSituation, past: RunPast): Clauses {
   if (situation.type === 'event') return eventClauses(situation.transition, says, past);
   if (situation.type === 'trouble') return TROUBLES[situation.cause](situation as never, past);
   return SITUATIONS[situation.type](situation as never, past);
 }
 
 /** The clauses of a sentence that are false at the end of this past. */
-export const falseClauses = (told: ToldSituation, past: RunPast): string[] =>
+export const falseClauses = (told: NarratedSituation, past: RunPast): string[] =>
   Object.entries(clausesOf(told, past)).flatMap(([clause, isTrue]) => (isTrue ? [] : clause));

@@ -5,25 +5,25 @@ import { createTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { explanationTexts as texts } from '../../i18n/en/explanations/explanations';
 import { type HeldSentence, holdSentence } from '../../steps/narration/hold-sentence';
-import type { ToldSituation } from '../../steps/narration/told-situation';
+import type { NarratedSituation } from '../../steps/narration/told-situation';
 import { raftRuleNarrator } from '../../views/raft/raft-rule-narrator';
-import { tellSituation } from '../../views/why/tell-situation';
+import { narrateSituation } from '../../views/why/tell-situation';
 import { falseClauses, kindOf } from './claims';
 import { historyOf } from './history';
 
 export const narrator = raftRuleNarrator(texts);
 
-export const toldAt = (trace: Trace, time: number, jumps = false): ToldSituation =>
-  tellSituation(trace, frameAt(trace, time), { texts, narrator, isOwn: true, jumps });
+export const narrationAt = (trace: Trace, time: number, jumps = false): NarratedSituation =>
+  narrateSituation(trace, frameAt(trace, time), { texts, narrator, isOwn: true, jumps });
 
 const STRIDE = 5 * MILLISECOND;
 
 export interface HeadlineAt {
   readonly time: number;
   /** What a link to this time shows. */
-  readonly paused: ToldSituation;
+  readonly paused: NarratedSituation;
   /** What is on the screen during playback, which may be an earlier sentence. */
-  readonly playing: ToldSituation;
+  readonly playing: NarratedSituation;
 }
 
 /** @param slowdown real time divided by simulated time */
@@ -33,7 +33,7 @@ export function* readAlong(run: Run, until: number, slowdown = 20, hold = holdSe
   const times = [...regular, ...run.actions.map(({ at }) => at).filter((at) => at < until)].sort((a, b) => a - b);
   let held: HeldSentence | null = null;
   for (const time of times) {
-    const paused = toldAt(trace, time, run.seed % 4 === 0);
+    const paused = narrationAt(trace, time, run.seed % 4 === 0);
     held = hold(held, paused, trace, frameAt(trace, time), (slowdown * time) / MILLISECOND);
     yield { time, paused, playing: held.told ?? paused };
   }

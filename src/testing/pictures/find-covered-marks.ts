@@ -89,7 +89,7 @@ export function findCoveredMarks({ marks, viewBox, cuts }: Pick<StagePicture, 'm
 }
 
 /** Checks that when a step is at rest, no message hides a server's label and no caption is truncated. */
-export function findHiddenWords(marks: readonly Mark[]): string[] {
+export function findHiddenLabels(marks: readonly Mark[]): string[] {
   const messages = marks.filter(({ layer, opacity }) => layer === LAYER.messages && opacity > 0.8);
   const boxes = messages.flatMap((message) => boxOfMark(message) ?? []);
   return marks.flatMap((mark) => {

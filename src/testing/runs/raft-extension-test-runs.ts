@@ -4,7 +4,7 @@ import type { RaftOptions, RuleSwitch } from '../../engine/raft';
 import { type Action, defaultRunConfig, type Run } from '../../engine/sim';
 import { ms, type TimedTestActions, testRun } from './simulator-test-helpers';
 
-interface WordRun {
+interface ExtensionTestRun {
   readonly name: string;
   readonly run: Run;
   /** Length in ms. */
@@ -41,7 +41,7 @@ const slow = (from: ServerId, to: ServerId, latency: number): Action => ({
 /** S1 starts an election at 20 ms and becomes the leader soon after. */
 const led = (...actions: TimedTestActions): TimedTestActions => [[20, expire(1)], ...actions];
 
-const calm: readonly WordRun[] = [
+const calm: readonly ExtensionTestRun[] = [
   {
     name: 'pre-votes',
     run: testRun({
@@ -132,7 +132,7 @@ const calm: readonly WordRun[] = [
   },
 ];
 
-const changes: readonly WordRun[] = [
+const changes: readonly ExtensionTestRun[] = [
   {
     name: 'one server at a time',
     run: testRun({
@@ -199,7 +199,7 @@ const changes: readonly WordRun[] = [
 const writes = (from: number, every: number, count: number): TimedTestActions =>
   Array.from({ length: count }, (_, i) => [from + every * i, put(String(i + 1))] as const);
 
-const storage: readonly WordRun[] = [
+const storage: readonly ExtensionTestRun[] = [
   {
     name: 'snapshots',
     run: testRun({
@@ -248,7 +248,7 @@ function setOptions(options: Partial<RaftOptions>): Action {
 const off = (...rules: RuleSwitch[]): Partial<RaftOptions> => ({ off: rules });
 
 /** Runs with disabled rules, crashed clients, and requests that have no effect. */
-const others: readonly WordRun[] = [
+const others: readonly ExtensionTestRun[] = [
   {
     name: 'broken',
     run: testRun({
@@ -297,4 +297,4 @@ const others: readonly WordRun[] = [
 ];
 
 /** Runs of at most five servers, none of which adds a host. */
-export const RAFT_EXTENSION_TEST_RUNS: readonly WordRun[] = [...calm, ...changes, ...storage, ...others];
+export const RAFT_EXTENSION_TEST_RUNS: readonly ExtensionTestRun[] = [...calm, ...changes, ...storage, ...others];

@@ -81,8 +81,8 @@ type PerServerField = 'nextIndex' | 'matchIndex' | 'sentIndex' | 'ackedStamp' | 
  * A server as in the paper's figures: one of five, without options. A leader has voted for itself and has its initial
  * indexes unless given otherwise. Committed entries are applied.
  */
-export function testServer(id: ServerId, words: TestServerOptions = {}): RaftServer {
-  const { term, log = [], options, of = 5, voters, next = null, ...rest } = words;
+export function testServer(id: ServerId, overrides: TestServerOptions = {}): RaftServer {
+  const { term, log = [], options, of = 5, voters, next = null, ...rest } = overrides;
   const { nextIndex, matchIndex, sentIndex, ackedStamp, heardAt, ...fields } = rest;
   const ids = Array.from({ length: of }, (_, i) => i + 1);
   const made = bootServer(id, { voters: voters ?? ids, next }, { ...defaultRaftOptions(), noop: false, ...options });
@@ -93,8 +93,8 @@ export function testServer(id: ServerId, words: TestServerOptions = {}): RaftSer
     made.votesGranted = [id];
   }
   if (fields.role === 'leader') {
-    const slots = (initial: LogIndex, told: PerServer = {}) =>
-      Array.from({ length: of + 1 }, (_, other) => told[other] ?? initial);
+    const slots = (initial: LogIndex, given: PerServer = {}) =>
+      Array.from({ length: of + 1 }, (_, other) => given[other] ?? initial);
     made.leader = id;
     made.nextIndex = slots(made.log.index + 1, nextIndex);
     made.matchIndex = slots(0, { [id]: made.log.index, ...matchIndex });
@@ -126,13 +126,13 @@ export const testMessage = {
     ...rest,
   }),
 
-  requestVoteResponse: (words: Addressed & { readonly voteGranted: boolean }): RequestVoteResponse => ({
+  requestVoteResponse: (overrides: Addressed & { readonly voteGranted: boolean }): RequestVoteResponse => ({
     type: 'RequestVoteResponse',
     id: 1,
     from: 2,
     to: 1,
     re: 1,
-    ...words,
+    ...overrides,
   }),
 
   /** `log` is the leader's log. It sends `count` entries after index `prev`, which defaults to all of them. */
@@ -161,17 +161,19 @@ export const testMessage = {
   }),
 
   /** A heartbeat of a leader with this log to a server that has all its entries. */
-  heartbeat: (words: Addressed & { readonly log?: readonly Term[]; readonly leaderCommit?: LogIndex }): AppendEntries =>
-    testMessage.appendEntries({ prev: words.log?.length ?? 0, ...words }),
+  heartbeat: (
+    overrides: Addressed & { readonly log?: readonly Term[]; readonly leaderCommit?: LogIndex },
+  ): AppendEntries => testMessage.appendEntries({ prev: overrides.log?.length ?? 0, ...overrides }),
 
   /** The response of a server that has the leader's entries up to `matchIndex`. */
-  accepted: (words: Addressed & { readonly matchIndex: LogIndex; readonly prev?: LogIndex }): AppendEntriesResponse =>
-    response({ success: true, ...words }),
+  accepted: (
+    overrides: Addressed & { readonly matchIndex: LogIndex; readonly prev?: LogIndex },
+  ): AppendEntriesResponse => response({ success: true, ...overrides }),
 
   /** The response of a server whose entry at `prev` differs or is missing. */
   rejected: (
-    words: Addressed & { readonly prev: LogIndex; readonly conflict?: AppendEntriesResponse['conflict'] },
-  ): AppendEntriesResponse => response({ success: false, matchIndex: 0, ...words }),
+    overrides: Addressed & { readonly prev: LogIndex; readonly conflict?: AppendEntriesResponse['conflict'] },
+  ): AppendEntriesResponse => response({ success: false, matchIndex: 0, ...overrides }),
 };
 
 function response({

@@ -32,14 +32,14 @@ export interface TestRunOptions extends Partial<Omit<RunConfig, 'options' | 'cli
 }
 
 /** The default cluster with these changes. */
-export function testRun({ seed = 1, actions = [], servers = 5, ...words }: TestRunOptions = {}): Run {
+export function testRun({ seed = 1, actions = [], servers = 5, ...overrides }: TestRunOptions = {}): Run {
   const base = defaultRunConfig(servers);
   const config: RunConfig = {
     ...base,
-    ...words,
-    options: { ...base.options, ...words.options },
-    clients: { ...base.clients, ...words.clients },
-    network: { ...base.network, ...words.network },
+    ...overrides,
+    options: { ...base.options, ...overrides.options },
+    clients: { ...base.clients, ...overrides.clients },
+    network: { ...base.network, ...overrides.network },
   };
   return {
     ...createRaftRun(seed, config),
@@ -51,14 +51,14 @@ export function testRun({ seed = 1, actions = [], servers = 5, ...words }: TestR
  * A quiet cluster, in which no election timer expires for a long time, every message takes 10 ms, and disk writes take
  * no time. S1's timer is expired at 1 ms, so it's the leader from 21 ms on and sends heartbeats every 50 ms.
  */
-export function quietTestRun({ actions = [], network = {}, options = {}, ...words }: TestRunOptions = {}): Run {
+export function quietTestRun({ actions = [], network = {}, options = {}, ...overrides }: TestRunOptions = {}): Run {
   return testRun({
     timing: { electionMin: ms(100_000), electionMax: ms(200_000), heartbeat: ms(50) },
     network: { latency: { min: ms(10), max: ms(10) }, ...network },
     disk: { min: 0, max: 0 },
     options: { noop: false, ...options },
     actions: [...actions, [1, { type: 'expireTimer', server: 1 } as const] as const].sort(([a], [b]) => a - b),
-    ...words,
+    ...overrides,
   });
 }
 

@@ -17,7 +17,7 @@ export interface ComparedBranch {
 /** One comparison is cached per store, because several panes show the same one. */
 const comparisonCache = new WeakMap<
   AppStore,
-  ComparedBranch & { readonly group: number; readonly told: Trace | null }
+  ComparedBranch & { readonly group: number; readonly partialTrace: Trace | null }
 >();
 
 /** The compared branch, or null if there's none. It's simulated only from where it leaves the current run. */
@@ -28,19 +28,25 @@ export function useComparedBranch(): ComparedBranch | null {
   const group = useAppState((state) => state.session.group);
   // A user's protocol is recorded incrementally, with a new trace each time, so the comparison must be rebuilt for
   // each.
-  const told = useAppState(({ session: { trace } }) => (trace.kit.knownUntil === undefined ? null : trace));
+  const partialTrace = useAppState(({ session: { trace } }) => (trace.kit.knownUntil === undefined ? null : trace));
   return useMemo(
-    () => (branch === null ? null : comparedBranchOf(store, branch, group, told)),
-    [store, branch, group, told],
+    () => (branch === null ? null : comparedBranchOf(store, branch, group, partialTrace)),
+    [store, branch, group, partialTrace],
   );
 }
 
-function comparedBranchOf(store: AppStore, branch: RunBranch, group: number, told: Trace | null): ComparedBranch {
+function comparedBranchOf(
+  store: AppStore,
+  branch: RunBranch,
+  group: number,
+  partialTrace: Trace | null,
+): ComparedBranch {
   const known = comparisonCache.get(store);
-  if (known?.branch.run === branch.run && known.group === group && known.told === told) return { ...known, branch };
+  if (known?.branch.run === branch.run && known.group === group && known.partialTrace === partialTrace)
+    return { ...known, branch };
   const trace = forkTrace(store.getState().session.trace, runOfRaftGroup(branch.run, group));
   if (trace.companion === null && trace.createCompanion !== null) attachTraceObserver(trace, trace.createCompanion);
-  const next = { branch, trace, source: frameSourceAtPlayhead(store, trace), group, told };
+  const next = { branch, trace, source: frameSourceAtPlayhead(store, trace), group, partialTrace };
   comparisonCache.set(store, next);
   return next;
 }

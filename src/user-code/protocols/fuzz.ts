@@ -64,7 +64,7 @@ function* search({ source, code, seed, runs }: ProtocolFuzzInput): Generator<num
   const fresh = (at: number, servers: number) => createUserProtocolRun({ source, code }, at, servers);
   let answers = 0;
   const judge = (run: AnyRun, until: Microseconds): ViolatingRun | null => {
-    const found = judgeOwn({ run, source }, until);
+    const found = judgeUserProtocol({ run, source }, until);
     answers += found.answers;
     // Violations of all protocols have the same shape, so the cast is safe.
     return found.violation === null ? null : { run: run as Run, violation: found.violation };
@@ -88,12 +88,12 @@ function* search({ source, code, seed, runs }: ProtocolFuzzInput): Generator<num
   const { best } = yield* runNestedGeneratorTask(shrinkCounterexamples([shortest], judge as never, usual), runs);
   const { run, violation } = best;
   const { at, property, text, servers } = violation as Violation<string>;
-  const { change } = judgeOwn({ run, source }, at);
+  const { change } = judgeUserProtocol({ run, source }, at);
   return { type: 'broken', run, at, server: servers[0], promise: property, text, change };
 }
 
 /** The first violation in a run up to a time, and how many answers clients got. */
-function judgeOwn(
+function judgeUserProtocol(
   run: UserProtocolRun,
   until: Microseconds,
 ): { readonly violation: Violation | null; readonly answers: number; readonly change: string } {

@@ -39,7 +39,7 @@ function useWrongInstant(): number | null {
 }
 
 /** What the selected message says and why it was sent, or null if no message is selected. */
-export function useMessageTold(): Pick<NarratedEvent, 'question' | 'why'> | null {
+export function useMessageNarration(): Pick<NarratedEvent, 'question' | 'why'> | null {
   const trace = useAppState(({ session }) => session.trace);
   const narrator = useNarrator();
   const sent = useSelectedMessage();
@@ -53,7 +53,7 @@ export function ExplanationPane({ brief = false, after }: ExplanationPaneProps) 
   const server = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
   const leader = useAppState(({ session }) => leaderAtStart(session.trace));
   const latest = useExplanation(server);
-  const message = useMessageTold();
+  const message = useMessageNarration();
   // A selected message is explained instead of the latest event.
   const explanation = message === null ? latest : null;
   const { question, why: sentence } = message ??

@@ -5,7 +5,7 @@ import { DIALOG_TEXTS, EXPLANATION_TEXTS, TextsProvider } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { StoreProvider } from '../../store/store-hooks';
-import { toldAt } from '../../testing/narration/read-along';
+import { narrationAt } from '../../testing/narration/read-along';
 import { enableReactAct } from '../../testing/react-act';
 import { type ActionAt, ledTrace } from '../../testing/runs/led-trace';
 import { createStrictRoot } from '../../testing/strict-root';
@@ -53,7 +53,7 @@ test('“Why?” answers the sentence on the screen, although the run has moved 
     store.setRate(1 / 10);
     store.play();
   });
-  const present = () => toldAt(store.getState().session.trace, store.settledFrame().time).says;
+  const present = () => narrationAt(store.getState().session.trace, store.settledFrame().time).says;
   while (present() === back) await act(async () => page.pass(20));
   expect(textOf('header span')).toBe(back);
   await act(() => why()?.click());

@@ -2,11 +2,11 @@ import { useEffect, useRef, useState } from 'react';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
 import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
 import { type HeldSentence, holdSentence } from '../../steps/narration/hold-sentence';
-import type { ToldSituation } from '../../steps/narration/told-situation';
+import type { NarratedSituation } from '../../steps/narration/told-situation';
 import { useAppState, useAppStore, useSettledFrame } from '../../store';
 import { Button } from '../../ui';
 import { useSelectedMessage } from '../useSelectedMessage';
-import { ExplanationPane, useMessageTold } from './ExplanationPane';
+import { ExplanationPane, useMessageNarration } from './ExplanationPane';
 import { useMarkSentence } from './MarkSentence';
 import { hasAnswer } from './tell-situation';
 import { useSituation } from './useSituation';
@@ -26,7 +26,7 @@ export function Headline({ hasButtons = false, inWords = false, pointed = null }
   const store = useAppStore();
   const { regions } = useTexts().app;
   const { pane } = useTexts(EXPLANATION_TEXTS);
-  const message = useMessageTold();
+  const message = useMessageNarration();
   const isLost = useSelectedMessage()?.lostIn != null;
   const [situation, showItsMoment] = useUntilRead(useSituation(inWords));
   const ofMark = useMarkSentence(message === null ? pointed : null);
@@ -34,7 +34,7 @@ export function Headline({ hasButtons = false, inWords = false, pointed = null }
   if (told === null) return <ExplanationPane brief after={hasButtons && <WhyButton />} />;
   // Without the "Why?" button, the reason for a message is appended to the sentence.
   const ofMessage = message && (isLost ? message.why : pane.before(message.question) + (hasButtons ? '' : message.why));
-  const { says, button, remedy }: Omit<ToldSituation, 'situation'> = ofMessage ? { says: ofMessage.trim() } : told;
+  const { says, button, remedy }: Omit<NarratedSituation, 'situation'> = ofMessage ? { says: ofMessage.trim() } : told;
   const isAnswered = ofMessage ? !isLost && message.why !== '' : hasAnswer(told);
   return (
     <section className="why why--brief" aria-label={regions.why}>
@@ -55,7 +55,7 @@ export function Headline({ hasButtons = false, inWords = false, pointed = null }
  * The sentence to show, and a function that pauses where that sentence last described the present. During playback it
  * lags behind the run, so pausing alone would replace the sentence that the reader is asking about.
  */
-function useUntilRead(present: ToldSituation | null): readonly [ToldSituation | null, () => void] {
+function useUntilRead(present: NarratedSituation | null): readonly [NarratedSituation | null, () => void] {
   const store = useAppStore();
   const isPlaying = useAppState(({ playback }) => playback.playing);
   const trace = useAppState(({ session }) => session.trace);

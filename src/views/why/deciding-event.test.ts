@@ -6,10 +6,10 @@ import { createTrace } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
 import { reasonTexts } from '../../i18n/en/explanations/reasons';
 import { reasonText, type Situation } from '../../i18n/situation-text-params';
-import type { ToldSituation } from '../../steps/narration/told-situation';
+import type { NarratedSituation } from '../../steps/narration/told-situation';
 import { deletedIn, isWin, textOf } from '../../testing/narration/facts';
 import { entriesOf } from '../../testing/narration/history';
-import { narrator, readAlong, toldAt } from '../../testing/narration/read-along';
+import { narrationAt, narrator, readAlong } from '../../testing/narration/read-along';
 import { READER_RUN_LENGTH, readerRun, seedsOfTest, THEME_NAMES } from '../../testing/narration/reader-runs';
 import { ledTrace } from '../../testing/runs/led-trace';
 import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
@@ -80,10 +80,10 @@ function isSubject(told: Situation, event: Transition, rule: string): boolean {
   }
 }
 
-const reasonOf = ({ situation, hasReason }: ToldSituation) =>
+const reasonOf = ({ situation, hasReason }: NarratedSituation) =>
   hasReason && situation.type !== 'event' ? reasonText(reasonTexts, situation) : null;
 
-function isAnswered(trace: RaftTrace, told: ToldSituation, time: number): boolean {
+function isAnswered(trace: RaftTrace, told: NarratedSituation, time: number): boolean {
   const event = decidingEvent(trace, told);
   const { situation } = told;
   if (event === null) return hasAnswer(told) === (reasonOf(told) !== null);
@@ -116,7 +116,7 @@ const twoLeaders = () =>
 
 test('a lost write is explained by its deletion', () => {
   const trace = twoLeaders();
-  const told = toldAt(trace, 1100 * MS);
+  const told = narrationAt(trace, 1100 * MS);
   const { question, why } = narrator.explain(trace, decidingEvent(trace, told)!);
   expect([told.says, reasonOf(told), question, why]).toMatchInlineSnapshot(`
     [
@@ -130,7 +130,7 @@ test('a lost write is explained by its deletion', () => {
 
 test('an answer about another event is caught', () => {
   const trace = twoLeaders();
-  const told = toldAt(trace, 700 * MS);
+  const told = narrationAt(trace, 700 * MS);
   expect(isAnswered(trace, told, 700 * MS)).toBe(true);
   expect(isAnswered(trace, { ...told, decidedAt: narrator.headline(trace, 700 * MS)?.at }, 700 * MS)).toBe(false);
 });

@@ -2,13 +2,13 @@ import type { RuleId } from '../../engine/raft';
 import type { Transition } from '../../engine/sim';
 import { transitionAt, transitionByNumber } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
-import type { ToldSituation } from '../../steps/narration/told-situation';
+import type { NarratedSituation } from '../../steps/narration/told-situation';
 
 /**
  * One event can fire several rules. A leader may step down and delete entries at once, for example, and only the second
  * explains a lost write.
  */
-const RULES: { readonly [Type in ToldSituation['situation']['type']]?: readonly RuleId[] } = {
+const RULES: { readonly [Type in NarratedSituation['situation']['type']]?: readonly RuleId[] } = {
   lostWrite: ['truncateConflict', 'installSnapshot'],
   committed: ['commitByCounting'],
   joined: ['commitByCounting'],
@@ -22,7 +22,7 @@ const RULES: { readonly [Type in ToldSituation['situation']['type']]?: readonly 
 };
 
 /** The event that brought a situation about, with only the rule that the sentence is about. Null if there's none. */
-export function decidingEvent(trace: RaftTrace, { situation, decidedAt }: ToldSituation): Transition | null {
+export function decidingEvent(trace: RaftTrace, { situation, decidedAt }: NarratedSituation): Transition | null {
   if (situation.type === 'event') return decidedAt === undefined ? null : situation.transition;
   const found = decidedAt === undefined ? null : transitionAt(trace, decidedAt);
   // A message leaves only after its sender's disk write.

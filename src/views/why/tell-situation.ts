@@ -15,10 +15,10 @@ import {
 } from '../../i18n/situation-text-params';
 import { troubleOrSituationAt } from '../../steps/narration/lasting-trouble';
 import type { RecentEvent } from '../../steps/narration/situation';
-import { type ToldSituation, withWord } from '../../steps/narration/told-situation';
+import { type NarratedSituation, withWord } from '../../steps/narration/told-situation';
 import type { Narrator } from '../explain/narrator-types';
 
-export interface Telling {
+export interface NarrationOptions {
   readonly texts: ExplanationTexts;
   readonly narrator: Narrator;
   /** Whether the reader has acted in this run, as opposed to just watching a scenario. */
@@ -33,14 +33,14 @@ export interface Telling {
   readonly isStepping?: boolean;
 }
 
-export function tellSituation(trace: Trace, frame: Frame, telling: Telling): ToldSituation {
-  const { texts, narrator, isOwn, inWords, jumps, isStepping } = telling;
-  const ofEvent = (situation: RecentEvent): ToldSituation => ({
+export function narrateSituation(trace: Trace, frame: Frame, options: NarrationOptions): NarratedSituation {
+  const { texts, narrator, isOwn, inWords, jumps, isStepping } = options;
+  const ofEvent = (situation: RecentEvent): NarratedSituation => ({
     situation,
     says: texts.pane.sentence(narrator.step(trace, situation.transition)),
     decidedAt: hasCause(situation.transition) ? situation.transition.at : undefined,
   });
-  const tell = (one: Frame): ToldSituation => {
+  const tell = (one: Frame): NarratedSituation => {
     const situation = troubleOrSituationAt(trace, one, jumps);
     if (situation.type === 'event') return ofEvent(situation);
     const { says, button } =
@@ -75,5 +75,5 @@ const hasCause = (transition: AnyTransition): boolean =>
     ? explanationTopicOf(transition as never) !== 'quiet'
     : ['changeMembers', 'transfer', 'compact'].includes(transition.action.type);
 
-export const hasAnswer = (told: Omit<ToldSituation, 'situation'>): boolean =>
+export const hasAnswer = (told: Omit<NarratedSituation, 'situation'>): boolean =>
   told.hasReason === true || told.decidedAt !== undefined;

@@ -2,34 +2,34 @@ import { useCallback } from 'react';
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import type { Frame } from '../../engine/trace/frame-types';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
-import type { ToldSituation } from '../../steps/narration/told-situation';
+import type { NarratedSituation } from '../../steps/narration/told-situation';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { useNarrator } from '../explain/load-narrator';
-import { tellSituation } from './tell-situation';
+import { narrateSituation } from './tell-situation';
 
 /**
  * Describes what's going on. Returns null for recordings and other protocols, which are narrated event by event.
  *
  * @param inWords whether the sentence omits the key from writes, to match the stage
  */
-export function useSituation(inWords = false): ToldSituation | null {
+export function useSituation(inWords = false): NarratedSituation | null {
   const store = useAppStore();
   const texts = useTexts(EXPLANATION_TEXTS);
   const narrator = useNarrator();
   const trace = useAppState(({ session }) => session.trace);
   const isOwn = useAppState(({ session }) => session.scenario === null || session.undoable);
   const select = useCallback(
-    (frame: Frame): ToldSituation | null => {
+    (frame: Frame): NarratedSituation | null => {
       if (isNarratedInRounds(trace.kit) || trace.source.origin !== null) return null;
       const [jumps, isStepping] = [store.isMotionReduced(), store.isHeld()];
-      return tellSituation(trace, frame, { texts, narrator, isOwn, inWords, jumps, isStepping });
+      return narrateSituation(trace, frame, { texts, narrator, isOwn, inWords, jumps, isStepping });
     },
     [store, trace, narrator, texts, isOwn, inWords],
   );
   return useFrameSelector(select, isSame);
 }
 
-const asText = (told: ToldSituation | null): string =>
+const asText = (told: NarratedSituation | null): string =>
   JSON.stringify(told, (key, value) => (key === 'transition' ? value.seq : value));
 
-const isSame = (a: ToldSituation | null, b: ToldSituation | null): boolean => asText(a) === asText(b);
+const isSame = (a: NarratedSituation | null, b: NarratedSituation | null): boolean => asText(a) === asText(b);

@@ -29,10 +29,10 @@ export function useEveryGame(unwinnable: Puzzle, proofAddress: string | undefine
   const { unwinnable: texts, failed } = useTexts(BOARD_TEXTS);
   const [rule, setRule] = useState<Rule | null>(null);
   /** The saved progress of the search with all rules on, or null once the reader starts that search. */
-  const [kept, setKept] = useState<SearchProgress | null>(NOT_BEGUN);
+  const [savedProgress, setSavedProgress] = useState<SearchProgress | null>(NOT_BEGUN);
   const raft = useBoardTask(
     'searchPuzzle',
-    kept === null ? { text: unwinnable.lesson.text, bounds: EVERY_GAME } : null,
+    savedProgress === null ? { text: unwinnable.lesson.text, bounds: EVERY_GAME } : null,
   );
   const puzzle = useMemo(() => rule && builtInPuzzle(rule, all, language), [rule, all, language]);
   const broken = useBoardTask('searchPuzzle', puzzle && { text: puzzle.lesson.text, bounds: ONE_PUZZLE });
@@ -40,8 +40,8 @@ export function useEveryGame(unwinnable: Puzzle, proofAddress: string | undefine
     () => puzzle && broken.output?.way && watchGame(puzzle, broken.output.way),
     [puzzle, broken.output],
   );
-  const reached = kept ?? raft.output ?? raft.progress ?? NOT_BEGUN;
-  const isRunning = kept === null && raft.output === undefined && !raft.hasFailed;
+  const reached = savedProgress ?? raft.output ?? raft.progress ?? NOT_BEGUN;
+  const isRunning = savedProgress === null && raft.output === undefined && !raft.hasFailed;
   const chart = (progress: SearchProgress) => <DepthChart {...progress} moves={EVERY_GAME.moves} />;
   const running = ({ counts, covered }: SearchProgress) => texts.running(sumOf(counts), covered + 1);
   const rules = (): MenuItem[] =>
@@ -51,7 +51,7 @@ export function useEveryGame(unwinnable: Puzzle, proofAddress: string | undefine
       label: texts.rules[id],
       checked: id === rule,
       onSelect: () => {
-        setKept(reached);
+        setSavedProgress(reached);
         setRule(id);
       },
     }));
@@ -103,7 +103,7 @@ export function useEveryGame(unwinnable: Puzzle, proofAddress: string | undefine
       </p>
     </BoardScene>
   );
-  if (isRunning) return { scene, others: null, main: { label: texts.stop, go: () => setKept(reached) } };
+  if (isRunning) return { scene, others: null, main: { label: texts.stop, go: () => setSavedProgress(reached) } };
   const keepTrying = { label: texts.keepTrying, go: onKeepTrying };
   if (reached.covered === EVERY_GAME.moves || raft.hasFailed) return { scene, others: menu, main: keepTrying };
   const others = (
@@ -114,5 +114,5 @@ export function useEveryGame(unwinnable: Puzzle, proofAddress: string | undefine
       {hasResult && menu}
     </>
   );
-  return { scene, others, main: { label: texts.start, go: () => setKept(null) } };
+  return { scene, others, main: { label: texts.start, go: () => setSavedProgress(null) } };
 }

@@ -31,8 +31,8 @@ type Steps = ScenarioPlan['steps'];
 
 /** A write's outcome according to the coordinator: committed (`stored`), aborted (`dropped`), or undecided (`open`). */
 function fateOf(cluster: ClusterAtStep, text: string): string {
-  if (cluster.kept(1).some((cell) => cell.text === text && cell.look === 'sure')) return 'stored';
-  return cluster.kept(1).some((cell) => cell.text === text && cell.look === 'void') ? 'dropped' : 'open';
+  if (cluster.storedValues(1).some((cell) => cell.text === text && cell.look === 'sure')) return 'stored';
+  return cluster.storedValues(1).some((cell) => cell.text === text && cell.look === 'void') ? 'dropped' : 'open';
 }
 
 /** All participants have been asked to prepare, and one of them may fail or refuse. */

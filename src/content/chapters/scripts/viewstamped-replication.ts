@@ -113,7 +113,7 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({ back: fact.servers(...at.who('recovering')) }),
           about: { servers: [1] },
-          holds: (at) => at.flights('Recovery').length === 4 && at.kept(1).length === 0,
+          holds: (at) => at.flights('Recovery').length === 4 && at.storedValues(1).length === 0,
         },
         {
           id: 'told',

@@ -45,7 +45,7 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({
             leader: fact.servers(...at.who('leads')),
-            number: fact.text(at.kept(5)[0]?.note ?? ''),
+            number: fact.text(at.storedValues(5)[0]?.note ?? ''),
           }),
           about: { servers: [5] },
           holds: (at) => at.flights('Proposal').length > 0,

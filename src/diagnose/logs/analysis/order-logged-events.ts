@@ -228,10 +228,10 @@ function loggedEventOf(fact: ParsedLogFact, servers: ServerIdentities, shift: nu
     clock: UNKNOWN_LOG_WRITER,
     isOwn: subject === (writer ?? named) && subject !== UNKNOWN_LOG_WRITER,
   };
-  const [stepResult, reply] = [IMPLIED_PEER_FACTS[kind], REPLIES[kind]];
-  if (stepResult === undefined || (REFLEXIVE.has(kind) && stated.other === null)) return [stated];
+  const [impliedKind, reply] = [IMPLIED_PEER_FACTS[kind], REPLIES[kind]];
+  if (impliedKind === undefined || (REFLEXIVE.has(kind) && stated.other === null)) return [stated];
   if (other === null || other === subject) return [];
-  const implied: LoggedEvent = { ...stated, kind: stepResult, server: other, other: subject, isOwn: false };
+  const implied: LoggedEvent = { ...stated, kind: impliedKind, server: other, other: subject, isOwn: false };
   if (reply !== undefined) return [implied, { ...stated, kind: reply }].map((one) => ({ ...one, term: null }));
   return subject === UNKNOWN_LOG_WRITER && !REFLEXIVE.has(kind) ? [] : [implied];
 }

@@ -36,7 +36,7 @@ function say(text: string): void {
  */
 export function embedLectureEnvironment(
   embed: EmbedModel,
-  kept: unknown,
+  savedState: unknown,
   noWindow: string,
 ): LectureEnvironment & { address(): string } {
   let last = '';
@@ -44,7 +44,7 @@ export function embedLectureEnvironment(
     address: () => last,
     drivesPlayback: () => embed.copies?.drivesPlayback() ?? true,
     ...BROWSER_SERVICES,
-    kept,
+    savedState,
     replaceState: (state, address) => {
       last = address;
       stored().update(() => ({ state, address }), 'sessionStorage');

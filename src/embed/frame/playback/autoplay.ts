@@ -20,11 +20,11 @@ export function beginAutoplay(embed: EmbedModel): void {
   let since = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
   /** Whether the store is being changed by autoplay, as opposed to the reader. */
-  let own = false;
+  let isAutoplayActing = false;
   const doing = (work: () => void) => {
-    own = true;
+    isAutoplayActing = true;
     work();
-    own = false;
+    isAutoplayActing = false;
   };
   const endTurn = () => {
     turn?.abort();
@@ -71,7 +71,7 @@ export function beginAutoplay(embed: EmbedModel): void {
   };
   visibility.onChange(look);
   store.subscribe((state, before) => {
-    if (own || over) return;
+    if (isAutoplayActing || over) return;
     const turned = state.playback.playing !== before.playback.playing;
     const acted = state.session.revision !== before.session.revision || state.view.selection !== before.view.selection;
     // This also ends autoplay when the run pauses by itself at its end.

@@ -1,6 +1,6 @@
 import { type CSSProperties, Suspense } from 'react';
 import { BOARD_TEXTS, EMBED_TEXTS, PUZZLE_TEXTS, STEP_QUESTION_TEXTS, TOUR_TEXTS, useTexts } from '../../../i18n';
-import { useToldStep } from '../../../steps/usePlayer';
+import { useNarratedStep } from '../../../steps/usePlayer';
 import { useAppState, useLatestViolation } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
 import { DisabledRulesNote } from '../../../views/DisabledRulesNote';
@@ -182,7 +182,7 @@ function Caption({ brief, isSilent, words }: StoryParts & { readonly brief: bool
   useAppState(({ session }) => session.run);
   const broken = useLatestViolation();
   const bookmarks = useEmbedModel().isUntouched() && content.story === null ? player : null;
-  const step = useToldStep(player);
+  const step = useNarratedStep(player);
   const voice = step?.voice;
   const explanation = brief ? <LazyHeadline /> : <LazyExplanationPane />;
   return (

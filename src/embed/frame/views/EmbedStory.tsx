@@ -15,7 +15,7 @@ import { runToTakeOver } from '../../../activities/reader/take-over';
 import { TOUR_TEXTS, useLocalizedResource, useTexts } from '../../../i18n';
 import { SentenceText } from '../../../steps/SentenceText';
 import { StepQuestion } from '../../../steps/StepQuestion';
-import { stepsWithWord, toldStepIndex } from '../../../steps/step';
+import { narratedStepIndex, stepsWithWord } from '../../../steps/step';
 import type { StepPlayer } from '../../../steps/step-player';
 import { useAppState } from '../../../store';
 import { Button } from '../../../ui';
@@ -55,7 +55,7 @@ export function EmbedStory({ story, player, layOut }: EmbedStoryProps) {
   }, [told, word, what]);
   useLayoutEffect(() => player.retell(steps), [player, steps]);
   const position = useChapterPosition();
-  const step = player.steps[toldStepIndex(position)];
+  const step = player.steps[narratedStepIndex(position)];
   const { sentence, source, voice } = step;
   const className = layoutClassNames(useMeasuredPageLayout(), 'reader');
   const view = useEmbedView();

@@ -110,7 +110,7 @@ class QuickMove implements EffectSink {
   }
 
   restart(id: ServerId, type: 'restart' | 'wipe'): QuickPosition {
-    const host = this.own(id);
+    const host = this.writableHost(id);
     const before = summaryOf(host);
     const { initial, options, electionMin } = host.server;
     if (type === 'wipe') host.durable = EMPTY_DISK;
@@ -130,7 +130,7 @@ class QuickMove implements EffectSink {
   }
 
   /** Returns a host that's safe to modify, copying it first if it's still shared with the previous position. */
-  private own(id: ServerId): ServerHost {
+  private writableHost(id: ServerId): ServerHost {
     const { hosts } = this.cluster;
     const host = hosts[id - 1];
     if (host === this.from.hosts[id - 1])
@@ -139,7 +139,7 @@ class QuickMove implements EffectSink {
   }
 
   private step(id: ServerId, input: ServerInput): void {
-    const host = this.own(id);
+    const host = this.writableHost(id);
     const before = summaryOf(host);
     this.host = host;
     this.cluster.time += STEP_TIME;

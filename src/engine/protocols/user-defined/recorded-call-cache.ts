@@ -17,8 +17,8 @@ export const recordedCallSortKey = (server: number, at: Microseconds): number =>
   at * DIRECTED_LINK_INDEX_STRIDE + server;
 
 /** What the servers wrote to the console, in order of time. */
-export const consoleOutputIn = (told: RecordedProtocolCalls | null) =>
-  [...(told?.stepResults ?? [])]
+export const consoleOutputIn = (calls: RecordedProtocolCalls | null) =>
+  [...(calls?.stepResults ?? [])]
     .filter(([, { consoleOutput }]) => consoleOutput !== '')
     .map(([place, { consoleOutput }]) => ({
       at: Math.floor(place / DIRECTED_LINK_INDEX_STRIDE),
@@ -39,16 +39,16 @@ interface BestRecording {
 const best = new WeakMap<object, BestRecording>();
 
 /** Adds newly recorded calls to the cache. `since` is the time up to which the run was already recorded. */
-export function cacheRecordedCalls(told: RecordedProtocolCalls, since: Microseconds): void {
-  const before = recordedCallsOf(told.run).recording;
+export function cacheRecordedCalls(calls: RecordedProtocolCalls, since: Microseconds): void {
+  const before = recordedCallsOf(calls.run).recording;
   const past = <T>(places: ReadonlyMap<number, T> | undefined) =>
     [...(places ?? [])].filter(([place]) => place < recordedCallSortKey(0, since + 1));
   const whole = {
-    ...told,
-    stepResults: new Map([...past(before?.stepResults), ...told.stepResults]),
-    broken: new Map([...past(before?.broken), ...told.broken]),
+    ...calls,
+    stepResults: new Map([...past(before?.stepResults), ...calls.stepResults]),
+    broken: new Map([...past(before?.broken), ...calls.broken]),
   };
-  known = [whole, ...known.filter(({ run }) => run !== told.run)].slice(0, MAX_CACHE_SIZE);
+  known = [whole, ...known.filter(({ run }) => run !== calls.run)].slice(0, MAX_CACHE_SIZE);
 }
 
 /** The best cached recording for a run, and how far it's valid. Runs that begin the same way can share a recording. */

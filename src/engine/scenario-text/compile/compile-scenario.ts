@@ -129,12 +129,16 @@ const linesOfScene = ({ timing, setup, steps }: ParsedScenario): NumberedInstruc
   ...linesOfSteps(steps.flatMap((step) => [step, ...(step.turn?.detours ?? [])])),
 ];
 
-function compileScene(scene: ParsedScenario, told: readonly ParsedStep[], recorder: RunRecorder): CompiledScenario {
+function compileScene(
+  scene: ParsedScenario,
+  parsedSteps: readonly ParsedStep[],
+  recorder: RunRecorder,
+): CompiledScenario {
   const { line, title, table, names, timing, setup, buttons, figure } = scene;
   const types = linesOfScene(scene).map(({ instruction }) => instruction.type);
   const isExact = types.some((type) => EXACT.includes(type));
   const isTimed = isExact || types.includes('waitUntil');
-  const later = [...[...timing, ...setup].map(({ instruction }) => instruction), ...instructionsUpToTurn(told)];
+  const later = [...[...timing, ...setup].map(({ instruction }) => instruction), ...instructionsUpToTurn(parsedSteps)];
   const runner = new InstructionRunner(recorder, names, isExact);
   const notes = [...scene.notes, ...arithmeticNotesIn(scene, linesOfScene(scene))];
   const decisions = new DecisionNotes(recorder, names);
@@ -155,12 +159,12 @@ function compileScene(scene: ParsedScenario, told: readonly ParsedStep[], record
   const stops = [play(setup)];
   const opening = { view: runner.resolve(scene.view), sentSince: runner.exchanges.sentSince };
   const lastIndex = () => Math.max(...recorder.cluster.hosts.map(({ server }) => server.log.index));
-  const played = told.map(({ instructions, about, turn, ...step }, i) => {
+  const played = parsedSteps.map(({ instructions, about, turn, ...step }, i) => {
     const from = recorder.now;
     const heartbeats = instructions.some(({ instruction }) => instruction.type === 'heartbeats');
     const lastBefore = lastIndex();
     stops.push(play(instructions));
-    if (turn) later.push(...instructionsUpToTurn(told.slice(i + 1)));
+    if (turn) later.push(...instructionsUpToTurn(parsedSteps.slice(i + 1)));
     const highest = highestIndexIn(about);
     if (highest > Math.max(lastBefore, lastIndex())) {
       notes.push({ type: 'unknownEntry', line: step.detailLines.about ?? step.line, text: `${highest}` });
@@ -175,8 +179,8 @@ function compileScene(scene: ParsedScenario, told: readonly ParsedStep[], record
   });
   const { unaskedLosses, now: end } = recorder;
   const isInteractive = buttons.length > 0 || figure.sandbox || figure.play === 'live';
-  const goesOn = isInteractive || told.some(({ goal }) => goal);
-  const lastLine = [...setup, ...linesOfSteps(told)].at(-1);
+  const goesOn = isInteractive || parsedSteps.some(({ goal }) => goal);
+  const lastLine = [...setup, ...linesOfSteps(parsedSteps)].at(-1);
   if (!goesOn) notes.push(...unsettledEnding(lastLine, new ScenarioServers(recorder, names)));
   const run = recorder.finish();
   notes.push(...decisions.notesAt(run, end, goesOn), ...lateCaptions(scene));

@@ -101,7 +101,7 @@ interface RowContext {
 }
 
 /** Decides for each "Term 4" whether it is an entry or the server's term. */
-function withTermsTold(tokens: readonly Token[], inWords: boolean): Token[] {
+function withTermsClassified(tokens: readonly Token[], inWords: boolean): Token[] {
   const colon = tokens.findIndex(({ type }) => type === 'colon');
   const places = tokens.flatMap(({ type }, i) => (type === 'term' ? i : []));
   const afterComma = places.filter((i) => tokens[i - 1]?.value === ',');
@@ -153,7 +153,7 @@ function checkEntries(tokens: readonly Token[], server: string): void {
 }
 
 export function rowOf(raw: readonly Token[], name: string, { names, firstIndex, inWords }: RowContext): TableRow {
-  const tokens = withTermsTold(raw, inWords);
+  const tokens = withTermsClassified(raw, inWords);
   checkEntries(tokens, name);
   const log: TableEntry[] = [];
   const row: { -readonly [K in keyof TableRow]: TableRow[K] } = { name, log, committed: 0, leader: false, down: false };

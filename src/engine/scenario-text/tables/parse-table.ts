@@ -124,7 +124,7 @@ class TableReader {
       const neighbor = (lines[i + 1] ?? lines[i - 1])?.text ?? '';
       const isEdge = i === 0 || i === lines.length - 1;
       const numbers = numbersIn(text);
-      const isSaid =
+      const isIndexHeading =
         INDEX_WORD.test(text.slice(0, 200).split(/[\d"]/)[0]) ||
         (i === 0 && line === ruled && !/^\S{0,16}[a-z]\d|^\p{L}[\s:,]/iu.test(text) && !/:.*\d/.test(text));
       const isLabeled =
@@ -136,11 +136,12 @@ class TableReader {
         i === 0 && /^[^\d:]{2,40}?[\t,] ?\d+[\t,]/.test(text) && /^[a-z]\d/i.test(neighbor) && !IS_ROLE.test(text);
       const isLetterI = /^i:? 1 2/.test(text) && /^[a-z]\d/i.test(neighbor);
       const isBare = BARE_INDEXES.test(text) && neighbor !== '' && !NAMELESS.test(neighbor);
-      if (!isSaid && !(isEdge && countsUp(numbers) && (isLabeled || isCorner || isLetterI || isBare))) return true;
+      if (!isIndexHeading && !(isEdge && countsUp(numbers) && (isLabeled || isCorner || isLetterI || isBare)))
+        return true;
       // A single number counts as a line of indexes only if it has just a label, or if it heads a ruled table.
       if (numbers.length === 1 && line !== ruled && !/^(?:log ?|日志)?\p{L}+:?\s?\d+$/iu.test(text))
         refuseRow({ line, text });
-      if (!isSaid && !isLabeled) this.note('indexes', { line, text });
+      if (!isIndexHeading && !isLabeled) this.note('indexes', { line, text });
       if (numbers.length === 0 && line !== ruled && !text.includes('\t')) this.note('heading', { line, text });
       this.setFirstIndex(line, numbers);
       return false;

@@ -60,19 +60,19 @@ export const EMPTY_ANNOUNCEMENT: ScreenReaderAnnouncement = {
 
 /** Adds more transitions to an announcement. Returns the same object if there is nothing to add. */
 export function addToAnnouncement(
-  said: ScreenReaderAnnouncement,
+  announcement: ScreenReaderAnnouncement,
   transitions: readonly AnyTransition[],
 ): ScreenReaderAnnouncement {
-  return transitions.reduce(add, said);
+  return transitions.reduce(add, announcement);
 }
 
 export function isAnnouncementEmpty(announcement: ScreenReaderAnnouncement): boolean {
   return announcement === EMPTY_ANNOUNCEMENT;
 }
 
-function add(said: ScreenReaderAnnouncement, transition: AnyTransition): ScreenReaderAnnouncement {
+function add(announcement: ScreenReaderAnnouncement, transition: AnyTransition): ScreenReaderAnnouncement {
   const { server, before, after, action } = transition;
-  let next = said;
+  let next = announcement;
   const change = (fields: Partial<ScreenReaderAnnouncement>) => {
     next = { ...next, ...fields };
   };
@@ -104,18 +104,18 @@ function add(said: ScreenReaderAnnouncement, transition: AnyTransition): ScreenR
 }
 
 function steppingDown(
-  said: ScreenReaderAnnouncement,
+  announcement: ScreenReaderAnnouncement,
   server: ServerId,
   { rules }: AnyTransition,
 ): Partial<ScreenReaderAnnouncement> {
-  if (rules.includes('quorumLost')) return { lostQuorum: including(said.lostQuorum, server) };
-  if (rules.includes('leaveCluster')) return { left: including(said.left, server) };
-  return { steppedDown: including(said.steppedDown, server) };
+  if (rules.includes('quorumLost')) return { lostQuorum: including(announcement.lostQuorum, server) };
+  if (rules.includes('leaveCluster')) return { left: including(announcement.left, server) };
+  return { steppedDown: including(announcement.steppedDown, server) };
 }
 
 /** What to announce about membership changes, snapshots, and transfers, based on the rules that fired. */
 function memberChange(
-  said: ScreenReaderAnnouncement,
+  announcement: ScreenReaderAnnouncement,
   server: ServerId,
   transition: AnyTransition,
 ): Partial<ScreenReaderAnnouncement> | null {
@@ -146,10 +146,10 @@ function memberChange(
         change({ gaveUp: true });
         break;
       case 'rollBackConfiguration':
-        change({ rolledBack: including(said.rolledBack, server) });
+        change({ rolledBack: including(announcement.rolledBack, server) });
         break;
       case 'installSnapshot':
-        change({ installed: including(said.installed, server) });
+        change({ installed: including(announcement.installed, server) });
         break;
       case 'beginTransfer':
       case 'sendTimeoutNow': {
@@ -158,7 +158,7 @@ function memberChange(
         break;
       }
       case 'abandonTransfer':
-        change({ handover: { from: server, to: said.handover?.to ?? 0, failed: true } });
+        change({ handover: { from: server, to: announcement.handover?.to ?? 0, failed: true } });
         break;
     }
   }
@@ -179,20 +179,20 @@ function networkChange(type: string): 'cut' | 'healed' | null {
 }
 
 function statusChange(
-  said: ScreenReaderAnnouncement,
+  announcement: ScreenReaderAnnouncement,
   server: ServerId,
   before: string,
   after: string,
 ): Partial<ScreenReaderAnnouncement> {
   if (after === 'crashed') {
-    const candidates = without(said.candidates, server);
-    const preCandidates = without(said.preCandidates, server);
-    return { crashed: including(said.crashed, server), candidates, preCandidates };
+    const candidates = without(announcement.candidates, server);
+    const preCandidates = without(announcement.preCandidates, server);
+    return { crashed: including(announcement.crashed, server), candidates, preCandidates };
   }
-  if (after === 'paused') return { paused: including(said.paused, server) };
+  if (after === 'paused') return { paused: including(announcement.paused, server) };
   return before === 'crashed'
-    ? { restarted: including(said.restarted, server) }
-    : { resumed: including(said.resumed, server) };
+    ? { restarted: including(announcement.restarted, server) }
+    : { resumed: including(announcement.resumed, server) };
 }
 
 const including = (servers: readonly ServerId[], server: ServerId): readonly ServerId[] =>

@@ -9,7 +9,7 @@ import { MAX_SERVERS_AROUND_COUNT } from '../layout/layout-needs';
 import { isRoutine } from '../scene/emphasis';
 import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
-import { isTelling } from '../stage-view';
+import { isDrawnAsStep } from '../stage-view';
 import { type Count, isMajority, lengthOfStrip, shareOf, stripInLine } from './strip-marks';
 import { talliesOf } from './tallies';
 
@@ -55,7 +55,7 @@ function isHubFree(scene: StageScene): boolean {
 export function placeOfCounts(scene: StageScene, counts: readonly Count[], isNoteTaken: boolean): CountPlace | null {
   const { layout, note } = scene;
   const areRivals = counts.length === 2 && counts.every(({ isElection, owner }) => isElection && owner !== undefined);
-  if (!isTelling(scene.view) || layout.arrangement !== 'ring' || !(areRivals || counts.length === 1)) return null;
+  if (!isDrawnAsStep(scene.view) || layout.arrangement !== 'ring' || !(areRivals || counts.length === 1)) return null;
   if (counts.some(({ rows }) => rows.length > 1)) return null;
   const isLarge = (r: number) => r > layout.sizes.seat * LEAST_GAIN;
   const seats = counts[0].rows[0].voters.length;
@@ -78,7 +78,7 @@ export function talliesAtEnd(scene: StageScene): readonly Count[] {
     const told = named.length > 0 ? named : all;
     return told.filter((one) => termOf(one) === max(told, termOf));
   };
-  return isTelling(scene.view) ? remember(end, 'tallies', read) : [];
+  return isDrawnAsStep(scene.view) ? remember(end, 'tallies', read) : [];
 }
 
 /** The votes of one of two candidates, in the upper or lower half of the hub. */

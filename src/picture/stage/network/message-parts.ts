@@ -12,7 +12,7 @@ import { firstThatFits, fitText } from '../../marks/fit-text';
 import { type EntryMark, LAYER, type Mark, type PillMark } from '../../marks/mark-types';
 import type { Sizes } from '../../marks/sizes';
 import { estimateTextWidth } from '../../primitives/geometry';
-import { commandIn, commitmentOf, entryMark, wordsOfEntry } from '../../table/entry-marks';
+import { commandIn, commitmentOf, entryMark, labelOfEntry } from '../../table/entry-marks';
 import { CHIP_MARGIN, chipsInGap, heightInGap } from '../../table/table-ways';
 import { isFutile, isRoutine, repeatsEarlier } from '../scene/emphasis';
 import type { Journey } from '../scene/recent-history';
@@ -100,8 +100,8 @@ export function clientPart(
 
 function hueOfMessage(scene: StageScene, { flight }: Journey, message: Message): number {
   // A pre-vote carries a term that its sender doesn't have yet, so use the sender's own term for the hue.
-  const isOwn = 'term' in message && LOOKS[scene.kit.appearanceOf(message).mark].ballot !== 'preVote';
-  return scene.hueOf(isOwn ? Number(message.term) : scene.history.termAt(message.from, flight.sentAt));
+  const carriesSenderTerm = 'term' in message && LOOKS[scene.kit.appearanceOf(message).mark].ballot !== 'preVote';
+  return scene.hueOf(carriesSenderTerm ? Number(message.term) : scene.history.termAt(message.from, flight.sentAt));
 }
 
 /** The entries to draw in a message. Null if logs are hidden or the message repeats an earlier one. */
@@ -163,7 +163,7 @@ export function partsInColumns(
   const sender = scene.frame.servers[packet.from - 1];
   const cells = chipsInGap(scene, packet.to, entries).map(({ entry, ...chip }): EntryMark => {
     const mark = entryMark(scene, sender, entry, `carried ${key} ${entry.index}`, { ...chip, y: 0 });
-    return { ...mark, ...wordsOfEntry(scene, sender, entry, chip), look: 'traveling', layer: LAYER.messages };
+    return { ...mark, ...labelOfEntry(scene, sender, entry, chip), look: 'traveling', layer: LAYER.messages };
   });
   const parts: (EntryMark | PillMark)[] = [...cells];
   if (isChecked(scene, journey, request)) {
@@ -350,10 +350,10 @@ function wordsOf(scene: StageScene, journey: Journey, message: Message, label: M
     !scene.shows('logs') && scene.shows('terms') && 'term' in message ? texts.chip(Number(message.term)) : '';
   const hasIndexes = scene.shows('logs') && scene.shows('indexes');
   if (request?.type === 'append') {
-    const isTold = subject.heartbeats === true || (view.subject !== undefined && !isRoutine(scene, journey));
+    const isLabeled = subject.heartbeats === true || (view.subject !== undefined && !isRoutine(scene, journey));
     const commit =
       hasIndexes && subject.commitIndex && request.commitIndex > 0 ? texts.commit(request.commitIndex) : '';
-    return kit.hasRoles && isTold ? [verdicts.isHeartbeat, commit || term] : [];
+    return kit.hasRoles && isLabeled ? [verdicts.isHeartbeat, commit || term] : [];
   }
   if (request?.type === 'vote')
     return [verdicts.asksVote, comparesLogs(scene, journey, message) ? verdicts.endsAt(request) : term];

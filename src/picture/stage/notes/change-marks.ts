@@ -8,7 +8,7 @@ import { LAYER, type Mark } from '../../marks/mark-types';
 import { estimateTextWidth, type Point } from '../../primitives/geometry';
 import { dropOfBar } from '../../table/commit-bars';
 import { outlineMarks } from '../../table/log-marks';
-import { isDecisive, isInLog, type LabeledChange, SAME_EVENT, WORD_STAYS } from '../scene/labeled-changes';
+import { EVENT_LABEL_DURATION, isDecisive, isInLog, type LabeledChange, SAME_EVENT } from '../scene/labeled-changes';
 import type { StageScene } from '../scene/stage-scene';
 
 /** The gap between a label and its log cell, in pixels. */
@@ -38,8 +38,9 @@ function opacityOf(scene: StageScene, labeledChange: LabeledChange): number {
       (other.at > at && other.server === server && other.kind === kind),
   );
   const end = min([...changes, ...replacing], (one) => one.at) ?? Infinity;
-  if (kind === 'refuses') return scene.during(at, Math.min(end, at + WORD_STAYS, scene.endOfRefusal(server, at)));
-  return scene.during(at, Math.min(end, scene.view.subject ? Infinity : at + WORD_STAYS));
+  if (kind === 'refuses')
+    return scene.during(at, Math.min(end, at + EVENT_LABEL_DURATION, scene.endOfRefusal(server, at)));
+  return scene.during(at, Math.min(end, scene.view.subject ? Infinity : at + EVENT_LABEL_DURATION));
 }
 
 const wordOf = (scene: StageScene, { kind }: LabeledChange): string =>

@@ -57,7 +57,7 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
     if (ends >= Math.min(2, named.length)) return 1;
     return named.length < 2 && !isFutile(scene, journey) && end?.isLost !== true ? 1 : ROUTINE;
   };
-  const isTold = (journey: Journey) => {
+  const isShownAtRest = (journey: Journey) => {
     const { flight, end, waits } = journey;
     if (since === undefined || view.isQuestion || waits === 'link' || scene.selects(flight.key)) return true;
     if (subject.messages === false || (isRoutine(scene, journey) && !subject.heartbeats)) return false;
@@ -101,7 +101,7 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
         entriesOf(scene, flight) === entriesOf(scene, journey.flight),
     );
     if (follows(scene, journey)) return 0;
-    if (alike.length === 1) return Number(!echoes(scene, journey, isTold));
+    if (alike.length === 1) return Number(!echoes(scene, journey, isShownAtRest));
     const ranked = alike.map((one) => ({ one, rank: rankOf(one) }));
     const best = greatest(ranked, (a, b) => a.rank.map((value, i) => value - b.rank[i]).find(Boolean) ?? 0);
     return best?.one === journey ? alike.length : 0;
@@ -111,7 +111,7 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
   return {
     message,
     speaksFor,
-    atRest: (journey) => (coversDeletion(scene, journey) ? 0 : rest === 0 || isTold(journey) ? 1 : 1 - rest),
+    atRest: (journey) => (coversDeletion(scene, journey) ? 0 : rest === 0 || isShownAtRest(journey) ? 1 : 1 - rest),
     hasWords: ({ flight }) =>
       view.subject === undefined
         ? underWayAt(flight.sentAt) <= MAX_WORDED
@@ -136,7 +136,11 @@ function coversDeletion(scene: AnimatedInstant, journey: Journey): boolean {
  * Whether a message with the same label was in flight to the same receiver when this one was sent, and is still visible
  * when the step ends.
  */
-function echoes(scene: StageInstant, { flight, origin }: Journey, isTold: (journey: Journey) => boolean): boolean {
+function echoes(
+  scene: StageInstant,
+  { flight, origin }: Journey,
+  isShownAtRest: (journey: Journey) => boolean,
+): boolean {
   const wordsOf = ({ packet }: Journey['flight']) =>
     JSON.stringify(
       isServerToServerPacket<AnyProtocolTypes>(packet)
@@ -149,7 +153,7 @@ function echoes(scene: StageInstant, { flight, origin }: Journey, isTold: (journ
   const until = scene.progress.until ?? Infinity;
   return scene.history.journeys.some((one) => {
     const { key, packet, due } = one.flight;
-    const isInSight = flight.due > until ? due > until && isTold(one) : due > flight.sentAt;
+    const isInSight = flight.due > until ? due > until && isShownAtRest(one) : due > flight.sentAt;
     return key < flight.key && packet.to === flight.packet.to && isInSight && wordsOf(one.flight) === wordsOf(flight);
   });
 }

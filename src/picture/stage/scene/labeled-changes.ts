@@ -44,7 +44,7 @@ export interface LabeledChange {
 export const SAME_EVENT: Microseconds = 3 * MILLISECOND;
 
 /** How long an event's label stays visible outside of lesson steps. A rejection's label always has this limit. */
-export const WORD_STAYS: Microseconds = 60 * MILLISECOND;
+export const EVENT_LABEL_DURATION: Microseconds = 60 * MILLISECOND;
 
 /** For each kind of change, the parts of the picture that must be visible to show it. */
 const NEEDS: Readonly<Record<ChangeKind, readonly StagePart[]>> = {

@@ -141,8 +141,8 @@ export class StageInstant {
   toldDecisions(): readonly DecisionView[] {
     const { history, subject } = this;
     if (subject.untold === undefined) return history.decisions;
-    const untold = history.journeys.filter(({ flight }) => subject.untold?.includes(flight.key));
-    return history.decisions.filter((decision) => !untold.some(({ origin }) => origin === decision));
+    const hidden = history.journeys.filter(({ flight }) => subject.untold?.includes(flight.key));
+    return history.decisions.filter((decision) => !hidden.some(({ origin }) => origin === decision));
   }
 
   /** The progress, from 0 to 1, of the animation for an event that happened at `at`. */

@@ -17,7 +17,7 @@ import { sidesAmong } from '../layout/sides';
 import type { StageLayout } from '../layout/stage-layout';
 import { atRest } from './effects';
 import { type Emphasis, emphasisOf } from './emphasis';
-import { type LabeledChange, labeledChangesBetween, WORD_STAYS } from './labeled-changes';
+import { EVENT_LABEL_DURATION, type LabeledChange, labeledChangesBetween } from './labeled-changes';
 import { remember } from './remember';
 import { StageInstant } from './stage-instant';
 
@@ -143,7 +143,9 @@ function labeledChangesOf({ trace, view, time, frame, progress }: StageInstant):
     return view.playedFrom === undefined
       ? []
       : labeledChangesBetween(trace, view.playedFrom, progress.until ?? time, view);
-  const recent = view.isTelling ? labeledChangesBetween(trace, frame.time - 2 * WORD_STAYS, frame.time, view) : [];
+  const recent = view.isDrawnAsStep
+    ? labeledChangesBetween(trace, frame.time - 2 * EVENT_LABEL_DURATION, frame.time, view)
+    : [];
   return recent.filter(({ kind }) => kind === 'committed');
 }
 
