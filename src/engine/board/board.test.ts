@@ -151,7 +151,7 @@ test('only a candidate can ask for a vote', () => {
   });
 });
 
-/** Adds the index and value of each entry that a server has committed since `before` to `committed`. */
+/** Finds the entries that any server has committed since `before`, and adds their indexes and values to `committed`. */
 function noteCommits(before: Position | null, { hosts }: Position, committed: Set<string>): void {
   for (const { id, server } of hosts) {
     const known = before?.hosts[id - 1].server.commitIndex ?? 0;

@@ -259,7 +259,7 @@ const drafts = fc
   })
   .map(draftHistory);
 
-/** Checks that the points form an order that explains every answer. */
+/** Checks that sorting the operations by their linearization points gives an order that explains every answer. */
 function expectOrder(operations: readonly LinearizedOperation[]): void {
   const placed = operations.filter(({ point }) => point !== null).sort((a, b) => Number(a.point) - Number(b.point));
   let values: Readonly<Record<string, string>> = {};
@@ -273,7 +273,7 @@ function expectOrder(operations: readonly LinearizedOperation[]): void {
   for (const { status, point } of operations) if (status === 'ok') expect(point).not.toBeNull();
 }
 
-/** Spreads the times, so that the points of different operations differ. */
+/** Stretches the times, so that there's room for each operation to get a different linearization point. */
 const spread = (events: readonly ClientHistoryEvent[]) => events.map((event) => ({ ...event, at: event.at * 1000 }));
 
 describe('compared with an exhaustive search', () => {

@@ -32,7 +32,7 @@ interface Win {
   readonly step: ProofStep;
 }
 
-/** How many elections and votes to remember. Two leaders in the same term are always elected close together. */
+/** How many elections and votes to remember. This assumes that two leaders of one term are elected close together. */
 const WINS = 200;
 const VOTES = 100;
 

@@ -48,7 +48,7 @@ interface StretchRecord {
   readonly stretch: readonly TrackedOperation[];
 }
 
-/** A longer stretch is forgotten, and any current value of the key is accepted. */
+/** A stretch with more operations than this is forgotten, and any current value of the key is accepted. */
 const STRETCH_MAX = 2000;
 const STARTS_MAX = 200;
 const LINKS_MAX = 20;
@@ -209,7 +209,9 @@ export class KeyLinearizabilityChecker {
     this.begin(at, []);
   }
 
-  /** Whether the stretch is a single answered operation with only one possible effect, which is the usual case. */
+  /**
+   * Whether the stretch is a single answered operation with only one possible starting state, which is the usual case.
+   */
   private isAlone(): boolean {
     const { stretch, starts, path } = this;
     return stretch.length === 1 && starts.length === 1 && path !== null && path.doubted.size === 0;
@@ -278,7 +280,7 @@ export class KeyLinearizabilityChecker {
   }
 }
 
-/** The smallest set of operations that, with the newest one, allows no order. */
+/** A minimal set of operations that, together with the newest one, can't be put in a valid order. */
 function contradicted({ starts, carried, stretch }: StretchRecord, newest: ClientOperation): ClientOperation[] {
   const settled = settledOf(stretch);
   const writes = settled.filter(({ operation }) => isWriteOperation(operation.operation));
@@ -413,9 +415,9 @@ interface Removable extends AnsweredOperation {
 }
 
 /**
- * Finds a smallest set of answered operations that allows no order, by leaving them out one by one. Returns ascending
- * indexes. A read without its answer is forgotten; a write without its answer may take effect at any time or never. So
- * the remaining operations alone prove the contradiction.
+ * Finds a minimal set of answered operations that has no valid order, by leaving out as many as it can. Returns
+ * ascending indexes. A read without its answer is ignored, and a write without its answer may take effect at any time
+ * or never, so the remaining operations alone prove the contradiction.
  */
 function smallestContradiction(
   answered: readonly Removable[],

@@ -21,7 +21,7 @@ export interface QuickPosition {
   readonly monitor: SafetyMonitor;
   readonly past: Past;
   readonly time: Microseconds;
-  /** The values written since the search began, followed by the numbers of reads and disk wipes. */
+  /** The values written since the search began. `reads` and `wipes` count from the same point. */
   readonly words: readonly string[];
   readonly reads: number;
   readonly wipes: number;
