@@ -38,7 +38,7 @@ export interface LinearizationStart {
 type OrderStep = { readonly type: 'answered' | 'doubt'; readonly i: number };
 
 export interface LinearizationEnd extends LinearizationStart {
-  /** The index of the start it belongs to. */
+  /** The index in `starts` of the state that this order begins from. */
   readonly start: number;
   readonly steps: readonly OrderStep[];
 }
@@ -58,7 +58,7 @@ interface SearchNode extends LinearizationStart {
   readonly before: SearchNode | null;
 }
 
-/** Maximum number of orders to try, and of ways to explain a value by unanswered operations. */
+/** The search's limits on how many orders it tries, and on how many chains of unanswered operations it looks for. */
 const NODES_MAX = 4000;
 const CHAINS_MAX = 8000;
 

@@ -67,7 +67,7 @@ const BOOKKEEPING: typeof NEWS = [
 
 export interface DecisiveLine {
   readonly id: string;
-  /** `fault`: the step would have gone differently if this line hadn't been switched off. */
+  /** `fault` means that the step would have gone differently if no rule switch had changed this line. */
   readonly kind: 'fault' | 'news' | 'bookkeeping';
 }
 

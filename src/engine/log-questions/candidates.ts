@@ -1,4 +1,4 @@
-/** Who can win the next election? */
+/** Works out which servers can win the next election. */
 import type { LogTable, TableRow } from '../scenario-text';
 import { type NonVoter, voteObstacles } from '../scenario-text/compile/vote-obstacles';
 import type { Candidate } from './answer-types';

@@ -17,7 +17,10 @@ export const holdersOf = (tree: LogTree, entry: LogNode): ServerId[] =>
 export const cellsOf = (tree: LogTree, entries: readonly LogNode[]): LogCellRange[] =>
   entries.map((entry) => ({ servers: holdersOf(tree, entry), from: entry.index, to: entry.index }));
 
-/** A term has one leader, which writes all its entries once, one after another, on top of one log (§5.3). */
+/**
+ * Looks for logs that contradict each other. A term has at most one leader, which writes each of that term's entries
+ * once, one after another, on top of one log (§5.3).
+ */
 export function contradictionInLogs(table: LogTable, tree: LogTree): No | null {
   const { rows, firstIndex } = table;
   const firstHolder = (entry: LogNode) => holdersOf(tree, entry)[0];

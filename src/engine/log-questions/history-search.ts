@@ -19,7 +19,8 @@ export interface HistoryBounds {
   /** The required leader of each term that has one. */
   readonly leaders: ReadonlyMap<Term, number>;
   /**
-   * An entry that must be committed in its own term, so every server that has it got it then. The root if there's none.
+   * An entry that must be committed in its own term, so every server that has it must have received it in that term.
+   * It's the tree's root if nothing has to be committed.
    */
   readonly committed: LogNode;
 }
@@ -153,7 +154,8 @@ export class HistorySearch {
   }
 
   /**
-   * The logs that a leader might copy to others: the present ones, or those plus an entry that is overwritten later.
+   * The logs that a leader might replicate. Each is a prefix of one of `logs`, possibly followed by an entry that's
+   * overwritten later.
    */
   private *passingLogs(at: number, logs: readonly LogNode[]): Generator<LogNode> {
     const served = this.tree.entries.filter((entry) => logs.some((log) => contains(log, entry)));
