@@ -112,13 +112,14 @@ function* firstHistory(search: HistorySearch, all: readonly HistoryBounds[]): Se
   return result;
 }
 
-/** The constraints under which the claims can hold, those with the earliest terms first. */
+/** The alternative sets of constraints under which the table's claims can hold, starting with the earliest terms. */
 function boundsOf(table: LogTable, tree: LogTree, claims: readonly Claim[]): HistoryBounds[] {
   const { rows } = table;
   const terms = termsOf(table);
   const highest = Math.max(...terms);
   const isBound = claims.includes('terms') && rows.some((row) => row.term !== undefined || row.votedFor !== undefined);
-  // Each election after the last entry's term settles at least one server's log, so few more terms need trying.
+  // Each election after the last entry's term settles at least one server's log, so only a few later terms need to be
+  // tried.
   const tops = Array.from({ length: isBound ? 1 : rows.length + 2 }, (_, i) => highest + i);
   return tops.flatMap((top) => {
     // The history must end with each leader in its own term, because a run starts that way. A candidate's term has had

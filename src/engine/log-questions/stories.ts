@@ -75,7 +75,9 @@ export interface FutureMove {
   readonly leader: number;
   readonly server: number;
   readonly log: LogNode;
-  /** False if the server is already a leader in the table. */
+  /**
+   * Whether `leader` has to win an election first. It's false if it acts as the leader that it already is in the table.
+   */
   readonly isElected: boolean;
 }
 

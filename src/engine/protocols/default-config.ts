@@ -25,7 +25,7 @@ export const toProtocolTimingConfig = (protocol: string, timing: Timing): object
     ? timing
     : { patience: { min: timing.electionMin, max: timing.electionMax }, repeat: timing.heartbeat };
 
-/** A run of any protocol without actions. Raft runs omit the `protocol` field. */
+/** Creates a run that has no actions, for any protocol. Raft runs omit the `protocol` field. */
 export function emptyRun(protocol: string, seed: number, servers: number, config: object = {}): AnyRun {
   const isUsual = protocol === DEFAULT_PROTOCOL;
   const usual = isUsual ? defaultRunConfig(servers) : defaultNonRaftRunConfig(servers);
