@@ -9,7 +9,7 @@ import { errorResult, isRecord, okResult, type Result } from '../utils';
 import { findProtocolKit } from './kit-registry';
 import type { ProtocolId } from './protocol-registry';
 
-/** The settings that all protocols share have the same limits as in a run of Raft. */
+/** Validates the run. The settings that all protocols share have the same limits as in a Raft run. */
 export function validateNonRaftRun(run: {
   readonly version: 1;
   readonly protocol: Exclude<ProtocolId, 'raft'>;

@@ -26,7 +26,10 @@ export const consoleOutputIn = (calls: RecordedProtocolCalls | null) =>
       text: consoleOutput,
     }));
 
-/** The cached recordings, most recent first. There's room for those of branches and undone actions. */
+/**
+ * The cached recordings, most recent first. Several are cached, so that switching branches or undoing an action can
+ * reuse one.
+ */
 let known: readonly RecordedProtocolCalls[] = [];
 const MAX_CACHE_SIZE = 12;
 

@@ -37,7 +37,7 @@ function ownFields(message: Exclude<ViewstampedMessage, { type: 'Recovery' }>) {
   }
 }
 
-/** Each entry has its viewstamp, as in the picture. */
+/** The fields of a message that carries a log. Each entry is labeled with its viewstamp, as it is in the picture. */
 const logFields = ({ log, commit }: Pick<StartView, 'log' | 'commit'>, after = 0) => ({
   'op-number': after + log.length,
   'commit-number': commit,

@@ -238,7 +238,7 @@ export interface ZabServer {
   session: number;
   /** The leader that proposed `acceptedEpoch`, or null if that was before the last crash. */
   epochFrom: ServerId | null;
-  // Used only on a leader.
+  // `followers`, `epoch`, and `ledSince` are used only on a leader.
   followers: readonly ZabFollowerProgress[];
   /** The epoch that this leader is starting, or 0 if it hasn't chosen one yet. */
   epoch: number;
