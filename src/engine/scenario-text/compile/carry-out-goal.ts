@@ -9,7 +9,10 @@ import type { RunRecorder, Watch } from './run-recorder';
 import type { ScenarioServers } from './scenario-servers';
 import { type NonVoter, voteObstacles } from './vote-obstacles';
 
-/** A candidate learns the latest term in one election and wins the next. A stale leader must first be deposed. */
+/**
+ * How many elections `elect` may try. A candidate may need one to learn the latest term before it can win the next, and
+ * a stale leader must be deposed first.
+ */
 const ELECTION_TRIES = 4;
 
 export class GoalRunner {

@@ -58,6 +58,7 @@ export function forgetLeader(recorder: RunRecorder, isExact: boolean): void {
       server.role === 'leader' ? server.electionMin : server.leaderHeardAt + server.electionMin - recorder.now,
     );
   if (recorder.isLegacy) recorder.idle(timing.electionMin);
-  // A scenario with exact times may have set up a race between the messages in flight, so no time may pass.
+  // Skip the wait if a scenario with exact times has messages in flight, because it may have set up a race between
+  // them.
   else if (recorder.isQuiet || !isExact) recorder.idle(Math.max(0, ...trusts));
 }

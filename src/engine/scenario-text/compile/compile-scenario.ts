@@ -250,7 +250,8 @@ function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
   // With a rule off, any server could have won the highest term, so a leader defaults to that term.
   const term = highestTermOf(table);
   const given = options.off.length === 0 ? rows : rows.map((row) => (row.leader ? { term, ...row } : row));
-  // Without `lasting-vote`, a follower clears its vote when it hears from the leader, so don't assume that it has one.
+  // With `sameTermClearsVote`, a follower clears its vote when it hears from the leader, so don't assume that it has
+  // one.
   const clearsVotes = version >= 4 && options.off.includes('sameTermClearsVote');
   const forgets = version >= 4 && options.off.some((rule) => rule === 'noPersistTerm' || rule === 'noPersistVote');
   const states = initialStatesOf({ firstIndex, rows: given }).map((state, i) => ({

@@ -10,7 +10,8 @@ interface Outcome {
 }
 
 /**
- * The first decision in an option's step is the reader's choice. The server must face that decision within the step.
+ * Rejects an option that's marked right but differs from Raft's answer, or is marked wrong but matches it. The first
+ * decision in the option's step is the reader's choice, and the server must face that decision within the step.
  */
 export function judgeOption({ run, from, at }: Outcome, isRight: boolean, names: readonly string[]): void {
   const made = run.actions.find((one) => one.action.type === 'decide' && one.at >= from && one.at <= at);

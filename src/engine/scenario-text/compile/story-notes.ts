@@ -3,7 +3,10 @@ import type { Instruction, NumberedInstruction, ParsedScenario, ReadingNote, Ser
 import { subjectOf } from '../syntax/sentences';
 import type { ScenarioServers } from './scenario-servers';
 
-/** Repairing the network sends no messages, so the old leader is still there if the scene ends right afterward. */
+/**
+ * Warns if a scene ends right after a repair while a stale leader is still in place. Repairing the network sends no
+ * messages, so that leader hasn't heard about the new term yet.
+ */
 export function unsettledEnding(last: NumberedInstruction | undefined, servers: ScenarioServers): ReadingNote[] {
   const leader = servers.currentLeader();
   if (last === undefined || leader === null || servers.host(leader).status !== 'up') return [];
@@ -35,8 +38,9 @@ const actorsIn = (lines: readonly NumberedInstruction[]): ServerRef[] =>
   });
 
 /**
- * Captions written below their actions leave a scene that starts with an action and ends with a caption. Correct scenes
- * can too, so the captions must also name the servers or actions above them rather than those below.
+ * Warns about captions that were written below their actions. Such a scene starts with an action and ends with a
+ * caption. A correct scene can too, so the captions must also name the servers or actions above them rather than those
+ * below.
  */
 export function lateCaptions({ setup, steps, names }: ParsedScenario): ReadingNote[] {
   const above = [setup, ...steps.map(({ instructions }) => instructions)];
