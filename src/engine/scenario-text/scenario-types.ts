@@ -248,7 +248,7 @@ export interface StepDetails {
   /** A speaker note for the instructor. */
   readonly note?: string;
   readonly teaching?: PartTeaching;
-  /** What to highlight instead of the servers and entries that its sentence names. */
+  /** What to highlight instead of the servers and entries that the step's sentence names. */
   readonly about?: StepSubject;
   /** The action that begins the next step, which the reader is invited to do by hand. */
   readonly invites?: 'write' | 'crash' | 'cut';
@@ -317,7 +317,7 @@ export interface ScenarioStep extends Omit<ParsedStep, 'instructions' | 'view' |
   /** The step plays from `from`, where the one before it stopped, to `at`. They are equal if nothing happens in it. */
   readonly from: Microseconds;
   readonly at: Microseconds;
-  /** The servers and entries that its sentence names. */
+  /** The servers and entries that the step's sentence names. */
   readonly subject: StepSubject;
   readonly view: ScenarioView;
   /** If the step ends with `until sent` or `until S2 answers`, the time at which those messages were sent. */

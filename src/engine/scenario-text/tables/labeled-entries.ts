@@ -21,7 +21,10 @@ const AFTER_BARE_INDEX = [
   String.raw`\(t\d+\)`,
 ].join('|');
 const BARE = String.raw`(?<![\p{L}\d_=←])\d+(?:${AFTER_BARE_INDEX})(?![^\s,|\])/;])`;
-/** Matches quotes so that they're skipped, and the separators between servers that share a line. */
+/**
+ * Matches anything that may be a labeled entry. It also matches quoted text, so that it's skipped, and the separators
+ * between servers that share a line.
+ */
 const CANDIDATE = new RegExp(`${QUOTED}|${BARE}|(?=${BRACKETED})[^]|[/;]`, 'giu');
 
 interface Entry {
