@@ -130,7 +130,7 @@ export const numberSetCodec: BitCodec<readonly number[]> = {
   },
 };
 
-/** Encodes a string of at most `most` characters. */
+/** Encodes a string as UTF-8, allowing enough bytes for `most` characters. */
 export const textCodec = (most: number): BitCodec<string> => {
   const bytes = listCodec<number>(
     { write: (out, byte) => out.bits(byte, 8), read: (from) => from.bits(8) },

@@ -112,7 +112,7 @@ const optionsArbitrary: fc.Arbitrary<EmbedOptions> = fc.record({
   ),
   from: fc.option(fc.integer({ min: 0, max: 999_999 })),
   to: fc.option(fc.integer({ min: 1_000_000, max: 9_000_000 })),
-  // Without 5, which is the default and is read back as null.
+  // The list leaves out 5, because that's the default and is read back as null.
   servers: fc.constantFrom(null, 3, 4, 6, 7, 8, 9),
   seed: fc.option(fc.nat(0xffffffff)),
   autoplay: fc.boolean(),

@@ -15,7 +15,7 @@ export const COMPACT_LINK_VERSION = 3;
 /** Maximum length in bytes. Longer links are rejected, because adaptive decoding is slow. */
 export const MAX_COMPACT_LINK_BYTES = 16_000;
 
-/** Contexts of the adaptive coder. The last digit of a time has one for each number of trailing zeros. */
+/** The adaptive coder's contexts. A time's last nonzero digit uses `DIGIT` plus its number of trailing zeros. */
 const HEAD = 0;
 const ACTION = 1;
 const INSTANT = 2;

@@ -20,13 +20,13 @@ export const RUN_LIMITS = {
   serversMost: 9,
   clients: 9,
   groups: 5,
-  /** Latency of a link or disk: 10 min. */
+  /** The longest latency of a link or disk, which is 10 minutes. */
   span: 600_000_000,
-  /** Shortest timer: 1 ms. Shorter ones would only slow the page down. */
+  /** The shortest timer, which is 1 ms. Shorter ones would only slow the page down. */
   timerLeast: 1000,
-  /** Longest timer and client wait: 1 h. */
+  /** The longest timer or client wait, which is one hour. */
   timerMost: 3_600_000_000,
-  /** Latest time of an action, and largest clock offset: about eleven and a half days. */
+  /** The latest time of an action and the largest clock offset, which is about eleven and a half days. */
   time: 1_000_000_000_000,
   million: 1_000_000,
   clockRateLeast: 10_000,

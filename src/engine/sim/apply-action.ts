@@ -167,8 +167,8 @@ function applyToLink<P extends ProtocolTypes>(
 }
 
 /**
- * Crashes a server. It loses its memory, its timers, any disk write in progress, and the messages that were queued
- * there.
+ * Crashes a server. It loses its memory, its timers, any disk write in progress, and the messages in its inbox and
+ * outbox.
  */
 export function crashHost<P extends ProtocolTypes>(world: WorldContext<P>, host: ServerHost<P>): void {
   host.status = 'crashed';

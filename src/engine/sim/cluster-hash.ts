@@ -1,4 +1,4 @@
-/** A fingerprint of a cluster's state. Clusters with equal hashes had the same history. */
+/** A fingerprint of a cluster's state. Clusters with equal hashes almost certainly had the same history. */
 
 import { entriesBetween, type Log } from '../cluster-model';
 import type { Snapshot } from '../raft';
