@@ -182,7 +182,10 @@ interface PageProps {
 /** Browsers cache a failed module import, so only a reload retries it. */
 const reload = () => window.location.reload();
 
-/** Students come for one lecture and share its network, so their phones do not cache the whole site. */
+/**
+ * Whether the reader is a student in a class. Students share the room's network, so their phones don't cache the whole
+ * site.
+ */
 const isStudentInClass = (route: Route): boolean =>
   route.page === 'class' ? route.desk === null : route.page === 'play' && route.back !== null && 'room' in route.back;
 

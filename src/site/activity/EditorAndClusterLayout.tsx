@@ -44,7 +44,7 @@ export function EditorAndClusterLayout(props: EditorAndClusterLayoutProps) {
         </section>
         <div className="story__pictures">
           <StagePane
-            // A class makes the servers' decisions itself, so the picture must not show them.
+            // In a class, the students make the servers' decisions, so the picture must not give them away.
             view={{ ...view, isQuestion: isClass }}
           />
           {isAsking ? <div className="why" /> : <LazyExplanationPane brief />}

@@ -26,7 +26,10 @@ interface ArticleStageProps extends Pick<StageProps, 'onSelect'> {
   readonly language: Language;
 }
 
-/** Renders the static picture in both layouts so that CSS can pick one without JavaScript. Only that one animates. */
+/**
+ * Renders the static picture in both layouts so that CSS can pick one without JavaScript. Only the visible layout
+ * animates.
+ */
 export function ArticleStage({ still, moving, height, language, onSelect }: ArticleStageProps) {
   const texts = figureTextsIn(language).stage;
   const visible = useSyncExternalStore(onResize, currentForm, () => 'wide');

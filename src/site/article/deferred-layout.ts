@@ -4,7 +4,10 @@
  */
 import { browserAnimationFrames } from '../../steps/animation-clock';
 
-/** After a reload or Back, the browser restores the scroll position. */
+/**
+ * Whether the reader arrived by reloading or with Back or Forward, in which case the browser restores the scroll
+ * position.
+ */
 export const isReturning = (): boolean =>
   (performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]).some(({ type }) => type !== 'navigate');
 

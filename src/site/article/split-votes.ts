@@ -21,7 +21,7 @@ function runOf(seed: number, min: number, max: number): Run {
   };
 }
 
-/** The vote is split if nobody wins term 2. */
+/** Whether the vote is split, which means that no server wins term 2. */
 export function isVoteSplit(seed: number, min: number, max: number): boolean {
   let isWon = false;
   simulateRaftRun(runOf(seed, min, max), CRASH_AT + (max + min) * MILLISECOND, (transition) => {

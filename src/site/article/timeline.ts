@@ -9,7 +9,7 @@ export interface Leg {
   readonly lasts: number;
 }
 
-/** The paragraph above has already explained the figure, so it plays faster than the tour does. */
+/** The article's text has already explained the figure, so it plays faster than the tour does. */
 const LONGEST_PLAY_MS = 15_000;
 const PAUSE_MS = 1500;
 

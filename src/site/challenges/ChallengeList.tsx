@@ -25,7 +25,6 @@ export interface ChallengeListProps {
   readonly first: ReactNode;
 }
 
-/** The list of all challenges. */
 export function ChallengeList({ assignedVariant, fault, first }: ChallengeListProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const lost = fault ? (

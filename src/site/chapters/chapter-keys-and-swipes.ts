@@ -41,7 +41,8 @@ export function listenToSwipes(element: HTMLElement, { next, back }: Pick<StoryK
     start = touches.length === 1 && !isTaken && !isZoomed ? touches[0] : null;
   };
   const onMove = (event: TouchEvent) => {
-    // Like `preventTouchScroll`, except where an inner element scrolls sideways.
+    // Keeps the page from scrolling during a horizontal swipe. Unlike `preventTouchScroll`, this still lets an inner
+    // element scroll sideways.
     if (event.cancelable && sideways(event) !== 0) event.preventDefault();
   };
   const onEnd = (event: TouchEvent) => {

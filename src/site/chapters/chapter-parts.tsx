@@ -1,4 +1,4 @@
-/** What a chapter adds to the reader: figures, glossary terms, sources, and things to try. */
+/** The components that a chapter adds to `StoryReader`: figures, glossary terms, sources, and things to try. */
 import { Fragment, useMemo, useRef, useSyncExternalStore } from 'react';
 import { ChapterFigures } from '../../activities/chapter/ChapterFigures';
 import type { SideBySideRun } from '../../content/chapters';

@@ -14,7 +14,7 @@ import { PhoneStage, useProjectedRunState } from './PhoneStage';
 
 export interface PhoneAsServerProps {
   readonly steering: PhoneDisplayState;
-  /** The server that this phone plays, or 0. */
+  /** The server that this phone plays, or 0 if it has none. */
   readonly server: number;
   /** The text shown while the answer is undelivered; null once it has arrived. */
   readonly undelivered: string | null;

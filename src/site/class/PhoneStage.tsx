@@ -16,7 +16,7 @@ interface DisplayedRun extends ProjectedRunState {
   readonly address: string;
 }
 
-/** A phone that lags further behind seeks instead of playing. */
+/** A phone that lags behind the projector by more than this seeks instead of playing. */
 const MAX_LAG = 5 * SECOND;
 
 /** Mirrors the run on the projector. Returns the latest state that has loaded, or null. */
