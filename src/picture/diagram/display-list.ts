@@ -36,7 +36,7 @@ export type DrawingContext = Pick<
 >;
 
 export interface DisplayList {
-  /** In device pixels. */
+  /** The size of the canvas, in device pixels. */
   readonly width: number;
   readonly height: number;
   /** Each call's opcode, followed by its arguments. A string argument is stored as an index into `words`. */

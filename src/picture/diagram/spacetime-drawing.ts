@@ -83,7 +83,7 @@ function drawAll(pen: DrawingContext, scene: SpacetimeScene, options: SpacetimeD
   const chosen = (line: SpacetimeLine) => lit === null || options.lit?.line(line.message) === lit;
   drawLines(pen, scene, options, lit === null ? scene.lines : scene.lines.filter(chosen));
   scene.lanes.forEach((lane, i) => {
-    // The highlighted part covers the dimmed lane.
+    // Draw the whole lane in the dimmed pass, and then its highlighted parts on top.
     if (lit !== true) drawLane(pen, scene, options, lane, i);
     else for (const stretch of options.lit?.lane(i + 1) ?? []) drawLitLane(pen, scene, options, lane, i, stretch);
   });
@@ -281,7 +281,10 @@ function drawSignOn(pen: DrawingContext, palette: CanvasPalette, line: Spacetime
 const cellsPath = (count: number): string =>
   Array.from({ length: count }, (_, i) => `M${(i - count / 2) * 8} -5.5h8v11h-8Z`).join('');
 
-/** Draws a message as the stage does without text: as a dot, a question mark, an answer, its entries, or a snapshot. */
+/**
+ * Draws a message's symbol, like the stage does for a message without text. That's a dot, a question mark, a check
+ * mark, a cross, its entries, or a snapshot.
+ */
 function drawSign(pen: DrawingContext, palette: CanvasPalette, line: SpacetimeLine): void {
   const { kind, positive, entries, term } = line;
   const { ink, surface, track, soft } = palette;

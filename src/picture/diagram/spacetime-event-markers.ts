@@ -22,7 +22,7 @@ export interface LaneEventDot {
 
 /** With more key moments than this, they are first thinned out to one per column of MIN_MARKER_GAP pixels. */
 const THINNING_THRESHOLD = 400;
-/** With more events than this in a window, none are drawn. */
+/** If a window would have more event dots than this, none are drawn. */
 const DOTS_MAX = 500;
 
 /** The window's key moments and their positions. Where several would overlap, only the most important one is kept. */

@@ -69,7 +69,7 @@ interface LineOptions {
   readonly everything?: boolean;
 }
 
-/** The messages of the window, without duplicates. */
+/** Chooses the lines to draw for the window's messages, and counts the messages that are hidden. */
 export function spacetimeLines(
   trace: Trace,
   eventTable: EventTable,
@@ -191,7 +191,8 @@ function lineOf(
   const fate = messages.fate[m];
   const [start, arrives] = [messages.start[m], messages.arrives[m]];
   const isOver = fate !== FATE_FLYING && !isLost(fate);
-  // A message that was lost while waiting at its receiver has traveled the whole way.
+  // A lost message's line stops where the message was lost. If it was already waiting at its receiver, that's the whole
+  // way.
   const gone = fate === FATE_FLYING ? until : messages.end[m];
   const reach = isOver ? 1 : clamp((gone - start) / Math.max(1, arrives - start), 0, 1);
   return {

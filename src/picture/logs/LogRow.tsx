@@ -124,8 +124,8 @@ interface LogCellProps extends StoredStateView {
 }
 
 /**
- * The text on an entry's tab, which is its note if that has a number. A word wouldn't fit, and the cell's style says
- * the same.
+ * The text on an entry's tab, which is the entry's note if that contains a number, such as a term. Other notes wouldn't
+ * fit, and the cell's style already shows them.
  */
 export const tabOf = (note: string): string => (/\d/.test(note) ? note : '');
 

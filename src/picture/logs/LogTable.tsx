@@ -180,7 +180,7 @@ export function LogTable({
   );
 }
 
-/** The cell width needed for the longest command, starting at index `floor`. */
+/** The cell width needed for the longest command among the entries from index `floor` on. */
 function widestCell({ servers }: Frame, floor: number): number {
   let widest = 0;
   for (const server of servers) {

@@ -56,8 +56,8 @@ export function committedEntries(trace: Trace, { time, servers }: Pick<Frame, 't
 }
 
 /**
- * Whether leaders have only committed a different entry at this index. Once a rule is broken, a follower's commitIndex
- * can cover an entry that no leader ever committed.
+ * Whether a leader has committed a different entry at this index, and none has committed this one. Once a rule is
+ * broken, a follower's commitIndex can cover an entry that no leader ever committed.
  *
  * @param earlier the result of `committedEntries` without any servers
  */
@@ -68,7 +68,7 @@ export function isContradicted(earlier: readonly Entry[], { servers }: Frame, { 
 }
 
 /**
- * Whether the loss goes beyond one server's copy of an entry: another entry has replaced it, the newest leader is
+ * Whether an entry that `loser` deleted can't be restored, because another entry has replaced it, the newest leader is
  * missing it, or no server has it anymore.
  */
 export function isBeyondRepair(servers: readonly ServerView[], loser: ServerView, { index, term }: Entry): boolean {
