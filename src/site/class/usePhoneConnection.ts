@@ -13,12 +13,12 @@ import { usePhoneStorage } from './usePhoneStorage';
 export interface PhoneConnection {
   readonly steering: PhoneDisplayState | null;
   readonly connection: 'connecting' | 'connected' | DisconnectReason;
-  /** The server that this phone plays, or 0. */
+  /** The Raft server that this phone plays, or 0 if it has none. */
   readonly server: number;
   readonly chooseServer: (server: number) => void;
   /** This phone's answer to the question, even if it was given in another tab or before a reload. */
   readonly given: PollBallot | null;
-  /** Whether the server has confirmed that answer. */
+  /** Whether the class server has confirmed that answer. */
   readonly isDelivered: boolean;
   readonly answer: (ballot: PollBallot) => void;
 }

@@ -11,7 +11,7 @@ interface PhoneMemory {
   readonly code: string;
   /** The phone's random name, which is different in each class. */
   readonly name: string;
-  /** The server that this phone plays, or 0. */
+  /** The Raft server that this phone plays, or 0 if it has none. */
   readonly server: number;
   readonly answer: { readonly round: string; readonly ballot: PollBallot; readonly isDelivered: boolean } | null;
 }

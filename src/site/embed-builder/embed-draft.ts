@@ -64,7 +64,7 @@ export interface EmbedDraft {
   readonly views: EmbedOptions['views'] | null;
   /** Whether to play automatically, or null for the content's default. */
   readonly autoplay: boolean | null;
-  /** Options that are always valid. */
+  /** The options that need no validation, because they aren't typed as free text. */
   readonly options: Pick<
     EmbedOptions,
     'controls' | 'theme' | 'lang' | 'speed' | 'load' | 'hotkeys' | 'allow' | 'narration'

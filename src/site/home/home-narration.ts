@@ -116,7 +116,7 @@ export function createHomeNarrator(run: Run, from: Microseconds): HomeNarrator {
     const at = transition.at + Number(['kept', 'vote', 'elected'].includes(saying.type));
     narrated.push({ at, event: { ...saying, ...strengthOf(after) }, ...SCENE_DURATION_MS[saying.type] });
   };
-  // A reader who acts before the first frame acts at `from` itself.
+  // Stop just before `from`, because an action taken before the first frame happens at exactly `from`.
   advanceCluster(cluster, run, from - 1, note);
   const leader = cluster.hosts.find(isLeading);
   if (leader !== undefined) {
