@@ -136,7 +136,10 @@ class RaftariumEmbed extends Element {
     root.append(this.#box);
   }
 
-  /** Sizes the content, not the element, so that a height in the host page's CSS takes precedence. */
+  /**
+   * Sets the aspect ratio and the minimum height on the inner `div`, so that a height that the host page's CSS gives
+   * the element takes precedence.
+   */
   #size(fitting = ''): void {
     const usual = defaultEmbedSize({ challenge: this.getAttribute('challenge'), story: this.getAttribute('story') });
     const [width, height] = ['width', 'height'].map((name) => Number(this.getAttribute(name)) || 0);

@@ -24,7 +24,7 @@ export interface EmbedState {
 
 export interface EmbedModel {
   readonly store: AppStore;
-  /** Sends an event to the host page, once it can be sent. */
+  /** Sends an event to the host page. Does nothing until `setEmitter` has been called. */
   emit(event: string, fields?: object): void;
   /** Reports an error or a message to the host page. */
   fail(error: unknown): void;
@@ -69,7 +69,7 @@ export interface SyncedEmbeds {
    * The URL hash of the lecture that the others are in. Null if they've left it, and undefined if none was reported.
    */
   lecture(): string | null | undefined;
-  /** Moves all copies into a lecture, or out of it (null). */
+  /** Moves all synced embeds into the lecture with this URL hash, or out of their lecture if it's null. */
   sendLecture(address: string | null): void;
   /** Listeners that are called when the other embeds' position arrives. */
   readonly positionListeners: Set<() => void>;

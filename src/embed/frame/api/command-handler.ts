@@ -184,7 +184,7 @@ async function seek(embed: EmbedModel, { to, play }: Extract<EmbedCommand, { typ
   }
   if (to.type === 'time') return void embed.store[play ? 'playIntoClimax' : 'seek'](to.at);
   if (!embed.goToStep(to.id)) {
-    // The step may belong to a different version of the chapter, such as a retired one.
+    // The step may belong to another version of the chapter, such as the one that it replaced.
     const { what, story } = embed.state().content;
     const other = story && (await fetchEmbedContent({ ...what, t: to }));
     if (other?.fault !== null) throw new Error('There is no such cue.');

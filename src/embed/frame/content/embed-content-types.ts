@@ -43,7 +43,7 @@ export interface EmbedLevelContent extends EmbedExerciseIdentity {
   readonly createPlayer: typeof createLevelPlayer;
 }
 
-/** A puzzle of the board, with the moves made so far. */
+/** A puzzle, with the moves made so far. */
 export interface EmbedPuzzleContent extends EmbedExerciseIdentity {
   readonly puzzle: PuzzleLink;
   /** The source text of a custom puzzle. */

@@ -63,8 +63,8 @@ async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
 }
 
 /**
- * Whether the story needs the full reader's controls. A single timeline can't handle several scenes, entries drawn as
- * words, invitations to act, or a language that we have no texts for.
+ * Whether the run has to be shown as a story instead of as bookmarks. Bookmarks can't handle several scenes, entries
+ * drawn as words, invitations to act, or a language that we have no texts for.
  */
 const needsReader = ({ steps }: Story): boolean =>
   steps.some(
@@ -145,7 +145,8 @@ export function createEmbedStore(visibility: EmbedVisibility, options: EmbedOpti
 }
 
 /**
- * Whether the options don't specify what to show. The embed then gets a new cluster in which only the reader writes.
+ * Whether the options leave the run, the number of servers, and the seed unspecified. The embed then gets a new cluster
+ * whose clients don't write automatically.
  */
 export const isUnnamedCluster = (
   { servers, seed }: Pick<EmbedOptions, 'servers' | 'seed'>,

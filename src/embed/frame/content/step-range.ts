@@ -20,8 +20,8 @@ export function stepsInRange<S extends Step>(
 }
 
 /**
- * The steps of a story that an embed shows. In an excerpt or a custom lesson, each part gets its opening and its rule
- * so that it can stand alone.
+ * The steps of a story that an embed shows. In an excerpt or a custom lesson, each part gets extra steps that introduce
+ * it and state its rule, so that it can stand alone.
  */
 export function embeddedSteps(
   { id }: Pick<Story, 'id'>,
