@@ -12,7 +12,7 @@ import {
 } from '../../testing/runs/simulator-test-helpers';
 import type { Action } from './run';
 
-/** The calm cluster with disk writes of 4 ms. */
+/** Simulates the quiet test run with disk writes that take 4 ms. */
 const calm = (actions: TimedTestActions, until: number, words: TestRunOptions = {}) =>
   simulateTestRun(quietTestRun({ disk: { min: ms(4), max: ms(4) }, actions, ...words }), until);
 const crash = (server: number): Action => ({ type: 'crash', server });

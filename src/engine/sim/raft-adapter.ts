@@ -367,7 +367,10 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
 const electionMinOf = ({ electionMins, timing }: SimulatedCluster, { id }: RaftHost): Microseconds =>
   electionMins?.[id] ?? timing.electionMin;
 
-/** The operations that clients choose from. They're shared objects, because a long log contains each one many times. */
+/**
+ * The keys and operations that clients choose from. The operations are shared objects, because a long log contains each
+ * one many times.
+ */
 const KEYS = ['x', 'y', 'z'];
 const GETS: readonly Operation[] = KEYS.map((key) => ({ type: 'get', key }));
 const READS = (mode: ReadMode): readonly Operation[] => KEYS.map((key) => ({ type: 'read', key, mode }));
@@ -401,7 +404,7 @@ export function connectNewHost(cluster: SimulatedCluster, host: ServerHost): voi
   network.sent = longer(network.sent, 0);
 }
 
-/** The leader of the highest term, or S1 if there is none. */
+/** The leader with the highest term that hasn't crashed, or S1 if there is none. */
 function latestLeader(hosts: readonly ServerHost[]): ServerId {
   const leaders = hosts.filter(({ status, server }) => status !== 'crashed' && server.role === 'leader');
   const [latest] = leaders.toSorted((a, b) => b.server.currentTerm - a.server.currentTerm);

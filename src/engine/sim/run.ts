@@ -123,8 +123,8 @@ export interface InitialServerState {
   readonly leader?: boolean;
   readonly crashed?: boolean;
   /**
-   * Whether the term and vote are on disk only if the rules that persist them are on. Otherwise they're on disk
-   * regardless.
+   * Whether the initial term and vote start out in memory, and reach the disk only if the rules that persist them are
+   * on. By default, they're on disk whichever rules are off.
    */
   readonly inMemory?: boolean;
 }
