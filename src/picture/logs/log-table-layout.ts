@@ -171,7 +171,8 @@ export function firstShownIndex({ servers, firstIndex }: Pick<Frame, 'servers' |
 }
 
 /**
- * The entries of the log that diverges earliest from the leader's log, or from the longest log if there's no leader.
+ * The range of diverging entries in the log that diverges earliest from the leader's log, or from the longest log if
+ * there's no leader. Null if no log diverges.
  */
 export function firstDivergingIndex(servers: readonly ServerView[]): { from: LogIndex; to: LogIndex } | null {
   const reference =
@@ -190,7 +191,10 @@ export function longestLogIndex(frame: Frame): LogIndex {
   return frame.servers.reduce((most, { log }) => Math.max(most, log.index), 0);
 }
 
-/** The center of the column or gap that contains an index, or null if the index isn't in the table. */
+/**
+ * The center of the column or gap that contains an index. The index just before the first column goes left of the
+ * table, and any other index outside the table gives null.
+ */
 export function logIndexCenterX(layout: LogTableLayout, columns: readonly LogColumn[], index: LogIndex): number | null {
   if (index < (columns[0]?.type === 'entry' ? columns[0].index : 1)) {
     return columns[0]?.type === 'entry' && columns[0].index === index + 1 ? layout.left - 8 : null;

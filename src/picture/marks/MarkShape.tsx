@@ -181,7 +181,7 @@ function Entry({ mark }: Of<EntryMark>) {
   const box = rectOf(mark, cornerOfCell(mark));
   const step = box.width / count;
   const isDeleted = look === 'deleted' || look === 'lost';
-  // An aborted transaction is final, but it must not look committed.
+  // An aborted transaction has the `deleted` look. Its outcome is final, but it must not look committed.
   const filled = look === 'deleted' ? 0 : solid;
   return (
     <g

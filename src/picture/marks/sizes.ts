@@ -27,7 +27,10 @@ const LARGE = {
   /** The largest distance between rows, in the row arrangement and in the table beside a ring. */
   rowPitch: 168,
   tablePitch: 76,
-  /** An entry's height, followed by its column's width by default, next to a server, and in a lesson's rows. */
+  /**
+   * The height of an entry (`cell`), and the width of its column by default (`column`), next to a server (`ownColumn`),
+   * and in a lesson's rows (`wideColumn`).
+   */
   cell: 68,
   column: 68,
   ownColumn: 108,

@@ -39,7 +39,7 @@ export function roomBesideClients({ clients }: LayoutNeeds, zone: Box, sizes: Si
   return { ...zone, x: zone.x + width, width: zone.width - width };
 }
 
-/** The highest y coordinate for the servers' labels, which stay below the labels of the clients in the corners. */
+/** The topmost y coordinate for the servers' labels, which stay below the labels of the clients in the corners. */
 export const topOfLabels = (clients: readonly ClientPlace[], room: Box, { line }: Sizes): number =>
   clients.length > MAX_IN_CORNERS
     ? room.y
