@@ -65,7 +65,7 @@ export function useHomeNarration(stays: RefObject<boolean>): HomeNarrationState 
   const look = () => {
     const time = store.time();
     const all = narrator.until(time + 1);
-    // Logs change only in transitions, so the stage's frame of the last one will do.
+    // Logs change only in transitions, so reuse the frame that the stage has for the latest transition.
     const { servers } = recentHistory(store.getState().session.trace, time).frame;
     return {
       narration: all.at(Math.max(0, narrationIndexAt(all, time))),

@@ -113,7 +113,7 @@ export function ExperimentSetupForm({ preset, experiment, results, panel, busy, 
   );
 }
 
-/** The step of the + and − buttons: about a tenth, rounded. */
+/** The step of the + and − buttons, which grows with the value. */
 function stepOf(id: ExperimentParameterId, value: number): number {
   if (experimentParameterOf(id).whole) return value >= 100 ? 50 : value >= 20 ? 10 : 1;
   if (value >= 100) return 25;

@@ -8,7 +8,7 @@ export function openTrialInSandbox(experiment: Experiment, { line }: SeriesResul
   window.location.hash = runAddress({ run: runOfTrial(experiment, line, trial), time: at });
 }
 
-/** The median trial; null if none has finished. */
+/** The trial with the median value, or else the first trial. Null if no trial has run. */
 export const medianTrialOutcome = ({ outcomes, summary }: SeriesResult): TrialOutcome | null =>
   outcomes.find(({ value }) => value === summary.median) ?? outcomes[0] ?? null;
 

@@ -8,7 +8,8 @@ import { getSavedLectureStore, presentedLecture } from '../../presenting/saved-l
 type SlideWords = Readonly<Record<'caption' | 'notes', string>>;
 
 /**
- * A `reworded` problem holds the saved texts that the edit would overwrite unseen. Those with no conflict are empty.
+ * Why a slide wasn't saved. A `reworded` problem holds the caption and notes from another tab that this edit would
+ * overwrite. A field with no conflict is empty.
  */
 export type SlideProblem = { readonly type: 'full' | 'gone' } | ({ readonly type: 'reworded' } & SlideWords);
 
