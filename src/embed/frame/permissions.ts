@@ -42,7 +42,7 @@ const PERMISSION_BY_ACTION: Readonly<Record<Exclude<AnyAction['type'], 'inGroup'
   transfer: 'config',
   compact: 'config',
   setOptions: 'rules',
-  // Wiping a disk can violate safety, which the `crash` permission has never allowed.
+  // Wiping a disk can violate safety, so the `crash` permission isn't enough for it.
   wipe: 'rules',
   decide: 'rules',
 };

@@ -50,7 +50,7 @@ test('readers may do what the author allows, and may always look', () => {
   expect(isCommandPermitted('expireTimer', ['timer'])).toBe(true);
   expect(isCommandPermitted('eventForward', [])).toBe(true);
   expect(isCommandPermitted('undo', [])).toBe(false);
-  // Embeds have no panels.
+  // These commands open panels, which embeds don't have.
   expect(isCommandPermitted('machine', ['crash', 'timer'])).toBe(false);
   expect(isCommandPermitted('palette', ['crash'])).toBe(false);
 });

@@ -135,7 +135,7 @@ test('checks the fields of an action against the run', () => {
     value: { type: 'crash', server: 2 },
   });
   expect(validateActionForRun({ type: 'crash', server: 6 }, run, 5)).toMatchObject({ ok: false });
-  // A server that was added during the run.
+  // S6 is valid if it was added during the run.
   expect(validateActionForRun({ type: 'crash', server: 6 }, run, 6)).toMatchObject({ ok: true });
   expect(validateActionForRun({ type: 'explode' }, run, 5)).toMatchObject({ ok: false });
   fc.assert(fc.property(fc.anything(), (action) => validateActionForRun(action, run, 5).ok !== undefined));

@@ -192,7 +192,8 @@ async function requestOf(
   };
 }
 
-// Synced embeds share the overlays of the lecture: black screen, drawing, pointer, enlarged server, QR code.
+// The lecture state that synced embeds share: the black screen, enlarged server, and QR code (`show`), the drawing, the
+// pointer, and the timer.
 
 const OVERLAYS = ['show', 'ink', 'laser', 'timer'] as const;
 const PLAN_MOST = 10_000;

@@ -1,11 +1,11 @@
-/** Pauses at the end of the demonstration, and keeps a trimmed run within its part, unless a loop is set. */
+/** Pauses at the end of the demonstration, and keeps the play head between `from` and `to`, unless a loop is set. */
 import type { EmbedModel } from '../embed-state-types';
 
 export function pauseAtEnd(embed: EmbedModel): void {
   const { store, state } = embed;
   // Among synced embeds, only the one that drives playback decides when to pause.
   const drivesPlayback = () => embed.copies?.drivesPlayback() ?? true;
-  // An instructor may go past the end.
+  // The end doesn't apply during a loop or a lecture, where the instructor may go past it.
   const isBound = () => !embed.inLecture && store.getState().playback.loop === null;
   const aim = () => {
     const { content, player } = state();

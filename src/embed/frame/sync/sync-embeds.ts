@@ -120,13 +120,14 @@ function keepWith(embed: EmbedModel, all: WindowSync, isEcho: boolean, inbox: Ho
     }, FIRST_PEER_DELAY_MS),
   ];
   const stop = sync.subscribe((changed) => {
-    // The embed's own content may still be loading. The shared state has to be applied after it.
+    // When this embed first joins the others, turn automatic speed on or off to match them.
     if (changed.includes('run') && !joined)
       store.setAuto((sync.value('time') as { auto?: boolean } | undefined)?.auto === true);
     if (changed.includes('run')) joined = true;
     if (changed.includes('place')) place.follow(sync.value('place') as SyncedPosition);
     if (!changed.includes('time') || audience !== null) return;
-    // The time may come from an audience embed, which never stops by itself, if this one was hidden or fell behind.
+    // If this embed was hidden or fell behind, the time may come from an audience embed, which never stops by itself.
+    // So check whether playback has reached its target.
     store.stopIfArrived();
     for (const listener of copies.positionListeners) listener();
   });
@@ -159,8 +160,6 @@ function runsOf(embed: EmbedModel) {
   return run === null ? acts : [...acts, { run, scenario }];
 }
 
-// Synced embeds enter and leave the lecture view together.
-
 /** Validates the URL hash of the current lecture, which is null if there's no lecture. */
 const LECTURE_READER: SyncValueParser = (value) =>
   value === null || (typeof value === 'string' && value.length <= 2 * RUN_LIMITS.link) ? value : undefined;
@@ -183,8 +182,6 @@ function watchLecture(embed: EmbedModel, sync: WindowSync): () => void {
     }
   });
 }
-
-// The position of synced embeds in their chapter.
 
 interface SyncedPosition extends StepPosition {
   /** The id of the chapter; empty for the bookmarks of a run. */

@@ -25,7 +25,7 @@ export const NARROW_CAPTION_HEIGHT_PX = 84;
 export const NARROW_EMBED_WIDTH = 520;
 /** The minimum height for the cluster, four lines of text, and the controls, in pixels. */
 const MIN_MAIN_HEIGHT = 265;
-/** The minimum height of a view below the controls. */
+/** The minimum height of a view below the cluster in a narrow frame, in pixels. */
 const MIN_VIEW_HEIGHT = 135;
 /** The height of the control that switches between views. */
 const CHOICE = 33;
