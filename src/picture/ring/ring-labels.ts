@@ -24,7 +24,7 @@ const GUTTER = 8;
 /** The space around the ring that labels can use. */
 interface Surroundings {
   readonly room: Box;
-  /** The highest y coordinate that a side label can reach. */
+  /** The topmost y coordinate that a side label can reach. */
   readonly top: number;
   /** The width of a side label. */
   readonly width: number;

@@ -101,7 +101,7 @@ export function ringPaths(
       y: Math.min(count > 2 ? bottom : y, y - lift * Math.abs(directionOf(place - 0.5, count).x)),
     };
   };
-  /** The pull that keeps a message inside the discs when it is halfway between two seats. */
+  /** How far a path must bend toward the hub, so that a message halfway between two seats stays clear of the discs. */
   const pullFor = ({ x, y }: Point, { width, height }: Size): number => {
     const [across, down] = [rx - r - width / 2, ry - r - height / 2].map((room) => Math.max(1, room));
     return 2 * (1 - 1 / Math.hypot((x - hub.x) / across, (y - hub.y) / down));

@@ -34,7 +34,8 @@ function arrowMarks(
   const { curve, label } = arrows[name];
   const [a, b, c, d] = curve;
   const light = Math.max(0, ...taken.map(({ opacity }) => opacity));
-  // The paper's five arrows are always shown. The restart arrow appears only while a server is crashed.
+  // The paper's five arrows are always shown. Unless it's lit, the restart arrow appears only while a server is
+  // crashed.
   const usual = name !== 'restarts' || servers.some(({ status }) => status === 'crashed') ? 1 : 0;
   const path = `M${formatSvgPoint(a)}C${[b, c, d].map(formatSvgPoint).join(' ')}`;
   const head = arrowHeadPath({ a, control: c, b: d }, layout.sizes.sign * 1.2);

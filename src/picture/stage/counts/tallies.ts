@@ -155,7 +155,8 @@ function raftCount(
   // Entries before the latest configuration had other voters, so no tally is shown for them.
   const index = Math.max(countedIndex(scene, server, acks), server.configurationIndex);
   const entry = entryAtIndex(log, index);
-  // Unless a step is about it, an entry that an earlier leader committed would pass for the reader's latest write.
+  // Outside a step, show no tally for a committed entry from an earlier term, because it would be mistaken for the
+  // reader's latest write.
   const isSettled =
     scene.view.subject === undefined && entry !== null && entry.term < term && commitmentOf(scene, server, entry) === 1;
   const isDrawn = scene.shows('logs') && entry !== null && index > 0 && scene.columnOf(entry) !== null;

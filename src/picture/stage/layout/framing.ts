@@ -27,7 +27,7 @@ export function framingOf(
   const { view, subject } = scene;
   const whole = { viewBox: { x: 0, y: 0, ...size }, note };
   const isPart = Boolean(view.focus) && servers.length < layout.seating.length;
-  // Don't zoom when several Raft groups share the stage in columns.
+  // Zoom only for a step or a focused view, and not when several Raft groups share the stage (`keyPrefix` is set).
   if ((view.subject === undefined && !isPart) || view.keyPrefix !== undefined) return whole;
   const boxes = layout.roomOf(servers, {
     clients: hasClients,
