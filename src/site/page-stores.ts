@@ -34,7 +34,7 @@ export function createPageStores(): PageStores {
       store.subscribe((state) => {
         settings = state.settings;
       });
-      // Only the home page and the sandbox use automatic speed. Other pages set a speed for each step.
+      // The home page and the sandbox start with automatic speed. Other pages set the speed themselves.
       if (id === 'home' || route.page === 'play') store.setAuto(true);
       stores.set(id, store);
       return store;

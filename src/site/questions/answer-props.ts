@@ -2,7 +2,7 @@ import type { FaqQuestion } from '../../content/faq/faq-types';
 import type { FaqListTexts, FaqTexts } from '../../i18n/faq-text-loaders';
 import type { AnswerStep } from './load-answer-step';
 
-/** What the page of a question says. */
+/** An FAQ question and its texts. */
 export interface LoadedFaqAnswer {
   readonly question: FaqQuestion;
   readonly words: FaqTexts;

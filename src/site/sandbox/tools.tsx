@@ -90,7 +90,10 @@ const NOTHING = { current: null };
 
 const TOOLS: readonly Tool[] = ['algorithm', ...DRAWERS, 'diagram'];
 
-/** Phones always have the scrubber, and show the inspector as a sheet. */
+/**
+ * The tools offered on phones. The timeline and the inspector are left out, because phones always have the scrubber and
+ * show the inspector as a sheet.
+ */
 const ON_PHONES: readonly Tool[] = ['algorithm', 'clients', 'diagram'];
 
 /** The menu items for toggling tools and choosing the stage's layout. */

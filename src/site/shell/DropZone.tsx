@@ -8,8 +8,8 @@ import { useSandboxContext } from '../../views/useSandboxContext';
 
 interface DropZoneProps {
   /**
-   * Whether this is the sandbox. Other pages open dropped files there, and ignore links because their own can be
-   * dragged.
+   * Whether this is the sandbox. Other pages send dropped files to the sandbox. They ignore dropped links, because the
+   * reader may just be dragging a link on the page.
    */
   readonly isSandbox: boolean;
 }

@@ -81,7 +81,10 @@ async function watchVersion(onNewer: (switchVersion: SwitchVersion) => void): Pr
   if (serviceWorker.controller !== null) await registration.update().catch(() => undefined);
 }
 
-/** Readers expect a reload to bring the latest version, but browsers keep the old service worker across reloads. */
+/**
+ * Whether the page was just reloaded. Readers expect a reload to bring the latest version, but browsers keep the old
+ * service worker across reloads.
+ */
 function wasJustReloaded(): boolean {
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   return navigation?.type === 'reload' && performance.now() - navigation.loadEventEnd < JUST_LOADED_MS;
