@@ -6,7 +6,7 @@ export type SlideDeckBridge = Pick<HostPageBridge, 'emit' | 'post'>;
 export function navigateSlideDeck(bridge: SlideDeckBridge, direction: -1 | 1, code: string): void {
   const turn = { method: direction > 0 ? 'next' : 'prev' };
   bridge.post(turn);
-  // reveal.js accepts text only.
+  // Also send the command as JSON text, which is the only form that reveal.js accepts.
   bridge.post(JSON.stringify(turn));
   bridge.emit('key', { code });
 }
