@@ -193,7 +193,8 @@ function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel
   const { width } = size;
   // A message that is too wide for the lane beside the rows travels through the table.
   if (!isRows || width <= layout.lane * 0.8) {
-    // A message that a partition will block goes in a straight line. Otherwise it would stop right next to its sender.
+    // Ignore the size of a message that a partition will block. On a path that bends to fit it, the message would stop
+    // right next to its sender.
     const curve = layout.wayBetween(from, to, journey.flight.dropReason === 'cut' ? undefined : size);
     const [pill] = parts;
     // In the smallest ring, a step's message gives up its label rather than hide its arrow.

@@ -118,7 +118,7 @@ function verdictMarks(scene: StageScene): Mark[] {
     // Only answers to requests get a check or a cross.
     const isAnswer = !['overwrite', 'commit', 'stepDown', 'read', 'compact', 'stand'].includes(question.type);
     const sign = isAnswer ? { yes: '✓ ', no: '✕ ', open: '' }[answer] : '';
-    // In Zab, a vote may be passed on by a third server.
+    // For a vote, name the candidate instead of the sender, because in Zab a third server may pass a vote on.
     const reason =
       evidence === null ? '' : texts.verdicts.reason(evidence, question.type === 'vote' ? question.candidate : asker);
     const compared = question.type === 'overwrite' || question.type === 'commit' ? [] : decisionEvidenceCells(decision);
