@@ -103,7 +103,7 @@ export function quorumFacts(
   }
 }
 
-/** Leadership transfers, and new servers that are catching up. */
+/** The facts about a leadership transfer, or about new servers that are catching up. */
 function dutyFacts(transition: Transition, topic: ExplanationTopic, host: ServerHost): PartialTransitionFacts {
   const { server } = host;
   switch (topic) {

@@ -170,7 +170,7 @@ function actionFacts(
   }
 }
 
-/** Why a request to a server had no effect, if so. */
+/** The reason to give if a request to this server had no effect. */
 function reasonOf(before: Transition['before']): RuleReason {
   if (before?.status !== 'up') return 'down';
   return before.role === 'leader' ? 'idle' : 'notLeader';

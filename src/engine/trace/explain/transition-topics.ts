@@ -94,9 +94,9 @@ function topicOfClient({ kind, events, flight }: Transition): ExplanationTopic {
   return redirects ? 'clientRedirected' : 'clientIgnores';
 }
 
-/** A topic held at least this long replaces the headline at once if it concerns the same server. */
+/** A topic whose hold duration is at least this long replaces the headline at once if it concerns the same server. */
 const MIN_HOLD_TO_REPLACE: Microseconds = 100_000;
-/** A user's action whose topic is held at least this long replaces the headline at once, on any server. */
+/** A user's action whose hold duration is at least this long replaces the headline at once, on any server. */
 const BY_HAND: Microseconds = 60_000;
 
 /**
