@@ -44,7 +44,7 @@ export function Button({ variant = 'outline', icon, className = '', children, ..
 }
 
 interface IconButtonProps extends Omit<ComponentProps<'button'>, 'children'> {
-  /** Its accessible name, also shown on hover and focus. */
+  /** The button's accessible name, which is also shown as a tooltip on hover and focus. */
   readonly label: string;
   /** Extra text for the tooltip, such as a keyboard shortcut. */
   readonly hint?: string;

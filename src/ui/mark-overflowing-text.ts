@@ -10,7 +10,7 @@ export function markOverflowingTextRef(box: HTMLElement | null): void {
   fitted.add(box);
   const look = () => {
     box.classList.toggle('is-long', false);
-    // A citation in another font makes its line slightly taller.
+    // Allow 4 extra pixels, because a citation in another font makes its line slightly taller.
     box.classList.toggle('is-long', box.scrollHeight > box.clientHeight + 4);
     changes.takeRecords();
   };

@@ -89,7 +89,7 @@ function restoreOnChange(parent: Node, own: readonly Node[], texts: ReadonlyMap<
   }
 }
 
-/** All methods by which React, Preact and D3 change the children of an element. */
+/** The methods and properties that React, Preact, and D3 use to change an element's children. */
 const CHANGES_OF_PARENT = ['appendChild', 'insertBefore', 'moveBefore', 'removeChild', 'textContent', 'innerHTML'];
 const CHANGES_OF_CHILD = ['remove', 'nodeValue', 'data'];
 

@@ -1,6 +1,8 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
 
-/** The focus to restore for a box that is closing. A box that opens at the same moment inherits it. */
+/**
+ * The element to focus again when the current box closes. A box that opens at the same moment takes over this target.
+ */
 let closing: Element | null = null;
 
 /** Where the focus was before each box. */

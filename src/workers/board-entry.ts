@@ -1,4 +1,4 @@
-/** Entry point of the board's worker. */
+/** Entry point of the puzzle board's worker. */
 import { BOARD_TASKS } from '../engine/board/search/board-tasks';
 import { createWorkerHandler } from './message-handler';
 

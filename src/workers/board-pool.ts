@@ -1,6 +1,6 @@
 /**
- * The board has its own worker, so that hints don't wait for the lab's code to load and embeds don't have to include
- * it.
+ * The puzzle board has its own worker, so that hints don't wait for the lab's code to load and embeds don't have to
+ * include that code.
  */
 import { BOARD_TASKS } from '../engine/board/search/board-tasks';
 import type { WorkerPort } from './message-handler';

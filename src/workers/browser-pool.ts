@@ -7,7 +7,9 @@ import { WORKER_TASKS } from './task-registry';
 import { createWorkerPool, type WorkerPool } from './worker-pool';
 import { portOfWorker, portOnThisThread } from './worker-ports';
 
-/** The pool leaves one core for the page, which keeps drawing, and using more workers than this gains nothing. */
+/**
+ * Using more workers than this gains nothing. The pool also leaves one core free, so that the page can keep drawing.
+ */
 const MAX_WORKERS = 8;
 
 /** A pool of web workers. If the browser has none, the work runs on the page's own thread. */
