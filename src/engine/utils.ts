@@ -113,7 +113,7 @@ function hex(value: number): string {
   return (value >>> 0).toString(16).padStart(8, '0');
 }
 
-/** Undefined if the text isn't valid JSON. */
+/** Parses JSON, or returns undefined if the text isn't valid. */
 export function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);

@@ -55,7 +55,9 @@ export interface ServerView extends ProtocolServerView {
   /** S1, S2 and so on, unless the run has names of its own. */
   readonly name: string;
   readonly status: HostStatus;
-  /** The running timer, or null if the server has crashed. */
+  /**
+   * A leader's heartbeat timer or any other server's election timer. Null if it isn't set or the server has crashed.
+   */
   readonly timer: TimerView | null;
   readonly isolated: boolean;
   /** The progress of the current disk write from 0 to 1, or null if there's none. */
@@ -68,7 +70,10 @@ export interface ServerView extends ProtocolServerView {
   readonly clockOffset: Microseconds;
 }
 
-/** What a protocol shows of a server. Raft has all of these fields, and other protocols use defaults for the rest. */
+/**
+ * What a protocol shows of a server. Raft uses nearly all of these fields, and other protocols fill in defaults for the
+ * ones that they don't use.
+ */
 export interface ProtocolServerView {
   readonly role: Role;
   /** The server's term, ballot, or epoch, or 0 if the protocol has none. */

@@ -27,7 +27,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   start(run: P['run']): SimulatedCluster<P>;
   /** An independent copy that shares immutable parts. */
   copy(cluster: SimulatedCluster<P>): SimulatedCluster<P>;
-  /** A hash of the cluster's state. Clusters with equal hashes had the same history. */
+  /** A hash of the cluster's state. Clusters with equal hashes almost certainly had the same history. */
   digest(cluster: SimulatedCluster<P>): string;
   /** The protocol's own part of a server's view. The simulator adds timers, disk writes and the like. */
   viewOf(host: ServerHost<P>, cluster: SimulatedCluster<P>, time: Microseconds): ProtocolServerView;

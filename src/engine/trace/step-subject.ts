@@ -66,7 +66,9 @@ export interface StepSubject {
   readonly key?: string;
   /** Shows each command's client serial number. */
   readonly serials?: boolean;
-  /** A claim to draw instead of the latest verdict. */
+  /**
+   * A claim to draw instead of the latest verdict, which is the line of text that says what a server decided and why.
+   */
   readonly claim?: StepClaim;
 }
 

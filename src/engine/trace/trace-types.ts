@@ -44,7 +44,8 @@ export interface Trace<P extends ProtocolTypes = AnyProtocolTypes> {
   /** The observer at the horizon, or null. Changes in place. */
   companion: TraceObserver<P> | null;
   /**
-   * Copies of the observer for some keyframes, null for the others. The first keyframe always has one. Never changed.
+   * Copies of the observer for some keyframes, and null for the others. The first keyframe has one if the observer can
+   * be copied. The copies are never changed.
    */
   companions: (TraceObserver<P> | null)[];
   /** Recently re-simulated parts of the past. */
@@ -166,7 +167,7 @@ export type KeyMomentType =
   | 'heal'
   /** The user dropped, duplicated or delivered a message. */
   | 'message'
-  /** A write requested by the user. */
+  /** The user sent a client request. */
   | 'request'
   /** A host was added, or a leader appended a new configuration. */
   | 'members'
