@@ -48,7 +48,7 @@ export function stagePicture(moment: StageMoment, animation: StageAnimation | nu
 
 function groupPicture(moment: StageMoment, animation: StageAnimation | null, options: StageOptions): StagePicture {
   if (animation === null) return pictureOf(moment, atRest(moment.time), options);
-  // The sandbox has no previous picture to blend from, only a start time.
+  // While a run keeps playing, as in the sandbox, there's no previous picture to blend from, only a start time.
   if (animation.until === undefined && animation.lead >= 1)
     return pictureOf(moment, progressOf(moment, animation), options);
   const { from, lead, isNewCluster, isAsked } = animation;
@@ -161,7 +161,7 @@ function marksOf(scene: StageScene): Mark[] {
     ...deleted,
     ...machineMarks(scene),
     ...timerMarks(scene, clocks),
-    // Show only one kind of tally at a time.
+    // Leave the tallies out of the servers' labels while a large tally is drawn.
     ...captionMarks(scene, clocks, place === null ? tallies : []),
     ...large.flatMap((tally) =>
       last.length > 1
@@ -176,7 +176,8 @@ function marksOf(scene: StageScene): Mark[] {
   if (scene.options.isSpoken) return [...standing, ...messages];
   const running = runningMarks(scene);
   const others = running.length === 0 ? messages : faded(messages, OTHER_MESSAGES);
-  // A step is composed so that its messages stay readable, but in the sandbox they can pass over servers' names.
+  // A step is composed so that its messages stay readable, but in a narrated run, such as the sandbox's, they can pass
+  // over servers' names.
   const names = scene.view.isNarrated ? bodies.flatMap(boxOfServerName) : [];
   const shown = withoutCoveredWords([...others, ...running], names, scene.layout.sizes);
   return [...givingWay(standing, [...standing, ...shown]), ...shown];

@@ -12,7 +12,7 @@ export const ROUTINE = 0.45;
 /** With more messages in flight than this, their labels would overlap. */
 const MAX_WORDED = 6;
 
-/** An instant that can look ahead to the end of its step. */
+/** A `StageInstant` that can look ahead to the end of its step. */
 type AnimatedInstant = StageInstant & { atEnd(): StageInstant };
 
 /** Each opacity here goes from 0 to 1, where 0 leaves the mark out. */
@@ -168,7 +168,10 @@ function follows({ view, history }: StageInstant, { flight: { packet, sentAt, ar
   return view.subject === undefined && history.journeys.some(isAhead);
 }
 
-/** A vote that's still in flight explains why the tally shows fewer votes than were cast. */
+/**
+ * Whether a message is a granted vote that's still in flight. Such a message explains why the tally shows fewer votes
+ * than were cast.
+ */
 const isUncountedVote = (scene: StageInstant, { flight: { packet }, origin, end }: Journey): boolean =>
   end === undefined &&
   origin?.question.type === 'vote' &&

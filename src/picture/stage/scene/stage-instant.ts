@@ -86,7 +86,8 @@ export class StageInstant {
     this.time = time;
     this.kit = trace.kit;
     const history = recentHistory(trace, time);
-    // A question may hide the other servers' state, but not once the reader takes control of the cluster.
+    // A question's step may hide the other servers' state. Once the reader takes control of the cluster, the view has
+    // no `subject`, and nothing is hidden.
     this.isVeiled = view.isVeiled === true && view.subject !== undefined;
     this.history = this.isVeiled ? historyKnownTo(history, view.you) : history;
     this.frame = this.history.frame;
@@ -226,7 +227,7 @@ export class StageInstant {
     let length = this.columnAt(log, log.index);
     for (const { from, to, at } of this.events('append', id))
       length -= pending(this.columnAt(log, to) - this.columnAt(log, from - 1), at);
-    // In other protocols, the entries that replace deleted ones appear at once.
+    // In protocols other than Raft, which set `stored`, the entries that replace deleted ones appear at once.
     for (const { entries, at } of this.events('truncate', id))
       length += pending(
         stored === null ? entries.length : Math.max(0, ...entries.map(({ index }) => index - log.index)),
