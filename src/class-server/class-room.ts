@@ -71,7 +71,7 @@ export class ClassRoomModel {
     }
   }
 
-  /** Whether the event would be accepted now. Other events need not be written to the log. */
+  /** Whether the event would be accepted now. An event that wouldn't be doesn't have to be written to the log. */
   accepts(event: ClassRoomEvent): boolean {
     switch (event.type) {
       case 'join':
@@ -145,7 +145,7 @@ export class ClassRoomModel {
   }
 
   count(): PollCounts {
-    // Questions to one server's group are reported only while they are open.
+    // A question for the students who play one server is reported only while it's the current question.
     const kept = [...this.polls.values()].filter(
       ({ question }) => question.server === undefined || question.id === this.steering.question?.id,
     );

@@ -228,7 +228,7 @@ class RedisLog implements ClassEventLog {
   readonly append: ClassEventLog['append'] = async (event) => {
     const writer = this.clients?.writer;
     if (writer === undefined) throw new Error('Redis is away.');
-    // New events must not precede the restored history.
+    // `renew` rejects if the database was emptied, so that a new event can't be stored before the history is restored.
     await this.renew(writer);
     const by = `${this.process} ${randomUUID()}`;
     return new Promise((resolve, reject) => {

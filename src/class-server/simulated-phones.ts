@@ -2,7 +2,7 @@
 import { type PhoneDisplayState, pollRoundKey, type ServerToLecturerMessage } from '../presenting/sync/class-messages';
 import { readServerSentEvents } from '../presenting/sync/server-sent-events';
 
-/** Students take this long to answer, in milliseconds. */
+/** The longest that a simulated student takes to answer, in milliseconds. */
 const THINKING_TIME_MS = 5000;
 
 /** Calls `onMessage` with each event of a stream, until the server ends it. */

@@ -80,7 +80,7 @@ export function readIntegerFlag(
   return errorResult(`--${name} must be a whole number from ${low} to ${high}, not "${String(text)}"`);
 }
 
-/** The text of a file in UTF-8 or UTF-16, or an error. */
+/** The text of a UTF-8 or UTF-16 file without any Markdown code fences, or an error. */
 export function readTextFile(path: string): Result<string> {
   try {
     const bytes = readFileSync(path);
@@ -97,7 +97,7 @@ export interface InputFilePath {
   readonly name: string;
 }
 
-/** Lists the given files, and all the files inside the given folders. */
+/** Lists the given files, and the files inside the given folders, except those whose names start with a dot. */
 export function listFilesRecursively(paths: readonly string[]): InputFilePath[] {
   const all = paths.flatMap((path) => {
     if (path === '-' || !statSync(path, { throwIfNoEntry: false })?.isDirectory()) return [path];

@@ -51,7 +51,7 @@ export async function main(argv: string[]): Promise<number> {
   }
 }
 
-/** Only the end of a longer table is printed, but --json includes all of it. */
+/** The maximum number of events to print. Only the latest are printed, but `--json` includes all of them. */
 const MOST_EVENTS = 5000;
 
 /** Chinese characters take two columns of a terminal. */

@@ -1,4 +1,4 @@
-/** Measures how long the board takes to compute a move before drawing it, and to find a hint. */
+/** Measures how long the puzzle board takes to compute a move before drawing it, and to find a hint. */
 import { median } from 'd3';
 import { builtInPuzzle } from '../activities/board/load-puzzle';
 import { openPuzzle, puzzleReducer } from '../activities/board/puzzle-state';

@@ -1,4 +1,4 @@
-/** `npm run --silent explain -- FILE…`: reports what the logs or recordings of a cluster say about its Raft. */
+/** `npm run --silent explain -- FILE…`: reads a Raft cluster's logs or recordings and reports what happened. */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { fileErrorMessage } from '../class-server/file-errors';
 import {

@@ -53,7 +53,7 @@ interface Hunt {
   readonly jobs: number;
 }
 
-/** Enough to keep the threads busy, few enough for them to finish together. */
+/** A batch is large enough to keep a thread busy, but small enough that the threads finish at about the same time. */
 const RUNS_PER_BATCH = 50;
 
 /** The default number of guided rounds with rules off, and the number of moves in each. */
