@@ -1,4 +1,7 @@
-/** Only a built site has a service worker. Embeds leave it to their host, and files and opaque origins can't have one. */
+/**
+ * Whether this page can register a service worker. Only a built site has one. Embeds leave it to their host, and local
+ * files and opaque origins can't have one.
+ */
 export function canWorkOffline(): boolean {
   if (!import.meta.env.PROD || import.meta.env.MODE === 'single') return false;
   if (window.parent !== window || window.origin === 'null') return false;

@@ -96,7 +96,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
     if (open === from) setOpen(at);
     else if (open >= 0) setOpen(-1);
     setPlace(open === from ? at + 1 : null);
-    // The focus follows a step moved by keyboard. After a click, it stays in the same row.
+    // The focus follows the moved step. After a click, the page doesn't scroll, so the pointer stays over the same row.
     const button = rows.current?.children[at].querySelector<HTMLElement>(by < 0 ? '.is-earlier' : '.is-later');
     button?.focus({ preventScroll: isPointed });
   };

@@ -167,7 +167,8 @@ export function createSearchIndex(
         const document = entries.get(key)?.document;
         if (step === 0 || document === undefined) continue;
         if (step === 1 && document.isOtherProtocol && !namesOtherProtocol(query)) continue;
-        // Exact names rank first: glossary terms, then commands, then the others.
+        // Exact names rank first: glossary terms, then commands, then the others. `commandsFirst` moves commands to the
+        // top.
         const { kind, title } = document;
         const isNamedCommand = kind === 'command' && spelling(title) === wanted;
         const rank = isNamedCommand ? (commandsFirst ? 3 : 1.25) : kind === 'term' ? 2 : 1;
