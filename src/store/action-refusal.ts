@@ -183,7 +183,9 @@ function refuseRequest(
   return to !== null && hosts[to - 1] === undefined ? 'noServer' : null;
 }
 
-/** Whether the network has no partitions, cut links, or held messages, in which case `heal` would do nothing. */
+/**
+ * Whether the network has no partitions, isolated servers, or cut or held links, in which case `heal` would do nothing.
+ */
 function isHealthy({ network }: AnyCluster): boolean {
   const { groups, isolated, cuts, holds } = network;
   return new Set(groups).size < 2 && ![isolated, cuts, holds].some((flags) => flags.includes(true));

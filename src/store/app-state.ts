@@ -121,7 +121,7 @@ export interface ViewState {
   readonly task: string | null;
   /** The branch shown side by side with the current one, or null. */
   readonly comparedTo: number | null;
-  /** Swaps the two panes, so that each branch stays in place after the user switches between them. */
+  /** Whether the two panes are swapped, which keeps each branch in place after the user switches between them. */
   readonly comparedFirst: boolean;
 }
 

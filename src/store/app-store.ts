@@ -87,7 +87,7 @@ const COMMANDS = {
   /** Starts or ends the loop at the play head. */
   markLoop: (core: StoreInternals, end: 'from' | 'to') => (end === 'from' ? beginLoop(core) : endLoop(core)),
   setAuto: playback.setAutoSpeed,
-  /** The next slower or faster speed. */
+  /** Switches to the next slower or faster speed. */
   changeRate: playback.stepPlaybackRate,
   /** Sets whether an action on a paused run starts playback, up to the action's outcome. */
   showOutcomes: (core: StoreInternals, shows: boolean) => {

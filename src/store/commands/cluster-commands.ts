@@ -119,7 +119,7 @@ const selectServer: UiCommand<'selectServer'> = {
   },
 };
 
-/** Selects the next message in flight, for keyboard users. */
+/** Selects the next or previous message in flight, for keyboard users. */
 const selectMessage: UiCommand<'selectMessage'> = {
   id: 'selectMessage',
   group: 'message',

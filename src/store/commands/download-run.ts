@@ -11,7 +11,7 @@ import { nextTurn } from '../next-turn';
 const SLICE = 20_000;
 /** How long an export can work before it yields to the page, in real milliseconds. */
 const MAX_SLICE_MS = 16;
-/** An export that takes longer than this shows its progress and a cancel button, in real milliseconds. */
+/** An export that takes longer than this many real milliseconds shows its progress and a cancel button. */
 const PROGRESS_DELAY_MS = 1000;
 /** How often the progress updates, in real milliseconds. */
 const PROGRESS_INTERVAL_MS = 200;

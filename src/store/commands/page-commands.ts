@@ -137,7 +137,10 @@ function zoom({ store, diagram }: UiCommandContext, direction: TimeDirection): v
   store.setSettings({ scale: next ?? scale });
 }
 
-/** Closes the topmost item: the log report, a panel, a notice, the diagram, or else the selection. */
+/**
+ * Closes the topmost item, which is the log report, a panel, a notice, the diagram, or else the selection. In a lecture
+ * with no panel open, the lecture decides what to close.
+ */
 function close({ store, lecture }: UiCommandContext): void {
   const { panel, notice, sideView, report } = store.getState().view;
   if (lecture !== undefined && panel === null) lecture.close();

@@ -6,7 +6,10 @@ import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { commandTargetServer, defineActionCommand, definePanelCommand } from './cluster-commands';
 import type { UiCommandContext } from './ui-command';
 
-/** The server that receives membership and leadership requests: the running leader with the highest term, or null. */
+/**
+ * The server that receives membership and leadership requests, which is the leader with the highest term that hasn't
+ * crashed. Null if there's none.
+ */
 function leaderOf({ store }: UiCommandContext): ServerView | null {
   return store
     .frame()

@@ -23,7 +23,7 @@ export interface UiCommandContext {
   readonly lecture?: LectureControls;
 }
 
-/** What the keys of a lecture control. */
+/** The actions that keyboard shortcuts can trigger in a lecture. */
 export interface LectureControls {
   /** Absent where slides can't be edited. */
   edit?(): void;
@@ -52,7 +52,7 @@ export interface LectureControls {
   close(): void;
 }
 
-/** What the keys control in the space-time diagram. */
+/** The actions that keyboard shortcuts can trigger in the space-time diagram. */
 export interface DiagramKeyboardActions {
   /** Zooms in or out at the play head. */
   zoom(direction: 1 | -1): void;
