@@ -23,7 +23,10 @@ const RECENT_ENTRIES = 6;
 /** Beyond this many entries, individual cells are hard to count and don't fit on a phone. */
 const MAX_COUNTABLE = 20;
 
-/** Captions and questions refer to entries by position, so a step gives each entry its own cell. */
+/**
+ * Whether the logs stay short enough to give each entry its own cell. Steps need that, because captions and questions
+ * refer to entries by position.
+ */
 export const isCountable = ({ view: { entries = Infinity }, frame }: StageInstant): boolean =>
   entries < frame.firstIndex + MAX_COUNTABLE &&
   frame.servers.every(({ log }) => log.index < frame.firstIndex + MAX_COUNTABLE);
@@ -100,7 +103,8 @@ function spansBefore(scene: StageInstant, layout: StageLayout, instant: Microsec
       room: layout.logs?.width ?? 0,
       spare: layout.logs?.spare ?? 0,
       usual: layout.logs?.column ?? 0,
-      // Without indexes, the older entries need room for their count.
+      // Widen the newest entries only if indexes are shown. Without indexes, the older entries need room for their
+      // count.
       recent: scene.view.expectsClient && scene.shows('indexes') ? RECENT_ENTRIES : 0,
       narrow: layout.sizes.note * 1.5,
     });

@@ -224,7 +224,7 @@ function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout):
   const { note: font } = layout.sizes;
   const values = [...snapshotValues].map(([key, value]) => scene.valueLabel(key, value)).join(', ');
   const titles = [texts.labels.snapshot, `≤ ${base}`];
-  // The next entry's term follows on the same line, and would read as part of the title.
+  // Leave a gap after the title, or the next entry's term on the same line would read as part of it.
   const inset = scene.atEnd().frame.servers[id - 1].log.index > base ? font : 0;
   const title = table?.hasTermsAbove
     ? firstThatFits(

@@ -36,7 +36,7 @@ function below(scene: StageScene, id: ServerId, index: number): Point {
   return { x, y: y + (logs?.cellHeight ?? 0) / 2 + drop };
 }
 
-/** Fits between tightly packed rows without covering an entry's text. */
+/** A small pointer, which fits between tightly packed rows without covering an entry's text. */
 const SMALL_POINTER_PATH = 'M0 -2l4.5 5.5h-9z';
 
 const pointer = (

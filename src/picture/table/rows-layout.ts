@@ -65,7 +65,7 @@ function rowOfHeight(pitch: number, needs: LayoutNeeds, sizes: Sizes) {
 /** Makes the rows as tall as possible, leaving room for the indexes above and for tally labels above and below. */
 function rowsIn(room: number, needs: LayoutNeeds, sizes: Sizes) {
   const count = needs.seating.length;
-  // Lessons always reserve room for tallies, so that no row moves when one appears.
+  // Reserve room for the tallies' labels whenever they can appear, so that no row moves when one does.
   const lines = room / count < 2.4 * sizes.line ? 1 : 2;
   const words = needs.strips > 0 || needs.hasNote ? sizes.rowSeat + 5 + lines * sizes.line : 0;
   const marginsOf = ({ above, below, head }: ReturnType<typeof rowOfHeight>) => [
@@ -166,7 +166,8 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
       label: hasWordsBeside ? besideDisc : hasLineBelow ? belowDisc : captions === 0 ? null : atEnd,
     };
   });
-  // A table such as Figure 7 is about its terms, and reads best with equal columns.
+  // A lesson's long logs show commands only if they all fit. Otherwise, the cells show only their terms, as in Figure
+  // 7.
   const hasCommands = (entries ?? 0) <= MAX_ENTRIES_WITH_WORDS || column >= needs.command * font + 14;
   const table = {
     rows: seating,

@@ -1,4 +1,6 @@
-/** The table of logs: a row for each server, with its stored values at the end. Both arrangements use it. */
+/**
+ * The table of logs, with a row for each server and its stored values at the end. The ring and row layouts both use it.
+ */
 import { clamp } from '../../engine/utils';
 import type { LabelPlace } from '../marks/label';
 import type { Sizes } from '../marks/sizes';
@@ -44,7 +46,8 @@ export function tableBesideRing(needs: LayoutNeeds, sizes: Sizes, box: Box) {
   // A partition may reorder the ring, so sort the table's rows by ID.
   const order = needs.seating.toSorted((a, b) => a - b);
   const pitch = Math.min(sizes.tablePitch, (box.height - (needs.hasIndexes ? sizes.line * 1.4 : 0)) / order.length);
-  // In a live run, a commit bar and the leader's pointers can appear under any row, above the next row's term.
+  // In a live run (`entries` is null), a commit bar and the leader's pointers can appear under any row, above the next
+  // row's term.
   const forMarks = needs.entries === null ? 9 : 0;
   const isTall = pitch >= sizes.note * 3.5 + forMarks;
   const cellHeight = Math.min(

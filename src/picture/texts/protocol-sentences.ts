@@ -128,7 +128,8 @@ function factsOf(
   const link =
     action !== null && 'from' in action ? action : dropped && isServerToServerPacket(dropped) ? dropped : null;
   const asked = action?.type === 'clientRequest' ? action.to : news?.to;
-  // Paxos can choose an empty value, but two-phase commit decides "commit", which isn't a value.
+  // Use the decided value only if it's a write, such as x=5, or is empty, which Paxos allows. Two-phase commit decides
+  // "commit", which isn't a value.
   const stated = decided?.type === 'decide' && /^$|=/.test(decided.value) ? decided.value : value;
   const numbers = packets.flatMap(
     (packet) => packet?.ballot ?? packet?.epoch ?? packet?.view ?? packet?.transaction ?? [],
