@@ -1,4 +1,4 @@
-/** Puzzles and random games for the tests of the board. */
+/** Puzzles and random games for the tests of the puzzle board. */
 import {
   actionsIn,
   type BoardMove,

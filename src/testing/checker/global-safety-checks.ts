@@ -58,7 +58,7 @@ export class GlobalPropertyChecker implements TracedLogTree {
     }
   }
 
-  /** Election Safety, and Leader Completeness for earlier commits. */
+  /** Records a new leader. Checks Election Safety, and Leader Completeness for entries committed in earlier terms. */
   elected(id: string, term: number, log: TracedLog): void {
     const other = this.leaders.find((leader) => leader.term === term);
     if (other !== undefined) this.report('election-safety', `${id} and ${other.id} are leaders of term ${term}`);

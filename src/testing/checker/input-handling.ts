@@ -55,7 +55,7 @@ function recordDelivery(
   memory.answered.set(from, { heard: time, round: Math.max(network.roundOf(message.re), known) });
 }
 
-/** Checks that apply when a handler ends. */
+/** Runs the checks that apply once a server has finished handling an input. */
 export function endInputHandling(server: TracedServer, around: TraceCheckContext): void {
   const { input, state, id } = server;
   const { report } = around;

@@ -111,7 +111,8 @@ interface SearchStep {
 }
 
 /**
- * Searches for a valid order. Returns null if there is one, and otherwise the operation where every attempt got stuck.
+ * Searches for a valid order. Returns the furthest operation at which the attempts got stuck, or null if there's a
+ * valid order or the search gives up after `STEPS_MAX` steps.
  */
 function findOrder(operations: readonly TracedOperation[]): TracedOperation | null {
   const tried = new Set<string>();

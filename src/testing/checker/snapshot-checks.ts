@@ -58,7 +58,7 @@ function installs({ state }: TracedServer, input: TracedInput, { history }: Trac
   return lastIncludedEntryOf(input.message as JsonLine, history) === state.base;
 }
 
-/** Checks that apply when a handler of InstallSnapshot ends. */
+/** Checks a server's log and snapshot once it has finished handling an InstallSnapshot request. */
 export function checkSnapshotInstalled(
   { id, state }: TracedServer,
   message: JsonLine,

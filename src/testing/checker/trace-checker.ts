@@ -1,7 +1,8 @@
 /**
  * An independent checker for raft-trace/1, which takes JSON Lines and returns violations. It's based on the format, the
  * paper, and the dissertation, and shares no code with the engine, so when the two disagree, either may be wrong. How
- * long a server must stay loyal to its leader is checked only if the trace gives the `electionTimeout`.
+ * long a server must ignore vote requests after hearing from its leader is checked only if the trace gives the
+ * `electionTimeout`.
  */
 import { CheckerCluster } from './checker-cluster';
 import { TraceLinearizabilityChecker } from './linearizability-checker';

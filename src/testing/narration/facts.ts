@@ -136,7 +136,10 @@ export const deletedIn = ({ before, after }: Transition): Entry[] =>
     ? []
     : entriesOf(before.log).filter((entry) => !stores(after, entry));
 
-/** Whether a majority of some holder's configuration stored an entry at once. */
+/**
+ * Whether the entry was ever stored on a majority at the same time, according to the configuration of any server that
+ * had it.
+ */
 export const wasOnMajority = ({ worlds }: RunPast, entry: Entry): boolean =>
   worlds.some(({ servers }, i) => {
     if (servers.every((one) => one.log === worlds[i - 1]?.servers[one.id - 1]?.log)) return false;
