@@ -28,7 +28,7 @@ function decisivePointer({ hosts }: Position): StepPicture['onlyPointer'] {
  */
 export function pictureOfPuzzle({ lesson, task, goal, start }: Puzzle): StepPicture {
   const isElectionOnly = goal === 'electionSafety' && start.hosts.every(({ server }) => server.log.index === 0);
-  // Leave the space after the logs free for the leader's + button.
+  // Hiding these parts also leaves the space after the logs free for the leader's + button.
   const without: StagePart[] = ['timers', 'clock', 'keys', 'verdicts', 'values', isElectionOnly ? 'logs' : 'tallies'];
   if (goal !== 'linearizability') without.push('client');
   const usual: StepPicture = {

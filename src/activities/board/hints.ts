@@ -32,7 +32,10 @@ export function nextHint({ hint, seen, advice }: Hints, { task, isUnwinnable }: 
   return { hint: hintOf(advice), seen, advice };
 }
 
-/** The search starts with the first hint so that it can run while the player reads the author's hints. */
+/**
+ * Whether the search for a win should run. It starts with the first hint so that it can run while the player reads the
+ * author's hints.
+ */
 export const needsAdvice = ({ hint, advice }: Hints): boolean =>
   advice === null && (hint?.type === 'words' || hint?.type === 'searching');
 

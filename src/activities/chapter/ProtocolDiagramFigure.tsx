@@ -147,7 +147,7 @@ function Names({ diagram, layout, say }: PartProps) {
   ));
 }
 
-/** The process in charge at the start is drawn as a leader. */
+/** A lane's state at the start of the diagram, so that the process that's in charge then is drawn as a leader. */
 const stateOf = (spans: readonly DiagramLanePeriod[]): DiagramLaneState =>
   spans.find(({ from, state }) => from < EARLY && state !== 'plain')?.state ?? 'plain';
 
