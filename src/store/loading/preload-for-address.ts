@@ -41,7 +41,7 @@ async function loadNamedScenarios(text: string): Promise<void> {
   else usual = (await import('../../content/scenarios/linkable-scenarios')).LINKABLE_RAFT_SCENARIOS;
 }
 
-/** Matches the URLs for protocols other than Raft. Their encoded runs all begin with the same letters. */
+/** Matches the URLs for protocols other than Raft, whose encoded runs begin with `BA` or `BQ`. */
 export const NON_RAFT_ADDRESS_PATTERN = /protocol=|scenario=[\w-]+(?:\/|%2F)|run=B[AQ]/i;
 
 /** Loads the protocol that a text names. */

@@ -93,7 +93,7 @@ export function showPrerendered(root: HTMLElement, drawn: Node, { language, them
   cover.setAttribute('aria-hidden', 'true');
   cover.appendChild(drawn);
   root.after(cover);
-  // Invisible content does not count towards layout shift.
+  // Invisible content does not count toward layout shift.
   root.style.opacity = '0';
   const pressAgain = keepPress(cover);
   const observer = new MutationObserver(() => {

@@ -16,7 +16,7 @@ const NEVER = Number.POSITIVE_INFINITY;
 /** How many timeouts to wait for an outcome before giving up. */
 const MAX_TIMEOUTS = 4;
 
-/** How long to wait for the outcome of an action that was taken at `time`, as an absolute time. */
+/** The time at which to stop waiting for the outcome of an action that was taken at `time`. */
 export const actionOutcomeDeadline = (trace: Trace, time: Microseconds): Microseconds =>
   time + MAX_TIMEOUTS * clusterAt(trace, time).timing.electionMax;
 

@@ -11,7 +11,7 @@ export const MAX_PLAYHEAD_TIME: Microseconds = RUN_LIMITS.time;
 
 /** Virtual time to simulate before checking the real time again. */
 const SLICE: Microseconds = 250_000;
-/** The budget per frame for simulating towards a distant goal, in real milliseconds. */
+/** The budget per frame for simulating toward a distant goal, in real milliseconds. */
 const FRAME_BUDGET_MS = 12;
 
 export interface Playhead {

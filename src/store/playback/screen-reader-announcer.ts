@@ -84,7 +84,7 @@ export function useAnnouncement(): ScreenReaderAnnouncement | null {
       const between = (after: number, upTo: number) => transitionsBetween(trace, after, upTo);
       const next = announcer.look(store.time(), run, playback.playing, between, store.now());
       if (next !== null) setAnnouncement(next);
-      // While paused no frame triggers the next check.
+      // While playback is paused, there's no frame to trigger the next check.
       else if (announcer.isWaiting()) later = window.setTimeout(look, ANNOUNCE_INTERVAL_MS);
       return next !== null;
     };
