@@ -15,7 +15,7 @@ export function specialStandingText(
 
 /** Says how many servers in each configuration agree. */
 function tally({ ballots, role, half }: StageServerState, texts: StageTexts): string | null {
-  // A leader's label shows its commitIndex instead of its votes, except in a joint configuration.
+  // Leave out a leader's tally, except in a joint configuration.
   if (ballots === null || (role === 'leader' && half === null)) return null;
   const counts = ballots.map(({ votes }) => ({
     granted: votes.filter((vote) => vote === 'granted').length,

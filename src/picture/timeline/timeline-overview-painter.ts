@@ -1,4 +1,7 @@
-/** The overview strip, which shows the whole run's leaders by term, its gaps without a leader, and its violations. */
+/**
+ * The overview strip, which shows the whole run's leaders by term, its gaps without a leader, and its crashes,
+ * partitions, and other failures.
+ */
 
 import { faultTimes, leaderTermBands } from './message-lines';
 import { type AnyCanvas, type Context2D, context2dOf, createOffscreenCanvas, resizeCanvas } from './offscreen-canvas';
