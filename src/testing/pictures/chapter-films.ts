@@ -59,7 +59,8 @@ export async function motionFaultsOfChapter(
   const steps = await stepsOfChapter(id);
   return steps.slice(1).flatMap((step, i) => {
     if (only?.includes(step.id) === false) return [];
-    // Another cluster fades in after this one has gone.
+    // Skip a step that switches to another cluster, or to or from a figure, because the new picture fades in after the
+    // old one has gone.
     if (step.figure || steps[i].figure || isNewCluster(steps[i], step)) return [];
     const animation = plan(steps[i], step);
     return findMotionFaults(filmOf(animation, steps, size), animation.duration, size).map(

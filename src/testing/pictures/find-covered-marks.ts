@@ -70,7 +70,7 @@ const overlap = (one: Shape, other: Shape): boolean =>
 export function findCoveredMarks({ marks, viewBox, cuts }: Pick<StagePicture, 'marks' | 'viewBox' | 'cuts'>): string[] {
   const shapes = marks.flatMap(shapesOf);
   const line = cuts.flatMap((cut) => range(0, 1.001, 0.004).map((t) => boxAround(pointOnCurve(cut, t), 3)));
-  // In the row layout, a vertical counting strip may cross the line of a network cut.
+  // In the row layout, a vertical tally of votes or copies (a `strip` mark) may cross the line of a partition.
   const mayBeCut = ({ key }: Shape) =>
     marks.some((mark) => mark.type === 'strip' && mark.key.startsWith(key) && mark.height > mark.width);
   return shapes.flatMap((shape, i) => {

@@ -13,7 +13,7 @@ const BRANCH = new RegExp(
   'g',
 );
 
-/** The number of branches that a file may have. */
+/** The number of checks for Raft that each of these files may contain. */
 const EXCEPTIONS = {
   // Links, scenario names and slide footers leave out the default protocol. Most are made before a kit is loaded.
   'content/load-scenario.ts': 1,

@@ -135,7 +135,10 @@ export const testMessage = {
     ...overrides,
   }),
 
-  /** `log` is the leader's log. It sends `count` entries after index `prev`, which defaults to all of them. */
+  /**
+   * `log` is the leader's log. The request carries `count` entries after index `prev`, or all the remaining entries if
+   * `count` is omitted.
+   */
   appendEntries: ({
     log = [],
     prev = 0,
@@ -195,8 +198,6 @@ function response({
   };
 }
 
-// Inputs.
-
 export const stepWithMessage = (to: RaftServer, received: Message): ServerStepResult =>
   stepServer(to, { type: 'receive', message: received });
 export const stepElectionTimeout = (of: RaftServer): ServerStepResult => stepServer(of, { type: 'electionTimeout' });
@@ -209,8 +210,6 @@ export function stepThroughInputs(start: RaftServer, inputs: readonly ServerInpu
   return inputs.reduce((current, input) => stepServer(current, input).server, start);
 }
 
-// Results.
-
 type MessageOf<Type extends MessageType> = Extract<Message, { type: Type }>;
 
 /** The messages of a type that the step sent, in order. */
@@ -218,7 +217,7 @@ export function sentMessages<Type extends MessageType>({ effects }: ServerStepRe
   return allSentMessages(effects).filter((one): one is MessageOf<Type> => one.type === type);
 }
 
-/** The only message of this type that the step sent. Throws if there is not exactly one. */
+/** The only message that the step sent. Throws unless the step sent exactly one message, and it has this type. */
 export function onlySentMessage<Type extends MessageType>(taken: ServerStepResult, type: Type): MessageOf<Type> {
   const messages = allSentMessages(taken.effects);
   if (messages.length !== 1 || messages[0].type !== type) {

@@ -16,7 +16,7 @@ const NUMBERS: Readonly<Record<Language, readonly string[]>> = {
 const numberOf = (word: string): number =>
   Math.max(...Object.values(NUMBERS).map((words) => words.indexOf(word.toLowerCase())));
 
-/** How many servers store each entry at the end of any log. */
+/** For the last entry of each nonempty log, the number of servers that store it. */
 function copiesOfLast(at: ClusterAtStep): number[] {
   return at.ids.flatMap((id) => {
     const log = at.log(id);

@@ -128,7 +128,8 @@ describe.each(['tour', ...sampleUnlessFull(['majorities', 'partition'], 1), 'own
     expect(slides).toHaveLength(page.length);
     for (const [i, slide] of slides.entries()) {
       const { sentence, question } = page[i];
-      // React escapes apostrophes, and the deck doesn't need to. It attaches numbers with no-break spaces, not spans.
+      // React escapes apostrophes, and the deck doesn't. The deck also keeps numbers on their line with no-break spaces
+      // instead of spans.
       for (const said of [sentence, question?.sentence ?? sentence])
         expect(slide.replaceAll('\u00a0', ' ')).toContain(
           renderToStaticMarkup(<SentenceText sentence={said} />)
