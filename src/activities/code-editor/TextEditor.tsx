@@ -63,7 +63,7 @@ export function TextEditor(props: TextEditorProps & { readonly language: () => E
       extensions: [
         basicSetup,
         current.current.language(),
-        // Without suggestions, Tab leaves the editor.
+        // Tab accepts a completion. If none is offered, Tab moves the focus out of the editor.
         keymap.of([{ key: 'Tab', run: acceptCompletion }]),
         EDITOR_THEME,
         EditorView.lineWrapping,

@@ -1,4 +1,7 @@
-/** The three questions about a table of logs, with their answers and proofs. */
+/**
+ * Shows the answers and proofs for three questions about a table of logs: whether the logs are possible, who can win an
+ * election, and which entries are safe.
+ */
 import './log-questions.css';
 import { type ReactNode, useState } from 'react';
 import { assumedTermsOf, candidatesOf, type EntryFate, type ProofStory, storyText } from '../../engine/log-questions';

@@ -37,7 +37,7 @@ export function completionsOf(typed: string, names: readonly string[], spelling:
   return { from, options: isComplete ? [] : (both.find((options) => options.length > 0) ?? []) };
 }
 
-/** The switch that a suggested line turns off, if any. */
+/** The ID of the rule that a suggested line turns off, if any. */
 export const ruleOfLine = (line: string): string | undefined =>
   Object.entries(RULE_NAMES).find(([, name]) => line.endsWith(` ${name}`))?.[0];
 

@@ -1,4 +1,6 @@
-/** Answers the three questions about a log table, using a worker. */
+/**
+ * Uses a worker to find out whether a table of logs is possible, who can win an election, and which entries are safe.
+ */
 import { useEffect, useState } from 'react';
 import { type LogAnswers, SEARCH_EFFORT } from '../../engine/log-questions';
 import type { LogTable } from '../../engine/scenario-text';
