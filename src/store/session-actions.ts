@@ -50,7 +50,7 @@ import {
  */
 const MIN_KEPT_FUTURE: Microseconds = 50_000;
 
-/** One frame at full speed. */
+/** The virtual time that one animation frame covers when playback runs in real time. */
 const FRAME: Microseconds = 16_667;
 /** A time difference that's too small to notice, even at the slowest speed. */
 const NEAR: Microseconds = 500;
@@ -110,7 +110,8 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
   } else syncAfterSeek(core);
   // Let the next frame only draw the action. Advancing time in that frame too would make the response 50% slower.
   if (playback.playing && core.publisher.isWatched()) core.startDelayMs ||= 1;
-  // A run that was already paused stays paused after an action on a message, because the user may want to act on the next one too.
+  // A run that was already paused stays paused after an action on a message, because the user may want to act on the
+  // next one too.
   const waits = core.isHeld || (!playback.playing && isOnMessage && !resumes);
   const hasTask = core.state.getState().view.task !== null;
   const isShown =
@@ -192,7 +193,7 @@ function savedBefore(core: StoreInternals, last: UndoRecord): SavedBranches & { 
   };
 }
 
-/** Whether a branch has the same actions as the run. */
+/** Whether one of the branches already contains all of the run's actions. */
 function isSaved(branches: readonly RunBranch[], run: AnyRun): boolean {
   const last = run.actions.at(-1)?.at ?? 0;
   return branches.some((branch) => earliestDivergenceTime(branch.run, run) > last);
@@ -452,7 +453,7 @@ export function nextBranchName(core: StoreInternals): BranchName {
   return { id, name: letters(id), title: null };
 }
 
-/** A, B, …, Z, AA, AB, … */
+/** The nth name in the sequence A, B, …, Z, AA, AB, and so on, counting from 1. */
 function letters(n: number): string {
   const last = String.fromCharCode(65 + ((n - 1) % 26));
   return n <= 26 ? last : letters(Math.floor((n - 1) / 26)) + last;

@@ -33,8 +33,8 @@ const wholeFrame = (frame: Frame): Frame => frame;
 export const useSettledFrame = (): Frame => useFrameSelector(wholeFrame);
 
 /**
- * Selects part of the frame, for values that change with events, not with motion: at most 5 updates a second while
- * playing.
+ * Selects part of the frame, for values that change with events and not with motion. It updates about five times a
+ * second at most during playback.
  *
  * @param isEqual whether two values look the same; if so, the earlier object is reused
  */
@@ -68,7 +68,10 @@ export function useThrottledSnapshot<Part>(snapshot: () => Part): Part {
   return useSyncExternalStore(useAppStore().subscribeTransition, snapshot);
 }
 
-/** The state of the safety properties at the play head, or null; at most 5 updates a second while playing. */
+/**
+ * The state of the safety properties at the play head, or null until the monitor has loaded. It updates as often as
+ * `useFrameSelector` does.
+ */
 export function useSafetyStatus(): SafetyStatus | null {
   const store = useAppStore();
   const time = useFrameSelector((frame) => frame.time);

@@ -19,8 +19,8 @@ export function splitCaption(caption: string): readonly CaptionPart[] {
 }
 
 /**
- * Infers what a caption is about, for steps that don't declare a subject as chapter steps do, such as an instructor's
- * own.
+ * Infers what a caption is about. Chapter steps declare their subject, but other steps don't, such as those that an
+ * instructor wrote.
  */
 export function mentionsInCaption(caption: string): StepSubject {
   return {

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { loadTexts, negotiateLanguage, preferredLanguages, type Texts } from '../../i18n';
 import { useAppState } from '..';
 
-/** The texts for the user's or the browser's language; the previous ones while new ones load. */
+/** The texts in the user's or the browser's language. While new texts load, it keeps returning the previous ones. */
 export function usePreferredTexts(initial: Texts): Texts {
   const choice = useAppState((state) => state.settings.language);
   const [preferred, setPreferred] = useState(preferredLanguages);

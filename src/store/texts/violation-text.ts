@@ -25,7 +25,7 @@ function proofFacts(step: Partial<ProofStep> = {}) {
   };
 }
 
-/** One step of a proof. */
+/** The text for one step of a proof. */
 export function proofStepText(step: ProofStep, { safety }: SafetyTexts): string {
   return safety.proof[step.role](proofFacts(step));
 }
