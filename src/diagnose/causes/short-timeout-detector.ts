@@ -14,7 +14,7 @@ interface Wait {
   readonly server: ServerId;
   readonly waited: Microseconds;
   readonly at: Microseconds;
-  /** Whether the leader was still in office and the server had received its latest heartbeat. */
+  /** Whether the leader was still the leader, and the server had received its latest heartbeat. */
   readonly isUnprovoked: boolean;
 }
 

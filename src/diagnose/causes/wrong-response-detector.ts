@@ -205,7 +205,7 @@ function lacksEntry(log: Log, { index, term }: Pick<Entry, 'index' | 'term'>): b
 const hasNews = ({ before, after }: Transition): boolean =>
   before !== null && after !== null && statesDiffer(before, after);
 
-/** Whether any recorded field of the server differs between two states. */
+/** Whether a server's term, vote, log, snapshot, commitIndex, or role differs between two states. */
 function statesDiffer(one: ServerSummary, other: ServerSummary): boolean {
   const fields = ['currentTerm', 'votedFor', 'log', 'snapshot', 'commitIndex', 'role'] as const;
   return fields.some((field) => one[field] !== other[field]);

@@ -137,7 +137,8 @@ function searchesOf(seeker: string, events: readonly LoggedEvent[], news: Readon
         openByWriter.delete(witness);
       }
     } else if (search !== undefined && isOwn) {
-      // Some programs do not say whether a follower has a leader.
+      // Some programs don't say whether a follower has a leader, so assume that a candidate stops waiting for one when
+      // it becomes a follower.
       if (server === seeker && kind === 'follows') search.isWaiting = false;
       if (server !== seeker && isRefusal(event)) search.isWaiting = true;
     }
@@ -206,7 +207,10 @@ function eventsDuringSearch(events: readonly LoggedEvent[]): (search: Search) =>
   };
 }
 
-/** hashicorp/raft logs a failed request as a denied vote plus an error, so a denial with no reason is ambiguous. */
+/**
+ * Whether a denied vote may really be a failed request. hashicorp/raft logs a failed request as a denied vote plus an
+ * error, so a denial with no reason is ambiguous.
+ */
 const mayBeFailure = ({ program, reason }: LoggedEvent): boolean => program === 'hashicorp' && reason === null;
 
 /** Groups the other servers by the outcome of the vote request, each with a log line as evidence. */
