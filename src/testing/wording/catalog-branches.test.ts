@@ -64,7 +64,10 @@ type Say = (...values: readonly unknown[]) => unknown;
 
 const CATALOGS = import.meta.glob<Catalog>('../../i18n/{en,zh}/**/*.ts');
 
-/** Null if the arguments make no sense together, which their types can't always rule out. */
+/**
+ * The text that a catalog function returns for sample arguments. Null if the arguments make no sense together, which
+ * their types can't always rule out.
+ */
 function textOf(say: Say, { values }: Sample): string | null {
   try {
     const said = say(...values);

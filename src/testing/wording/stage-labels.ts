@@ -7,7 +7,7 @@ import { ANY, ANY_TEXT, facts, matching, startingWith } from './patterns';
 const STATES = { ...stage.role, ...stage.standing, crashed: stage.crashed };
 export type ServerState = keyof typeof STATES;
 
-/** How a server's name begins, such as "S3, leader, term 4". */
+/** The start of a server's accessible name, such as "S3, leader, term 4". */
 export const describeServer = (id: number, state: ServerState, term: number | null = null) =>
   stage.describe(id, STATES[state], term, []);
 
