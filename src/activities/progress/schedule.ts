@@ -38,8 +38,9 @@ export const isMissed = (attempts: Attempts | undefined): boolean =>
   lastMissOf(attempts) !== undefined && (attempts?.rights ?? 0) < 2;
 
 /**
- * Records an attempt and schedules the next one. After a wrong answer, the exercise is due immediately. After a skip,
- * or a correct answer on the same day as a wrong one, it's due tomorrow.
+ * Records an attempt and schedules the next one. After a wrong answer, the exercise is due immediately. Any other early
+ * review leaves the schedule alone. Otherwise, after a skip or a correct answer on the same day as a wrong one, it's
+ * due tomorrow.
  */
 export function withAttempt(before: Attempts | undefined, result: AttemptResult, now: number): Attempts {
   const { count = 0, rights = 0, due = now } = before ?? {};

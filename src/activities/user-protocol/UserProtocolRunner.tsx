@@ -9,7 +9,7 @@ import { createUserCodeWorker } from '../code-editor/user-code-worker';
 import { allowUserCode, isUserCodeAllowed, userProtocolStore } from './draft-and-consent';
 import { runUserProtocolInStore } from './run-protocol-in-store';
 
-/** Runs the code of the run on stage, on any page, once the reader has agreed. */
+/** Executes the current run's user-written protocol, on any page, once the reader has agreed. */
 export function UserProtocolRunner() {
   const store = useAppStore();
   const texts = useTexts(USER_PROTOCOL_TEXTS);

@@ -24,7 +24,7 @@ export function runUserProtocolInStore(
   onFault: (fault: UserProtocolFault) => void,
 ): () => void {
   let isBusy = false;
-  /** Runs whose code has failed, so there is nothing more to record. */
+  /** The runs whose code has failed, so there's nothing more to record for them. */
   const ended = new Set<AnyRun>();
 
   const record = async (run: AnyRun, until: Microseconds): Promise<UserProtocolFault | null> => {
