@@ -171,7 +171,8 @@ export function findLeadershipEnding(context: LeadershipEndContext): LeadershipE
     const fields = { next: transfer.other, moment, isDirect, isExact: isDirect, lines: [successor] };
     return ending(successor === null ? 'madeWay' : 'handedOver', transfer, fields);
   }
-  // A leader that was frozen notices the loss of its majority only when it runs again.
+  // This end isn't marked as exact, because a leader that was frozen notices the loss of its majority only when it runs
+  // again.
   if (stated === 'lostQuorum') return ending(stated, exit, { lines: [sign] });
   if (stated !== undefined) {
     const next = successor && (transfer?.other ?? null);

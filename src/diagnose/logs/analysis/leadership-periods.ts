@@ -21,7 +21,10 @@ interface Vacancy {
   readonly at: number;
   readonly clock: string;
   readonly isCertain: boolean;
-  /** If the vacancy began with a broken connection to the leader, all the servers that the logging server lost then. */
+  /**
+   * If the vacancy began with a broken connection to the leader, this lists every server that the logging server lost
+   * contact with at that time.
+   */
   readonly disconnected: readonly string[];
 }
 
@@ -293,7 +296,7 @@ function durationOf(
   if (!isElectionKnown)
     return isExact ? boundOf(leader.at + (leader.isCoarse ? SECOND : 0), moment.at, 'atLeast') : null;
   if (isExact) return boundOf(0, timeBetween(leader, moment), 'exact');
-  // Others hear of a leader only after it has won.
+  // Other servers hear of a leader only after it has won, so measure from its election if that was logged earlier.
   const start = leader.isOwn ? leader.at : Math.min(leader.at, leader.election?.at ?? leader.at);
   return boundOf(start, moment.at + (moment.isCoarse ? SECOND : 0), 'atMost');
 }

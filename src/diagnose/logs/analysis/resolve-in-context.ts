@@ -47,7 +47,10 @@ export function resolveInContext(events: readonly LoggedEvent[]): LoggedEvent[] 
 
 const candidacyOf = ({ kind, group, server, term }: LoggedEvent): string => `${kind} ${group} ${server} ${term}`;
 
-/** A leader logs why it steps down before it logs its new role, but a log collector may swap simultaneous lines. */
+/**
+ * Moves a leader's `lostQuorum` line ahead of the line with its new role. The leader logs them in that order, but a log
+ * collector may swap simultaneous lines.
+ */
 function withReasonsFirst(events: readonly LoggedEvent[]): LoggedEvent[] {
   const sorted = [...events];
   for (const [i, reason] of events.entries()) {

@@ -68,7 +68,7 @@ export function splitIntoRaftGroups(
 
 const byPlace = (a: LoggedEvent, b: LoggedEvent): number => a.place - b.place;
 
-/** Starting or stopping a process affects every Raft group that it hosts. */
+/** Whether an event is the start or stop of a process, which affects every Raft group that the process hosts. */
 export const isOfProcess = ({ kind, group, term }: LoggedEvent): boolean =>
   group === null && term === null && (kind === 'began' || kind === 'stopped');
 

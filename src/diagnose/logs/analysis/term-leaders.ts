@@ -154,7 +154,10 @@ function leadersNear(mention: LoggedEvent, leaders: readonly LoggedLeader[]): Lo
   return leaders.slice(Math.max(0, index - MAX_NEIGHBORS), index + MAX_NEIGHBORS);
 }
 
-/** Just after a leader steps down, some of its threads may still log as if it were the leader. */
+/**
+ * Whether a line may have been logged late. Just after a leader steps down, some of its threads may still log as if it
+ * were the leader.
+ */
 const mayBeLoggedLate = ({ isOwn, kind }: LoggedEvent): boolean => isOwn && kind === 'leads';
 
 const lineOf = (event: LoggedEvent | LoggedLeader): LoggedEvent => ('mention' in event ? event.mention : event);
@@ -167,7 +170,10 @@ export function isProvenEarlier(a: LoggedEvent, b: LoggedEvent): boolean {
   return a.writer === b.writer && a.writer !== UNKNOWN_LOG_WRITER && a.place <= b.place;
 }
 
-/** A log from an unidentified server may belong to a server that other lines mention by name. */
+/**
+ * Whether two events may be about the same server. A log from an unidentified server may belong to a server that other
+ * lines mention by name.
+ */
 export function mayBeSameServer(a: LoggedEvent, b: LoggedEvent): boolean {
   const mayName = (unnamed: LoggedEvent, { isOwn, writer, kind }: LoggedEvent) =>
     isUnknownWriterId(unnamed.server) && !isOwn && (writer !== unnamed.server || kind === 'leads');

@@ -69,7 +69,7 @@ export const etcdLogFormat: ServerLogFormat = {
     const address = added && /https?:\/\/[^\s"\]\\,]+/.exec(parseLogField(text, 'added-peer-peer-urls') ?? text)?.[0];
     if (added && address) evidence.isAt(added, address);
     const peer = parseLogField(text, 'remote-peer-id') ?? /against peer ([0-9a-f]+)/.exec(text)?.[1] ?? null;
-    // Some versions swap the two durations.
+    // Use the larger of the two durations, because some versions swap them.
     const apart = ['clock-drift', 'rtt'].map((name) => parseGoDuration(parseLogField(text, name)) ?? 0);
     if (text.includes('high clock drift')) evidence.drift(peer, Math.max(...apart));
     if (text.includes('clock difference against'))
