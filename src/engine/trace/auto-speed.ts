@@ -68,7 +68,10 @@ const MAX_REQUEST: Microseconds = 125 * MILLISECOND;
 /** The longest time from a candidacy to its majority, or to its last vote. */
 const MAX_ELECTION_ROUND: Microseconds = 50 * MILLISECOND;
 
-/** When slowing down starts and ends before a moment, and when speeding up starts and ends after it. */
+/**
+ * Playback slows down from `APPROACH` to `ARRIVED` before a moment, and speeds up again from `LINGER` to `LEFT` after
+ * it.
+ */
 const APPROACH: Microseconds = 17 * MILLISECOND;
 const ARRIVED: Microseconds = 2 * MILLISECOND;
 const LINGER: Microseconds = 4 * MILLISECOND;
@@ -174,7 +177,10 @@ function settingsAt({ run, keyframes: [start] }: Trace, time: Microseconds) {
 const SHORTEST = { flight: 200, heartbeat: 150, timeout: 2000 };
 /** Limits how far a slow network makes us simulate ahead. */
 const MAX_GRAIN_GROWTH = 4;
-/** A busy or struggling cluster has these all the time, so slowing down for them would make playback stutter. */
+/**
+ * The kinds of moments that a busy or struggling cluster has all the time. Slowing down for them would make playback
+ * stutter.
+ */
 const EVERYDAY: readonly DecisiveMoment['mark'][] = [null, 'vote', 'refusal', 'commitAlone'];
 
 /** An even speed at which messages stay visible, for a cluster under load or with changed settings. */
@@ -328,7 +334,7 @@ function watchOf({ at, mark, weight }: DecisiveMoment, moments: readonly Decisiv
 /** The lowest speed. On fast networks it is below any that the user can choose. */
 const leastOf = (grain: number): number => MIN_SPEED * Math.min(1, grain);
 
-/** 1 up to `near`, 0 from `far` on, smooth in between. */
+/** Returns 1 up to `near` and 0 from `far` on, with a smooth curve in between. */
 function falloff(distance: number, near: number, far: number): number {
   const x = clamp((far - distance) / (far - near), 0, 1);
   return x * x * (3 - 2 * x);

@@ -16,7 +16,7 @@ import {
 import { transitionsBetween } from './trace-operations';
 import type { RaftTrace } from './trace-types';
 
-/** Topics with a shorter hold time are details of a larger event. */
+/** A topic that stays the caption for less time than this is only a detail of a larger event. */
 const MIN_NOTABLE_HOLD: Microseconds = 60_000;
 
 /** How long a notable event stays the caption before background commits are narrated again. */
@@ -42,7 +42,10 @@ export function latestNotableEventAt(trace: RaftTrace, time: Microseconds): Tran
 const isArranged = (trace: RaftTrace, { at, action }: Transition): boolean =>
   action?.type.startsWith('set') === true && transitionsBetween(trace, -1, at).every((one) => one.action !== null);
 
-/** Whether a leader commits automatic client requests. With a rule disabled, any commit may matter. */
+/**
+ * Whether a leader commits automatic client requests. It's always false with a rule off, because then any commit may
+ * matter.
+ */
 export function isCommitOfAutomaticRequests(trace: RaftTrace, transition: Transition): boolean {
   if (trace.head.options.off.length > 0) return false;
   const isCommit = transition.after?.role === 'leader' && commitIndexAdvance(transition) !== null;

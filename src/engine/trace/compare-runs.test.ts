@@ -77,7 +77,7 @@ describe('the first difference', () => {
     expect(known.until).toBe(at - 1);
     known.searchTo(at);
     expect(known.found).toMatchObject({ at, a: { kind: 'action' }, b: null });
-    // With another rule the whole run must be searched: the rule already exists at the first election.
+    // When the runs differ in their options, the search has to begin at the start, because any step could differ.
     const pieces = new RunDivergenceSearch(
       createTrace(slow),
       createTrace({ ...slow, config: { ...slow.config, options } }),

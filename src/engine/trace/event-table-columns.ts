@@ -54,7 +54,7 @@ const FIRST = 1024;
 /** Transitions in order. Only the first `count` values of each column are valid. */
 export class EventColumns {
   count = 0;
-  /** Microseconds. */
+  /** When the transition happened, in microseconds. */
   at = new Float64Array(FIRST);
   /** Index in TRANSITION_KINDS. */
   kind = new Uint8Array(FIRST);
