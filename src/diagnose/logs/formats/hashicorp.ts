@@ -112,7 +112,7 @@ export const hashicorpLogFormat: ServerLogFormat = {
     ],
     ['added', 'added peer, starting replication…peer=$other', 'Added peer $other, starting replication'],
     ['removed', 'removed peer, stopping replication…peer=$other', 'Removed peer $other, stopping', 'emoved ourself, '],
-    // The first vote is usually the candidate's own.
+    // Don't count the first vote as a peer's, because it's usually the candidate's own.
     ['names', 'vote granted…tally=1', 'Vote granted from $id in term $term. Tally: 1'],
     ['gotPreVote', 'pre-vote granted…from=$other'],
     ['gotPreVoteDenial', 'pre-vote denied…from=$other'],
@@ -172,7 +172,7 @@ export const hashicorpLogFormat: ServerLogFormat = {
       : (parseLogField(text, 'term') ?? /in term (\d+)/.exec(text)?.[1] ?? null);
     joinOwnId(text, term, evidence);
     if (AS_LEADER.test(text)) evidence.tell('leads', {});
-    // Old versions do not say whether a follower that times out had a leader.
+    // Old versions don't say whether a follower that times out had a leader, so record only that it was a follower.
     if (text.trimEnd().endsWith('Heartbeat timeout reached, starting election')) evidence.tell('follows', {});
     return { me, term };
   },

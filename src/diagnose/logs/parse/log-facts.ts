@@ -182,7 +182,7 @@ export interface LogFileSection {
   readonly index: number;
   readonly file: number;
   readonly from: string | null;
-  /** 1: oldest line first; -1: newest line first; 0: unknown. */
+  /** The order of the lines, which is 1 for oldest first, -1 for newest first, and 0 if it's unknown. */
   direction: 1 | -1 | 0;
   /** The number of times that the timestamp goes up from one line to the next, minus the times that it goes down. */
   trend: number;

@@ -230,7 +230,7 @@ function objectIn(text: string): unknown {
 const isText = (value: unknown): boolean =>
   typeof value === 'string' || (Array.isArray(value) && typeof value[0] === 'number');
 
-/** journald stores a message that has color codes as an array of bytes. */
+/** Converts a field to text. journald stores a message that has color codes as an array of bytes. */
 const textOf = (value: unknown): string =>
   Array.isArray(value) ? String.fromCharCode(...value.map(Number).slice(0, 10_000)) : String(value);
 
