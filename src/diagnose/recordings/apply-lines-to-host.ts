@@ -123,7 +123,7 @@ export function restartRecordedHost(
   begin(host, host.durable);
   applyServerStatePatch(host, patch, at, seq);
   const { server } = host;
-  // If commitIndex survived, the state machine has applied everything up to it.
+  // Rebuild the state machine from the snapshot and the entries up to lastApplied, which may have survived the restart.
   host.store = storeOf(server.snapshot);
   const start = server.snapshot?.last.index ?? 0;
   for (const entry of entriesBetween(server.log, start + 1, server.lastApplied)) applyRecordedEntry(host.store, entry);

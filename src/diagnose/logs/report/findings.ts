@@ -176,7 +176,8 @@ function leaderlessFindings({ leaderships, searches }: RaftGroupReport): Extract
     if (ms < NOTICEABLE_OUTAGE_MS || ms <= (longest?.lasted.ms ?? 0)) continue;
     const mayHaveHadLeader =
       !vacancy.isCertain || term === null || next.term !== term + 1 || isTermGuessed || next.isTermGuessed;
-    // A server that lost its connection may look for a leader without logging that.
+    // If there may have been a leader, report the gap only if servers kept asking for votes or a connection was lost. A
+    // server that lost its connection may look for a leader without logging that.
     if (mayHaveHadLeader && vacancy.disconnected.length === 0 && !isSpentSearching(searches, vacancy.at, next.at))
       continue;
     longest = {
@@ -210,7 +211,7 @@ function isSpentSearching(searches: readonly FailedElections[], from: number, to
 const isOrdinary = ({ servers, reason }: FailedElections['refusals'][number]): boolean =>
   reason === null ? servers.length < 2 : reason !== 'logBehind' && reason !== 'notMember' && reason !== 'notVoter';
 
-/** For each server, its longest search that went wrong, and one that is still going on. */
+/** For each server, its longest series of vote requests that went wrong, plus any that's still going on. */
 function searchFindings(group: RaftGroupReport): Extract<Ungrouped, { type: 'searched' }>[] {
   const [gap] = leaderlessFindings(group);
   const lastLed = group.leaderships.at(-1);
