@@ -108,7 +108,9 @@ export class RecordedStateParser {
     if (server.snapshot !== before.snapshot) patch.snapshot = server.snapshot;
   }
 
-  /** Replaces the start of the log up to an entry with a snapshot. Later entries stay. */
+  /**
+   * Replaces the start of the log, up to an entry, with a snapshot. Later entries stay only if the log has that entry.
+   */
   private base(server: KnownState, value: unknown, field: string): void {
     const { reader, names } = this.parts;
     const { index, term, cfg } = reader.object(value, field);
