@@ -38,7 +38,8 @@ function release(story: Run, time: Microseconds) {
   const end = now + Math.max(2, changes.length);
   const actions = [...past, ...changes.map((action, i) => ({ at: now + 1 + i, action }))];
   const stops = story.config.timerStops ?? [];
-  // Actions after the last timer stop are the reader's, and those before it are the lesson's.
+  // Make the last timer stop cover these changes, because any action after it counts as the reader's instead of the
+  // lesson's.
   const open = stops.find(({ from, to }) => from <= now && now <= to);
   const timerStops = [...stops.filter(({ to }) => to < now), { from: open?.from ?? now + 1, to: end }];
   return { run: { ...story, config: { ...story.config, timerStops }, actions, text: undefined }, time: end };

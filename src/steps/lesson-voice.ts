@@ -177,7 +177,7 @@ function labeledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageTe
   };
 }
 
-/** The subject of a server's decision, in labels. The ✓ or ✕ beside it shows the answer. */
+/** What a server's decision is about, written with the lesson's labels. The ✓ or ✕ beside it shows the answer. */
 function matterOf({ question, answer }: DecisionView, labels: Labels): string {
   switch (question.type) {
     case 'stand':
@@ -209,7 +209,7 @@ function matterOf({ question, answer }: DecisionView, labels: Labels): string {
   }
 }
 
-/** The reason for a decision, in labels. Empty if it would need a sentence. */
+/** The reason for a decision, written with the lesson's labels. Empty if it would need a sentence. */
 function reasonOf(evidence: DecisionEvidence, { term, entry, log, vote }: Labels): string {
   switch (evidence.type) {
     case 'lastEntries': {

@@ -146,7 +146,8 @@ const hasHadLeader = ({ spans }: Trace, since: number, time: number): boolean =>
 function keepsElecting({ spans }: Trace, { time, timing }: Frame, servers: readonly ServerView[], since: number) {
   const recent = servers.map(({ id }) => spans[id - 1].filter(({ from }) => since < from && from <= time));
   const terms = new Set(recent.flat().flatMap(({ role, term }) => (role === 'candidate' ? term : [])));
-  // With PreVote, a failed attempt doesn't start a new term.
+  // With PreVote, a failed attempt doesn't start a new term, so also look for a server that has been a pre-candidate
+  // for too long.
   const isStuck = ({ id, role }: ServerView) =>
     role === 'precandidate' &&
     time - timing.electionMax > Math.max(since, spans[id - 1].findLast(({ from }) => from <= time)?.from ?? 0);

@@ -25,11 +25,13 @@ export interface RecentEvent {
   readonly transition: Transition;
 }
 
-/** How many heartbeat intervals a failure or repair by the reader takes priority over everything else. */
+/** For how many heartbeat intervals a failure or repair by the reader takes priority over everything else. */
 const FIRST = 0.5;
-/** How many heartbeat intervals an event counts as recent. At automatic speed, that's long enough to read about it. */
+/**
+ * For how many heartbeat intervals an event counts as recent. At automatic speed, that's long enough to read about it.
+ */
 const NEWS = 1.5;
-/** How many heartbeat intervals an action's outcome is narrated, if nothing else is going on. */
+/** For how many heartbeat intervals an action's outcome is narrated, if nothing else is going on. */
 const AFTERMATH = 6;
 /** Like `AFTERMATH`, but for a reader who jumps by whole seconds and would otherwise miss the outcome. */
 const LONG_AFTERMATH = 64;

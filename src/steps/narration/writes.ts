@@ -219,7 +219,8 @@ export function lostWrite(trace: Trace, frame: Frame, since: Microseconds): Situ
   const writes = together.map((one) => formatOperation(one.operation));
   const retried = writes.filter((_, i) => together[i].isBack);
   const remedy = retried.length === 0 ? sendAgain(trace, frame, client, serial, operation) : undefined;
-  // The first leader after an entry's term has every entry that a majority stored. Later ones may not (Figure 8).
+  // If the first leader after the entry's term overwrote it, only a minority can have stored it. A later leader can
+  // overwrite an entry that a majority stored (Figure 8).
   const isMinority = trace.spans.every((own) =>
     own.every((one) => one.role !== 'leader' || one.from > frame.time || one.term <= entry.term || one.term === term),
   );
