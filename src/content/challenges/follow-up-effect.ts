@@ -3,7 +3,8 @@ import { createTrace, transitionsBetween } from '../../engine/trace/trace-operat
 import type { ChallengeInstance } from './challenge-builders';
 
 /**
- * Whether the follow-up changes something that makes no difference in this variant, such as a rule that's never used.
+ * Whether the challenge's follow-up run (`change`) alters something that makes no difference in this variant, such as a
+ * rule that's never used.
  */
 export function isFollowUpWithoutEffect({ run, instant, play, change }: ChallengeInstance): boolean {
   const courseOf = (one: AnyRun) =>

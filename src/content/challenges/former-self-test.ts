@@ -17,7 +17,10 @@ export const QUESTIONS_WITHOUT_REMEDIES: readonly (readonly string[])[] = [
   ['snapshot-gap', 'joint-majority'],
 ];
 
-/** From before the test followed the tours: how many questions each topic had, and which challenges they came from. */
+/**
+ * The test as it was before it followed the tours. Each row has a topic's number of questions, and the challenges that
+ * they came from.
+ */
 const TOPICS: readonly (readonly [number, readonly string[]])[] = [
   [1, ['four-or-five']],
   [2, ['first-candidate', 'forgotten-vote']],

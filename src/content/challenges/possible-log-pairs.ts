@@ -13,8 +13,8 @@ export function isLegalLog(log: readonly Term[]): boolean {
 }
 
 /**
- * Whether a newly elected leader with the first log can have a follower with the second. Three more servers with empty
- * logs vote for anyone.
+ * Whether a newly elected leader with the first log can have a follower with the second. It assumes three more servers
+ * with empty logs, which vote for anyone.
  */
 export function isPossibleLogPair(leader: readonly Term[], follower: readonly Term[], term: Term): boolean {
   if (!isLegalLog(leader) || !isLegalLog(follower)) return false;

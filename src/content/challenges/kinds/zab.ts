@@ -78,7 +78,10 @@ export const zabElectionChallenge: Challenge = {
   },
 };
 
-/** Keeps variant numbers stable, because released links name variants that were chosen by this count of transitions. */
+/**
+ * The number of transitions so far, in blocks of 400. The challenge below skips runs that end in the block where they
+ * paused, only because released links name variants that were chosen that way.
+ */
 const quartersOf = ({ cluster }: ClusterAtStep): number => Math.floor(cluster.transitions / 400);
 
 /** An old leader comes back with writes of its own. */
