@@ -5,7 +5,7 @@ import { booleanOptionNames, ruleNames } from '../sandbox/option-names';
 
 const { server, list } = commonPhrases;
 
-/** "Rules switched off: “One vote per term”. Options switched on: “PreVote”." */
+/** Lists the changes, as in "Rules turned off: “One vote per term”. Options turned on: “PreVote”." */
 export const optionChangesSentence = (changes: readonly OptionChange[]): string => {
   const named = (on: boolean, type: 'rule' | 'flag') =>
     changes.flatMap((change) => {

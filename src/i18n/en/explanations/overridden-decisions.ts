@@ -11,7 +11,7 @@ function kept(f: TransitionFacts): string {
   return `deleted ${f.count === 2 ? `entries ${f.from} and ${last}` : entries(f.from, last)} from ${actingServerName(f)}’s log`;
 }
 
-/** What the server did, as a sentence without its subject. */
+/** What the reader or the reader's function made the server do, as a sentence without its subject. */
 function deed(f: TransitionFacts): string {
   const { decision } = f;
   switch (decision?.type) {

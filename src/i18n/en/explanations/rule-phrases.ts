@@ -46,7 +46,7 @@ export const votesNeededPhrase = (facts: TransitionFacts): string => {
 export const voteCountPhrase = (count: number, kind = 'vote'): string =>
   count === 1 ? `one ${kind}` : `${number(count)} ${kind}s`;
 
-/** The servers that a candidate asks: "the other four". */
+/** The servers that a candidate asks, such as "the other four servers". */
 export const otherServersPhrase = ({ others, voters, nextVoters, server: id }: TransitionFacts): string => {
   if (others.length === 0) return 'no other servers';
   if (others.length === 1 || !(voters.includes(id) || nextVoters.includes(id))) return servers(others);
@@ -57,7 +57,7 @@ export const otherServersPhrase = ({ others, voters, nextVoters, server: id }: T
 export const lastEntryPhrase = (index: number, term: number): string =>
   index === 0 ? 'is empty' : `ends at index ${index} in term ${term}`;
 
-/** "S1, S2 and S3 vote". In a joint configuration, this covers both halves. */
+/** Names the voters, as in "the voters are S1, S2, and S3". In a joint configuration, this covers both halves. */
 export const votersPhrase = ({ voters, nextVoters }: TransitionFacts): string =>
   nextVoters.length === 0
     ? `the ${voters.length === 1 ? 'only voter is' : 'voters are'} ${servers(voters)}`

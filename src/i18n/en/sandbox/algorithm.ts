@@ -8,7 +8,7 @@ interface IndexAndTerm {
   readonly term: number;
 }
 
-/** An entry of a leader's log, and how many servers the leader knows to store it. */
+/** An entry in a leader's log, and how many servers store it as far as the leader knows. */
 type Counted = IndexAndTerm & { readonly count: number };
 
 /** What one server saw in one step. A field means something only for the lines that use it. */

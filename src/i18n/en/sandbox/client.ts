@@ -25,7 +25,7 @@ export interface OperationTextParams {
     | 'sent';
   readonly target: number;
   readonly index: number;
-  /** The value that was read; null if the key is empty. */
+  /** The value that was read, or null if the key has no value. */
   readonly value: string | null;
   /** How long the request has taken, in virtual microseconds. */
   readonly age: number;

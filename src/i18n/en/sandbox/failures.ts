@@ -1,7 +1,7 @@
 /** The stories behind "See it break." Most of their captions come from lessons, as `content/failure-stories.ts` lists. */
 interface FailureText {
   readonly title: string;
-  /** The caption of the step that stops on the line. */
+  /** The caption for the step at which the story stops to show the disabled line of pseudocode. */
   readonly stop: string;
   /** Captions in place of those that make sense only in their own lesson, by the step's name. */
   readonly captions?: Readonly<Record<string, string>>;

@@ -127,7 +127,7 @@ const app = {
     configurationEntry: (index: number, committed: boolean) =>
       `entry ${formatNumber(index)}, ${committed ? 'committed' : 'not committed'}`,
     snapshot: 'snapshot',
-    /** For recordings whose log starts later. */
+    /** Shown in place of the snapshot if a recording doesn't include the log's first entries. */
     untold: (index: number) => `not recorded; the log starts after entry ${formatNumber(index)}`,
     snapshotValue: (index: number, term: number, durable: boolean) =>
       `up to ${formatNumber(index)}, term ${term}${durable ? '' : ', not on disk yet'}`,
@@ -143,7 +143,7 @@ const app = {
     catchUpValue: (ids: readonly number[], round: number, target: number) =>
       `${commonPhrases.servers(ids)}, round ${round}, to entry ${formatNumber(target)}`,
     diskSame: 'No disk writes are pending.',
-    /** When the disk is behind memory. */
+    /** Lists the state that's in memory but not yet on disk. */
     diskBehind: (parts: readonly string[], writing: boolean) =>
       `${writing ? 'Being written' : 'Not yet on disk'}: ${parts.join(', ')}.`,
     diskTerm: (term: number) => `term ${term}`,

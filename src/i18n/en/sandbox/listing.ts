@@ -74,7 +74,7 @@ const lines = {
   save: '*if* currentTerm, votedFor, *or* log changed: write all three to disk',
   awaitDisk: '*if* writing: hold all outgoing messages until the write is done',
 
-  // The wrong lines that rule switches put in.
+  // The incorrect lines that the pseudocode shows when a rule is turned off.
   lengthOnly: '*if* m.lastLogIndex < lastLogIndex: *reject*',
   lastTermOnly: '*if* m.lastLogTerm < lastLogTerm: *reject*',
   termAndLength: '*if* m.lastLogTerm < lastLogTerm *or* m.lastLogIndex < lastLogIndex: *reject*',

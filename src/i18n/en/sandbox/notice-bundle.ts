@@ -6,8 +6,6 @@ import { commonPhrases } from '../core/common-phrases';
 import { actionRefusalTexts, branchTexts, noticeTexts } from './notices';
 import { safetyTexts } from './safety';
 
-// When playback stops, and why it did.
-
 const { server, client, message } = commonPhrases;
 
 type MessageRule = Extract<Breakpoint, { readonly type: 'message' }>;

@@ -143,7 +143,7 @@ export const playbackToolTexts = {
     first: (at: number): string => `First difference at ${formatInstant(at)}`,
     go: 'Go there',
     nothing: 'nothing at that moment',
-    /** For when the events of both branches have the same description. */
+    /** Shown when the events at which two branches diverge have the same description. */
     alike: (said: string): string => `Both runs take the same step, but the messages or results differ: ${said}`,
     differ: (servers: readonly number[]): string =>
       servers.length === 0
