@@ -20,13 +20,13 @@ import { isNewCluster, traceOfStep } from './step-stage';
 
 /** The default lengths of the lead and the settle, in real milliseconds. */
 const FORWARD = { leadMs: 400, settleMs: 300 };
-/** Long enough to see messages leave their sender. */
+/** This settle is long enough to see messages leave their sender. */
 const TO_DEPARTURE = { leadMs: 400, settleMs: 750 };
-/** Long enough to see that a client is left waiting. */
+/** This settle is long enough to see that a client is left waiting. */
 const TO_HARM = { leadMs: 400, settleMs: 1400 };
-/** Long enough to see an entry applied. */
+/** This settle is long enough to see an entry applied. */
 const TO_MACHINES = { leadMs: 400, settleMs: 900 };
-/** Long enough to read the notice that a different cluster follows. */
+/** This lead is long enough to read the notice that a different cluster follows. */
 const TO_NEW_CLUSTER = { leadMs: 1300, settleMs: 200 };
 const BACKWARD = { leadMs: 200, settleMs: 200 };
 const REWIND_MS = 500;

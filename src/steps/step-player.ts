@@ -127,7 +127,7 @@ export function createStepPlayer<S extends Step>(
   const enter = (next: StepAnimation<S> | null, at = 0) => {
     stopAnimation();
     withdrawPlayRequest();
-    // With reduced motion, every transition is a fade.
+    // With reduced motion, drop any animation that plays the run, and keep those that only fade.
     animation = playback.isMotionReduced() && next?.segments.length ? null : next;
     elapsed = at;
     publish();

@@ -53,7 +53,10 @@ export interface TurnState {
 export interface Voice {
   readonly language?: string;
   readonly labels: Lesson['labels'];
-  /** True if the site isn't translated into the lesson's language, so the audience sees only labels and symbols. */
+  /**
+   * Whether the site isn't translated into the lesson's language, in which case the audience sees only labels and
+   * symbols.
+   */
   readonly isForeign: boolean;
 }
 
@@ -84,7 +87,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   /** Speaker notes for the instructor. */
   readonly notes?: string;
   readonly voice?: Voice;
-  /** Hides the names of disabled rules, which would give away the answer to a later question. */
+  /** Whether to hide the names of disabled rules, which would give away the answer to a later question. */
   readonly hidesRules?: boolean;
   /** The default value to write, which the reader can replace with a word of their own. */
   readonly usualWord?: string;

@@ -4,7 +4,7 @@
  */
 import type { Step, StepPair, StepPosition, TurnState } from './step';
 
-/** The question and the answer of the case that is being played. */
+/** The question and answer that are being played, which are either the original ones or those of `secondCase`. */
 function caseOf(steps: readonly Step[], { index, phase }: TurnState): StepPair {
   const second = phase === 'second' ? steps[index].question?.turn?.secondCase : undefined;
   return second ?? [steps[index], steps[index + 1]];
