@@ -24,8 +24,8 @@ const QUESTIONS: readonly (readonly string[])[] = [
 ];
 
 /**
- * Picks out the variants in which such a misconception gives the wrong answer, and that can be solved from the tours
- * alone.
+ * For each of these challenges, picks out the variants that can be solved from the tours alone and in which the
+ * misconception that it targets gives the wrong answer.
  */
 const TELLING: Readonly<Record<string, (variant: number) => boolean>> = {
   'figure-8': (variant) => variant % 3 !== 0,

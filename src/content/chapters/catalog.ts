@@ -66,7 +66,7 @@ export const CHAPTERS: readonly ChapterCatalogEntry[] = [
   },
   { id: 'many-groups', challenges: ['many-groups'], load: () => import('./scripts/many-groups') },
   { id: 'where-raft-stands', challenges: ['deposed-leader'], load: () => import('./scripts/where-raft-stands') },
-  // Practice.
+  // Running a cluster in practice.
   { id: 'slow-disks', challenges: ['slow-heartbeats'], load: () => import('./scripts/slow-disks') },
   { id: 'election-timeouts', challenges: ['go-worldwide'], load: () => import('./scripts/election-timeouts') },
   { id: 'lost-quorum', challenges: ['everybody-off'], load: () => import('./scripts/lost-quorum') },

@@ -190,7 +190,7 @@ export class ClusterAtStep {
     return this.cluster.clients[0];
   }
 
-  /** Whether neither server can reach the other. */
+  /** Whether a partition or an isolation separates the two servers. Cuts of single links don't count. */
   isPartitioned(one: ServerId, other: ServerId): boolean {
     const { groups, isolated } = this.cluster.network;
     return groups[one - 1] !== groups[other - 1] || isolated[one - 1] || isolated[other - 1];

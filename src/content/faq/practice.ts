@@ -28,7 +28,7 @@ const ZOOKEEPER_ADMIN = {
   url: 'https://zookeeper.apache.org/doc/r3.10.0/admin-ops/administrators-guide/',
 };
 
-/** For people who run etcd, Consul, Kafka or ZooKeeper. */
+/** Questions from people who run etcd, Consul, Kafka, or ZooKeeper. */
 export const operatorFaq: FaqTopic = {
   id: 'practice',
   questions: [

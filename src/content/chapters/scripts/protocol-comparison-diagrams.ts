@@ -1,4 +1,7 @@
-/** The diagrams of chapter 18: how two-phase commit, Paxos and Zab handle a lost coordinator and a partition. */
+/**
+ * The diagrams for the chapter `where-raft-stands`. They show how two-phase commit, Paxos, and Zab handle a lost
+ * coordinator and a partition.
+ */
 import type { DiagramLane, DiagramLanePeriod, DiagramMessage, ProtocolDiagram } from '../protocol-diagram';
 
 const span = (from: number, to: number, state: DiagramLanePeriod['state'], text?: string): DiagramLanePeriod => ({

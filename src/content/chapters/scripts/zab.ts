@@ -131,7 +131,7 @@ export const chapter: Chapter = {
         steps: [
           { when: on.rule('activate'), after: 80, act: act.isolate(5) },
           { when: on.rule('ping'), after: 5, act: act.put('x', '5', { client: 2, to: 5 }) },
-          // Otherwise the client retries, and x=5 reappears once the reader takes over the cluster.
+          // Crash the client. Otherwise it retries, and x=5 reappears once the reader takes over the cluster.
           { when: on.rule('propose', 5), after: 1, act: { type: 'crashClient', client: 2 } },
           { when: on.rule('activate'), after: 80, act: act.put('x', '7', { to: 3 }) },
           { when: on.rule('deliver', 3), after: 40, act: act.rejoin(5) },
