@@ -37,7 +37,7 @@ const languages = LANGUAGES.filter((language) => languageInfo(language).isComple
   (language) => [language, loadAllTextsSync(language)] as const,
 );
 
-/** Ideographs and the punctuation between them. */
+/** Matches a Chinese character. */
 const CHINESE = /[\u3400-\u9fff]/;
 const isClean = (sentence: string): boolean =>
   sentence.length > 0 && !/undefined|NaN|Infinity|null|S0\b|\[object/.test(sentence);

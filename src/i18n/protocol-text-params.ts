@@ -9,13 +9,16 @@ export interface ProtocolStepTextParams {
   readonly to: string;
   /** The value that the step is about, such as x=5. */
   readonly value: string;
-  /** The value that the message carries, if the server also learned of another. */
+  /**
+   * The step's own operation, such as the one in its message. It differs from `value` if the server also decides
+   * another value in this step.
+   */
   readonly carried: string;
   /** The number of a proposal, an epoch, a view or a transaction. */
   readonly n: string;
   /** A user protocol's own description of the step, or the state that it changed. */
   readonly description: string;
-  /** Whether an action has just told the server to say yes. */
+  /** Whether an action has just made the server accept writes again. */
   readonly yes: boolean;
   /** What the coordinator had decided about the transaction before this step: commit, abort, or nothing. */
   readonly decision: string;

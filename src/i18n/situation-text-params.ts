@@ -14,7 +14,7 @@ interface OfWrite {
 interface OfRead {
   readonly server: ServerId;
   readonly key: string;
-  /** The value that was read, or null if the key is empty. */
+  /** The value that was read, or null if the key has no value. */
   readonly value: string | null;
 }
 

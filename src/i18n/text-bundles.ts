@@ -160,7 +160,7 @@ export const LECTURE_EDITOR_TEXTS = lazyTextBundle(
   import.meta.glob<typeof lectureEditorTexts>('./*/teaching/lecture-editor.ts', { import: 'lectureEditorTexts' }),
 );
 
-/** "Be a server". */
+/** The texts of the "Be a server" levels. */
 export type LevelTexts = typeof levelTexts;
 export const LEVEL_TEXTS = lazyTextBundle(
   import.meta.glob<typeof levelTexts>('./*/site/levels.ts', { import: 'levelTexts' }),
@@ -258,7 +258,7 @@ export const TOUR_TEXTS = lazyTextBundle(
   import.meta.glob<typeof tourTexts>('./*/site/tour.ts', { import: 'tourTexts' }),
 );
 
-/** The board: its moves, their outcomes, and its controls. */
+/** The texts of the puzzle board, including its moves, their outcomes, and its controls. */
 export type BoardTexts = typeof boardTexts;
 export const BOARD_TEXTS = lazyTextBundle(
   import.meta.glob<typeof boardTexts>('./*/board/board.ts', { import: 'boardTexts' }),
@@ -274,7 +274,7 @@ export const STEP_QUESTION_TEXTS = lazyTextBundle(
   import.meta.glob<typeof stepQuestionTexts>('./*/scenario-text/step-question.ts', { import: 'stepQuestionTexts' }),
 );
 
-/** "Your own example". */
+/** The texts of the "Your own example" page. */
 export type ExampleTexts = typeof exampleTexts;
 export const EXAMPLE_TEXTS = lazyTextBundle(
   import.meta.glob<typeof exampleTexts>('./*/scenario-text/example.ts', { import: 'exampleTexts' }),
@@ -295,7 +295,7 @@ export const PROGRESS_TEXTS = lazyTextBundle(
   import.meta.glob<typeof progressTexts>('./*/site/progress.ts', { import: 'progressTexts' }),
 );
 
-/** "Raft on one page". */
+/** The texts of the "Raft on one page" summary. */
 export const SUMMARY_TEXTS = lazyTextBundle(
   import.meta.glob<typeof summaryTexts>('./*/site/summary.ts', { import: 'summaryTexts' }),
 );

@@ -16,7 +16,7 @@ export interface ProofStepTextParams {
   readonly operation: string;
   /** Whether the operation only reads. */
   readonly isRead: boolean;
-  /** The value in the reply; null if the key is empty. */
+  /** The value in the reply, or null if the key has no value. */
   readonly value: string | null;
 }
 

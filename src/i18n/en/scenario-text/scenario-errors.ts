@@ -59,7 +59,7 @@ export function describeObstacle(obstacle: VoteObstacle): string {
   }
 }
 
-/** Each state, and the line that ends it. */
+/** For each way that a server can be unavailable, a description and the scenario line that brings the server back. */
 const ABSENCES: Readonly<Record<Absence['type'], (server: string) => readonly [string, string]>> = {
   down: (server) => ['is down', `restart ${server}`],
   paused: (server) => ['is paused', `resume ${server}`],

@@ -22,7 +22,7 @@ export const screenReaderTexts = {
   playing: 'Playing.',
   pausedAt: (time: number): string => `Paused at ${formatInstant(time)}.`,
   pausedWhen: (what: string): string => `Paused. ${what}`,
-  /** `what` has no final period and may not name the server. `id` is 0 if no server is involved. */
+  /** `what` has no final period and doesn't have to name the server. `id` is 0 if no server is involved. */
   happened: (time: number, id: number, what: string): string =>
     `${formatInstant(time)}${id === 0 || what.includes(server(id)) ? '' : `, ${server(id)}`}: ${what}.`,
   /** The outcome of an operation that the reader sent. */

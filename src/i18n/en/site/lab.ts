@@ -322,7 +322,7 @@ export const labTexts = {
   point: (line: string, value: string, trial: number, seed: number) =>
     `${line}: ${value}, trial ${trial}, seed ${seed}`,
   within: (percent: number, value: string) => `${Math.round(percent)}% end within ${value}`,
-  /** A note beside the median of 150–155 ms, in short lines. */
+  /** A note beside the median for election timeouts of 150–155 ms, broken into short lines. */
   fiveOfRandomness: (value: string) => ['5 ms of randomness:', 'half of all elections', `end within ${value}`],
   open: 'Click to open this run',
   paperBehind: 'The faint lines are the paper’s curves, sampled at nine points.',

@@ -6,7 +6,7 @@ export const lectureTexts = {
   presenterTitle: (name: string): string => `${name} · Presenter · Raftarium`,
   own: 'Your lecture',
   step: (n: number, count: number): string => `${n} of ${count}`,
-  /** The keys, shown below the picture. */
+  /** What each keyboard shortcut does, shown below the picture. */
   keys: {
     next: 'next',
     nextChapter: 'next chapter',

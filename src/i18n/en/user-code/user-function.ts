@@ -231,7 +231,7 @@ export const userFunctionTexts = {
   },
   because: (answered: Answered, reason: string): string =>
     `${server(answered.server)} ${did(answered)}. ${reason}`.trim(),
-  /** The call that a verdict is about. */
+  /** Labels for the details of the function call whose result differed from Raft's. */
   call: {
     given: (id: number): string => `The call on ${server(id)}`,
     unread: 'Your function did not look at',

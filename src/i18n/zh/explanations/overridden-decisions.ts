@@ -10,7 +10,7 @@ function kept(f: TransitionFacts): string {
   return `删掉了 ${actingServerName(f)} 的${f.count === 2 ? `日志条目 ${f.from} 和 ${last}` : entries(f.from, last)}`;
 }
 
-/** What the server did, as a sentence without its subject. */
+/** What the reader or the reader's function did on the server's behalf, as a sentence without its subject. */
 function deed(f: TransitionFacts): string {
   const { decision } = f;
   switch (decision?.type) {
