@@ -32,6 +32,6 @@ export const UNWINNABLE_PUZZLE = { id: 'raft', proof: 'tour-2/completeness' } as
 export const findPuzzle = (id: string): (PuzzleEntry & { readonly id: PuzzleId }) | null =>
   PUZZLES.find((puzzle) => puzzle.id === id) ?? null;
 
-/** The first unsolved puzzle, or the first one after `after` if that's given. */
+/** The first unsolved puzzle. If `after` is given, only the puzzles that come after it count. */
 export const nextPuzzleOf = (solved: object, after?: string): PuzzleId | undefined =>
   PUZZLES.slice(PUZZLES.findIndex(({ id }) => id === after) + 1).find(({ id }) => !(id in solved))?.id;

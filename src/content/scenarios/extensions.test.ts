@@ -26,7 +26,7 @@ function transitionsOf(id: string): Transition[] {
 const firing = (id: string, rule: Transition['rules'][number]) =>
   transitionsOf(id).filter(({ rules }) => rules.includes(rule));
 
-/** The results of operations, by client. */
+/** The results of a scenario's operations in order of time, each with its client. */
 const answers = (id: string) =>
   transitionsOf(id).flatMap(({ at, events }) =>
     events.flatMap((event) => (event.type === 'return' ? [{ at, client: event.client, value: event.value }] : [])),

@@ -36,7 +36,7 @@ test.each(sampleUnlessFull(TOURS, 1))(
     const text = await textOf('en', id);
     const all = stepsOf(text);
     const pictures = picturesOf(text);
-    // Skip every third step at a time, so that each skipped step is between two that stay.
+    // Each pass skips every third step, so that no two skipped steps are next to each other.
     for (const rest of [0, 1, 2]) {
       const skipped = all.filter(({ line }, i) => line !== null && i % 3 === rest);
       const lines = linesOf(text).map((one, i) => (skipped.some(({ line }) => line === i + 1) ? `${one}\nskip` : one));
