@@ -26,8 +26,8 @@ interface Region {
 const CELLS = 4;
 
 /**
- * The known situations. Every region is chosen equally often, however many cells it has, or else cut links and crashes
- * would dominate.
+ * The known situations. Regions are chosen about equally often, however many cells they have. Otherwise, cut links and
+ * crashes would dominate.
  */
 export class SearchFrontier<P extends SearchCheckpoint> {
   private readonly places = new Map<string, P>();

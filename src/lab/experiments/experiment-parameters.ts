@@ -1,4 +1,4 @@
-/** The parameters of experiments, with their ranges. Times are in milliseconds unless the name says seconds. */
+/** The parameters of experiments, with their ranges. Times are in milliseconds unless their `unit` is seconds. */
 import { errorResult, okResult, type Result } from '../../engine/utils';
 
 export type ParameterUnit =

@@ -79,6 +79,6 @@ export function splitIntoTrialBatches(experiment: Experiment, done: readonly num
       shares.push({ experiment, line: index, from, count: Math.min(size, trials - from) });
     }
   }
-  // A series with fewer trials has slower ones, so it goes last.
+  // A series is given fewer trials if they're slow to run, so it takes its turn last.
   return shares.sort((a, b) => a.from - b.from || few[a.line] - few[b.line] || a.line - b.line);
 }

@@ -19,7 +19,7 @@ export interface ExperimentTrial {
   readonly run: Run;
   /** The run's cluster, at its start or later. Measuring advances it. */
   readonly cluster: SimulatedCluster;
-  /** The latest time to simulate the run to. */
+  /** The latest time to simulate the run to. Measures that begin at a crash or a restart count it from that moment. */
   readonly limit: Microseconds;
 }
 

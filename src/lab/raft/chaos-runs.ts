@@ -85,7 +85,7 @@ export function allFeaturesChaosRun(
   return { ...narrow, config: { ...config, voters, clients }, actions };
 }
 
-/** Operator requests. They go to every server, because only the leader acts on them. */
+/** Operator requests. Those that only a leader acts on go to every server, so that they reach the leader. */
 function wideActions(pick: Pick, servers: number, length: Microseconds): RecordedAction[] {
   const all = Array.from({ length: servers }, (_, i) => i + 1);
   const actions: RecordedAction[] = [];

@@ -23,7 +23,7 @@ import {
   type SimulatedCluster,
 } from '../../engine/sim';
 
-/** All moves of the style that could change something now. */
+/** All the moves that the round's `style` allows and that could change something now. */
 export function possibleSearchMoves(cluster: SimulatedCluster, style: SearchRoundConfig): Action[] {
   return style.kinds.flatMap((kind) => MOVES[kind](cluster, style));
 }
@@ -82,7 +82,10 @@ const MOVES = {
 
 const SLOW = 400 * MILLISECOND;
 
-/** Leases depend on clocks, so with them a timer may expire only after its minimum timeout. */
+/**
+ * Whether a move may expire a server's timer. Leases depend on clocks, so with them a timer may expire only after its
+ * minimum timeout.
+ */
 function mayExpire({ server }: ServerHost, time: Microseconds, termMost: number): boolean {
   const { options, currentTerm, leaderHeardAt, electionMin } = server;
   return currentTerm < termMost && !(options.stickyLeader && time - leaderHeardAt < electionMin);
@@ -124,7 +127,8 @@ function changes(
     .filter((action) => action.type !== 'changeMembers' || action.voters.length > 0);
 }
 
-// Styles of the guided search. No style finds the violations of every rule, so the rounds cycle through them.
+// The styles of the guided search, each of which is a set of moves and settings. No style finds the violations of every
+// rule, so the rounds cycle through them.
 
 const PLAIN: SearchRoundConfig = {
   kinds: ['expire', 'write', 'isolate'],

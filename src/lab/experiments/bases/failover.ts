@@ -102,7 +102,8 @@ function runBefore(settings: ExperimentSettings): Run {
 
 /**
  * The lengths of the logs. If they differ, each server has one entry fewer than the one before it, and the leader has
- * as many as the longest log among its voters. After the crash, two of the four other servers then can't win.
+ * as many as the longest log among its voters. With five servers, two of the four that survive the crash then can't
+ * win.
  */
 function lengthsOf({ servers, unequal }: ExperimentSettings): number[] {
   const lengths = Array.from({ length: servers - 1 }, (_, i) => (unequal === 1 ? servers - 1 - i : 1));

@@ -1,5 +1,5 @@
 /**
- * A follower restarts with missing entries, and with as many entries that no other server has, like (f) in Figure 7.
+ * A follower restarts missing some entries, and holding just as many that no other server has, like (f) in Figure 7.
  */
 
 import {

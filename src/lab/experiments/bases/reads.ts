@@ -1,4 +1,4 @@
-/** One client increments a key, another one reads it. */
+/** One client increments a key, and another reads it. */
 
 import type { Operation, ReadMode } from '../../../engine/cluster-model';
 import { createRaftCluster, createRaftRun, MILLISECOND, type RecordedAction } from '../../../engine/sim';
