@@ -7,7 +7,9 @@ import { randomSample } from '../src/testing/seeded-sample.ts';
 
 const STAGE = '[data-server="1"]';
 
-/** Keyed by route, so a new page must be listed here. Each URL comes with something that only its page shows. */
+/**
+ * Keyed by route, so a new page must be listed here. Each URL comes with a selector for something that its page shows.
+ */
 export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: string, selector: string])[]>> = {
   home: [['#home', `.hero ${STAGE}`]],
   learn: [['#learn', '.contents__picture .stage-svg']],

@@ -1,4 +1,4 @@
-/** Tests the board with a mouse, touch, and the keyboard, and as a whiteboard in the editor and on a slide. */
+/** Tests the puzzle board with a mouse, touch, and the keyboard, and as a whiteboard in the editor and on a slide. */
 import type { Page } from '@playwright/test';
 import {
   ANY,

@@ -156,7 +156,7 @@ test('no label of a challenge is cut on a phone', async ({ page }) => {
       await waitForPaint(page);
       const labels = await page.evaluate(cutLabels);
       cut.push(...labels.map((label) => `${id} at ${width}: ${label}`));
-      // The notes are needed for the answer, however small the screen is.
+      // The reader needs the times shown beside the servers to answer, however small the screen is.
       const { notes } = await posed(id, 1);
       if (notes === undefined) continue;
       const noted = page.locator('.stage-text').filter({ hasText: /\d+ ms/ });

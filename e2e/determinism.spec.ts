@@ -2,7 +2,7 @@ import { runInNewContext } from 'node:vm';
 import { expect, test } from '@playwright/test';
 import { build, type Rolldown } from 'vite';
 
-/** The probe as a single classic script. */
+/** Bundles `digest-probe.ts` as a single classic script. */
 async function bundleProbe(): Promise<string> {
   const output = (await build({
     configFile: false,

@@ -18,7 +18,7 @@ import {
 import { answersIn, guess } from './exercises.ts';
 import { emulateReducedMotion, expect, test } from './helpers.ts';
 
-/** As if the reader had finished this many tours. */
+/** Stores the progress of a reader who has finished this many tours. */
 async function haveRead(page: Page, count: number): Promise<void> {
   const read = TOURS.slice(0, count);
   const places = Object.fromEntries(read.map(({ id }) => [id, { cue: 'end', step: STEP_COUNTS[id].steps }]));
