@@ -28,7 +28,9 @@ const COMMON: InlineConfig = {
   define: { 'process.env.NODE_ENV': '"production"' },
 };
 
-/** The text modules also create contexts and caches, which nothing in the package uses. */
+/**
+ * Lets the bundler drop the contexts and caches that the text modules create, because nothing in the package uses them.
+ */
 const TREESHAKE = {
   ...treeshakeOptions,
   manualPureFunctions: [...treeshakeOptions.manualPureFunctions, 'createLazyCache', 'createContext'],

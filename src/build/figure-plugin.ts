@@ -25,7 +25,9 @@ async function figureScript(): Promise<string> {
   );
 }
 
-/** Builds the article as any author would publish it: from Markdown, with its own style sheet and `figure.js`. */
+/**
+ * Builds the sample blog post as any author would publish it, from Markdown, with its own style sheet and `figure.js`.
+ */
 function articlePage(source: string, language: string): string {
   const markdown = readFileSync(source, 'utf8');
   const page = `<!doctype html>

@@ -63,5 +63,5 @@ export function socialCardTags({ type, language, title, about, picture, alt }: C
   ];
 }
 
-/** The tag for the page's canonical URL, without the query or hash that a shared link may add. */
+/** The `og:url` tag, which gives link previews the page's URL without the query or hash that a shared link may add. */
 export const canonicalLink = (address: string): string => `<meta property="og:url" content="${escapeHtml(address)}" />`;

@@ -40,7 +40,7 @@ interface Subject {
   readonly hash: string;
   readonly title: string;
   readonly about: string;
-  /** False for chapters that show several clusters. */
+  /** Whether an embed can show the subject, which is false for chapters that show several clusters. */
   readonly isEmbeddable: boolean;
 }
 
