@@ -171,6 +171,6 @@ interface Field {
   readonly requests: number;
 }
 
-/** All moves of the style that could change something now. */
+/** All the moves that the round's `Style` allows and that could change something now. */
 const movesOf = (playing: MonitoredRun, kit: ProtocolKit, { kinds, requests }: Style): AnyAction[] =>
   kinds.flatMap((kind) => MOVES[kind]({ kit, playing, requests }));

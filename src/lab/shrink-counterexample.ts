@@ -193,7 +193,10 @@ const usualFor =
     clients: run.config.clients,
   });
 
-/** The run without its last server, unless an action uses it. */
+/**
+ * The run without its last server. Empty if the run has three servers or fewer, an initial state, or an action that
+ * uses that server.
+ */
 function fewerServers(run: Run): readonly Run[] {
   const { servers, voters } = run.config;
   if (
