@@ -133,7 +133,7 @@ test('the copies of an embed in a speaker view follow each other, and the next s
   expect(await ask(upcoming, { type: 'play' })).toBe('A preview stands still.');
   expect(await ask(upcoming, { type: 'seek', t: 400 })).toBe('A preview stands still.');
 
-  // Stepping in the speaker view also steps the deck, and vice versa, through every act.
+  // Stepping in the speaker view also steps the deck, and vice versa, even when the chapter switches to another run.
   await ask(current, { type: 'step', by: 'cue', n: 2 });
   const on = await expectSame(current, main);
   expect(on.cue).not.toBe(before.cue);
@@ -352,7 +352,7 @@ test('an audience follows without leading, a preview stands still, and a sandbox
   const all = embedsOf(page);
   for (const frame of all) await expect(frame.getByRole('button', { name: /^S1, / })).toBeVisible();
   const [lead, audience, preview] = all;
-  // Each embed starts its own cluster, but embeds with the same name end up sharing one.
+  // Each embed starts its own cluster, but embeds with the same `sync` value end up sharing one.
   await ask(lead, { type: 'seek', t: 500 });
   await expectSame(lead, audience);
   // The audience's changes stay local until the instructor continues.
@@ -440,7 +440,7 @@ test('an audience follows without leading, a preview stands still, and a sandbox
   await expect(slideOf(lead)).toBeVisible();
   await ask(lead, { type: 'load', scenario: 'split-vote', t: 300 });
   for (const frame of [lead, audience, late]) await expect(slideOf(frame)).toHaveCount(0);
-  // A sandboxed page cannot be followed by windows it opens, and says so.
+  // A sandboxed embed couldn't stay in sync with an instructor's window, so it shows a message instead of opening one.
   const sandbox = all[3];
   await sandbox.locator('.embed__track').focus();
   await page.keyboard.press('s');

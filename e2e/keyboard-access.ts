@@ -65,7 +65,7 @@ export async function walkTabOrder(page: Page): Promise<FocusStop[]> {
 
 /**
  * Targets smaller than 24 × 24 pixels whose 24-pixel circle touches another target. Excludes links in text, duplicates
- * of other controls, and operations whose length shows their duration. Runs in the page.
+ * of other controls, and the bars in the client history, whose length shows a duration. Runs in the page.
  */
 export function smallTouchTargets(): string[] {
   const LEAST = 24;

@@ -206,7 +206,7 @@ test('after a click, Space plays and does not click again', async ({ page }) => 
   await page.keyboard.press('Space');
   await expect(playback.getByRole('button', { name: en.app.transport.play })).toBeVisible();
   await expect(serverLocator(page, 2)).toHaveAccessibleName(serverLabel(2, 'crashed'));
-  // A keyboard user presses the focused element.
+  // If the focus was moved without a click, Space activates the focused element instead.
   await serverLocator(page, 3).focus();
   await page.keyboard.press('Space');
   await expect(serverLocator(page, 3)).toHaveAttribute('aria-pressed', 'true');

@@ -227,13 +227,13 @@ test('a lecturer collects steps, and takes them away as slides that live without
   await expect(page.getByText(en.lectureEditor.added(en.lectureEditor.unnamed(1)))).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
   await page.getByRole('link', { name: en.lectureEditor.edit }).click();
-  // Content that loads later pushes the button down.
+  // Press Enter instead of clicking, because content that loads later pushes the button down.
   await page.getByRole('button', { name: en.lectureEditor.addChallenge }).press('Enter');
   await page.getByRole('button', { name: en.lectureEditor.earlier(2) }).press('Enter');
   await expect(page.getByRole('button', { name: en.lectureEditor.earlier(1) })).toBeFocused();
   await page.getByRole('button', { name: en.lectureEditor.later(1) }).press('Enter');
 
-  // New steps go after the one that is open. Any step can be moved to any place, by keyboard and by hand.
+  // New steps go after the one that is open. Any step can be moved to any place, by keyboard and by dragging.
   const rows = page.getByRole('list', { name: startingWith(en.lectureEditor.stepList) }).getByRole('listitem');
   const what = (row: number) => rows.nth(row).locator('.editor__what').innerText();
   await expect(rows.first().locator('.editor__what span')).not.toBeEmpty();

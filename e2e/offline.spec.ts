@@ -13,7 +13,7 @@ import { ANY_TEXT, en, inState, matching, serverLabel, startingWith, titleOf, zh
 import { toggleTool } from './helpers.ts';
 
 const AT_ONCE = { delayMs: 0, intervalMs: 0 };
-/** A worker that keeps to this pace won't finish within a test. */
+/** With these delays between downloads, the service worker won't finish caching the site within a test. */
 const NEVER = { delayMs: 3_600_000, intervalMs: 3_600_000 };
 
 /** `site` is a copy of the build that a test can change, with a service worker that starts caching at once. */
@@ -189,7 +189,7 @@ async function renew(folder: string): Promise<void> {
     writeFileSync(path, text.replace('</head>', '<meta name="newer" /></head>'));
   }
   for (const name of parts) renameSync(join(folder, 'assets', name), join(folder, 'assets', renamed(name)));
-  // An update must ignore the pace of a first visit.
+  // An update must download at once, ignoring the delays that apply on a first visit.
   await writeServiceWorker(folder, NEVER);
 }
 
@@ -235,7 +235,7 @@ test.describe('with the service worker', () => {
 
   test('the Teach page says when the site is saved, and can try again', async ({ page, site: { folder, host } }) => {
     const { offline } = en.teach;
-    // The Teach page must ignore the pace of a first visit.
+    // The Teach page must start the download at once, ignoring the delays that apply on a first visit.
     await writeServiceWorker(folder, NEVER);
     renameSync(join(folder, 'book.js'), join(folder, 'missing'));
     await page.goto(`${host.url}#teach`);
