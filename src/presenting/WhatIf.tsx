@@ -37,7 +37,7 @@ export function WhatIfStage(props: LiveStageProps<SlideStep>) {
     const compiled = compileScenario(printTable(next));
     if (compiled.ok) store.openRun(compiled.value.run, compiled.value.tableAt);
   };
-  // A click on a server selects it, as in every lecture.
+  // Only the logs are editable here, because a click on a server selects it, as in every lecture.
   const editor = useTableEditor(mayChange ? table : null, show, { servers: false });
   const { view } = props;
   const entries =
@@ -65,7 +65,10 @@ export function WhatIfStage(props: LiveStageProps<SlideStep>) {
   );
 }
 
-/** The answers to the three log questions about the edited table, shortened to fit on a slide. */
+/**
+ * Says whether the edited logs are possible, who can win an election, and which entries are safe, briefly enough to fit
+ * on a slide.
+ */
 export function WhatIfAnswers() {
   const texts = useTexts(ANSWER_TEXTS);
   const words = useTexts(EXAMPLE_TEXTS).whatIf;

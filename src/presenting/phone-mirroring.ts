@@ -1,4 +1,4 @@
-/** Phones in the class show what the projector shows. */
+/** Mirrors the projector to the phones in a class. */
 import { useEffect } from 'react';
 import { formatLinkTime } from '../engine/share/link-time-format';
 import { type AnyRun, type Microseconds, withBookmarks } from '../engine/sim';
