@@ -105,7 +105,8 @@ export function svgMarkup(content: ReactNode, classes: readonly string[], theme:
       const value = resolved(given, variables);
       if (theme === 'auto' && Object.hasOwn(dark, value) && value.startsWith('--')) {
         switches.push(name + value);
-        // LibreOffice applies the rules of any `@media`, but skips a selector that it does not know.
+        // Wrap the selector in `:is()`, because LibreOffice applies the rules of any `@media` but skips a selector that
+        // it doesn't know.
         darkRules.add(`:is(.${name}${value}){${name}:${dark[value]}}`);
       }
       const plain = value.startsWith('--') ? colors[value] : value;

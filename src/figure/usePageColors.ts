@@ -22,7 +22,10 @@ function lightnessOf(color: string): number {
   return channels[0] * 0.3 + channels[1] * 0.59 + channels[2] * 0.11;
 }
 
-/** Text that is lighter than its background means a dark page, whether the page says so or not. */
+/**
+ * The color scheme and background of the page around an element. Text that's lighter than its background means a dark
+ * page, whether or not the page declares that.
+ */
 function pageColorsAt(element: Element): CSSProperties {
   const backgrounds = [...outwardsFrom(element)].map((at) => getComputedStyle(at).backgroundColor);
   const background = backgrounds.find((color) => channelsOf(color)[3] > 200);
