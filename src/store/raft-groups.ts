@@ -11,7 +11,7 @@ import { replaceSession, type StoreInternals, syncAfterSeek } from './store-inte
 export interface RaftGroupState {
   /** The group's number, starting at 1. */
   readonly group: number;
-  /** The running leader with the highest term, or null. */
+  /** The leader with the highest term that hasn't crashed, or null if there's none. */
   readonly leader: ServerId | null;
   /** The highest term in the group. */
   readonly term: Term;

@@ -189,8 +189,7 @@ export function isSameAnswer(a: ChosenAnswerIndexes, b: ChosenAnswerIndexes): bo
   return a.length === b.length && a.every((place, i) => place === b[i]);
 }
 
-// How many times to draw a situation for a variant before giving up on finding a fair one.
-
+/** How many times to draw a situation for a variant before giving up on finding a fair one. */
 const MAX_DRAWS = 2000;
 
 const instanceCache = new Map<string, ChallengeInstance>();
