@@ -40,7 +40,7 @@ test('npm start serves the home page, the article, and figure.js', async ({ page
   await page.goto(startedUrl);
   await page.getByRole('button', { name: home.partition.label }).click();
   await expect(page.getByRole('button', { name: home.heal.label })).toBeVisible();
-  // Only React's slower development build adds these fields.
+  // Only React's slower development build adds `_debugOwner`. Finding `stateNode` shows that these are React's fields.
   const fiberFields = await page.locator('#root').evaluate((root) => Object.values(root).flatMap(Object.keys));
   expect(fiberFields).toContain('stateNode');
   expect(fiberFields).not.toContain('_debugOwner');

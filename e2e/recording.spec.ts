@@ -56,7 +56,7 @@ raft2020/06/21 11:58:53 INFO: 2 [logterm: 1, index: 3, vote: 0] cast MsgVote for
 raft2020/06/21 11:58:53 INFO: 1 received MsgVoteResp from 2 at term 2
 raft2020/06/21 11:58:53 INFO: 1 became leader at term 2`;
 
-/** A minute of nine busy servers: several megabytes. */
+/** A trace of nine busy servers over 11 seconds, which takes several megabytes. */
 function longTrace(): string {
   const config = defaultRunConfig(9);
   const clients = { ...config.clients, count: 9, interval: 4 * MILLISECOND };

@@ -82,7 +82,7 @@ for (const [width, height, language] of [
       const time = seededRandomBetween(TEST_SEED, 0, i, 200, 4000);
       await goTo(page, linkTo(run, time));
       await expect.poll(() => displayedTime(page)).toBe(time);
-      // Opening another run over this one offers to undo that, which would hide the narration.
+      // Dismiss the offer to undo opening this run, because it would hide the narration.
       await page.keyboard.press('Escape');
       await waitForPaint(page);
       expect.soft(await page.evaluate(survey), page.url()).toEqual({ controls, overlaps: [], isCutOff: false });

@@ -40,7 +40,7 @@ async function translateAsFirefox(page: Page): Promise<void> {
   });
 }
 
-/** All visible text, whether or not it has been translated. */
+/** The page's text outside the pictures, in capitals, so that it's the same whether or not it has been translated. */
 const wordsOn = (page: Page) =>
   page.locator('#root, .figure:has(button)').evaluateAll((all) =>
     all.flatMap((root) => {

@@ -7,7 +7,10 @@ import { expect, test } from './helpers.ts';
 const gzipped = (file: string) => gzipSync(readFileSync(`dist/${file}`)).length;
 const kilobytes = (sizes: readonly number[]) => Math.round(sizes.reduce((sum, size) => sum + size, 0) / 1000);
 
-/** The gzipped size in kB and the number of the HTML, script, and style files that a page loads before it goes idle. */
+/**
+ * For each page, the maximum gzipped size in kB and the maximum number of the HTML, script, and style files that it
+ * loads before it goes idle.
+ */
 const LIMITS = {
   '#home': [360, 18],
   '#story=tour': [380, 21],
