@@ -39,7 +39,7 @@ export function createUserFunctionCaller(
     try {
       returned = call({ seed, now }, me, request);
     } catch (error) {
-      // A call that timed out or ran out of memory is not repeated.
+      // Inspecting a call repeats it, so don't inspect one that timed out or ran out of memory.
       if (!(error instanceof UserCodeException) || error.fault.type !== 'thrown') throw error;
       throw new UserCodeException(
         error.fault,

@@ -41,7 +41,10 @@ const ALLOCATING_NODES = new Set([
   'ObjectExpression',
 ]);
 
-/** Wrapping a tagged template's string, or a part of an optional chain, in a guard would change its meaning. */
+/**
+ * Whether a node is a tagged template's string or a part of an optional chain. Wrapping either in a guard would change
+ * its meaning.
+ */
 const cannotBeWrapped = ({ parent, from, to }: SyntaxNode, source: string): boolean =>
   parent?.name === 'TaggedTemplateExpression' ||
   (['MemberExpression', 'CallExpression'].includes(parent?.name ?? '') && source.slice(from, to).includes('?.'));
