@@ -1,6 +1,6 @@
 /** A lecture's question that the class can vote on. */
 export interface ClassPollQuestion {
-  /** The challenge and its variant, as in `healing.2`. */
+  /** The question's ID. For a challenge, that's the challenge's ID and variant, as in `healing.2`. */
   readonly question: string;
   /**
    * The text of an instructor's custom question, which has one part. A challenge has none, because phones know its

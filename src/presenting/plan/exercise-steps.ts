@@ -10,7 +10,7 @@ import { violationSentence } from '../../store/texts/violation-text';
 import type { UserFunctionExercise } from '../../user-code/rules/exercises';
 import type { SlideStep } from './lecture-plan';
 
-/** The question's slide is at least this long before the violation, in virtual time. */
+/** The question's slide pauses at least this much virtual time before the violation. */
 const BEFORE = 0.05 * SECOND;
 /** Every exercise's buggy run has violated a property by this time. */
 const END = 6 * SECOND;

@@ -7,7 +7,7 @@ import { type LecturePlan, type SlideStep, textSlideOf } from '../plan/lecture-p
 const LINES_PER_SLIDE = 14;
 const CONVENTIONS_PER_SLIDE = 3;
 
-/** True for the ready-made lectures and their copies. */
+/** Whether the lecture ends with the pseudocode, as the ready-made lectures and their copies do. */
 export const endsWithListing = ({ steps }: LecturePlan): boolean => steps.some(({ isSummarized }) => isSummarized);
 
 const slideOf = (id: string, heading: string, lines: readonly string[]): SlideStep => ({

@@ -9,7 +9,10 @@ const OVERRIDE = /<Override [^>]*?PartName="\/([^"]+)"[^>]*\/>/g;
 const withFirstPropertiesOnly = (paragraph: string) =>
   paragraph.replace(PROPERTIES, (properties, at) => (at === '<a:p>'.length ? properties : ''));
 
-/** Also removes the bullet size, which is just the default but in a form that the schema doesn't allow. */
+/**
+ * Removes the repeated paragraph properties and the bullet size, which is just the default but in a form that the
+ * schema doesn't allow.
+ */
 const mended = (xml: string) =>
   xml.replace(PARAGRAPH, withFirstPropertiesOnly).replaceAll('<a:buSzPct val="100000"/>', '');
 
