@@ -15,7 +15,7 @@ export const CUSTOM_POLL_LIMITS = { text: 1000, choice: 200 } as const;
 
 /** A question to the class. */
 export interface ActivePollQuestion {
-  /** A challenge with its variant, as in `healing.2`. */
+  /** The question's ID. For a challenge, that's the challenge's ID and variant, as in `healing.2`. */
   readonly id: string;
   /** How many choices each part has. */
   readonly parts: readonly number[];

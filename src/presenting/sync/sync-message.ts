@@ -42,7 +42,9 @@ const COUNT_MOST = 2 ** 50;
 const ID_MOST = 40;
 const REGISTERS_MOST = 32;
 
-/** Parses a message, or returns null. The values of registers are checked by their readers. */
+/**
+ * Parses a message, or returns null if it's invalid. Each register's value is checked later, by that register's parser.
+ */
 export function parseSyncMessage(data: unknown): SyncMessage | null {
   if (!isRecord(data) || data.raftarium !== 1) return null;
   switch (data.type) {

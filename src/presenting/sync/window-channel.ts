@@ -71,7 +71,7 @@ function openDirect(name: string, hear: (data: unknown) => void): Pick<WindowCha
     if (data.raftarium !== 1 || data.type !== 'sync:direct' || data.name !== name) return;
     meet(source as Window);
     if (data.message !== null) hear(data.message);
-    // That window may show an unrelated page next.
+    // Forget a window that has left, because it may show an unrelated page next.
     if (isRecord(data.message) && data.message.type === 'sync:bye') others.delete(source as Window);
   };
   window.addEventListener('message', onMessage);

@@ -10,7 +10,7 @@ import type { WindowChannel } from './window-channel';
 
 export interface SyncPeer {
   readonly role: SyncRole;
-  /** A digest of what it shows. */
+  /** A digest of what the peer shows. */
   readonly digest: string;
   /** The time of its last message, in real milliseconds. */
   readonly at: number;

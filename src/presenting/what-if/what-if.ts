@@ -13,7 +13,7 @@ import type { Step } from '../../steps/step';
 import { consequencesOf, type Moment } from './consequences';
 import { writeOfSlide } from './slide-write';
 
-/** Moves and their consequences need a single simulated Raft group. */
+/** Whether the run supports moves and their consequences, which need a single simulated Raft group. */
 export const takesMoves = ({ kit, run, source }: Trace): boolean =>
   protocolSupportsAction(kit, 'askVote') &&
   source.origin === null &&
@@ -68,7 +68,7 @@ function unscriptedTiming(run: Run, slide: Step): Action[] {
   );
 }
 
-/** An inherited entry commits only along with a new one, so a client sends another write. */
+/** A leader can commit an entry from an earlier term only along with a new one, so a client sends another write. */
 function followUp({ says: [outcome] }: Moment, run: Run, { voice, picture }: Step): Action[] {
   if (outcome.type !== 'inherited') return [];
   const used = [...valuesWrittenIn(run), ...Object.keys(picture?.words ?? {})];
