@@ -64,7 +64,7 @@ export function QuickActions({ onDraw }: Pick<ClusterMenuProps, 'onDraw'>) {
   );
 }
 
-/** Crash aims at the selected server or the leader, and Restart at the selected server or the last one to crash. */
+/** Crash targets the selected server or the leader. Restart targets the selected server or the last one to crash. */
 function CrashAndRestart() {
   const store = useAppStore();
   const { app, actions } = useTexts();
@@ -86,7 +86,7 @@ function CrashAndRestart() {
       (frame: Frame) => {
         const server = frame.servers[(selected || leaderOrCandidate(frame)) - 1];
         if (server === undefined || server.status === 'crashed') return 0;
-        // After a crash, the button waits for a new leader instead of aiming at a bystander.
+        // After a crash, the button waits for a new leader instead of targeting some other server.
         const isSuccessor = server.role === 'leader' && server.term >= (frame.servers[down - 1]?.term ?? 0);
         return selected !== 0 || down === 0 || isSuccessor ? server.id : 0;
       },

@@ -7,7 +7,7 @@ const MIN_HEIGHTS = { row: 20, head: 52 };
 /** The height at which every server's log is just readable, in pixels. */
 export const minReadableLogHeight = (servers: number): number => MIN_HEIGHTS.head + MIN_HEIGHTS.row * servers;
 
-/** The height of the logs on phones at which every server is in sight, in pixels. */
+/** The minimum height at which every server's log is visible on a phone, in pixels. */
 export const minMobileLogHeight = (servers: number): number => COMPACT.head + MIN_HEIGHTS.row * servers;
 
 /** The usual height of the logs on phones, in pixels. */

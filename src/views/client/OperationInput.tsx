@@ -33,7 +33,7 @@ export function OperationInput() {
   const read = () => {
     setFaulty(false);
     const server = requestTargetOf(target);
-    // A follower would just redirect the client to the leader.
+    // A follower would redirect a normal read to the leader, so ask it for a stale read of its own data instead.
     const isFollower = server !== null && store.frame().servers[server - 1].role !== 'leader';
     readByHand(store, server, isFollower && operations.includes('read'));
   };

@@ -103,7 +103,7 @@ function pendingOutcome(
       // Stored by a majority, but from an older term (§5.4.2).
       return index <= stored ? 'older' : 'waiting';
     }
-    // If the entry survives its leader, the next leader decides.
+    // This leader can't commit the entry, so whether it survives is up to the next leader.
     if (server.role === 'leader') return 'stuck';
   }
   if (operation.type === 'read' && (server?.leaderActivity?.readsWaiting ?? 0) > 0) return 'reading';

@@ -75,7 +75,10 @@ function createNarrator(texts: ProtocolTexts): Narrator {
   };
 }
 
-/** The sentence for a crash during a disk write, which readers might take for complete; otherwise null. */
+/**
+ * The sentence for a crash during a disk write, since readers might assume that the write finished. Null for any other
+ * event.
+ */
 function interruptedWriteSentence(texts: ProtocolTexts, trace: Trace, { action, at }: AnyTransition): string | null {
   if (action?.type !== 'crash' || at === 0) return null;
   const { writeDoneAt } = clusterAt(trace, at - 1).hosts[action.server - 1];

@@ -52,7 +52,7 @@ function explanationOf(
     if (seen?.frame === frame && (isFresh || !seen.waits)) return seen.explanation;
     const { session, playback } = store.getState();
     const { trace } = session;
-    // Nothing happens on a server that is down, so its last event is how it went down.
+    // A server that's down has no new events, so use the cluster's latest event instead.
     const isDown = server !== null && frame.servers[server - 1]?.status !== 'up';
     const found = passing
       ? narrator.news(trace, frame.time)

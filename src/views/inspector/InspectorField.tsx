@@ -11,7 +11,7 @@ interface InspectorFieldProps {
 export function InspectorField({ name, isWide, children }: InspectorFieldProps) {
   return (
     <div className={isWide ? 'fact fact--wide' : 'fact'}>
-      {/* The paper's names, such as votedFor, are code. */}
+      {/* The paper's names, such as votedFor, are code and must not be translated. */}
       <dt translate={/[a-z][A-Z]/.test(name) ? 'no' : undefined}>{name}</dt>
       <dd>{children}</dd>
     </div>

@@ -16,7 +16,7 @@ export interface UnpersistedState {
 export type InspectorServerState = Omit<ServerView, 'timer' | 'writing' | 'durable'> & {
   readonly writing: boolean;
   readonly lag: UnpersistedState | null;
-  /** The term of the last entry in the snapshot; 0 without one. */
+  /** The term of the last entry in the snapshot, or 0 if there's no snapshot. */
   readonly baseTerm: number;
   /** Whether the snapshot is on disk. */
   readonly baseDurable: boolean;

@@ -10,7 +10,7 @@ interface Section {
   readonly below?: readonly PageId[];
 }
 
-/** The single-file build cannot be embedded. */
+/** Whether the site can be embedded. A page opened from a file, such as the single-file build, can't be. */
 const canEmbed = () => globalThis.location?.protocol !== 'file:';
 
 export const siteSections = (): readonly Section[] => [

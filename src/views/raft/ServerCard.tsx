@@ -30,7 +30,7 @@ function fieldsOf({ servers }: Frame, id: ServerId) {
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-/** Only Raft's servers have a card. Those of other protocols have a menu. */
+/** Whether the servers have cards, which only Raft's do. Other protocols' servers have a menu instead. */
 export const useHasServerCards = (): boolean => useAppState(({ session }) => session.trace.kit.id === DEFAULT_PROTOCOL);
 
 /** A Raft server's main fields, kept up to date, and what the reader can do to it. */
@@ -45,7 +45,7 @@ export function ServerCard({ id }: { readonly id: ServerId }) {
     useCallback((frame: Frame) => fieldsOf(frame, id), [id]),
     isSame,
   );
-  // A notice or a violation needs the slot that the card covers.
+  // Close the card when a notice appears, because the card covers the area where notices are shown.
   useEffect(
     () =>
       store.subscribe(({ view }, before) => {

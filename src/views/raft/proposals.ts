@@ -196,7 +196,10 @@ export const PROPOSALS: Readonly<Record<ProposalId, Proposal>> = {
   },
 };
 
-/** The experiments are written for ordinary Raft, with at least three voters that all follow one leader. */
+/**
+ * Whether the cluster is ready for the experiments, which are written for ordinary Raft with at least three voters that
+ * all follow one leader.
+ */
 export function isReadyForProposals(frame: Frame): boolean {
   const { servers, network, timing, options, clients } = frame;
   const leader = ableLeaderOf(frame);
