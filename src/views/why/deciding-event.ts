@@ -25,7 +25,7 @@ const RULES: { readonly [Type in NarratedSituation['situation']['type']]?: reado
 export function decidingEvent(trace: RaftTrace, { situation, decidedAt }: NarratedSituation): Transition | null {
   if (situation.type === 'event') return decidedAt === undefined ? null : situation.transition;
   const found = decidedAt === undefined ? null : transitionAt(trace, decidedAt);
-  // A message leaves only after its sender's disk write.
+  // A message leaves only after its sender's disk write, so go back to the event that caused the write.
   const event = found?.kind === 'diskWrite' ? transitionByNumber(trace, found.cause) : found;
   const rule = RULES[situation.type]?.find((one) => event?.rules.includes(one));
   return event && rule ? { ...event, rules: [rule] } : event;
