@@ -111,7 +111,7 @@ export function linkOfTrace(head: string): string | null {
 async function openFile(store: AppStore, file: File, head: string): Promise<boolean> {
   const recorded = await openRecorded(store, head, file, file.name);
   if (recorded !== null) return recorded;
-  // A character has at most three bytes in UTF-8. Larger files are not read.
+  // A UTF-16 code unit takes at most three bytes in UTF-8, so a larger file must be over the limit and isn't read.
   if (file.size > 3 * RUN_LIMITS.json) return store.importRun('x'.repeat(RUN_LIMITS.json + 1), file.name);
   return store.importRun(await textOf(file).then(readable, () => null), file.name);
 }

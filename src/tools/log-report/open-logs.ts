@@ -1,4 +1,4 @@
-/** Opens log files as a report, with the whole log on stage behind it if there is room. */
+/** Opens log files as a report. A single file with one Raft group is also opened on the stage, behind the report. */
 import { explainEmptyReport } from '../../diagnose/logs';
 import type { AppStore } from '../../store';
 import { readLogFiles, showFindingOnStage } from './read-logs';

@@ -108,7 +108,7 @@ const optionsOf = ({ options }: Frame) => options as RaftOptions;
 const priorityOf = ({ priorities }: RaftOptions, id: number): number =>
   priorities.length === 0 ? 1 : (priorities[id - 1] ?? 0);
 
-/** When all priorities are equal, no server is preferred. */
+/** Returns an empty list if the priorities are all equal and above zero, since no server is preferred then. */
 function compactPriorities(readings: readonly ParsedNumberInput[]): number[] {
   const values = readings.map(({ value }) => value);
   return values.every((value) => value === values[0] && value > 0) ? [] : values;
