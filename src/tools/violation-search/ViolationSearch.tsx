@@ -10,7 +10,7 @@ import { isSearchRunning, totalSearchMoves, type ViolationSearchState, violation
 
 const SEED_MAX = 2 ** 32 - 1;
 const IDLE: ViolationSearchState = { phase: 'idle' };
-/** How long before its first action a run that was found starts playing. */
+/** When the search finds a run, playback starts this long before the run's first action. */
 const LEAD_IN = 15 * MILLISECOND;
 
 export interface ViolationSearchProps {
