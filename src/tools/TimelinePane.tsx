@@ -51,7 +51,7 @@ export function TimelinePane({ low = false, children }: TimelinePaneProps) {
 
 const COMPACT = 64;
 
-/** At automatic speed the scrubber grows with the run, and always covers the last minute of playback. */
+/** At automatic speed, the scrubber's range grows with the run, up to ten seconds of virtual time. */
 const SCRUBBER_RATE = rateForTimeWindowSpan(10 * SECOND);
 
 /** The timelines of two branches, one above the other. */

@@ -17,7 +17,7 @@ const TITLE = 60;
 /**
  * Restores the branches saved with this run, and saves them whenever the page is hidden or left.
  *
- * @returns saves once more and stops
+ * @returns a function that saves once more and stops listening
  */
 export function persistBranches(store: AppStore, storage: StorageArea = 'sessionStorage'): () => void {
   const saved = parseBranches(stored.load(storage), encodeAnyRun(store.getState().session.run));
