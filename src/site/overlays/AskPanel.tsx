@@ -1,4 +1,4 @@
-/** Asks the three questions about logs for the sandbox's cluster, while it's paused. */
+/** Checks the paused sandbox's logs: whether they're possible, who can win an election, and which entries are safe. */
 import { useMemo, useState } from 'react';
 import { LogQuestions } from '../../activities/example/LogQuestions';
 import { impossibilityIn, useLogAnswers } from '../../activities/example/useLogAnswers';
