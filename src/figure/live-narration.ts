@@ -6,8 +6,8 @@ import type { ScenarioFigureTexts } from '../i18n/figure-texts';
 import { withServerNames } from '../i18n/server-display-names';
 import { situationSentence } from '../i18n/situation-text-params';
 import type { StageMoment } from '../picture/stage/stage-view';
+import { asWord, type NarratedSituation, withWord } from '../steps/narration/narrated-situation';
 import { situationWithoutEventsAt } from '../steps/narration/situation';
-import { asWord, type NarratedSituation, withWord } from '../steps/narration/told-situation';
 import { holds } from '../steps/narration/writes';
 
 /**

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { challengeInstanceOf, findChallenge } from '../../content/challenges';
 import { createFakeEnvironment } from '../../store/fake-environment';
-import { withDistinctValues } from '../exercise/own-values';
+import { withDistinctValues } from '../exercise/distinct-values';
 import { createChallengePlayer } from './challenge-player';
 
 async function begin(id: string, variant = 1, reduced = false) {

@@ -7,7 +7,7 @@ import { recentHistory } from '../../picture/stage/scene/recent-history';
 import type { StagePart } from '../../picture/stage/stage-view';
 import { SILENCE, type Step, type StepPicture } from '../../steps/step';
 import { traceOfStep } from '../../steps/step-stage';
-import { withDistinctValues } from '../exercise/own-values';
+import { withDistinctValues } from '../exercise/distinct-values';
 
 const you = USER_PLAYED_SERVER_ID;
 

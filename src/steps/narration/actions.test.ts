@@ -7,8 +7,8 @@ import { narrationAt, readAlong } from '../../testing/narration/read-along';
 import { READER_RUN_LENGTH, readerRun, seedsOfTest, THEME_NAMES } from '../../testing/narration/reader-runs';
 import { ledTrace } from '../../testing/runs/led-trace';
 import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
+import type { NarratedSituation } from './narrated-situation';
 import { situationWithoutEventsAt } from './situation';
-import type { NarratedSituation } from './told-situation';
 
 /** Whether a sentence is about an action. Null for actions that are narrated through their consequences. */
 function isAbout(action: Action, told: NarratedSituation['situation']): boolean | null {

@@ -5,8 +5,8 @@
 import { formatOperation } from '../../engine/sim/operation-text';
 import type { Frame } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
+import type { NarratedSituation } from './narrated-situation';
 import { type ActionOfRun, readersLastAction } from './per-action';
-import type { NarratedSituation } from './told-situation';
 
 /** The time to read one word, in real milliseconds. A Chinese character takes half as long. */
 const WORD_MS = 220;

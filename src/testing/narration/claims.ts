@@ -1,6 +1,6 @@
 /** What each of the sandbox's sentences claims, clause by clause. A situation without an entry doesn't compile. */
 import type { Situation, Trouble } from '../../i18n/situation-text-params';
-import type { NarratedSituation } from '../../steps/narration/told-situation';
+import type { NarratedSituation } from '../../steps/narration/narrated-situation';
 import { eventClauses } from './event-claims';
 import {
   answers,

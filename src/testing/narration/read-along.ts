@@ -5,9 +5,9 @@ import { createTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { explanationTexts as texts } from '../../i18n/en/explanations/explanations';
 import { type HeldSentence, holdSentence } from '../../steps/narration/hold-sentence';
-import type { NarratedSituation } from '../../steps/narration/told-situation';
+import type { NarratedSituation } from '../../steps/narration/narrated-situation';
 import { raftRuleNarrator } from '../../views/raft/raft-rule-narrator';
-import { narrateSituation } from '../../views/why/tell-situation';
+import { narrateSituation } from '../../views/why/narrate-situation';
 import { falseClauses, kindOf } from './claims';
 import { historyOf } from './history';
 

@@ -8,7 +8,7 @@ import { useCurrentClimaxTexts } from '../useCurrentClimaxTexts';
 import { useSelectedMessage } from '../useSelectedMessage';
 import { decidingEvent } from './deciding-event';
 import { EventExplanation, ExplanationPane } from './ExplanationPane';
-import { hasAnswer } from './tell-situation';
+import { hasAnswer } from './narrate-situation';
 import { useSituation } from './useSituation';
 
 /** The pane that "Why?" opens. It shows the sentence that the button followed, its reason, and the deciding event. */

@@ -2,13 +2,13 @@ import { useEffect, useRef, useState } from 'react';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
 import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
 import { type HeldSentence, holdSentence } from '../../steps/narration/hold-sentence';
-import type { NarratedSituation } from '../../steps/narration/told-situation';
+import type { NarratedSituation } from '../../steps/narration/narrated-situation';
 import { useAppState, useAppStore, useSettledFrame } from '../../store';
 import { Button } from '../../ui';
 import { useSelectedMessage } from '../useSelectedMessage';
 import { ExplanationPane, useMessageNarration } from './ExplanationPane';
 import { useMarkSentence } from './MarkSentence';
-import { hasAnswer } from './tell-situation';
+import { hasAnswer } from './narrate-situation';
 import { useSituation } from './useSituation';
 import { WhyButton } from './WhyButton';
 

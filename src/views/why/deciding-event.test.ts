@@ -6,7 +6,7 @@ import { createTrace } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
 import { reasonTexts } from '../../i18n/en/explanations/reasons';
 import { reasonText, type Situation } from '../../i18n/situation-text-params';
-import type { NarratedSituation } from '../../steps/narration/told-situation';
+import type { NarratedSituation } from '../../steps/narration/narrated-situation';
 import { deletedIn, isWin, textOf } from '../../testing/narration/facts';
 import { entriesOf } from '../../testing/narration/history';
 import { narrationAt, narrator, readAlong } from '../../testing/narration/read-along';
@@ -14,7 +14,7 @@ import { READER_RUN_LENGTH, readerRun, seedsOfTest, THEME_NAMES } from '../../te
 import { ledTrace } from '../../testing/runs/led-trace';
 import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
 import { decidingEvent } from './deciding-event';
-import { hasAnswer } from './tell-situation';
+import { hasAnswer } from './narrate-situation';
 
 const committedBy = ({ before, after }: Transition) =>
   entriesOf(after!.log).filter(({ index }) => index > before!.commitIndex && index <= after!.commitIndex);

@@ -2,7 +2,7 @@ import type { RuleId } from '../../engine/raft';
 import type { Transition } from '../../engine/sim';
 import { transitionAt, transitionByNumber } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
-import type { NarratedSituation } from '../../steps/narration/told-situation';
+import type { NarratedSituation } from '../../steps/narration/narrated-situation';
 
 /**
  * One event can fire several rules. A leader may step down and delete entries at once, for example, and only the second

@@ -2,10 +2,10 @@ import { useCallback } from 'react';
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import type { Frame } from '../../engine/trace/frame-types';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
-import type { NarratedSituation } from '../../steps/narration/told-situation';
+import type { NarratedSituation } from '../../steps/narration/narrated-situation';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { useNarrator } from '../explain/load-narrator';
-import { narrateSituation } from './tell-situation';
+import { narrateSituation } from './narrate-situation';
 
 /**
  * Describes what's going on. Returns null for recordings and other protocols, which are narrated event by event.

@@ -210,10 +210,7 @@ const first: ReadyLectureText = {
       'S1 restarts with “{word}” and wins term 3 on its second try.',
       'S2 had already voted in term 2.',
     ],
-    'tour-2-counted': [
-      'S1 replicates “{word}” to S2 and treats it as committed.',
-      'That’s two out of three.',
-    ],
+    'tour-2-counted': ['S1 replicates “{word}” to S2 and treats it as committed.', 'That’s two out of three.'],
     'tour-2-rival-returns': [
       '“{word}” is at risk once S1 crashes and S3 restarts, although S3 loses its first election.',
       'S2 has already voted in term 3.',

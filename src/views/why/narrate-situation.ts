@@ -14,8 +14,8 @@ import {
   WITHOUT_REASON,
 } from '../../i18n/situation-text-params';
 import { troubleOrSituationAt } from '../../steps/narration/lasting-trouble';
+import { type NarratedSituation, withWord } from '../../steps/narration/narrated-situation';
 import type { RecentEvent } from '../../steps/narration/situation';
-import { type NarratedSituation, withWord } from '../../steps/narration/told-situation';
 import type { Narrator } from '../explain/narrator-types';
 
 export interface NarrationOptions {
