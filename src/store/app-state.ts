@@ -73,7 +73,7 @@ export interface ScenarioClimaxState {
   readonly at: Microseconds;
   /** The time at which the suggested action is no longer shown. */
   readonly until: Microseconds;
-  /** Whether the reader has tried the suggested action. */
+  /** Whether this moment is the outcome of the reader's action, which doesn't have to be the suggested one. */
   readonly hasTriedSuggestion: boolean;
   /** Whether to show the suggested task. False if the reader acted at a time when it wasn't showing. */
   readonly isAsked: boolean;

@@ -61,7 +61,7 @@ describe('a decision made by an action', () => {
       operation: { type: 'put', key: 'x', value: '1' },
       to: 1,
     } as const;
-    /** The leader's commitIndex after each response to its AppendEntries. */
+    /** The leader's commitIndex after each response that acknowledges entry 1. */
     const commits = (...actions: TimedTestActions) =>
       deliveryTransitions(
         simulateTestRun(quietTestRun({ actions: [[30, write], ...actions] }), 70),

@@ -19,7 +19,10 @@ export interface LogTableScene {
   readonly columns: readonly LogColumn[];
   /** The leader whose nextIndex and matchIndex are shown. */
   readonly leader: ServerView | null;
-  /** The last entry of each committed prefix. */
+  /**
+   * The last committed entry according to each server, each recent former leader, and the initial state. An entry is
+   * committed if it's in the log that ends at one of these.
+   */
   readonly committed: readonly ServerView['log'][];
   /** Whether to hide what's committed, so that all entries look alike and there are no commit bars. */
   readonly hidesCommits?: boolean;

@@ -1,4 +1,4 @@
-/** Checks each tally of copies in a still against the logs that are drawn there. */
+/** Checks that when a picture shows a count of an entry's replicas, it agrees with the logs in that picture. */
 import type { Mark } from '../../picture/marks/mark-types';
 
 /** Returns one sentence for each problem. */
