@@ -20,10 +20,10 @@ export const MOVE_MS = 1100;
 const MOST_SPEED = 4;
 
 /** The extra time for each labeled change in a move, such as an election win or a commit. */
-const HEARTBEAT_MS = 350;
+const MS_PER_CHANGE = 350;
 
 const speedOf = ({ duration, holds }: StepAnimation): number =>
-  clamp(duration / (MOVE_MS + holds.length * HEARTBEAT_MS), 1, MOST_SPEED);
+  clamp(duration / (MOVE_MS + holds.length * MS_PER_CHANGE), 1, MOST_SPEED);
 
 /** Plays a clip. In the result, `index` is the last step reached, and `player` is null during the first render. */
 export function useClip<S extends Step>(clip: Clip<S>) {
