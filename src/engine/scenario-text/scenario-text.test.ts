@@ -165,7 +165,7 @@ describe('a line', () => {
       `"Line 4: S1 can’t win. S2 is down. S3 is unreachable. S5 isn’t asked to vote. To ask more servers, add “restart S2” before this line."`,
     );
     expect(errorOf(`${LED}S2 sends heartbeats`)).toMatchInlineSnapshot(
-      `"Line 4: S2 isn’t the leader, and only a leader can do this. Add “elect S2” before this line, or add “, leader” to its row if it should start as the leader."`,
+      `"Line 4: Only a leader can do this, and the leader is now S1. Name that server instead, or add “elect S2” before this line."`,
     );
     expect(errorOf(`${LED}S1 times out`)).toMatchInlineSnapshot(
       `"Line 4: S1 is the leader, so it has no election timer. Let a follower time out instead."`,
@@ -280,7 +280,7 @@ describe('time', () => {
 
   test('impossible timing is rejected', () => {
     expect(errorOf('servers 3\ndelay 10 ms\ntimeout 150 ms\nwait until somebody leads')).toMatchInlineSnapshot(
-      `"Line 4: Every server fails to become the leader within 60 seconds. Wait for a fixed time instead, as in “wait 1 s”."`,
+      `"Line 4: No server manages to become the leader within 60 seconds. Wait for a fixed time instead, as in “wait 1 s”."`,
     );
     expect(errorOf(`${RACE}wait 50 ms\nwait until 40 ms`)).toMatchInlineSnapshot(
       `"Line 7: The clock is already at 50 ms. Choose a later time."`,

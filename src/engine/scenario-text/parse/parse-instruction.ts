@@ -82,6 +82,7 @@ export function parseInstruction(line: string, names: readonly string[]): Instru
   const text = plain(line);
   if (text.length > 2 * LONGEST_INSTRUCTION) refuseLine(line);
   const time = isTimingLine(text) ? null : TIME_IN_LINE.exec(text);
+  if (time && suggestionFor(line) !== null) refuseLine(line);
   if (time && !/^wait/i.test(text)) refuse({ type: 'timeInLine', text: excerpt(`${time[1]} ${time[2]}`) });
   const read = attempt(() =>
     isTimingLine(text)

@@ -250,7 +250,9 @@ function partsOf({ line, text }: SourceLine): Part[] {
 function rawRowOf(line: number, text: string): RawRow {
   const { name, rest } = splitName(text);
   withinLimit('name', name?.length ?? 0);
-  if (/^(?:follower|跟随者) ?\(\d+\) ?:/i.test(text)) refuse({ type: 'badName', text: excerpt(text.split(':')[0]) });
+  // The number in `Follower (2):` or in `host:2380:` would otherwise be read as an entry.
+  const numbered = /^(?:(?:follower|跟随者) ?\(\d+\) ?(?=:)|[^\s:]+:\d{4,5}(?=: ))/i.exec(text);
+  if (numbered) refuse({ type: 'badName', text: excerpt(numbered[0]) });
   const tokens = tokenize(rest, text);
   const lists = rest.match(/[([] ?\d+[ ,]+\d[\d ,]*[)\]]/g) ?? [];
   if (lists.length > 1 && countOf(tokens, 'bar') === 0) refuse({ type: 'badPair', text: excerpt(lists[1]) });

@@ -74,8 +74,8 @@ function describeAbsence({ type, server }: Absence, isWrongLine = false): string
 }
 
 function adviceToCandidate({ obstacles, absence }: ScenarioProblem & { type: 'cannotWin' }): string {
-  if (absence === null) return obstacles.length === 0 ? 'Too many of its messages are lost or late.' : '';
-  if (obstacles.length === 0) return describeAbsence(absence);
+  if (obstacles.length === 0) return absence ? describeAbsence(absence) : 'Too many of its messages are lost or late.';
+  if (absence === null) return obstacles.some(({ type }) => type === 'notAsked') ? 'Name more servers after “by”.' : '';
   return `To ask more servers, add “${ABSENCES[absence.type](absence.server)[1]}” before this line.`;
 }
 
@@ -85,7 +85,7 @@ function describeNever({ what, server, seconds, absence }: ScenarioProblem & { t
   if (what === 'clientHears')
     return 'The client never gets a response. Remove the “until” condition, or let the request reach a majority.';
   if (seconds !== null)
-    return `${server ? `${server} fails` : 'Every server fails'} to ${verb[what]} within ${seconds} seconds. ${absence ? describeAbsence(absence) : 'Wait for a fixed time instead, as in “wait 1 s”.'}`;
+    return `${server ? `${server} fails` : 'No server manages'} to ${verb[what]} within ${seconds} seconds. ${absence ? describeAbsence(absence) : 'Wait for a fixed time instead, as in “wait 1 s”.'}`;
   if (what === 'timesOut')
     return `Timers only run during a wait. Put “wait until ${server ?? 'somebody'} times out” on its own line.`;
   if (what === 'leads')

@@ -65,8 +65,8 @@ function describeAbsence({ type, server }: Absence, isWrongLine = false): string
 }
 
 function adviceToCandidate({ obstacles, absence }: ScenarioProblem & { type: 'cannotWin' }): string {
-  if (absence === null) return obstacles.length === 0 ? '它的消息丢得太多，或者到得太晚。' : '';
-  if (obstacles.length === 0) return describeAbsence(absence);
+  if (obstacles.length === 0) return absence ? describeAbsence(absence) : '它的消息丢得太多，或者到得太晚。';
+  if (absence === null) return obstacles.some(({ type }) => type === 'notAsked') ? '请多列几个投票的节点。' : '';
   return `要争取更多选票，请在这一行之前加上“${ABSENCES[absence.type](absence.server)[1]}”。`;
 }
 
@@ -228,7 +228,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'never':
       return describeNever(problem);
     case 'otherWins':
-      return `${problem.other} 赢得了选举，之后一直是领导者，轮不到 ${problem.server}。如果谁当选都行，请写“等到有人当选”；要指定由谁胜出，请改用“当选”，它选不上时也会说明原因。`;
+      return `${problem.other} 赢得了选举，之后一直是领导者，轮不到 ${problem.server}。如果谁当选都行，请写“等到有人当选”；要指定由谁胜出，请改写成“${problem.server} 当选”，它选不上时也会说明原因。`;
     case 'heartbeats':
       return `${problem.other} 是领导者，它的心跳不断重置 ${problem.server} 的选举定时器。要强制超时，请写“${problem.server} 超时”。`;
     case 'timePassed':
