@@ -139,7 +139,7 @@ function useTourPrefetch(leadsThere: boolean): void {
   }, [leadsThere]);
 }
 
-/** How long the old page stays visible while the next one loads. */
+/** The longest that the old page stays visible while the next one loads. */
 const OLD_PAGE_STAYS_MS = 250;
 
 /** Returns the route and a function to refresh it. The route is null if the code to parse the URL failed to load. */
@@ -292,7 +292,7 @@ function PageOf({ route }: { readonly route: Route }) {
   }
 }
 
-/** Sets language, theme and title of the document. Chapters, questions and challenges set their own titles. */
+/** Sets the document's language, theme, and title. Pages that aren't listed here set their own titles. */
 function DocumentSettings({ route }: { readonly route: Route }) {
   const { language, app, pages } = useTexts();
   const titles: Partial<Record<PageId, string>> = {

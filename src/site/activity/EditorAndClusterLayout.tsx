@@ -15,12 +15,14 @@ import { PageHeader } from '../shell/PageHeader';
 interface EditorAndClusterLayoutProps {
   readonly className: string;
   readonly title: string;
-  /** A class page gets the sandbox's action buttons and timeline. On a coding page, the reader acts on the picture. */
+  /** A class page gets the sandbox's action buttons and timeline. A coding page gets only a play button. */
   readonly page?: 'write' | 'class';
   /** Replaces the site's header. */
   readonly header?: ReactNode;
   readonly view?: Partial<StageView>;
-  /** Whether the reader has a question to answer. If so, the last event isn't explained, which could give it away. */
+  /**
+   * Whether the reader has a question to answer. If so, the explanation is hidden, since it could reveal the answer.
+   */
   readonly isAsking?: boolean;
   /** The editor or the task. */
   readonly children: ReactNode;

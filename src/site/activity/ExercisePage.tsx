@@ -49,7 +49,7 @@ export function ExerciseHeader({ title, list, place, items, ...frame }: Exercise
 
 interface ExercisePageProps extends Omit<ExerciseHeaderProps, 'items'> {
   readonly exercise: ExerciseView;
-  /** An error message if the URL is invalid. */
+  /** An error message if the URL is invalid, or else null. */
   readonly fault: string | null;
   /** Shown at the end of the row of controls. */
   readonly children?: ReactNode;

@@ -16,7 +16,7 @@ async function presentChallenge(place: ChallengeVariant): Promise<void> {
   window.location.hash = `#lecture=named&steps=${encodeLecture({ name: '', steps: [{ type: 'challenge', ...place }] })}`;
 }
 
-/** The S key presents the question as a lecture. */
+/** Registers the S key, which presents the question as a lecture. */
 export function usePresentAsLectureShortcut(place: ChallengeVariant): void {
   usePageShortcuts({
     lecture: () => {

@@ -19,7 +19,7 @@ function onResize(listener: () => void) {
 }
 
 interface ArticleStageProps extends Pick<StageProps, 'onSelect'> {
-  /** Screen readers describe this picture, and it's drawn whenever there's no `moving` one. */
+  /** The static picture, which is drawn when there's no `moving` one. Screen readers get a description of it. */
   readonly still: StageMoment;
   readonly moving?: Omit<StageProps, 'texts'>;
   readonly height: number;

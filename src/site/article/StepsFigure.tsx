@@ -24,10 +24,7 @@ interface StepsFigureProps extends Omit<ArticleFigureProps, 'caption'> {
   readonly rule?: string;
 }
 
-/**
- * The stage's height for a step. It adds room because the tours put more labels between their rows than a typical
- * figure does.
- */
+/** The stage's height for a step. It adds room because a tour's steps have more labels than a typical figure does. */
 function heightOf({ run, picture }: TextStep): number {
   const arrangement = picture?.arrangement ?? 'rows';
   return stageHeightOf(run.config.servers, arrangement) + (arrangement === 'rows' ? 90 : 20);

@@ -16,7 +16,7 @@ export function deferLayout(): void {
   if (location.hash !== '' || isReturning()) return;
   const { classList } = document.documentElement;
   classList.add('is-deferring', 'is-opening');
-  // In every browser, the first frame lays out only the introduction.
+  // Until `is-opening` is removed, only the introduction is laid out, which speeds up the first frame.
   const showAll = () => classList.remove('is-opening');
   browserAnimationFrames().requestFrame(() => setTimeout(showAll));
   document.addEventListener('DOMContentLoaded', showAll);
@@ -27,7 +27,7 @@ export function deferLayout(): void {
   });
 }
 
-/** Gives the sections up to this one their real heights, without moving it. Returns whether any were waiting. */
+/** Gives the sections up to this one their real heights, without moving it. Returns whether any were still deferred. */
 export function layOutThrough(section: Element): boolean {
   const waiting = [...document.querySelectorAll('.is-deferring section:not(.is-reached)')];
   const reached = waiting.slice(0, waiting.indexOf(section) + 1);

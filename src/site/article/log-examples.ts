@@ -27,7 +27,7 @@ export const LOG_EXAMPLES = [
   { id: 'figure8', candidate: 4, asked: 2, table: tableOf('124 12 12 1 13') },
 ] as const;
 
-/** What a voter looks at: the last terms if they differ, and otherwise the lengths. */
+/** Compares a voter's log with a candidate's: by their last terms if those differ, and otherwise by length. */
 export function comparisonOf(voter: TableRow, candidate: TableRow) {
   const [own, theirs] = [voter, candidate].map(({ log }) => log.at(-1)?.term ?? 0);
   if (own !== theirs) return own > theirs ? 'laterTerm' : own === 0 ? 'empty' : 'earlierTerm';

@@ -1,4 +1,7 @@
-/** Unfolds the notes for implementers for a link or for printing. Newer browsers do both without a script. */
+/**
+ * Expands the article's collapsed notes when a link points into one, or for printing. Newer browsers do both without a
+ * script.
+ */
 import { isReturning } from './deferred-layout';
 
 function unfoldTarget(scrolls: boolean): void {

@@ -1,4 +1,4 @@
-/** An Off/On switch shows what a rule is for only if nothing else differs between its two runs. */
+/** A figure's Off/On switch shows what a rule is for only if nothing else differs between its two runs. */
 import { expect, test } from 'vitest';
 import { articleSectionsIn } from '../../activities/chapter/article-sections';
 import { loadScene } from './load-figure';
@@ -21,7 +21,8 @@ async function storyOf(source: string) {
   const actions = run.actions
     .filter(({ at }) => at <= time)
     .map(({ action }) => Object.entries(action).filter(([field]) => !DECIDED_BY_RULE.includes(field)));
-  // Turning flushing off slows the default disk, so that figure sets the speed of every disk itself.
+  // Turning off the rule that flushes to disk also slows the default disk. That difference doesn't matter if the figure
+  // sets every server's disk speed itself.
   const setsDisks = run.actions.filter(({ action }) => action.type === 'setDisk').length === start.servers;
   return { seed: run.seed, start, disk: setsDisks ? undefined : disk, actions };
 }

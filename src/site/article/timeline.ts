@@ -9,7 +9,7 @@ export interface Leg {
   readonly lasts: number;
 }
 
-/** The article's text has already explained the figure, so it plays faster than the tour does. */
+/** The longest that a figure takes to play. It can go faster than the tour, because the article has explained it. */
 const LONGEST_PLAY_MS = 15_000;
 const PAUSE_MS = 1500;
 

@@ -132,7 +132,7 @@ function ClassBox({ assignedVariant }: { readonly assignedVariant: number | null
   );
 }
 
-/** The overall result and the runs of finished tasks, with buttons to save, load and clear it. */
+/** The reader's score and links to the runs of finished tasks, with buttons to save, load, and clear that progress. */
 function ProgressBox() {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const progress = useChallengeProgress();

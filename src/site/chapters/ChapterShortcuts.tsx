@@ -1,4 +1,6 @@
-/** The chapter's shortcuts other than Back and Next: S presents it, ? lists them all. */
+/**
+ * A chapter's shortcuts other than Back and Next. The S key presents the chapter, and the ? key lists all shortcuts.
+ */
 import { useState } from 'react';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { usePageShortcuts } from '../shell/usePageShortcuts';

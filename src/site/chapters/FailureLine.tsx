@@ -5,7 +5,7 @@ import type { Step } from '../../steps/step';
 import { ListingExcerpt } from '../../tools/algorithm/ListingExcerpt';
 import { excerptRows } from '../../tools/algorithm/listing-rows';
 
-/** Shows the line of pseudocode that a failure story is about, in the form that the step's servers run. */
+/** Shows the pseudocode for the rule that a failure story is about, with the rule on or off to match the step's run. */
 export function FailureLine({ step: { code, run } }: { readonly step: Step }) {
   const texts = useTexts(LISTING_TEXTS);
   if (code === undefined) return null;

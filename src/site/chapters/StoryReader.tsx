@@ -220,7 +220,8 @@ function usePositionInAddress({ steps }: Story, link: ChapterLink, player: StepP
   }, [link, wanted, player]);
   useEffect(() => {
     const { id: stepId, standsAt: cue = stepId } = player.steps[position.index];
-    // Progress is not saved if the reader came by a link from a tour, only to look something up.
+    // Don't save progress for custom lessons, prepared lectures, or failure stories, or if the reader followed a link
+    // here only to look something up.
     if (run === undefined && from === undefined && !isReadyLecture(chapter) && !isFailureStory(chapter)) {
       if (isTour(chapter)) saveTourStep(chapter, cue);
       saveReadingStep(chapter, { cue, step: steps.findIndex(({ id }) => id === cue) + 1 });

@@ -98,7 +98,7 @@ function ServerName({ id }: { readonly id: number }) {
   );
 }
 
-/** What to try after taking over. */
+/** Suggests something to try after the reader takes over the cluster in the sandbox. */
 export function ChapterTask({ step }: { readonly step: Step }) {
   const texts = useTexts().pages.story;
   if (!knowsRoles(step) || step.tryIt === undefined) return null;

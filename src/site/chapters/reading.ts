@@ -58,8 +58,8 @@ export function stepsToRead(
 }
 
 /**
- * Adds a closing rule screen to each part that has one. That screen asks no question and has less room, so its picture
- * drops the "You" label, the client, and verdicts.
+ * Adds a closing screen to each part that ends with a rule. That screen asks no question and has less room, so its
+ * picture drops the "You" label, the client, and the marks that judge the cluster's state.
  */
 const withEndings = (tour: string, steps: readonly Step[]): readonly Step[] =>
   withRules(steps, (rule): Step => {

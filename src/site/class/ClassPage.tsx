@@ -41,7 +41,7 @@ import { useReloadAfterFailedImport } from './useReloadAfterFailedImport';
 
 interface ClassPageProps {
   readonly code: string;
-  /** The instructor's key. An empty string means the one saved in this browser, and it's null on students' phones. */
+  /** The instructor's key, or null on a student's phone. An empty string means the key saved in this browser. */
   readonly desk: string | null;
   /** Whether groups of students play the servers of a cluster. */
   readonly groups: boolean;
@@ -143,7 +143,7 @@ function PollQuestionForm({ question, look, words, undelivered, given, onAnswer 
   const shown = useProjectedRunState(wording === undefined ? null : look);
   if (wording !== undefined) {
     const voice = shown?.step?.voice;
-    // For a lesson in a language that we have no texts for, only delivery problems are shown, in the phone's language.
+    // If the site isn't translated into the lesson's language, show only delivery problems, in the phone's language.
     const status = voice?.isForeign ? (undelivered ?? '') : message;
     return (
       <OwnQuestion

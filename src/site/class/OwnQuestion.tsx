@@ -11,7 +11,7 @@ interface OwnQuestionProps {
   /** The status of the student's answer. */
   readonly message: string;
   readonly onAnswer: (ballot: PollBallot) => void;
-  /** The picture. */
+  /** The picture, shown above the question. */
   readonly children: ReactNode;
 }
 
