@@ -18,8 +18,8 @@ export interface BlockedLinkPeriod {
 }
 
 /**
- * Marks the blocked links between a server and the servers on one side of its lane, for a period in which they don't
- * change.
+ * A stripe along one side of a server's lane. It marks a period in which the same links are blocked between that server
+ * and the servers on that side.
  */
 export interface BlockedLinkLaneMarker {
   readonly lane: ServerId;

@@ -87,7 +87,7 @@ export function foldedTimeAxis(
   return { from, to: warp.invert(right), left, right, warp };
 }
 
-/** Pans the viewport right by `pixels`, keeping it between the start of the run and `horizon`. */
+/** Pans the viewport right by `pixels`, keeping its left edge between the start of the run and `horizon`. */
 export function panViewport(
   view: TimeViewport,
   quiet: readonly TimeWindow[],

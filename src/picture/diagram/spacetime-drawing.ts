@@ -93,7 +93,10 @@ function drawAll(pen: DrawingContext, scene: SpacetimeScene, options: SpacetimeD
   }
 }
 
-/** A dot for an event: hollow for a timeout, bars for a snapshot, a plus for a membership change. */
+/**
+ * Draws an event as a solid dot. A timeout gets a hollow dot instead, a snapshot gets bars, and a membership change
+ * gets a plus sign.
+ */
 function drawDot(pen: DrawingContext, palette: CanvasPalette, x: number, y: number, sign: EventSymbol): void {
   pen.fillStyle = palette.ink;
   if (sign === 'plain' || sign === 'timer') {

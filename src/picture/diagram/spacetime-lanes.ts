@@ -49,7 +49,7 @@ export function laneSegments(spans: readonly ServerRolePeriod[], axis: TimeAxis,
   return runs;
 }
 
-/** A period as a follower gets no label if it's narrower than this. */
+/** A period as a follower gets no label if it's narrower than this, unless it's the lane's last period. */
 const MIN_FOLLOWER_LABEL_PX = 18;
 
 /** The role periods that are candidates for a label. */

@@ -191,8 +191,8 @@ function lineOf(
   const fate = messages.fate[m];
   const [start, arrives] = [messages.start[m], messages.arrives[m]];
   const isOver = fate !== FATE_FLYING && !isLost(fate);
-  // A lost message's line stops where the message was lost. If it was already waiting at its receiver, that's the whole
-  // way.
+  // A lost message's line stops where the message was lost. If it had already reached its receiver and was waiting
+  // there, the line runs its full length.
   const gone = fate === FATE_FLYING ? until : messages.end[m];
   const reach = isOver ? 1 : clamp((gone - start) / Math.max(1, arrives - start), 0, 1);
   return {

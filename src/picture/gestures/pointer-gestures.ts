@@ -16,7 +16,7 @@ interface PointerEvents {
    */
   hover(at: Point | null): void;
   /**
-   * @param unit pixels per wheel step
+   * @param unit the number of pixels per unit of the event's delta
    * @returns whether the page may handle the event
    */
   wheel(event: WheelEvent, unit: number, x: number): boolean;

@@ -26,8 +26,8 @@ interface LogRowProps extends ServerFacts {
   /** The highest committed index, which this server may not know yet. */
   committedUpTo: number;
   /**
-   * Whether leaders committed a different entry at this index. Set only while a rule is off, when a commitIndex can be
-   * wrong.
+   * Whether leaders committed a different entry at this index. It's set only while one of Raft's rules is switched off,
+   * because a commitIndex can then be wrong.
    */
   isContradicted?: (entry: Entry) => boolean;
   /** The last index on disk. */

@@ -5,7 +5,7 @@ import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import type { ServerRolePeriod, Trace } from '../../engine/trace/trace-types';
 import { entryAtIndex } from './log-lookup';
 
-/** Committing an entry also commits all earlier ones, so only the last few leaders need to be checked. */
+/** How many former leaders to check. Committing an entry also commits all earlier ones, so the last few are enough. */
 const EARLIER_LEADERS = 6;
 
 const lastCommitted = ({ log, commitIndex }: ServerView): Entry | null => entryAtIndex(log, commitIndex);
@@ -32,8 +32,8 @@ function lastLeaderships(spans: readonly ServerRolePeriod[], time: number): Serv
 }
 
 /**
- * The last entry of each committed prefix, even if no server knows that it is committed: a crash makes a leader forget
- * its commitIndex.
+ * The last committed entry according to the initial state, each recent former leader, and each server. Former leaders
+ * are included because a crash makes a leader forget its commitIndex, so no server may know that an entry is committed.
  */
 export function committedEntries(trace: Trace, { time, servers }: Pick<Frame, 'time' | 'servers'>): Entry[] {
   const earlier = trace.spans

@@ -46,7 +46,7 @@ interface LogTableNeeds {
   readonly servers: number;
   /** Whether entries have long numbers, such as 1.1. */
   readonly hasLongNumbers?: boolean;
-  /** The heading of an extra column that shows what each server has promised. */
+  /** The heading of an extra column that shows what each server has promised, as in Paxos. */
   readonly promiseHeading?: string;
   readonly nameWidth?: number;
   /** The width that the longest command needs. Cells widen up to this, as long as the `used` columns still fit. */
@@ -61,7 +61,7 @@ export function logTableLayout(needs: LogTableNeeds): LogTableLayout {
   const aside = promiseHeading === '' ? 0 : Math.ceil(estimateTextWidth(promiseHeading, 12)) + 12;
   const left = Math.max(52, Math.min(width / 3, BADGE_ROOM_PX + nameWidth)) + aside;
   const space = width - left - 2 + CELL_GAP;
-  // Count the column of promises toward the minimum. Otherwise, phones would have to drop the commands to fit it.
+  // The extra column (`aside`) counts toward the minimum. Otherwise, phones would have to drop the commands to fit it.
   const fewest = MIN_COLUMNS - Math.ceil(aside / PITCH.commands.least);
   const hasCommands = space / fewest >= PITCH.commands.least;
   const { least, usual } = hasCommands ? PITCH.commands : PITCH.terms;
@@ -86,8 +86,8 @@ interface LogExtent {
   /** An index to keep visible while following the end, even if another log is much longer; 0 for none. */
   readonly keep: LogIndex;
   /**
-   * The first index that any log still holds, from 1. Entries that all servers have replaced by snapshots have no
-   * columns.
+   * The first index that can have a column, which is 1 by default. Every server has replaced the entries before it with
+   * a snapshot.
    */
   readonly floor?: LogIndex;
   /** Entries that differ from the leader's log, shown separately if they would be out of view; null for none. */
