@@ -26,7 +26,10 @@ export interface LogTableScene {
   readonly committed: readonly ServerView['log'][];
   /** Whether to hide what's committed, so that all entries look alike and there are no commit bars. */
   readonly hidesCommits?: boolean;
-  /** The decision whose evidence is marked, or null if there's none. Undefined during playback. */
+  /**
+   * The choice that a server just made, such as granting a vote. The entries that it compared are marked. It's null if
+   * there's no such choice, and undefined during playback.
+   */
   readonly decision?: DecisionView | null;
   /** For each server, the first and last index to mark as different from another table. */
   readonly differingRanges?: readonly (readonly [number, number] | null)[];
@@ -166,7 +169,8 @@ const hasEntry = ({ servers }: Frame, id: ServerId, index: LogIndex) =>
   entryAtIndex(servers[id - 1].log, index) !== null;
 
 /**
- * Marks each index at which a follower rejected AppendEntries with a cross, on the cell's corner if there's an entry.
+ * While paused, puts a cross at each index where a follower rejected AppendEntries, except the one that `comparison`
+ * marks. If the cell has an entry, the cross goes on its corner.
  */
 function refusals(scene: LogTableScene): Mark[] {
   const { frame, layout, decision } = scene;

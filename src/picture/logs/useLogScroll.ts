@@ -21,7 +21,7 @@ const CLICK_TOLERANCE_PX = 6;
 /**
  * Scrolls long logs sideways. The reader can use the wheel (sideways or with Shift), drag, press keys, or click a gap.
  *
- * @param floor the first index that any log still holds
+ * @param floor the first index that can have a column
  */
 export function useLogScroll(
   table: RefObject<HTMLElement | null>,

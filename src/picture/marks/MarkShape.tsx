@@ -89,7 +89,7 @@ const textAt = (x: number, y: number, font: number) => ({
   fontSize: tenth(font),
 });
 
-/** The largest font size, up to `most`, at which the text fits the width. */
+/** The largest font size, up to `most`, at which the text fits the width. It's never less than `MIN_FONT`. */
 const fontOf = (text: string, most: number, width: number): number =>
   Math.max(MIN_FONT, Math.min(most, width / estimateTextWidth(text, 1)));
 

@@ -8,7 +8,10 @@ export function fitText(text: string, width: number, font: number): string {
   return `${chars.join('')}…`;
 }
 
-/** Shortens a numbered name to “F2”, because only the number tells “Follower 1” from “Follower 2”. */
+/**
+ * Shortens a name that's too wide. “Follower 2” becomes “F2”, because truncating it would cut off the number that
+ * identifies it.
+ */
 export function fitName(name: string, width: number, font: number): string {
   const [, word, number] = /^(.*?\D)[ _-]?(\d{1,3}|[A-Z])$/.exec(name) ?? [];
   if (word === undefined || estimateTextWidth(name, font) <= width) return fitText(name, width, font);

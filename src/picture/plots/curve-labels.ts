@@ -1,4 +1,4 @@
-/** Places labels next to curves, without covering other labels or curves. */
+/** Places labels next to curves, avoiding other labels and curves where possible. */
 import { type Box, estimateTextWidth } from '../primitives/geometry';
 import type { PlotBox } from './plot-axis';
 
@@ -24,7 +24,7 @@ const FONT_SIZE_PX = 14;
 /** How far the text is from its curve, best first. */
 const LABEL_DISTANCES_PX = [26, 14];
 const SAMPLE_SPACING_PX = 7;
-/** Where on the curve labels may go, best first. */
+/** Where a label may go, as a fraction of the way along its curve, best first. */
 const PLACES = [0.62, 0.8, 0.42, 0.25, 0.9, 0.52, 0.72, 0.33, 0.12];
 /** The cost of a label's connector crossing another curve. */
 const CROSSING_COST = 4;

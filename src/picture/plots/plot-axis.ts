@@ -68,8 +68,8 @@ const SIZE = 14;
 const GAP = 8;
 
 /**
- * The row for each tick's label. It's 0 by default, 1 if the label would touch its neighbor, and null if it fits in
- * neither row.
+ * The row for each tick's label. It's 0 by default, 1 if the label would touch its neighbor, and null if the tick is
+ * unlabeled or fits in neither row.
  */
 export function tickLabelRows(ticks: readonly PlotTick[], text: (value: number) => string): (0 | 1 | null)[] {
   const ends = [Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY];

@@ -15,8 +15,8 @@ const MAX_IN_CORNERS = 2;
 /** A client's label has a line each for its name, its request, and the result. */
 const LINES = 3;
 /**
- * Multiples of the width of a client's label: the narrowest zone with room for labels below the clients, the distance
- * from the ring to a client, and the width of a column of clients.
+ * Lengths in multiples of a client label's width. `zone` is the narrowest area with room for labels below the clients,
+ * `distance` is how far a client is from the ring, and `column` is the width of a column of clients.
  */
 const IN_LABELS = { zone: 5, distance: 1.6, column: 0.8 };
 /** The share of a narrow zone that a client and its label take up. */
