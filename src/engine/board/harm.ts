@@ -1,4 +1,7 @@
-/** The damage that a win causes. The safety checks can fire before it's visible, so this may play extra moves. */
+/**
+ * Describes the damage that a winning game does to the cluster. The safety checks can fire before the damage is
+ * visible, so extra moves may be played to show it.
+ */
 import { type Entry, entriesBetween, entryAt, type LogIndex, type ServerId, type Term } from '../cluster-model';
 import type { PropertyId, Violation } from '../invariants';
 import { linesOfMove, type Spelling, serverNameIn } from './board-move';

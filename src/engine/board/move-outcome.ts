@@ -21,7 +21,10 @@ export type Word = string | null;
 export interface Replication {
   readonly copied: readonly Word[];
   readonly deleted: readonly Word[];
-  /** The entries that the follower already had, and that the leader now counts toward a majority. */
+  /**
+   * The entries that the follower already had, and that the leader now counts toward a majority. Empty if the move
+   * copied any entries, or if `waits` is `unaware`.
+   */
   readonly confirmed: readonly Word[];
   /** Whether the follower acknowledged an entry that it doesn't have, which can happen with a rule turned off. */
   readonly isMisled: boolean;

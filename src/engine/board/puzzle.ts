@@ -110,7 +110,10 @@ export function replay(puzzle: Puzzle, moves: readonly (BoardMove | null)[], fro
   return win === null ? game : game.slice(0, game.findIndex(({ time }) => time >= win.at) + 1);
 }
 
-/** The safety violation that meets the puzzle's goal, if any. It counts no matter which moves caused it. */
+/**
+ * The first safety violation after the puzzle's start that meets its goal, or null. The moves that caused it don't have
+ * to match the author's solution.
+ */
 export function winOf(puzzle: Puzzle, game: Game): Violation | null {
   const { run, time } = positionOf(puzzle, game);
   const { goal, start } = puzzle;

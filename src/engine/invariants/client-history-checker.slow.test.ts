@@ -35,7 +35,10 @@ function history(...lines: [from: number, to: number | null, Operation, GivenAns
 
 const clients = (operations: readonly ClientOperation[]) => operations.map(({ client }) => client);
 
-/** The client whose answer is impossible, and the clients whose operations contradict it; null if there is an order. */
+/**
+ * The client whose answer is impossible, and the clients whose operations contradict it. Null if the history is
+ * linearizable.
+ */
 function verdict(events: readonly ClientHistoryEvent[]): [number, number[]] | null {
   const { contradiction } = checkLinearizability(events);
   return contradiction === null ? null : [contradiction.operation.client, clients(contradiction.against)];

@@ -13,7 +13,10 @@ import {
   type Violation,
 } from './safety-property';
 
-/** Whether the server does what only the leader of a term may do. */
+/**
+ * Whether the server acts as the leader of this term, by appending an entry from the term or sending AppendEntries in
+ * it.
+ */
 function leads({ events, before, after }: Transition, term: Term): boolean {
   const isLonger = (after?.log.index ?? 0) > (before?.log.index ?? 0) && after?.log.term === term;
   return (

@@ -238,7 +238,10 @@ export class KeyLinearizabilityChecker {
     this.links = ends.map(() => null);
   }
 
-  /** Forgets everything about the key. This may miss a violation, but never reports a false one. */
+  /**
+   * Forgets the key's possible values and its past stretches, but keeps its unanswered writes. This may miss a
+   * violation, but never reports a false one.
+   */
   private forget(finished: LinearizedOperationsListener | null): void {
     const isPending = ({ operation }: TrackedOperation) => operation.status === 'pending';
     if (finished !== null) for (const placed of this.open()) if (placed.status !== 'pending') finished(placed);
@@ -364,8 +367,8 @@ interface IndeterminateWrites extends UnansweredOperations {
 }
 
 /**
- * The maximum number of identical unanswered writes to count. More make no difference, and the limit keeps the search
- * short.
+ * How many identical unanswered writes to track, which keeps the search short. A larger group is marked `endless`, and
+ * the search may use any number of its writes.
  */
 const MEMBERS_MAX = 8;
 

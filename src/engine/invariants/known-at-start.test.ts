@@ -5,7 +5,7 @@ import { compileScenario, parseScenario } from '../scenario-text';
 import { MILLISECOND } from '../sim';
 import { findViolations } from './safety-monitor';
 
-/** The properties that a scenario breaks, in order. A slash is a new line. */
+/** The properties that a scenario breaks, in order. In `text`, " / " stands for a line break. */
 function broken(text: string): string[] {
   const scenario = compileScenario(text.replaceAll(' / ', '\n'));
   if (!scenario.ok) throw new Error(JSON.stringify(scenario.error));

@@ -66,7 +66,10 @@ function* wayOn(puzzle: Puzzle, game: Game, positions: number): Generator<unknow
   return { ...result, way: confirmed(puzzle, game, way ?? (isOnSolution ? solution.slice(game.length) : null)) };
 }
 
-/** The written hints describe the author's plan, so the suggested moves follow it unless another way is shorter. */
+/**
+ * Searches for a win that follows the author's solution. The written hints describe that solution, so the advice
+ * prefers this win unless another one is shorter.
+ */
 function* plannedWay(puzzle: Puzzle, game: Game): Generator<unknown, BoardMove[] | null, void> {
   if (puzzle.solution === null) return null;
   const start = quickPositionAt(positionOf(puzzle, game), puzzle.goal);
