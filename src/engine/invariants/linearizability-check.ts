@@ -85,7 +85,8 @@ function proofSteps({ operation: culprit, against }: NonLinearizableHistory): Pr
     value: answer,
   });
   return [
-    // The writes that a run starts with have no client and no transition.
+    // Skip client 0, which stands for the writes in the initial logs. They have no transition for the proof to point
+    // to.
     ...against
       .filter(({ client }) => client !== 0)
       .map((one) => createProofStep('answeredBefore', one.returned ?? one.invoked, facts(one))),

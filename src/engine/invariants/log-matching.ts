@@ -50,7 +50,7 @@ export class LogMatchingCheck implements SafetyPropertyCheck {
   check(transition: Transition): Violation | null {
     const { server, before, after } = transition;
     if (server === null || before === null || after === null || before.log === after.log) return null;
-    // The longest log of the highest term has been compared already.
+    // Skip any prefix of the highest term's longest log, because that log has already been compared.
     const newest = this.terms?.chains[0].tip ?? null;
     if (newest !== null && entryAt(newest, after.log.index) === after.log) return null;
     const kept = entryAt(after.log, before.log.index) === before.log ? before.log.index : 0;

@@ -24,8 +24,8 @@ import {
 import { StateMachineSafetyCheck } from './state-machine-safety';
 
 /**
- * Checks all the safety properties over a run's transitions, and reports the first violation of each. The monitor is
- * copied along with the cluster, so its result depends only on the run and the time.
+ * Checks the safety properties over a run's transitions, and reports the first violation of each. The monitor is copied
+ * along with the cluster, so its result depends only on the run and the time.
  */
 export interface SafetyMonitor {
   /** Checks the next transition and the cluster after it. Returns new violations. */
@@ -183,7 +183,7 @@ function withLostDisks(violation: Violation, wipes: readonly ProofStep[]): Viola
 
 type Summary = NonNullable<Transition['before']>;
 
-/** Only a change of role, term, vote, log, commitIndex or state machine can violate a property. */
+/** Whether any of the state that the properties of Figure 3 depend on has changed. */
 function concernsSafety(before: Summary, after: Summary): boolean {
   return (
     before.log !== after.log ||

@@ -1,4 +1,4 @@
-/** The safety properties of Figure 3 and the guarantees to clients, each checked after every transition. */
+/** The types and helpers that the checks of the safety properties share. */
 import type { Command, Entry, LogIndex, Operation, ServerId, Term } from '../cluster-model';
 import type { Microseconds, SimulatedCluster, Transition, TransitionNumber } from '../sim';
 import type { SAFETY_PROPERTY_IDS } from './property-ids';

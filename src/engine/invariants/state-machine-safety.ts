@@ -73,7 +73,8 @@ export class StateMachineSafetyCheck implements SafetyPropertyCheck {
   }
 
   /**
-   * Records an applied entry. Returns the first application at its index if it contradicts this one, otherwise null.
+   * Records an applied entry. If it contradicts the first application at its index, returns that application, or
+   * `forgotten` if its details are no longer remembered. Otherwise returns null.
    */
   private apply(entry: Entry, server: ServerId, transition: Transition): AppliedEntry | 'forgotten' | null {
     const { last, from } = this;

@@ -364,7 +364,7 @@ const AFTER_EVENT: Line = {
             x.role === 'leader' ? compare(termAt(x.log, x.lastApplied), '=', x.currentTerm) : check(false, ''),
           act: ({ effects, log, lastApplied: index }) => {
             const command = entryAt(log, index)?.command;
-            // The entries of an initial log have client 0, which does not exist.
+            // Don't answer client 0, which is a placeholder for the entries in the initial logs.
             if (command?.type === 'client' && command.client > 0) effects.push({ type: 'answer', command, index });
           },
         },

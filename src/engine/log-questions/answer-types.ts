@@ -1,5 +1,6 @@
 /**
- * The answers to the three questions about a table of logs, as plain data. Each language's `answers.ts` phrases them.
+ * The answers, as plain data, to the three questions about a table of logs: can it happen, who can win the next
+ * election, and which entries are safe? Each language's `answers.ts` phrases them.
  */
 import type { LogIndex, ServerId, Term } from '../cluster-model';
 import type { VoteObstacle } from '../scenario-text/scenario-errors';
