@@ -1,11 +1,11 @@
-/** Builds the table of logs for the three questions from a frame of a run. */
+/** Builds a table of logs from a frame of a run, so that `answerLogQuestions` can analyze it. */
 
 import { type Command, type Entry, entriesBetween, entryAt, type Operation } from '../cluster-model';
 import { type LogTable, SCENARIO_LIMITS, type TableRow } from '../scenario-text';
 import { isLinkCut } from '../sim/cluster-state';
 import type { Frame } from '../trace/frame-types';
 
-/** Why the questions do not apply. */
+/** Why a frame can't be turned into a table of logs. */
 export type NotApplicable = 'otherProtocol' | 'ruleOff' | 'membersChange' | 'priorities' | 'unknownEntries' | 'tooLong';
 
 /** If the logs are longer than this, the committed prefix that they all share is left out. */
@@ -59,6 +59,9 @@ function operationOf(command: Command): Operation | null {
     : null;
 }
 
-/** The three questions ignore cut links, so their answers must say so when there is one. */
+/**
+ * Whether any link between two servers is cut. The answers about a table of logs ignore partitions, so they need a
+ * warning if there is one.
+ */
 export const hasCutLink = ({ servers, network }: Frame): boolean =>
   servers.some((from) => servers.some((to) => from !== to && isLinkCut(network, from.id, to.id)));

@@ -11,7 +11,7 @@ export function protocolInLink(text: string): string | null {
   return Object.values(NON_RAFT_LINK_VERSIONS).includes(version) ? (PROTOCOL_IDS[id] ?? null) : null;
 }
 
-/** The non-Raft protocol that a URL, link, or file specifies, or null if there's none. */
+/** The protocol that a URL, link, or file names, or null if it names none, which is the usual case for Raft. */
 export function detectProtocol(text: string): string | null {
   const head = text.slice(0, 10_000);
   const named =

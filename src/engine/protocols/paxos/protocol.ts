@@ -117,7 +117,7 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
     this.world.send({ type: 'Refuse', id: 0, from: id, to, ballot, promised: server.promised });
   }
 
-  /** Accepts a value, unless the slot's value is known to be chosen. */
+  /** Accepts a value, unless its slot is already in the `chosen` list. */
   private store({ server }: Node, accepted: AcceptedProposal): void {
     this.world.persist();
     if (accepted.slot <= lastChosenSlot(server)) return;
@@ -209,7 +209,7 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
   private propose(host: Node, slot: number, value: SlotValue): void {
     const { server, id } = host;
     const { ballot } = server;
-    // Its own acceptor may have promised a higher ballot since phase 1.
+    // The proposer is also an acceptor, and may have promised a higher ballot since phase 1.
     const accepts = ballot >= server.promised;
     if (accepts) this.store(host, { ballot, slot, value });
     server.running = [...server.running, { slot, value, acceptedBy: accepts ? [id] : [] }];
@@ -408,7 +408,9 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
     else if (host.electionAt === Number.POSITIVE_INFINITY) this.world.setTimer('election');
   }
 
-  /** Restarts the timer, because another proposer is active. */
+  /**
+   * Called when another proposer is active. Restarts the timer if this server is idle and has something to wait for.
+   */
   private wait(host: Node): void {
     const { server } = host;
     if (server.phase === 'idle' && (this.hasLeader() || this.hasWork(server))) this.world.setTimer('election');
@@ -439,8 +441,6 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
     const counted = { promises, running, waiting };
     return { status, isProposing: phase === 'proposing', phase, ballot, promised, accepted, chosen, counted };
   }
-
-  // Helpers.
 
   private hasLeader(): boolean {
     return this.world.cluster.options.mode === null;

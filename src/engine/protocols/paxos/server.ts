@@ -198,7 +198,9 @@ export interface PaxosServerSummary {
   readonly promised: BallotNumber;
   readonly accepted: readonly AcceptedProposal[];
   readonly chosen: ChosenValue | null;
-  /** The replies received so far, which the picture counts. */
+  /**
+   * The replies that the picture counts, and the waiting requests, which tell it what the proposer wanted to propose.
+   */
   readonly counted: Pick<PaxosServer, 'promises' | 'running' | 'waiting'>;
 }
 

@@ -52,7 +52,9 @@ function refuseServer(
   }
 }
 
-/** Requires a running leader that is not about to step down. */
+/**
+ * Why a server can't act as the leader, or null if it's running, is the leader, and isn't transferring its leadership.
+ */
 function refuseLeader({ status, server }: ServerHost): ActionRefusalReason | null {
   if (status !== 'up') return status;
   if (server.role !== 'leader') return 'notLeader';
