@@ -18,7 +18,7 @@ export interface PhoneAsServerProps {
   readonly server: number;
   /** The text shown while the answer is undelivered; null once it has arrived. */
   readonly undelivered: string | null;
-  /** What this phone has decided; survives a reload. */
+  /** This phone's answer, which survives a reload. Null until the student answers. */
   readonly given: PollBallot | null;
   readonly onServer: (server: number) => void;
   readonly onAnswer: (ballot: PollBallot) => void;

@@ -74,7 +74,7 @@ export function PhoneStep({ run, time, step, asked }: ProjectedRunState & { read
   );
 }
 
-/** The class may be asked about this picture, so it shows no verdicts, which would give the answer away. */
+/** The class may be asked about this picture, so `isQuestion` hides the marks that would give the answer away. */
 export function PhoneStage({ you }: { readonly you?: number }) {
   return (
     <div className="class__stage">

@@ -38,7 +38,7 @@ export const nextDecisionForServers = (
 
 export interface ClassRolePlayState {
   readonly isStarted: boolean;
-  /** The decision that a group has to make now. */
+  /** The decision that a group has to make now, or null if there isn't one. */
   readonly due: PendingLevelDecision | null;
   readonly last: JudgedLevelDecision | null;
 }

@@ -1,4 +1,7 @@
-/** A phone's connection to the class. It mirrors the instructor, and resends answers until the server confirms them. */
+/**
+ * A phone's connection to the class. It receives what the instructor shows, and it resends an answer until the server
+ * confirms it.
+ */
 import { useEffect, useRef, useState } from 'react';
 import {
   type PhoneDisplayState,
@@ -67,10 +70,10 @@ export function usePhoneConnection(code: string): PhoneConnection {
       const body = JSON.stringify({ phone: name, ballot: unsent.ballot, round: unsent.round });
       const response = await fetch(addressOf(code, 'vote'), { method: 'POST', body }).catch(() => null);
       if (response?.ok) {
-        // Marks it as delivered even if the vote has ended meanwhile, unless a newer answer has replaced it.
+        // Mark the answer as delivered even if the vote has ended, unless a newer answer has replaced it.
         remember((memory) => (memory.answer === unsent ? { answer: { ...unsent, isDelivered: true } } : {}));
       } else if (isWanted) {
-        // The room may think that this phone has left, because another of its tabs was closed.
+        // The class server may think that this phone has left, because another of its tabs was closed.
         if (response?.status === 409) stream.current?.reconnect();
         timer = setTimeout(send, RESEND_AFTER);
       }

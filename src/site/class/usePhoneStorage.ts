@@ -1,4 +1,4 @@
-/** A phone's saved state for its class. All its tabs share it, so they have one vote. */
+/** A phone's saved state for its class. All of the phone's tabs share it, so they count as one voter. */
 import { useCallback, useEffect, useMemo } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { isPhoneName, type PollBallot } from '../../presenting/sync/class-messages';

@@ -223,7 +223,7 @@ function Code({ place, draft, options, width, height, preview, shown, onChange }
   );
 }
 
-/** The preview as an SVG; null while it still shows an earlier run. */
+/** The preview as an SVG, or null if it isn't wanted or hasn't been captured for the current preview yet. */
 function usePreviewPicture(preview: CodeProps['preview'], shown: LoadedPreview | null, wanted: boolean): string | null {
   const [still, setStill] = useState<{ readonly of: LoadedPreview; readonly picture: string } | null>(null);
   useEffect(() => {

@@ -33,13 +33,13 @@ type Source = (typeof SOURCES)[number];
 
 const PLAYS = { live: ['live'], part: ['steps', 'loop'], own: ['steps', 'loop', 'still', 'live'] } as const;
 
-/** The tour's section on partitions. It's offered first, and it replaces a live cluster when exporting an image. */
+/** The tour's section on partitions. It's the default part, and it stands in for a live cluster in image exports. */
 const PARTITION = { tour: 'tour', stepId: 'two-leaders' };
 
 interface FigureDraft {
   readonly source: Source;
   readonly partKey?: string;
-  /** The text of each source that the author has changed. */
+  /** The author's edited text, for each source that they've changed. */
   readonly edited: Partial<Record<Source, string>>;
   readonly kind: FigureCodeKind;
 }

@@ -6,7 +6,7 @@ import type { FigureCodeKind } from './figure-code';
 
 interface InstallStepsProps {
   readonly kind: FigureCodeKind;
-  /** The URL that the author entered for the folder of `figure.js`. */
+  /** The URL that the author entered for the folder of `figure.js`, or null if there's no valid one. */
   readonly base: string | null;
   readonly code: string;
 }

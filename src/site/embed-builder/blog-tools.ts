@@ -9,7 +9,7 @@ export interface BlogTool {
   readonly base?: string;
   /** What loads the script from a post, given that URL. */
   readonly loader?: (base: string) => string;
-  /** MDX needs JSX instead of HTML, and a template language would interpret braces in the scenario. */
+  /** The post's syntax, if plain HTML won't work. MDX needs JSX, and templates would interpret a scenario's braces. */
   readonly syntax?: 'mdx' | 'template' | 'vue';
 }
 

@@ -69,7 +69,7 @@ test('a chapter about logs is shown with them, unless its author chooses', async
   expect(await viewsOf('#story=leader-election')).toEqual(['cluster']);
   // Only a few of its steps show logs.
   expect(await viewsOf('#story=staying-calm')).toEqual(['cluster']);
-  // These chapters show the clients' words as log entries, so they need the log view.
+  // These chapters show the clients' writes as log entries, so they need the log view.
   expect(await viewsOf('#story=replicated-state')).toEqual(['cluster', 'log']);
   expect(await viewsOf('#story=majorities')).toEqual(['cluster', 'log']);
   expect(await viewsOf('#story=majorities&cue=plums')).toEqual(['cluster', 'log']);

@@ -1,4 +1,4 @@
-/** The options chosen so far, and the embed they produce. */
+/** The options that the author has chosen in the iframe builder, and the embed that they produce. */
 
 import { storyOfRun } from '../../activities/chapter/typed-lesson';
 import { challengeVariantOfSeed } from '../../content/challenges/variant-numbers';
@@ -139,7 +139,7 @@ export function embedDraftHeight(draft: EmbedDraft, room: EmbedPreviewHeight | n
   );
 }
 
-/** Updates the draft. Choosing another run resets the start time. */
+/** Updates the draft. Choosing a different kind of content, scenario, or story resets the start time and range. */
 export function updateEmbedDraft(draft: EmbedDraft, fields: Partial<EmbedDraft>): EmbedDraft {
   const code = fields.challenge === undefined ? draft.code : '';
   const next = { ...draft, code, ...fields };
@@ -147,7 +147,7 @@ export function updateEmbedDraft(draft: EmbedDraft, fields: Partial<EmbedDraft>)
   return isOther ? { ...next, from: '', to: '', instant: fields.instant ?? startOf(next) } : next;
 }
 
-/** The default start time. A scenario uses its own start, or else its key moment. Load it and its protocol first. */
+/** The default start time. A scenario uses its `start`, or else its `climax`, so it must be loaded first. */
 function startOf({ content, scenario }: EmbedDraft): string {
   if (content === 'story') return '';
   if (content !== 'scenario') return DEFAULT_EMBED_DRAFT.instant;
@@ -199,7 +199,7 @@ export function draftToEmbedOptions(draft: EmbedDraft, needed = EMBED_DEFAULTS.v
   const isBackwards = typeof end === 'number' && end <= (timeOfBound(from) ?? 0);
   if (isBackwards) faults.push('to');
   const times = { t, from, to: isBackwards ? undefined : end };
-  // A range that begins at the first step to show needs no `from`.
+  // A story can only open at a step, not at a time. If its range has an end and begins at that step, `from` is implied.
   const steps = {
     ...times,
     t: t?.type === 'cue' ? t : undefined,
@@ -248,8 +248,8 @@ export const draftSupportsStartTime = (draft: EmbedDraft): boolean =>
   draft.content === 'fresh' ? !draftHasRandomSeed(draft) : draftIsRun(draft);
 
 /**
- * Encodes a new cluster whose client keeps writing. A cluster given only by its protocol is idle, as in released
- * embeds.
+ * Encodes a new cluster whose client keeps writing. Just naming the protocol would give an idle cluster, and that can't
+ * change without affecting published embeds.
  */
 function busyRun({ protocol, servers, seed }: Partial<EmbedOptions>): string {
   const setup = { protocol: protocol ?? DEFAULT_PROTOCOL, clients: { interval: DEFAULT_CLIENT_INTERVAL } };
@@ -271,8 +271,8 @@ function runOfLink(link: string): string | null {
 let latest: { readonly link: string; readonly lesson: Story | null } | undefined;
 
 /**
- * The lesson in a pasted link, or null if it has no steps. The last result is cached, because a long lesson takes time
- * to compile.
+ * The lesson in a pasted link, or null unless it has at least two steps. The last result is cached, because a long
+ * lesson takes time to compile.
  */
 export function lessonOfDraft({ content, link }: EmbedDraft): Story | null {
   if (content !== 'link') return null;
@@ -352,7 +352,10 @@ export function draftFromPreview(draft: EmbedDraft, link: string): EmbedDraft {
   return isSame ? { ...draft, instant: placeIn(fields).instant } : draftFromPageLink(draft, link);
 }
 
-/** The draft for a pasted link to a scenario, chapter or challenge. Other links leave it unchanged. */
+/**
+ * Switches the draft to the content that a pasted link names, such as a scenario or a chapter. The draft stays the same
+ * if the link holds a run, isn't recognized, or has been replaced by a newer one.
+ */
 export function draftFromPastedLink(draft: EmbedDraft, link: string): EmbedDraft {
   const named = draftFromPageLink(draft, link);
   return named.content === 'link' || draft.link !== link ? draft : named;
@@ -372,7 +375,7 @@ export function draftFromPageLink(draft: EmbedDraft, link: string): EmbedDraft {
     return { ...draft, content: 'challenge', challenge: exerciseChallengeId(exercise.id), variant: '', code };
   }
   if (fields.has('run')) {
-    // A range of times still applies at another time in the run, but a range of a story's steps doesn't.
+    // Keep the draft's `from` and `to` unless a story is involved, because a story's range refers to steps, not times.
     const keepsTrim = storyOfDraft(draft) === null && story === null;
     return { ...draft, content: 'link', link, ...(keepsTrim ? { instant } : placeIn(fields)) };
   }

@@ -30,14 +30,14 @@ export const FIGURE_CODE_KINDS = [...Object.keys(BLOG_TOOLS), 'React'] as readon
 
 interface FigureCodeParts {
   readonly text: string;
-  /** The URL of the folder of `figure.js`; empty for the tool's usual one. */
+  /** The URL of the folder that holds `figure.js`, or empty for the blog tool's default folder. */
   readonly base: string;
   readonly language: string;
   /** Whether the figure links to the sandbox. */
   readonly sandbox: boolean;
   /** The room to reserve while the script loads, in pixels. */
   readonly height: number;
-  /** A comment for the top of the scenario, which is all that readers see if the script doesn't load. */
+  /** A comment to put above the scenario. If the script doesn't load, readers see this and the scenario as text. */
   readonly notice?: string;
 }
 
@@ -56,7 +56,9 @@ export function figureCode(kind: FigureCodeKind, parts: FigureCodeParts): string
   return tool.loader ? `${tool.loader(base || (tool.base ?? ''))}\n\n${block}\n` : `${block}\n`;
 }
 
-/** Markdown leaves a `<pre>` alone, even with blank lines in it, but wraps a custom element in a paragraph. */
+/**
+ * Uses a `<pre>` because Markdown leaves it alone, even with blank lines, but wraps a custom element in a paragraph.
+ */
 function blockOf(text: string, { syntax }: BlogTool, lang: string, height: number): string {
   if (syntax === 'mdx')
     return `<pre className="raft"${lang} style={{ height: ${height}, overflow: 'auto' }}>${templateLiteralOf(text)}</pre>`;

@@ -57,7 +57,10 @@ interface ExamplePictureProps {
   readonly fault: ScenarioError | null;
 }
 
-/** A proof or a scenario button's action, played in place of the example without changing its text. */
+/**
+ * A side scenario that plays in place of the example without changing its text. It's either the proof of an answer
+ * about the logs or the action of one of the scenario's buttons.
+ */
 interface Detour extends ScenarioPreview {
   /** The preview that the detour started from. The detour ends when the preview changes. */
   readonly from: ScenarioPreview;

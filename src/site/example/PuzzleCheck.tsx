@@ -15,7 +15,7 @@ const WAIT_MS = 300;
 export function PuzzleCheck({ lesson }: { readonly lesson: Lesson }) {
   const texts = useTexts(BOARD_TEXTS);
   const puzzle = useMemo(() => puzzleOf(lesson, 'en'), [lesson]);
-  // The search is given only the puzzle's task, so editing the solution doesn't restart it.
+  // The search gets only the puzzle's setup and goal, so editing the solution doesn't restart it.
   const { output, hasFailed } = useBoardTask('searchPuzzle', puzzle && { text: puzzle.head, bounds: BOUNDS }, WAIT_MS);
   if (puzzle === null) return null;
   return (

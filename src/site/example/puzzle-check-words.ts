@@ -1,7 +1,7 @@
 import type { Puzzle, SearchResult } from '../../engine/board';
 import type { BoardTexts } from '../../i18n';
 
-/** Describes what the search found. It only calls a solution the shortest if every shorter game was ruled out. */
+/** Describes what the search found. It calls a solution the shortest only if all shorter ones were ruled out. */
 export function checkInWords({ solution }: Puzzle, { way, covered }: SearchResult, { check }: BoardTexts): string {
   const own = solution?.length ?? Number.POSITIVE_INFINITY;
   const best = Math.min(own, way?.length ?? own);

@@ -96,7 +96,7 @@ export function useExampleText(link: ExampleLink, first: string): ExampleText {
 export const runFieldOf = ({ scenes: [{ run }] }: Lesson, isForAudience = false): string =>
   `run=${encodeAnyRun(isForAudience ? forAudience(run) : run)}`;
 
-/** The URL hash for an example. A valid text gets the link to its run, which every command accepts. */
+/** The URL hash for an example. A valid text gets the link to its run, which the command-line tools also accept. */
 export function addressOfExample(text: string, whole: Lesson | null, isForAudience = false): string {
   if (whole === null) return exampleAddress(isForAudience ? withoutNoteLines(text, true) : text);
   return `#example&${runFieldOf(whole, isForAudience)}&t=${formatLinkTime(whole.scenes[0].end)}`;

@@ -180,7 +180,7 @@ function Cluster({ stays, isShared, onAct, children }: ClusterProps) {
   const network = isSplit ? hero.heal : hero.partition;
   const saying = narration?.event;
   const next = saying === undefined ? null : nextOf(saying, store.frame());
-  // Each event type has its own text function; their types match by name.
+  // TypeScript can't tell that the text function for this event type accepts this event, so it needs a cast.
   const sentence =
     saying === undefined ? '' : (hero.say[saying.type] as (saying: HomeNarrationEvent) => string)(saying);
   const overlay: LiveStageProps['overlay'] = (layout, _, marks) =>
