@@ -18,7 +18,7 @@ export interface ExampleText {
   readonly opened: number;
   /** The step that the example was opened at. */
   readonly stepId?: string;
-  /** The copy saved on this device, or null until the text is changed. */
+  /** The copy saved on this device, or null if there is none yet. A new text is first saved when it changes. */
   readonly saved: SavedText | null;
   /** Whether the URL holds a run that's damaged or has no source text. */
   readonly isUnreadable: boolean;
