@@ -32,8 +32,8 @@ export function HomePage({ sent }: { readonly sent: string | null }) {
 }
 
 /**
- * Opens the cluster on the first visit and for each link. Returns whether the link was damaged, or null until it's
- * open.
+ * Opens the cluster on the first visit and for each new link. Returns whether the link was damaged, or null until the
+ * cluster is open.
  */
 function useHomeRun(sent: string | null): boolean | null {
   const store = useAppStore();

@@ -45,9 +45,9 @@ export type HomeNarrationEvent = { readonly up: number; readonly all: number } &
     }
   | { readonly type: 'healed' }
   | { readonly type: 'stepsDown'; readonly server: ServerId }
-  /** A server asks for votes. `again` is true if the last election had no winner. */
+  /** A server asks for votes. `again` is true if the previous election had no winner. */
   | { readonly type: 'asks'; readonly server: ServerId; readonly again: boolean }
-  /** A second server asks in the same term. */
+  /** Another server asks for votes in the same term. */
   | { readonly type: 'asksToo'; readonly server: ServerId }
   | { readonly type: 'vote'; readonly voter: ServerId; readonly server: ServerId; readonly votes: number }
   /** A server won an election. `word` is the last one entered, and `knows` is true if the new leader has stored it. */
@@ -135,7 +135,7 @@ export function createHomeNarrator(run: Run, from: Microseconds): HomeNarrator {
 /** Events closer together than this many microseconds count as simultaneous. */
 const SIMULTANEITY_WINDOW = 50;
 
-/** How long each event and what follows it are shown, in real milliseconds. */
+/** How long each type of event stays on screen before the next one, in real milliseconds. */
 const SCENE_DURATION_MS: Record<HomeNarrationEvent['type'], Pick<PacedNarrationEvent, 'least' | 'most'>> = {
   leads: { least: 1500, most: 2500 },
   told: { least: 1600, most: 1800 },
@@ -153,12 +153,12 @@ const SCENE_DURATION_MS: Record<HomeNarrationEvent['type'], Pick<PacedNarrationE
   elected: { least: 3000, most: 4000 },
 };
 
-/** What has been narrated so far. */
+/** What the narrator remembers about the run so far. */
 interface Memory {
   /** The last word that was entered. */
   word: string | null;
   crashed: boolean;
-  /** The term of the last election without a winner yet. */
+  /** The term of the latest election if it has no winner yet, or else null. */
   asked: number | null;
   /** A snapshot of the committed log from each time that it grew. */
   readonly committedLogs: { readonly at: Microseconds; readonly log: Log }[];

@@ -1,4 +1,4 @@
-/** The home page's cluster: it has a leader and two words, and agrees on a third as the reader arrives. */
+/** The home page's cluster. It has a leader and stores two words, and it commits a third as the reader arrives. */
 import {
   type Action,
   type AnyAction,
@@ -38,7 +38,7 @@ export function withOneKey(run: Run): Run {
 /** @param isStill whether the picture doesn't autoplay, in which case every word is stored before the reader arrives */
 export function createHomePageRun(words: readonly string[], isStill = true): Run {
   const config = defaultRunConfig();
-  // Clients retry until a leader accepts the word, but first wait long enough for a reply, which takes four messages.
+  // The client retries until a leader accepts the word. Its timeout allows for a reply, which takes four messages.
   const clients = { ...config.clients, timeout: 100 * MILLISECOND, patience: 600_000 * MILLISECOND };
   const timing = { ...config.timing, electionMax: 600 * MILLISECOND };
   const run = createRaftRun(SEED, { ...config, clients, timing });

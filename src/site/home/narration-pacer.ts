@@ -1,7 +1,7 @@
 /** Paces a narrated run. Each event's caption appears first, its animation follows, and waits are shortened. */
 import type { Microseconds } from '../../engine/sim';
 
-/** An event that gets a sentence of its own. */
+/** An event that gets its own caption. Its scene lasts until the next such event. */
 export interface PacedNarrationEvent {
   readonly at: Microseconds;
   /** The time at which the picture shows what the caption says, if that's later than `at`. */
@@ -29,7 +29,7 @@ interface TempoOptions {
   time(): Microseconds;
   /** The scenes so far, and those that follow soon. */
   scenes(): readonly PacedNarrationEvent[];
-  /** The playback speed (virtual per real time) while nothing is narrated. */
+  /** The playback speed while nothing is narrated, as a ratio of virtual to real time. */
   readonly usual: number;
   /** Whether each scene is a still picture. */
   isStill(): boolean;

@@ -5,7 +5,7 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { type AppStore, useAppState, useAppStore } from '../../store';
 import type { HomeNarrationEvent, NarratedHomeEvent } from './home-narration';
 
-/** How long the last sentence of each episode stays, in real milliseconds. */
+/** How long the demo waits after the cluster settles before it acts again, in real milliseconds. */
 const PAUSE_MS = 5000;
 
 /** The stores whose visitors have taken over. The demo doesn't start again when they come back from another page. */

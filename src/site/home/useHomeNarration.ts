@@ -8,7 +8,7 @@ import { createHomeNarrator, type HomeWordLogEntry, type NarratedHomeEvent, stor
 import { createHomePageRun, HOME_PAGE_RUN_START_TIME, storeWordAction, wordWrittenByAction } from './home-page-run';
 import { createNarrationPacer, narrationIndexAt } from './narration-pacer';
 
-/** The playback speed (virtual per real time) while nothing is narrated. */
+/** The playback speed while nothing is narrated, as a ratio of virtual to real time. */
 const IDLE_RATE = 1 / 30;
 
 /** An election begins within this time after a crash, in virtual microseconds. */

@@ -24,7 +24,7 @@ const boxOf = (width: number, height: number): PlotBox => ({
   bottom: height - 62,
 });
 
-/** One dot for each trial. With a swept parameter, one small chart for each variant. */
+/** Draws one dot for each trial. If a parameter is swept, each variant gets its own chart. */
 export function DotPlot(props: PlotProps) {
   const { experiment, results, panel, width, height } = props;
   const texts = useTexts(LAB_TEXTS);

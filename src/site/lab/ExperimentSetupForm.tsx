@@ -23,7 +23,7 @@ interface SetUpProps {
   readonly experiment: Experiment;
   readonly results: readonly SeriesResult[];
   readonly panel: number;
-  /** Whether trials are running, which locks the settings. */
+  /** Whether a run is in progress or paused, which locks the settings. */
   readonly busy: boolean;
   readonly onChange: (experiment: Experiment) => void;
   /** Called with whether all the typed values are valid. */

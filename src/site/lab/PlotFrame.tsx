@@ -15,7 +15,7 @@ interface PlotFrameProps extends AxesProps {
   /** The points, grouped by line, in the order that the arrow keys visit them. */
   readonly spots: readonly (readonly TrialPlotPoint[])[];
   readonly describe: (spot: TrialPlotPoint) => readonly string[];
-  /** The text shown while no point is selected. */
+  /** The annotation shown while no point is selected. */
   readonly note?: { readonly spot: TrialPlotPoint; readonly lines: readonly string[] } | null;
   readonly children: ReactNode;
 }

@@ -13,7 +13,7 @@ interface LegendProps {
   readonly onChange: (experiment: Experiment) => void;
 }
 
-/** Lists the series with their colors and numbers of finished trials. */
+/** Lists the chart's variants with their colors and the number of trials that have run. */
 export function PlotLegend({ experiment, results, panel, busy, onChange }: LegendProps) {
   const texts = useTexts(LAB_TEXTS);
   const variants = variantsInChart(experiment, panel);

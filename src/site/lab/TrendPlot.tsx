@@ -23,7 +23,7 @@ const boxOf = (width: number, height: number): PlotBox => ({
   bottom: height - 62,
 });
 
-/** The measure against the swept parameter: one line for each variant, through the medians. */
+/** Plots the measure against the swept parameter, with a line through each variant's medians, means, or percentages. */
 export function TrendPlot({ experiment, results, panel, width, height }: PlotProps) {
   const texts = useTexts(LAB_TEXTS);
   const { common } = useTexts();

@@ -27,7 +27,7 @@ export interface ExperimentRunnerState {
   readonly total: number;
   /** The estimated time left in seconds, or null if it isn't known yet. */
   readonly remaining: number | null;
-  /** Whether the results were restored from an earlier visit. */
+  /** Whether an unfinished experiment's results were restored from an earlier visit. */
   readonly wasKept: boolean;
   readonly error: string | null;
 }
@@ -59,7 +59,7 @@ export function createExperimentRunner(
   store: StorageArea = 'localStorage',
 ): ExperimentRunner {
   let pool: Promise<WorkerPool> | null = null;
-  /** Increases when the current job is canceled. */
+  /** Increases whenever a job is requested or canceled, so that a stale request can be ignored. */
   let turn = 0;
   let job: RunningJob<readonly TrialOutcome[]> | null = null;
   let results: TrialOutcome[][] = [];

@@ -1,4 +1,4 @@
-/** Saves results: as CSV with parameters and seeds, or the plots as SVG or PNG with the same captions. */
+/** Exports results as a CSV file, or plots as SVG or PNG. Each file records the parameters and seeds. */
 import type { LabTexts } from '../../i18n';
 import { type Experiment, type ExperimentResults, resultsMetadataLines, resultsToCsv } from '../../lab';
 import { cloneWithInlineStyles } from '../../picture/primitives/inline-styles';

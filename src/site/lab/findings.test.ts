@@ -5,7 +5,7 @@ import { experimentPreset } from './lab-address';
 
 const lines = experimentSeriesOf(experimentPreset('figure-16') as Experiment);
 
-/** A line whose trials all took the same time. */
+/** A series whose trials all took the same time. */
 function resultOf(range: string, count: number, value: number | null) {
   const line = lines.find(({ variant }) => variant.id === range) as (typeof lines)[number];
   const values = new Array<number | null>(count).fill(value);

@@ -32,7 +32,7 @@ export function experimentPreset(id: string): Experiment | null {
 /** URL hashes longer than this are rejected. */
 const LENGTH_MAX = 4000;
 
-/** Parses the changes to a preset, or returns the error. */
+/** Applies the changes in a URL hash to a preset. Returns an error if any of them is invalid. */
 export function parseExperimentAddress(hash: string, preset: Experiment): Result<Experiment> {
   if (hash.length > LENGTH_MAX) return errorResult('too long');
   const fields = new URLSearchParams(hash.replace(/^#/, ''));

@@ -12,7 +12,7 @@ export function openTrialInSandbox(experiment: Experiment, { line }: SeriesResul
 export const medianTrialOutcome = ({ outcomes, summary }: SeriesResult): TrialOutcome | null =>
   outcomes.find(({ value }) => value === summary.median) ?? outcomes[0] ?? null;
 
-/** The trial that took longest, or never finished. */
+/** The trial with the highest value, or one that never finished. Null if no trial has run. */
 export function worstTrialOutcome({ outcomes }: SeriesResult): TrialOutcome | null {
   const lasted = ({ value }: TrialOutcome) => value ?? Number.POSITIVE_INFINITY;
   return outcomes.reduce<TrialOutcome | null>(
@@ -21,7 +21,7 @@ export function worstTrialOutcome({ outcomes }: SeriesResult): TrialOutcome | nu
   );
 }
 
-/** The trials that finished, fastest first. */
+/** The trials that finished, sorted from the lowest value to the highest. */
 export const finishedTrials = ({ outcomes }: SeriesResult): readonly (TrialOutcome & { readonly value: number })[] =>
   outcomes
     .filter((outcome): outcome is TrialOutcome & { readonly value: number } => outcome.value !== null)

@@ -21,7 +21,7 @@ async function namesIn(language: 'en' | 'zh-CN'): Promise<string[]> {
 
 it.each(LANGUAGES)('every experiment and each of its variants has texts in %s', async (language) => {
   const { experiments } = await LAB_TEXTS.load(language);
-  // The lines of Figure 16 are named after their settings.
+  // Figure 16's variants need no texts, because they're named after their settings.
   const wordless = EXPERIMENTS.flatMap(({ id, variants }) => {
     const named = experiments[id]?.variants;
     if (named === undefined) return [id];

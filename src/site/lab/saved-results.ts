@@ -42,7 +42,7 @@ function write(store: StorageArea, { address, lines }: SavedResult): void {
   );
   for (let count = all.length; count >= 1; count--) {
     const kept = all.slice(0, count);
-    // If storage is full, the next round tries fewer experiments.
+    // If storage is full, the next iteration tries to save fewer experiments.
     if (JSON.stringify(kept).length <= CHARACTERS && stored.update(() => ({ kept }), store)) return;
   }
 }
