@@ -129,7 +129,7 @@ function withAddress(base: StoreEnvironment, id: StoreId): StoreEnvironment {
         if (window.location.hash === written) window.history.replaceState(window.history.state, '', hash);
         opening = hash;
         void preloadForAddress(hash).then((isReadable) => {
-          // Leave the URL unchanged so that the reader can try again.
+          // If the code that parses the URL failed to load, leave the URL unchanged so that the reader can try again.
           if (!isReadable) return;
           if (opening === hash) opening = null;
           // The user may have left in the meantime.

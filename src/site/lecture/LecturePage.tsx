@@ -52,7 +52,7 @@ type LoadState =
 
 /** Presents a chapter, a saved lecture, or a run with bookmarks. */
 export function LecturePage({ address }: { readonly address: string }) {
-  // Use the page's strings. The protocol's strings change with the run, which would reopen the lecture.
+  // Use the texts without the protocol's overrides. Those change with the run, which would reopen the lecture.
   const here = useTexts();
   const texts = here.protocolOverrides?.others ?? here;
   const store = useAppStore();
@@ -233,7 +233,7 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
 const isPossible = (id: string, { plan, state }: LectureSession): boolean =>
   plan.steps[state().place.index].together === undefined || !SINGLE_CLUSTER_ONLY_COMMAND_IDS.has(id);
 
-/** Stays visible until the instructor moves on from the slide that took the removed one's place. */
+/** The button that undoes a slide's removal. It's highlighted until the instructor moves to another slide. */
 function UndoRemoval({ onUndo }: { readonly onUndo: () => void }) {
   const words = useTexts(LECTURE_TEXTS);
   const session = useLectureSession();

@@ -167,7 +167,7 @@ function Tools() {
   );
 }
 
-/** Whether the audience sees the same as the presenter. */
+/** Shows whether the audience sees the same thing as the presenter. */
 function AudienceSyncStatus() {
   const { controls } = useLectureSession();
   const { others } = useLectureState();
@@ -186,7 +186,7 @@ function AllSteps() {
   const words = useTexts(LECTURE_TEXTS);
   const { place } = useLectureState();
   const list = useRef<HTMLElement>(null);
-  // The list shrinks when a poll's buttons appear above it.
+  // Track the list's size to keep the current step in view, because the list shrinks when a poll's buttons appear.
   const size = useSize(list);
   useEffect(() => {
     if (size !== null) list.current?.querySelectorAll('li')[place.index]?.scrollIntoView({ block: 'nearest' });

@@ -21,7 +21,7 @@ export interface SlideEdit {
   /** Returns the edited lecture and the step to show next. */
   readonly apply: (slide: IsolatedSlide) => IsolatedSlide;
   readonly replaces?: Readonly<Record<keyof SlideWords, boolean>>;
-  /** The ready-made lecture's edition, in case the edit starts a new copy. */
+  /** The edition of the ready-made lecture that's being edited, which is recorded if the edit starts a new copy. */
   readonly origin?: string | null;
   /** The conflict that the instructor has already been told about. */
   readonly accepted?: SlideProblem | null;

@@ -57,7 +57,7 @@ export function ActivePanel({ onClose }: ActivePanelProps) {
   if (panel === null || panel === 'palette' || isIdle) return null;
   const title = panel === 'machine' ? panels.machine(server) : panel === 'why' ? app.regions.why : panels[panel];
   const frame = { title, closeLabel: app.close, onClose };
-  // The key resets the form for a new cluster, which may lack the server or link that was chosen.
+  // The key resets the form for a new cluster, which may not have the server or network link that was selected.
   const body = <Content key={acts ? `${panel} ${cluster}` : panel} panel={panel} onClose={onClose} />;
   if (isModalPanel(panel)) {
     return (

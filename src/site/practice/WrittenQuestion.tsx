@@ -14,7 +14,7 @@ import { useWrittenAnswer } from './useWrittenAnswer';
 
 interface WrittenQuestionProps {
   readonly part: CoursePart;
-  /** Hides any earlier answer and doesn't overwrite it. */
+  /** Whether to hide any earlier answer, which also won't be overwritten. */
   readonly isFromMemory?: boolean;
   /** The button shown with the rubric. `go` receives the fraction of the points that the reader checked. */
   readonly end: { readonly label: string; go(share: number): void };

@@ -82,7 +82,7 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
     onMoves(moves);
     replaceAddressUnlessNavigated(puzzleAddress({ ...link, moves }));
   }, [game, link, onMoves]);
-  // A winning game loaded from a link doesn't count as the player's own solution.
+  // Only count the player's own wins on built-in puzzles, not a game that was loaded from a link.
   const ownId = isFromLink || link.run !== undefined ? null : link.puzzle;
   usePuzzleResult(ownId, state);
   useEffect(() => {

@@ -76,8 +76,8 @@ export function FaqAnswerPage({ found, safeWay, ...answered }: AnswerPageProps) 
   );
 }
 
-/** The run can keep playing, so the number of log columns isn't fixed in advance. */
+/** The stage's view. The run can keep playing, so the number of log columns isn't fixed in advance. */
 const AS_ANSWER = { entries: undefined };
 
-/** The playback speed (virtual per real time): slow enough to follow single messages. */
+/** The playback speed, as a ratio of virtual to real time. It's slow enough to follow single messages. */
 const SPEED = 1 / 20;

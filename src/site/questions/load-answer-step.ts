@@ -1,4 +1,4 @@
-/** Loads the step that shows an answer: one of a tour or a chapter, or the climax of a scenario. */
+/** Loads the step that illustrates an FAQ answer. It comes from a tour, a chapter, or a scenario's key moment. */
 
 import { stepOfLocated } from '../../activities/chapter/chapter-steps';
 import { captionValuesAt, chapterTextsId, clusterAtStep, findChapter } from '../../content/chapters';
@@ -19,7 +19,7 @@ export interface AnswerStep {
   readonly step: Step;
   /** The steps that lead up to this step, including the step itself. Empty if it stands alone. */
   readonly steps: readonly Step[];
-  /** The cluster for a reader who takes over, at this step or another one. */
+  /** The run and time to open in the sandbox if the reader takes over, at this step or at the given one. */
   release(at?: Step): Pick<Step, 'run' | 'time'>;
 }
 
@@ -40,7 +40,7 @@ async function loadStepOfTour(language: Language, { chapter, from, stepId }: Cha
   };
 }
 
-/** Simulates a chapter only up to that step, since the page waits for it. */
+/** Simulates a chapter only up to the step that's needed, because the page is waiting for it. */
 async function loadSingleStep(language: Language, at: FaqIllustration): Promise<AnswerStep> {
   const [{ chapter, position }, template, { common }] = await Promise.all([
     loadFaqIllustration(at),
@@ -52,7 +52,7 @@ async function loadSingleStep(language: Language, at: FaqIllustration): Promise<
   const step: Step = {
     ...rest,
     sentence: plainSentence(fillCaptionPlaceholders(template, facts, common)),
-    // A chapter hides the marks that it has not introduced yet. An answer shows them all.
+    // A chapter hides the marks that it hasn't introduced yet. An answer shows them, but hidden logs stay hidden.
     picture: picture && {
       ...picture,
       words: undefined,

@@ -139,7 +139,7 @@ function AnsweredQuiz({ questions, review }: QuizProps) {
 
 type QuestionProps = QuizQuestion & { readonly heading: string; readonly action?: ReactNode };
 
-/** A missed question with its explanation, and then a new case, which the reader can't answer from memory. */
+/** A missed question with its explanation, followed by a new variant, which the reader can't answer from memory. */
 function ReviewedQuestion(missed: QuestionProps) {
   const { newCase } = useTexts(PROGRESS_TEXTS).result;
   const { answers } = useChallengeProgress();

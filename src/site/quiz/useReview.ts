@@ -5,7 +5,10 @@ import { quizReviewAddress, type WorksheetItem } from '../../content/challenges/
 
 export const REVIEW_DONE = 'done';
 
-/** The missed questions of a quiz. `next` leads to one that still needs review, or else to the end of the course. */
+/**
+ * A quiz's missed questions. `next` leads to one that still needs review, or else to the course's closing screen. It's
+ * null if there's nothing to review and the course isn't finished.
+ */
 export function useReview<Item extends WorksheetItem>(questions: readonly Item[]) {
   const progress = useProgress();
   const isCourseFinished = nextStepOf(progress).type === 'finished';

@@ -34,7 +34,7 @@ export function ChapterSandbox({ back, children }: ChapterSandboxProps) {
       </TakenChapter>
     );
   }
-  // The last step hands over an ordinary cluster.
+  // After the last step, the sandbox no longer keeps the lesson's picture and caption.
   if (step === undefined || step === steps.at(-1)) return children(IN_WORDS);
   const { arrangement, entries, keepsHues, room } = viewOfStep(step, steps);
   return children({
@@ -79,22 +79,22 @@ function viewToTakeOver(steps: readonly Step[], step: Step): StageView {
   return { ...view, subject: undefined, focus: null, without: without.filter((part) => !ALWAYS_DRAWN.includes(part)) };
 }
 
-/** Shows the task in the sandbox, once the cluster is in a state that allows it. */
+/** Shows the suggested task in the sandbox. If the task needs a leader, this first plays until one is elected. */
 function useTask({ steps, tryIt: chapterTask = '' }: Story, step: Step): void {
   const store = useAppStore();
   const { app, pages } = useTexts();
   const { text, isForLeader } = useMemo(() => {
     const last = steps[steps.length - 1];
     const own = step.tryIt === chapterTask ? undefined : step.tryIt;
-    // A step's task applies at that step. The chapter's task applies at the step that it specifies, or else to any
-    // working cluster.
+    // A step's own task comes first. Otherwise, the chapter's task applies at the step that `tryAt` names, or to any
+    // working cluster if there's no `tryAt`.
     const isForAny = own === undefined && last.tryAt === undefined;
     const isForOther = own === undefined && !isForAny && stepToTakeOver(steps, step) !== stepToTakeOver(steps, last);
     const asked = isForOther ? pages.story.free : (own ?? chapterTask);
     const isCut = new Set(store.frame().network.groups).size > 1;
     return { text: isForAny && isCut ? `${pages.story.healFirst} ${asked}` : asked, isForLeader: isForAny };
   }, [steps, chapterTask, step, pages, store]);
-  // Selects the server that the task is about.
+  // If the task names exactly one server, select that server.
   useEffect(() => {
     const names = [...new Set(text.match(/S\d/g))];
     if (names.length === 1) store.select({ type: 'server', id: Number(names[0].slice(1)) });

@@ -23,7 +23,7 @@ const SIDE_TOOLS = { algorithm: Algorithm, diagram: Diagram, inspector: Inspecto
 
 type SideTool = keyof typeof SIDE_TOOLS;
 
-/** The open tools that appear beside the stage, or below it on phones. */
+/** The open tools that appear beside the stage, or below it on phones, where the inspector is left out. */
 export function useSideTools(): SideTool[] {
   const { open } = useTools();
   const isNarrow = usePageLayout().form === 'narrow';

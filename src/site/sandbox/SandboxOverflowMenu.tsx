@@ -9,7 +9,7 @@ import { usePageLayout } from '../../views/layout/layout-hooks';
 import { linkItem, usePreferenceItems } from '../shell/site-menu';
 import { useViewItems } from './tools';
 
-/** The page's menu. Commands that only experts use are left to the search. */
+/** The sandbox's menu. Commands that only experts use are left out, because they can be found by searching. */
 export function SandboxOverflowMenu() {
   const store = useAppStore();
   const texts = useTexts();
