@@ -13,8 +13,8 @@ export interface RoleChange {
   readonly from: Station;
   readonly to: Station;
   /**
-   * The arrows that the server takes. A crash has none, and a lone server takes two, because it wins as soon as it
-   * times out.
+   * The arrows that the server takes. A crash has none. The only server in a cluster takes two, because it wins as soon
+   * as it times out.
    */
   readonly arrows: readonly ArrowName[];
   /**

@@ -59,8 +59,8 @@ function cellOf({ label, head = '', look, solid, isNeutral }: EntryMark, isUnawa
 }
 
 /**
- * The marks to describe. They include the verdicts that a narrated picture leaves out, since a description has room for
- * them.
+ * The marks to describe. They include the explanations of servers' decisions, which the picture itself leaves out when
+ * `isNarrated` is set.
  */
 function marksOf({ view, ...moment }: StageMoment, options: SpokenOptions): readonly Mark[] {
   const arrangement = view.arrangement === 'ring' ? 'rows' : view.arrangement;

@@ -45,7 +45,8 @@ function votersOf(scene: StageScene, candidate: ServerId): Counted {
 }
 
 /**
- * A tally for each half of a configuration, which is either the server's current one or the one in the counted entry.
+ * A tally for a configuration, or one for each half if it's joint. If `count` is the index of a configuration entry,
+ * this uses that configuration instead of the server's current one.
  */
 function membersOf(scene: StageScene, id: ServerId, { count, of }: Extract<StepClaim, { type: 'members' }>): Counted[] {
   const { servers } = scene.frame;

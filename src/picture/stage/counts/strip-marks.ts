@@ -9,7 +9,7 @@ import type { StageScene } from '../scene/stage-scene';
 
 export interface Count {
   readonly key: string;
-  /** The server that's counting. Absent if the count is a step's claim. */
+  /** The server that's counting. Absent if a step asks for the tally to illustrate its caption. */
   readonly owner?: ServerId;
   readonly term: number;
   /** What's being counted, such as "votes" or "entry 7". */
