@@ -29,7 +29,10 @@ function missedValue({ clients }: Frame, read: Finished): string | null {
   return isClear && written?.type === 'put' && written.value !== read.value ? written.value : null;
 }
 
-/** Whether the leader of the latest term is missing a write that was acknowledged to a client. */
+/**
+ * Whether the leader of the latest term is missing a write that was acknowledged to a client. It's false if there's no
+ * such leader, or if its log has been compacted.
+ */
 function isLost({ servers }: Frame, client: number, { serial }: Finished): boolean {
   const leader = servers.find(({ role, term }) => role === 'leader' && servers.every((one) => one.term <= term));
   if (leader === undefined || leader.base > 0) return false;

@@ -5,7 +5,7 @@ import type { StageScene } from '../scene/stage-scene';
 import { lookOfSymbol, pillMark } from './message-parts';
 import { type Parcel, wayAlong } from './travel';
 
-/** More messages than this are a crowd even if the network has sped up since they were sent. */
+/** With more messages than this in flight, the stage counts as crowded even if the network's current latency is low. */
 const CROWD = 60;
 /** While the run plays, about this many of one server's requests to another are drawn at once. */
 const MAX_PER_LINK = 2;

@@ -32,7 +32,7 @@ import { type Parcel, staysOf, travel, wasRefused, wayAlong } from './travel';
 
 type Message = AnyProtocolTypes['message'];
 
-/** How long the line between two servers stays visible after a heartbeat. */
+/** How long the line from a leader to another server stays visible after a message arrives. */
 const LINK_STAYS = 160 * MILLISECOND;
 
 export function messageMarks(scene: StageScene): Mark[] {

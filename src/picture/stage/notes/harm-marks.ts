@@ -20,7 +20,10 @@ function stallOf({ frame: { servers, clients }, texts }: StageScene): string | n
   return leaders.every(({ log, commitIndex }) => commitIndex < log.index) ? stalls.noCommit : null;
 }
 
-/** Reports a stall in red below the picture. Once time has stopped, a line grows under the text as the wait goes on. */
+/**
+ * Reports in red, below the picture, why the cluster is stuck. It appears once virtual time has stopped, and a line
+ * grows under the text to show the wait.
+ */
 export function stallMarks(scene: StageScene): Mark[] {
   const { note, layout, progress, time } = scene;
   const text = time === progress.until && progress.settle > 0 ? stallOf(scene) : null;

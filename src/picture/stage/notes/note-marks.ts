@@ -20,7 +20,7 @@ const LAST_EVENT: Microseconds = MILLISECOND;
 
 /**
  * The server decisions to explain below the picture, oldest first. Each explanation replaces the previous one.
- * Decisions based on a count are left out, since the tallies show them.
+ * `verdictMarks` skips most of those that are based on a count, since the tallies show them.
  */
 function decisionsToTell(scene: StageScene): DecisionView[] {
   const { history, subject, progress, view } = scene;
@@ -40,7 +40,8 @@ function decisionsToTell(scene: StageScene): DecisionView[] {
     const isReason = named.length > 0 && question.type !== 'stand';
     if (progress.until !== null && progress.until >= at && progress.until - at <= recent)
       return subject.claim === undefined && (isReason || at >= (subject.since ?? at));
-    // During an animation, only rejections, overwrites, and new candidates get a verdict. The picture shows the rest.
+    // In the middle of an animation, explain only rejections, overwrites, and new candidates. The picture shows the
+    // rest.
     const isNews = answer === 'no' || question.type === 'overwrite' || question.type === 'stand';
     return isNews && at > progress.since && evidence?.type !== 'count' && (progress.until ?? 0) - at > LINGER;
   });
@@ -50,8 +51,8 @@ const showsVerdicts = (scene: StageScene): boolean =>
   scene.shows('verdicts') && !scene.view.isQuestion && !scene.view.isNarrated;
 
 /**
- * Draws the line below the picture. A violation or stall takes priority, then claims and verdicts, then a notice.
- * `isHarmMarked` means that the picture already has a red label for what went wrong.
+ * Draws the line below the picture. A safety violation or a stuck cluster takes priority, then the step's claim and the
+ * servers' decisions, then a notice. `isHarmMarked` means that the picture already has a red label for what went wrong.
  */
 export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Mark[] {
   const { frame, options, view, texts, time } = scene;
@@ -79,7 +80,7 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
   return lineMarks(scene, { key: 'notice', text: texts.verdicts.notices[view.notice], look: 'quiet' });
 }
 
-/** Whether the step's final picture needs the note line, for a verdict or for what went wrong. */
+/** Whether the step's final picture needs the note line, to explain a server's decision or what went wrong. */
 export function endsWithNote(scene: StageScene): boolean {
   const { view, options } = scene;
   return (

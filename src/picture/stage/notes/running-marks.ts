@@ -35,7 +35,8 @@ export function runningMarks(scene: StageScene): Mark[] {
   if (way === undefined) return [frame];
   const size = 2.6 * layout.sizes.sign;
   const d = curvePath(way) + arrowHeadPath(way);
-  // Keep the message's letter near the receiver, without covering the arrowhead.
+  // The message is drawn as the letter "m", or "c" if a client sent it. Keep it near the receiver, without covering the
+  // arrowhead.
   const at = pointOnCurve(way, Math.max(0.45, 1 - (size + 14) / distance(way.a, way.b)));
   const lines = [running.from === undefined ? 'c' : 'm'];
   const letter = { lines, font: layout.sizes.word, width: size, height: size };

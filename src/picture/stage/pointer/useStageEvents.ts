@@ -32,7 +32,7 @@ interface Hit {
   anchor(): DOMRect;
 }
 
-/** The mark under the event, or null for the empty stage. */
+/** The server or message that an event's target belongs to, or null if it belongs to neither. */
 function hitOf(start: EventTarget | null): Hit | null {
   if (!(start instanceof Element)) return null;
   const element = start.closest('[data-server],[data-message]');

@@ -11,7 +11,7 @@ import type { Hold } from '../stage-view';
 
 /** How long an effect takes in virtual time: about a quarter of a second at the speed of a chapter. */
 const EFFECT: Microseconds = 5 * MILLISECOND;
-/** How long a verdict, a rejected entry, or a lost message stays visible. */
+/** How long the explanation of a decision, a rejected entry, or a lost message stays visible. */
 export const LINGER: Microseconds = 15 * MILLISECOND;
 /** How long a new value is highlighted, and how long an overwritten entry stays visible. */
 export const CHANGE_STAYS: Microseconds = 2 * LINGER;
