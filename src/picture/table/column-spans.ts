@@ -32,7 +32,7 @@ export interface ColumnNeeds {
   readonly recent?: number;
 }
 
-/** The most wide columns that any stage has room for. */
+/** No stage has room for more wide columns than this. */
 const MAX_WIDE = 32;
 /** The share of the room that narrow columns can claim. */
 const NARROW_SHARE = { least: 0.08, most: 0.55 };

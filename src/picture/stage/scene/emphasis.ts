@@ -24,7 +24,7 @@ export interface Emphasis {
   hasWords(journey: Journey): boolean;
   /** How many identical messages this one's label represents. 0 if another one has the label. */
   speaksFor(journey: Journey): number;
-  /** The opacity of tallies and verdicts, which fade out as a claim fades in. */
+  /** The opacity of the servers' tallies and explanations, which fade out as the step's claim fades in. */
   readonly counts: number;
 }
 
@@ -134,7 +134,7 @@ function coversDeletion(scene: AnimatedInstant, journey: Journey): boolean {
 
 /**
  * Whether a message with the same label was in flight to the same receiver when this one was sent, and is still visible
- * when the step ends.
+ * when the step ends. In Raft, this applies only to rejections in free play.
  */
 function echoes(
   scene: StageInstant,

@@ -100,7 +100,9 @@ export class StageInstant {
     this.progress = progress;
   }
 
-  /** This same moment, also showing everything that the scene's other steps show. Used to reserve layout space. */
+  /**
+   * This same moment, also showing everything that the other steps on the same run show. Used to reserve layout space.
+   */
   fullest(): StageInstant {
     const { trace, time, groups, view, subject } = this;
     const { room, without, you } = view;
