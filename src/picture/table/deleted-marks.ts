@@ -47,7 +47,7 @@ export function deletedMarks(scene: StageScene): Mark[] {
     const isLoss = scene.view.subject !== undefined && entries.some((entry) => isHarm(scene, server, entry, at));
     const place = placeBesideRow(scene, server.id, at, logs, taken, scene.view.isHarm || isLoss ? MIN_HEIGHT : 0);
     if (place.height >= MIN_HEIGHT) taken.push(place.y);
-    // If several servers lose the same entry at once, one label is enough.
+    // If several servers lose the same committed entry at once, one label is enough.
     const isRepeated =
       isLoss &&
       !scene.options.isSpoken &&

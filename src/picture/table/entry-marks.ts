@@ -70,7 +70,10 @@ export function entryMark(
 /** The minimum cell width, in ems, at which a truncated command is still understandable. */
 const MIN_WIDTH_FOR_ELLIPSIS = 4.5;
 
-/** The first wording of a command that fits a cell, in the largest size; null if the cell is too narrow for any. */
+/**
+ * The first wording of a command that fits a cell, in the largest font that fits. If none fits, the first is truncated.
+ * Returns null if the wording is empty or the cell is too narrow even for that.
+ */
 export function commandIn(wordings: readonly string[], { width, height }: Size, { name, word, note }: Sizes) {
   const room = width - 4;
   const isLarge = width >= 6 * name && height >= 1.6 * name;

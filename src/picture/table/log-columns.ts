@@ -34,7 +34,7 @@ export const isCountable = ({ view: { entries = Infinity }, frame }: StageInstan
 /** The gap between two cells of this width. */
 const gapOf = (width: number): number => clamp(width * 0.07, 2, 8);
 
-/** The columns to keep wide: those that the caption mentions, the last ones, and those where logs diverge. */
+/** The columns to keep wide, which are those that the caption mentions, the last one, and those where logs diverge. */
 function keptColumns(scene: StageInstant, logs: readonly Log[], last: number): number[] {
   const named = (scene.view.subject?.cells ?? []).flatMap(({ servers: [id], from, to }) =>
     range(to, Math.max(from - 1, to - 12), -1).map((index) => scene.columnAt(logs[id - 1] ?? logs[0], index)),

@@ -176,7 +176,10 @@ const liftOfTerm = ({ layout: { logs, sizes }, view }: StageScene): number =>
 const landedAt = (scene: StageScene, id: number, { index }: Entry) =>
   scene.events('append', id).findLast(({ from, to }) => from <= index && index <= to)?.at ?? -1;
 
-/** Animates a new entry. In rows, it slides in from the gap where its message stopped. In a ring, it grows in place. */
+/**
+ * Animates a new entry. In the row layout, an entry that came from another server slides in from the gap where its
+ * message stopped. Otherwise, it grows in place.
+ */
 function landing(scene: StageScene, id: number, entry: Entry, mark: EntryMark): EntryMark {
   const at = landedAt(scene, id, entry);
   const landed = scene.effect(at);

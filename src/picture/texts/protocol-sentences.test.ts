@@ -20,7 +20,7 @@ import {
   notableTransitionSentence,
 } from './protocol-sentences';
 
-/** Matches the traces that a missing fact leaves in a sentence. */
+/** Matches the signs that a value is missing from a sentence, such as "undefined" or two spaces in a row. */
 const GAPS = /undefined|null| {2}| [.,:?，。]|S0|[一-龥] ?[：] ?[。]/;
 
 test.each(sampleUnlessFull(NON_RAFT_PROTOCOL_IDS, 2))('%s: every message and every event can be told', (id) => {

@@ -1,4 +1,7 @@
-/** Says in one sentence what a step of a protocol did, and what a message says. */
+/**
+ * Describes a protocol's transitions and messages, in one sentence each. In this file, a "step" is a transition of the
+ * simulator.
+ */
 import type { NonRaftProtocolId, NonRaftTypes } from '../../engine/protocols/protocol-definition';
 import type { JsonLikeFields } from '../../engine/protocols/user-defined/behavior-types';
 import { formatJsonLikeFields } from '../../engine/protocols/user-defined/format-values';

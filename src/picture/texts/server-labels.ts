@@ -24,7 +24,7 @@ function tally({ ballots, role, half }: StageServerState, texts: StageTexts): st
   return role === 'leader' ? texts.copies(counts) : texts.votes(counts);
 }
 
-/** The role, or "crashed" or "paused". */
+/** The label for a server's role. A crashed, paused, learner, or spare server is labeled as such instead. */
 export function serverStateText(
   { status, membership, stateLabel }: Pick<StageServerState, 'status' | 'membership' | 'stateLabel'>,
   texts: StageTexts,
