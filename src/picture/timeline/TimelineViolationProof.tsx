@@ -11,7 +11,7 @@ interface NamedPart extends ViolationProofEvent {
 }
 
 interface TimelineViolationProofProps {
-  /** The parts of a proof, in order of time. */
+  /** The events that together prove a safety violation, in time order. */
   readonly parts: readonly NamedPart[];
   readonly axis: TimeAxis;
   readonly layout: TimelineLayout;

@@ -19,7 +19,7 @@ export function context2dOf(sheet: AnyCanvas): Context2D | null {
   return contexts.get(sheet) ?? null;
 }
 
-/** Sets the size of a canvas in device pixels, which also clears it. */
+/** Resizes a canvas to `width` by `height`, times `ratio` device pixels, and clears it. */
 export function resizeCanvas(sheet: AnyCanvas, width: number, height: number, ratio: number): void {
   const [w, h] = [Math.round(width * ratio), Math.round(height * ratio)];
   if (sheet.width === w && sheet.height === h) context2dOf(sheet)?.clearRect(0, 0, w, h);

@@ -1,4 +1,6 @@
-/** Positions a proof's parts on the timeline. Times are in microseconds, and lengths in pixels. */
+/**
+ * Positions the events that prove a safety violation on the timeline. Times are in microseconds, and lengths in pixels.
+ */
 
 import type { ServerId } from '../../engine/cluster-model';
 import { polylinePath } from '../primitives/polyline';
