@@ -233,7 +233,7 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
 const isPossible = (id: string, { plan, state }: LectureSession): boolean =>
   plan.steps[state().place.index].together === undefined || !SINGLE_CLUSTER_ONLY_COMMAND_IDS.has(id);
 
-/** The button that undoes a slide's removal. It's highlighted until the instructor moves to another slide. */
+/** The button that undoes a slide's removal. It can't fade out until the instructor moves to another slide. */
 function UndoRemoval({ onUndo }: { readonly onUndo: () => void }) {
   const words = useTexts(LECTURE_TEXTS);
   const session = useLectureSession();
