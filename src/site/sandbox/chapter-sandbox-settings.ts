@@ -4,11 +4,11 @@ import type { Step } from '../../steps/step';
 /** The settings that the sandbox takes from a story, so that the cluster looks the same and doesn't move. */
 export interface ChapterSandboxSettings {
   readonly view: StageView;
-  /** The step that was taken over. Its caption is shown until the reader acts. */
+  /** The step at which the reader took over. Its caption is shown until they act. */
   readonly step?: Step;
 }
 
-/** The settings for a cluster from the home page or a tour, whose entries are drawn as words. */
+/** The settings for a cluster from the home page or a tour, whose entries show only the value written, not the key. */
 export const IN_WORDS: ChapterSandboxSettings = {
   view: { arrangement: 'ring', without: ['keys'], expectsClient: true },
 };

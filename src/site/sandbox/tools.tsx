@@ -30,7 +30,7 @@ const ToolsContext = createContext<Tools>({
 export const useTools = (): Tools => useContext(ToolsContext);
 
 interface ToolsProviderProps {
-  /** Starts with all drawers closed, so that a cluster taken over from a chapter does not move. */
+  /** Whether to start with all drawers closed, so that a cluster taken over from a chapter doesn't move. */
   readonly startsClosed: boolean;
   /** The arrangement to use until the reader picks one. */
   readonly usualArrangement: Arrangement;
@@ -76,7 +76,7 @@ export function DrawerBox({ tool, children }: { readonly tool: Tool; readonly ch
   const box = useRef<HTMLDivElement>(null);
   usePanelMotion(isNew ? box : NOTHING, tool === 'timeline' ? 'below' : 'side');
   useEffect(() => {
-    // A link that opens the diagram scrolls to it.
+    // Scroll to a tool that was just opened, except the timeline. Always scroll to the diagram, which a link can open.
     if (tool === 'diagram' || (isNew && tool !== 'timeline')) box.current?.scrollIntoView({ block: 'nearest' });
   }, [tool, isNew]);
   return (

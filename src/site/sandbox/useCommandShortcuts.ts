@@ -14,7 +14,7 @@ const PRESSED = 'button, summary, [role="button"], input[type="radio"]';
 const wouldTake = (pointed: Element, key: string): boolean =>
   key === ' ' ? pointed.matches(PRESSED) : /^Arrow(Left|Right)$/.test(key) && pointed.matches('input[type="radio"]');
 
-/** Handles the shortcuts of all registered commands, wherever the focus is. */
+/** Handles the shortcuts of all registered commands, by listening on the whole document. */
 export function useCommandShortcuts(): void {
   const store = useAppStore();
   // A layout effect, so that the shortcuts work from the first paint.
@@ -81,7 +81,7 @@ function restoreFocus(): void {
   });
 }
 
-/** Without a selection, shortcuts act on the focused server or the leader. */
+/** The server that a shortcut acts on when nothing is selected, which is the focused server or else the leader. */
 function meantServer(store: AppStore): StageSelection | null {
   if (store.getState().view.selection !== null) return null;
   const id =

@@ -26,7 +26,7 @@ function useDropping(isSandbox: boolean): boolean {
   const sandbox = useSandboxContext();
   const [isOver, setOver] = useState(false);
   useEffect(() => {
-    // Text dropped on a field is left to the field.
+    // Ignore plain text, so that it can still be dropped into a text field.
     const isForUs = ({ types }: DataTransfer) =>
       types.includes('Files') || (isSandbox && types.includes('text/uri-list'));
     const target = () => {

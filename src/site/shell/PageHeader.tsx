@@ -95,7 +95,7 @@ function Name({ page }: { readonly page: PageId }) {
 export function PageLinks({ page }: Pick<PageHeaderProps, 'page'>) {
   const texts = useTexts().pages;
   const here = sectionOfPage(page)?.id;
-  // A phone's header has room for four links. Its menu has them all.
+  // A phone's header has room for only four links, so the Embed link appears only in its menu.
   const isNarrow = usePageLayout().form === 'narrow';
   const sections = siteSections().filter(({ id }) => !isNarrow || id !== 'embed');
   return (

@@ -50,13 +50,13 @@ async function fetchHtml(language: string): Promise<string | undefined> {
   return response.ok && formAt(window.innerWidth) === 'narrow' ? html : undefined;
 }
 
-/** @param isFrame show only the header, which pages that aren't prerendered borrow from the home page */
+/** @param isFrame whether to show only the header. Pages that aren't prerendered borrow the home page's header. */
 function show(html: string, look: HtmlRootAttributes, isFrame: boolean): void {
   const template = document.createElement('template');
   template.innerHTML = html;
   if (isFrame) template.content.querySelector('main')?.remove();
   const layout = pageLayoutFor(window.innerWidth, window.innerHeight);
-  // The HTML was prerendered at one size for each layout.
+  // The HTML was prerendered at a fixed size, so add the layout classes for this window's actual size.
   for (const page of template.content.querySelectorAll('[data-page]')) {
     page.className = `${page.className} ${layoutClassNames(layout).replaceAll('page', page.getAttribute('data-page') ?? '')}`;
   }

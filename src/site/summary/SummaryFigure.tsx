@@ -16,7 +16,7 @@ import { useBugTitles } from './useBugTitles';
 
 export interface SummaryFigureProps {
   readonly line: KnownLine;
-  /** Set if the reader didn't choose this line, in which case the figure doesn't start playing. */
+  /** Whether the figure waits instead of playing, because it shows a default line that the reader didn't choose. */
   readonly isStill?: boolean;
 }
 

@@ -35,7 +35,7 @@ interface ThumbnailOptions {
 export function thumbnailOf(step: Step, { servers = [], size }: ThumbnailOptions) {
   const { picture, about } = step;
   if (picture === undefined) throw new Error(`The step ${step.id} has no picture.`);
-  // Only a close-up has room for the client.
+  // There's room for the client only if the thumbnail zooms in on specific servers.
   const client = servers.length > 0 && about?.client === true;
   const without: StagePart[] = [...(picture.without ?? []), ...LEFT_OUT, ...(client ? [] : (['client'] as const))];
   const plain: Step = {

@@ -40,7 +40,7 @@ function BoundTerm({ term, text, before, after }: GlossaryMatch) {
   );
 }
 
-/** How the card was opened. A card that was opened by hovering closes by itself. */
+/** How a definition's card was opened, or null if it's closed. A card that was opened by hovering closes by itself. */
 type OpenTrigger = 'pointed' | 'pressed' | null;
 
 /** The hover delays for opening and closing a definition, in milliseconds. */
@@ -110,7 +110,7 @@ interface CardProps {
   readonly onClose: () => void;
 }
 
-/** What the word means, with a link to the run that shows it. */
+/** A glossary term's definition, with a link to the run that illustrates it. */
 function Card({ id, anchor, isPressed, onStay, onLeave, onClose }: CardProps) {
   const { pages } = useTexts();
   const words = useLocalizedResource(GLOSSARY_TEXTS).data?.[id];

@@ -41,7 +41,7 @@ const LIBRARY = createLazyCache(async (language): Promise<Library> => {
   return { documents, index: createSearchIndex(documents, all.flat()) };
 });
 
-/** Finds questions, words, chapters, scenarios, rules, experiments and commands as you type. */
+/** Finds questions, glossary terms, chapters, scenarios, rules, experiments, and commands as you type. */
 export function SearchDialog({ page, onClose, onLeave }: SearchDialogProps) {
   const texts = useTexts(SEARCH_TEXTS);
   const { app } = useTexts();

@@ -58,7 +58,7 @@ export interface SearchDocument {
   readonly text: string;
   /** Synonyms that people might search for. */
   readonly names: readonly string[];
-  /** Set if it's about a protocol other than Raft. */
+  /** Whether the document is about a protocol other than Raft. */
   readonly isOtherProtocol?: boolean;
   /** The full text of an article section. A result shows the paragraph that best matches the query. */
   readonly paragraphs?: readonly string[];

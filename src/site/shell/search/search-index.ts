@@ -66,7 +66,7 @@ const topicOf = (text: string) => [...new Set(wordsOf(text.replace(/^\d+\. /, ''
 /** The allowed edit distance. */
 const maxTyposIn = (name: string) => (name.length < 5 ? 0 : name.length < 8 ? 1 : 2);
 
-/** Whether two names differ in at most this many letters. */
+/** Whether the edit distance between two names is at most `slips`. Always false if `slips` is 0. */
 function isNear(one: string, other: string, slips: number): boolean {
   if (slips === 0 || Math.abs(one.length - other.length) > slips) return false;
   let row = Array.from({ length: other.length + 1 }, (_, i) => i);
@@ -132,7 +132,8 @@ export function createSearchIndex(
       const wanted = spelling(query);
       if (wanted === '') return [];
       const topic = topicOf(query);
-      // A single word that merely appears in a paragraph says little about what the paragraph covers.
+      // Only a query of several words gets a boost for appearing verbatim in a paragraph, because a single word says
+      // little about what the paragraph covers.
       const isPhrase = topic.includes(' ');
       const worth = new Map<string, number>();
       // Don't treat a known word as a typo or a prefix. For example, “leave” must not match “lease”.

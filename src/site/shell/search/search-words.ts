@@ -1,4 +1,4 @@
-/** Splits a query or a document into the words that the index compares. */
+/** Common words that the search ignores in both queries and documents. */
 
 const STOP_WORDS = new Set(
   'a an the is are was were be been do does did i my me we our you it its in on of to and or for with what why how when which who can could should would will must that this these there if not no from at by as but so then has have had get gets got happen happens raft work works need needs mean means about really just actually ok okay any anything someone something else than them they their whether into through whenever become becomes became give gives cannot cant dont doesnt'.split(

@@ -118,7 +118,7 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['心跳超时', 'question:late-heartbeat'],
   ['三台坏两台', 'question:quorum-lost'],
   ['单节点 consul', 'question:lonely-server'],
-  // Words, chapters, scenarios, rules, challenges, experiments, commands.
+  // Glossary terms, chapters, scenarios, rules, challenges, experiments, and commands.
   ['term', 'term:term'],
   ['任期', 'term:term'],
   ['leader', 'term:leader'],
