@@ -20,7 +20,7 @@ interface AddStepsProps {
   readonly onAdd: (steps: readonly LectureStep[]) => void;
 }
 
-/** Adds steps to a lecture: chapter steps, a custom question or text, a challenge, or a link to this site. */
+/** Adds steps to a lecture from a chapter, a challenge, or a link to this site, or as a custom question or text. */
 export function AddLectureSteps({ room, count, place, onPlace, onAdd }: AddStepsProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const [said, say] = useState('');

@@ -65,7 +65,7 @@ interface HandoutPageProps {
   /** The URL hash of the lecture whose steps the handout shows. */
   readonly lecture: string;
   readonly notes: boolean;
-  /** Prints one step per page, for a PDF of slides. */
+  /** Whether to print one step per page, for a PDF of slides. */
   readonly slides: boolean;
 }
 
@@ -87,9 +87,9 @@ export function HandoutPage({ lecture, notes, slides }: HandoutPageProps) {
 interface HandoutProps extends HandoutContent, Omit<HandoutPageProps, 'lecture'> {
   readonly address: string;
   readonly solutions: boolean;
-  /** Includes every step instead of just the key steps. */
+  /** Whether to include every step instead of just the key steps. */
   readonly isWhole: boolean;
-  /** Prints twelve steps per page instead of six. */
+  /** Whether to print twelve steps per page instead of six. */
   readonly isSmall: boolean;
 }
 
@@ -193,7 +193,7 @@ function Handout(props: HandoutProps) {
       <Suspense fallback={null}>
         {slides ? (
           <div className="handout__slides">
-            {/* The browser uses one size for all pages. */}
+            {/* Makes each printed page the size of a slide. */}
             <style>{'@page { size: 640px 360px; margin: 0 }'}</style>
             {steps.map((step, i) => (
               <SlidePicture key={step.id} step={step} still={stills[i]} />

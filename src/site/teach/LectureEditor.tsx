@@ -75,7 +75,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
   const rows = useRef<HTMLOListElement>(null);
   const slides = useSteps(lecture.steps);
   const change = (change: (lecture: Lecture) => Lecture) => getSavedLectureStore().change(id, change);
-  /** Applies an edit and offers Undo until the next edit, since restoring the old version would erase that one too. */
+  /** Applies an edit and offers Undo. The offer ends at the next edit, which restoring the old version would erase. */
   const changeWithUndo = (edit: (lecture: Lecture) => Lecture) =>
     change((before) => {
       const after = edit(before);

@@ -8,7 +8,7 @@ interface LectureOutletsProps {
   readonly name: string;
   readonly isEmpty?: boolean;
   readonly hasOurNotes?: boolean;
-  /** Makes Present the page's primary button. */
+  /** Whether Present is the page's primary button. */
   readonly isMain?: boolean;
   readonly isEmbeddable?: boolean;
   /** Returns the lecture's URLs, or null if it can't be presented. Called lazily because it may compile a lesson. */

@@ -16,7 +16,7 @@ interface ReadyLectureProps {
   readonly isMain?: boolean;
 }
 
-/** A ready-made lecture. Once the instructor has edited it, their latest copy comes first. */
+/** A ready-made lecture. Once the instructor has edited it, the buttons act on their latest copy. */
 export function ReadyLecture({ id, hasOptional, isMain }: ReadyLectureProps) {
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const { title, about } = useTexts(CHAPTER_LIST_TEXTS)[id];

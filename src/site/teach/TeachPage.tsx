@@ -37,7 +37,7 @@ interface TeachPageProps {
   readonly course?: string | null;
 }
 
-/** Lectures, handouts, syllabi, how to cite, and the license. */
+/** The page for instructors, with lectures, handouts, syllabi, a citation, and the license. */
 export function TeachPage({ lecture = null, course = null }: TeachPageProps) {
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const title = isSyllabus(course) ? `${texts.courseNames[course]} · Raftarium` : texts.pageTitle;

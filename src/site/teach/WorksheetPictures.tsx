@@ -42,7 +42,7 @@ interface PicturesProps {
   readonly challenge: Pick<Challenge, 'logs' | 'hidesCommits'>;
   /** The heading for the clients' operations, or null to leave them out. */
   readonly clients: string | null;
-  /** The exercise's name, for its tables. */
+  /** The exercise's name, which labels its tables. */
   readonly name: string;
   /** Shown beside the cluster. */
   readonly children: ReactNode;

@@ -190,7 +190,7 @@ export function SolutionWorksheet({ texts, questions, written, sheet, site }: So
   );
 }
 
-/** The QR code for a longer URL is too dense to print, so it then links to the challenge instead of its run. */
+/** The longest URL whose QR code prints legibly. If a run's URL is longer, the code links to the challenge instead. */
 const CODE_MOST = 300;
 
 /** What happened and why, with a link to the run. */

@@ -67,12 +67,12 @@ test('each part stands between its opening and its rule, and names a few key ste
   expect([steps[0].heading, steps.at(-1)?.heading]).toEqual(['Mine', en.lecture.rules]);
   for (const [i, { title, steps: own }] of parts.entries()) {
     const slides = steps.filter(({ inPart }) => inPart?.title === title);
-    // Released links name a part's first step by the part's number.
+    // Published links identify a part's first step by the part's number, so that ID must not change.
     expect([slides[0].heading, slides[1].id, slides.at(-1)?.heading]).toEqual([title, `${i + 1}`, en.lecture.rule]);
     expect(own.filter(({ isKey }) => isKey).length, title).toBeGreaterThanOrEqual(2);
     expect(own.filter(({ isKey }) => isKey).length, title).toBeLessThan(own.length);
-    // The opening slide carries the first step's notes, since that step may be left out. No answer leaks to the last
-    // slide.
+    // The opening slide carries the first step's notes, since that step may be left out. The closing slide's notes must
+    // not reveal an answer.
     expect(slides[0].notes).toContain(own[0].notes);
     expect(slides[slides.length - 1].notes).not.toMatch(matching(en.stepQuestion.answerIs([ANY_TEXT])));
     const animation = stageAnimationOf(

@@ -16,7 +16,7 @@ interface QuizPart {
   readonly label: string;
   readonly choices: readonly string[];
   readonly answer: readonly number[];
-  /** Whether exactly one choice is right. */
+  /** Whether the student picks a single choice instead of any number of them. */
   readonly isOne: boolean;
 }
 
@@ -45,7 +45,7 @@ function askedOf(
     const name = `cluster-${i + 1}.png`;
     const image = picture === null ? '' : `<p><img src="${addressOf(name)}" alt="" /></p>`;
     return parts.map((part, j): LmsQuestion => {
-      // Platforms require at least one right choice.
+      // Platforms require at least one right choice, so a multiple-answer question gets a "none of these" choice.
       const all = part.isOne ? part : { ...part, choices: [...part.choices, none] };
       const answer = part.answer.length === 0 ? [part.choices.length] : part.answer;
       return {

@@ -70,7 +70,10 @@ describe.each(['en', 'zh-CN'] as const)('in %s', async (language) => {
     expect(await termsTooEarlyIn(items)).toEqual([]);
   });
 
-  /** The terms that a slide uses before they're introduced, either by their own step or in bold on any slide. */
+  /**
+   * The glossary terms that slides use too early. A term is introduced by the step that defines it or by appearing in
+   * bold.
+   */
   function unexplainedIn(slides: readonly SlideStep[], isKnown: (term: string) => boolean = () => false): string[] {
     const termsIn = (text: string) =>
       markGlossaryTerms([text], glossary)[0].flatMap((one) => (typeof one === 'string' ? [] : one.term));

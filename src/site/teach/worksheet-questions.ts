@@ -40,7 +40,7 @@ export async function loadWorksheetQuestions(
     const entry = findChallenge(id);
     if (entry === null) continue;
     const { challenge, words } = await loadChallenge(entry, language);
-    // Finding a fair run takes up to a second, so yield to the event loop before each.
+    // Finding a suitable run can take a second, so yield to the event loop before each question.
     await new Promise((resolve) => setTimeout(resolve));
     const [a, b] = [variant, variantForNeighboringStudent(challenge, variant)].map((number) => pose(challenge, number));
     const protocol = protocolIdOf(a.situation.run);

@@ -245,7 +245,7 @@ interface FilesProps {
   readonly onOpen: (source: string) => void;
 }
 
-/** Opens and saves the code. */
+/** The controls for loading an example protocol and for sharing, saving, and opening the code. */
 function Files({ source, onOpen }: FilesProps) {
   const texts = useTexts(USER_PROTOCOL_TEXTS);
   const [isShared, setShared] = useState(false);
