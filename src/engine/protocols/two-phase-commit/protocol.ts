@@ -57,7 +57,10 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     }
   }
 
-  /** Any server that knows a transaction's outcome tells the others (Bernstein, Hadzilacos, and Goodman 1987, §7.4). */
+  /**
+   * Tells a participant that asks how a transaction ended. Any server that knows the outcome may answer, not just the
+   * coordinator (Bernstein, Hadzilacos, and Goodman 1987, §7.4).
+   */
   private answerInquiry(host: Node, { transaction, from }: OutcomeInquiry): void {
     const { server } = host;
     const hasVoted =
@@ -129,7 +132,7 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     this.log(server, decision, transaction, command.operation);
     this.replace(server, { ...asked, decision });
     const { client, serial, oldest } = command;
-    // A client that has its answer does not ask again.
+    // Forget the outcomes that this client has already received, because it won't ask for them again.
     const open = server.answered.filter((answered) => !isRequestObsolete(answered, [command]));
     server.answered = [...open, { client, serial, oldest, transaction, decision }];
     server.deciding = [...server.deciding, { type: 'decide', id: String(transaction), value: decision }];
@@ -336,8 +339,6 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     const { log, asked, promised, values } = server;
     return { status, isAppointed: id === COORDINATOR_ID, records: log, asked, promised, values };
   }
-
-  // Helpers.
 
   private participants(): readonly ServerId[] {
     return this.world.cluster.hosts.filter(({ id }) => id !== COORDINATOR_ID).map(({ id }) => id);

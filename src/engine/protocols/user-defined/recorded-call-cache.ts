@@ -12,7 +12,10 @@ export interface RecordedProtocolCalls {
   readonly promises: readonly string[];
 }
 
-/** A key that sorts calls by time and then by server. The server is needed because they all start at time 0. */
+/**
+ * A key that sorts calls by time and then by server. It includes the server because every server's `start` call happens
+ * at time 0.
+ */
 export const recordedCallSortKey = (server: number, at: Microseconds): number =>
   at * DIRECTED_LINK_INDEX_STRIDE + server;
 

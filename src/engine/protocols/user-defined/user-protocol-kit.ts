@@ -54,7 +54,7 @@ class OwnProtocol extends NonRaftProtocolBase<UserProtocolTypes> implements Prot
   timeout(host: ServerHost<UserProtocolTypes>): void {
     const { me } = host.server;
     this.carryOut(host, { type: 'timeout' });
-    // A timeout that changes no state is routine, such as a heartbeat.
+    // Report the timeout only if it changed the server's state. Other timeouts are routine, such as heartbeats.
     if (host.server.me !== me) this.world.rule('ownTimeout');
   }
 

@@ -384,7 +384,8 @@ class ViewstampedReplicationProtocol
   // Timers.
 
   /**
-   * A backup waits to hear from its primary. Every other replica periodically resends messages that may have been lost.
+   * A backup waits to hear from its primary. A primary or a recovering replica periodically resends messages that may
+   * have been lost.
    */
   private setTimers(host: Node): void {
     const isBackup = host.server.status === 'normal' && !this.isPrimary(host);
@@ -422,8 +423,6 @@ class ViewstampedReplicationProtocol
     return { status, phase, view, entries, commit, prepared, heard, counted };
   }
 
-  // Helpers.
-
   private primaryOf(view: number): ServerId {
     return primaryOf(view, this.world.cluster.hosts.length);
   }
@@ -433,6 +432,6 @@ class ViewstampedReplicationProtocol
   }
 }
 
-/** Whether `a` has the better log. The log from the later view wins, and within a view the longer log wins. */
+/** Whether `a` has the better log. The sender whose last normal view is later wins, and ties go to the longer log. */
 const isLater = (a: DoViewChange, b: DoViewChange): boolean =>
   a.lastNormal === b.lastNormal ? a.log.length > b.log.length : a.lastNormal > b.lastNormal;

@@ -32,7 +32,7 @@ const answersIn = ({ events }: Step) =>
     return answer.type === 'done' ? [{ client, serial, op: answer.index }] : [];
   });
 
-/** Checks that a new primary has every request that was acknowledged to a client in an earlier view. */
+/** Checks that a new primary has every request that has been acknowledged to a client, except in a later view. */
 function confirmed(servers: number): Check {
   const told = new Map<number, { readonly client: number; readonly serial: number; readonly view: number }>();
   return {

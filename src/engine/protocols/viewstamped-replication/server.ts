@@ -189,7 +189,7 @@ export interface ReplicaSummary extends Pick<ViewstampedReplica, 'view' | 'commi
   readonly phase: ViewstampedReplica['status'];
   /** The replica's log. */
   readonly entries: ViewstampedEntry | null;
-  /** How many replicas have asked for the new view, sent their logs, or answered this replica's recovery. */
+  /** How many StartViewChange, DoViewChange, and RecoveryResponse messages the replica has collected, in total. */
   readonly heard: number;
   readonly counted: Pick<ViewstampedReplica, 'startViewChanges' | 'doViewChanges' | 'responses'>;
 }

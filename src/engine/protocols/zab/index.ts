@@ -52,7 +52,7 @@ const ZAB_DEFINITION: ProtocolDefinition<ZabTypes> = {
   decisionOf: zabDecisionOf,
   looks: ['plain', 'asks', 'leads'],
   factsOf: ({ server }) => factsOf(server),
-  // Until a majority has its history, a leader takes no requests, and its epoch has not begun.
+  // Until a majority has its history, a leader takes no requests and its epoch hasn't begun, so it reports 0.
   numberOf: ({ server: { state, phase, acceptedEpoch } }) =>
     state === 'leading' && phase !== 'broadcast' ? 0 : acceptedEpoch,
   logOf: ({ server: { history, delivered } }) => logOf(history, ({ zxid }) => zxid > lastZxidOf(delivered)),
