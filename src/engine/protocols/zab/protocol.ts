@@ -183,7 +183,10 @@ class ZabProtocol extends NonRaftProtocolBase<ZabTypes> implements Protocol<ZabT
     this.follow(host);
   }
 
-  /** Ends the election if a majority agrees. It's called when an interval has passed without a better vote. */
+  /**
+   * Ends the election if a majority agrees with this server's vote, or else sends the vote again. It's called each time
+   * the heartbeat timer expires during an election.
+   */
   private settle(host: Node): void {
     const { server, id } = host;
     const agreeing = server.votes.filter((ballot) => isSameZabVote(ballot, server));
@@ -232,7 +235,7 @@ class ZabProtocol extends NonRaftProtocolBase<ZabTypes> implements Protocol<ZabT
     const { server } = host;
     const known = server.followers.find(({ id }) => id === from);
     if (known !== undefined && known.session > session) return;
-    // That follower has accepted a later epoch and can never join this one, so the leader starts a new election.
+    // This follower has accepted a later epoch and can never join the leader's, so the leader starts a new election.
     if (server.epoch > 0 && acceptedEpoch > server.epoch) {
       this.world.rule('laterEpoch');
       this.look(host);
@@ -540,8 +543,6 @@ class ZabProtocol extends NonRaftProtocolBase<ZabTypes> implements Protocol<ZabT
     const counted = { vote, round: server.round, votes: server.votes, followers };
     return { status, isElect, state, phase, leader, acceptedEpoch, currentEpoch, history, delivered, counted };
   }
-
-  // Helpers.
 
   private replace(server: ZabServer, follower: ZabFollowerProgress): void {
     server.followers = server.followers.map((each) => (each.id === follower.id ? follower : each));

@@ -30,7 +30,10 @@ const LATENCY = { min: 12 * MILLISECOND, max: 18 * MILLISECOND };
 /** The disk latency when `ackBeforeFsync` is in effect. In other scenarios, disks take no time by default. */
 const SLOW_DISK = 30 * MILLISECOND;
 
-/** The lines that give a time in milliseconds. */
+/**
+ * The instructions that give a scenario exact times, because they set a specific duration or wait until a specific
+ * time. A plain `wait` doesn't count.
+ */
 const EXACT: readonly Instruction['type'][] = [
   'delay',
   'disk',

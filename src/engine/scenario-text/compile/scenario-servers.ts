@@ -43,7 +43,10 @@ export class ScenarioServers {
     return silent.length === 0 ? null : this.absenceAmong([...silent, id]);
   }
 
-  /** The first of these servers that needs bringing back. All advice on how to do that comes from here. */
+  /**
+   * Finds one of these servers that's down, paused, isolated, cut off, or removed, checking for those states in that
+   * order. Error messages use the result to suggest the line that brings the server back.
+   */
   absenceAmong(ids: readonly ServerId[]): Absence | null {
     const { network, hosts } = this.recorder.cluster;
     const states: Record<Absence['type'], (id: ServerId) => boolean> = {
