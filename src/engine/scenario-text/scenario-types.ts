@@ -35,7 +35,7 @@ export interface TableEntry {
   readonly command: Operation | null;
 }
 
-/** A remark on a line that is ambiguous or was ignored. */
+/** A warning about a line that's ambiguous, was ignored, or is probably a mistake. */
 export interface ReadingNote {
   readonly type:
     | 'heading'
@@ -254,7 +254,7 @@ export interface StepDetails {
   readonly invites?: 'write' | 'crash' | 'cut';
   /** The label of the button that goes to the next step. */
   readonly next?: string;
-  /** The ID of the chapter that explains more. */
+  /** The chapter that explains more, as `CHAPTER` or `CHAPTER/STEP`. */
   readonly chapter?: string;
   /** Makes the step a puzzle. The scene's later steps are the solution. */
   readonly goal?: PuzzleGoal;
@@ -317,7 +317,10 @@ export interface ScenarioStep extends Omit<ParsedStep, 'instructions' | 'view' |
   /** The step plays from `from`, where the one before it stopped, to `at`. They are equal if nothing happens in it. */
   readonly from: Microseconds;
   readonly at: Microseconds;
-  /** The servers and entries that the step's sentence names. */
+  /**
+   * What to highlight. It comes from the step's `about` line if there is one, and otherwise from what its sentence
+   * names.
+   */
   readonly subject: StepSubject;
   readonly view: ScenarioView;
   /** If the step ends with `until sent` or `until S2 answers`, the time at which those messages were sent. */
@@ -329,7 +332,9 @@ export interface ScenarioStep extends Omit<ParsedStep, 'instructions' | 'view' |
 export interface CompiledScenario
   extends Pick<ParsedScenario, 'line' | 'title' | 'isSecondCase' | 'table' | 'notes' | 'buttons' | 'figure'> {
   readonly run: Run;
-  /** Whether the scenario gives times or waits for something, so that the clock and the timers' values matter. */
+  /**
+   * Whether the scenario gives exact times or has a `wait until` line, so that the clock and the timers' values matter.
+   */
   readonly isTimed: boolean;
   /** The keys of the messages that `elect` and `copy` drop to stop at their goal, without the author asking for it. */
   readonly unaskedLosses: readonly number[];

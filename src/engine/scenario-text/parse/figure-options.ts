@@ -58,7 +58,7 @@ const WORDS = new Map<string, Partial<FigureOptions>>([
 
 const SPEEDS = { least: 0.25, most: 4 };
 
-/** Adds a list such as `ring, loop, speed 2, without timers terms`. */
+/** Applies a list of options, such as `ring, loop, speed 2, without timers terms`, on top of `before`. */
 export function withFigureOptions(before: FigureOptions, list: string): FigureOptions {
   let options = before;
   let leavesOut = false;

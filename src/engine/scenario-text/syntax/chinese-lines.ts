@@ -172,7 +172,10 @@ export const CHINESE_WORDS: Readonly<Record<string, string>> = {
 /** The maximum length of an instruction. A limit is needed because some patterns take cubic time. */
 export const LONGEST_INSTRUCTION = 300;
 
-/** Rewrites a normalized line to its standard English form. Other lines are returned unchanged. */
+/**
+ * Rewrites a normalized line to its standard English form. A line that's too long or matches no pattern is returned
+ * unchanged.
+ */
 export const inEnglish = (line: string): string =>
   line.length > 2 * LONGEST_INSTRUCTION ? line : inUsualSpelling(translated(line));
 
@@ -192,7 +195,7 @@ function rewritten(text: string, table: readonly Rewrite[]): string {
   return pattern && english ? text.replace(pattern, english).replace(/ +/g, ' ').trim() : text;
 }
 
-/** “Then,” “again,” and the particle that marks a completed action. */
+/** Matches the Chinese filler words for “then” and “again,” and the particle that marks a completed action. */
 const FILLERS =
   /^(?:然后|接着|随后),? ?|(?:[再又]一?次?|重新)(?=超时|宕机|崩溃|重启|当选|发送?心跳|发起选举)|(?<=超时|宕机|崩溃|重启|当选|恢复)了$/g;
 

@@ -6,7 +6,10 @@ import { WORD_PLACEHOLDER } from './lesson-words';
 
 export const INVISIBLE = String.raw`[\u00ad\u200b\u200e\u200f\u2060\ufeff]`;
 
-/** The last two are the private-use characters that bullets pasted from Microsoft Word become. */
+/**
+ * The characters that count as list bullets. The last two are the private-use characters that bullets pasted from
+ * Microsoft Word become.
+ */
 export const BULLETS = String.raw`•·◦▪■●○‣▸►➢⁃・∙\uf0b7\uf0a7`;
 
 /** Matches the bullet, dash, or number at the start of a list item. */
@@ -79,7 +82,10 @@ export function stepLineOf(typed: string): StepLine | null {
 
 const NOTE_COMMENT = String.raw`(?:(?<!https?:)//|／／|、、|(?<=\S\s)#(?=\s))[/\s]{0,20}(?:(?:notes?|marking)\b(?![./]\w)|备注|评分)`;
 const IN_CAPTION = new RegExp(`\`[^\`]*\`|(${NOTE_COMMENT})`, 'gi');
-/** Outside captions, quotes hold commands and labels, which must stay intact. */
+/**
+ * Like `IN_CAPTION`, but also matches quoted text so that it's skipped. Outside captions, quotes hold commands and
+ * labels, which may contain something that looks like a comment.
+ */
 const IN_OTHER_LINE = new RegExp(
   String.raw`"(?:[^"\\]|\\.){0,200}"|“[^“”]{0,200}”|「[^「」]{0,200}」|${IN_CAPTION.source}`,
   'gi',

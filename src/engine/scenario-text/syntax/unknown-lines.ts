@@ -189,7 +189,9 @@ const UNSAYABLE: Readonly<Record<UnsayableTopic, RegExp>> = {
   load: /^(?!.*(?:heartbeat|time ?out)).*\b(?:per second|every \d+ ?m?s)\b|每秒/i,
 };
 
-/** Longer lines are prose, and would make the patterns slow. */
+/**
+ * How many characters of a line to examine for suggestions. A longer line is prose, and would make the patterns slow.
+ */
 const LONGEST = 100;
 
 export function refuseLine(typed: string): never {

@@ -31,7 +31,7 @@ export function splitOutsideQuotes(text: string, separator: RegExp): string[] {
 const KEY = String.raw`[^\s,|"()[\]←<=:/;]+`;
 const VALUE = String.raw`(?:${QUOTED}|[^\s,|"()[\]/;]+)`;
 const ARROW = ' ?(?:←|<-|:?=) ?';
-/** A write, or free text. */
+/** The pattern of a command, which is a write such as `x←3` or free text. */
 export const COMMAND = `(?:${KEY}${ARROW}${VALUE}|${VALUE})`;
 const ONE_KEY = new RegExp(`^${KEY}$`);
 const ONE_VALUE = new RegExp(`^${VALUE}$`);

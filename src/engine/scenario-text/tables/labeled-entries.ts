@@ -8,7 +8,7 @@ const INDEX_LABEL = '(?:index|idx|i|#|索引) ?[:=]? ?';
 const INDEX = String.raw`(?:${INDEX_LABEL})?(\d+)`;
 const SEPARATOR = '(?: ?[-:,;|/@] ?| )';
 const INDEX_FIRST = new RegExp(`^${INDEX}${SEPARATOR}${TERM}(?:${SEPARATOR}(${COMMAND}))?$`, 'i');
-/** `T1:2` is left alone, because it already means an entry from term 1. */
+/** Matches an entry whose term comes before its index. It skips `T1:2`, which already means an entry from term 1. */
 const TERM_FIRST = new RegExp(`^(?!t\\d+: ?\\d)${TERM}${SEPARATOR}${INDEX}(?:${SEPARATOR}(${COMMAND}))?$`, 'i');
 const TERM_LAST = new RegExp(`^${INDEX}${SEPARATOR}(?!\\d+\\W|t\\d)(${COMMAND})${SEPARATOR}(?!t ?=)${TERM}$`, 'i');
 
