@@ -207,7 +207,7 @@ export const changedFieldsCodec = <T extends object>(base: T, fields: FieldCodec
       if (mask >= 2 ** keys.length) from.fail('newer');
       const isChanged = (at: number) => Math.floor(mask / 2 ** at) % 2 === 1;
       const values = keys.map((key, at) => [key, isChanged(at) ? fields[key].read(from) : base[key]]);
-      // Optional fields are absent from the base.
+      // Omit the optional fields that `base` doesn't have, instead of setting them to undefined.
       return Object.fromEntries(values.filter(([, value]) => value !== undefined)) as T;
     },
   };

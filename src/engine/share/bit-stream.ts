@@ -16,7 +16,7 @@ export class BitWriter {
     if (value) this.bytes[this.bytes.length - 1] |= 1 << this.free;
   }
 
-  /** The lowest `width` bits of a number. */
+  /** Writes the lowest `width` bits of a number. */
   bits(value: number, width: number): void {
     for (let i = width - 1; i >= 0; i--) this.bit(Math.floor(value / 2 ** i) % 2 === 1);
   }

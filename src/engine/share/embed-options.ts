@@ -222,7 +222,8 @@ interface EmbedReading {
 /**
  * Parses options from pairs of names and values. If a name occurs twice, the last one counts.
  *
- * @param languages the supported languages, or null to accept any. `zh` means `zh-CN`, and others are errors.
+ * @param languages the supported languages, or null to accept any. A language matches by its first two letters, so `zh`
+ * means `zh-CN`, and an unsupported one is an error.
  */
 export function parseEmbedOptions(
   fields: Iterable<readonly [name: string, text: string]>,

@@ -129,7 +129,7 @@ function element(parts: SnippetParts): string {
   ].join('\n');
 }
 
-/** The shortest form of an SVG inside an attribute. */
+/** Encodes an SVG as a compact data URI that's safe inside a double-quoted attribute. */
 function dataUri(svg: string): string {
   // Values that contain an apostrophe, such as font names, keep their double quotes.
   const quoted = svg.replaceAll(/<[^>]*>/g, (tag) => tag.replaceAll(/="([^"']*)"/g, "='$1'"));

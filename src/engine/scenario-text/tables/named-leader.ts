@@ -24,7 +24,10 @@ export function withNamedLeader(table: LogTable, lines: readonly Instruction[]):
   return { ...table, rows };
 }
 
-/** The rows named “Leader” that start as followers, unless the scenario's first election is theirs. */
+/**
+ * The names of the rows that are called “Leader” but start as followers, so that the author can be warned. It skips the
+ * server that runs in the scenario's first election, and is empty if the table has a leader.
+ */
 export function leadersInNameOnly({ rows }: LogTable, lines: readonly Instruction[]): string[] {
   if (rows.some(({ leader }) => leader)) return [];
   const [elected] = lines.flatMap((line) =>

@@ -6,7 +6,10 @@ import type { LogTable, TableRow } from '../scenario-types';
 import { printCommand, splitOutsideQuotes } from '../syntax/words';
 import { termsOf } from './assumed-terms';
 
-/** The initial server states for a table. A candidate starts just before its timeout. */
+/**
+ * The initial server states for a table. A running candidate starts one term earlier, because the run begins by making
+ * it time out.
+ */
 export function initialStatesOf(table: LogTable): InitialServerState[] {
   const { rows } = table;
   const terms = termsOf(table);
