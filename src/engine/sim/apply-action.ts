@@ -222,7 +222,8 @@ function groupNumbers<P extends ProtocolTypes>(
 /** Delivers the messages waiting at links that are no longer held, in order. */
 function releaseHeld<P extends ProtocolTypes>(world: WorldContext<P>): void {
   const { held, network, flights } = world.cluster;
-  // Flights due at the same time arrive in the order they were sent, so each gets its own microsecond.
+  // Give each flight its own microsecond, because flights that are due together would arrive in the order they were
+  // sent, not the order they were held.
   let released = 0;
   for (const flight of held.splice(0)) {
     const { packet } = flight;

@@ -44,8 +44,8 @@ function logParts(log: Log): unknown {
 }
 
 /**
- * Drops the links between entries, which would pull in their whole history, and replaces Infinity, which JSON can't
- * represent.
+ * Drops snapshot images and the links between entries, which would pull in their whole history. It also replaces
+ * Infinity, which JSON can't represent.
  */
 function withoutChains(key: string, value: unknown): unknown {
   if (key === 'previous' || key === 'jump' || key === 'image') return undefined;

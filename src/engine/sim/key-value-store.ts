@@ -20,7 +20,10 @@ export function createKeyValueStore(): KeyValueStore {
   return { values: new Map(), sessions: new Map(), shared: false };
 }
 
-/** Returns an independent copy in constant time. The first of the two to change copies the maps. */
+/**
+ * Returns an independent copy in constant time. The two stores share their maps, and each copies them before its next
+ * change.
+ */
 export function cloneKeyValueStore(store: KeyValueStore): KeyValueStore {
   store.shared = true;
   return { values: store.values, sessions: store.sessions, shared: true };

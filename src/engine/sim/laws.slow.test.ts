@@ -308,8 +308,8 @@ test('arbitrary runs cover every action', () => {
 });
 
 /**
- * Leaves out the states before and after, which are too slow to compare because their entries link to their whole
- * history.
+ * Reduces a transition to data that's quick to compare. Its logs are cut down to their last index and term, because
+ * entries link to their whole history.
  */
 function plain({ before, after, events, ...rest }: Transition): unknown {
   const short = (summary: Transition['before']) =>

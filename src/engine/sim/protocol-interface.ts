@@ -100,7 +100,7 @@ export interface AnyRun {
 
 /** A protocol's event handlers. Each simulated world has its own instance. */
 export interface Protocol<P extends ProtocolTypes> {
-  /** The ID of the rule that a server must write to disk before it sends. It's reported with each write. */
+  /** The ID of the protocol's rule "write to disk before sending," which is reported with each disk write. */
   readonly writeRule: P['rule'];
   receive(host: ServerHost<P>, message: P['message']): void;
   /** Whether this message must wait in the inbox, because one that was sent before it is still missing. */
