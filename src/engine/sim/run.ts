@@ -2,7 +2,7 @@
 import type { LogIndex, Operation, ReadMode, ServerId, Term } from '../cluster-model';
 import { type DecisionAnswer, defaultRaftOptions, type RaftOptions } from '../raft';
 
-/** An instant or duration of virtual time: an integer number of microseconds. */
+/** A point in virtual time or a duration, as an integer number of microseconds. */
 export type Microseconds = number;
 
 /** A probability in millionths, an integer in [0, 1_000_000]. */

@@ -12,7 +12,10 @@ export type TransitionKind =
   | 'deliver'
   /** A message was lost in transit or at a crashed server. */
   | 'lose'
-  /** A message arrived at a held link, or at a server that is paused or writing, and now waits. */
+  /**
+   * A message arrived and now waits, because its link is held, its server is paused or writing, or the protocol isn't
+   * ready for it.
+   */
   | 'wait'
   | 'electionTimeout'
   | 'heartbeatTimeout'

@@ -38,7 +38,10 @@ export function latestNotableEventAt(trace: RaftTrace, time: Microseconds): Tran
   );
 }
 
-/** Whether the run has only had setup actions so far, such as slowing links. */
+/**
+ * Whether this transition changes a setting, such as a link's delay, and nothing but actions has happened in the run so
+ * far.
+ */
 const isArranged = (trace: RaftTrace, { at, action }: Transition): boolean =>
   action?.type.startsWith('set') === true && transitionsBetween(trace, -1, at).every((one) => one.action !== null);
 

@@ -64,7 +64,7 @@ export interface BreakpointHitDetails {
   readonly server: ServerId;
   readonly client: number;
   readonly term: Term;
-  /** The committed entry, the first lost entry, or the number that the rule compares. */
+  /** The committed entry, the first lost entry, or the number that the breakpoint compares. */
   readonly index: LogIndex;
   readonly role: Role | null;
   readonly message: string | null;
@@ -142,7 +142,7 @@ export function firstBreakpointHit(
   return null;
 }
 
-/** The facts if the transition matches the rule, otherwise null. */
+/** The details of the hit if the transition matches the breakpoint, or null if it doesn't. */
 export function matchBreakpoint(rule: Breakpoint, transition: AnyTransition): BreakpointHitDetails | null {
   switch (rule.type) {
     case 'leader':
