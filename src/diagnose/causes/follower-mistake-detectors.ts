@@ -103,7 +103,10 @@ export class ApplyOrderMistakeDetector implements MistakeDetector {
   private readonly last = new Map<ServerId, LogIndex>();
   /** The next index that each server would have applied when it crashed. Its old process may still apply it. */
   private readonly late = new Map<ServerId, LogIndex>();
-  /** The first entry that each server skipped. Null if it kept applying, since the recording may just lack a line. */
+  /**
+   * The first entry that each server skipped. It becomes null if the server then applies entries in order, since the
+   * recording may just be missing a line.
+   */
   private readonly skipped = new Map<ServerId, FoundMistake | null>();
   /** The last included index of every snapshot that each server took or was sent. */
   private readonly bases = new Map<ServerId, Set<LogIndex>>();

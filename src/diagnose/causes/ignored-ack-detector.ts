@@ -48,7 +48,8 @@ export class IgnoredAckDetector {
     if (server === null || after === null) return;
     for (const packet of this.notes.sent) {
       if (packet.type !== 'AppendEntries') continue;
-      // Count this as lowering nextIndex, even if the message gets lost.
+      // A request with a lower prevLogIndex than the rejected one shows that the leader backed up, even if the request
+      // gets lost.
       const { to, term, prevLogIndex } = packet;
       const key = `${server} ${to} ${term}`;
       if (prevLogIndex < (this.refusals.get(key)?.index ?? 0)) this.refusals.delete(key);

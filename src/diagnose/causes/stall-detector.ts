@@ -33,7 +33,7 @@ interface Refusal extends Candidacy {
   readonly at: Microseconds;
 }
 
-/** This many failed elections of one server count as a stall. */
+/** It takes this many denied votes, or terms with a split vote, to blame a stall on them. */
 const MIN_FAILED_ELECTIONS = 4;
 /** A vote or vote request that takes longer than this counts as a network problem. */
 const MAX_VOTE_LATENCY: Microseconds = 100_000;

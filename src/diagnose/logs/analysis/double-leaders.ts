@@ -11,7 +11,7 @@ interface DoubleLeaderTerm {
   readonly isCertain: boolean;
 }
 
-/** Ids that are unique across clusters. */
+/** Matches server IDs that are unique across clusters, which are long hexadecimal numbers and UUIDs. */
 const GLOBALLY_UNIQUE_ID = /^[0-9a-f]{14,16}$|^[0-9a-f]{8}-[0-9a-f-]{27}$/;
 
 /**
