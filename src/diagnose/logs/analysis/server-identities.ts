@@ -301,7 +301,8 @@ const turnsBack = ({ first, last, steps, trend }: LogFileSection): boolean =>
 const STEP_DOWN_MS = 1000;
 
 /**
- * Whether a line that doesn't name its writer comes from a leader, although no other line shows a win or a step-down.
+ * Whether a hashicorp/raft line that doesn't name its writer comes from a leader, although no other line shows a win or
+ * a step-down.
  */
 function leadsUnelected(facts: readonly ParsedLogFact[]): boolean {
   const sign = facts.find(({ kind, server, other }) => kind === 'leads' && server === null && other === null);

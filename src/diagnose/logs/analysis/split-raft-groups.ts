@@ -138,7 +138,8 @@ function withoutAliases(all: readonly LoggedEvent[], ids: ReadonlySet<string>, s
 }
 
 /**
- * Splits servers into clusters that never mention each other. A lone server that's never a leader doesn't count as one.
+ * Splits servers into clusters that never mention each other. A set of servers counts as a cluster only if it has an
+ * event in `MEMBER_ONLY_FACTS` or has heard from a leader.
  */
 function clustersOf(
   all: readonly LoggedEvent[],
