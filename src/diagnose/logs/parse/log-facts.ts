@@ -264,7 +264,10 @@ const REPEATING_FACTS: ReadonlySet<LogFactKind> = new Set([
 /** Facts whose `other` server may be the logging server itself, as when a candidate logs its own vote. */
 const MAY_NAME_WRITER: ReadonlySet<LogFactKind> = new Set(['leads', 'removed', 'learner', 'gotVote', 'gotPreVote']);
 
-/** Just over the longest common election timeout. After a longer pause, assume the server stopped requesting votes. */
+/**
+ * This is just over the longest election timeout in common use. After a longer pause, assume that the server stopped
+ * requesting votes.
+ */
 export const REQUEST_RETRY_WINDOW_MS = 21_000;
 const MAX_REPEATED_FACTS = 500;
 const MAX_COUNTED_LINES = 20;

@@ -164,7 +164,10 @@ export class LogFileReader implements UnpackedTextSink {
     this.edges = [this.edges[0] ?? first, last];
   }
 
-  /** Records a line's time, unless it has no date. Over many hours, the day would be a guess. */
+  /**
+   * Updates the file's newest line from this line's timestamp. Timestamps without a date are skipped, because in a long
+   * log their day would be a guess.
+   */
   private date(raw: string, file: ParsedLogFile, line: number): void {
     if (raw.length > MAX_REPARSED_LINE_CHARS) return;
     for (const { stamp } of splitJoinedRecords(raw).flatMap((record) => this.containers.read(record)))
