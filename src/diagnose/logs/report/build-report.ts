@@ -31,9 +31,9 @@ export interface LogReport {
   readonly zone: number;
   /** The part of the date that's missing from every file's timestamps. */
   readonly lacks: LogTimestamp['lacks'];
-  /** Whether times increase from line to line in all files. */
+  /** Whether the lines of all the files, in the order they were read, are chronological apart from clock jitter. */
   readonly isInOrder: boolean;
-  /** Servers whose logs aren't among the files. */
+  /** Servers whose logs aren't among the files. It's empty unless it's known which server wrote each log. */
   readonly silent: readonly string[];
   /** Servers that are named after their files, because no line shows their IDs. */
   readonly unnamed: readonly string[];

@@ -30,7 +30,8 @@ type TraceLine = Readonly<Record<string, unknown>>;
 /**
  * Builds a recording of a group's events around a log line, or of the line's whole run if `isWhole` is set.
  *
- * @returns null if there are no events, or if the whole run is requested and has too many events
+ * @returns null if there are no events, or if `isWhole` is set and the group has several runs, too many servers, or too
+ * many events
  */
 export function recordingAroundLine(
   group: RaftGroupReport,

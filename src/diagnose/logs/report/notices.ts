@@ -1,4 +1,6 @@
-/** Reports notices, which are lines in which the program itself says why a server has no leader. */
+/**
+ * Reports notices, which are lines that aren't tied to a term, such as one that says a peer has a different cluster ID.
+ */
 import { groupBy } from '../../../engine/utils';
 import { UNKNOWN_LOG_WRITER } from '../analysis/logged-event';
 import type { LoggedEventOrder } from '../analysis/order-logged-events';

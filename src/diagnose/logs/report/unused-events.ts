@@ -19,7 +19,7 @@ export function unusedEvents(all: readonly LoggedEvent[], groups: readonly RaftG
         (one) => one.server === call(server) && Math.abs((one.until ?? 0) - (at ?? 0)) <= CLOCK_SKEW_TOLERANCE_MS,
       );
     const mentioned = [...leaderships, ...failed, ...events.filter(isCited)];
-    // A search for votes can span any number of terms.
+    // A series of failed elections (`searches`) can span any number of terms.
     const lastTerm = mentioned.reduce(
       (last, { term }) => Math.max(last, term ?? 0),
       searches.length > 0 ? Infinity : 0,
