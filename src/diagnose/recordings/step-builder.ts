@@ -21,7 +21,7 @@ export class RecordedStepBuilder {
   readonly all: UnfinishedRecordedStep[] = [];
   /** The current line number. */
   line = 0;
-  /** The time of the open step as written in the file. */
+  /** The time that the open step's lines have, before `timeOf` made it unique. */
   private time: Microseconds = Number.NEGATIVE_INFINITY;
   /** The last step of each server, by ServerId. */
   private readonly latest = new Map<ServerId, TransitionNumber>();
