@@ -28,7 +28,10 @@ interface BoardProps {
   readonly notice?: string;
   /** A link to the step that teaches the puzzle's rule. */
   readonly lessonAddress?: string;
-  /** The winning moves for each solved puzzle (empty if not saved), replayed after giving up on the last puzzle. */
+  /**
+   * Each solved puzzle's winning moves (empty if not saved). They're replayed if the player gives up on the unwinnable
+   * puzzle.
+   */
   readonly wins?: Readonly<Record<string, string>>;
   /** Where the main button leads at the end. By default it starts over. */
   readonly end?: { readonly label: string; go(): void };

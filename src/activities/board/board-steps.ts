@@ -23,8 +23,9 @@ function decisivePointer({ hosts }: Position): StepPicture['onlyPointer'] {
 }
 
 /**
- * Chooses what the stage shows for a puzzle. By default it hides timers and verdicts, because the board has no clock
- * and its caption explains each move. The puzzle's scenario can override this.
+ * Chooses what the stage shows for a puzzle. By default it hides the timers, because the board has no clock, and the
+ * labels that judge the cluster's state, because the caption explains each move. The puzzle's scenario can override
+ * this.
  */
 export function pictureOfPuzzle({ lesson, task, goal, start }: Puzzle): StepPicture {
   const isElectionOnly = goal === 'electionSafety' && start.hosts.every(({ server }) => server.log.index === 0);
@@ -43,7 +44,7 @@ export function pictureOfPuzzle({ lesson, task, goal, start }: Puzzle): StepPict
 /** Every step uses the last position's run, because the stage only animates between steps of the same run. */
 export function stepsOfPositions(positions: readonly Position[], picture: StepPicture): BoardStep[] {
   const { run } = positions[positions.length - 1];
-  // The stage shows a dropped message only briefly, so there's no need to hide the ones from much earlier moves.
+  // Hide the messages that the moves dropped. Going back one second is enough, because older ones are no longer drawn.
   const untold = withheldSince(run, positions[0].time - 1_000_000);
   return positions.map(({ time, hosts }, i) => ({
     id: String(i),

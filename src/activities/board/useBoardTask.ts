@@ -9,7 +9,7 @@ type BoardTask = keyof typeof BOARD_TASKS;
 export interface TaskState<N extends BoardTask> {
   readonly progress?: WorkerTaskProgress<N>;
   readonly output?: WorkerTaskOutput<N>;
-  /** Whether the search's code failed to load. */
+  /** Whether the search failed, for example because its code didn't load. */
   readonly hasFailed?: boolean;
 }
 

@@ -1,4 +1,6 @@
-/** Saves the moves of the reader's latest win in each puzzle, so that the last puzzle's ending can replay them. */
+/**
+ * Saves the moves of the reader's latest win in each puzzle, so that the unwinnable puzzle's ending can replay them.
+ */
 import { isRecord } from '../../engine/utils';
 import { storedJson } from '../../store/browser-storage';
 

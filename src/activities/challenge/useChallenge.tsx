@@ -217,7 +217,8 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
     ? [table.choices.filter((_, i) => judged[i] === table.answer.includes(i)).length, table.choices.length]
     : [countRight(answers), parts.length];
   const missed = parts.filter((one, i) => one !== table && !(isAnswered && isSameAnswer(answers[i], one.answer)));
-  // Wrong answers are already marked with a cross, so the verdict doesn't need repeating.
+  // Wrong answers are already marked with a cross, so only screen readers get the right-or-wrong headline. It's still
+  // shown to a reader who was certain.
   const isObvious = isAnswered && missed.length > 0 && confidence !== 'certain';
   return {
     ...scene,

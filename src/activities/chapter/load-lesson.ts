@@ -1,4 +1,4 @@
-/** Loads the lessons that come with Raftarium: the tours, and the cases for practice. */
+/** Loads the lessons that come with Raftarium, such as the tours and the practice questions. */
 import type { Lesson } from '../../engine/scenario-text';
 import { type Language, languageFolder } from '../../i18n/language';
 import { createLazyCache } from '../../i18n/lazy-cache';

@@ -1,4 +1,7 @@
-/** The last puzzle's ending: replays the player's earlier wins against real Raft, then searches every short game. */
+/**
+ * The unwinnable puzzle's ending. It replays the player's earlier wins against real Raft, then searches every short
+ * game.
+ */
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { PUZZLES, type PuzzleId } from '../../../content/puzzles';
 import { type Puzzle, parseMoves } from '../../../engine/board';
