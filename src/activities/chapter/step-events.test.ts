@@ -9,7 +9,7 @@ import { listEvents } from '../../testing/teaching/step-events';
 import { loadReadyLecture } from './assemble-lecture';
 import { loadTour } from './load-lesson';
 
-/** A faithful Chinese caption has about two characters for each English word. */
+/** A faithful Chinese caption has about two characters for each English word, so far fewer suggests an omission. */
 const MIN_CHARACTERS_PER_WORD = 1.3;
 
 describe.each([...TOURS.map(({ id }) => id), ...LECTURE_EDITIONS, 'bugs', 'failures', 'article'])('%s', (story) => {

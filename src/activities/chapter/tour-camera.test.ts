@@ -20,8 +20,8 @@ function placesIn({ layout: { seating, seats, r, size }, viewBox }: StagePicture
 }
 
 /**
- * Whether the servers move or resize between two pictures. It doesn't count if they make room for a new server, regroup
- * for a partition, or are arranged by role.
+ * Whether the servers move or resize between two pictures. A change of arrangement always counts. Making room for a new
+ * server, regrouping for a partition, or moving within the arrangement by role doesn't.
  */
 function cameraMoves(before: StagePicture, after: StagePicture): boolean {
   if (before.layout.arrangement !== after.layout.arrangement) return true;

@@ -1,4 +1,4 @@
-/** The call that a verdict is about: what the function was given, what it returned, and what Raft returns. */
+/** Shows one call of the reader's function: what it was given, what it returned, and what Raft returns. */
 import type { UserFunctionTexts } from '../../i18n';
 import type { UserFunctionCallReport } from '../../user-code/rules';
 

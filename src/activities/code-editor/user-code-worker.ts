@@ -4,7 +4,10 @@ import type { UserCodeError } from '../../user-code/rules';
 import type { WorkerPool, WorkerPort, WorkerResponse } from '../../workers';
 import { createWorkerPool } from '../../workers/worker-pool';
 
-/** The worker is terminated after this long without a heartbeat, in ms. Guards stop most calls after one second. */
+/**
+ * The worker is terminated after this long without a heartbeat, in ms. It's a last resort, because the checks inserted
+ * into user code stop most calls after one second.
+ */
 const HEARTBEAT_TIMEOUT_MS = 1500;
 /** The frame may load slowly, or never if a site's CSP blocks it. */
 const STARTUP_TIMEOUT_MS = 20_000;

@@ -56,7 +56,9 @@ export const isUserCodeError = ({ type, line, detail }: UserCodeError): boolean 
 export const isUserCodeFailedResult = ({ error, call }: UserCodeFailedResult): boolean =>
   isUserCodeError(error) && (call === undefined || isUserFunctionCallReport(call));
 
-/** Re-checks a fuzz result against its run; throws if the run does not show it. */
+/**
+ * Validates a fuzz result, and throws if it's malformed. A reported violation is confirmed by simulating its run again.
+ */
 export function validateFuzzResult(found: FunctionFuzzResult): FunctionFuzzResult {
   if (found.type === 'right' && Number.isInteger(found.clusters) && Number.isInteger(found.decisions)) return found;
   if (found.type === 'failed' && isUserCodeFailedResult(found)) return found;

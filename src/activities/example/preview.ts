@@ -73,7 +73,10 @@ export const stepIndexOfLine = (steps: readonly PreviewStep[], line: number): nu
     steps.findLastIndex((step) => firstLineOf(step) <= line),
   );
 
-/** Like `stepIndexOfLine`, but also finds the steps of a question's wrong options and of its second case. */
+/**
+ * Like `stepIndexOfLine`, but also finds the steps that play after a question's wrong answers or in its follow-up
+ * question.
+ */
 export function placeOfLine(
   steps: readonly PreviewStep[],
   line: number,

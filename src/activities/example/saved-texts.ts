@@ -46,7 +46,7 @@ function freeKey(): string {
   return `${FIRST_KEY}.${id}`;
 }
 
-/** Returns what Undo should restore, which includes any changes made in another tab. */
+/** Deletes a saved text. Returns what Undo should restore, which includes any changes made in another tab. */
 export function removeText({ key, text }: SavedText): SavedText {
   const latest = { key, text: loadText(key) ?? text };
   storeText(key, null);

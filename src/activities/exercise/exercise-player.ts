@@ -1,4 +1,6 @@
-/** The code shared by the challenge and level players, which holds their state and animates like a step of a tour. */
+/**
+ * The code that the challenge and level players share. It holds their state and plays their animations like tour steps.
+ */
 import type { Microseconds } from '../../engine/sim';
 import type { Step } from '../../steps/step';
 import { planAnimation } from '../../steps/step-animation';

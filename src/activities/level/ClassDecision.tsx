@@ -1,4 +1,6 @@
-/** Shows a decision during a class role-play, with a table of the relevant facts and then the verdict. */
+/**
+ * Shows a decision during a class role-play, with a table of the relevant facts and then whether the answer was right.
+ */
 import './level.css';
 import { useEffect, useRef } from 'react';
 import {
@@ -21,7 +23,7 @@ interface AskProps {
   readonly onDecide: (answer: PendingLevelDecision['choices'][number]) => void;
 }
 
-/** Shows the message's fields next to the state on the reader's disk, followed by the answer buttons. */
+/** Shows the message's fields next to the server's persistent state, followed by the answer buttons. */
 export function LevelDecisionPrompt({ due, given, onDecide }: AskProps) {
   const words = useTexts(LEVEL_TEXTS);
   const texts = useTexts();

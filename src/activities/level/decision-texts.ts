@@ -1,4 +1,6 @@
-/** Describes a decision as a question and a small table that compares the message with the reader's disk. */
+/**
+ * Describes a decision as a question and a small table that compares the message with the server's persistent state.
+ */
 
 import {
   type JudgedLevelDecision,

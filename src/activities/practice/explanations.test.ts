@@ -74,7 +74,10 @@ const VARIANTS = cross(
   (turn, [language, number]) => ({ ...turn, language, number }),
 );
 
-/** Reordering the rows renumbers the servers and reorders simultaneous events. */
+/**
+ * A step's events, sorted and without server names, because reordering the rows renumbers the servers and reorders
+ * simultaneous events.
+ */
 const outlineOf = (step: PlayedStep): string =>
   eventsDuring(step)
     .map(({ kind, detail }) => `${kind} ${detail.replace(/S\d/, 'a server')}`)

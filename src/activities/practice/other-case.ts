@@ -35,7 +35,10 @@ export function otherCaseOf(text: string, number: number, language: string): str
   return moved.course !== null && moved.course === still.course ? moved.recast : still.recast;
 }
 
-/** Replaces every word except the reader's own. */
+/**
+ * Replaces the values that the scenario writes, such as "tea" in `x←tea`, with other words. The reader's own word
+ * stays.
+ */
 function withOtherWords(text: string, number: number, language: string): string {
   const used = [...new Set(text.match(/(?<=←)\p{L}+/gu))];
   const unused = spellingOf(language).words.filter((word) => !text.includes(word));
