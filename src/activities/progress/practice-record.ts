@@ -50,7 +50,7 @@ export function attemptsOfRule(rule: PracticeRule, { attempts }: PracticeRecord)
   return miss ?? own ?? tried.sort((a, b) => (a.due ?? Infinity) - (b.due ?? Infinity) || 0).at(0);
 }
 
-/** Records an attempt for both the exercise and its rule. */
+/** Records an attempt for the exercise and for its rule, if it has one. */
 export function saveAttempt(exercise: string, result: AttemptResult): void {
   const [rule, now] = [ruleOfExercise(exercise), Date.now()];
   changePractice((record) => ({
@@ -76,8 +76,8 @@ export function forgetAttempts(kind: string): void {
 }
 
 /**
- * Marks a course part as read when the reader reaches its last step. Call this before saving the reading position,
- * because `migrated` uses that position.
+ * Marks a course part as read when the reader reaches its last required step. Call this before saving the reading
+ * position, because `migrated` uses that position.
  */
 export function saveTourStep(tour: string, stepId: string): void {
   const part = COURSE.find(

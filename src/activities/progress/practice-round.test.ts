@@ -131,7 +131,8 @@ test.runIf(IS_FULL_TEST)(
         saveAttempt(exercise.key, 'right');
       }
     }
-    // A rule's cases come up about twice, so each strategy fails in about half of the 13 rules that have cases.
+    // Each rule's Yes/No questions come up about twice, so each strategy should fail for about half of the 13 rules
+    // that have such questions.
     for (const rules of Object.values(caught)) expect(rules.size).toBeGreaterThanOrEqual(4);
   },
 );

@@ -1,4 +1,7 @@
-/** Schedules when a rule is practiced again. Times are milliseconds since 1970, and days are local calendar days. */
+/**
+ * This module schedules when a rule is practiced again. Times are milliseconds since 1970, and days are local calendar
+ * days.
+ */
 
 export const RESULTS = ['right', 'wrong', 'skipped'] as const;
 export type AttemptResult = (typeof RESULTS)[number];

@@ -10,13 +10,13 @@ const KEY = 'raftarium.protocol';
 export const useProtocolDraft = (start: string, linked: string | null) =>
   useSavedDraft({ key: KEY, load: () => loadText(KEY) ?? start, save: (source) => storeText(KEY, source) }, linked);
 
-/** An error in the user's code, or `lost` if the code didn't respond. */
+/** An error in the user's code, or `lost` if its worker stopped for some other reason. */
 export type UserProtocolFault = UserCodeError | 'lost';
 
 interface ConsentState {
-  /** The compressed sources that the reader has allowed to run, until the tab closes. */
+  /** The compressed sources that the reader has allowed to run since the page loaded. */
   readonly allowed: readonly string[];
-  /** Why the current run cannot continue. */
+  /** Why the current run can't continue, or null if it can. */
   readonly fault: UserProtocolFault | null;
 }
 

@@ -1,4 +1,6 @@
-/** Drives the current run and the compared branch with the user protocol, recording again after each change. */
+/**
+ * Runs the user's protocol in a worker and records its results, for the current run and for the branch being compared.
+ */
 
 import { cacheRecordedCalls, recordedCallsOf } from '../../engine/protocols/user-defined/recorded-call-cache';
 import { hasServerStarted } from '../../engine/protocols/user-defined/user-protocol-kit';
