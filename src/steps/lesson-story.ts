@@ -33,8 +33,8 @@ function release(story: Run, time: Microseconds) {
     { type: 'setOptions', options: { ...options, noop: true } },
     ...usualTimes(story.config, done),
   ];
-  // The timer stop starts a microsecond later, because a timer may fire right now. It must be at least 1 microsecond
-  // long.
+  // A new pause of the timers (a timer stop) starts a microsecond from now, because a timer may fire right now. It must
+  // be at least 1 microsecond long.
   const end = now + Math.max(2, changes.length);
   const actions = [...past, ...changes.map((action, i) => ({ at: now + 1 + i, action }))];
   const stops = story.config.timerStops ?? [];

@@ -39,7 +39,7 @@ export const AN_INSTANT: Microseconds = 3 * MILLISECOND;
 /** The shortest and longest playback of an election, from the first request to the new leader, in real milliseconds. */
 const ELECTION_MIN = 2400;
 const ELECTION_MAX = 2800;
-/** The total playback time for a step's failed elections, in real milliseconds. */
+/** If a step has several failed elections, together they play for at most this many real milliseconds. */
 const MAX_FAILED_ELECTIONS_MS = 3000;
 
 interface Part {

@@ -15,7 +15,7 @@ export function partsOf<S extends Step>(steps: readonly S[]): readonly Part<S>[]
   return starts.map(({ id, title, at }, i) => ({ id, title, steps: steps.slice(at, starts[i + 1]?.at) }));
 }
 
-/** The sentence that opens or closes a part. */
+/** The sentence that opens a part, or the one that closes it by stating the rule that the part taught. */
 export interface PartSentence<S extends Step> {
   readonly type: 'opening' | 'rule';
   readonly id: string;
@@ -48,8 +48,8 @@ export function stepSaying<S extends Step>({ type, id, title, text, at, shown = 
 type StepMaker<S extends Step> = (sentence: PartSentence<S>) => S;
 
 /**
- * The step to illustrate a part that ends with a quiz. A quiz is a special case, so use the last key step that obeys
- * Raft's rules.
+ * The step whose picture illustrates a part that ends with an interactive question. That question covers only one case,
+ * so this picks the part's last key step (`isKey`) in which all of Raft's rules are on.
  */
 function illustrationOf<S extends Step>({ steps }: Part<S>): S | undefined {
   const isQuiz = (i: number) => Boolean(steps[i].question?.turn ?? steps[i - 1]?.question?.turn);

@@ -1,4 +1,7 @@
-/** Substitutes the reader's word for display. The run itself always uses the lesson's default word. */
+/**
+ * A lesson can let the reader choose the word that the client writes. This substitutes that word for display only,
+ * because the run itself always uses the lesson's default word.
+ */
 import type { Operation } from '../engine/cluster-model';
 import type { Lesson, ScenarioStep, Sentence } from '../engine/scenario-text';
 import type { PartTeaching } from '../engine/scenario-text/scenario-types';

@@ -15,7 +15,7 @@ const LENGTH = 10 * SECOND;
 const run = doubleVoteRun();
 const [broken] = findViolations(run, SECOND);
 
-/** A store at the start of the run, with the safety monitor loaded. */
+/** A store at the given time in the run, with the safety monitor loaded. */
 async function watchedPage(time = 0) {
   const opened = createFakeEnvironment({ hash: serializeAddress(run, time, { encodeRun }) });
   await Promise.resolve();

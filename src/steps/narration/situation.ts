@@ -100,13 +100,15 @@ function situationWith<Event extends RecentEvent>(
   const voting = election(trace, frame);
   const trouble = frame.options.off.length === 0 && event === null ? troublemaker(trace, frame) : null;
   const isTroubling = trouble !== null && 'server' in trouble && frame.servers[trouble.server - 1].role === 'candidate';
-  // The troublemaker's own elections are the trouble, so don't narrate them as ordinary ones.
+  // Elections started by a server that keeps deposing leaders are the trouble itself, so don't narrate them as ordinary
+  // ones.
   const isAlone = isTroubling && (voting === null || candidatesOf(voting).join() === String(trouble.server));
   const crown = state?.type === 'twoLeaders' ? null : newCrown(trace, frame, Math.max(since, action?.at ?? 0));
   const isAsking = isNews && ['clientRequest', 'retryRequest'].includes(action.action.type);
   const tellsRequest = isAsking || (voting === null && crown === null);
   const beforeReturn = action && RETURNS.includes(action.action.type) ? frameBefore(trace, action) : null;
-  // Any other action is narrated only until it has an effect.
+  // An action that no situation describes, such as a changed setting, keeps its priority only until a server's role
+  // changes.
   const isUnmoved = event?.transition.action && !hasNewRoles(trace, event.transition.at, frame.time);
   const usual = routine(trace, frame);
   const isLeaderDown = usual.type === 'leaderless' && usual.fallen !== null;
