@@ -169,8 +169,8 @@ function pictureIn(
 }
 
 /**
- * A step that only asks a question reuses the previous step's subject and picture, minus verdicts and tallies that
- * could give the answer away.
+ * A step that only asks a question reuses the previous step's subject and picture. It leaves out the tallies and the
+ * explanations of servers' decisions, which could give the answer away.
  */
 function sightOf(scene: CompiledScenario, step: ScenarioStep, plain: StepPicture): Pick<Step, 'about' | 'picture'> {
   const told = scene.steps.slice(0, scene.steps.indexOf(step) + 1).findLast(({ options }) => options === null);

@@ -91,7 +91,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly hidesRules?: boolean;
   /** The default value to write, which the reader can replace with a word of their own. */
   readonly usualWord?: string;
-  /** The supporting passage in the paper, and the ID of the answer that has the details. */
+  /** The supporting passage in the paper. `details` is the ID of the site's question page that explains more. */
   readonly source?: { readonly section: string; readonly text: string; readonly details?: string };
   /** What to try after taking over the cluster. `tryAt` is the ID of the step to start from, if not this one. */
   readonly tryIt?: string;
@@ -100,7 +100,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly about?: StepSubject;
   /** The line of the pseudocode to show with the step, named by the rule that switches it off. */
   readonly code?: { readonly rule: RuleSwitch; readonly isLit: boolean };
-  /** How to draw the step. Defaults to the row layout with nothing hidden. */
+  /** How to draw the step. Defaults to `pictureOfRun`. */
   readonly picture?: StepPicture;
   /** The Raft group to show, counting from 1. */
   readonly group?: number;
