@@ -13,7 +13,7 @@ export interface SearchCheckpoint {
  */
 export interface SearchStateKey {
   readonly cell: string;
-  /** What the servers have stored, and who leads. */
+  /** Identifies what the servers have stored, and which of them are leaders. */
   readonly region: string;
 }
 

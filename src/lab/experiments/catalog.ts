@@ -14,8 +14,8 @@ export function timeoutRangeVariant(
 }
 
 /**
- * Both panels of Figure 16, with 150–300 in each. The disk, skew, and log lengths are chosen to reproduce the published
- * curves.
+ * Both panels of Figure 16, each of which includes the 150–300 ms timeout range. The disk, skew, and log lengths are
+ * chosen to reproduce the published curves.
  */
 const FIGURE_16: Experiment = {
   id: 'figure-16',

@@ -19,7 +19,10 @@ import { possibleSearchMoves, searchRoundConfigOf, timerlessRun } from './search
 import { actionsToReachSearchState, type SearchState, searchStateKeyOf } from './search-state-keys';
 import { NO_LEADERS_OR_COMMITS_SEEN, ViolationHeuristic } from './violation-heuristic';
 
-/** Decision overrides for the clusters of a search, and the check of its runs. */
+/**
+ * Lets a search override the servers' decisions (`decide`), and supplies the function that checks a run for violations
+ * (`judge`).
+ */
 export interface SearchDecisionOverrides {
   readonly decide: DecisionOverride | null;
   readonly judge: typeof findFirstViolation;

@@ -1,6 +1,6 @@
 /**
- * A leader crashes just after it has sent heartbeats to all servers (§9.3), so the timers of the others start together.
- * Getting there takes a fifth of a millisecond and does not depend on the seed, so all trials share that part.
+ * A leader crashes just after it has sent heartbeats to all servers (§9.3), so the other servers' timers start
+ * together. Its election is nearly instant and doesn't depend on the seed, so all trials share that part.
  */
 
 import {
@@ -29,7 +29,7 @@ import {
 /** A random stream that the simulation does not use. */
 const CRASH_STREAM = 81;
 
-/** One-way latency until the leader is elected. */
+/** The one-way latency until the leader is elected, in microseconds. */
 const SETUP_LATENCY = 50;
 const QUIET_LINK = { shape: 'uniform', loss: 0, duplication: 0 } as const;
 const FIRST_TIMEOUT_AT: Microseconds = 1000;

@@ -7,7 +7,10 @@ import type { ExperimentSettings } from '../experiment-parameters';
 import { WARM_UP_TIME } from '../measures/clients';
 import { secondsToMicroseconds, type TrialSetup, trialConfig } from '../trial-setup';
 
-/** Ways to read, by index: through the log (§8), or bypassing it (D§6.4). */
+/**
+ * The ways to read, which go either through the log (§8) or around it (§6.4 of the dissertation). The `reads` setting
+ * is an index into this list.
+ */
 export const READ_STRATEGIES = ['log', 'readIndex', 'lease', 'stale'] as const satisfies readonly ('log' | ReadMode)[];
 
 /** A random stream that the simulation does not use. */

@@ -28,7 +28,10 @@ export function measureWriteLatency(trial: ExperimentTrial): TrialMeasurement {
   return { value: median(writes, lengthOf) ?? null, at: slowest(writes)?.invokedAt ?? WARM_UP_TIME };
 }
 
-/** Reads per second of a client that reads again after each answer. */
+/**
+ * The reads per second that a client would get if it read again after each answer, which is the inverse of the mean
+ * read latency.
+ */
 export function measureReadRate(trial: ExperimentTrial): TrialMeasurement {
   const reads = operationsOf(trial).filter((one) => one.invokedAt >= WARM_UP_TIME && isRead(one));
   const mean = average(reads, lengthOf) ?? null;

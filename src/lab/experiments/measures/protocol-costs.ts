@@ -9,8 +9,8 @@ import { transitionsBetween } from '../../../engine/trace/trace-operations';
 import type { TrialMeasurement } from '../trial-setup';
 
 /**
- * Counts the transitions that a request caused before the crash, leaving out those that timers would have caused
- * anyway.
+ * Adds up `worth` over the transitions that a request caused before the crash, leaving out those that timers would have
+ * caused anyway.
  */
 function count({ trace, moments }: LeaderCrashRun, worth: (step: AnyTransition) => number): TrialMeasurement {
   if (moments === null) return { value: null, at: 0 };
