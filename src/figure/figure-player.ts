@@ -19,7 +19,10 @@ export interface FigureState {
   readonly index: number;
   /** The step being shown, which the author wrote or a reader's action created. */
   readonly step: TextStep;
-  /** For the current question: the options already tried, and what Next shows instead of the next step. */
+  /**
+   * `tried` lists the current question's options that were already played, and `sequel` is what Next shows instead of
+   * the next step.
+   */
   readonly tried?: readonly number[];
   readonly sequel?: ReturnType<typeof sequelOf>;
   /** Whether the figure is playing automatically, as a loop or as a live cluster. */

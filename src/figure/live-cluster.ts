@@ -1,4 +1,6 @@
-/** `figure live`: how the cluster starts, how fast it runs, and what its readers write. */
+/**
+ * Sets up the cluster of a scenario that says `figure live`, and decides how fast it runs and what its readers write.
+ */
 import type { ServerId } from '../engine/cluster-model';
 import type { Action, Microseconds } from '../engine/sim';
 import { virtualTimeAtAutoSpeed } from '../engine/trace/auto-speed';
