@@ -3,7 +3,10 @@ import type { AnyAction, AnyRun } from '../../engine/sim';
 import type { UserCodeError } from '../rules/errors';
 import type { ProtocolFuzzResult } from './fuzz';
 
-/** One sentence for each event of a counterexample. */
+/**
+ * One sentence for each action in a counterexample. If its network loses messages, a sentence about that (`rough`)
+ * comes first.
+ */
 export const counterexampleSentences = (
   { config, actions }: AnyRun,
   say: (action: AnyAction) => string,

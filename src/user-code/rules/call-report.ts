@@ -1,4 +1,7 @@
-/** A report on one call of a reader's function, as a verdict shows it. All values are formatted as text. */
+/**
+ * A report on one call of a reader's function, which the page shows with the result of checking it. All values are
+ * formatted as text.
+ */
 export interface UserFunctionCallReport {
   /** The server that made the call. */
   readonly server: number;

@@ -71,8 +71,8 @@ const STATES = upTo(3, 1).flatMap((currentTerm) =>
 );
 
 /**
- * The requests that a term's leader can send. A server adopts a newer term before it decides, so none is newer than its
- * own.
+ * The requests that a term's leader can send. A server adopts a newer term before it decides, so no request has a
+ * higher term than the server's.
  */
 const requestsIn = (term: number) =>
   logsUpTo(term).flatMap((log) =>
