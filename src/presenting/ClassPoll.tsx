@@ -123,7 +123,10 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
   );
 }
 
-/** Buttons that play each option of a `turn` question, for an audience that calls out its choice. */
+/**
+ * Buttons that play the outcome of each option, if the question has outcomes, for an audience that calls out its
+ * choice.
+ */
 function PlayOptionButtons({ poll, words }: Pick<BarsProps, 'poll' | 'words'>) {
   const session = useLectureSession();
   const { place, improvised } = useLectureState();
@@ -144,7 +147,7 @@ const longOf = ({ parts }: ClassPollQuestion): string =>
 
 interface BarsProps extends Pick<ClassPollProps, 'poll' | 'isRevealed'> {
   readonly rounds: readonly PollTally[];
-  /** The wrong option that has been played. */
+  /** The index of the wrong option whose outcome has been played, or null. */
   readonly wrong: number | null;
   readonly words: ClassPollTexts;
 }

@@ -10,7 +10,8 @@ import { violationAt } from '../steps/violation-at';
 import { ProtocolTextsProvider } from '../store/texts/ProtocolTextsProvider';
 import type { SlideStep } from './plan/lecture-plan';
 
-// Unlike in a chapter, these suspend the whole picture, because a slide is captured as soon as nothing is suspended.
+// In a chapter, these components have their own loading state. Here they suspend the whole picture, because a slide is
+// captured as soon as nothing is suspended.
 const Runs = lazy(async () => ({
   default: (await import('../activities/chapter/side-by-side/ProtocolComparison')).ProtocolComparison,
 }));

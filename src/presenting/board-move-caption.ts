@@ -11,8 +11,8 @@ export const withMoveCaption = (run: AnyRun, at: Microseconds, name: string, cap
   withBookmarks(run, [{ at, name, caption, notes: '' }]);
 
 /**
- * The bookmark of the run's latest move, if any. It's recognizable because the timers are stopped exactly until its
- * time.
+ * The bookmark of the run's latest move, if any. Unlike an ordinary bookmark, it's at the end of the last period in
+ * which the timers are stopped.
  */
 function moveOf({ bookmarks, config, actions }: AnyRun): Bookmark | undefined {
   const [mark] = bookmarks ?? [];

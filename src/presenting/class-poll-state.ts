@@ -59,8 +59,8 @@ function wordingOf(
 
 /**
  * Lets a presenter's remote run a poll. During a class, Next first closes the QR code. At a question, it opens the
- * vote, then shows the results, and only then moves on. At a `turn` question, it plays the option that the audience
- * chose.
+ * vote, then shows the results, and only then moves on. If the question's options can be played, it plays the one that
+ * the audience chose.
  */
 export function usePollRemoteControl(session: LectureSession): void {
   const desk = useLecturerState();

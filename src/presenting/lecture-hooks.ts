@@ -79,7 +79,7 @@ export const LecturePermissionsProvider = AllowsContext.Provider;
 export const useLecturePermissions = () => useContext(AllowsContext);
 
 /**
- * Handles the shortcuts of a lecture, wherever the focus is.
+ * Handles a lecture's keyboard shortcuts, by listening on the whole document.
  *
  * @param allows whether an action is allowed here
  */

@@ -366,7 +366,7 @@ describe('overlays', () => {
     expect(session.state().ink).toEqual([[[1, 2]]]);
     session.follow({ index: 1, goal: null });
     expect([session.state().ink, lecture.index()]).toEqual([[], 1]);
-    // Another window controls the store.
+    // The time hasn't moved, because `follow` leaves the store to be synced separately.
     expect(lecture.store.time()).toBe(700_000);
   });
 

@@ -37,7 +37,7 @@ interface LectureOverlays {
 
 export interface LectureState extends LectureOverlays {
   readonly place: StepPosition;
-  /** Whether the play head is before the step, at it, or after it. */
+  /** Where the play head is relative to the step: -1 if before it, 0 if at it, and 1 if after it. */
   readonly side: -1 | 0 | 1;
   /** The active pointer tool of this window. */
   readonly tool: 'laser' | 'ink' | null;
@@ -89,8 +89,8 @@ export const BROWSER_SERVICES: Pick<LectureEnvironment, 'hidden' | 'clock' | 'to
 };
 
 /**
- * The index of the step that playback is heading to, whose caption is shown early. Null after a question, so that the
- * caption doesn't give away the answer.
+ * The index of the step that playback is heading to, whose caption is shown early. Null if playback isn't heading to a
+ * step, or is moving forward from a question, whose answer the caption would give away.
  */
 export const announcedIndex = (steps: readonly SlideStep[], { index, goal }: StepPosition): number | null =>
   goal === null || (goal > index && steps[index].isQuestion) ? null : goal;
@@ -495,7 +495,7 @@ function readSaved(savedState: unknown): { readonly show: LectureOverlayState; r
   return { show: show ?? NO_LECTURE_OVERLAYS, timer: timer ?? { since: null } };
 }
 
-// Caches the encoded text of each run.
+// Encodes runs as link text, with caching, and compares runs by that text.
 
 function runTexts(encodeRun: (run: AnyRun) => string) {
   const texts = new WeakMap<AnyRun, string>();

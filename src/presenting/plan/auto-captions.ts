@@ -39,7 +39,10 @@ export async function loadAutoCaptioner(run: AnyRun, language: Language): Promis
   };
 }
 
-/** Names a run's key moments by their kind, such as "election", or by their event if the run is narrated in rounds. */
+/**
+ * Names a run's key moments by their kind, such as "election". A protocol that's narrated round by round uses each
+ * moment's caption instead.
+ */
 async function loadMomentNames(run: AnyRun, language: Language): Promise<(mark: KeyMoment) => string | undefined> {
   const { marks } = await EMBED_TEXTS.load(language);
   if (!isNarratedInRounds(protocolKitOf(run))) return ({ type }) => marks[type];
