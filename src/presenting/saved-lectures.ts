@@ -30,7 +30,10 @@ interface SavedLectureStore extends Pick<StoreApi<readonly SavedLecture[]>, 'get
   /** Puts a new lecture first, and returns its id. */
   add(lecture: Lecture, origin?: SavedLecture['origin']): string;
   change(id: string, change: (lecture: Lecture) => Lecture): void;
-  /** Appends steps and moves the lecture to the top, making it the default next time. Returns false if it's full. */
+  /**
+   * Appends steps and moves the lecture to the top, making it the default next time. Returns false if the lecture is
+   * gone or the steps don't fit.
+   */
   append(id: string, steps: readonly LectureStep[]): boolean;
   remove(id: string): void;
   /** Undoes the latest removal. */

@@ -194,7 +194,7 @@ test('a level asks the class for each decision, and says what Raft does', async 
   }
 });
 
-/** The times of each level's questions that released links can name, in microseconds. */
+/** The times of each level's questions, in microseconds. Published links depend on them. */
 const RELEASED_QUESTIONS = {
   'first-vote': [111_002],
   'second-candidate': [113_002, 118_003],

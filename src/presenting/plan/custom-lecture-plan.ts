@@ -173,8 +173,8 @@ const numbered = (steps: readonly SlideStep[], id: string): readonly SlideStep[]
   steps.map((step, i) => ({ ...step, id: i === 0 ? id : `${id}-${step.id}` }));
 
 /**
- * Adds an instructor's notes to a slide. They replace the notes of a slide that has a `speech`, and go before those of
- * any other. They're private, so a handout prints the speech only if they still contain it.
+ * Adds an instructor's notes to a slide. If the slide has a `speech` (a script to say aloud), they replace its notes,
+ * and otherwise they go first. They're private, so a handout prints the speech only if they still contain it.
  */
 function withOwnNotes({ speech, notes }: SlideStep, own: string): Pick<SlideStep, 'notes' | 'speech'> {
   if (speech !== undefined) return { notes: own, speech: own.includes(speech) ? speech : undefined };

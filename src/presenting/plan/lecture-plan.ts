@@ -148,7 +148,7 @@ export interface LecturePlan {
   /** The previous and next chapters. */
   readonly before?: string;
   readonly next?: { readonly id: string; readonly title: string };
-  /** The URL hash of the lecture's editor, for the back link. */
+  /** The URL hash for the back link, such as that of the lecture's editor. */
   readonly home?: string;
 }
 
@@ -234,7 +234,10 @@ export function upgradeStepAddress(steps: readonly SlideStep[], address: StepAdd
   return address;
 }
 
-/** The index of the latest step at or before `time`, or 0 if there's none. */
+/**
+ * The index of the latest step at or before `time`, among those that share the first step's run. It's 0 if there's
+ * none.
+ */
 export function slideIndexAt(steps: readonly SlideStep[], time: Microseconds): number {
   const reached = steps.filter((step) => step.run === steps[0].run && step.time <= time);
   return reached.length === 0

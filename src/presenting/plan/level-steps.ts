@@ -52,7 +52,9 @@ export async function slideStepsOfLevel(
   return level.formerQuestionAt === undefined ? told : replacingTwoQuestions(told, level.formerQuestionAt);
 }
 
-/** The steps of a level's only question. They also replace the steps of the two questions that released links name. */
+/**
+ * The slides for a level that used to have two questions and now has one. Links to either old question redirect here.
+ */
 function replacingTwoQuestions([question, answer]: readonly SlideStep[], firstAt: number): readonly SlideStep[] {
   const { id, time } = question;
   return [

@@ -7,8 +7,8 @@ import { type DeckList, plainSentence, type Story } from '../../steps/step';
 import { type LecturePlan, type SlideStep, textSlideOf } from './lecture-plan';
 
 /**
- * Records each slide's part. If a part marks key steps, its other steps are minor, except for its first `turn` question
- * and the answers to the questions that are kept.
+ * Records each slide's part. If a part marks key steps, its other steps are minor, except for its first question with
+ * playable options and the answers to the questions that are kept.
  */
 export function withParts(slides: readonly SlideStep[]): readonly SlideStep[] {
   const inParts = partsOf(slides).flatMap(({ steps }) => {

@@ -7,7 +7,7 @@ import { isReadyLecture } from '../../content/tours/catalog';
 import { type Language, LISTING_TEXTS } from '../../i18n';
 import type { SlideStep } from './lecture-plan';
 
-/** The parts of the course whose rules a slide states. The first tour has no code, even when it's presented. */
+/** The parts of the course whose code a rule slide shows. Only ready-made lectures and the second tour show code. */
 function partsStatedBy({ follows }: SlideStep): readonly { readonly tour: string; readonly key: string }[] {
   const { story = null, stepId = '' } = follows ?? {};
   if (!isReadyLecture(story)) return story === 'tour-2' ? [partWithStep(story, stepId) ?? []].flat() : [];

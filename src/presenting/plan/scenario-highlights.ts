@@ -29,7 +29,7 @@ export async function loadLectureScenarioHighlights(
   const words: ById<{ readonly sees: string }> = await loadTextsForProtocol(SCENARIO_CLIMAX_TEXTS, run, language);
   const narrator = await loadNarrator(trace, language);
   const sees = words[id]?.sees;
-  // Protocols narrated in rounds have few key moments, so their first events of each kind are added.
+  // A protocol that's narrated round by round has few key moments, so add the first event of each kind.
   const isTold = ({ at, server, seq }: AnyTransition) =>
     server === null || narrator.headline(trace, at, server)?.seq === seq;
   const firsts = isNarratedInRounds(trace.kit) ? firstOfTheirKind(transitionsBetween(trace, 0, to).filter(isTold)) : [];

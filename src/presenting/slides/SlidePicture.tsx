@@ -60,7 +60,7 @@ export function SlidePicture({ ref, step, still, isBare, onDrawn }: SlidePicture
   );
 }
 
-/** Scales a picture, which is drawn at its handout size, to its box. */
+/** Scales a picture, which is laid out at a fixed size, to fit its box. */
 function ScaledToFit({ children }: { readonly children: ReactNode }) {
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {

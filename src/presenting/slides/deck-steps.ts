@@ -4,9 +4,9 @@ import { keyStepsOf, type SlideStep, slideNumberOf } from '../plan/lecture-plan'
 import { readerAddressOf } from '../qr/step-address';
 
 /**
- * Expands each `turn` question into the question, the outcome of each wrong option, and the answer. `among` holds the
- * steps around a slide. `number` is its number in the lecture and the handout, which don't have the outcomes, so those
- * get “24a” and so on.
+ * Expands each question with playable options into the question, the outcome of each wrong option, and the answer.
+ * `among` holds the steps around a slide. `number` is its number in the lecture and the handout, which don't have the
+ * outcomes, so those get “24a” and so on.
  */
 export function deckStepsOf(steps: readonly SlideStep[], isWhole: boolean) {
   const all = isWhole ? steps : keyStepsOf(steps);

@@ -1,4 +1,4 @@
-/** Renders an element as a PNG, by having the browser lay it out again inside an SVG with the page's styles. */
+/** This module renders an element as a PNG, by having the browser lay it out inside an SVG with the page's styles. */
 const XML = 'http://www.w3.org/2000/svg';
 
 const fonts = new Map<string, Promise<string>>();
