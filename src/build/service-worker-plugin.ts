@@ -11,7 +11,10 @@ const NOT_CACHED =
 
 type PrecacheEntry = readonly [path: string, digest: string];
 
-/** A SHA-256 cut to 64 bits, which keeps the list of several hundred files short. */
+/**
+ * A SHA-256 cut to 64 bits, in hex. `fileDigestOf` cuts it to 32 bits, which keeps the list of several hundred files
+ * short.
+ */
 const digestOf = (bytes: Uint8Array | string) => createHash('sha256').update(bytes).digest('hex').slice(0, 16);
 
 const fileDigestOf = (bytes: Uint8Array | string) => digestOf(bytes).slice(0, 8);
