@@ -91,7 +91,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly hidesRules?: boolean;
   /** The default value to write, which the reader can replace with a word of their own. */
   readonly usualWord?: string;
-  /** The supporting passage in the paper. `details` is the ID of the site's question page that explains more. */
+  /** The supporting passage in the paper. `details` is the ID of the FAQ entry that explains more. */
   readonly source?: { readonly section: string; readonly text: string; readonly details?: string };
   /** What to try after taking over the cluster. `tryAt` is the ID of the step to start from, if not this one. */
   readonly tryIt?: string;
