@@ -1,4 +1,6 @@
-/** Lets the instructor make board moves on a slide's cluster, to answer questions like "What if S2 asked first?" */
+/**
+ * Lets the instructor make a puzzle's moves on a slide's cluster, to answer questions like "What if S2 asked first?"
+ */
 import { useMemo } from 'react';
 import { moveInWords } from '../activities/board/puzzle-words';
 import { ServerActions } from '../activities/board/ServerActions';

@@ -65,7 +65,7 @@ async function request(key: string, what: string, init?: RequestInit): Promise<s
   return response.text();
 }
 
-/** Sets what the phones show. Rejects if the request fails. */
+/** Sets what the phones show. Does nothing if there's no class, and rejects if the request fails. */
 export async function sendPhoneDisplayState(steering: PhoneDisplayState): Promise<void> {
   if (connection === null || state === null) return;
   await request(connection.key, 'steer', { method: 'POST', body: JSON.stringify(steering) });

@@ -27,7 +27,7 @@ export interface SyncedPlayhead {
   readonly auto: boolean;
 }
 
-/** A run that a window already has, with its name. */
+/** A run that a window already has, with the name of its scenario, if any. */
 export interface AlreadyLoadedRun {
   readonly run: AnyRun;
   readonly scenario: string | null;

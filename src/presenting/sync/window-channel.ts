@@ -15,7 +15,7 @@ export interface WindowChannel {
 const DISCOVERY_INTERVAL_MS = 1000;
 const WINDOWS_MOST = 200;
 
-/** Opens a channel. Returns null if no other window is reachable, as in a frame with an opaque origin. */
+/** Opens a channel. Returns null if this window has an opaque origin, because it can't reach any other window then. */
 export function openWindowChannel(name: string): WindowChannel | null {
   // Tests have BroadcastChannel but no window.
   const hasWindow = typeof window !== 'undefined';
@@ -96,7 +96,7 @@ function openDirect(name: string, hear: (data: unknown) => void): Pick<WindowCha
   };
 }
 
-/** All windows and frames of the pages that opened this one or contain it. */
+/** Every frame of each page that opened this window or one of its ancestors. */
 function beyondOpeners(): ReadonlySet<Window> {
   const found = new Set<Window>();
   const add = (at: Window) => {

@@ -26,8 +26,8 @@ export interface WindowSync {
   /** Like `set`, but only for unknown registers and with the lowest priority. */
   offer(values: Readonly<Record<string, unknown>>): void;
   /**
-   * Calls the listener with the registers that other windows changed, or with an empty list when a window joins or
-   * leaves.
+   * Calls the listener with the registers that other windows changed. It gets an empty list when a window joins,
+   * leaves, or reports a different digest or role.
    */
   subscribe(listener: (changed: readonly string[]) => void): () => void;
   /** The other windows by name. */

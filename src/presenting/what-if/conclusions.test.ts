@@ -1,4 +1,7 @@
-/** Presses C and P on the default slides, and checks the last sentence against a simulation of the resulting run. */
+/**
+ * Crashes a server (C) or partitions the network (P) on each default slide, and checks the last caption against a
+ * simulation of the resulting run.
+ */
 import { describe, expect, test } from 'vitest';
 import { defaultEditionOf } from '../../content/tours/catalog';
 import { type Entry, entriesBetween } from '../../engine/cluster-model';

@@ -146,7 +146,7 @@ function timeoutOf(trace: RaftTrace, frame: Frame, server: number, told: Moment[
   const wouldVote = (voter: ServerView) => !isAhead(voter.log, candidate.log);
   const wouldVoteNow = (voter: ServerView) => isUp(voter) && wouldVote(voter);
   if (!reachesMajority(frame, candidate, wouldVoteNow) && winnerOf(term)?.server !== server) {
-    // Its log is the reason only if it would lose even with every server running and reachable.
+    // Blame the candidate's log only if it would lose even with every server running and reachable.
     if (!hasMajority(frame, candidate, wouldVote)) return { type: 'timeoutWhileBehind', server, term };
     return { type: 'timeoutWithoutVoters', server, term, isCutOff: hasMajority(frame, candidate, wouldVoteNow) };
   }
@@ -166,7 +166,10 @@ function mergedWith(last: Consequence<Entry> | undefined, next: Consequence<Entr
 
 const isSameEntry = (one: Entry, other: Entry | null) => one.index === other?.index && one.term === other.term;
 
-/** The state of the cluster, then what became of any write since the slide, and finally of the slide's own write. */
+/**
+ * The closing captions: the state of the cluster, then what became of the newest write since the slide, and finally
+ * what became of the slide's own write.
+ */
 function endingOf(trace: RaftTrace, slide: ChangedSlide, end: Frame): Moment['says'] {
   const outcome = outcomeOf(trace, end);
   if (outcome.type === 'inherited') return [outcome];

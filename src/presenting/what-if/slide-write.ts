@@ -24,8 +24,9 @@ export function quotedWrite({ command }: Entry, { picture }: Step): string {
 }
 
 /**
- * The first write that the caption quotes, or else one that the picture outlines. Among several, it's the one that an
- * earlier caption quoted, unless a client has sent another since. Failing that, it's the newest.
+ * The first write that the slide's caption quotes. Otherwise, this chooses among the writes that the picture outlines,
+ * or among all writes if it outlines none. It prefers one that a caption has quoted since the last client request, and
+ * then the newest.
  */
 export function writeOfSlide(slide: Step, slides: readonly Step[]): Entry | undefined {
   const { run, time, about } = slide;

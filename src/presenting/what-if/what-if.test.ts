@@ -70,7 +70,7 @@ test('without a leader, the ending still says whether the write committed', () =
   expect(typesOf(playFrom('tour-2-own-term', crashLeader)).slice(-2)).toEqual(['tooFewUp', 'undecided']);
 });
 
-/** The servers that commit a write that is sent to them. */
+/** The leaders that can commit a new write. */
 function serversThatCommit(run: Run, at: number): number[] {
   return frameAt(createTrace(run), at).servers.flatMap(({ id, role }) => {
     if (role !== 'leader') return [];
