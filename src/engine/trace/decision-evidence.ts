@@ -24,7 +24,7 @@ export interface IndexAndTerm {
 
 /** The question that a server had to decide. */
 export type DecisionSubject =
-  /** Whether to start an election, and whether the server has won it. */
+  /** Whether to start an election (`stand`), or whether the server has won it (`win`). */
   | { readonly type: 'stand' | 'win'; readonly term: Term; readonly isPreVote: boolean }
   | { readonly type: 'vote'; readonly candidate: ServerId; readonly isPreVote: boolean }
   /** Whether to accept what a leader sent. If there are no entries, `to` is below `from`. */
@@ -37,7 +37,7 @@ export type DecisionSubject =
   | { readonly type: 'callView' | 'sendLog' | 'startView' | 'enterView'; readonly view: number }
   /** Whether to replace these entries with the server's own snapshot, or with the leader's. */
   | { readonly type: 'compact' | 'install'; readonly from: LogIndex; readonly to: LogIndex }
-  /** Whether to answer a read, and whether to change the members. */
+  /** Whether to answer a read, or whether to accept a membership change. */
   | { readonly type: 'read' | 'changeMembers' }
   /** Whether to transfer leadership to `heir` or, if that's null, whether to abort the transfer. */
   | { readonly type: 'handOver'; readonly heir: ServerId | null }

@@ -45,7 +45,10 @@ export const LONG_FLIGHT_THRESHOLD: Microseconds = 250_000;
 export class EventTable {
   readonly events = new EventColumns();
   readonly messages = new MessageColumns();
-  /** Messages that were in transit for longer than LONG_FLIGHT_THRESHOLD, or still are. There are few. */
+  /**
+   * The messages whose flight has ended and took longer than LONG_FLIGHT_THRESHOLD. There are few. For those that are
+   * still in flight, see `underWay`.
+   */
   readonly long: number[] = [];
   /** Everything after this time and up to `until` has been read. */
   readonly since: Microseconds;

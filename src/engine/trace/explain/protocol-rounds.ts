@@ -7,7 +7,7 @@ import { transitionAt } from '../trace-operations';
 import type { Trace } from '../trace-types';
 import { type ClientRequestUpdate, clientRequestUpdate } from './detect-server-changes';
 
-/** Whether a run is narrated round by round, instead of by weighted events with causes. */
+/** Whether a protocol's captions describe whole rounds of messages, instead of single events with their causes. */
 export const isNarratedInRounds = ({ rounds }: ProtocolKit): boolean => rounds.length > 0;
 
 /** Whether the user sent this request. Automatic requests are too frequent to narrate. */

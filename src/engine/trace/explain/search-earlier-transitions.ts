@@ -56,7 +56,10 @@ export function lastRuleFiring(
 
 export const LEADERSHIP_TRANSFER_RULES: readonly RuleId[] = ['yieldToPriority', 'beginTransfer'];
 
-/** The earlier transition in which the same server fired one of these rules, or null if there isn't one. */
+/**
+ * The latest transition, up to and including this one, in which the same server fired one of these rules. Returns it as
+ * a list of one cause, or null if there's none.
+ */
 export function findInitiatingTransition(
   trace: RaftTrace,
   transition: Transition,
