@@ -102,7 +102,10 @@ export function keyMomentBefore(trace: Trace, time: Microseconds): KeyMoment | n
   return trace.marks.findLast((mark) => mark.at < time) ?? null;
 }
 
-/** The first key moment after a time, or null if there is none within ten virtual seconds. */
+/**
+ * The first key moment after a time. Returns null if there's none in the simulated part and `searchBeyondHorizon` gives
+ * up.
+ */
 export function keyMomentAfter(trace: Trace, time: Microseconds): KeyMoment | null {
   const next = (of: Trace) => of.marks.find((mark) => mark.at > time);
   return next(trace) ?? searchBeyondHorizon(trace, time, next);

@@ -1,6 +1,6 @@
 /**
- * A Frame is everything visible at one instant: the cluster's state, messages with their progress, and highlights of
- * recent events. Pictures, descriptions and panels use nothing else.
+ * A Frame is everything that the picture needs at one point in time: the cluster's state, messages with their progress,
+ * and highlights of recent events.
  */
 import type { Configuration, Entry, Log, LogIndex, Role, ServerId, Term } from '../cluster-model';
 import type { LearnerCatchUp, PersistentState, RaftOptions } from '../raft';
@@ -87,7 +87,10 @@ export interface ProtocolServerView {
   readonly log: Log;
   /** The contents of its disk. */
   readonly durable: Readonly<PersistentState>;
-  /** Each server's vote as far as this candidate, precandidate, or leader knows. Null for other roles. */
+  /**
+   * Each server's vote for this candidate, precandidate, or leader, including responses that are still in flight. Null
+   * for other roles.
+   */
   readonly votes: readonly VoteState[] | null;
   /** Votes needed for a majority. */
   readonly majority: number;
@@ -174,7 +177,7 @@ export interface MessageView extends MessageAppearance {
   readonly phase: 'flying' | 'held' | 'waiting';
   /** Why the message will be lost. Only cuts are shown, because the reader can't foresee a random loss. */
   readonly dropReason: 'cut' | null;
-  /** How far the message gets before a cut stops it, from 0 to 1. It's 1 if nothing will stop it. */
+  /** How far the message gets before a cut stops it, from 0 to 1. It's 1 if no cut will stop it. */
   readonly end: number;
   readonly sentAt: Microseconds;
   readonly arrivesAt: Microseconds;

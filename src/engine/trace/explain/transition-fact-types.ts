@@ -34,7 +34,10 @@ export interface TransitionFacts {
   readonly from: number;
   readonly count: number;
   readonly majority: number;
-  /** How many servers vote, which is the length of `voters`. */
+  /**
+   * How many servers vote, which is the length of `voters`. For a transition without a server, it's the number of
+   * hosts.
+   */
   readonly servers: number;
   /** The servers that voted for this one, store the entry, or have responded, depending on the topic. */
   readonly members: readonly ServerId[];

@@ -17,7 +17,7 @@ export type JsonFields = Record<string, unknown>;
 /** A server's ID in an exported trace. */
 export const exportedServerId = (id: ServerId): string => `S${id}`;
 
-/** All of a server's fields except the log. `votesGranted` doesn't include pre-votes. */
+/** A server's exported fields, except for the log. `votesGranted` doesn't include pre-votes. */
 export function serverStateJsonWithoutLog({ server, electionAt }: ServerHost, tellsDeadline: boolean): JsonFields {
   const leads = server.role === 'leader';
   const collects = leads || server.role === 'candidate';
