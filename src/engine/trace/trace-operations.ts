@@ -275,8 +275,8 @@ function partOf<P extends ProtocolTypes>(
   if (next === 0 || isWhole || cache.segments.has(k) || cache.partlyRead.has(k)) return segmentOf(trace, k);
   if (cache.partlyRead.size >= SEGMENTS_MAX) cache.partlyRead.clear();
   cache.partlyRead.add(k);
-  // Records only the requested part. A user who jumps around sees one instant per segment, and recording transitions
-  // takes eight times as long as simulating them.
+  // Record only the requested part. A user who jumps around sees just one moment in each segment, and recording
+  // transitions takes eight times as long as simulating them.
   const cluster = kit.copy(keyframes[k]);
   if (after > cluster.time) source.advance(cluster, after);
   const part: Transition<P>[] = [];
