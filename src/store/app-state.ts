@@ -64,12 +64,12 @@ export interface PlaybackLoop {
 }
 
 /**
- * A scenario's key moment or, once the reader has tried the suggested action, that action's outcome. Playback slows
- * down just before this moment and stops there.
+ * A scenario's key moment or, once the reader has acted, the outcome of that action. Playback slows down just before
+ * this moment and stops there.
  */
 export interface ScenarioClimaxState {
   readonly from: Microseconds;
-  /** The time at which playback stops, or Infinity if the task isn't tied to a particular time. */
+  /** The time at which playback stops. It's 0 for a task that isn't tied to a particular time. */
   readonly at: Microseconds;
   /** The time at which the suggested action is no longer shown. */
   readonly until: Microseconds;
@@ -117,7 +117,10 @@ export interface ViewState {
   readonly line: { readonly id: string; readonly at: Microseconds } | null;
   /** The server whose step is shown in the Algorithm pane, so that the stage can mark it. */
   readonly running: RunningServer | null;
-  /** The current task for the reader, or null. While it is set, playback continues after each action. */
+  /**
+   * The current task for the reader, or null. While it's set, playback continues after an action unless the reader has
+   * paused it.
+   */
   readonly task: string | null;
   /** The branch shown side by side with the current one, or null. */
   readonly comparedTo: number | null;
@@ -228,7 +231,7 @@ export type NoticeContent =
   | { readonly type: 'recordingEnds' }
   | { readonly type: 'saved'; readonly name: string }
   | { readonly type: 'notSaved' }
-  /** A safety property was violated, and playback stopped there. */
+  /** A safety property was violated. */
   | { readonly type: 'broken'; readonly violation: Violation<string> }
   /** Only one of several files was opened. */
   | { readonly type: 'oneFile'; readonly name: string }

@@ -80,7 +80,10 @@ const refuses = (context: UiCommandContext): 0 | 1 => {
   return server !== null && context.store.refusal({ type: 'refuse', server, refuses: true }) === 'noChange' ? 1 : 0;
 };
 
-/** Commands on the selected server as a member of the cluster. */
+/**
+ * Commands for membership changes, and for actions on the selected server such as transferring leadership or taking a
+ * snapshot.
+ */
 export const membershipUiCommands = [
   defineActionCommand('server', {
     id: 'refuse',

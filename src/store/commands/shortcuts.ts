@@ -55,7 +55,10 @@ export function uiCommandForKey(
   return { entry, key };
 }
 
-/** The key as the registry writes it, or null when a field or the focused element uses it. */
+/**
+ * The key as the registry writes it. Returns null if the focused element uses the key, or if the press is a repeat,
+ * includes Alt, is composing text, or was already handled.
+ */
 export function unclaimedShortcutKey(press: KeyPress): string | null {
   if (press.altKey || press.isComposing || press.defaultPrevented || press.repeat) return null;
   const key = nameOf(press);
