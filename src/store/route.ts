@@ -237,12 +237,15 @@ export function challengeAddress({ challenge, variant, from }: ChallengeLink): s
   return `#challenge=${challenge}&v=${variant}${fromField(from)}`;
 }
 
-/** A quiz whose questions depend on what the reader has answered. */
+/** The URL hash of the "Test yourself" quiz, whose questions depend on what the reader has already answered. */
 export const SELF_TEST_ADDRESS = '#quiz=core';
 export const ALGORITHM_ADDRESS = '#algorithm';
 /** The Algorithm pane beside a cluster of three, paused just before its first timeout. */
 export const ALGORITHM_START_ADDRESS = '#run=AQBAAP-4&t=200&view=algorithm';
-/** The URL that a failure story links back to. The Algorithm pane sets it when the reader leaves for such a story. */
+/**
+ * The URL that a story about what goes wrong without a rule links back to. The Algorithm pane sets it when the reader
+ * leaves for such a story.
+ */
 export const algorithmToReturnTo = { address: ALGORITHM_START_ADDRESS };
 export const TOUR_ADDRESS = '#story=tour';
 

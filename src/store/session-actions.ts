@@ -126,7 +126,7 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
 }
 
 /**
- * After the reader has tried the suggested action, plays up to its outcome, or to the deadline if it has none.
+ * Plays up to the outcome of the reader's action, or to the deadline if it has none.
  *
  * @param waits whether to stay paused until the reader presses Play
  */
@@ -328,8 +328,8 @@ export function replaceRun(
 
 /**
  * Opens a new cluster of 3 to 9 servers. It plays at once unless motion is reduced. Without a seed, one is chosen whose
- * first election soon succeeds, and no client writes until the reader does. With a seed, a client writes by itself, as
- * released links expect.
+ * first election soon succeeds, and no client writes until the reader does. With a seed, a client writes by itself if
+ * the protocol has `clientsWrite`, as released links expect.
  */
 export function openNewCluster(
   core: StoreInternals,
@@ -409,7 +409,7 @@ export function switchBranch(core: StoreInternals, id: number): void {
 function timeToAct({ playhead, state }: StoreInternals, { actions, bookmarks = [], config }: AnyRun): Microseconds {
   const { trace, time } = playhead;
   let free = time === 0 || transitionAt(trace, time)?.at === time ? time + 1 : time;
-  // Preserves simultaneous actions in other groups.
+  // Skip any times at which other Raft groups have an action, so that this action doesn't replace it.
   if (trace.run.actions.length < actions.length) while (actions.some(({ at }) => at === free)) free++;
   // The state at a bookmark must stay as it was when the bookmark was set.
   while (bookmarks.some(({ at }) => at === free)) free++;

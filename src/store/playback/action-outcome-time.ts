@@ -13,7 +13,7 @@ import type { Trace } from '../../engine/trace/trace-types';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
-/** How many timeouts to wait for an outcome before giving up. */
+/** How many election timeouts to wait for an outcome before giving up. */
 const MAX_TIMEOUTS = 4;
 
 /** The time at which to stop waiting for the outcome of an action that was taken at `time`. */

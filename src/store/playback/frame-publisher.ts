@@ -38,7 +38,7 @@ export interface FramePublisher {
   /** The frame of the last tick. */
   settledFrame(): Frame;
   subscribeFrame(listener: FrameListener): () => void;
-  /** Whether the run has any subscriber yet. */
+  /** Whether anything has subscribed with `subscribeFrame` or `subscribeTime`. */
   isWatched(): boolean;
   /**
    * Whether the device is struggling to keep up, in which case everything except the stage should update less often.

@@ -22,7 +22,10 @@ import {
 import { keepPlayheadInLoop } from './loop';
 import { advancePlayhead, movePlayheadTo, simulateTowardSeekTarget } from './playhead';
 
-/** Playback slows to at most this speed for the last `LEAD` of virtual time before the climax (a run's key moment). */
+/**
+ * With automatic speed, playback slows to at most this speed for the last `LEAD` of virtual time before the climax (a
+ * run's key moment).
+ */
 const INTO_CLIMAX = 1 / 80;
 const LEAD: Microseconds = 15 * MILLISECOND;
 /** How long a caption is shown before playback starts, in real milliseconds. */
@@ -85,7 +88,7 @@ function advance(core: StoreInternals, elapsed: number, usual: number): void {
   if (found !== null && playRequest?.passesViolations) showNotice(core, { type: 'broken', violation: found });
   const violation = playRequest?.passesViolations ? null : found;
   const stop = firstBreakpointHit(playhead.trace, breakpoints, before, violation?.at ?? after);
-  // A violation takes precedence over other stops.
+  // If a violation and a breakpoint happen at the same time, report the violation.
   if (stop !== null && stop.at !== violation?.at) stopAt(core, stop.at, { type: 'stopped', stop });
   else if (violation !== null) stopAt(core, violation.at, { type: 'broken', violation });
   else if (arrives && toClimax === null) finishPlayRequest(core);
@@ -180,13 +183,13 @@ export function pause(core: StoreInternals): void {
   syncAfterSeek(core);
 }
 
-/** The reader pressed Pause, so playback stays paused even after their next action. */
+/** Pauses at the reader's request. Unlike after `pause`, playback stays paused even after the reader's next action. */
 export function hold(core: StoreInternals): void {
   pause(core);
   core.isHeld = true;
 }
 
-/** Pauses at the transition and shows a notice that says why. */
+/** Pauses at the given time and shows a notice that says why. */
 function stopAt(core: StoreInternals, time: Microseconds, why: NoticeContent): void {
   movePlayheadTo(core.playhead, time);
   pause(core);
@@ -280,7 +283,7 @@ export function setPlaybackRate(core: StoreInternals, rate: number): void {
 
 /** Turns automatic speed on or off. Choosing a rate also turns it off. */
 export function setAutoSpeed(core: StoreInternals, auto: boolean): void {
-  // The timeline chooses its level of detail by the rate, so automatic speed resets it.
+  // Reset the rate when automatic speed is turned on, because the timeline chooses its level of detail by the rate.
   patchAppState(core, 'playback', auto ? { auto, rate: DEFAULT_PLAYBACK_RATE } : { auto });
 }
 

@@ -70,7 +70,7 @@ export function createAnnouncer(): Announcer {
 
 // This React hook isn't in `store-hooks.ts`, so that it can load after the first render.
 
-/** The text for a polite live region; changes at most every 1.5 seconds. */
+/** What to announce in a polite live region. It changes at most every 1.5 seconds. */
 export function useAnnouncement(): ScreenReaderAnnouncement | null {
   const store = useAppStore();
   const [announcement, setAnnouncement] = useState<ScreenReaderAnnouncement | null>(null);
