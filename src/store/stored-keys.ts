@@ -17,7 +17,7 @@ export const hasReadChapters = (): boolean => hasStored(READING_KEY);
 /** Whether the reader has read or practiced anything, in which case exercises may be due. */
 export const hasProgress = (): boolean => hasReadChapters() || hasStored(PRACTICE_KEY);
 
-/** Whether a lecture is saved on this device. Buttons for instructors are only shown if so. */
+/** Whether a lecture is saved on this device. Menus offer to add a step to a lecture only if there is one. */
 export const hasLecture = (): boolean => hasStored(LECTURES_KEY);
 
 /** The word that the reader writes has to be short enough to be drawn inside a server. */
