@@ -15,12 +15,12 @@ export { MAX_CHALLENGE_VARIANTS } from './variant-numbers';
 export interface Challenge {
   /** Identifies the challenge in links, texts and saved progress. */
   readonly id: string;
-  /** `logs` and `client` say which panels to show beside the cluster. */
+  /** Whether to show the servers' logs, and whether to show the clients' requests. */
   readonly logs: boolean;
   readonly client: boolean;
   /** Set if showing which entries are committed would give away the answer. */
   readonly hidesCommits?: true;
-  /** Creates a situation from random numbers, or returns null if they don't produce a fair one. */
+  /** Creates a situation from random numbers, or returns null if they don't produce one that makes a fair question. */
   draw(random: SeededRandom): ChallengeInstance | null;
 }
 

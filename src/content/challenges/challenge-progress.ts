@@ -46,7 +46,10 @@ export function firstUnansweredVariant(id: string, answers: SavedAnswers): numbe
   return variant;
 }
 
-/** The answer to whichever variant of a challenge the user tried most recently. */
+/**
+ * The answer to the variant of a challenge that the user started most recently. Answering an older variant again
+ * doesn't change which one that is.
+ */
 export const latestAnswerOf = (id: string, answers: SavedAnswers): SavedAnswer | undefined =>
   Object.entries(answers).findLast(([name]) => name.startsWith(`${id}.`))?.[1];
 

@@ -56,7 +56,8 @@ export const minorityLeaderChallenge: Challenge = {
         [300, act.put('x', '7', { to: leader })],
       ),
     };
-    // Write to that side's leader, if it has one: the client would end up there, and the request list shows it.
+    // If the other side has elected a leader, send the second write there. The client would be redirected there anyway,
+    // and the list of requests shows where it went.
     const other = runStateAt(start, ms(900)).leaders.find((id) => others.includes(id)) ?? others[0];
     const run = withExtraAction(start, ms(900), act.put('y', '8', { client: 2, to: other }));
     const instant = ms(231);

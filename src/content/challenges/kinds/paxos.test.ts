@@ -8,7 +8,7 @@ import { paxosChosenValueChallenge, paxosDuelingProposersChallenge, paxosSurvivi
 const slots = (accepted: readonly AcceptedProposal[]) => [...new Set(accepted.map(({ slot }) => slot))].sort().join();
 
 /**
- * For each proposal number, the sets of slots that its proposer may learn of after the question's instant: from its own
+ * For each proposal number, the sets of slots that its proposer may learn of after the question is asked, from its own
  * log and the promises of any two other servers.
  */
 function learnt({ run, instant, play }: ChallengeInstance) {

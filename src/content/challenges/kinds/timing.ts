@@ -289,7 +289,7 @@ function slowHeartbeat(random: SeededRandom, heartbeat: number): ChallengeInstan
   };
 }
 
-/** The longest uninterrupted leadership of a server during a period. */
+/** The longest time that any one server stays the leader during a period. `leader` is the leader at its start. */
 function longestLeadership(run: Run, leader: number, from: Microseconds, until: Microseconds): Microseconds {
   const begun = new Map([[leader, from]]);
   let longest = 0;
