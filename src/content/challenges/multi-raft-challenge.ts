@@ -40,7 +40,7 @@ export const multiRaftChallenge: Challenge = {
     const isSet = groups.every((own, i) => runStateAt(own, instant).leaders.join() === String(leaders[i]));
     const elects = groups.map((own) => firstMatchingTransition(own, instant, until, on.electionStart()) !== null);
     const answers = groups.map((own) => isAnswered(own, ms(WRITE_AT) - 1, until));
-    // Skip situations with failed elections.
+    // Skip the situation unless elections start in exactly the groups whose leader crashed.
     const isPlain = elects.every((elect, i) => elect === down.includes(leaders[i]));
     if (!isSet || !isPlain || answers.some((answer) => answer !== down.length < 3)) return null;
     const choices = LETTERS.map(valueAnswerChoice);

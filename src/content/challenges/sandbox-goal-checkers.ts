@@ -13,7 +13,9 @@ export interface SandboxGoalChecker {
 
 const majorityOf = ({ hosts }: SimulatedCluster): number => Math.floor(hosts.length / 2) + 1;
 
-/** The goal is two leaders at once. The first step is to cut some servers off from the leader. */
+/**
+ * The goal is two leaders at once. The first step is to partition the network or cut any link while there's a leader.
+ */
 export function twoLeadersGoal(): SandboxGoalChecker {
   let isCut = false;
   let done = false;

@@ -17,8 +17,8 @@ export class SeededRandom {
   }
 
   /**
-   * Whether a self-test uses this variant. If so, its answer must not depend on luck. Other variants may, if they say
-   * so.
+   * Whether this variant is in the range that self-tests draw from. If so, its answer must not depend on luck. Other
+   * variants may, if they say so.
    */
   get isForTest(): boolean {
     return this.variant > MAX_CHALLENGE_VARIANTS - SELF_TESTS;

@@ -1,4 +1,7 @@
-/** Variants are numbered from 1, so that a class can get different ones. */
+/**
+ * How many variants each challenge has, numbered from 1. There are many so that each student in a class can get a
+ * different one.
+ */
 export const MAX_CHALLENGE_VARIANTS = 99;
 
 /** The variant for a seed. Seeds up to the number of variants map to themselves, and larger ones wrap around. */

@@ -1,6 +1,6 @@
 /**
  * Finds the times of a chapter's steps in its runs. A step is at the first transition after the previous step that its
- * matcher accepts, or a little later, when that transition's messages are halfway to their receivers.
+ * matcher accepts, unless the step's `pause` shifts it.
  */
 
 import { protocolIdOf, protocolKitOf } from '../../engine/protocols/kit-registry';
