@@ -257,7 +257,10 @@ export const LECTURE_OUTLINES: Readonly<Record<LectureEdition, readonly LectureS
   'second-lecture': SECOND_LECTURE,
 };
 
-/** The slides whose speech adds a fact that the tours leave out. The full edition keeps that speech as a note. */
+/**
+ * The slides whose spoken script adds a fact that the tours leave out. The full edition keeps that script as a speaker
+ * note.
+ */
 export const SLIDES_WITH_BACKGROUND: readonly string[] = [
   'tour-term',
   'tour-confirm',

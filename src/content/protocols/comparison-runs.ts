@@ -119,7 +119,7 @@ export function protocolComparisonRun(
   return { run, since: run.actions[1].at };
 }
 
-/** Overrides only the given client settings. Others, such as the share of reads, stay. */
+/** Overrides only the given client settings. The others, such as the default read mode, stay the same. */
 const withClients = (clients: typeof CLIENTS, run: AnyRun): AnyRun => ({
   ...run,
   config: { ...run.config, clients: { ...run.config.clients, ...clients } },

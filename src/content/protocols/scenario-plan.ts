@@ -24,8 +24,8 @@ export interface ScenarioPlan {
   readonly seed?: number;
   readonly config?: Partial<NonRaftRunConfig>;
   /**
-   * Each step waits for `when`, and performs its action `after` milliseconds later. `when` is a time in milliseconds, a
-   * matcher for a transition, or `then` for the previous action.
+   * Each step performs its action when `when` happens. That's a time in milliseconds, a matcher for a transition, or
+   * `then` for the previous action. With a matcher or `then`, `after` adds a delay in milliseconds.
    */
   readonly steps: readonly {
     readonly when: number | 'then' | on.TransitionMatcher;
@@ -45,7 +45,10 @@ export interface NonRaftScenario {
   readonly protocol: NonRaftProtocolId;
   readonly run: AnyRun;
   readonly climax: Microseconds;
-  /** When to start watching, which is at the first action, or a little before the climax if that's much later. */
+  /**
+   * When to start watching. That's just before the first action that's close to the climax or, if there's none, a
+   * little before the climax.
+   */
   readonly start: Microseconds;
 }
 

@@ -220,7 +220,7 @@ export const crashAfterCommitScenario: Scenario = crashing(
 export const lostClientReplyScenario: Scenario = crashing(
   'crash-answer',
   'The entry is committed everywhere, but the answer is lost with the leader: the client asks again.',
-  // The flight key of the response.
+  // Flight 52 is the response to the client.
   [245, { type: 'drop', message: 52 }],
   [300, act.crash(1)],
   [315, act.expireTimer(2)],
