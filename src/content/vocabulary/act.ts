@@ -54,7 +54,7 @@ export const diskLatency = (server: ServerId, milliseconds: number) =>
 interface Route {
   /** The client that sends the request. Defaults to the first. */
   readonly client?: number;
-  /** The server to send the request to first. By default, the client chooses. */
+  /** The server to send the request to, and to retry at unless it redirects. By default, the client chooses. */
   readonly to?: ServerId | null;
 }
 
