@@ -34,7 +34,7 @@ function versionOf({ text, bookmarks, config, actions }: Run): number {
 }
 
 /**
- * Parses a run, or says what is wrong. Never throws. Missing parts of `config` get the values of a new cluster with
+ * Parses a run, or says what is wrong. Never throws. Missing parts of `config` come from `LINK_V1_BASE_CONFIG`, with
  * five servers.
  */
 export function runFromJson(text: string): Result<Run> {

@@ -4,8 +4,8 @@ import type { Action, Bookmark, Microseconds, Run } from './run';
 import { timerStopsBefore } from './timer-stops';
 
 /**
- * Adds `action` to the run at `time`, and drops all later actions and bookmarks. Action times strictly increase along a
- * run. Any stopped timers run from then on.
+ * Adds `action` to the run at `time`, and drops all actions and bookmarks from that time on, so that action times
+ * strictly increase along a run. Any stopped timers run from then on.
  */
 export function withRecordedAction(run: Run, time: Microseconds, action: Action): Run;
 

@@ -16,7 +16,7 @@ import {
 import { transitionsBetween } from './trace-operations';
 import type { RaftTrace } from './trace-types';
 
-/** A topic that stays the caption for less time than this is only a detail of a larger event. */
+/** A topic whose duration in `TOPIC_HOLD_DURATIONS` is shorter than this is only a detail of a larger event. */
 const MIN_NOTABLE_HOLD: Microseconds = 60_000;
 
 /** How long a notable event stays the caption before background commits are narrated again. */
