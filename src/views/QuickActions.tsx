@@ -64,7 +64,10 @@ export function QuickActions({ onDraw }: Pick<ClusterMenuProps, 'onDraw'>) {
   );
 }
 
-/** Crash targets the selected server or the leader. Restart targets the selected server or the last one to crash. */
+/**
+ * Crash targets the selected server, or else the leader or a candidate. Restart targets the selected server if it's
+ * down, or else the last one to crash.
+ */
 function CrashAndRestart() {
   const store = useAppStore();
   const { app, actions } = useTexts();

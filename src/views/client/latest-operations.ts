@@ -100,7 +100,7 @@ function pendingOutcome(
     if (index <= Math.max(server.commitIndex, carrier?.commitIndex ?? 0)) return 'unheard';
     if (carrier !== undefined) {
       const stored = highestValueOnQuorum(carrier.configuration, carrier.matchIndex ?? []);
-      // Stored by a majority, but from an older term (§5.4.2).
+      // If a majority stores the entry and it's still uncommitted, it must be from an older term (§5.4.2).
       return index <= stored ? 'older' : 'waiting';
     }
     // This leader can't commit the entry, so whether it survives is up to the next leader.
@@ -110,7 +110,9 @@ function pendingOutcome(
   return attempts > 1 ? 'asked' : 'sent';
 }
 
-/** Whether the server is a leader and reaches a majority without a newer term. */
+/**
+ * Whether the server is a leader that can reach a majority of running servers whose terms aren't newer than its own.
+ */
 function canCommit({ servers, network }: Frame, server: ServerView): boolean {
   const isReached = (id: ServerId): boolean => {
     const other = servers[id - 1];

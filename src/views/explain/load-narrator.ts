@@ -9,7 +9,7 @@ import { raftRuleNarrator } from '../raft/raft-rule-narrator';
 import type { Narrator } from './narrator-types';
 import { protocolRoundNarrator } from './protocol-round-narrator';
 
-/** Whether any decision that differs from Raft's comes from the reader's code, as opposed to a disabled rule. */
+/** Whether the narration blames a departure from Raft on the reader's code instead of on a disabled rule. */
 export const UserFunctionDecidesContext = createContext(false);
 
 /** Suspends until the narrator's texts have loaded, so call it inside a `Suspense` boundary. */

@@ -101,8 +101,8 @@ const BACKGROUND_MAX = 5;
 const LINKS_MAX = 200;
 
 /**
- * The steps that explain an event: its chain of causes, and as background the faults behind a timeout and their repair,
- * how the leader was elected, and relevant crashes. Repeated events are listed once.
+ * The steps that explain an event. Besides its chain of causes, they include the failures behind a timeout and their
+ * repair, the leader's election, and relevant crashes. Repeated events are listed once.
  */
 function stepsTo(texts: ProtocolTexts, trace: Trace, { seq }: AnyTransition): readonly NarratedStep[] {
   const steps = new Map<string, NarratedStep>();

@@ -2,7 +2,7 @@
 import { type Entry, entryAt, type ServerId } from '../../engine/cluster-model';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 
-/** State in memory that is not on disk yet; null when they agree. */
+/** State that's in memory but not on disk yet. `term` and `vote` are null if the disk already has them. */
 export interface UnpersistedState {
   readonly term: number | null;
   readonly vote: ServerId | null;

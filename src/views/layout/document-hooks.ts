@@ -60,7 +60,8 @@ export function usePageTitle(title: string | null): void {
 }
 
 /**
- * Sets the theme, language, and font size on the root element, and the document's title unless it's null.
+ * Sets the theme, language, scale, and motion preference on the root element, and the document's title unless it's
+ * null.
  *
  * @param zoom the scale of the page, where 1 is normal
  */
@@ -73,7 +74,8 @@ export function useDocumentSettings(language: Language, title: string | null, zo
   useSpacedText();
   useLayoutEffect(() => {
     const { documentElement: root } = document;
-    // Writing `lang` or `--scale` recalculates all styles, even if the value is the same.
+    // Writing `lang` or `--scale` recalculates all styles, even if the value is the same, so skip an unchanged language
+    // and leave the default scale unset.
     if (root.lang !== language) root.lang = language;
     root.style.setProperty('--scale', zoom === 1 ? null : String(zoom));
     if (title !== null) document.title = title;

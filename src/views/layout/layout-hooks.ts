@@ -59,7 +59,7 @@ export function useFooterHeightCssVariable() {
       const room = fixed === undefined ? 0 : Math.ceil(fixed.getBoundingClientRect().height) + 6;
       for (const style of styles) style.setProperty('--foot', `${room}px`);
     };
-    // Measure now, because a linked drawer scrolls into view before the observer first runs.
+    // Measure now, because a drawer that the URL opens scrolls into view before the observer first runs.
     look();
     const observer = new ResizeObserver(look);
     observer.observe(foot);

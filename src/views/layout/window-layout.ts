@@ -2,15 +2,12 @@
 type Form = 'wide' | 'medium' | 'narrow';
 
 export interface PageLayout {
-  /** `wide`: three columns; `medium`: the inspector is a drawer; `narrow`: one column with a footer. */
+  /** The size class of the window. `narrow` means one column with a footer, and it also applies to short windows. */
   readonly form: Form;
   /** The size of the window, in pixels of the scaled page. */
   readonly width: number;
   readonly height: number;
-  /**
-   * Whether to use the lecture layout, which makes the stage, logs, explanation, and timeline as large as possible and
-   * moves everything else into panels.
-   */
+  /** Whether this is the medium layout with the projector theme, which uses `LECTURE_SPLIT_WIDTH`. */
   readonly lecture: boolean;
 }
 
@@ -19,9 +16,9 @@ const MEDIUM = 800;
 const TIGHT = 1400;
 const SHORT = 840;
 const TALL = 1150;
-/** Windows shorter than this, such as phones in landscape, scroll however wide they are. */
+/** Windows shorter than this, such as phones in landscape, get the narrow layout no matter how wide they are. */
 const FLAT = 480;
-/** Windows shorter than this have no room for the medium layout's stage, except in lectures. */
+/** Windows shorter than this have no room for the medium layout's stage, unless they use the projector theme. */
 const MEDIUM_HEIGHT = 640;
 /** Windows shorter than this, such as those zoomed to 400%, only have room for one row of buttons at the bottom. */
 const LOW = 400;

@@ -160,7 +160,7 @@ function Timer({ id, role }: { readonly id: ServerId; readonly role: InspectorSe
   return <InspectorField name={role === 'leader' ? words.heartbeatTimer : words.electionTimer}>{value}</InspectorField>;
 }
 
-/** A leader's nextIndex[] and matchIndex[]; a candidate's votes. */
+/** Shows a leader's nextIndex[] and matchIndex[], or a candidate's votes. */
 function Peers({ state }: RaftServerStateFieldsProps) {
   if (state.nextIndex !== null && state.matchIndex !== null) return <Progress state={state} />;
   return state.votes === null ? null : <Votes state={state} votes={state.votes} />;

@@ -1,4 +1,7 @@
-/** Experiments that the sandbox suggests for a healthy cluster. Each is simulated first, and its finding is shown only if it holds. */
+/**
+ * Experiments that the sandbox suggests for a healthy cluster. Each is simulated first, and its finding is shown only
+ * if it holds.
+ */
 import type { Operation, ServerId } from '../../engine/cluster-model';
 import {
   type Action,
@@ -20,7 +23,9 @@ import { unusedNumber, valuesWrittenIn } from '../../steps/requests-by-hand';
 const STRIDE = 5 * MILLISECOND;
 const PATIENCE = 3 * SECOND;
 
-/** Performs the first action where the reader can undo it, and returns the trace with it. */
+/**
+ * Performs an experiment's first action in the real store, so that the reader can undo it, and returns the new trace.
+ */
 type Begin = (action: Action) => Trace;
 
 /** Runs an experiment's actions on a copy of the trace, ahead of the play head. */
@@ -63,7 +68,7 @@ class Rehearsal {
     }
   }
 
-  /** Waits long enough for the reader to read the sentence. */
+  /** Waits for one heartbeat interval, which gives the reader time to read the caption. */
   rest(): void {
     this.time += this.frame.timing.heartbeat;
   }
@@ -227,7 +232,10 @@ export function isReadyForProposals(frame: Frame): boolean {
   );
 }
 
-/** Returns the run with the proposal's actions and its end time. `server` is null if it didn't go as planned. */
+/**
+ * Returns the run with the proposal's actions, its end time, and the server that the finding names. That server is null
+ * if the experiment didn't go as planned.
+ */
 export function rehearse(id: ProposalId, trace: Trace, time: Microseconds, begin: Begin) {
   const run = new Rehearsal(trace, time, begin);
   const leader = ableLeaderOf(run.frame);
