@@ -2,11 +2,11 @@ import { useScenarioClimaxTexts } from '../i18n';
 import { isClimaxTaskPending, useAppState } from '../store';
 
 interface MomentWords {
-  /** Describes what the picture shows. Null once playback has moved on. */
+  /** Describes what the picture shows. Null once playback has moved on or the reader has acted. */
   readonly sees: string | null;
   /** Suggests what the reader should try next. */
   readonly tries: string;
-  /** Whether the reader has started to follow the suggestion. */
+  /** Whether the reader has acted, even if the action wasn't the suggested one. */
   readonly isTried: boolean;
 }
 

@@ -3,7 +3,8 @@ import { LoadBoundary } from '../../store/loading/LoadBoundary';
 import { ViolationBadge } from './ViolationBadge';
 
 /**
- * Shows the run's latest violation, if any. With `brief`, it shows only the first, which may have caused the others.
+ * Shows the run's first and latest violations, if any. With `brief`, it shows only the first, which may have caused the
+ * others.
  */
 export function CurrentViolationBadge({ brief = false }: { readonly brief?: boolean }) {
   const violation = useLatestViolation();

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { useAppStore } from '../../store';
 import { type EventSoundTone, initialToneState, newTonesAt } from './event-sound-tones';
 
-/** Plays sounds for role changes and commits during playback. Renders nothing. */
+/** Plays sounds for role changes, crashes, restarts, and commits during playback. Renders nothing. */
 export function EventSounds() {
   const store = useAppStore();
   useEffect(() => {

@@ -11,7 +11,7 @@ import { leaderAtStart } from './leader-at-start';
 import { PaperCitation } from './PaperCitation';
 
 export interface ExplanationPaneProps {
-  /** Shows only the one-sentence explanation and, if there's room, its citation of the paper. */
+  /** Whether to show only the one-sentence explanation and, if there's room, its citation of the paper. */
   readonly brief?: boolean;
   /** In `brief` mode, content to show instead of the citation, after a sentence about an event or a message. */
   readonly after?: ReactNode;

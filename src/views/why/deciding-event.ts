@@ -5,8 +5,8 @@ import type { RaftTrace } from '../../engine/trace/trace-types';
 import type { NarratedSituation } from '../../steps/narration/narrated-situation';
 
 /**
- * One event can fire several rules. A leader may step down and delete entries at once, for example, and only the second
- * explains a lost write.
+ * The rules that explain each situation. One event can fire several rules. For example, a leader may step down and
+ * delete entries at once, and only the deletion explains a lost write.
  */
 const RULES: { readonly [Type in NarratedSituation['situation']['type']]?: readonly RuleId[] } = {
   lostWrite: ['truncateConflict', 'installSnapshot'],

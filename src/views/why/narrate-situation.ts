@@ -21,7 +21,7 @@ import type { Narrator } from '../explain/narrator-types';
 export interface NarrationOptions {
   readonly texts: ExplanationTexts;
   readonly narrator: Narrator;
-  /** Whether the reader has acted in this run, as opposed to just watching a scenario. */
+  /** Whether the run is the reader's own, because it isn't a scenario or because they've acted in it. */
   readonly isOwn: boolean;
   /** Whether the sentence omits the key from writes ("tea" instead of "x←tea"), to match the stage. */
   readonly inWords?: boolean;
