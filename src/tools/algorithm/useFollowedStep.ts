@@ -8,7 +8,7 @@ import { useAppState, useAppStore } from '../../store';
 /** How long a handler stays highlighted during playback, in real milliseconds, so that the pane doesn't flicker. */
 const HANDLER_STAYS_MS = 800;
 
-/** During playback, a notable step stays on screen instead of later bookkeeping for this much simulated time. */
+/** During playback, a notable step stays on screen for this much simulated time, even if routine steps follow it. */
 const NEWS_STAYS = 200 * MILLISECOND;
 
 /** A server's last step, or the last step of any server if `server` is null. */

@@ -56,7 +56,7 @@ const lastAction = ({ actions }: RunBranch['run']): number => actions.at(-1)?.at
 
 interface BranchItemProps {
   readonly branch: RunBranch;
-  /** When the branch left its parent. */
+  /** The time at which the branch diverged from its parent. */
   readonly parts: number;
   readonly onClose: () => void;
 }
@@ -146,7 +146,7 @@ function Renaming({ branch, onDone }: { readonly branch: RunBranch; readonly onD
 interface TreeRow {
   readonly id: number;
   readonly name: string;
-  /** How far the branch has been simulated. */
+  /** The time at which the branch's line ends in the drawing. */
   readonly until: Microseconds;
   readonly fork: ForkPoint;
 }

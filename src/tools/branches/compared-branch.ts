@@ -57,7 +57,7 @@ export function useBranchOrder(): <T>(here: T, there: T) => readonly [T, T] {
   return (here, there) => (isFirst ? [there, here] : [here, there]);
 }
 
-/** The compared range grows in steps of this length, so that new events need no new search. */
+/** The compared range grows in steps of this length, so that the search doesn't have to be extended for every event. */
 const COMPARE_STEP: Microseconds = 2 * SECOND;
 
 /** Where the branches diverge, or how far they are known to be equal. */

@@ -6,7 +6,7 @@ import { LoadBoundary } from '../../store/loading/LoadBoundary';
 import { Icon, IconButton } from '../../ui';
 import './time.css';
 
-/** Whether playback has custom breakpoints or a loop. */
+/** Whether playback has a loop, or any breakpoint other than the one for violations. */
 export const hasBreakpointsOrLoop = ({ playback }: AppState): boolean =>
   playback.loop !== null || playback.breakpoints.some(({ type }) => type !== 'violation');
 

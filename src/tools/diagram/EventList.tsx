@@ -131,7 +131,7 @@ function uniqueLinks(barred: readonly BlockedLinkPeriod[]): BlockedLinkPeriod[] 
   return barred.filter(isFirst).toSorted((a, b) => a.from - b.from || a.to - b.to);
 }
 
-/** The rows in view. Events with no effect are listed only if they're drawn. */
+/** The rows in view. Routine events, such as heartbeats, are listed only if the diagram shows them. */
 function rowsOf(
   { eventTable }: SpacetimeDiagramController,
   { rows: [from, to], showsHeartbeats }: DiagramState,
