@@ -314,7 +314,10 @@ export class SpacetimeDiagramController {
     this.placeHead();
   }
 
-  /** Whether the play head has moved too far past the painted part, in pixels or real time. */
+  /**
+   * Whether a repaint is due, because the play head has passed the painted part and the last repaint was long enough
+   * ago.
+   */
   private isLate(): boolean {
     if (this.scene === null) return false;
     const { axis, known } = this.scene;

@@ -64,7 +64,7 @@ export class EventTableLoader {
     }, 0);
   }
 
-  /** Starts reading the messages in a window if they haven't been read yet. Returns false if there are too many. */
+  /** Starts reading the events in a time range if they haven't been read yet. Returns false if there are too many. */
   cover(shown: TimeWindow): boolean {
     const { since, until, isFull } = this.current;
     const end = Math.min(shown.to, this.trace.horizon);

@@ -18,7 +18,7 @@ export const NO_DIAGRAM_HIT: DiagramHit = { message: -1, row: -1 };
 
 /** How close a click must be to an event on a lane, in pixels. */
 const HIT_RADIUS_PX = 9;
-/** Events with no effect must be this many pixels closer. */
+/** Events that changed nothing count as this many pixels farther away, so that a click prefers a notable one. */
 const NO_EFFECT_PENALTY_PX = 3;
 
 /** Finds what's at a point. Events take precedence over messages, because every message ends at an event. */
@@ -53,7 +53,7 @@ function eventAt({ events }: EventTable, { axis, layout, lanes }: SpacetimeScene
   return best;
 }
 
-/** The numbers of the clients that appear in the run. */
+/** The IDs of the clients that appear in the event table, in order. */
 export function clientIdsIn({ events }: EventTable): readonly number[] {
   const found = new Set<number>();
   for (let row = 0; row < events.count; row++) if (events.place[row] < 0) found.add(-events.place[row]);

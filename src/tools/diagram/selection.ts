@@ -29,7 +29,7 @@ export interface CausalCone {
   readonly since: ReadonlyMap<number, number>;
 }
 
-/** The requested parts of a row's causal past and future, or null if neither is requested. */
+/** The requested parts of a row's causal past and future. Null if neither is requested or `row` is -1. */
 export function causalConeOf(
   { order, events }: EventTable,
   row: number,

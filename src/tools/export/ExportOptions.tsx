@@ -142,7 +142,7 @@ function Pictures() {
   const title = useTitle();
   const sentence = useSentence();
   const scenario = useAppState(({ session }) => session.scenario);
-  // A link to the run itself is too long to be typed from a picture.
+  // Print a link only for an unmodified scenario, because a link to any other run is too long to type from a picture.
   const place = useIsScenarioModified() || scenario === null ? '' : scenarioAddress(scenario);
   const site = publicPageUrl();
   const { rulesOff, switches } = useTexts(DIALOG_TEXTS);

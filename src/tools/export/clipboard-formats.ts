@@ -40,7 +40,7 @@ function embedAddress(address: string): string {
   const embed = `${page.replace(/[^/]*$/, '')}embed.html`;
   const [run, t] = [all.get('run'), all.get('t') ?? '0'];
   if (run !== null) return `${embed}#t=${t}&run=${linkWithoutSpeakerNotes(run)}`;
-  // Some scenarios need only their name.
+  // The link has no `run` field, so it identifies a scenario by name.
   return `${embed}#protocol=${all.get('protocol')}&scenario=${all.get('scenario')}&t=${t}`;
 }
 

@@ -20,7 +20,7 @@ export interface VideoJob {
   readonly height: number;
   /** Pixels of the video for each pixel of a frame. */
   readonly scale?: number;
-  /** How long a frame is shown. */
+  /** How long a frame is shown, in milliseconds. */
   readonly frameMs?: number;
   /** Renders the nth frame. A frame that's the same as the previous one costs little. */
   frame(n: number): Promise<Picture>;

@@ -1,4 +1,4 @@
-/** SVG as a standalone file, and as pixels on a canvas. */
+/** This module writes SVG as a standalone file, or draws it on a canvas. */
 
 const XML = 'http://www.w3.org/2000/svg';
 

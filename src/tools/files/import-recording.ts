@@ -25,7 +25,7 @@ const PROGRESS_DELAY_MS = 400;
 const PROGRESS_INTERVAL_MS = 150;
 /** The share of the total progress that goes to reading. The rest goes to building the trace. */
 const READING_SHARE = 0.7;
-/** Steps between two checks of the clock. */
+/** How many of a recording's steps to process between checks of the clock. */
 const STEPS_PER_CLOCK_CHECK = 200;
 
 interface LoadedRecording {
@@ -92,7 +92,7 @@ async function decodeFile(decoder: RecordingDecoder, file: Blob, progress: Impor
   return true;
 }
 
-/** Yields to the page, reports progress, and returns whether to continue. */
+/** Paces a long import. Its `rest` method yields to the page, reports progress, and returns whether to continue. */
 export class ImportProgressReporter {
   private readonly store: AppStore;
   private readonly name: string | null;

@@ -88,7 +88,7 @@ interface RowsProps {
   readonly group: RaftGroupReport;
   readonly words: LogReportTexts;
   readonly findings: readonly ReportFinding[];
-  /** When each finding began, for findings that are dated by their end. */
+  /** The time to show for each finding instead of its own. A leader's term is listed by its start, not its end. */
   readonly times?: readonly (number | null)[];
 }
 

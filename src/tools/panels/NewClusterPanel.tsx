@@ -32,7 +32,7 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
   const [setup, setSetup] = useState<Choices>({
     voters: config.voters ?? 0,
     options: 'usual',
-    // Start with one client, because several clients write automatically, and keeping their number would keep the load.
+    // Default to one client instead of the current number, because several clients would start writing automatically.
     clients: 1,
     reads: (config.clients as Partial<ClientConfig>).reads ?? 'log',
     groups: config.groups ?? 1,

@@ -112,7 +112,7 @@ function ReadModes({
   );
 }
 
-/** Selects the client. */
+/** Chooses which client sends the operation. Renders nothing if there are fewer than two. */
 function ClientChoice() {
   const store = useAppStore();
   const words = useTexts(DIALOG_TEXTS).compose;
