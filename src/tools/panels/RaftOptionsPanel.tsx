@@ -12,7 +12,7 @@ const SNAPSHOT_INTERVAL_RANGE = { min: 0, max: RUN_LIMITS.snapshotEvery, factor:
 const PRIORITY = { min: 0, max: RUN_LIMITS.priority, factor: 1 };
 
 const SWITCHES = ['preVote', 'checkQuorum', 'stickyLeader', 'noop', 'conflictHint', 'pipeline'] as const;
-/** These options are stored in a run only while they're on. */
+/** The options that a run's settings omit when they're off, instead of storing false. */
 const OPTIONAL_SWITCHES = ['heartbeatsWait', 'followerReads'] as const;
 
 /** The protocol options, which apply at the play head as soon as they are changed. */

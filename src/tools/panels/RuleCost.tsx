@@ -6,7 +6,7 @@ import { ruleCostStore } from './rule-cost-store';
 
 const isLivenessRule = (rule: string): rule is LivenessRule => (LIVENESS_RULES as readonly string[]).includes(rule);
 
-/** Measures the benefit of one of Raft's liveness rules. Renders nothing for other rules. */
+/** Offers to measure a cluster with and without one of Raft's liveness rules. Renders nothing for other rules. */
 export function RuleCost({ rule, name }: { readonly rule: string; readonly name: string }) {
   return isLivenessRule(rule) ? <Measurement rule={rule} name={name} /> : null;
 }

@@ -142,7 +142,9 @@ interface RuleFootProps {
   readonly onClose: () => void;
 }
 
-/** The rule's counterexample, or what the rule costs if it is not about safety. */
+/**
+ * A link to the rule's counterexample, if it has one. A liveness rule gets a measurement of what turning it off costs.
+ */
 function RuleFoot({ id, scenario, onClose }: RuleFootProps) {
   const { rules: words, switches } = useTexts(DIALOG_TEXTS);
   const { name } = switches[id];

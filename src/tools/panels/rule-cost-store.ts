@@ -1,4 +1,4 @@
-/** Measures what a rule costs, using workers. The result is deterministic. */
+/** Uses workers to measure what turning off a liveness rule costs. The result is deterministic. */
 import { createStore } from 'zustand/vanilla';
 import type { LivenessRule } from '../../engine/raft';
 import type { RuleCostComparison } from '../../lab';

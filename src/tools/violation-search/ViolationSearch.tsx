@@ -16,7 +16,7 @@ const LEAD_IN = 15 * MILLISECOND;
 export interface ViolationSearchProps {
   /** The disabled rules. */
   readonly off: readonly string[];
-  /** Links to prepared counterexamples, shown until the search finds one. */
+  /** Links to prepared counterexamples. They're shown once a search has started, unless it has found one. */
   readonly known: ReactNode;
   readonly onClose: () => void;
 }
@@ -101,7 +101,10 @@ function showBreaking(store: AppStore, { run, violation }: ViolatingRun): void {
   store.playIntoClimax(violation.at, start);
 }
 
-/** Shows the search's progress and result. The numbers that keep changing are hidden from screen readers. */
+/**
+ * Shows the search's progress and result. Only the result is a live region, so screen readers don't announce every
+ * change in the numbers.
+ */
 function HuntStatus({ state, most }: { readonly state: ViolationSearchState; readonly most: number }) {
   const words = useTexts(DIALOG_TEXTS).rules.search;
   const texts = useTexts(NOTICE_TEXTS);

@@ -10,7 +10,7 @@ export type ViolationSearchState =
   | { readonly phase: 'idle' }
   | {
       readonly phase: 'hunting' | 'paused';
-      /** Actions tried, distinct states seen, and actions per second of work. */
+      /** The number of actions tried, the number of distinct states seen, and the actions tried per second of work. */
       readonly moves: number;
       readonly situations: number;
       readonly rate: number;
