@@ -1,4 +1,4 @@
-/** Saves an instructor's edit of one slide. It applies to the latest saved version, which another tab may have changed. */
+/** Saves an instructor's edit of one slide to the latest saved version, which another tab may have changed. */
 import { encodeLecture, LECTURE_LIMITS, type Lecture } from '../../engine/share/lecture-file';
 import type { Language } from '../../i18n';
 import { isSame } from '../../presenting/lecture-edits';

@@ -14,7 +14,7 @@ interface DropZoneProps {
   readonly isSandbox: boolean;
 }
 
-/** Accepts dropped files and links, and a pasted table of logs, anywhere on the page, and shows a hint during the drag. */
+/** Accepts dropped files and links, and pasted scenarios, anywhere on the page. Shows a hint during the drag. */
 export function DropZone({ isSandbox }: DropZoneProps) {
   const texts = useTexts().app;
   return useDropping(isSandbox) ? <div className="drop-zone">{texts.drop}</div> : null;

@@ -18,7 +18,7 @@ export const NO_DIAGRAM_HIT: DiagramHit = { message: -1, row: -1 };
 
 /** How close a click must be to an event on a lane, in pixels. */
 const HIT_RADIUS_PX = 9;
-/** Events that changed nothing count as this many pixels farther away, so that a click prefers a notable one. */
+/** Routine events count as this many pixels farther away, so that a click prefers a notable one. */
 const NO_EFFECT_PENALTY_PX = 3;
 
 /** Finds what's at a point. Events take precedence over messages, because every message ends at an event. */
