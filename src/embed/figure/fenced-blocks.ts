@@ -36,7 +36,10 @@ const COPY_BUTTON = '[role="button"], [class*="copy" i], [class*="clipboard" i]'
 const hasOwnText = (parent: Node) =>
   [...parent.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.textContent?.trim());
 
-/** Highlighters that use a `<div>` for a line use one for every line, so a `<div>` next to bare text isn't a line. */
+/**
+ * Whether the page's theme added this element to a code block. That covers copy buttons and any `<div>` next to bare
+ * text, since a highlighter that uses a `<div>` for a line uses one for every line.
+ */
 function isAddedByTheme(element: Element, source: Element): boolean {
   if (element.matches(COPY_BUTTON) && element.querySelector('code') === null) return true;
   return element.localName === 'div' && element.parentNode === source && hasOwnText(source);
@@ -70,7 +73,10 @@ function textOf(source: Element): string {
     .trimEnd();
 }
 
-/** reveal.js repeats the code for each group of highlighted lines. */
+/**
+ * A block's first `code` element, or the block itself if it has none. reveal.js adds a copy of the code for each group
+ * of highlighted lines.
+ */
 const codeIn = (block: Element) => [...block.children].find(({ localName }) => localName === 'code') ?? block;
 
 /** The source text of a `<raftarium-figure>`. If a table adds line numbers, the source is in the last `pre`. */
@@ -122,7 +128,10 @@ function setAttribute(element: Element, name: string, value: string): void {
   if (element.getAttribute(name) !== value) element.setAttribute(name, value);
 }
 
-/** If the author gave the block a height, the figure takes the same height so that the page doesn't shift. */
+/**
+ * Creates the figure for a block. If the author gave the block a height and it isn't on a slide, the figure reserves
+ * the same height so that the page doesn't shift.
+ */
 function createFigureFor(block: HTMLElement): Element {
   const figure = document.createElement('raftarium-figure');
   if (block.matches('.raft[lang]')) figure.lang = block.lang;
@@ -135,7 +144,7 @@ function createFigureFor(block: HTMLElement): Element {
   return figure;
 }
 
-/** Adds a figure for each code block and removes figures whose block is gone. Safe to call repeatedly. */
+/** Adds a figure for each `raft` code block and removes figures whose block is gone. Safe to call repeatedly. */
 export function showFencedBlocks(root: ParentNode): void {
   const stale = new Set(root.querySelectorAll('[data-raft-source], [data-raft-added]'));
   for (const block of root.querySelectorAll<HTMLElement>(

@@ -33,7 +33,7 @@ export function createEmbedModel(
   let emit: EmbedModel['emit'] = () => undefined;
   const failed = new Set<string>();
   let shown = store.getState().session.run;
-  /** Whether the reader has left the run unchanged. It doesn't count when a chapter switches runs by itself. */
+  /** Whether the reader has left the run unchanged. A chapter that switches to another of its runs isn't a change. */
   const isUntouched = () => {
     const { run } = store.getState().session;
     return run === shown || (state().player?.steps.some((step) => step.run === run) ?? false);
@@ -127,12 +127,12 @@ function startStepPlayer(
 export const embedErrorMessage = (error: unknown): string =>
   (error instanceof Error ? error.message : String(error)).slice(0, 300);
 
-/** Shows a challenge, paused. */
+/** Creates the player for a prediction challenge or a level. Returns null for any other content. */
 function ask(store: AppStore, { challenge }: EmbedContent): ExercisePlayer | null {
   if (challenge === null || 'exercise' in challenge || 'puzzle' in challenge) return null;
   if ('level' in challenge) {
     const player = challenge.createPlayer(store, challenge.level);
-    // A level plays up to its first decision; a challenge stays paused.
+    // A level skips ahead to its first decision, while a challenge is already paused at its question.
     player.skip();
     return player;
   }

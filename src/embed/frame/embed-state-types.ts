@@ -12,7 +12,7 @@ export interface EmbedState {
   readonly content: EmbedContent;
   /** Plays the chapter, or the bookmarks of the run; null if there is neither. */
   readonly player: StepPlayer | null;
-  /** Runs the challenge; null if there is none. */
+  /** Runs a prediction challenge or a level. Null for any other content, including puzzles and code exercises. */
   readonly exercisePlayer: ExercisePlayer | null;
   /** Whether autoplay stopped after five seconds and is waiting for the reader. */
   readonly resting: boolean;
@@ -38,7 +38,10 @@ export interface EmbedModel {
   loadChallenge(challenge: string, seed: number): Promise<void>;
   /** Shows different content, paused at its starting time. */
   show(content: EmbedContent): void;
-  /** Goes to the next or previous step, or key moment if there are no steps. Returns false if there is none. */
+  /**
+   * Goes to the next or previous step, or to a key moment if there are no steps. Returns false if it can't move, as
+   * during a challenge.
+   */
   step(direction: -1 | 1): boolean;
   /** Goes to a step. Returns false if it does not exist. */
   goToStep(id: string): boolean;
@@ -71,6 +74,6 @@ export interface SyncedEmbeds {
   lecture(): string | null | undefined;
   /** Moves all synced embeds into the lecture with this URL hash, or out of their lecture if it's null. */
   sendLecture(address: string | null): void;
-  /** Listeners that are called when the other embeds' position arrives. */
+  /** Listeners that are called when another embed sends its playback time. */
   readonly positionListeners: Set<() => void>;
 }

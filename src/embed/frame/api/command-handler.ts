@@ -59,7 +59,7 @@ function senderRefusal(from: string, only: string | null, changes: boolean): str
     : null;
 }
 
-/** Commands that depend on the current time. They wait until the simulation has reached it. */
+/** Commands that depend on the current time. If a seek is in progress, they wait for it to finish. */
 const ABOUT_NOW: readonly EmbedCommandType[] = [
   'getState',
   'getLink',
@@ -293,7 +293,7 @@ function serversOf(store: AppStore): object {
   };
 }
 
-// The HTML that shows the current state of this embed.
+// The HTML for an iframe that has these options and this embed's current size and title.
 
 function iframeCode(options: Partial<EmbedOptions>, link: string): string {
   const { innerWidth: width, innerHeight: height } = window;

@@ -19,7 +19,9 @@ interface Listener {
 }
 
 export interface HostPageBridge {
-  /** Sends an event to the host page and to any other window that has subscribed. */
+  /**
+   * Sends an event to each window that has subscribed to it. The host page starts out subscribed to `DEFAULT_EVENTS`.
+   */
   emit(event: string, fields?: object): void;
   /** Sends a raw message to the host, such as a command for reveal.js. */
   post(message: unknown): void;
@@ -161,7 +163,8 @@ function announceHeight(root: HTMLElement, post: (message: unknown) => void): ()
   const mutations = new MutationObserver(follow);
   mutations.observe(root, { childList: true, subtree: true });
   follow();
-  // Observers do not fire in an off-screen frame. Measuring synchronously would lengthen the first render task.
+  // Measure once explicitly, because observers don't fire in an off-screen frame. The timeout keeps that work out of
+  // the first render.
   setTimeout(look);
   return () => {
     observer.disconnect();
@@ -205,7 +208,7 @@ function heightOfCaption(text: HTMLElement): number {
   return Math.max(NARROW_CAPTION_HEIGHT_PX, said + Number.parseFloat(paddingTop) + Number.parseFloat(paddingBottom));
 }
 
-/** The preferred height of a challenge, whose question is beside the pictures or, in a narrow frame, below them. */
+/** The preferred height of a code exercise, whose editor is beside the cluster or, in a narrow frame, below it. */
 function challengeHeight(question: HTMLElement, width: number): number {
   const asked = question.firstElementChild?.scrollHeight ?? 0;
   return width < NARROW_EMBED_WIDTH ? PREFERRED_STAGE_HEIGHT + asked : Math.max(PREFERRED_STAGE_HEIGHT, asked);

@@ -7,7 +7,7 @@ import type { Language } from '../../../i18n';
 interface AnsweredPart {
   readonly part: Pick<ChallengeQuestionPart, 'id'>;
   readonly question: string;
-  /** The prediction, and what happened. */
+  /** `yours` is the reader's prediction, and `truth` is what happened. */
   readonly yours: string;
   readonly truth: string;
   readonly isRight: boolean;

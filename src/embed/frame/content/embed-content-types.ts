@@ -14,7 +14,10 @@ import type { PuzzleLink } from '../../../store/route';
 import type { UserFunctionExercise } from '../../../user-code/rules/exercises';
 import type { createBookmarkPlayer } from '../playback/bookmark-player';
 
-/** What could not be opened. The reader gets a message and a new cluster. */
+/**
+ * What could not be opened. The reader gets a message and a new cluster, except for `step`, where the content opens at
+ * its beginning.
+ */
 export type EmbedLoadErrorKind = 'run' | 'code' | 'scenario' | 'story' | 'step' | 'challenge';
 
 export interface EmbedStoryContent extends Story {
@@ -53,7 +56,7 @@ export interface EmbedPuzzleContent extends EmbedExerciseIdentity {
 /** A user function exercise. */
 export interface EmbedCodeExerciseContent extends EmbedExerciseIdentity {
   readonly exercise: UserFunctionExercise;
-  /** The page author's starter code, which replaces the default. */
+  /** Starter code from the page's author, or null to use the default. */
   readonly code: string | null;
 }
 

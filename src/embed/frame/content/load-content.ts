@@ -29,7 +29,10 @@ export async function fetchEmbedContent(what: EmbedContentOptions, language = sh
   return content;
 }
 
-/** Turns a run's bookmarks, or the steps of its scenario, into the embed's steps. Their IDs are their numbers. */
+/**
+ * Adds steps to content from the `run` option, using the run's bookmarks or the steps of its scenario text. A scenario
+ * may open as a puzzle or a story instead.
+ */
 async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
   const { what, run, from, until } = content;
   if (what.run === null || run === null || (run.bookmarks ?? run.text) === undefined) return content;
@@ -63,8 +66,8 @@ async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
 }
 
 /**
- * Whether the run has to be shown as a story instead of as bookmarks. Bookmarks can't handle several scenes, entries
- * drawn as words, invitations to act, or a language that we have no texts for.
+ * Whether the run has to be shown as a story instead of as bookmarks. Bookmarks can't handle several scenes, translated
+ * values, invitations to act, or a language that we have no texts for.
  */
 const needsReader = ({ steps }: Story): boolean =>
   steps.some(

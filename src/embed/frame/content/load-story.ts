@@ -26,7 +26,7 @@ export function withStory(plain: EmbedContent, story: Story, key = '', usual = 0
   const range = embeddedSteps(story, all, plain.what);
   const steps = range ?? all;
   const wanted = t.type === 'cue' ? t.id : all[usual].id;
-  // If the embed starts at the beginning of a part, show that part's opening screen first.
+  // If the embed starts at the beginning of a course part, show that part's opening screen first.
   const named = steps[0].standsAt === wanted ? 0 : steps.findIndex(({ id }) => id === wanted);
   const first = Math.max(0, named);
   const { run, time, scenario = null } = steps[first];

@@ -3,8 +3,8 @@ import { withOpenings } from '../../../steps/parts';
 import type { Step, Story } from '../../../steps/step';
 
 /**
- * The steps from `from` to `to`, if those options name steps, or null if there's no such range. If only `to` names a
- * step, the range begins at `t`.
+ * The steps from `from` to `to`, or null if the range is invalid. A bound that doesn't name a step is ignored, but if
+ * `from` is missing and both `t` and `to` name steps, the range begins at `t`.
  */
 export function stepsInRange<S extends Step>(
   steps: readonly S[],
@@ -20,8 +20,8 @@ export function stepsInRange<S extends Step>(
 }
 
 /**
- * The steps of a story that an embed shows. In an excerpt or a custom lesson, each part gets extra steps that introduce
- * it and state its rule, so that it can stand alone.
+ * The steps of a story that an embed shows. In an excerpt or a custom lesson, each course part gets extra steps that
+ * introduce it and state its rule, so that it can stand alone.
  */
 export function embeddedSteps(
   { id }: Pick<Story, 'id'>,
