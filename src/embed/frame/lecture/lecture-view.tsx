@@ -117,7 +117,7 @@ function show(embed: EmbedModel, session: LectureSession, within: (view: React.R
   const allows = (id: string) => {
     const entry = UI_COMMAND_REGISTRY.find((one) => one.id === id);
     if (id === 'editSlide' || (hotkeys === 'off' && !REMOTE.includes(id))) return false;
-    // Commands that only move the playhead need no permission.
+    // A command needs no permission unless it acts on the cluster, opens a panel, or undoes an action.
     const isHarmless = entry === undefined || (entry.acts.length === 0 && entry.panel === undefined && id !== 'undo');
     return isHarmless || isCommandPermitted(entry.id, allow);
   };
@@ -162,7 +162,10 @@ function keepInStep(embed: EmbedModel, session: LectureSession): () => void {
   };
 }
 
-/** Moves the embed to the lecture's current time, and drops the bookmarks that the lecture generated. */
+/**
+ * Moves the embed to the lecture's current time, and drops the bookmarks that the lecture generated. Does nothing if
+ * the embed shows a story, its run is unchanged, or the instructor improvised.
+ */
 function returnToEmbed(embed: EmbedModel, session: LectureSession): void {
   const { content } = embed.state();
   if (content.story !== null || embed.isUntouched() || session.state().improvised) return;
@@ -244,7 +247,7 @@ function syncOverlays(embed: EmbedModel, session: LectureSession, tellsPlace: bo
       if (changed.length > 0) take();
     }),
   ];
-  // The screen may have been black before a reload.
+  // Offer the others any black screen, QR code, or enlarged server that was restored after a reload.
   const { black, focus, qr } = seen.show;
   if (role !== 'audience' && (black || qr || focus !== null)) sync.offer({ show: seen.show });
   return () => {

@@ -25,7 +25,9 @@ export function pauseAtEnd(embed: EmbedModel): void {
   });
 }
 
-/** Keeps the play head within the trimmed range, unless the reader has changed the run. */
+/**
+ * Keeps the play head within the trimmed range. The end of the range no longer applies once the reader changes the run.
+ */
 function keepWithinTrim({ store, state, isUntouched }: EmbedModel): void {
   const { from, until, what, story } = state().content;
   // Use the seek's target if there is one, because a long seek takes several frames.

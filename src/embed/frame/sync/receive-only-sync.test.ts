@@ -79,7 +79,7 @@ test('keeps its own changes to itself until somebody else does something', () =>
   lead.store.play();
   wire.flow();
   expect(audience.strays()).toBe(false);
-  // Steps back during playback.
+  // The audience embed seeks backward during playback.
   pass(30);
   audience.store.seek(50_000);
   const before = lead.store.time();

@@ -1,4 +1,6 @@
-/** The `audience` role for synced embeds. It broadcasts none of its changes, and any that it receives replace them. */
+/**
+ * The `audience` role for synced embeds. An audience embed keeps its changes local until the next update replaces them.
+ */
 import { STORE_SYNC_PARSERS, type SyncedPlayhead, type WindowSync } from '../../../presenting/sync';
 
 /** The highest automatic playback rate, as a ratio of virtual time to real time. */

@@ -1,4 +1,6 @@
-/** When the host loads content into one synced embed, this opens it in the others, with its name, end, and captions. */
+/**
+ * When the host loads content into one synced embed, this sends the content's options so that the others load it too.
+ */
 import { parseEmbedOptions } from '../../../engine/share/embed-options';
 import { RUN_LIMITS } from '../../../engine/share/run-limits';
 import { serializeEmbedOptions } from '../../../engine/share/serialize-embed-options';

@@ -150,7 +150,7 @@ const createCopies = (
   positionListeners: new Set(),
 });
 
-/** The runs of the chapter, or the run that the embed was opened with. */
+/** The runs that the chapter plays, if there is one, followed by the run that the content was loaded with. */
 function runsOf(embed: EmbedModel) {
   const { story, run, scenario } = embed.state().content;
   const steps = (story && embed.state().player?.steps) ?? [];
@@ -184,7 +184,7 @@ function watchLecture(embed: EmbedModel, sync: WindowSync): () => void {
 }
 
 interface SyncedPosition extends StepPosition {
-  /** The id of the chapter; empty for the bookmarks of a run. */
+  /** The ID of the chapter. Empty for a custom lesson or the bookmarks of a run. */
   readonly story: string;
 }
 

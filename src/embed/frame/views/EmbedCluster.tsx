@@ -25,7 +25,10 @@ function hasEntriesToShow(run: AnyRun): boolean {
   return hasClient || config.initial != null;
 }
 
-/** The view of a step, or of the run, with or without the logs as the embed's options say. */
+/**
+ * The stage's view settings, with or without the logs as the embed's options say. If there are steps, it returns a
+ * function that gives the settings for a step.
+ */
 export function useEmbedView(): LiveStageProps['view'] {
   const hasLogs = useEmbedState(({ options, content }) => options.views.includes('log') || content.challenge !== null);
   const run = useAppState(({ session }) => session.run);
@@ -33,7 +36,7 @@ export function useEmbedView(): LiveStageProps['view'] {
   const player = useEmbedState((state) => state.player);
   // A new cluster begins with an election, which a ring shows best.
   const isFreePlay = useEmbedState(({ options, content }) => isUnnamedCluster(options, content));
-  // Rows would be almost empty in a run that has only elections.
+  // Use the ring for a run that has only elections, because rows of logs would be almost empty.
   const isRing =
     useEmbedState(({ content }) => player === null && content.run !== null && !hasEntriesToShow(content.run)) ||
     isFreePlay;

@@ -71,7 +71,7 @@ function useAxis(width: number) {
   const content = useEmbedState((state) => state.content);
   const { index } = useChapterPosition();
   const until = model.isUntouched() ? untilOf(content, index) : null;
-  // For an endless run, the axis grows by an eighth at a time, so that its scale doesn't change constantly.
+  // For an endless run, the axis grows in jumps of up to a quarter, so that its scale doesn't change constantly.
   const horizon = useFrameSelector(useMemo(() => () => grown(trace.horizon), [trace]));
   const { from } = content;
   const end = seekBarEndTime(run, until, horizon, from);
@@ -89,7 +89,10 @@ function useAxis(width: number) {
   return { marks, end, axis };
 }
 
-/** Where the shown part of the run ends. A chapter plays several runs in turn. */
+/**
+ * Where the shown part of the run ends. A chapter may play several runs, so there it's the time of the last step that
+ * has the same run as step `index`.
+ */
 function untilOf({ story, until }: EmbedContent, index: number): number | null {
   return story === null ? until : (story.steps.findLast(({ run }) => run === story.steps[index]?.run)?.time ?? null);
 }

@@ -9,7 +9,7 @@ import type { LazyEmbedViewProps } from './LazyEmbedView';
 import type { StackOrTabsProps } from './StackOrTabs';
 import { minViewHeight } from './view-layout';
 
-/** A placeholder for a view that is loading. The logs are empty at first. */
+/** A placeholder that reserves a view's height while the view loads. */
 const ViewPlaceholder: LazyPlaceholder<{ readonly height: number }> = ({ height, children }) => (
   <div className="embed__logs" style={{ height }}>
     {children}
@@ -35,7 +35,7 @@ interface ViewsProps {
   readonly folded: boolean;
 }
 
-/** The views that the embed's options ask for in addition to the cluster. */
+/** The views outside the main stage, such as the inspector. In a very small frame, the cluster becomes one of them. */
 export function EmbedViews({ views, folded }: ViewsProps) {
   const texts = useTexts(EMBED_TEXTS);
   const { regions } = useTexts().app;

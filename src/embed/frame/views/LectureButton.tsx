@@ -28,7 +28,10 @@ function moveAside(button: HTMLElement, embed: Element): void {
   button.style.translate = `${x / zoom}px ${y / zoom}px`;
 }
 
-/** Opens the lecture view, for readers without a keyboard. Challenges, previews and figures without controls have none. */
+/**
+ * Opens the lecture view, for readers without a keyboard. It's hidden in prediction challenges, levels, previews, and
+ * embeds without controls.
+ */
 export function LectureButton() {
   const embed = useEmbedModel();
   const label = useTexts(EMBED_TEXTS).lecture;

@@ -16,7 +16,10 @@ const MIN_VIEW_HEIGHTS: Readonly<Record<Exclude<EmbedView, 'log'>, number>> = {
 export const minViewHeight = (view: EmbedView, servers: number): number =>
   view === 'log' ? mobileLogHeight(servers) + 5 : MIN_VIEW_HEIGHTS[view];
 
-/** Preferred heights of the cluster, the controls, and the caption in narrow frames, in pixels. */
+/**
+ * The cluster's preferred height, followed by the heights of the control bar, the action buttons, and a narrow frame's
+ * caption. All are in pixels.
+ */
 export const PREFERRED_STAGE_HEIGHT = 256;
 const BAR = 46;
 const ACTIONS = 38;
