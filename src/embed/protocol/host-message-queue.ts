@@ -1,4 +1,4 @@
-/** Queues the messages of the host page, and reports the embed's height to it. */
+/** Holds the host page's messages until the embed can handle them, and lets guards drop some of them. */
 
 export interface HostMessageQueue {
   /**

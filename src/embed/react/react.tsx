@@ -105,7 +105,7 @@ export interface RaftariumProps extends RaftariumParameters, RaftariumEvents {
 /** The commands of the embed. They wait until it is ready. */
 export type RaftariumHandle = EmbedCommands;
 
-/** These props update in place. Changing any other reloads the iframe. */
+/** These parameters update in place. Changing any other parameter reloads the iframe. */
 const LIVE = { theme: 'setTheme', lang: 'setLang', views: 'setViews' } as const;
 const FIXED = EMBED_PARAMETER_NAMES.filter((name) => !Object.hasOwn(LIVE, name));
 

@@ -7,7 +7,10 @@ import { isOnDarkBackground } from '../element/detect-dark-background';
 const PAGES = ['PageDown', 'PageUp'];
 const CODES: Readonly<Record<string, number>> = { PageDown: 34, PageUp: 33 };
 
-/** How long to wait for an embed before the deck handles the key, in milliseconds. */
+/**
+ * How long to wait for an embed before the deck handles the key, in milliseconds. `heard` applies once the embed has
+ * sent a message.
+ */
 const REPLY_TIMEOUT_MS = { unheard: 400, heard: 3000 };
 /** Embeds that have sent a message. */
 const connectedEmbeds = new WeakSet<object>();
@@ -95,7 +98,7 @@ window.addEventListener(
   true,
 );
 
-/** reveal.js sends its commands as text. */
+/** Reads the method and arguments of a message. It may be JSON text, which is how reveal.js sends its commands. */
 function methodOf(data: unknown): { readonly method?: unknown; readonly args?: readonly unknown[] } {
   try {
     const read = typeof data === 'string' && data.startsWith('{') ? JSON.parse(data) : data;
@@ -110,7 +113,7 @@ window.addEventListener(
   (event) => {
     const { data, source } = event;
     const { method, args } = methodOf(data);
-    // A key pressed in the speaker window.
+    // reveal.js sends `triggerKey` when a key is pressed in the speaker window.
     const key = method === 'triggerKey' ? PAGES.find((name) => CODES[name] === args?.[0]) : undefined;
     if (key !== undefined && press(key)) event.stopImmediatePropagation();
     const frame = frames().find(({ contentWindow }) => contentWindow === source);
@@ -130,7 +133,8 @@ window.addEventListener(
       // The embed may reject the command if its `origin` option names another page. The deck then handles the key.
       if (!data.ok) turn(asked.key);
     }
-    // When its story ends, an embed sends this both as an object and as text, so that any deck understands one of them.
+    // To change the slide, an embed sends `next` or `prev` both as an object and as text, so that any deck understands
+    // one of them. Act only on the object, and hide both from the deck.
     if (method !== 'next' && method !== 'prev') return;
     event.stopImmediatePropagation();
     if (typeof data !== 'string') turn(method === 'next' ? 'PageDown' : 'PageUp');
