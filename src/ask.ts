@@ -1,4 +1,7 @@
-/** The three questions about logs, for the package and `raftarium ask`. */
+/**
+ * Answers whether a cluster's logs are possible, who can be elected, and which entries are safe. Used by the package
+ * and `raftarium ask`.
+ */
 
 import { STEP_IDS } from './content/step-ids';
 import {
@@ -48,7 +51,7 @@ export interface AskOptions {
 export interface AskReport extends AnswerReport {
   /** Describes which table the answers are about. */
   readonly about: string;
-  /** That table, in scenario syntax. Empty if one of its rows is impossible. */
+  /** That table, in scenario syntax. Empty if one of its rows is impossible or the questions don't apply. */
   readonly table: string;
   /** Notes on what was ignored, ambiguous or assumed. */
   readonly notes: readonly string[];
@@ -65,7 +68,8 @@ type Texts = typeof ASK_TEXTS.en;
 
 /**
  * Answers three questions about a scenario or the moment in a link: can these logs happen, who can win the next
- * election, and which entries are safe? Throws a RangeError if the text is invalid or the questions don't apply.
+ * election, and which entries are safe? Throws a RangeError if the text is invalid, or if the questions don't apply and
+ * there are no events to report.
  */
 export function ask(text: string, { language = 'en', step }: AskOptions = {}): AskReport {
   if (!Object.hasOwn(ASK_TEXTS, language)) throw new RangeError('language must be en or zh');

@@ -205,7 +205,10 @@ export function linkTo(run: Run, time: Microseconds = 0, page = ''): string {
   return `${page}#run=${linkText(run)}${time > 0 ? `&t=${formatLinkTime(time)}` : ''}`;
 }
 
-/** Writes a run up to `until` as raft-trace/1. `write` receives each line without a line break. */
+/**
+ * Writes a run up to `until` as raft-trace/1, using its first Raft group if it has several. `write` receives each line
+ * without a line break.
+ */
 export function writeTrace(run: Run, until: Microseconds, write: (line: string) => void): void {
   exportTrace(runOfRaftGroup(run, 1), until, write);
 }

@@ -83,7 +83,7 @@ export function NumberField({ label, unit, text, placeholder, fault, onChange, f
 interface SelectFieldProps<Value extends string> {
   readonly label: string;
   readonly value: Value;
-  /** Choices of the same group must be adjacent. */
+  /** Choices with the same `group` are listed together under that heading. */
   readonly choices: readonly { readonly value: Value; readonly label: string; readonly group?: string }[];
   readonly onChange: (value: Value) => void;
   /** Hides the label visually. */

@@ -12,7 +12,7 @@ interface MenuButtonProps {
   readonly className?: string;
 }
 
-/** A button that opens a menu when it's clicked or when an arrow key is pressed. */
+/** A button that opens a menu on a click, or on the Up or Down arrow key. */
 export function MenuButton({
   label,
   children,

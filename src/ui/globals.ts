@@ -1,4 +1,7 @@
-/** Global styles and polyfills. Each entry imports this before any component, whose styles override these. */
+/**
+ * Global styles and polyfills. The site and the embed import this before any component, so that components' styles
+ * override these.
+ */
 import './fonts.css';
 import './tokens.css';
 import './base.css';
