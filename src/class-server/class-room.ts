@@ -19,8 +19,8 @@ export const MAX_PHONES = 5000;
 const PLAUSIBLE_ANSWERS_PER_PHONE = 1.1;
 
 /**
- * An event in a class. `connection` distinguishes a phone's connections, and `server` is the server that it plays, or
- * 0.
+ * An event in a class. `connection` distinguishes a phone's connections, and `server` is the Raft server whose role the
+ * student plays, or 0 if there's none.
  */
 export type ClassRoomEvent =
   | { readonly type: 'join'; readonly phone: string; readonly connection: string; readonly server: number }
@@ -31,7 +31,7 @@ export type ClassRoomEvent =
    */
   | { readonly type: 'vote'; readonly phone: string; readonly ballot: unknown; readonly question?: ActivePollQuestion }
   | { readonly type: 'steer'; readonly steering: unknown }
-  /** The server has started again, so no phone is connected. */
+  /** The class server has restarted, so no phone is connected. */
   | { readonly type: 'restart' };
 
 type Vote = Extract<ClassRoomEvent, { type: 'vote' }>;
@@ -174,7 +174,7 @@ export class ClassRoomModel {
     return [...this.polls.values()].flatMap(({ rounds }) => rounds).reduce((sum, { size }) => sum + size, 0);
   }
 
-  /** All votes as CSV. Parts are separated by bars, and options are numbered from 1. */
+  /** All votes as CSV. In an answer, `|` separates the parts of the question, and options are numbered from 1. */
   csv(): string {
     const places = (ballot: PollBallot) => ballot.map((chosen) => chosen.map((place) => place + 1).join(' ')).join('|');
     const rows = [...this.polls].flatMap(([id, { rounds }]) =>

@@ -26,7 +26,7 @@ export function createFileClassLog(
     try {
       const size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
       const isShort = size < written;
-      // A failed write may have left partial data.
+      // If the file shrank, or a failed write may have left partial data, continue from the file's actual size.
       const from = isShort || !wasDurable ? size : written;
       if (from < length) {
         const last = parts[parts.length - 1];

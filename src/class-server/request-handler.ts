@@ -195,7 +195,7 @@ function refuse(response: ServerResponse, status: number): void {
 }
 
 /**
- * Rejects cross-site requests by their Origin header.
+ * Whether a request may be from our own page, which means that its Origin header is missing or matches.
  *
  * @param address the URL that phones open; behind a reverse proxy its host differs from the Host header
  */

@@ -12,7 +12,7 @@ async function follow<Message>(address: string, onMessage: (message: Message) =>
 
 /** Starts the phones. For each round of voting, prints how long it takes a tap to reach the instructor's bar chart. */
 export function simulatePhones(server: string, code: string, key: string, phones: number): void {
-  /** When the answers of each vote were sent. The server counts them in about the same order. */
+  /** For each round of voting, the times at which answers were sent. The server counts them in about the same order. */
   const sent = new Map<string, number[]>();
   const waits = new Map<string, number[]>();
   const nameOf = ({ question }: PhoneDisplayState) => pollRoundKey(question) ?? '';

@@ -118,7 +118,7 @@ function rate(run: Run, virtualSeconds: number) {
   };
 }
 
-/** How often the elections are repeated. The best result counts, as with the other rates. */
+/** How many times the election benchmark runs. The best result counts, as with the other rates. */
 const ELECTION_REPEATS = 5;
 
 /** Measures elections in the setup of Figure 16, where four of five servers start their timers together. */
@@ -172,7 +172,7 @@ function times(count: number, work: () => void): void {
   for (let i = 0; i < count; i++) work();
 }
 
-/** Like the page: simulates and records a tenth of a second at a time. */
+/** Simulates and records a run a tenth of a second at a time, as the page does. */
 function recordHistory(run: Run, length: number): Trace {
   const trace = createTrace(run);
   for (let time = 0; time <= length; time += 100 * MILLISECOND) extendTrace(trace, time);

@@ -24,7 +24,10 @@ export function twentiethMoveMs(): number {
   return Math.round((median(times) ?? 0) * 10) / 10;
 }
 
-/** The empty game and some detours. After the last one, Figure 8 has no win within the search's limit. */
+/**
+ * The moves to play before asking for a hint, from none to a few detours. After the last sequence, the Figure 8 puzzle
+ * has no win within the search's limit.
+ */
 const OPENINGS = ['', '21-32', 'w1-12-13', 'w1-12-21-32-32'];
 
 /** The slowest hint in the built-in puzzles of three and four servers, in milliseconds of processor time. */

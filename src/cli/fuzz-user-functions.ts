@@ -20,7 +20,10 @@ import { definesUserProtocol, fuzzProtocolFile } from './fuzz-user-protocol';
 import { functionResultLines } from './hunt-result-lines';
 import { localSiteUrl } from './package-info';
 
-/** Exits with 1 if a function causes a violation or is invalid, with 2 if the file cannot be read or defines none. */
+/**
+ * Returns exit code 1 if a function causes a violation or fails, and 2 if the file can't be read, has a syntax error,
+ * or defines no user function.
+ */
 export async function fuzzFunctionsFile(path: string, seed: number, runs: number): Promise<number> {
   const text = readTextFile(path);
   if (!text.ok) return printUsageError('hunt', text.error);

@@ -56,7 +56,10 @@ interface Hunt {
 /** A batch is large enough to keep a thread busy, but small enough that the threads finish at about the same time. */
 const RUNS_PER_BATCH = 50;
 
-/** The default number of guided rounds with rules off, and the number of moves in each. */
+/**
+ * The default number of guided rounds, if rules are off or the protocol has no random runs, and the number of moves in
+ * each round.
+ */
 const DEFAULT_GUIDED_ROUNDS = 60;
 const MOVES_PER_ROUND = 20_000;
 

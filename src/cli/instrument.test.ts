@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { instrumentMitLab } from './instrument';
 
-/** The parts of the course's files that the tracer needs. */
+/** The parts of the MIT lab's files that the tracer needs. */
 const RPC = `package labrpc
 
 func (e *ClientEnd) Call(svcMeth string, args interface{}, reply interface{}) bool {

@@ -61,7 +61,7 @@ async function perform({ experiment, jobs, format }: Request): Promise<number> {
   const results: TrialOutcome[][] = [];
   try {
     const outputs = await pool.start('doTrials', shares).result;
-    // The batches of a series are in the order of its trials.
+    // The outputs are in the same order as `shares`, so the results for each `line` stay in the order of its trials.
     for (const [i, { line }] of shares.entries()) {
       results[line] ??= [];
       results[line].push(...outputs[i]);

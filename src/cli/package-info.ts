@@ -1,4 +1,4 @@
-/** The folder of this program: an installed package or the sources. */
+/** Where this program is installed, and where it serves the site. */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -1,6 +1,6 @@
-// Node 20 does not run TypeScript, so this bundles an entry into node_modules/.cache and runs its main().
-// The argument is a name in this folder (trace) or a path to a .ts file from the root of the project.
-// Standard output belongs to the program; what goes wrong here goes to standard error.
+// Node 20 doesn't run TypeScript, so this bundles an entry into node_modules/.cache and runs its main(). The argument
+// is a name in this folder, such as `trace`, or the path to a .ts file from the project's root. Standard output belongs
+// to the program, so this script's errors go to standard error.
 import '../build/check-node.mjs';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';

@@ -128,7 +128,7 @@ function pathOf(url: string): string | null {
   }
 }
 
-/** Opens the user's browser, unless another program or a remote terminal started this one. */
+/** Opens the user's browser, unless the output isn't a terminal, there's no display, or this is an SSH session. */
 function openBrowser(address: string): void {
   const { platform, env, stdout } = process;
   const hasScreen = platform === 'darwin' || platform === 'win32' || !!(env.DISPLAY ?? env.WAYLAND_DISPLAY);
