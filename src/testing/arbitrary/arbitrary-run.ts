@@ -250,7 +250,7 @@ const words = (most: number) =>
     .oneof(fc.string({ maxLength: most }), fc.string({ maxLength: most / 2, unit: 'grapheme' }))
     .map((text) => text.slice(0, most));
 
-/** A bookmark with texts in any script. */
+/** A bookmark whose texts may be in any writing system. */
 export function arbitraryBookmark(): fc.Arbitrary<Bookmark> {
   return fc.record({
     at: fc.oneof(

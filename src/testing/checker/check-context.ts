@@ -58,7 +58,7 @@ export function heardFromQuorum(
 
 /**
  * Whether the server was allowed to ignore vote requests when this input arrived, because it was the leader, had heard
- * from one, or may have heard from one before a crash (D§4.2.3).
+ * from one, or may have heard from one before a crash (D§4.2.3). True if the trace doesn't give the election timeout.
  */
 export function mayIgnoreVoteRequests(
   { id, memory }: TracedServer,

@@ -41,7 +41,8 @@ function checkCounting(
     return;
   }
   if (entry.term !== state.term) report('commit', `${id} commits an entry of older term ${entry.term} by counting`);
-  // Entries appended by this line did not count for its commit.
+  // Use the configuration from before this line, because a configuration that the line appends didn't decide its
+  // commit.
   const { config } = before.log;
   if (!isQuorum(config, (voter) => around.holds(voter, entry))) {
     const holders = [...config.voters, ...(config.next ?? [])].filter((voter) => around.holds(voter, entry));

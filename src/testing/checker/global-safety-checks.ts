@@ -11,7 +11,7 @@ interface ElectedLeader {
 
 interface Committed {
   readonly log: TracedLog;
-  /** The term of the leader that committed it. */
+  /** The term of the leader that committed it, or 0 if it was committed before the trace began. */
   readonly term: number;
 }
 

@@ -30,7 +30,7 @@ export function beginInputHandling(
   if (kind !== 'timeout' && kind !== 'recv' && state.role !== 'leader') report('role', `${id} does not lead: ${kind}`);
 }
 
-/** Records the votes, acknowledgments, and signs of life that are delivered in the current term. */
+/** Records what a delivered message tells the server, such as a vote, an acknowledgment, or that a leader is alive. */
 function recordDelivery(
   { memory, state }: TracedServer,
   message: JsonLine,
@@ -76,7 +76,8 @@ export function endInputHandling(server: TracedServer, around: TraceCheckContext
 }
 
 /**
- * Checks a server that didn't adopt a newer term. That's valid for a pre-vote, or if it had just heard from its leader.
+ * Checks a server that didn't adopt a newer term. That's valid for a pre-vote, and with `stickyLeader`, for a vote
+ * request that the server was allowed to ignore.
  */
 function checkIgnored(server: TracedServer, input: TracedInput, around: TraceCheckContext): void {
   const { features, report } = around;

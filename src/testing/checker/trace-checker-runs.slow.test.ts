@@ -115,7 +115,7 @@ describe('the independent checker detects a rule that is off:', () => {
   });
 });
 
-/** The scenario that breaks a rule, with these rules off. */
+/** The trace of the scenario that shows why `rule` is needed, played with the rules in `off` turned off. */
 function brokenLines(rule: RuleSwitch, off: readonly RuleSwitch[]) {
   const { run, until } = findScenario(`break-${rule}`) as Scenario;
   const options = { ...run.config.options, off };

@@ -70,6 +70,6 @@ export const editTraceHeader =
   (fields: object): TraceLineEdit =>
   (line) => [{ ...line, ...fields }];
 
-/** A run with PreVote, sticky leaders, CheckQuorum, snapshots, and membership changes. */
+/** The trace of a run with PreVote, sticky leaders, CheckQuorum, snapshots, and membership changes. */
 export const allFeaturesTrace = (): TraceLine[] =>
   parseTraceLines(exportedTraceLines(allFeaturesChaosRun(77, 5, 6 * SECOND), 6 * SECOND));

@@ -8,7 +8,7 @@ export interface TracedLog {
   readonly term: number;
   /** Canonical JSON of the command. */
   readonly cmd: string;
-  /** The previous entry, or the root if a snapshot hides it. */
+  /** The previous entry, or the root if a snapshot hides that entry. Null for the root itself. */
   readonly parent: TracedLog | null;
   readonly children: Map<string, TracedLog>;
   /** The latest configuration up to here, committed or not: the one that a server with this log uses (§6). */
@@ -24,7 +24,7 @@ export interface TracedLogTree {
   find(index: number, term: number): TracedLog | null;
 }
 
-/** Creates the tree of a trace. */
+/** Creates the root of a trace's tree, which is the empty log. */
 export function createTracedLogTree(voters: readonly string[]): TracedLog {
   const config = { voters: voters.slice().sort(), next: null };
   return { index: 0, term: 0, cmd: 'null', parent: null, children: new Map(), config, configIndex: 0 };

@@ -53,7 +53,7 @@ export class TracedNetwork {
     this.sent.set(id, { message, round, copies: 1, delivered: false, met: this.isCut(from, to) });
   }
 
-  /** The delivered message, or null if there is none. */
+  /** Handles a delivery, and returns the message. Returns null if it was never sent. */
   receive(node: string, line: JsonLine): JsonLine | null {
     const carried = isObject(line.msg) ? line.msg : null;
     const id = String(line.id ?? carried?.id);

@@ -37,9 +37,9 @@ interface ServerMemory {
   granted: Set<string>;
   /** Servers whose pre-vote in the current term was delivered. */
   readonly preGranted: Set<string>;
-  /** The acknowledgments delivered to this leader in the current term, by server. */
+  /** The highest index that each server has acknowledged to this leader in the current term. */
   acknowledged: Map<string, number>;
-  /** The responses of each server to this leader in the current term. */
+  /** When each server last responded to this leader in the current term, and the latest round that it answered. */
   answered: Map<string, LastResponse>;
   /** When this leader's latest round of heartbeats started. */
   round: number;
@@ -76,7 +76,10 @@ export function freshVolatileState(since: number): ServerMemory {
   };
 }
 
-/** Forgets everything about the current term, except pre-votes, which explain the next one. */
+/**
+ * Forgets the current term's votes, acknowledgments, and responses. Pre-votes are kept, because they justify the
+ * election in the next term.
+ */
 export function resetPerTermMemory(memory: ServerMemory): void {
   memory.granted = new Set();
   memory.acknowledged = new Map();

@@ -88,7 +88,7 @@ function indexes(value: unknown): Record<string, number> {
   return Object.fromEntries(Object.entries(isObject(value) ? value : {}).map(([id, index]) => [id, Number(index)]));
 }
 
-/** Resolves a line's `base` to an entry. The snapshot must list the voters at that point. */
+/** Resolves a line's `base` to an entry. If the snapshot has a configuration, it must match the log's at that entry. */
 function mergeBase(
   { log, base }: TracedState,
   news: unknown,

@@ -1,4 +1,7 @@
-/** What each of the sandbox's sentences claims, clause by clause. A situation without an entry doesn't compile. */
+/**
+ * What each of the sandbox's sentences claims, clause by clause. A narrated situation that's missing here is a type
+ * error.
+ */
 import type { Situation, Trouble } from '../../i18n/situation-text-params';
 import type { NarratedSituation } from '../../steps/narration/narrated-situation';
 import { eventClauses } from './event-claims';
@@ -601,6 +604,6 @@ function clausesOf({ situation, says }: NarratedSituation, past: RunPast): Claus
   return SITUATIONS[situation.type](situation as never, past);
 }
 
-/** The clauses of a sentence that are false at the end of this past. */
+/** The clauses of a sentence that are false at the point where `past` ends. */
 export const falseClauses = (told: NarratedSituation, past: RunPast): string[] =>
   Object.entries(clausesOf(told, past)).flatMap(([clause, isTrue]) => (isTrue ? [] : clause));

@@ -42,7 +42,7 @@ export const hasLed = ({ worlds }: RunPast, id: number | null, term: number | nu
 export const sentIn = ({ events }: Transition) =>
   events.flatMap((event) => (event.type === 'send' ? event.flight.packet : []));
 
-/** The last time a server stopped being the leader because of a message. */
+/** The last step in which a message made this server stop being the leader. */
 export const stepDownOf = ({ steps }: RunPast, id: number) =>
   steps.findLast(
     ({ server, kind, before, after }) =>
@@ -107,7 +107,7 @@ export function requestsIn({ steps }: RunPast) {
 
 export type Request = ReturnType<typeof requestsIn>[number];
 
-/** The reader's latest request with this text, or their latest read. */
+/** The reader's latest request whose text is `write`, or their latest read if `write` is null. */
 export const requestOf = (past: RunPast, write: string | null): Request | undefined =>
   requestsIn(past).find(({ step, text, isRead }) => step.action !== null && (write === null ? isRead : text === write));
 
