@@ -1,6 +1,9 @@
 import fc from 'fast-check';
 
-/** The seed of property tests and samples. `npm test` always uses 1; `npm run test:full` picks a new one. */
+/**
+ * The seed of property tests and samples. Unless `RAFTARIUM_SEED` is set, `npm test` uses 1 and `npm run test:full`
+ * picks a new one.
+ */
 export const TEST_SEED = Number(process.env.RAFTARIUM_SEED ?? 1);
 
 /** A random sample of a list that's slow to test, in the original order. The same seed gives the same sample. */

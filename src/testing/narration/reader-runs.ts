@@ -17,7 +17,7 @@ import { seededRandomBetween } from '../../engine/utils';
 import { actionRefusalReason } from '../../store/action-refusal';
 import { TEST_SEED } from '../seeded-sample';
 
-/** Each run ends a while after its last action. */
+/** The length of each run. The reader stops acting about 600 ms before the end. */
 export const READER_RUN_LENGTH = 3600 * MS;
 
 const FAULTS = [

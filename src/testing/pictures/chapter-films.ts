@@ -1,4 +1,4 @@
-/** The stills and animations of chapters, as the stage draws them. */
+/** The still pictures and animations of chapters, as the stage draws them. */
 
 import { loadStory } from '../../activities/chapter/load-story';
 import { CHAPTERS } from '../../content/chapters';
@@ -98,7 +98,10 @@ export async function stillsOfChapter(
 
 const drawnTours = new Map<string, ReturnType<typeof drawTour>>();
 
-/** The stills of a tour, with those that only a wrong answer leads to. Many tests read them, so they are drawn once. */
+/**
+ * The picture of each step of a tour, including steps that only a wrong answer leads to. Many tests read these, so
+ * they're drawn once.
+ */
 export function stillsOfTour(id: string, size = LAPTOP_STAGE) {
   const key = `${id} ${size.width} ${size.height}`;
   const stills = drawnTours.get(key) ?? drawTour(id, size);

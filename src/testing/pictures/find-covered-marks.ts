@@ -1,4 +1,4 @@
-/** Finds what can't be read in a still of the stage. Messages pass over everything, so they don't count. */
+/** Finds what can't be read in a still picture of the stage. Messages pass over everything, so they don't count. */
 import { range } from 'd3';
 import { boxOfMark } from '../../picture/marks/mark-box';
 import { LAYER, type Mark } from '../../picture/marks/mark-types';

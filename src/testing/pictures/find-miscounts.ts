@@ -1,4 +1,4 @@
-/** Checks that the tallies of votes or copies (`strip` marks) in a still match the counts in its caption. */
+/** Checks that the tallies of votes or replicas (`strip` marks) in a step's picture match the counts in its caption. */
 import type { Language } from '../../i18n';
 import type { Mark } from '../../picture/marks/mark-types';
 

@@ -69,7 +69,7 @@ function isPresent(key: string, visible: ReadonlyMap<string, Mark>, marks: reado
   );
 }
 
-/** A text may be hidden while a message passes over it. */
+/** Whether a message is passing over this text, in which case the text may be hidden. */
 function isUnderMessage(key: string, marks: readonly Mark[], places: ReadonlyMap<string, Mark>): boolean {
   const word = marks.find((mark) => mark.key === key) ?? places.get(key);
   const box = word?.type === 'text' ? boxOfMark(word) : null;
@@ -87,7 +87,7 @@ const contentOf = (mark: Mark) =>
 const saysTheSame = (one: Mark, other: Mark | undefined): boolean =>
   other !== undefined && contentOf(one) === contentOf(other);
 
-/** Index and term labels may be hidden while the log's columns move. */
+/** Whether this is an index or term label while the log's columns are moving, in which case it may be hidden. */
 function hasNoRoom(key: string, marks: readonly Mark[], first: ReadonlyMap<string, Mark>): boolean {
   const hasMoved = (mark: Mark) => mark.key.startsWith('cell ') && (first.get(mark.key) ?? mark).x !== mark.x;
   return /^(term cell|index) /.test(key) && marks.some(hasMoved);
@@ -105,7 +105,10 @@ function jumps(film: Film, [from, start]: readonly [number, Mark], [to, end]: re
     : jumps(film, [at, middle], [to, end]);
 }
 
-/** Copies of an entry start on top of each other, so it is enough that one of them is legible. */
+/**
+ * The labels of traveling entries that can't be read. Copies of an entry start on top of each other, so it's enough
+ * that one of them is legible.
+ */
 function unreadableCommands(marks: readonly Mark[], size: Size): string[] {
   const entries = marks.filter((mark) => mark.type === 'entry').filter(({ opacity }) => opacity > 0.5);
   const isLegible = (mark: EntryMark, i: number) => {

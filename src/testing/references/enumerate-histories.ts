@@ -56,6 +56,6 @@ export function allLogs(longest: number, terms: number): string[] {
   return logs;
 }
 
-/** All tables of these logs, whatever the order of the servers. */
+/** Every way to give each server one of these logs, ignoring the order of the servers. */
 export const allTables = (logs: readonly string[], servers: number): Logs[] =>
   servers === 0 ? [[]] : logs.flatMap((log, i) => allTables(logs.slice(i), servers - 1).map((rest) => [log, ...rest]));

@@ -24,7 +24,7 @@ interface KnownCalls {
   readonly globals: ReadonlyMap<string, Versions>;
 }
 
-/** These are feature-detected before they are used. */
+/** The names to ignore, because they're feature-detected or unused, or because they only share a browser API's name. */
 const FEATURE_DETECTED = new Set([
   // Behind `connection?.`, when deciding whether to prefetch the tour
   'saveData',
@@ -140,7 +140,7 @@ interface Name {
   readonly last: string;
 }
 
-/** The name that a node calls, or null. */
+/** The global or member name that a node refers to, or null. */
 function nameOf(node: Node): Name | null {
   if (node.type === 'Identifier') {
     const name = String(node.name);

@@ -51,7 +51,10 @@ const PACKAGES = /^(react|react-dom|zustand|framer-motion|d3|node:.*)$/;
 
 const IMPORT = /\b(?:from|import)\s*\(?\s*'([^']+)'/g;
 
-/** Each import as the folder or package that it comes from. */
+/**
+ * A file's imports, each as a path relative to `src` or as a package name. Packages that aren't in `PACKAGES` are left
+ * out.
+ */
 function importsOf(file: string): readonly string[] {
   return [...readFileSync(join(SRC, file), 'utf8').matchAll(IMPORT)].flatMap(([, from]) => {
     if (from.startsWith('.')) return relative(SRC, join(SRC, dirname(file), from)).replaceAll('\\', '/');

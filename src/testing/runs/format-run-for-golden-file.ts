@@ -59,7 +59,10 @@ function printTransition(transition: Transition): string[] {
   return [`${time}  ${headline(transition)}${rules}`, ...facts.map((fact) => INDENT + fact)];
 }
 
-/** Skips heartbeats, their responses and waiting. */
+/**
+ * Whether to print a transition. Waiting is skipped, and so are heartbeats, disk writes, and successful AppendEntries
+ * responses that have no effect to print.
+ */
 function isWorthALine(transition: Transition): boolean {
   const { kind, flight, events } = transition;
   if (kind === 'wait') return false;

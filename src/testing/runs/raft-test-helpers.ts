@@ -112,7 +112,7 @@ interface Addressed {
   readonly id?: number;
 }
 
-/** Messages go from S1 to S2 by default. */
+/** By default, requests go from S1 to S2, and responses go from S2 to S1. */
 export const testMessage = {
   /** `log` is the candidate's log. */
   requestVote: ({ log = [], ...rest }: Addressed & { readonly log?: readonly Term[] }): RequestVote => ({
