@@ -178,7 +178,7 @@ const CASES: Readonly<Record<string, () => void>> = {
 
 test.each(Object.entries(CASES))('%s keeps the work of both tabs', (_, check) => check());
 
-/** Plain text has no version, so the latest value is the right one. */
+/** These files store plain text, which has no format version. They can't recognize data from a newer release. */
 const PLAIN_TEXTS = ['saved-texts.ts', 'draft-and-consent.ts'];
 const SINGLE_VALUES = ['FilesPlace.tsx', 'lecturer-client.ts', 'public-url.ts'];
 

@@ -89,7 +89,7 @@ describe.each(['tour', ...sampleUnlessFull(['majorities', 'partition'], 1), 'own
   const address = parseLectureAddress(`#lecture=${id}${run}`);
   const loaded = address && (await loadLecturePlan(address, texts, { decodeRun: decodeAnyRun }));
   assert(loaded !== null, 'it is a lecture');
-  // Titles, openings, and rules are text slides.
+  // Leave out the text slides, such as titles, openings, and rules.
   const chapterSteps = loaded.plan.steps.filter(({ heading }) => heading === undefined);
 
   test('in an embed', async () => {

@@ -3,7 +3,10 @@ import { facts } from './patterns';
 
 type Sentences = typeof situationSentences;
 
-/** The sandbox's sentence about a situation. If you leave out a fact that it mentions, pass it to `matching`. */
+/**
+ * The sandbox's sentence about a situation. A fact that you leave out becomes a wildcard, so pass the result to
+ * `matching` in that case.
+ */
 export function narration<Type extends keyof Sentences>(
   type: Type,
   known: Partial<Parameters<Sentences[Type]>[0]> = {},

@@ -28,7 +28,7 @@ interface Builder {
 
 type Option = (path: string, builder: Builder) => unknown;
 
-/** Ends the walk along a recursive type, such as a log. */
+/** The limit on the fields in one sample. Without it, building a recursive type such as a log might never end. */
 const MAX_FIELDS = 200;
 
 export function createSampler(checker: Checker): (signature: Signature, choices: Choices) => Sample {
