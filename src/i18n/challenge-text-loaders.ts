@@ -8,7 +8,7 @@ export type ChallengeListTexts = typeof english;
 /** The texts of one challenge, with placeholders. The situation picks one of several wordings. */
 export interface ChallengeTexts {
   readonly ask: Readonly<Record<string, string>>;
-  /** What each part asks for. */
+  /** The prompt for each part of the question. */
   readonly parts: Readonly<Record<string, string>>;
   /** The labels for this challenge's choices, in addition to those that all challenges share. */
   readonly words?: Readonly<Record<string, string>>;

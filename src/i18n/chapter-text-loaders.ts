@@ -33,7 +33,7 @@ interface StepPrediction {
 export interface ChapterCaptions {
   /** What to try: shown at the end, and when the reader takes over at a step without its own suggestion. */
   readonly tryIt: string;
-  /** Names of the parts. */
+  /** The names of the chapter's parts. */
   readonly parts: Readonly<Record<string, string>>;
   readonly steps: Readonly<Record<string, StepText>>;
   /** Translations of the words that this chapter's servers store, for the picture. */

@@ -1,4 +1,4 @@
-/** Each puzzle is a scenario with a goal, followed by the shortest known solution. */
+/** Each puzzle is a scenario with a goal, followed by the shortest known solution if it can be won. */
 export const puzzleTexts = {
   'two-votes': `# Two votes
 without one-vote-per-term

@@ -113,7 +113,7 @@ export const logAndTimelineTexts = {
     /** The text of a cell that has room for one line: the term, which matters more than the command. */
     narrowCell: (note: string, _command: string): string => note,
     empty: 'empty',
-    /** The snapshot block in a cell; `snapshot` is for screen readers. */
+    /** The label of the snapshot block in a cell. Screen readers get `snapshot` instead. */
     snapshotCell: (index: number, wide: boolean) =>
       wide ? `snapshot to ${formatNumber(index)}` : `to ${formatNumber(index)}`,
     snapshot: (index: number, term: number) => `snapshot through entry ${formatNumber(index)}, from term ${term}`,

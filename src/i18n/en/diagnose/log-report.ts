@@ -394,7 +394,7 @@ const page = {
   /** Links to a scenario in which the same thing happens. */
   example: 'See how this happens',
   realBug: 'See a real bug of this kind',
-  /** Opens a scenario that explains terms. */
+  /** Replaces `example` for findings about the servers' clocks. */
   clocks: 'Why Raft doesn’t need synchronized clocks',
   more: (rest: number): string => `Show more (${formatNumber(rest)} left)`,
 };

@@ -54,7 +54,7 @@ const stores = ({ members, broken }: TransitionFacts): string => {
   return `In this run, ${enough} is enough, so ${servers(members)} ${singularOrPlural(members, 'counts', 'count')} as storing`;
 };
 
-/** Explains why it's safe to accept entries from the leader. */
+/** Ends the sentence about accepting entries by saying whether the logs matched before them. */
 const before = ({ from, broken }: TransitionFacts): string => {
   if (broken === 'noConsistencyCheck') return '. The logs don’t match before that point, but this run skips the check';
   return from === 1 ? ', its leader' : `, since the logs already matched through entry ${from - 1}`;

@@ -50,7 +50,7 @@ export const nonRaftProtocolTexts = {
   },
   /** The client's default target, for protocols in which not every server accepts requests. */
   receivers: { 'two-phase-commit': 'To the coordinator' } as Readonly<Record<string, string>>,
-  /** These protocols' clients can only write, so the labels don't mention reads. */
+  /** Clients of protocols other than Raft can only write, so these labels don't mention reads. */
   writing: { open: 'Write…', title: 'Write', more: 'More write options' },
   /** Replaces the names of Raft's key moments in the legend. */
   momentKinds: { election: 'vote requested', leader: 'new leader', commit: 'decision' },
@@ -291,7 +291,7 @@ export const nonRaftProtocolTexts = {
         : `The client learns that ${value} came too late. This cluster chooses only one request, and it already chose another one with the value ${description}.`,
     unknown: ({ value }: ProtocolStepTextParams) =>
       `The client times out and gives up. It can’t tell whether ${value} will still be stored.`,
-    /** The client was told which server to ask, by the reader or by a redirect. */
+    /** Shown when the reader or a redirect has told the client which server to ask. */
     waits: ({ value, to }: ProtocolStepTextParams) =>
       `The client hasn’t heard back, so it resends ${value} to ${to}. It was told to use that server and won’t try any other.`,
     again: ({ value, to }: ProtocolStepTextParams) => `The client hasn’t heard back, so it resends ${value} to ${to}.`,

@@ -4,7 +4,7 @@ import { commonPhrases } from '../core/common-phrases';
 
 const { server } = commonPhrases;
 
-/** The state of one client operation. Server and index are 0 if there is none. */
+/** The state of one client operation. `target` and `index` are 0 if there's no server or index. */
 export interface OperationTextParams {
   readonly outcome:
     | 'ok'
