@@ -1,7 +1,9 @@
 import { SCENARIO_CLIMAX_TEXTS, SCENARIO_TEXTS } from './text-bundles';
 import { useLocalizedResource } from './useLocalizedResource';
 
-/** Null while the texts load, or if the scenario has none. */
+/**
+ * What to notice and what to try at a scenario's key moment. Null while the texts load, or if the scenario has none.
+ */
 export function useScenarioClimaxTexts(id: string | null): { readonly sees: string; readonly tries: string } | null {
   const all: Readonly<Record<string, { sees: string; tries: string }>> =
     useLocalizedResource(id === null ? null : SCENARIO_CLIMAX_TEXTS).data ?? {};

@@ -25,7 +25,7 @@ interface Deposing {
 
 /** The facts for each type of situation that a cluster can be in. */
 interface SituationFacts {
-  /** `fallen` is the last leader, if it's down. */
+  /** `fallen` is the last leader, if it has crashed or is paused. */
   leaderless: { readonly fallen: ServerId | null; readonly isPaused: boolean; readonly hadLeader: boolean };
   /** The leader can reach a majority, but those servers already know about the later `term`. */
   outdatedLeader: { readonly leader: ServerId; readonly term: Term };
@@ -97,7 +97,7 @@ interface SituationFacts {
    * disturbing the leader.
    */
   deaf: { readonly server: ServerId; readonly remedy?: Action };
-  /** `unled` is the end of the link that the leader can't reach. */
+  /** `unled` is the running server that the broken link cuts off from the leader, or null if there's none. */
   brokenLink: {
     readonly from: ServerId;
     readonly to: ServerId;
@@ -189,7 +189,10 @@ export type TroubleTexts = { readonly [Cause in keyof TroubleFacts]: (facts: Tro
 export const troubleText = (texts: TroubleTexts, trouble: Trouble): SituationText =>
   texts[trouble.cause](trouble as never);
 
-/** "Why?" has no general reason for these. It explains the event that decided them, if there is one. */
+/**
+ * The situations for which "Why?" has no general reason. It explains the event that caused them instead, if there is
+ * one.
+ */
 export const WITHOUT_REASON = [
   'event',
   'preVote',

@@ -248,7 +248,7 @@ export const SCENARIO_EXAMPLES = lazyTextBundle(
   import.meta.glob<typeof scenarioExamples>('./*/scenario-text/examples.ts', { import: 'scenarioExamples' }),
 );
 
-/** The three questions about a table of logs, and their answers. */
+/** Questions and answers about a table of logs, such as who can be elected and which entries are safe. */
 export const ANSWER_TEXTS = lazyTextBundle(
   import.meta.glob<typeof answerTexts>('./*/scenario-text/answers.ts', { import: 'answerTexts' }),
 );

@@ -46,7 +46,7 @@ export function withProtocolTextOverrides<Words>({ protocolOverrides }: Texts, p
   return known as Words;
 }
 
-// The texts needed at first. The English ones define the type for all languages.
+// The core texts, which every page has. The English ones define the type for all languages.
 
 export type Texts = typeof english & {
   readonly language: Language;

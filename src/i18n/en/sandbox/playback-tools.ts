@@ -71,7 +71,7 @@ export const playbackToolTexts = {
     order: 'The end must be at least a millisecond after the start.',
   },
 
-  /** Shown beside the playback controls while active. */
+  /** Shown beside the playback controls while a breakpoint or a loop is active. */
   watch: {
     label: 'Active breakpoints and loop',
     stops: (rules: readonly string[]): string => `Stops when ${rules.join(', or ')}`,
@@ -149,7 +149,7 @@ export const playbackToolTexts = {
       servers.length === 0
         ? 'Right now, every server is in the same state in both runs.'
         : `${commonPhrases.servers(servers)} ${servers.length === 1 ? 'differs' : 'differ'} now.`,
-    /** @param facet null for servers that exist in only one of the two. */
+    /** @param facet what differs, or null for servers that exist in only one of the two runs */
     facet: (facet: string | null, servers: readonly number[]): string =>
       `${facet === null ? 'Only in one run' : `Different ${facet}`}: ${commonPhrases.servers(servers)}`,
     facets: FACETS,

@@ -32,7 +32,10 @@ interface CheckedFacts {
   readonly answers: number;
 }
 
-/** One client operation, as it is drawn. Times are in microseconds, or null. */
+/**
+ * One client operation, as it's drawn. Times are in microseconds. `to` is null if the operation hasn't ended, and
+ * `point` is its linearization point, if it has one.
+ */
 export interface HistoryBarTextParams {
   readonly client: number;
   readonly operation: string;

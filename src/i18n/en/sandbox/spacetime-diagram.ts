@@ -49,7 +49,7 @@ export const spacetimeDiagramTexts = {
   back: 'Back to the cluster',
   quiet: (length: number): string => `idle ${formatDuration(length)}`,
   reading: 'Loading the run…',
-  /** Shown for runs that are too long to keep in memory. */
+  /** Shown when the diagram doesn't have the events for the whole visible period, as can happen in a very long run. */
   elsewhere: 'Zoom in to see the messages in this period.',
   hidden: (heartbeats: number, others: number): string => {
     const parts = [

@@ -1,4 +1,4 @@
-/** The three questions about a table of logs, and their answers. */
+/** Texts that ask and answer whether a table of logs is possible, who can be elected, and which entries are safe. */
 import type {
   AssumedTerm,
   Candidate,

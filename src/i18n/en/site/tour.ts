@@ -4,7 +4,7 @@ const asides: Readonly<Record<string, string>> = {
   'tour-3/swap': 'Aside: overlapping changes and removing the leader',
 };
 
-/** Sets the scene of a chapter that is opened from the end of a part. */
+/** The opening caption for each chapter that a reader can open from the end of a course part. */
 const openings: Readonly<Record<string, string>> = {
   'replicated-state': 'Three servers have each stored two writes. Why do they always end up with the same value?',
   'log-replication':

@@ -68,7 +68,10 @@ export const whatIfTexts = {
   says,
   join: (sentences: readonly string[]) => sentences.join(' '),
   entry: (index: number) => `entry ${index}`,
-  /** Values for the write that commits an inherited entry. No slide uses them, so they can't be mistaken for a later write. */
+  /**
+   * Values for the write that lets a leader commit an entry from an earlier term. No slide uses them, so they can't be
+   * mistaken for a later write.
+   */
   words: ['rice', 'soup', 'pie'],
   next: {
     consequence: 'Next: see what happens',

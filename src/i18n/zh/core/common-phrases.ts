@@ -6,7 +6,7 @@ const NUMBERS = ['零', '一', '两', '三', '四', '五', '六', '七', '八', 
 
 const server = serverName;
 
-/** A space separates Latin letters and digits from Chinese characters. */
+/** Joins two items with 和, adding a space wherever it touches a Latin letter or a digit. */
 const and = (before: string, after: string): string =>
   `${before}${/[!-~]$/.test(before) ? ' ' : ''}和${/^[!-~]/.test(after) ? ' ' : ''}${after}`;
 
