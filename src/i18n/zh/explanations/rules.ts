@@ -46,7 +46,7 @@ const ODDS: Readonly<Record<string, string | undefined>> = {
   tie: '，但各节点的超时时间相差太小，还不够送达一条消息：别人收到请求前也已参选，平局可能一直持续。',
 };
 
-/** Explains why it's safe to accept entries from the leader. */
+/** Ends the sentence about accepting entries by saying whether the logs matched before them. */
 const before = ({ from, broken }: TransitionFacts): string => {
   if (broken === 'noConsistencyCheck') return '；之前的日志并不一致，但这里不检查';
   return from === 1 ? '' : `：此前两份日志到条目 ${from - 1} 为止已经一致`;

@@ -33,7 +33,7 @@ const REASONS = {
   crashed: '接收方已经宕机',
 };
 
-/** A space separates Latin letters from Chinese characters. */
+/** Adds a space before text that starts with a Latin letter or a digit, to separate it from the preceding Chinese. */
 const spaced = (text: string): string => (/^[!-~]/.test(text) ? ` ${text}` : text);
 
 const range = ({ min, max }: TransitionFacts['latency']): string =>

@@ -24,7 +24,7 @@ const anyClient = (id: number): string => (id === 0 ? '任一客户端' : client
 const nameOf = (type: string): string => (type in message ? message[type as keyof typeof message] : type);
 const named = (type: string | null): string =>
   type === null || type === 'any' || type === 'Own' ? '消息' : nameOf(type);
-/** A space separates Latin letters and digits from Chinese characters. */
+/** Joins the parts, adding a space wherever Latin letters or digits meet Chinese characters. */
 const join = (...parts: readonly string[]): string =>
   parts.reduce((text, part) => (/[!-~]$/.test(text) !== /^[!-~]/.test(part) ? `${text} ${part}` : text + part));
 
