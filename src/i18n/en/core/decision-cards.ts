@@ -220,7 +220,7 @@ export const decisionCardTexts = {
   doneYetLost: '✕ done but lost',
   /** Labels a committed entry that was overwritten. */
   lost: 'committed but lost',
-  /** Replaces `lost` while the leader still has the entry. */
+  /** Replaces `lost` while the entry can still be restored, such as from the leader's log. */
   deletedCopy: 'committed but deleted',
   /** Shown when the reader's wrong answer stalls the cluster. */
   stalls: {
