@@ -154,6 +154,8 @@ test('axe finds nothing with every mark on the page, in any menu and in any pane
   await page.keyboard.press('Escape');
 
   const dialog = page.getByRole('dialog');
+  // One of the panels is for the selected server, and closing the card cleared the selection.
+  await page.keyboard.press('4');
   await serverLocator(page, 4).focus();
   const start = await page.evaluate(describeFocus);
   for (const name of PANELS) {
