@@ -56,7 +56,7 @@ export function ServerCard({ id }: { readonly id: ServerId }) {
   const returnFocus = useCallback(
     (card: HTMLElement) => () => {
       if (card.querySelector(':focus-visible'))
-        document.querySelector<SVGElement>(`.stage [data-server="${id}"]`)?.focus();
+        document.querySelector<SVGElement>(`.stage [data-server="${id}"] .hit`)?.focus();
     },
     [id],
   );
