@@ -69,7 +69,7 @@ test('a leader is elected, tapped, crashed, replaced and restarted by touch alon
   await card.getByRole('button', { name: en.commands.crash.states![0] }).tap();
   await expect(serverLocator(page, id)).toHaveAccessibleName(inState('crashed'));
 
-  await card.getByRole('button', { name: en.app.close }).tap();
+  await expect(card).toBeHidden();
   await playback.getByRole('button', { name: matching(en.app.transport.speed) }).tap();
   await page.getByRole('menuitemradio', { name: '1/5', exact: true }).tap();
   await playback.getByRole('button', { name: en.app.transport.play }).tap();
