@@ -75,7 +75,7 @@ for (const [width, height, language] of [
     await page.setViewportSize({ width, height });
     await presetSettings(page, { language });
     await openAt(page, quietRun(), 400);
-    await expect(page.locator('.why__sentence > span')).toBeVisible();
+    await expect(page.locator('.why__sentence > span').first()).toBeVisible();
     const { controls } = await page.evaluate(survey);
     for (let i = 0; i < 100; i++) {
       const run = chaosRun(TEST_SEED + (i >> 2), [5, 9, 3, 7][(i >> 2) % 4], 4000 * MILLISECOND);
@@ -92,7 +92,7 @@ for (const [width, height, language] of [
 
 test('the survey notices overlapping text', async ({ page }) => {
   await openAt(page, runWith(), 400);
-  await page.locator('.why__sentence > span').waitFor();
+  await page.locator('.why__sentence > span').first().waitFor();
   await page.addStyleTag({ content: '.sandbox__words { translate: 0 56px }' });
   expect((await page.evaluate(survey)).overlaps).not.toEqual([]);
 });
