@@ -158,7 +158,7 @@ test.describe('on a phone', () => {
     await letSecondsPass(page, 1);
     await button(page, en.app.few.heal).tap();
     await expect(page.locator('.slot')).toContainText(
-      en.situationSentences.lostWrite(facts({ writes: ['x←8'], retried: [] }), true),
+      en.situationSentences.lostWrite(facts({ writes: ['x←8'], retried: [], by: 3, isMinority: true }), true),
     );
     await page
       .getByRole('button', {
