@@ -52,7 +52,7 @@ const ends = (n: number[]) => [n[0], n.at(-1)!];
 const CLAIMS: readonly (readonly [RegExp, (seen: Seen, n: number[], text: string) => boolean])[] = [
   [/^S. didn’t win before its timer ran out, /, ({ old }) => old.role === 'candidate'],
   [
-    /It begins its term with an empty “no-op” entry\./,
+    /The new leader begins its term with an empty “no-op” entry\./,
     ({ now }) => now.log.command.type === 'noop' && now.log.term === now.currentTerm,
   ],
   [/^S.’s election timer ran out, /, ({ old }) => old.role === 'follower'],

@@ -133,7 +133,7 @@ export const algorithmTexts = {
   faults,
   applies: ({ me, committed: { from, to } }: StepFacts) =>
     `${me} has just raised its commitIndex to ${to}, so it applies ${entries(from, to)} and nothing further.`,
-  withNoop: (reason: string) => `${reason} It begins its term with an empty “no-op” entry.`,
+  withNoop: (reason: string) => `${reason} The new leader begins its term with an empty “no-op” entry.`,
   nothingChanges: (server: string) => `This message no longer matters, so ${server} ignores it.`,
   conditionIsFalse: 'The condition is false here, so this line does nothing.',
   ranWith: (values: readonly string[]) => `This line just ran${values.length === 0 ? '' : `: ${values.join('; ')}`}.`,

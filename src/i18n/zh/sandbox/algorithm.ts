@@ -86,7 +86,7 @@ export const algorithmTexts: typeof en = {
   faults,
   applies: ({ me, committed: { from, to } }) =>
     `${me} 刚把 commitIndex 提高到 ${to}，于是应用${entries(from, to)}，到此为止。`,
-  withNoop: (reason) => `${reason}它随即追加一个不含命令的空条目。`,
+  withNoop: (reason) => `${reason}新领导者随即追加一个不含命令的空条目。`,
   nothingChanges: (server) => `这条消息已经没有意义，${server} 不予理会。`,
   conditionIsFalse: '条件在这里不成立，所以这一行什么也不做。',
   ranWith: (values) => `刚刚执行了这一行${values.length === 0 ? '' : `：${values.join('；')}`}。`,
