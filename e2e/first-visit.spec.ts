@@ -193,7 +193,7 @@ test.describe('on a phone', () => {
       const release = await holdScripts(page);
       await page.goto(`./${address}`, { waitUntil: 'commit' });
       const drawn = page.locator('[data-prerendered]');
-      await expect(drawn.locator('.server__disc')).toHaveCount(5);
+      await expect(drawn.locator('.stage-svg .server__disc')).toHaveCount(5);
       const said = await drawn.locator(sentence).textContent();
       release();
       await expect(serverLocator(page, 1)).toBeVisible();

@@ -111,6 +111,8 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
   for (const sentence of said) expect(sentence).toMatch(SENTENCES);
 
   await page.keyboard.press('Space');
+  // A lasting situation has no chain of causes, so go back to the election.
+  await page.getByRole('toolbar', { name: en.tables.timeline.moments }).getByRole('button').first().press('Enter');
   await page.keyboard.press('e');
   const dialog = page.getByRole('dialog', { name: en.app.regions.why });
   await expect(dialog.locator('.why__sentence')).toHaveText(SENTENCES);
