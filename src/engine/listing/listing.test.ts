@@ -41,7 +41,19 @@ describe('the listing does what the engine does', () => {
   // After a violation, the engine meets situations that Raft has no lines for, such as two leaders in one term.
   test.each(CORE_SWITCHES)('with %s, up to the first violation of safety', (rule) => {
     const run = chaosRun(TEST_SEED, 3 + (TEST_SEED % 3), LENGTH, { ...defaultRaftOptions(), off: [rule] }, true);
-    expect(unlit(stepsOf(run, findViolations(run, LENGTH)[0]?.at))).toEqual([]);
+    const [first] = findViolations(run, LENGTH);
+    // The next test covers the step in which a leader overwrites its own log.
+    const until = first?.property === 'leaderAppendOnly' ? first.at - 1 : first?.at;
+    expect(unlit(stepsOf(run, until))).toEqual([]);
+  });
+
+  // The listing would replicate the foreign entries at once, while the engine waits for the next heartbeat.
+  test('no lines are lit when a stale leader’s request makes the current leader’s log longer', () => {
+    const run = chaosRun(140999855, 5, 20 * SECOND, { ...defaultRaftOptions(), off: ['acceptStaleLeader'] }, true);
+    const [{ at, property }] = findViolations(run, 3 * SECOND);
+    expect(property).toBe('leaderAppendOnly');
+    const steps = stepsOf(run, at).filter(({ lines }) => lines.length === 0);
+    expect(steps.map(({ transition, before }) => [transition.at, before.server.role])).toEqual([[at, 'leader']]);
   });
 
   test.each(CORE_SWITCHES)('in the shortest run that breaks with %s, but only with that edit', (rule) => {
