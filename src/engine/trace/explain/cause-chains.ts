@@ -95,7 +95,7 @@ export function factsFromEarlierTransitions(
       return transition.kind === 'electionTimeout' && isForced(trace, transition) ? { because: 'forced' } : {};
     case 'quorumLost': {
       const host = cluster.hosts[(server ?? 0) - 1];
-      const limit = hostClockTime(host, at) - cluster.timing.electionMin;
+      const limit = hostClockTime(host, at) - host.server.electionMin;
       const members = new Set<ServerId>([host.id]);
       for (const other of recentTransitions(trace, transition)) {
         const packet = other.flight?.packet;

@@ -50,6 +50,31 @@ test('a client that gives up on a read has no answer, but there is no effect tha
   );
 });
 
+test('a leader that loses its majority counts the replies within its own timeout', () => {
+  const run = testRun({
+    servers: 5,
+    options: { checkQuorum: true },
+    actions: [
+      [1, { type: 'expireTimer', server: 1 }],
+      [100, { type: 'setElectionMin', server: 1, electionMin: ms(600) }],
+      ...[3, 4, 5].map((server): TimedTestActions[number] => [200, { type: 'crash', server }]),
+      [400, { type: 'crash', server: 2 }],
+    ],
+  });
+  const trace = createTrace(run);
+  const stepsDown = transitionsBetween(trace, 0, ms(2000)).find((step) => explanationTopicOf(step) === 'quorumLost');
+  expect(explainTransition(trace, stepsDown ?? expect.fail()).facts.members).toEqual([1, 2]);
+});
+
+test('turning on the lookup of retries is reported like any other option', () => {
+  const options = { ...testRun({}).config.options, retryLookup: true };
+  const trace = createTrace(testRun({ actions: [[1, { type: 'setOptions', options }]] }));
+  const change = transitionsBetween(trace, 0, ms(2)).find((step) => explanationTopicOf(step) === 'setOptions');
+  expect(explainTransition(trace, change ?? expect.fail()).facts.changes).toEqual([
+    { type: 'flag', flag: 'retryLookup', on: true },
+  ]);
+});
+
 test('a pre-vote that is refused for a shorter log of a later term is explained by the length', () => {
   const { run, until } = SCENARIOS.find(({ id }) => id === 'break-termAndLength') ?? expect.fail();
   const trace = createTrace({ ...run, config: { ...run.config, options: { ...run.config.options, preVote: true } } });

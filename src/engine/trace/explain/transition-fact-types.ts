@@ -245,4 +245,5 @@ export const BOOLEAN_OPTIONS = [
   'stickyLeader',
   'heartbeatsWait',
   'followerReads',
+  'retryLookup',
 ] as const;
