@@ -265,7 +265,6 @@ export const SLIDES_WITH_BACKGROUND: readonly string[] = [
   'tour-term',
   'tour-confirm',
   'tour-machines',
-  'tour-silence',
   'tour-kept',
   'tour-2-with-it',
 ];

@@ -93,8 +93,8 @@ const first: ReadyLectureText = {
       'What happens if S1 crashes now?',
     ],
     'tour-silence': [
-      'S1 crashes, the heartbeats stop, and the followers’ timers run down.',
-      'The timeout should be much longer than a round trip and much shorter than the time between crashes.',
+      'S1 crashes, and the followers wait out a timeout that’s much longer than a round trip but much shorter than the time between crashes.',
+      'The heartbeats have simply stopped.',
     ],
     'tour-split': [
       'Both followers time out at once and vote for themselves, causing a **split vote**.',
@@ -272,7 +272,8 @@ const first: ReadyLectureText = {
       'Now S1 **applies** the entry by running its command, and tells you that the write succeeded. It waited for the commit because neither can be undone.',
     'tour-enough':
       'Your next write, “milk”, doesn’t reach S3, but two out of three is enough to commit it. One slow server can’t stall the cluster.',
-    'tour-silence': 'S1 crashes, and nobody tells the followers. The heartbeats just stop, and their timers run down.',
+    'tour-silence':
+      'S1 crashes, and the heartbeats just stop. The followers wait out a timeout that’s much longer than a round trip but much shorter than the time between crashes.',
     'tour-first':
       'Servers pick a **random** timeout every time, so another tie is unlikely. This time S3 gets a head start and begins term 3.',
     'tour-stuck':
