@@ -141,9 +141,13 @@ function Handout(props: HandoutProps) {
         step={withSpeechInCaption(step)}
         number={!step.continues && !step.heading && <b>{slideNumberOf(step, all)} </b>}
       />
-      {step.ruleCode?.map((code) => (
-        <ListingExcerpt key={code.link.address} {...code} />
-      ))}
+      {step.ruleCode && (
+        <div className="handout__code">
+          {step.ruleCode.map((code) => (
+            <ListingExcerpt key={code.link.address} {...code} />
+          ))}
+        </div>
+      )}
       <small>{notes ? withoutRepeatedNotes(step, steps[i - 1]) : step.source?.text}</small>
     </li>
   );
