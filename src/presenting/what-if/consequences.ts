@@ -40,14 +40,14 @@ export function consequencesOf(
   const changes: Moment[] = [];
   let end = at;
   for (const transition of transitionsBetween(trace, at, at + HORIZON * timeout)) {
-    const told = changes.flatMap(({ says }) => says);
-    const change = lateReplyIn(trace, transition) ?? changeIn(trace, transition, told);
+    const reported = changes.flatMap(({ says }) => says);
+    const change = lateReplyIn(trace, transition) ?? changeIn(trace, transition, reported);
     if (change === null) {
       // Followers learn of a commit a little later, and the final picture should show that.
       if (transition.after?.commitIndex !== transition.before?.commitIndex) end = transition.at;
       continue;
     }
-    const merged = mergedWith(told.at(-1), change);
+    const merged = mergedWith(reported.at(-1), change);
     const sameInstant = merged === null && changes.at(-1)?.at === transition.at ? changes.pop()?.says : undefined;
     if (merged !== null) changes.pop();
     changes.push({ at: transition.at, says: [...(sameInstant ?? []), merged ?? change] });
@@ -86,7 +86,9 @@ function describeAction(action: Run['actions'][number]['action'], before: Frame,
 const stores = ({ log, base }: ServerView, { index, term }: Entry) =>
   index <= base || (index <= log.index && entryAtIndex(log, index)?.term === term);
 
-const isAhead = (one: Entry, other: Entry) => (one.term - other.term || one.index - other.index) > 0;
+/** The election restriction: whether the candidate's log is at least as up-to-date as a voter's. */
+const wouldVoteFor = (candidate: ServerView) => (voter: ServerView) =>
+  (candidate.log.term - voter.log.term || candidate.log.index - voter.log.index) >= 0;
 
 /** How much of a server's log is committed, whether or not that server knows it. */
 const committedLength = (trace: RaftTrace, frame: Frame, server: ServerView): number =>
@@ -109,14 +111,14 @@ function lateReplyIn(trace: RaftTrace, { at, kind, flight }: Transition): Conseq
   return status === 'crashed' ? { type: 'replyArrives', server: reply.from } : null;
 }
 
-function changeIn(trace: RaftTrace, transition: Transition, told: Moment['says']): Consequence<Entry> | null {
+function changeIn(trace: RaftTrace, transition: Transition, reported: Moment['says']): Consequence<Entry> | null {
   const { at, server, before, after } = transition;
   if (server === null || !before || !after) return null;
   const term = after.currentTerm;
   if (before.role !== 'leader' && after.role === 'leader') return { type: 'elected', server, term };
   if (before.role === 'leader' && term > before.currentTerm) return { type: 'stepsDown', server, term };
   if (after.role === 'candidate' && term > before.currentTerm)
-    return timeoutOf(trace, frameAt(trace, at), server, told);
+    return timeoutOf(trace, frameAt(trace, at), server, reported);
   if (after.role === 'leader' && after.commitIndex > before.commitIndex) {
     const frame = frameAt(trace, at - 1);
     const known = committedLength(trace, frame, frame.servers[server - 1]);
@@ -135,15 +137,22 @@ function changeIn(trace: RaftTrace, transition: Transition, told: Moment['says']
 
 const CANDIDACIES: readonly Consequence<Entry>['type'][] = ['timeout', 'timeoutWhileBehind', 'timeoutWithoutVoters'];
 
-function timeoutOf(trace: RaftTrace, frame: Frame, server: number, told: Moment['says']): Consequence<Entry> | null {
+function timeoutOf(
+  trace: RaftTrace,
+  frame: Frame,
+  server: number,
+  reported: Moment['says'],
+): Consequence<Entry> | null {
   const candidate = frame.servers[server - 1];
   const { term } = candidate;
   const winnerOf = (wanted: number) =>
     trace.spans.flat().find((span) => span.role === 'leader' && span.term === wanted);
   // Servers in a minority keep timing out, so report only the first timeout.
   if (!reachesMajority(frame, candidate))
-    return told.some(({ type }) => type === 'timeoutInMinority') ? null : { type: 'timeoutInMinority', server, term };
-  const wouldVote = (voter: ServerView) => !isAhead(voter.log, candidate.log);
+    return reported.some(({ type }) => type === 'timeoutInMinority')
+      ? null
+      : { type: 'timeoutInMinority', server, term };
+  const wouldVote = wouldVoteFor(candidate);
   const wouldVoteNow = (voter: ServerView) => isUp(voter) && wouldVote(voter);
   if (!reachesMajority(frame, candidate, wouldVoteNow) && winnerOf(term)?.server !== server) {
     // Blame the candidate's log only if it would lose even with every server running and reachable.
@@ -151,7 +160,7 @@ function timeoutOf(trace: RaftTrace, frame: Frame, server: number, told: Moment[
     return { type: 'timeoutWithoutVoters', server, term, isCutOff: hasMajority(frame, candidate, wouldVoteNow) };
   }
   const hadCandidate = (wanted: number) =>
-    told.some((one) => CANDIDACIES.includes(one.type) && 'term' in one && one.term === wanted);
+    reported.some((one) => CANDIDACIES.includes(one.type) && 'term' in one && one.term === wanted);
   const isUndecided = !leadersOf(frame).some((leader) => leader.term === term);
   if (hadCandidate(term) && isUndecided) return { type: 'rival', server, term };
   const isRetry = hadCandidate(term - 1) && winnerOf(term - 1) === undefined;
@@ -194,8 +203,7 @@ function fateOf(trace: RaftTrace, frame: Frame, entry: Entry): Consequence<Entry
       ? { type: 'leftover', server: leader.id, entry }
       : { type: 'undecided', entry };
   }
-  const canWin = (one: ServerView) =>
-    isMember(one.configuration, one.id) && hasMajority(frame, one, (voter) => !isAhead(voter.log, one.log));
+  const canWin = (one: ServerView) => isMember(one.configuration, one.id) && hasMajority(frame, one, wouldVoteFor(one));
   const isUnsafe = !followsRules && frame.servers.some((one) => !isIn(one.log) && canWin(one));
   const isDoomed = !frame.servers.some((one) => isIn(one.log) && (canWin(one) || ableLeaderOf(frame)?.id === one.id));
   return isUnsafe ? { type: 'unsafe', entry, isDoomed } : { type: 'survives', entry, earlier: null };
