@@ -2,7 +2,7 @@
 import type { Microseconds } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { ableLeaderOf, isUp, reachesMajority } from '../../engine/trace/reach';
-import { transitionAt, transitionByNumber } from '../../engine/trace/trace-operations';
+import { transitionAt, transitionByNumber, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
 import { frameBefore } from './per-action';
@@ -30,6 +30,9 @@ export function readResult(trace: Trace, frame: Frame, since: Microseconds): Sit
   return { type: 'read', ...answer, how: isConfirmed ? 'confirmed' : fired('readByLease') ? 'lease' : 'unchecked' };
 }
 
+/** The rules by which a server answers a read without writing to its log. */
+export const ANSWERING_RULES = ['serveRead', 'readByLease', 'readStale'] as const;
+
 export function readUnderWay(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
   const latest = latestRequest(trace, frame);
   if (latest?.write !== null || latest.open === undefined || !latest.isLastAction) return null;
@@ -40,10 +43,16 @@ export function readUnderWay(trace: Trace, frame: Frame, since: Microseconds): S
   if (!isUp(receiver) || (role !== 'leader' && mode !== 'stale')) return null;
   const isByRules = frame.options.off.length === 0;
   const isChecked = isByRules && (mode === 'log' || mode === 'readIndex');
-  if (isChecked && receiver === ableLeaderOf(frame)) return { type: 'reading', server, isChecked };
+  const reading = (isChecked: boolean): Situation => {
+    const answered = transitionsBetween(trace, request.at, frame.time).find(
+      (one) => one.server === server && ANSWERING_RULES.some((rule) => one.rules.includes(rule)),
+    );
+    return { type: 'reading', server, isChecked, decidedAt: answered?.at };
+  };
+  if (isChecked && receiver === ableLeaderOf(frame)) return reading(true);
   if (request.at < since) return null;
   const { hasLease, readsWaiting = 0 } = receiver.leaderActivity ?? {};
   const lacksLease = isByRules && mode === 'lease' && !hasLease && readsWaiting > 0;
   const waits = (isChecked || lacksLease) && !reachesMajority(frame, receiver);
-  return waits ? { type: 'readWaits', server } : { type: 'reading', server, isChecked: false };
+  return waits ? { type: 'readWaits', server } : reading(false);
 }

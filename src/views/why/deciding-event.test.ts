@@ -1,5 +1,6 @@
 /** "Why?" must explain the event that its sentence is about, not whatever happened last. */
 import { expect, test } from 'vitest';
+import { SCENARIOS } from '../../content/scenarios';
 import { MILLISECOND as MS, type Run, type Transition } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
 import { createTrace } from '../../engine/trace/trace-operations';
@@ -65,6 +66,11 @@ function isSubject(told: Situation, event: Transition, rule: string): boolean {
         deletedIn(event).some(({ command }) => told.writes.includes(textOf(command) ?? '')) &&
         /truncateConflict|installSnapshot/.test(rule)
       );
+    case 'reading':
+      return (
+        server === told.server &&
+        event.events.some((one) => one.type === 'send' && one.flight.packet.type === 'ClientResponse')
+      );
     case 'read':
     case 'staleRead': {
       const isInLog = event.events.some(
@@ -126,6 +132,13 @@ test('a lost write is explained by its deletion', () => {
       "Entry 2 on S1 conflicted with S3’s log. S3 is the leader in term 2, so its log wins.",
     ]
   `);
+});
+
+test('a read under a lease is explained by the lease, not by replies from a majority', () => {
+  const trace = createTrace(SCENARIOS.find(({ id }) => id === 'lease-read')!.run);
+  const told = narrationAt(trace, 219 * MS);
+  expect([told.says, reasonOf(told)]).toEqual(['The client reads from S1.', null]);
+  expect(narrator.explain(trace, decidingEvent(trace, told)!).rule).toBe('readByLease');
 });
 
 test('an answer about another event is caught', () => {

@@ -3,6 +3,7 @@ import type { Transition } from '../../engine/sim';
 import { transitionAt, transitionByNumber } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
 import type { NarratedSituation } from '../../steps/narration/narrated-situation';
+import { ANSWERING_RULES } from '../../steps/narration/reads';
 
 /**
  * The rules that explain each situation. One event can fire several rules. For example, a leader may step down and
@@ -17,6 +18,7 @@ const RULES: { readonly [Type in NarratedSituation['situation']['type']]?: reado
   snapshotSent: ['sendSnapshot'],
   deposed: ['leaderStepsDown'],
   disrupted: ['leaderStepsDown'],
+  reading: ANSWERING_RULES,
   read: ['serveRead', 'followerRead', 'commitByCounting'],
   staleRead: ['serveRead', 'followerRead', 'commitByCounting'],
 };

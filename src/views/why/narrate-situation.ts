@@ -62,9 +62,15 @@ export function narrateSituation(trace: Trace, frame: Frame, options: NarrationO
   return tell(frameAt(trace, frame.time - 1)).says === told.says ? ofEvent({ type: 'event', transition }) : told;
 }
 
-/** Whether a situation has a reason to show. A broken link has one only if it blocks heartbeats. */
-const hasReason = (situation: Situation | Trouble): boolean =>
-  situation.type === 'brokenLink' ? situation.unled !== null : !WITHOUT_REASON.some((type) => type === situation.type);
+/**
+ * Whether a situation has a reason to show. A broken link has one only if it blocks heartbeats, and a read only if it
+ * waits for a majority.
+ */
+function hasReason(situation: Situation | Trouble): boolean {
+  if (situation.type === 'brokenLink') return situation.unled !== null;
+  if (situation.type === 'reading') return situation.isChecked;
+  return !WITHOUT_REASON.some((type) => type === situation.type);
+}
 
 /**
  * Whether an event has a cause worth explaining. Most actions have none, except those that ask a server to do
