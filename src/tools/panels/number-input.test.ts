@@ -9,6 +9,16 @@ test('milliseconds are converted to microseconds', () => {
   expect(parseNumberInput(' 7,25 ', MILLISECONDS_INPUT_RANGE, faults)).toEqual({ value: 7250, fault: null });
 });
 
+test.each([
+  ['1,044', 1_044_000],
+  ['1，044', 1_044_000],
+  ['12,044.5', 12_044_500],
+  ['0,125', 125],
+  ['1,04', 1040],
+])('a comma in %s separates thousands only where the page would print one', (text, value) => {
+  expect(parseNumberInput(text, MILLISECONDS_INPUT_RANGE, faults)).toEqual({ value, fault: null });
+});
+
 test('percentages are converted to millionths', () => {
   expect(parseNumberInput('2.5', PERCENT_INPUT_RANGE, faults).value).toBe(25_000);
   expect(formatNumberInput(25_000, PERCENT_INPUT_RANGE)).toBe('2.5');

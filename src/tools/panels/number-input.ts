@@ -17,13 +17,20 @@ export interface ParsedNumberInput {
   readonly fault: string | null;
 }
 
-/** Parses a typed number within a range into an integer value. Accepts a decimal comma, including a full-width one. */
+/** A number with thousands separators, as the page prints it, such as 1,044. */
+const GROUPED = /^-?[1-9]\d{0,2}(?:,\d{3})+(?:\.\d*)?$/;
+
+/**
+ * Parses a typed number within a range into an integer value. A comma, including a full-width one, is a decimal point
+ * unless it separates thousands.
+ */
 export function parseNumberInput(
   text: string,
   { min, max, factor }: NumberInputRange,
   faults: DialogTexts['app']['faults'],
 ): ParsedNumberInput {
-  const plain = text.trim().replace(/[，,]/g, '.').replace('−', '-');
+  const typed = text.trim().replaceAll('，', ',').replace('−', '-');
+  const plain = typed.replaceAll(',', GROUPED.test(typed) ? '' : '.');
   const number = /^-?\d*\.?\d+$|^-?\d+\.$/.test(plain) ? Number(plain) : Number.NaN;
   if (!Number.isFinite(number)) return { value: 0, fault: faults.number };
   if (number < min || number > max) return { value: 0, fault: faults.range(formatNumber(min), formatNumber(max)) };
