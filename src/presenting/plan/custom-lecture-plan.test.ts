@@ -79,6 +79,13 @@ describe('a lecture with a name', () => {
     expect(new Set(slides.filter(({ isQuestion }) => isQuestion).map(({ notes }) => notes))).toEqual(new Set(['']));
   });
 
+  test('can end with a section’s opening slide when its solutions are hidden', async () => {
+    const steps = [{ type: 'chapter', chapter: '45-minutes', cue: 'tour-what-if-opening' } as const];
+    const plan = await planIn('en', { name: '', steps });
+    expect(plan.steps.map(({ frames }) => frames)).toEqual(['opening']);
+    expect(withoutSolutions(plan.steps)).toEqual(plan.steps);
+  });
+
   test('asks a challenge first and answers it in the next step; the answer is in the notes from the start', async () => {
     const { steps: slides } = await planIn('en', {
       name: '',

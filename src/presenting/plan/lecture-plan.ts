@@ -90,7 +90,7 @@ export const slideNumberOf = (step: SlideStep, steps: readonly SlideStep[]): num
  */
 export const withoutSolutions = (steps: readonly SlideStep[]): readonly SlideStep[] =>
   steps.flatMap((step, i) => {
-    if (step.isQuestion || (opensPart(step) && steps[i + 1].isQuestion)) return { ...step, notes: '' };
+    if (step.isQuestion || (opensPart(step) && steps[i + 1]?.isQuestion)) return { ...step, notes: '' };
     if (!steps[i - 1]?.isQuestion) return step;
     return step.asks === undefined ? [] : { ...step, asks: undefined, lines: undefined, poll: undefined };
   });
