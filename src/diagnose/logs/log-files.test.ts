@@ -297,6 +297,20 @@ describe('unpacks files', () => {
     expect(reader.files.map(({ name }) => name)).toEqual(names);
     expect(leaders(buildLogReport(reader))).toEqual(RIGHT);
   });
+
+  test.each([
+    ['a whole tar', 0, [null]],
+    ['a tar that was cut off', 5000, [null, 'broken']],
+  ])('%s', (_, missing, unread) => {
+    const tar = new Uint8Array(512 + bytes.length);
+    const fields = { 0: 'a.log', 124: (bytes.length + missing).toString(8), 156: '0', 257: 'ustar' };
+    for (const [at, text] of Object.entries(fields)) tar.set(new TextEncoder().encode(text), Number(at));
+    tar.set(bytes, 512);
+    const reader = new LogFileReader();
+    createArchiveUnpacker('night.tar', reader, (encoding) => new TextDecoder(encoding)).push(tar, true);
+    expect(reader.files.map((file) => file.unread)).toEqual(unread);
+    expect(reader.files[0].lines).toBe(NIGHT.length);
+  });
 });
 
 describe('takes off what services put around lines', () => {

@@ -71,7 +71,7 @@ class File implements Unpacker {
     const begins = (...bytes: number[]) => bytes.every((byte, i) => head[i] === byte);
     if (begins(0x1f, 0x8b)) return unzipped(new File(name.replace(/\.t?gz$/i, ''), sink, decoderOf), name, sink);
     if (begins(0x50, 0x4b, 3, 4)) return archive(sink, decoderOf);
-    if (isTar(head)) return new Tar(sink, decoderOf);
+    if (isTar(head)) return new Tar(name, sink, decoderOf);
     const isPacked =
       begins(0xfd, 0x37, 0x7a) ||
       begins(0x28, 0xb5, 0x2f, 0xfd) ||
@@ -158,6 +158,7 @@ const textIn = (bytes: Uint8Array, from: number, length: number): string =>
 
 /** Unpacks a tar archive, in which each file has a header followed by its contents, in blocks of 512 bytes. */
 class Tar implements Unpacker {
+  private readonly name: string;
   private readonly sink: UnpackedTextSink;
   private readonly decoderOf: (encoding: string) => ArchiveDecoder;
   private rest = new Uint8Array(0);
@@ -166,12 +167,13 @@ class Tar implements Unpacker {
   private left = 0;
   private filling = 0;
 
-  constructor(sink: UnpackedTextSink, decoderOf: (encoding: string) => ArchiveDecoder) {
+  constructor(name: string, sink: UnpackedTextSink, decoderOf: (encoding: string) => ArchiveDecoder) {
+    this.name = name;
     this.sink = sink;
     this.decoderOf = decoderOf;
   }
 
-  push(bytes: Uint8Array, _: boolean): void {
+  push(bytes: Uint8Array, isLast: boolean): void {
     let data = bytes;
     if (this.rest.length > 0) {
       data = new Uint8Array(this.rest.length + bytes.length);
@@ -196,6 +198,10 @@ class Tar implements Unpacker {
       }
     }
     this.rest = data.slice(at);
+    if (!isLast || (this.left === 0 && this.rest.every((byte) => byte === 0))) return;
+    // The archive is truncated, so read what's there of its last file.
+    if (this.left > 0) this.inner?.push(new Uint8Array(0), true);
+    this.sink.skip(this.name, 'broken');
   }
 
   private begin(header: Uint8Array): void {

@@ -32,7 +32,7 @@ export interface ReportedWarning extends LogFilePosition {
 }
 
 /** A regular expression that matches every line with a severity of warning or worse. */
-export const SEVERITY_PATTERN = String.raw`WARN|ERR|FATAL|PANIC|CRIT|[Ww]arn|[Ee]rror[\]>"\\\t]|=error|[Ff]atal|panic|critical| [WEC] \| |[WEF]\d{4}(?:\d\d)? \d\d:`;
+export const SEVERITY_PATTERN = String.raw`WARN|ERR|FATAL|PANIC|CRIT|[Ww]arn|[Ee]rr(?:or)? ?[\]>"\\\t]|(?:=|level"?: ?)[Ee]rr|[Ff]atal|[Pp]anic|[Cc]rit| [WEC] \| |[WEF]\d{4}(?:\d\d)? \d\d:`;
 
 const LEVELS = 'trace|debug|info(?:rmation)?|notice|warn(?:ing)?|err(?:or)?|crit(?:ical)?|fatal|d?panic';
 /** The first pattern that matches gives the level. */

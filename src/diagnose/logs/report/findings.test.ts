@@ -694,6 +694,16 @@ describe('warnings', () => {
     ]);
   });
 
+  test.each([
+    ['err', 'error'],
+    ['Error', 'error'],
+    ['crit', 'fatal'],
+    ['Critical', 'fatal'],
+  ])('at level %s count as %s', (level, severity) => {
+    const { findings } = read(logOf(elected(0, 'a', 2)) + logOf([[3, 'disk full']], level));
+    expect(findings).toContainEqual(expect.objectContaining({ type: 'warning', severity }));
+  });
+
   test('can be quoted from their lines', () => {
     const quote = feed(new QuotedLogLineReader(warnings[1].proof), [log]);
     expect(quote.lines.map(({ text }) => /expired (\d+)/.exec(text)?.[1])).toEqual(['292', '294', '296', '298']);
