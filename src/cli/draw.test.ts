@@ -28,6 +28,11 @@ test('draw prints a picture, or writes one for each step', async () => {
   expect(readdirSync(folder).sort()).toEqual(['a.raft', 'slide-0.svg', 'slide-1.svg']);
 });
 
+test('draw says that it can’t write to a folder that doesn’t exist', async () => {
+  const out = join(folder, 'none', 'a.svg');
+  expect(await drawWith('--out', out)).toEqual([2, `draw: cannot write ${out}: no such file or directory\n`]);
+});
+
 test('a PNG has twice the pixels of the SVG, and its light look', async () => {
   const [, svg] = await drawWith();
   await drawWith('--step', 'each', '--out', join(folder, 'slide.png'));

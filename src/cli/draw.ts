@@ -60,7 +60,7 @@ export async function main(argv: string[]): Promise<number> {
     if ((error as NodeJS.ErrnoException).code === 'MODULE_NOT_FOUND')
       return refuse('a PNG requires an extra package: npm install @napi-rs/canvas');
     if (error instanceof RangeError) return refuse(`${file === '-' ? 'standard input' : file}: ${error.message}`);
-    if (error instanceof Error && 'syscall' in error) return refuse(fileErrorMessage(error, out));
+    if (error instanceof Error && 'syscall' in error) return refuse(fileErrorMessage(error, out, 'write'));
     throw error;
   }
 }
