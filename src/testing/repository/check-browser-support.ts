@@ -285,8 +285,7 @@ export const loadCompatData = (): Data =>
 
 export async function main(): Promise<number> {
   const files = readdirSync('dist', { recursive: true }).map(String);
-  // Skip the bundles that duplicate the files in `embed`.
-  const scripts = files.filter((file) => file.endsWith('.js') && !/^embed-(protocol-)?whole/.test(file));
+  const scripts = files.filter((file) => file.endsWith('.js'));
   const found = findUnsupportedBrowserApis(
     new Map(scripts.map((file) => [file, readFileSync(join('dist', file), 'utf8')])),
     indexCompatData(loadCompatData()),

@@ -1,5 +1,5 @@
 /** How long a cluster has no leader after a crash, and how many terms the election takes (§9.3). */
-import { advanceCluster, advanceClusterUntil, type Run, type SimulatedCluster } from '../../../engine/sim';
+import { advanceCluster, advanceClusterUntil, type SimulatedCluster } from '../../../engine/sim';
 import type { ExperimentTrial, TrialMeasurement } from '../trial-setup';
 
 /** Time in milliseconds from the leader's crash until all running servers have heard from the new leader. */
@@ -23,15 +23,10 @@ export function measureTermsWithoutLeader(trial: ExperimentTrial): TrialMeasurem
 
 /** Simulates up to the first crash. Returns its time, or null if there is none. */
 function toCrash({ cluster, run }: ExperimentTrial): number | null {
-  const crash = firstCrash(run);
-  if (crash === null) return null;
-  advanceCluster(cluster, run, crash);
-  return crash;
-}
-
-function firstCrash({ actions }: Run): number | null {
-  for (let i = actions.length - 1; i >= 0; i--) if (actions[i].action.type === 'crash') return actions[i].at;
-  return null;
+  const crash = run.actions.findLast(({ action }) => action.type === 'crash');
+  if (crash === undefined) return null;
+  advanceCluster(cluster, run, crash.at);
+  return crash.at;
 }
 
 /** Whether all running servers follow one running leader. */
