@@ -139,9 +139,12 @@ function marksOf(
   return faded([...cells, ...said.map((mark) => ({ ...mark, layer: LAYER.messages, opacity: pushed }))], opacity);
 }
 
-/** The sender of the message that reached a server at the given time. */
+/** The sender of the message that was delivered to a server at the given time. */
 const senderAt = ({ history }: StageScene, id: ServerId, at: Microseconds) =>
-  history.journeys.find(({ end, flight }) => end?.at === at && flight.packet.to === id)?.flight.packet.from;
+  history.journeys.find(
+    ({ end, flight: { packet } }) =>
+      end?.at === at && !end.isLost && packet.to === id && packet.type !== 'ClientResponse',
+  )?.flight.packet.from;
 
 /**
  * Positions deleted entries above or below their row. Prefers the side opposite the incoming entries, if it has room

@@ -179,7 +179,8 @@ const isUncountedVote = (scene: StageInstant, { flight: { packet }, origin, end 
   scene.frame.servers[packet.to - 1]?.votes?.[packet.from - 1] === 'granting';
 
 export const isFutile = ({ frame }: StageInstant, { flight }: Journey): boolean =>
-  flight.dropReason === 'cut' || frame.servers[flight.packet.to - 1]?.status === 'crashed';
+  flight.dropReason === 'cut' ||
+  (flight.packet.type !== 'ClientResponse' && frame.servers[flight.packet.to - 1]?.status === 'crashed');
 
 /** Whether a message adds nothing new: a heartbeat, a duplicate request, or an unremarkable response to either. */
 export function isRoutine(scene: StageInstant, journey: Journey): boolean {
