@@ -98,3 +98,16 @@ test('a real bug asks its question on the first screen', async ({ page }) => {
   await page.goto('./#question=bug-vote-cleared');
   await expect(answersIn(page).last()).toBeInViewport({ ratio: 1 });
 });
+
+test('a real bug’s progress bar follows the arrow keys', async ({ page }) => {
+  await page.goto('./#question=bug-vote-cleared');
+  const bar = page.getByRole('slider', { name: en.pages.story.progress });
+  for (const [key, step] of [
+    ['Home', '1'],
+    ['ArrowRight', '2'],
+    ['ArrowLeft', '1'],
+  ]) {
+    await bar.press(key);
+    await expect(bar).toHaveAttribute('aria-valuenow', step);
+  }
+});

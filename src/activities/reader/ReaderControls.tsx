@@ -17,6 +17,8 @@ interface ReaderControlsProps {
   readonly end: { readonly label: string; go(): void };
   /** Whether to offer `end` at the current step, even if it isn't the last one. */
   readonly isEnd?: boolean;
+  /** Whether the page has its own shortcuts for moving between steps. */
+  readonly hasShortcuts?: boolean;
   /** Shown at the end of the row, unless a question's answers need the space. */
   readonly children?: ReactNode;
 }
@@ -28,7 +30,7 @@ export const focusNext = (): void =>
 export const useNarratedIndex = (player: StepPlayer): number =>
   narratedStepIndex(useSyncExternalStore(player.subscribe, player.position));
 
-export function ReaderControls({ player, autoplay, end, isEnd = false, children }: ReaderControlsProps) {
+export function ReaderControls({ player, autoplay, end, isEnd = false, hasShortcuts, children }: ReaderControlsProps) {
   const { story } = useTexts().pages;
   const texts = useTexts(TOUR_TEXTS);
   const position = useSyncExternalStore(player.subscribe, player.position);
@@ -76,7 +78,12 @@ export function ReaderControls({ player, autoplay, end, isEnd = false, children 
         </div>
         <div className="controls__end">{children}</div>
       </fieldset>
-      <StepProgress titles={player.steps.map(({ part }) => part)} index={index} onGo={player.goTo} />
+      <StepProgress
+        titles={player.steps.map(({ part }) => part)}
+        index={index}
+        onGo={player.goTo}
+        handlesKeys={!hasShortcuts}
+      />
     </div>
   );
 }

@@ -190,7 +190,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
         </LessonScene>
       </main>
       <footer>
-        <ReaderControls player={player} autoplay={autoplay} end={end} isEnd={isEnd}>
+        <ReaderControls player={player} autoplay={autoplay} end={end} isEnd={isEnd} hasShortcuts>
           {!isNarrow && (skip ?? (more ? <a href={more.address}>{more.label}</a> : source))}
         </ReaderControls>
       </footer>

@@ -99,6 +99,7 @@ export function EmbedStory({ story, player, layOut }: EmbedStoryProps) {
     controls: options.controls === 'full' && (
       <div className="embed__controls">
         <ReaderControls
+          hasShortcuts
           player={player}
           end={{ label: voice?.isForeign ? '↺' : texts.startAgain, go: () => player.goTo(0) }}
           autoplay={autoplay}
