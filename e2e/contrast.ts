@@ -61,8 +61,8 @@ function findPaleText(within: string): string[] {
   const { dataset } = document.documentElement;
   const before = dataset.theme;
   const pale = new Set<string>();
-  // The lecture view only has the projector theme.
-  for (const theme of before === 'projector' ? [before] : ['light', 'dark', 'projector']) {
+  // The lecture view only has the projector themes.
+  for (const theme of before?.startsWith('projector') ? [before] : ['light', 'dark', 'projector']) {
     dataset.theme = theme;
     for (const animation of document.getAnimations()) {
       if (Number.isFinite(animation.effect?.getComputedTiming().endTime)) animation.finish();
