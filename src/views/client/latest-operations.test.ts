@@ -44,6 +44,18 @@ test('an entry on a leader without a majority cannot commit', () => {
   expect(row.outcome).toBe('stuck');
 });
 
+test('an entry cannot commit if none of the replies reach its leader', () => {
+  const run = createRaftRun(7, config);
+  const settled = 600 * MILLISECOND;
+  const { servers } = frameAt(createTrace(run), settled);
+  const leader = servers.find(({ role }) => role === 'leader')?.id ?? 0;
+  const cut = servers
+    .filter(({ id }) => id !== leader)
+    .reduce((changed, { id }) => withRecordedAction(changed, settled + id, { type: 'cut', from: id, to: leader }), run);
+  const asked = withRecordedAction(cut, settled + MILLISECOND, { ...write, to: leader } as Action);
+  expect(latestOperations(frameAt(createTrace(asked), settled + 100 * MILLISECOND), 4)[0].outcome).toBe('stuck');
+});
+
 test('an entry of an old leader cannot commit after the others rejoin', () => {
   const run = createRaftRun(7, config);
   const settled = 600 * MILLISECOND;

@@ -1,10 +1,10 @@
 /** The latest operations of all clients, with their results. */
 
-import { highestValueOnQuorum, isQuorum, membersOf, type ServerId } from '../../engine/cluster-model';
-import { isLinkCut } from '../../engine/sim';
+import { highestValueOnQuorum, type ServerId } from '../../engine/cluster-model';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { logIndexOfOperation } from '../../engine/trace/operation-index';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
+import { hasMajority, talksTo } from '../../engine/trace/reach';
 import { formatOperation } from '../../store/texts/operation-text';
 
 export interface OperationRow {
@@ -113,11 +113,10 @@ function pendingOutcome(
 /**
  * Whether the server is a leader that can reach a majority of running servers whose terms aren't newer than its own.
  */
-function canCommit({ servers, network }: Frame, server: ServerView): boolean {
-  const isReached = (id: ServerId): boolean => {
-    const other = servers[id - 1];
-    if (other === undefined || other.status === 'crashed' || other.term > server.term) return false;
-    return id === server.id || !isLinkCut(network, server.id, id);
-  };
-  return server.role === 'leader' && isQuorum(server.configuration, membersOf(server.configuration).filter(isReached));
-}
+const canCommit = (frame: Frame, server: ServerView): boolean =>
+  server.role === 'leader' &&
+  hasMajority(
+    frame,
+    server,
+    ({ id, status, term }) => status !== 'crashed' && term <= server.term && talksTo(frame, server.id, id),
+  );
