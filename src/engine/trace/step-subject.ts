@@ -41,8 +41,6 @@ export interface StepSubject {
   readonly servers?: readonly ServerId[];
   /** Exactly these cells are highlighted in pictures that show the logs. */
   readonly cells?: readonly LogCellRange[];
-  /** Whether to keep every cell undimmed. */
-  readonly allLogs?: boolean;
   /** Draws the disks of `servers`. */
   readonly disk?: boolean;
   /** Draws the client, with its latest request or reply. */

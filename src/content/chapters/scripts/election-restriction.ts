@@ -123,7 +123,7 @@ export const chapter: Chapter = {
           part: 'compare',
           pause: ms(5),
           facts: (at) => ({ candidate: fact.servers(1), last: last(at, 1), lastTerm: lastTerm(at, 1) }),
-          about: { servers: [1], cells: [logCells([1], 10)], allLogs: true },
+          about: { servers: [1], cells: [logCells([1], 10)] },
           holds: (at) => at.flights('RequestVote').length === 6 && at.log(1).length === 10,
         }),
         defineStep('longer', on.rule('refuseStaleLog', 4), '§5.4.1', {

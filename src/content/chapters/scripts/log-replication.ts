@@ -162,7 +162,7 @@ export const chapter: Chapter = {
           on.condition(({ hosts }) => hosts.every(({ server }) => server.commitIndex >= 3)),
           '§5.3',
           {
-            about: { allLogs: true, heartbeats: true, commitIndex: true },
+            about: { heartbeats: true, commitIndex: true },
             holds: (at) => at.ids.every((id) => at.value(id, 'x') === '1' && at.value(id, 'y') === '4'),
           },
         ),
@@ -172,7 +172,7 @@ export const chapter: Chapter = {
           '§5.2',
           {
             pause: ms(2),
-            about: { messages: true, servers: [1], allLogs: true, heartbeats: true, timers: true },
+            about: { messages: true, servers: [1], heartbeats: true, timers: true },
             holds: (at) => at.flights('AppendEntriesResponse').length > 0 && at.leaders.join() === '1',
           },
         ),
@@ -185,7 +185,7 @@ export const chapter: Chapter = {
           part: 'order',
           pause: 'midway',
           facts: () => ({ command: fact.text('x++') }),
-          about: { servers: [1], allLogs: true, client: true },
+          about: { servers: [1], client: true },
           holds: (at) => at.value(1, 'x') === '1' && at.client.pending[0]?.target === 1,
         }),
         defineStep(
@@ -194,7 +194,7 @@ export const chapter: Chapter = {
           '§2',
           {
             facts: (at) => ({ value: fact.text(at.value(1, 'x') ?? '') }),
-            about: { allLogs: true, commitIndex: true, heartbeats: true },
+            about: { commitIndex: true, heartbeats: true },
             holds: (at) => at.ids.every((id) => at.value(id, 'x') === '2'),
           },
         ),

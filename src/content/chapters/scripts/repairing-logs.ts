@@ -36,7 +36,7 @@ export const chapter: Chapter = {
         }),
         defineStep('leader', on.elected(1), '§5.3', {
           facts: (at) => ({ next: fact.number(at.server(1).nextIndex[2]) }),
-          about: { servers: [1], allLogs: true },
+          about: { servers: [1] },
           holds: (at) =>
             at
               .server(1)
@@ -50,7 +50,7 @@ export const chapter: Chapter = {
             prev: fact.number(probe(at)?.prevLogIndex ?? 0),
             prevTerm: fact.number(probe(at)?.prevLogTerm ?? 0),
           }),
-          about: { messages: true, cells: [logCells([1], 10)], allLogs: true, heartbeats: true },
+          about: { messages: true, cells: [logCells([1], 10)], heartbeats: true },
           holds: (at) => at.flights('AppendEntries').length === 6 && probe(at)?.prevLogIndex === 10,
         }),
         defineStep('refused', on.rule('failConsistencyCheck', 7), '§5.3', {
@@ -115,7 +115,7 @@ export const chapter: Chapter = {
             match: fact.number(Math.min(...at.server(1).matchIndex.slice(2))),
             longer: fact.servers(4, 5),
           }),
-          about: { servers: [1, 4, 5], cells: [logCells([4], 11), logCells([5], 11, 12)], allLogs: true },
+          about: { servers: [1, 4, 5], cells: [logCells([4], 11), logCells([5], 11, 12)] },
           holds: (at) =>
             at
               .server(1)
@@ -143,7 +143,7 @@ export const chapter: Chapter = {
         }),
         defineStep('commit', on.commit(11, 1), '§5.3, §5.4.2', {
           tryAt: 'leader',
-          about: { servers: [1], cells: [logCells([1, 2, 3, 4, 5, 6, 7], 11)], allLogs: true },
+          about: { servers: [1], cells: [logCells([1, 2, 3, 4, 5, 6, 7], 11)] },
           holds: (at) => at.ids.every((id) => isLeaders(at, id)) && at.server(1).commitIndex === 11,
           point: serverHighlightTarget(1),
         }),

@@ -56,7 +56,7 @@ export const chapter: Chapter = {
               own: fact.number(at.server(5).log.index),
               theirs: fact.number(at.server(1).log.index),
             }),
-            about: { servers: [5], allLogs: true },
+            about: { servers: [5] },
             stage: 'ring',
             without: ['values', 'client'],
             holds: (at) => at.server(5).log.index === 1 && at.log(1).length === 2 && !at.isPartitioned(5, 1),
