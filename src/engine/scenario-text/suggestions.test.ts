@@ -151,6 +151,8 @@ test.each([
   ['Follower (2): 1 1', 'badName', 'Follower (2)'],
   ['slow follower2: 1 1', 'badName', 'slow follower2'],
   ['10.0.0.1:2380: 1 1', 'badName', '10.0.0.1:2380'],
+  ['S2:8002: 1', 'badName', 'S2:8002'],
+  ['Node (3): 1 1', 'badName', 'Node (3)'],
   ['S3: 1 x', 'badCell', 'x'],
   ['S3 1 x 2:y=3', 'badCell', 'x'],
   ['S3\tx\t1', 'badCell', 'x'],
@@ -158,6 +160,15 @@ test.each([
 ])('the row %j gets the error %s', (row, type, text) =>
   expect(compileLesson(`S1: 1 1\nS2: 1\n${row}`)).toMatchObject({ error: { type, text, line: 3 } }),
 );
+
+test.each([
+  ['S3:1000: x', 'S3: 1000:x'],
+  ['S3:1000: 5', 'S3: 1000:5'],
+  ['S3:1000: x=1 1001: y=2, leader', 'S3: 1000:x=1 1001:y=2, leader'],
+])('the row %j looks like a host and a port, but it means %j', (row, meant) => {
+  const tableWith = (last: string) => lessonOrThrow(`S1: 1 1\nS2: 1\n${last}`).scenes[0].table;
+  expect(tableWith(row)).toEqual(tableWith(meant));
+});
 
 test.each([
   ['S1 sends heartbeats\nwrite d=1, until sent', 'drop S1 to S3'],

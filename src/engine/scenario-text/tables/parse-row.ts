@@ -52,6 +52,8 @@ export interface RawRow {
   readonly line: number;
   readonly name: string | null;
   readonly tokens: readonly Token[];
+  /** The start of the row, if it may be meant as a name that includes a number. */
+  readonly numberedName?: string | undefined;
 }
 
 /** The name at the start of a row, and what follows it. */

@@ -5,7 +5,7 @@
  */
 import { RUN_LIMITS } from '../../share/run-limits';
 import { groupBy } from '../../utils';
-import { atLine, excerpt, refuse, withinLimit } from '../scenario-errors';
+import { atLine, attempt, excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { LogTable, ReadingNote } from '../scenario-types';
 import { splitOutsideQuotes } from '../syntax/words';
 import { withoutIndexLabels } from './labeled-entries';
@@ -192,13 +192,17 @@ class TableReader {
     if (count !== null && raw.length > count) this.note('moreRows', { line: raw[count].line, text: `${raw.length}` });
     const names = raw.map(({ name }, i) => name ?? `S${i + 1}`);
     const context = { names, firstIndex: this.firstIndex ?? 1, inWords: areEntriesWords(raw) };
-    const rows = raw.map(({ line, tokens }, i) =>
+    const rows = raw.map(({ line, tokens, numberedName }, i) =>
       atLine(line, () => {
-        if (names.indexOf(names[i]) < i) refuse({ type: 'namedTwice', server: names[i] });
-        const row = rowOf(tokens, names[i], context);
+        const row = attempt(() => {
+          if (names.indexOf(names[i]) < i) refuse({ type: 'namedTwice', server: names[i] });
+          return rowOf(tokens, names[i], context);
+        });
+        // `S1:1000: 5` is a valid row, so the name is blamed only if the row can't be read.
+        if (!row.ok) return refuse(numberedName ? { type: 'badName', text: excerpt(numberedName) } : row.error);
         const [only, more] = tokens.filter(({ type }) => type !== 'colon');
         if (only?.type === 'term' && !more && !context.inWords) this.note('serverTerm', { line, text: only.value });
-        return row;
+        return row.value;
       }),
     );
     // Checked last, so that a table with a single impossible log gets that error instead of "too few servers".
@@ -247,16 +251,16 @@ function partsOf({ line, text }: SourceLine): Part[] {
     .map((part) => ({ line, text: part || '-', ...atLine(line, () => splitName(part || '-')) }));
 }
 
+/** Matches `Follower (2):` or `host:2380: 1`, whose number is read as an entry. */
+const NUMBERED_NAME = /^(?:(?:follower|node|server|跟随者|节点) ?\(\d+\)(?= ?:)|[^\s:]+:\d{4,5}(?=: [\d[]))/i;
+
 function rawRowOf(line: number, text: string): RawRow {
   const { name, rest } = splitName(text);
   withinLimit('name', name?.length ?? 0);
-  // The number in `Follower (2):` or in `host:2380:` would otherwise be read as an entry.
-  const numbered = /^(?:(?:follower|跟随者) ?\(\d+\) ?(?=:)|[^\s:]+:\d{4,5}(?=: ))/i.exec(text);
-  if (numbered) refuse({ type: 'badName', text: excerpt(numbered[0]) });
   const tokens = tokenize(rest, text);
   const lists = rest.match(/[([] ?\d+[ ,]+\d[\d ,]*[)\]]/g) ?? [];
   if (lists.length > 1 && countOf(tokens, 'bar') === 0) refuse({ type: 'badPair', text: excerpt(lists[1]) });
-  return { line, name, tokens };
+  return { line, name, tokens, numberedName: NUMBERED_NAME.exec(text)?.[0] };
 }
 
 /**
