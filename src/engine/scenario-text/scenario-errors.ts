@@ -38,10 +38,10 @@ export type VoteObstacle =
     }
   | { readonly type: 'down' | 'paused' | 'cutOff' | 'notAsked'; readonly servers: readonly string[] };
 
-/** Why a server isn't taking part in the cluster. Each state is ended by a different line. */
+/** Why some servers aren't taking part in the cluster. Each state is ended by a different line. */
 export interface Absence {
   readonly type: 'down' | 'paused' | 'isolated' | 'cutOff' | 'removed';
-  readonly server: string;
+  readonly servers: readonly string[];
 }
 
 /** Things that authors ask for but the scenario language can't express. */
@@ -50,7 +50,7 @@ export type UnsayableTopic = 'backup' | 'corruption' | 'fullDisk' | 'learner' | 
 export type ScenarioProblem =
   | { readonly type: 'unsayable'; readonly text: string; readonly topic: UnsayableTopic }
   | { readonly type: 'limit'; readonly limit: ScenarioLimit; readonly most: number }
-  /** With `isWrongLine`, the line tries to bring the server back, but from a different state. */
+  /** With `isWrongLine`, the line tries to bring the servers back, but from a different state. */
   | (Absence & { readonly isWrongLine?: true })
   | { readonly type: 'serverCount'; readonly count: number }
   | {

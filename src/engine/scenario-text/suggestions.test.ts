@@ -28,8 +28,11 @@ const CASES: readonly (readonly [meant: string, typed: readonly string[], before
   ['pause S2 S3', ['freeze S2 and S3', 'S2 and S3 hang', 'S2 和 S3 卡住了']],
   ['resume S2 S3', ['unpause S2 and S3'], 'pause S2 S3'],
   ['isolate S2', ['unplug S2', 'partition S2', 'S2 is cut off', 'S2 掉线了'], 'cut S5'],
-  ['rejoin S2', ['reconnect S2', 'S2 reconnects', 'S2 重连', 'S2 重新加入'], 'isolate S2'],
+  ['rejoin S2', ['reconnect S2', 'heal S2', 'S2 reconnects', 'S2 重连', 'S2 重新加入'], 'isolate S2'],
   ['timeout S2 300 ms', ['S2 timeout 300 ms', 'S2 times out after 300 ms']],
+  ['timeout 100-200 ms', ['election timeout 100-200ms', 'election timeout: 100-200 ms']],
+  ['timeout 200 ms', ['set the election timeout to 200 ms']],
+  ['wait until S2 leads', ['等待 直到 S2 当选', '等待，直到S2当选'], 'crash S1\ntimeout S2 100 ms'],
   ['cut S1 <-> S2 S3', ['disconnect S1 from S2 and S3', 'S1 is partitioned from S2 and S3']],
   ['cut S1 <-> S2 S3 S4', ['the leader is cut off from S2, S3, and S4']],
   ['cut S1 S2 | S3 S4 S5', ['split S1 and S2 | S3, S4 and S5']],
@@ -98,7 +101,16 @@ const ABSENCES = [
   ['hold S3 to S2', 'heal'],
   ['S1 sends heartbeats\nremove S2', 'add S2'],
 ];
-const RETURNS = ['S2 comes back', 'restart all', 'S2 恢复', 'S2 rejoins the cluster', 'add S2', 'repair S2 to S4'];
+const RETURNS = [
+  'S2 comes back',
+  'restart all',
+  'S2 恢复',
+  'S2 rejoins the cluster',
+  'add S2',
+  'repair S2 to S4',
+  'release S2 to S4',
+  'heal S2',
+];
 
 test.each(ABSENCES)('after %j, every other way of bringing S2 back suggests %j', (before, meant) => {
   const refused = RETURNS.filter((line) => !compileLesson([START, before, line].join('\n')).ok);
@@ -106,6 +118,29 @@ test.each(ABSENCES)('after %j, every other way of bringing S2 back suggests %j',
   for (const line of refused)
     for (const texts of [en, zh])
       expect(outcomeOf(before, adviceIn(texts.problem(errorOf(before, line)))), line).toEqual(outcomeOf(before, meant));
+});
+
+test.each([
+  ['crash S2 S3', 'S2 and S3 rejoin', 'restart S2 S3'],
+  ['crash S2 S3', 'add S2 S3', 'restart S2 S3'],
+  ['crash S2 S3', 'reboot S2 and S3', 'restart S2 S3'],
+  ['pause S2 S3', 'S2 and S3 are back', 'resume S2 S3'],
+  ['isolate S2 S3', 'restart all', 'rejoin S2 S3'],
+])('after %j, the advice for %j brings back both servers', (before, line, meant) => {
+  for (const texts of [en, zh])
+    expect(outcomeOf(before, adviceIn(texts.problem(errorOf(before, line))))).toEqual(outcomeOf(before, meant));
+});
+
+test.each([
+  ['crash S2', 'wait until S2 leads', 'restart S2\nelect S2'],
+  ['isolate S2', 'wait until S2 leads', 'rejoin S2\nelect S2'],
+  ['crash S1 S3 S4', 'wait until S2 leads', 'restart S1 S3 S4\nelect S2'],
+  ['pause S2', 'wait until S2 times out', 'resume S2\nS2 times out'],
+])('after %j, one correction is enough for %j', (before, line, meant) => {
+  for (const texts of [en, zh]) {
+    const advice = [...texts.problem(errorOf(before, line)).matchAll(/“(.+?)”/g)].map(([, quoted]) => quoted);
+    expect(outcomeOf(before, ...advice)).toEqual(outcomeOf(before, meant));
+  }
 });
 
 test.each([
@@ -130,6 +165,7 @@ test.each([
   ['pause S2', 'S2 is back', 'paused'],
   ['cut S2', 'S2 上线', 'cutOff'],
   ['crash S1', 'add S1', 'down'],
+  ['', 'S2 reconnects', 'notIsolated'],
   ['cut S1', 'wait until S1 times out', 'leaderHasNoTimeout'],
 ])('after %j, the error for %j comes from the server’s state', (before, line, type) =>
   expect(errorOf(before, line)).toMatchObject({ type }),
@@ -183,6 +219,8 @@ test.each([
   ['S1 sends heartbeats\nisolate S2', 'elect S2'],
   ['S1 sends heartbeats\ncut S3 to S2\ncut S4 to S2\ncut S5 to S2', 'elect S2'],
   ['S1 sends heartbeats\ncrash S3 S4 S5', 'elect S2'],
+  ['S1 sends heartbeats\ncrash S1 S3 S4 S5', 'elect S2'],
+  ['crash S2 S3', 'copy S1 to S2 S3'],
   ['S1 sends heartbeats\nS2 times out', 'S1 sends heartbeats'],
 ])('after %j, the advice makes %j work', (before, line) => {
   for (const texts of [en, zh])

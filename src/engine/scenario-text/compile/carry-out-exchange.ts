@@ -43,11 +43,11 @@ export class ExchangeRunner {
 
   carryOut(line: Exchange): void {
     const { recorder, servers } = this;
-    const [member] = line.type === 'add' ? line.servers.filter((ref) => ref !== 'leader').filter(servers.isMember) : [];
-    if (member) servers.refuseReturn([member], { type: 'isMember', server: servers.name(member) });
+    const added = line.type === 'add' ? line.servers.filter((ref) => ref !== 'leader') : [];
+    const members = added.filter(servers.isMember);
+    if (members.length > 0) servers.refuseReturn(members, { type: 'isMember', server: servers.name(members[0]) });
     const senders = this.sendersOf(line);
-    const highest = line.type === 'add' ? Math.max(...line.servers.filter((ref) => ref !== 'leader')) : 0;
-    while (recorder.cluster.hosts.length < highest) recorder.act({ type: 'addServer' });
+    while (recorder.cluster.hosts.length < Math.max(...added)) recorder.act({ type: 'addServer' });
     const before = line.type === 'goOn' ? this.loses : undefined;
     const own = this.lossesOf(senders, line);
     this.loses = before && own ? (packet) => before(packet) || own(packet) : (before ?? own);

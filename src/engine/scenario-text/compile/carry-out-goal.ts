@@ -109,9 +109,6 @@ export class GoalRunner {
     const last = upTo ?? log.index;
     if (last > log.index) refuse({ type: 'noSuchEntry', server: this.servers.name(id), index: last });
     const followers = this.servers.ids(to).filter((other) => other !== id);
-    const unreachable = followers.filter((other) => this.servers.silenceOf(id, this.servers.running(other)));
-    const absence = this.servers.absenceBetween(id, unreachable);
-    if (absence) refuse(absence);
     const hasEnough = (other: ServerId) => termAt(this.servers.host(other).server.log, last) === termAt(log, last);
     const watch: Watch = {
       loses: (packet) => isServerToServerPacket(packet) && packet.to !== id && !followers.includes(packet.to),
@@ -123,16 +120,10 @@ export class GoalRunner {
     if (last < log.index) recorder.act({ type: 'setOptions', options: { ...options, batchMax: 1 } });
     this.recorder.fire(id, watch);
     if (last < log.index) recorder.act({ type: 'setOptions', options });
-    const lacking = followers.find((other) => !hasEnough(other));
-    if (lacking === undefined) return;
-    if (!this.servers.leads(id))
-      refuse({ type: 'deposed', server: this.servers.name(id), term: this.servers.termOf(id) });
-    refuse(
-      this.servers.absenceBetween(id, [lacking]) ?? {
-        type: 'notCopied',
-        server: this.servers.name(id),
-        other: this.servers.name(lacking),
-      },
-    );
+    const missed = followers.filter((other) => this.servers.silenceOf(id, other) || !hasEnough(other));
+    if (missed.length === 0) return;
+    const [leader, other] = [id, missed[0]].map(this.servers.name);
+    if (!this.servers.leads(id)) refuse({ type: 'deposed', server: leader, term: this.servers.termOf(id) });
+    refuse(this.servers.absenceBetween(id, missed) ?? { type: 'notCopied', server: leader, other });
   }
 }

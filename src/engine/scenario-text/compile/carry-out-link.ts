@@ -34,7 +34,8 @@ export function carryOutLink(line: LinkInstruction, recorder: RunRecorder, serve
   const isAny = (flags: readonly boolean[]) => links.some(({ from, to }) => flags[directedLinkIndex(from, to)]);
   if (change === 'repair' && !isAny(cluster.network.cuts))
     servers.refuseReturn([first.from, first.to], { type: 'notCut', ...ends });
-  if (change === 'release' && !isAny(cluster.network.holds)) refuse({ type: 'notHeld', ...ends });
+  if (change === 'release' && !isAny(cluster.network.holds))
+    servers.refuseReturn([first.from, first.to], { type: 'notHeld', ...ends });
   for (const link of links) recorder.act({ type: change, ...link });
   if (change === 'release') recorder.settle({});
 }

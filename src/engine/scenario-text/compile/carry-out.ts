@@ -121,7 +121,9 @@ export class InstructionRunner {
       default: {
         const { type, servers, crashesFirst } = instruction;
         const ids = servers === null ? this.allThatCan(crashesFirst ? 'crash' : type) : this.servers.ids(servers);
-        for (const id of ids) this.changeStatus(crashesFirst ? 'crash' : type, id);
+        const absence = crashesFirst ? this.servers.absenceAmong(ids) : null;
+        if (absence?.type === 'down') refuse({ ...absence, isWrongLine: true });
+        for (const [i, id] of ids.entries()) this.changeStatus(crashesFirst ? 'crash' : type, id, ids.slice(i));
         if (crashesFirst) this.carryOut({ type, servers: ids });
       }
     }
@@ -161,22 +163,21 @@ export class InstructionRunner {
       refuseUnreached(this.servers, null, until, Math.max(1, Math.round((recorder.now - now) / SECOND)));
   }
 
-  /** The servers whose status can change in this way. If there are none, one that makes the line fail with a reason. */
+  /** The servers whose status can change in this way. If there are none, all servers, so that the line fails. */
   private allThatCan(change: StatusChange): ServerId[] {
     const able = this.servers.named().filter(({ status }) => STATUS_BEFORE[change].includes(status));
-    if (able.length > 0) return able.map(({ id }) => id);
-    const ids = this.servers.named().map(({ id }) => id);
-    return [ids.find((id) => this.servers.name(id) === this.servers.absenceAmong(ids)?.server) ?? 1];
+    return (able.length > 0 ? able : this.servers.named()).map(({ id }) => id);
   }
 
-  private changeStatus(wanted: StatusChange, id: ServerId): void {
+  /** @param left this server and the ones after it in the line, all of which a corrected line has to cover */
+  private changeStatus(wanted: StatusChange, id: ServerId, left: readonly ServerId[]): void {
     const { status } = this.servers.host(id);
     const server = this.servers.name(id);
     // Chinese has one word for "resume" and "restart".
     const type = wanted === 'resume' && status === 'crashed' ? 'restart' : wanted;
-    if (type === 'crash' && status === 'crashed') refuse({ type: 'down', server });
-    if (type === 'restart' && status !== 'crashed') this.servers.refuseReturn([id], { type: 'running', server });
-    if (type === 'resume' && status !== 'paused') this.servers.refuseReturn([id], { type: 'notPaused', server });
+    if (type === 'crash' && status === 'crashed') refuse({ type: 'down', servers: [server] });
+    if (type === 'restart' && status !== 'crashed') this.servers.refuseReturn(left, { type: 'running', server });
+    if (type === 'resume' && status !== 'paused') this.servers.refuseReturn(left, { type: 'notPaused', server });
     if (type === 'pause' || type === 'snapshot') this.servers.running(id);
     const action = { type: type === 'snapshot' ? 'compact' : type, server: id } as const;
     if (type === 'snapshot' && raftActionRefusalReason(this.recorder.cluster, { ...action, type: 'compact' })) {
@@ -202,9 +203,10 @@ export class InstructionRunner {
   }
 
   private changeIsolation({ type, servers }: InstructionOf<'isolate' | 'rejoin'>): void {
-    for (const server of this.servers.ids(servers)) {
+    const ids = this.servers.ids(servers);
+    for (const [i, server] of ids.entries()) {
       if (type === 'rejoin' && !this.recorder.cluster.network.isolated[server - 1])
-        this.servers.refuseReturn([server], { type: 'notIsolated', server: this.servers.name(server) });
+        this.servers.refuseReturn(ids.slice(i), { type: 'notIsolated', server: this.servers.name(server) });
       this.recorder.act({ type, server });
     }
   }

@@ -47,10 +47,11 @@ export function compileLesson(text: string): ScenarioResult<Lesson> {
   const compile = (source: string) => attempt(() => lessonOf(source, COMPILER_VERSIONS[0]));
   const result = compile(text);
   const { line = 0, hint = null } = result.ok || result.error.type !== 'unknownLine' ? {} : result.error;
-  if (hint === null || !/^(?:restart|resume|rejoin|add|加入) |重启$|重新联网$/.test(hint)) return result;
+  if (hint === null || !/^(?:(?:crash and )?restart|resume|rejoin|add|加入) |重启$|重新联网$/.test(hint)) return result;
   // The parser doesn't know what state a server is in, so try its suggestion for bringing one back.
   const tried = compile([...linesOf(text).slice(0, line - 1), hint].join('\n'));
-  return !tried.ok && tried.error.line === line && 'isWrongLine' in tried.error ? tried : result;
+  if (tried.ok || tried.error.line !== line) return result;
+  return 'isWrongLine' in tried.error || tried.error.type === 'notIsolated' ? tried : result;
 }
 
 /** Compiles a lesson and returns its first scene. Never throws. */

@@ -44,8 +44,8 @@ export class ScenarioServers {
   }
 
   /**
-   * Finds one of these servers that's down, paused, isolated, cut off, or removed, checking for those states in that
-   * order. Error messages use the result to suggest the line that brings the server back.
+   * Finds those of these servers that are down or, failing that, paused, isolated, cut off, or removed. Error messages
+   * use the result to suggest the line that brings them back.
    */
   absenceAmong(ids: readonly ServerId[]): Absence | null {
     const { network, hosts } = this.recorder.cluster;
@@ -57,8 +57,8 @@ export class ScenarioServers {
       removed: (id) => !this.isMember(id),
     };
     for (const type of Object.keys(states) as Absence['type'][]) {
-      const id = ids.find(states[type]);
-      if (id !== undefined) return { type, server: this.name(id) };
+      const servers = ids.filter(states[type]).map(this.name);
+      if (servers.length > 0) return { type, servers };
     }
     return null;
   }

@@ -32,9 +32,13 @@ export function refuseUnreached(
 /** Refuses a wait for an election or a timeout if a working leader is the reason that it never came. */
 function refuseBecauseOfLeader(servers: ScenarioServers, until: Until): void {
   if (until.type !== 'leads' && until.type !== 'timesOut') return;
-  const id = until.server === null ? null : servers.standing(until.server);
+  const id = until.server === null ? null : servers.id(until.server);
   const leader = servers.currentLeader();
-  if (id !== null && servers.leads(id)) refuse({ type: 'leaderHasNoTimeout', server: servers.name(id) });
+  if (id !== null) {
+    if (servers.leads(id)) refuse({ type: 'leaderHasNoTimeout', server: servers.name(id) });
+    if (servers.host(id).status !== 'up') return;
+    servers.standing(id);
+  }
   if (leader === null || (id === null ? until.type === 'leads' : servers.silenceOf(id, leader))) return;
   const server = id ?? servers.named().find((host) => host.id !== leader && host.status === 'up')?.id;
   const type = until.type === 'timesOut' ? 'heartbeats' : 'otherWins';

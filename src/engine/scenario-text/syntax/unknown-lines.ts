@@ -35,7 +35,7 @@ export const REWORDINGS = Object.entries({
   '(?:unpause|unfreeze) MANY': 'resume $1',
   '(?:disconnect|unplug|partition) ONE': 'isolate $1',
   'ONE (?:disconnects|(?:is|gets) (?:disconnected|unreachable|partitioned|cut off))': 'isolate $1',
-  '(?:reconnect ONE|ONE reconnects)': 'rejoin $1$2',
+  '(?:(?:reconnect|heal|repair) ONE|ONE reconnects)': 'rejoin $1$2',
   '(?:disconnect|partition) ONE from MANY': 'cut between $1 and $2',
   'ONE (?:is|gets) (?:disconnected|partitioned|cut off) from MANY': 'cut between $1 and $2',
   'split MANY ?\\| ?MANY': 'cut $1 | $2',
@@ -45,6 +45,7 @@ export const REWORDINGS = Object.entries({
   '(?:(?:trigger|force|fire|expire) (?:an? |the )?)?(?:election )?(?:time[ -]?out|timer) (?:(?:on|at|of|for) )?ONE':
     '$1 times out',
   'ONE (?:time[ -]?out|times out (?:after|in)) TIME': 'timeout $1 $2',
+  '(?:set )?(?:the )?election time[ -]?out(?: ?[:=] ?| to | )(\\d+ ?[-–] ?)?TIME': 'timeout $1$2',
   'time[ -]?out MANY': '$1 time out',
   '(?:send )?heartbeats? (?:from )?ONE': '$1 sends heartbeats',
   'ONE (?:requests a vote from|sends (?:a )?requestvote to) ONE': '$1 asks $2 for its vote',
@@ -74,6 +75,7 @@ export const REWORDINGS = Object.entries({
   'ONE ?同步(?:日志)?给 ?MANY': '$1 复制给 $2',
   'MANY ?加入(?:集群)?': '加入 $1',
   'MANY ?(?:退出|离开)集群': '移除 $1',
+  '等待?,? ?直到 ?(.+(?:当选|超时|回复|收到|提交))': '等到 $1',
   '设置 ?WRITE': '写入 $1',
 }).map(
   ([words, line]) => [new RegExp(`^${words.replace(/[A-Z]{3,}/g, (slot) => `(${SLOTS[slot]})`)}$`, 'i'), line] as const,

@@ -59,24 +59,30 @@ export function describeObstacle(obstacle: VoteObstacle): string {
   }
 }
 
-/** For each way that a server can be unavailable, a description and the scenario line that brings the server back. */
-const ABSENCES: Readonly<Record<Absence['type'], (server: string) => readonly [string, string]>> = {
-  down: (server) => ['is down', `restart ${server}`],
-  paused: (server) => ['is paused', `resume ${server}`],
-  isolated: (server) => ['is running, but it’s isolated', `rejoin ${server}`],
-  cutOff: () => ['is running, but some of its messages can’t get through', 'heal'],
-  removed: (server) => ['is running, but it isn’t a member of the cluster', `add ${server}`],
-};
+/** Why the servers are unavailable, and the scenario line that brings them back. */
+function explainAbsence({ type, servers }: Absence): { state: string; line: string } {
+  const [are, their] = servers.length > 1 ? ['are', 'their'] : ['is', 'its'];
+  const names = servers.join(' ');
+  const [state, line] = {
+    down: ['down', `restart ${names}`],
+    paused: ['paused', `resume ${names}`],
+    isolated: ['running but isolated', `rejoin ${names}`],
+    cutOff: [`running, but some of ${their} messages can’t get through`, 'heal'],
+    removed: ['running but not in the cluster', `add ${names}`],
+  }[type];
+  return { state: `${listOf(servers)} ${are} ${state}.`, line };
+}
 
-function describeAbsence({ type, server }: Absence, isWrongLine = false): string {
-  const [state, line] = ABSENCES[type](server);
-  return `${server} ${state}. ${isWrongLine ? `To bring it back, write “${line}”.` : `Add “${line}” before this line.`}`;
+function describeAbsence(absence: Absence, isWrongLine = false): string {
+  const { state, line } = explainAbsence(absence);
+  const them = absence.servers.length > 1 ? 'them' : 'it';
+  return `${state} ${isWrongLine ? `To bring ${them} back, write “${line}”.` : `Add “${line}” before this line.`}`;
 }
 
 function adviceToCandidate({ obstacles, absence }: ScenarioProblem & { type: 'cannotWin' }): string {
   if (obstacles.length === 0) return absence ? describeAbsence(absence) : 'Too many of its messages are lost or late.';
   if (absence === null) return obstacles.some(({ type }) => type === 'notAsked') ? 'Name more servers after “by”.' : '';
-  return `To ask more servers, add “${ABSENCES[absence.type](absence.server)[1]}” before this line.`;
+  return `To ask more servers, add “${explainAbsence(absence).line}” before this line.`;
 }
 
 function describeNever({ what, server, seconds, absence }: ScenarioProblem & { type: 'never' }): string {
@@ -84,6 +90,10 @@ function describeNever({ what, server, seconds, absence }: ScenarioProblem & { t
   if (what === 'sent') return 'This line doesn’t send any messages. Remove “until sent”.';
   if (what === 'clientHears')
     return 'The client never gets a response. Remove the “until” condition, or let the request reach a majority.';
+  if (seconds !== null && server && absence && (what === 'leads' || what === 'timesOut')) {
+    const { state, line } = explainAbsence(absence);
+    return `${state} Fixing that may not be enough for ${server} to ${verb[what]}, so replace the wait with two lines, “${line}” and “${what === 'leads' ? `elect ${server}` : `${server} times out`}”.`;
+  }
   if (seconds !== null)
     return `${server ? `${server} fails` : 'No server manages'} to ${verb[what]} within ${seconds} seconds. ${absence ? describeAbsence(absence) : 'Wait for a fixed time instead, as in “wait 1 s”.'}`;
   if (what === 'timesOut')

@@ -51,23 +51,27 @@ export function describeObstacle(obstacle: VoteObstacle): string {
   }
 }
 
-const ABSENCES: Readonly<Record<Absence['type'], (server: string) => readonly [string, string]>> = {
-  down: (server) => ['已宕机', `${server} 重启`],
-  paused: (server) => ['已暂停', `${server} 恢复`],
-  isolated: (server) => ['仍在运行，只是断网了', `${server} 重新联网`],
-  cutOff: () => ['仍在运行，只是和部分节点之间的网络不通', '网络恢复'],
-  removed: (server) => ['仍在运行，但不是集群的成员', `加入 ${server}`],
-};
+function explainAbsence({ type, servers }: Absence): { state: string; line: string } {
+  const names = servers.join(' ');
+  const [state, line] = {
+    down: ['已宕机', `${names} 重启`],
+    paused: ['已暂停', `${names} 恢复`],
+    isolated: ['仍在运行，只是断网了', `${names} 重新联网`],
+    cutOff: ['仍在运行，只是和部分节点之间的网络不通', '网络恢复'],
+    removed: ['仍在运行，但不是集群的成员', `加入 ${names}`],
+  }[type];
+  return { state: `${listOf(servers)} ${state}。`, line };
+}
 
-function describeAbsence({ type, server }: Absence, isWrongLine = false): string {
-  const [state, line] = ABSENCES[type](server);
-  return `${server} ${state}。${isWrongLine ? '要让它回来，请写' : '请在这一行之前加上'}“${line}”。`;
+function describeAbsence(absence: Absence, isWrongLine = false): string {
+  const { state, line } = explainAbsence(absence);
+  return `${state}${isWrongLine ? '要恢复正常，请写' : '请在这一行之前加上'}“${line}”。`;
 }
 
 function adviceToCandidate({ obstacles, absence }: ScenarioProblem & { type: 'cannotWin' }): string {
   if (obstacles.length === 0) return absence ? describeAbsence(absence) : '它的消息丢得太多，或者到得太晚。';
   if (absence === null) return obstacles.some(({ type }) => type === 'notAsked') ? '请多列几个投票的节点。' : '';
-  return `要争取更多选票，请在这一行之前加上“${ABSENCES[absence.type](absence.server)[1]}”。`;
+  return `要争取更多选票，请在这一行之前加上“${explainAbsence(absence).line}”。`;
 }
 
 function describeNever({ what, server, seconds, absence }: ScenarioProblem & { type: 'never' }): string {
@@ -75,6 +79,10 @@ function describeNever({ what, server, seconds, absence }: ScenarioProblem & { t
   const verb = { answers: '回复', hears: '收到消息', leads: '当选', timesOut: '超时' };
   if (what === 'sent') return '没有消息发出。';
   if (what === 'clientHears') return '客户端等不到回复。';
+  if (seconds !== null && server && absence && (what === 'leads' || what === 'timesOut')) {
+    const { state, line } = explainAbsence(absence);
+    return `${state}即使恢复了，${server} 也不一定会自己${verb[what]}。请把这一行换成两行：“${line}”和“${server} ${verb[what]}”。`;
+  }
   if (seconds !== null)
     return `等了 ${seconds} 秒，${server ? `${server} 还是没有` : '还是没有节点'}${verb[what]}。${cause}`;
   if (what === 'timesOut') return `这里定时器是停着的。请写“等到 ${server ?? 'S1'} 超时”。`;
