@@ -63,7 +63,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
   });
 
   test('including the optional slides keeps what the default slides say about determinism', async () => {
-    const term = language === 'en' ? 'deterministic' : '确定性';
+    const term = language === 'zh-CN' ? '确定性' : 'deterministic';
     for (const edition of ['45-minutes-core', '45-minutes']) {
       const slide = (await slidesOf(edition, language)).find(({ id }) => id === 'tour-machines');
       expect(slide?.notes).toContain(term);
