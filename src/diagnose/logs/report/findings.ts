@@ -223,7 +223,9 @@ function searchFindings(group: RaftGroupReport): Extract<Ungrouped, { type: 'sea
     const isUnsolved = isOpen || (at ?? 0) > (lastLed.at ?? 0) + NOTICEABLE_OUTAGE_MS || lastLed.at === null;
     return !isWon && (isUnsolved ? hasOutcome : !refusals.every(isOrdinary));
   };
-  return [...groupBy(group.searches.filter(standsOut), ({ server }) => server).values()].flatMap((all) => {
+  const notable = group.searches.filter(standsOut);
+  const hasNothingElse = notable.length + group.leaderships.length + group.failed.length === 0;
+  return [...groupBy(hasNothingElse ? group.searches : notable, ({ server }) => server).values()].flatMap((all) => {
     const longest = all.reduce((most, one) => ((one.lasted ?? 0) > (most.lasted ?? 0) ? one : most));
     return all.filter((one) => one === longest || one.isOpen).map((one) => ({ type: 'searched', ...one }));
   });

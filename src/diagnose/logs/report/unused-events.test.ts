@@ -50,6 +50,18 @@ test.each(['MsgRequestPreVote', 'MsgRequestVote'])('a region that only sends %s 
   }
 });
 
+test('a region in which a server only grants a pre-vote is reported', () => {
+  const message = '[logterm: 9, index: 90, vote: 0] cast vote for 62 [logterm: 9, index: 90] at term 9';
+  const { findings } = read([ELECTED, tikv(6, message, '["msg type"=MsgRequestPreVote] [term=9]')]);
+  expect(findings).toContainEqual(expect.objectContaining({ type: 'searched', group: '6', server: '62' }));
+});
+
+test('a follower that loses the last known leader is mentioned', () => {
+  const lost = etcd('12:00', 'raft.node: b2 lost leader a1 at term 5');
+  const { groups } = read([etcd('10:00', 'a1 became leader at term 5'), lost]);
+  expect(groups[0].leaderships).toMatchObject([{ end: 'open', lostBy: { server: 'b2', after: 120_000 } }]);
+});
+
 test('a region that only shows its leader stepping down is reported', () => {
   const { groups } = read([ELECTED, tikv(6, 'stepped down to follower since quorum is not active', '')]);
   expect(groups[1]).toMatchObject({ name: '6', leaderships: [{ server: '61', end: 'lostQuorum' }] });
