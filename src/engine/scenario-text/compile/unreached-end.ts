@@ -16,11 +16,12 @@ export function refuseUnreached(
   seconds: number | null,
 ): void {
   if (until === null) return;
-  if (seconds !== null) refuseBecauseOfLeader(servers, until);
   const sender = subject ?? servers.currentLeader();
   if (until.type === 'commits')
     refuseUncommitted(servers, sender ?? refuse({ type: 'neverCommits', index: until.index }), until.index);
   const awaited = 'server' in until && until.server !== null ? servers.id(until.server) : null;
+  if (seconds !== null && (until.type === 'leads' || until.type === 'timesOut'))
+    refuseBecauseOfLeader(servers, until.type, awaited);
   const others = servers.named().flatMap((host) => (host.id === awaited ? [] : host.id));
   // Waiting for one server to hear something depends only on that server and the sender.
   const suspects = awaited === null || until.type === 'leads' ? others : [sender ?? awaited];
@@ -30,18 +31,16 @@ export function refuseUnreached(
 }
 
 /** Refuses a wait for an election or a timeout if a working leader is the reason that it never came. */
-function refuseBecauseOfLeader(servers: ScenarioServers, until: Until): void {
-  if (until.type !== 'leads' && until.type !== 'timesOut') return;
-  const id = until.server === null ? null : servers.id(until.server);
+function refuseBecauseOfLeader(servers: ScenarioServers, what: 'leads' | 'timesOut', id: ServerId | null): void {
   const leader = servers.currentLeader();
   if (id !== null) {
     if (servers.leads(id)) refuse({ type: 'leaderHasNoTimeout', server: servers.name(id) });
     if (servers.host(id).status !== 'up') return;
     servers.standing(id);
   }
-  if (leader === null || (id === null ? until.type === 'leads' : servers.silenceOf(id, leader))) return;
+  if (leader === null || (id === null ? what === 'leads' : servers.silenceOf(id, leader))) return;
   const server = id ?? servers.named().find((host) => host.id !== leader && host.status === 'up')?.id;
-  const type = until.type === 'timesOut' ? 'heartbeats' : 'otherWins';
+  const type = what === 'timesOut' ? 'heartbeats' : 'otherWins';
   if (server !== undefined) refuse({ type, server: servers.name(server), other: servers.name(leader) });
 }
 

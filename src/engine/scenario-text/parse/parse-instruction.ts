@@ -4,7 +4,7 @@ import { RUN_LIMITS } from '../../share/run-limits';
 import { attempt, excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { Exchange, Instruction, LinkInstruction, Reach, Until } from '../scenario-types';
 import { inEnglish, LONGEST_INSTRUCTION } from '../syntax/chinese-lines';
-import { hasSeveralActions, narratesOutcome, refuseLine, suggestionFor } from '../syntax/unknown-lines';
+import { hasSeveralActions, narratesOutcome, refuseLine } from '../syntax/unknown-lines';
 import {
   commandText,
   findServer,
@@ -82,19 +82,18 @@ export function parseInstruction(line: string, names: readonly string[]): Instru
   const text = plain(line);
   if (text.length > 2 * LONGEST_INSTRUCTION) refuseLine(line);
   const time = isTimingLine(text) ? null : TIME_IN_LINE.exec(text);
-  if (time && suggestionFor(line) !== null) refuseLine(line);
-  if (time && !/^wait/i.test(text)) refuse({ type: 'timeInLine', text: excerpt(`${time[1]} ${time[2]}`) });
+  if (time && !/^wait/i.test(text)) refuseLine(line, { type: 'timeInLine', text: excerpt(`${time[1]} ${time[2]}`) });
   const read = attempt(() =>
     isTimingLine(text)
       ? timingOf(text, names)
       : (decisionOf(text, names) ?? commandOf(text, names) ?? exchangeOf(text, names)),
   );
   if (read.ok) return read.value ?? refuseLine(line);
+  if (read.error.type === 'badCommand') refuseLine(line, read.error);
   // In “S1 restarts and times out”, the problem isn't that no server is named “restarts”.
   const isProse =
-    read.error.type === 'unknownServer'
-      ? hasSeveralActions(line) || narratesOutcome(line) || isOrdinaryWord(read.error.text, line, names)
-      : read.error.type === 'badCommand' && ![null, line].includes(suggestionFor(line));
+    read.error.type === 'unknownServer' &&
+    (hasSeveralActions(line) || narratesOutcome(line) || isOrdinaryWord(read.error.text, line, names));
   return isProse ? refuseLine(line) : refuse(read.error);
 }
 

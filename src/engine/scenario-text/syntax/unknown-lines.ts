@@ -3,7 +3,7 @@
  * values, and meaning.
  */
 import { editDistance } from '../../spelling-suggestions';
-import { excerpt, refuse, type UnsayableTopic } from '../scenario-errors';
+import { excerpt, refuse, type ScenarioProblem, type UnsayableTopic } from '../scenario-errors';
 import { CLAUSE_EXAMPLES, LESSON_EXAMPLES, LINE_EXAMPLES } from './line-examples';
 
 const SERVER = String.raw`(?:(?:server|node|follower|candidate|leader|节点) \d|[a-z]+\d|\b[a-z]\b|(?:the )?leader|领导者|[甲乙丙丁戊])`;
@@ -196,14 +196,16 @@ const UNSAYABLE: Readonly<Record<UnsayableTopic, RegExp>> = {
  */
 const LONGEST = 100;
 
-export function refuseLine(typed: string): never {
+/** @param otherwise what to report instead if there's no better line to suggest */
+export function refuseLine(typed: string, otherwise?: ScenarioProblem): never {
   const start = typed.slice(0, LONGEST).replace(/[.。]$/, '');
+  const hint = suggestionFor(start);
+  if (otherwise && (hint === null || hint === start)) refuse(otherwise);
   const text = excerpt(typed);
   const isSentence =
     /[.!?。]$/.test(typed) || start.split(' ').length > 7 || /(?:\p{sc=Han}\P{sc=Han}*){13}/u.test(start);
   const topic = (Object.keys(UNSAYABLE) as UnsayableTopic[]).find((one) => UNSAYABLE[one].test(start));
   if (topic !== undefined && !isSentence) refuse({ type: 'unsayable', text, topic });
-  const hint = suggestionFor(start);
   const forms = formsLike(start);
   const isOutcome = hint === null ? forms.length === 0 && ANY_OUTCOME.test(start) : narratesOutcome(start);
   const cause = isOutcome ? 'outcome' : hint === null && hasSeveralActions(start) ? 'severalActions' : undefined;
