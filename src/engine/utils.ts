@@ -61,6 +61,15 @@ export function isRecord(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** The fields of an untrusted object that pass a test. Anything but an object has none. */
+export const validEntries = <Value>(
+  saved: unknown,
+  isValid: (value: unknown, key: string) => value is Value,
+): Record<string, Value> =>
+  Object.fromEntries(
+    Object.entries(isRecord(saved) ? saved : {}).filter((one): one is [string, Value] => isValid(one[1], one[0])),
+  );
+
 /**
  * Counter-based random numbers. The n-th number of a stream depends only on (seed, stream, n), so an action that
  * changes one stream leaves the others unchanged. Uses 32-bit integer arithmetic only, because a shared link must

@@ -2,7 +2,7 @@
 import { COURSE } from '../../content/course';
 import { exerciseKeysOf, type PracticeRule, ruleOfExercise } from '../../content/practice-rules';
 import { TOUR_OUTLINE } from '../../content/tour-outline';
-import { isRecord } from '../../engine/utils';
+import { isRecord, validEntries } from '../../engine/utils';
 import { storedJson } from '../../store/browser-storage';
 import { PRACTICE_KEY } from '../../store/stored-keys';
 import { isLastChapterStep, loadReadingProgress, type ReadingProgress } from './reading-progress';
@@ -118,11 +118,6 @@ const isExplanation = (value: unknown): value is Explanation =>
   typeof value.text === 'string' &&
   isCount(value.at) &&
   (value.ticked === null || (Array.isArray(value.ticked) && value.ticked.every(isCount)));
-
-const validEntries = <Value>(saved: unknown, isValid: (value: unknown) => value is Value): Record<string, Value> =>
-  Object.fromEntries(
-    Object.entries(isRecord(saved) ? saved : {}).filter((one): one is [string, Value] => isValid(one[1])),
-  );
 
 /** Builds a practice record from saved data, dropping anything invalid. */
 export const practiceOf = (saved: Readonly<Record<string, unknown>>): PracticeRecord => ({

@@ -1,6 +1,6 @@
 /** Where the reader stopped in each chapter, kept in localStorage if available. Never throws. */
 import { STEP_COUNTS } from '../../content/step-counts';
-import { isRecord } from '../../engine/utils';
+import { isRecord, validEntries } from '../../engine/utils';
 import { type StorageArea, storedJson } from '../../store/browser-storage';
 import { READING_KEY } from '../../store/stored-keys';
 
@@ -26,11 +26,11 @@ export const loadReadingProgress = stored.load;
 /** Builds the reading progress from saved data, dropping anything invalid. */
 export function readingProgressOf(saved: unknown): ReadingProgress {
   if (!isRecord(saved) || typeof saved.last !== 'string' || !isRecord(saved.places)) return NOTHING;
-  return { last: saved.last, places: Object.fromEntries(Object.entries(saved.places).filter(hasPosition)) };
+  return { last: saved.last, places: validEntries(saved.places, isPosition) };
 }
 
-const hasPosition = (entry: [string, unknown]): entry is [string, ReadingPosition] =>
-  isRecord(entry[1]) && typeof entry[1].cue === 'string' && typeof entry[1].step === 'number';
+const isPosition = (value: unknown): value is ReadingPosition =>
+  isRecord(value) && typeof value.cue === 'string' && typeof value.step === 'number';
 
 /** The former last steps of chapters that have grown since, so that they still count as read. */
 const EARLIER_ENDS: Readonly<Record<string, string>> = {

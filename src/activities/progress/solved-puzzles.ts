@@ -1,6 +1,6 @@
 /** The puzzles that the reader has solved, each with its best move count. Kept in localStorage if available. */
 
-import { isRecord } from '../../engine/utils';
+import { validEntries } from '../../engine/utils';
 import { storedJson } from '../../store/browser-storage';
 import { wonGames } from '../board/won-games';
 
@@ -8,8 +8,7 @@ const stored = storedJson('raftarium.puzzles', solvedPuzzlesOf);
 
 /** Reads the solved puzzles from saved data, dropping anything invalid. */
 export function solvedPuzzlesOf(saved: unknown): Readonly<Record<string, number>> {
-  const entries = Object.entries(isRecord(saved) ? saved : {});
-  return Object.fromEntries(entries.filter((entry): entry is [string, number] => typeof entry[1] === 'number'));
+  return validEntries(saved, (moves) => typeof moves === 'number');
 }
 
 export const solvedPuzzles = (): Readonly<Record<string, number>> => stored.load();

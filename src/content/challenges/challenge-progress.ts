@@ -1,5 +1,5 @@
 /** The user's progress as plain data, which is stored on the device and in files. */
-import { isRecord } from '../../engine/utils';
+import { isRecord, validEntries } from '../../engine/utils';
 import { MAX_CHALLENGE_VARIANTS } from './variant-numbers';
 
 export const ANSWER_CONFIDENCES = ['guess', 'fair', 'certain'] as const;
@@ -79,28 +79,16 @@ export function challengeScoreOf({ answers }: ChallengeProgress, id: string | nu
 /** The valid parts of saved progress. */
 export const challengeProgressOf = (saved: unknown): ChallengeProgress =>
   isRecord(saved)
-    ? { answers: pick(saved.answers, readAnswer), tasks: pick(saved.tasks, readLink) }
+    ? { answers: validEntries(saved.answers, isAnswer), tasks: validEntries(saved.tasks, isLink) }
     : EMPTY_CHALLENGE_PROGRESS;
 
-function pick<Value>(kept: unknown, read: (value: unknown) => Value | null): Record<string, Value> {
-  const found: Record<string, Value> = {};
-  if (!isRecord(kept)) return found;
-  for (const [name, value] of Object.entries(kept)) {
-    const one = NAME.test(name) ? read(value) : null;
-    if (one !== null) found[name] = one;
-  }
-  return found;
-}
+const isAnswer = (value: unknown, name: string): value is SavedAnswer =>
+  NAME.test(name) &&
+  isRecord(value) &&
+  typeof value.right === 'boolean' &&
+  ANSWER_CONFIDENCES.some((one) => one === value.confidence) &&
+  Number.isInteger(value.times) &&
+  Number(value.times) >= 1;
 
-function readAnswer(value: unknown): SavedAnswer | null {
-  if (!isRecord(value)) return null;
-  const confidence = ANSWER_CONFIDENCES.find((one) => one === value.confidence);
-  const { right, times } = value;
-  if (confidence === undefined || typeof right !== 'boolean') return null;
-  if (typeof times !== 'number' || !Number.isInteger(times) || times < 1) return null;
-  return { right, confidence, times };
-}
-
-function readLink(value: unknown): string | null {
-  return typeof value === 'string' && value.startsWith('#run=') ? value : null;
-}
+const isLink = (value: unknown, name: string): value is string =>
+  NAME.test(name) && typeof value === 'string' && value.startsWith('#run=');

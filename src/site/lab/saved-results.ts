@@ -25,7 +25,7 @@ export function saveExperimentResults(
   const address = labAddress(experiment);
   const saved = stored.load(store).find((kept) => kept.address === address)?.lines ?? [];
   const lines = results.map((outcomes, i) => {
-    const line = contiguousTrialOutcomes(outcomes).flatMap(({ value, at }) => [packed(value), at]);
+    const line = contiguousTrialOutcomes(outcomes).flatMap(({ value, at }) => [value ?? -1, at]);
     // Another tab may have run more trials. They're deterministic, so the longer series includes the shorter one.
     return saved[i]?.length > line.length ? saved[i] : line;
   });
@@ -36,10 +36,8 @@ export const clearExperimentResults = (store: StorageArea, experiment: Experimen
   write(store, { address: labAddress(experiment), lines: [] });
 
 function write(store: StorageArea, { address, lines }: SavedResult): void {
-  const all = [{ address, lines }, ...stored.load(store).filter((kept) => kept.address !== address)].slice(
-    0,
-    MAX_SAVED,
-  );
+  const others = stored.load(store).filter((kept) => kept.address !== address);
+  const all = [{ address, lines }, ...others].slice(0, MAX_SAVED);
   for (let count = all.length; count >= 1; count--) {
     const kept = all.slice(0, count);
     // If storage is full, the next iteration tries to save fewer experiments.
@@ -65,8 +63,6 @@ export function contiguousTrialOutcomes(outcomes: readonly (TrialOutcome | undef
   return found;
 }
 
-const packed = (value: number | null): number => (value === null ? -1 : value);
-
 function unpacked(numbers: readonly number[]): TrialOutcome[] {
   const outcomes: TrialOutcome[] = [];
   for (let i = 0; i + 1 < numbers.length; i += 2) {
@@ -81,8 +77,8 @@ function readAll(saved: unknown): SavedResult[] {
 }
 
 function isSavedResult(value: unknown): value is SavedResult {
-  if (typeof value !== 'object' || value === null || !('address' in value) || !('lines' in value)) return false;
-  const { address, lines } = value;
   const isNumbers = (line: unknown) => Array.isArray(line) && line.every((number) => Number.isFinite(number));
-  return typeof address === 'string' && Array.isArray(lines) && lines.every(isNumbers);
+  return (
+    isRecord(value) && typeof value.address === 'string' && Array.isArray(value.lines) && value.lines.every(isNumbers)
+  );
 }
