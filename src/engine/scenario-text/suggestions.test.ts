@@ -4,7 +4,7 @@ import { scenarioErrorTexts as en } from '../../i18n/en/scenario-text/scenario-e
 import { scenarioErrorTexts as zh } from '../../i18n/zh/scenario-text/scenario-errors';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { simulateRaftRun } from '../sim';
-import { compileLesson } from '.';
+import { compileLesson, compileScenario } from '.';
 import { REWORDINGS, suggestionFor } from './syntax/unknown-lines';
 
 const START = 'servers 5\nelect S1\nwrite a=1\nwrite b=1, only to nobody\nwrite c=1, only to nobody';
@@ -170,6 +170,9 @@ test.each([
 ])('after %j, the error for %j comes from the server’s state', (before, line, type) =>
   expect(errorOf(before, line)).toMatchObject({ type }),
 );
+
+test('a single scenario gets the same advice as a lesson', () =>
+  expect(compileScenario(`${START}\ncrash S2\nS2 reconnects`)).toMatchObject({ error: { type: 'down' } }));
 
 test('a server that has won is told how to keep its election open', () => {
   const line = 'S2 asks S3 for its vote';

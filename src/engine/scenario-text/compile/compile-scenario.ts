@@ -55,8 +55,10 @@ export function compileLesson(text: string): ScenarioResult<Lesson> {
 }
 
 /** Compiles a lesson and returns its first scene. Never throws. */
-export const compileScenario = (text: string): ScenarioResult<CompiledScenario> =>
-  attempt(() => lessonOf(text, COMPILER_VERSIONS[0]).scenes[0]);
+export function compileScenario(text: string): ScenarioResult<CompiledScenario> {
+  const lesson = compileLesson(text);
+  return lesson.ok ? { ok: true, value: lesson.value.scenes[0] } : lesson;
+}
 
 /** The lesson that a run was compiled from. Null if the run has no source text or has been changed since. */
 export function lessonOfRun(run: AnyRun): Lesson | null {
