@@ -66,7 +66,7 @@ function candidate({ name, canWin, down, voters, obstacles }: Candidate): string
 }
 
 const wins = ({ leader, isIndirect }: Future) =>
-  isIndirect ? `${leader} wins after another leader has overwritten some entries` : `${leader} wins`;
+  isIndirect ? `${leader} wins after more entries are written or replicated` : `${leader} wins`;
 
 function fate(found: EntryFate): string {
   const subject = `Entry ${found.index} from term ${found.term}`;

@@ -36,7 +36,7 @@ function impossibility(reason: Impossibility): string {
 }
 
 const wins = ({ leader, isIndirect }: Future) =>
-  isIndirect ? `先有别的领导者覆盖一些条目，再由 ${leader} 当选` : ` ${leader} 当选`;
+  isIndirect ? `先写入或复制一些条目，再由 ${leader} 当选` : ` ${leader} 当选`;
 
 export function happening(event: Deed): string {
   switch (event.what) {
