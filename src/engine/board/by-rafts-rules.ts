@@ -5,7 +5,9 @@ import { type Game, type Puzzle, withMove } from './puzzle';
 
 export interface RaftsGame {
   readonly start: Position;
-  /** The moves up to and including the one that Raft stops. */
+  /**
+   * The moves up to and including the first one whose effect differs. Ends early at a move that's no longer allowed.
+   */
   readonly game: Game;
   /**
    * The number of the first move whose outcome differs, counting from 1. It may come before the move that Raft stops,

@@ -87,7 +87,7 @@ export const positionOf = ({ start }: Puzzle, game: Game): Position => game.at(-
 export const actionsIn = ({ task }: Puzzle, game: Game): readonly ServerAction[] =>
   (task.allows ?? []).filter((action) => action !== 'wipe' || game.every(({ move }) => move.type !== 'wipe'));
 
-/** The game after one more move; null if the puzzle or Raft does not allow that move. */
+/** The game after one more move; null if the puzzle or Raft does not allow that move, or the game has `MAX_MOVES`. */
 export function withMove(puzzle: Puzzle, game: Game, move: BoardMove): Game | null {
   const position = positionOf(puzzle, game);
   const servers = serversOf(move);

@@ -112,7 +112,7 @@ export class ElectionSafetyCheck implements SafetyPropertyCheck {
     return createViolation('electionSafety', transition, [other.server, server], text, proof);
   }
 
-  /** The votes of the last server that voted for both leaders; empty if they had no voter in common. */
+  /** The votes of the last server that voted for both leaders; empty if the remembered votes show no such server. */
   private doubleVote(one: Win, other: Win): ProofStep[] {
     const voteFor = ({ server, term, voters }: Win, passes: (voter: ServerId) => boolean) =>
       findRecentItem(this.votes, (vote) => {

@@ -11,7 +11,7 @@ import type { SimulatedCluster, Transition } from '../../sim';
 /** Each part is null if the goal does not depend on it. */
 export interface Past {
   readonly leaders: readonly { readonly server: ServerId; readonly term: Term }[] | null;
-  /** Every log that any server has had since the search began, except those that are a prefix of another. */
+  /** The logs that servers have had after each change in the run, except those that are a prefix of another. */
   readonly logs: readonly Log[] | null;
   /** The last entries that were committed in each term. */
   readonly commits: readonly { readonly entry: Entry; readonly term: Term }[] | null;

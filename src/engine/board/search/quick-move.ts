@@ -44,7 +44,10 @@ const MOST_MESSAGES = 2000;
 const EMPTY_DISK: PersistentState = { currentTerm: 0, votedFor: null, log: EMPTY_LOG, snapshot: null };
 const NONE: readonly never[] = [];
 
-/** Returns the position after a move without modifying `state`, or null if the board wouldn't allow the move. */
+/**
+ * Returns the position after a move without modifying `state`. Returns null if the board wouldn't allow the move, or if
+ * the move exceeds `MOST_MESSAGES`.
+ */
 export function quickMove(state: QuickPosition, move: BoardMove): QuickPosition | null {
   const { status, server } = state.hosts[(move.type === 'talk' ? move.from : move.server) - 1];
   if (move.type === 'restart' || move.type === 'wipe') return new QuickMove(state).restart(server.id, move.type);
