@@ -78,7 +78,7 @@ export class KeyLinearizabilityChecker {
     this.live++;
   }
 
-  /** Records that an operation ended. Returns false if no order explains the history anymore. */
+  /** Records that an operation ended. Returns false if that causes the key's first contradiction. */
   return(ended: ClientOperation, tick: number, finished: LinearizedOperationsListener | null): boolean {
     if (this.contradiction !== null) return true;
     const i = this.stretch.findLastIndex(({ operation }) => operationKey(operation) === operationKey(ended));
@@ -418,9 +418,9 @@ interface Removable extends AnsweredOperation {
 }
 
 /**
- * Finds a minimal set of answered operations that has no valid order, by leaving out as many as it can. Returns
- * ascending indexes. A read without its answer is ignored, and a write without its answer may take effect at any time
- * or never, so the remaining operations alone prove the contradiction.
+ * Finds a minimal set of answered operations that has no valid order, by leaving out as many as it can. Returns their
+ * indexes in ascending order, without `culprit`. A read without its answer is ignored, and a write without its answer
+ * may take effect at any time or never, so the remaining operations alone prove the contradiction.
  */
 function smallestContradiction(
   answered: readonly Removable[],

@@ -1,7 +1,4 @@
-/**
- * What an answer proves about a key's value before and after the operation. The checker knows nothing else about
- * operations: a new kind needs one more case in each function.
- */
+/** What an answer proves about a key's value before and after the operation. */
 import type { Operation } from '../cluster-model';
 
 /** The value of a key, or null if it was never written. */

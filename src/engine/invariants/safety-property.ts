@@ -16,7 +16,7 @@ export interface Violation<Property extends string = PropertyId> {
   readonly servers: readonly ServerId[];
   /** Describes the contradiction in English, for logs and tests. */
   readonly text: string;
-  /** The fewest transitions that prove the violation, in order of time. The last one caused it. */
+  /** The transitions that explain the violation, in order of time. */
   readonly proof: readonly ProofStep[];
 }
 
@@ -38,7 +38,7 @@ export type ProofStepRole =
   | 'overwrote'
   /** The entry entered the server's log. */
   | 'appended'
-  /** The same entry entered the server's log with a different command or a different log before it. */
+  /** An entry with the same index and term entered the server's log, but its command or the log before it differs. */
   | 'appendedOther'
   | 'applied'
   /** The server applied a different command at the same index. */

@@ -71,7 +71,9 @@ export interface DecisiveLine {
   readonly kind: 'fault' | 'news' | 'bookkeeping';
 }
 
-/** Picks a step's most important line. Returns null if the listing doesn't cover the step. */
+/**
+ * Picks a step's most important line. Returns null if no line qualifies, as when the listing doesn't cover the step.
+ */
 export function decisiveLine(step: ListingStep): DecisiveLine | null {
   const { options } = step.before.server;
   const changed = options.off.length === 0 ? [] : flatten(listingFor(options)).map(({ line }) => line);
