@@ -156,7 +156,7 @@ const EDITS = {
   ],
 } as const satisfies Partial<Record<RuleSwitch, readonly Edit[]>>;
 
-/** The rule switches that change the listing. The others belong to extensions. */
+/** The rule switches that change the listing. */
 export const CORE_SWITCHES = Object.keys(EDITS) as (keyof typeof EDITS)[];
 
 /** @param rules the switches to record as the cause of the edit */

@@ -42,7 +42,7 @@ export function resetElectionTimer(x: LineScope<unknown>): void {
   x.effects.push({ type: 'reset', timer: 'election' });
 }
 
-/** Every message carries the sender's currentTerm. */
+/** Sends a message with the sender's currentTerm, unless `fields` gives a different term. */
 export function send(x: LineScope<unknown>, to: ServerId, fields: Partial<Message>): void {
   x.effects.push({ type: 'send', to, fields: { term: x.currentTerm, ...fields } });
 }

@@ -81,7 +81,7 @@ export interface Candidate {
   readonly name: string;
   readonly canWin: boolean;
   readonly down: boolean;
-  /** The servers that would vote for this candidate, including itself. */
+  /** The servers that would vote for this candidate, including itself unless it's down. */
   readonly voters: readonly string[];
   /** Why the other servers wouldn't vote for it. */
   readonly obstacles: readonly VoteObstacle[];
