@@ -108,7 +108,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
     appearanceOf: (message) => {
       const look = marks[message.type];
       const mark = typeof look === 'function' ? look(message) : look;
-      // In `terms` below, a message that carries data gets one cell, which has no term.
+      // In `terms` below, a message that's drawn as AppendEntries gets one cell, which has no term.
       const candidate = definition.candidateIn?.(message);
       return { mark, positive: IS_POSITIVE_REPLY[mark] ?? null, terms: mark === 'append' ? ONE : NONE, candidate };
     },

@@ -1,4 +1,4 @@
-/** How clusters are set up unless a run says otherwise. */
+/** How a non-Raft cluster is set up unless a run says otherwise. */
 import type { ClientConfig, DurationRange, LinkQuality, Microseconds } from '../sim';
 import { type AnyRun, defaultRunConfig, MILLISECOND, SECOND, type Timing } from '../sim';
 import { DEFAULT_PROTOCOL } from './default-protocol';

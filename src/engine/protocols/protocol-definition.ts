@@ -132,7 +132,7 @@ interface Contradiction {
 export const decideEventsOf = ({ events }: { readonly events: readonly { readonly type: string }[] }): DecideEvent[] =>
   events.filter((event): event is DecideEvent => event.type === 'decide');
 
-/** Checks agreement, which all protocols share: one decision ID never gets two different values. */
+/** Checks agreement: one decision ID never gets two different values. */
 export function createAgreementCheck<P extends NonRaftTypes>(nameOf: (id: string) => string): ProtocolSafetyCheck<P> {
   const first = new Map<string, { readonly server: ServerId | null; readonly value: string }>();
   return {

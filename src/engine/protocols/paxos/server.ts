@@ -31,7 +31,7 @@ export type BallotNumber = number;
 
 export const proposerOf = (ballot: BallotNumber): ServerId => ballot % 10;
 
-/** The lowest number above `other` that belongs to this proposer. */
+/** This proposer's ballot number in the round after `other`. A ballot's round is everything before its last digit. */
 export const ballotAbove = (other: BallotNumber, id: ServerId): BallotNumber => (Math.floor(other / 10) + 1) * 10 + id;
 
 export interface PaxosProposal {
