@@ -248,7 +248,7 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     this.inquire(host);
   }
 
-  /** Asks every other server for the outcome of the transactions that this participant voted yes on. */
+  /** Asks every other server for the outcome of the transactions that this participant is in doubt about. */
   private inquire(host: Node): void {
     const { promised } = host.server;
     for (const { transaction } of promised) {
