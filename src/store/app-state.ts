@@ -64,8 +64,9 @@ export interface PlaybackLoop {
 }
 
 /**
- * A scenario's key moment or, once the reader has acted, the outcome of that action. Playback slows down just before
- * this moment and stops there.
+ * A scenario's key moment or, once the reader has acted, the outcome of that action. Playback stops at this moment, and
+ * with automatic speed it slows down first. The scenario may suggest an action to try there, which is the reader's
+ * task.
  */
 export interface ScenarioClimaxState {
   readonly from: Microseconds;
@@ -81,14 +82,14 @@ export interface ScenarioClimaxState {
 
 export interface PlaybackState {
   /**
-   * The play head's time. It's exact while paused, but updates only about four times a second during playback.
+   * The play head's time. It's exact while paused, but updates only a few times a second during playback.
    * `store.time()` is always exact.
    */
   readonly time: Microseconds;
   readonly playing: boolean;
   /** The playback speed, as virtual time divided by real time. */
   readonly rate: number;
-  /** Whether playback slows down automatically near key moments. `rate` is the speed to return to. */
+  /** Whether playback chooses its own speed, slowing down near key moments, instead of following `rate`. */
   readonly auto: boolean;
   readonly loop: PlaybackLoop | null;
   /** The breakpoints that pause playback. */
@@ -118,8 +119,8 @@ export interface ViewState {
   /** The server whose step is shown in the Algorithm pane, so that the stage can mark it. */
   readonly running: RunningServer | null;
   /**
-   * The current task for the reader, or null. While it's set, playback continues after an action unless the reader has
-   * paused it.
+   * What the page asks the reader to try, or null. While it's set, an action starts playback, unless the reader paused
+   * it or is acting on messages in a paused run.
    */
   readonly task: string | null;
   /** The branch shown side by side with the current one, or null. */
@@ -147,7 +148,7 @@ export interface OpenedLogReport {
 }
 
 export type StageSelection =
-  /** `isByKey` means that the server was selected with its number key, so it stays selected after an action. */
+  /** `isByKey` keeps the server selected after an action. It's set by the number keys and by the Algorithm pane. */
   | { readonly type: 'server'; readonly id: ServerId; readonly isByKey?: boolean }
   | { readonly type: 'message'; readonly key: number };
 

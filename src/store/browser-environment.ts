@@ -3,7 +3,7 @@ import { browserStorage } from './browser-storage';
 import type { StoreEnvironment } from './environment-types';
 import type { LinkCodec } from './link-codec-type';
 
-/** Browser services, with safe fallbacks when storage or crypto is blocked. */
+/** The store's environment in a real browser. */
 export function browserEnvironment(
   findScenario: StoreEnvironment['findScenario'] = () => null,
   links: LinkCodec | null = null,

@@ -20,7 +20,7 @@ export const createAppStore = (environment: StoreEnvironment): AppStore =>
 /** Stands in for the link codec until it loads. Without the codec, a URL that contains a run can't be opened. */
 const MISSING_LINK_CODEC = { decodeRun: () => errorResult('What reads links is not loaded.') };
 
-/** Opens the run, scenario, or cluster in the URL hash. If the hash is invalid, opens a new cluster. */
+/** Opens the run, scenario, or cluster in the URL hash. If there's none that can be opened, opens a new cluster. */
 function openAddress(core: StoreInternals): void {
   const { hash } = core.environment.location;
   if (hash !== '' && hash === core.address) return;

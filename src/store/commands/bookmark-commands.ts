@@ -9,8 +9,8 @@ const NONE: readonly Bookmark[] = [];
 const bookmarksOf = ({ store }: UiCommandContext) => store.getState().session.run.bookmarks ?? NONE;
 
 /**
- * Adds a bookmark at the play head, unless there already is one, and opens the panel to edit it. In the list, it goes
- * after the last bookmark with an earlier time.
+ * Adds a bookmark at the play head, unless there already is one or the list is full, and opens the bookmarks panel. In
+ * the list, it goes after the last bookmark with an earlier time.
  */
 function mark({ store }: UiCommandContext, all: readonly Bookmark[]): void {
   store.pause();

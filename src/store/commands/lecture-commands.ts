@@ -62,7 +62,7 @@ const PARTITION_NOW = defineActionCommand('network', {
   action: ({ store }) => minorityPartition(store.frame()),
 });
 
-/** With no server selected, C crashes the leader, which is what a class usually asks about. */
+/** With nothing selected, C crashes the leader if there is one, which is what a class usually asks about. */
 const CRASH: LectureEntry = {
   ...uiCommandById('crash'),
   enabled: () => true,
@@ -89,7 +89,7 @@ const BY_KEY = new Map<string, LectureEntry>([
 /**
  * Returns the lecture command for a key press, along with the key's name, or null if it isn't a shortcut.
  *
- * @param shortcuts whether single-character shortcuts are on. The keys on a remote always work.
+ * @param shortcuts whether single-character shortcuts are on. Space and named keys, such as PageDown, work either way.
  */
 export function lectureCommandForKey(
   press: KeyPress,
