@@ -24,7 +24,10 @@ export type NewClusterOptions = Partial<Pick<RunConfig, 'voters' | 'options' | '
   readonly code?: string | undefined;
 };
 
-/** Creates a cluster of 3 to 9 servers. If no seed is given, it looks for one whose opening is easy to follow. */
+/**
+ * Creates a cluster of 3 to 9 servers. If no seed is given, it looks for one whose opening is easy to follow, or uses
+ * seed 1 if the protocol has no `hasCleanStart`.
+ */
 export function createNewClusterRun(
   servers: number,
   seed: number | null,

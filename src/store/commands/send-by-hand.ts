@@ -10,8 +10,8 @@ import { hasRunningLeader } from '../store-internals';
 
 /**
  * Sends a request to the chosen server, or to the leader by default. Each pending request retries on its own timer, so
- * several of them could reach a new leader in any order. To prevent that, later requests wait in a queue and are sent
- * one at a time.
+ * several of them could reach a new leader in any order. To prevent that, requests made while an earlier one waits for
+ * a leader are queued and then sent one at a time.
  */
 export function sendByHand(store: AppStore, operation: Operation, chosen: ServerId | null = null): boolean {
   const { queued, client } = store.getState().view;

@@ -202,20 +202,17 @@ export function seek(core: StoreInternals, time: Microseconds): void {
   syncAfterSeek(core);
 }
 
-/**
- * Sets the climax, which is the run's key moment. Playback slows down before it and stops there. Returns the time to
- * start playing from.
- */
+/** Sets the climax, which is the run's key moment. Playback stops there. Returns the time to start playing from. */
 export function pauseAtScenarioClimax(core: StoreInternals, at: Microseconds, start?: Microseconds): Microseconds {
   const from = start ?? Math.max(0, at - LEAD);
-  // The scenario's next action would do the reader's task, so the task ends there.
+  // The scenario's next action would do what the reader is asked to try, so the suggestion ends there.
   const next = core.playhead.trace.run.actions.find((action) => action.at > at);
   const until = next?.at ?? Number.POSITIVE_INFINITY;
   patchAppState(core, 'playback', { climax: { from, at, until, hasTriedSuggestion: false, isAsked: true } });
   return from;
 }
 
-/** Whether the climax's task is pending, meaning that the reader has reached it but hasn't seen the outcome yet. */
+/** Whether the action suggested at the climax is pending: the reader has reached it but hasn't seen an outcome yet. */
 export const isClimaxTaskPending = (
   { from, at, until, hasTriedSuggestion, isAsked }: ScenarioClimaxState,
   time: Microseconds,
