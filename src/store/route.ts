@@ -108,7 +108,7 @@ export type Route =
   /** `id` is the function to write, or null for the list. `code` is source code packed into the link. */
   | { readonly page: 'write'; readonly id: string | null; readonly code: string | null }
   | ({ readonly page: 'example' } & ExampleLink)
-  /** The sandbox. `back` is the step, challenge, or task that it was opened from. */
+  /** The sandbox. `back` is the place that it was opened from, or null. */
   | { readonly page: 'play'; readonly back: SandboxOrigin | null };
 
 export type PageId = Route['page'];

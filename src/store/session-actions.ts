@@ -55,7 +55,7 @@ const FRAME: Microseconds = 16_667;
 /** A time difference that's too small to notice, even at the slowest speed. */
 const NEAR: Microseconds = 500;
 
-/** The climax state for a task that applies at any time, once the reader has started it. */
+/** The climax state for a suggested action that applies at any time, once the reader has taken it. */
 const ALWAYS_ACTIVE_CLIMAX: ScenarioClimaxState = {
   from: 0,
   at: 0,
@@ -327,9 +327,9 @@ export function replaceRun(
 }
 
 /**
- * Opens a new cluster of 3 to 9 servers. It plays at once unless motion is reduced. Without a seed, one is chosen whose
- * first election soon succeeds, and no client writes until the reader does. With a seed, a client writes by itself if
- * the protocol has `clientsWrite`, as released links expect.
+ * Opens a new cluster of 3 to 9 servers. It plays at once unless motion is reduced. Without a seed,
+ * `createNewClusterRun` chooses one, and by default no client writes until the reader does. With a seed, a client
+ * writes by itself if the protocol has `clientsWrite`, as released links expect.
  */
 export function openNewCluster(
   core: StoreInternals,

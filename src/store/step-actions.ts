@@ -33,8 +33,8 @@ export function stepOfServer(core: StoreInternals, direction: TimeDirection): vo
 
 /**
  * Moves to the next or previous step of an exchange, in which a request is sent, the request arrives, and the reply
- * arrives. It follows the selected message's exchange if there is one, then the exchange that it followed last, and
- * then the selected server's nearest exchange.
+ * arrives. If the play head hasn't moved since the last step, it stays with that exchange. Otherwise, it follows the
+ * selected message's exchange, or else the nearest one, limited to the selected server if there is one.
  */
 export function stepOfRound(core: StoreInternals, direction: TimeDirection): void {
   const { trace, time } = core.playhead;

@@ -23,7 +23,7 @@ export function parseOperation(text: string): Operation | null {
   return isValue ? withinLimits({ type: 'put', key: 'x', value: trimmed }) : null;
 }
 
-/** Whether the operation returns a value. */
+/** Whether the operation is a read, through the log or not. */
 export const returnsValue = ({ type }: Operation): boolean => type === 'get' || type === 'read';
 
 /** Removes the `x←` from the writes in a sentence, so that they appear as the plain words that the reader typed. */
