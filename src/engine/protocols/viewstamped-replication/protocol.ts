@@ -374,7 +374,7 @@ class ViewstampedReplicationProtocol
     return this.isOff('ignoreForgotten') ? messages : withoutPreCrashMessages(messages);
   }
 
-  /** Drops messages sent before their sender's crash, and reports the rule if there were any. */
+  /** Drops messages sent before their sender's crash, unless that rule is off, and reports the rule if it drops any. */
   private withoutForgotten<T extends DoViewChange | RecoveryResponse>(messages: readonly T[]): readonly T[] {
     const counted = this.counted(messages);
     if (counted.length < messages.length) this.world.rule('ignoreForgotten');

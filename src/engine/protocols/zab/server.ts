@@ -236,7 +236,9 @@ export interface ZabServer {
   /** The last zxid that the server knows is committed, although the transaction itself may not have arrived. */
   committed: Zxid;
   session: number;
-  /** The leader that proposed `acceptedEpoch`, or null if that was before the last crash. */
+  /**
+   * The leader from which this server last accepted a new epoch as a follower, or null if it hasn't since it booted.
+   */
   epochFrom: ServerId | null;
   // `followers`, `epoch`, and `ledSince` are used only on a leader.
   followers: readonly ZabFollowerProgress[];
