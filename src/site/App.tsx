@@ -59,7 +59,7 @@ interface AppProps {
   readonly stores: PageStores;
   /** The texts of the initial language. */
   readonly texts: Texts;
-  /** Whether the code that parses the URL has loaded. */
+  /** False if the scenarios, protocol, or link codec that the URL needs failed to load. */
   readonly isReadable: boolean;
 }
 
@@ -139,10 +139,10 @@ function useTourPrefetch(leadsThere: boolean): void {
   }, [leadsThere]);
 }
 
-/** The longest that the old page stays visible while the next one loads. */
+/** How long the old page stays visible while the next page's code and content load. */
 const OLD_PAGE_STAYS_MS = 250;
 
-/** Returns the route and a function to refresh it. The route is null if the code to parse the URL failed to load. */
+/** Returns the route and a function to refresh it. The route is null if `preloadForAddress` failed for the URL. */
 function useRoute(language: Language, isReadable: boolean): [Route | null, () => void] {
   const [route, setRoute] = useState(() => (isReadable ? (parseRoute(window.location.hash) ?? NOT_FOUND) : null));
   useEffect(() => {
@@ -154,7 +154,7 @@ function useRoute(language: Language, isReadable: boolean): [Route | null, () =>
       const isAnchor = next === NOT_FOUND && document.getElementById(hash.slice(1)) !== null;
       if (isAnchor) return;
       wanted = next;
-      // The user may have gone to another page by the time the URL can be parsed.
+      // The user may have gone to another page by the time loading ends.
       const enter = (found: Route | null) => {
         if (wanted === next) setRoute(found);
       };

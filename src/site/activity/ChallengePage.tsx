@@ -84,7 +84,7 @@ function useSurroundings({ challenge: { id }, variant }: ChallengeProps) {
 }
 
 export interface ChallengePageProps extends ChallengeProps {
-  /** Whether the URL names an unknown variant. */
+  /** Whether the URL's variant is malformed. */
   readonly lost: boolean;
   /** The course or chapter step to return to after the challenge. */
   readonly from?: string | undefined;

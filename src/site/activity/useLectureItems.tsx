@@ -25,7 +25,7 @@ export function usePresentAsLectureShortcut(place: ChallengeVariant): void {
   });
 }
 
-/** The menu item that adds the question to a lecture, and its dialog. */
+/** The menu item that adds the question to a lecture, if this device has one, and the item's dialog. */
 export function useLectureItems(place: ChallengeVariant) {
   const { story } = useTexts().pages;
   const [isOpen, setOpen] = useState(false);
