@@ -33,7 +33,7 @@ export class DecisionNotes {
   private readonly recorder: RunRecorder;
   private readonly names: readonly string[];
   private readonly dictated: Dictated[] = [];
-  /** The latest line that wasn't a decision, in any step. */
+  /** The type of the latest line, in any step, other than decisions and lines that only continue an exchange. */
   private previous: Instruction['type'] | null = null;
 
   constructor(recorder: RunRecorder, names: readonly string[]) {

@@ -50,7 +50,7 @@ export class LineEnds {
   /**
    * Returns a test for the transition that ends the line.
    *
-   * @param subject the server that the line is about, or null if the line only lets time pass
+   * @param subject the server that the line is about, or null for `go on` and `wait`
    */
   endOf(subject: ServerId | null, until: Until): (transition: Transition) => boolean {
     const awaited = 'server' in until && until.server !== null ? this.servers.id(until.server) : null;
