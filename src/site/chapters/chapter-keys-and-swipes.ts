@@ -28,7 +28,7 @@ const HANDLES_SWIPES = '.is-scrollable, .is-cutting, [role="slider"]';
  */
 export function listenToSwipes(element: HTMLElement, { next, back }: Pick<StoryKeys, 'next' | 'back'>): () => void {
   let start: Touch | null = null;
-  /** The horizontal distance in pixels; 0 if the movement is mostly vertical. */
+  /** The horizontal distance in pixels, or 0 unless the movement is mostly horizontal. */
   const sideways = ({ changedTouches: [touch] }: TouchEvent): number => {
     if (start === null || touch === undefined) return 0;
     const [dx, dy] = [touch.clientX - start.clientX, touch.clientY - start.clientY];

@@ -22,7 +22,7 @@ const ClientWaitLanes = lazyComponent(
   ({ children }) => <div style={{ height: 78 }}>{children}</div>,
 );
 
-/** Whether the step's picture shows roles. Readers can't take over until roles have been introduced. */
+/** Whether the step's picture shows roles. In a chapter, readers can't take over until roles have been introduced. */
 export const knowsRoles = ({ picture }: Step): boolean => !picture?.without?.includes('roles');
 
 interface ChapterPictureProps {

@@ -122,7 +122,7 @@ interface PollQuestionFormProps {
   /** A link to the run that an instructor's custom question is about. */
   readonly look: string | null;
   readonly words: ClassPollTexts;
-  /** The text shown while the answer is undelivered; null once it has arrived. */
+  /** The text shown while an answer is undelivered; null if there's no answer or it has arrived. */
   readonly undelivered: string | null;
   readonly given: PollBallot | null;
   readonly onAnswer: (picks: PollBallot) => void;

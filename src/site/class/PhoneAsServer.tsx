@@ -16,7 +16,7 @@ export interface PhoneAsServerProps {
   readonly steering: PhoneDisplayState;
   /** The server that this phone plays, or 0 if it has none. */
   readonly server: number;
-  /** The text shown while the answer is undelivered; null once it has arrived. */
+  /** The text shown while an answer is undelivered; null if there's no answer or it has arrived. */
   readonly undelivered: string | null;
   /** This phone's answer, which survives a reload. Null until the student answers. */
   readonly given: PollBallot | null;

@@ -137,7 +137,7 @@ interface CodeProps {
   readonly onChange: (fields: Partial<EmbedDraft>) => void;
 }
 
-/** The embed code for each kind of page, with the embed's URL and the code's length. */
+/** The embed code for each kind of page, with the lengths of the code and of the embed's URL. */
 function Code({ place, draft, options, width, height, preview, shown, onChange }: CodeProps) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
   const { common } = useTexts();
