@@ -257,7 +257,7 @@ function Cluster({ stays, isShared, onAct, children }: ClusterProps) {
 
 const isSameList = (a: readonly number[], b: readonly number[]): boolean => a.join() === b.join();
 
-/** Copies a link that replays what the reader did. It appears once they've caused a crash or a partition. */
+/** Copies a link that replays the run. It appears once the run has a crash or a partition. */
 function ShareButton() {
   const store = useAppStore();
   const { pages, app } = useTexts();

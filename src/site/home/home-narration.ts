@@ -20,7 +20,7 @@ export type HomeNarrationEvent = { readonly up: number; readonly all: number } &
   | { readonly type: 'leads'; readonly server: ServerId }
   /** The reader entered a word. `leader` is the server that receives it, if any. */
   | { readonly type: 'told'; readonly word: string; readonly leader: ServerId | null }
-  /** A majority has stored a word. `isFirst` is true if no server has crashed yet. */
+  /** A majority has stored a word. `isFirst` is true if no server has crashed yet and there's no partition. */
   | { readonly type: 'kept'; readonly word: string; readonly leader: ServerId; readonly isFirst: boolean }
   | { readonly type: 'leaderDown'; readonly server: ServerId }
   | { readonly type: 'down'; readonly server: ServerId }
@@ -45,7 +45,7 @@ export type HomeNarrationEvent = { readonly up: number; readonly all: number } &
     }
   | { readonly type: 'healed' }
   | { readonly type: 'stepsDown'; readonly server: ServerId }
-  /** A server asks for votes. `again` is true if the previous election had no winner. */
+  /** A server asks for votes. `again` is true if the last election had no winner, with no crash or restart since. */
   | { readonly type: 'asks'; readonly server: ServerId; readonly again: boolean }
   /** Another server asks for votes in the same term. */
   | { readonly type: 'asksToo'; readonly server: ServerId }
@@ -158,7 +158,7 @@ interface Memory {
   /** The last word that was entered. */
   word: string | null;
   crashed: boolean;
-  /** The term of the latest election if it has no winner yet, or else null. */
+  /** The term of the latest election, or null if a server has won, crashed, or restarted since it began. */
   asked: number | null;
   /** A snapshot of the committed log from each time that it grew. */
   readonly committedLogs: { readonly at: Microseconds; readonly log: Log }[];

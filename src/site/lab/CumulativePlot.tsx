@@ -117,7 +117,7 @@ const linesOf = (results: readonly SeriesResult[], texts: LabTexts, experiment: 
 
 type Line = ReturnType<typeof linesOf>[number];
 
-/** The note that repeats the paper's result for 150–155 ms. Null with few trials or another setup. */
+/** The note at the median of the 150–155 ms series. Null with few finished trials or a setup other than the paper's. */
 function noteOf(lines: readonly Line[], experiment: Experiment, say: (value: number) => readonly string[]) {
   const line = lines.findIndex(({ id }) => id === '150-155');
   if (!matchesPaperSetup(experiment) || line < 0 || lines[line].sorted.length < 20) return null;
