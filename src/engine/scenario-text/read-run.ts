@@ -46,7 +46,8 @@ export function beginsAsScenario(given: string): boolean {
 }
 
 /**
- * Reads a run and a time in it. For a scenario, that's the end of the last line of its last scene. Never throws.
+ * Reads a run and a time in it. For a scenario, that's the end of its last scene, not counting a `scene after a miss`.
+ * Never throws.
  *
  * @param describe turns a scenario's error into a message
  */

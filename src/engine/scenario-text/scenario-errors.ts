@@ -26,8 +26,8 @@ export const SCENARIO_LIMITS = {
 export type ScenarioLimit = keyof typeof SCENARIO_LIMITS;
 
 /**
- * Why some servers don't vote for a candidate. `theirs` and `own` are last terms for `laterTerm` and last indexes
- * otherwise. `beyondStart` means that the candidate's log ends before the table's first column.
+ * Why some servers don't vote for a candidate. `theirs` and `own` are last terms for `laterTerm` and last indexes for
+ * `longerLog`. `beyondStart` means that the candidate's log ends at `own`, before the table's first column.
  */
 export type VoteObstacle =
   | {
@@ -156,7 +156,10 @@ export type ScenarioProblem =
       readonly seconds: number | null;
       readonly absence: Absence | null;
     }
-  /** `other` is the leader at the end of a wait for `server` to win or, with `heartbeats`, for a timeout. */
+  /**
+   * `other` is the leader. With `otherLeads`, the line needs `server` to be the leader. Otherwise, a `wait until` line
+   * waited in vain for an election win (`otherWins`) or a timeout (`heartbeats`).
+   */
   | { readonly type: 'otherWins' | 'otherLeads' | 'heartbeats'; readonly server: string; readonly other: string }
   | { readonly type: 'timePassed'; readonly ms: number }
   | { readonly type: 'stillLeads'; readonly server: string; readonly term: Term }

@@ -21,7 +21,7 @@ export interface TableRow {
   /** How many entries are committed, which are those to the left of the row's `|`. */
   readonly committed: number;
   readonly leader: boolean;
-  /** Set if the server has voted for itself and its vote requests are in flight. */
+  /** Set if the server has voted for itself. Unless it's down, its vote requests are in flight. */
   readonly candidate?: true;
   readonly down: boolean;
   /** Absent unless the scenario specifies it. */
@@ -265,7 +265,7 @@ export interface StepDetails {
 }
 
 export interface ParsedStep extends StepDetails {
-  /** The 1-based number of the step's `>` or `?` line. */
+  /** The 1-based number of the line that starts the step. */
   readonly line: number;
   /** The line number of each detail. */
   readonly detailLines: Readonly<Partial<Record<keyof StepDetails, number>>>;

@@ -5,7 +5,7 @@ import { refuse, withinLimit } from '../scenario-errors';
 import type { Links, TimingInstruction } from '../scenario-types';
 import { serverRefs } from '../syntax/words';
 
-/** Whether an English line is a timing line. If it could also be a server's row, it must have a unit. */
+/** Whether an English line is meant as a timing line, well-formed or not. */
 export const isTimingLine = (text: string): boolean =>
   /^(?:(?:delay|timeout|heartbeat|slow disk) (?!:|times? ?out|sends? )|priority [^\d:][^:]*$)/i.test(text) ||
   /^(?:loss|duplication|clock) [^:]*(?:%|ahead|behind)\.?$/i.test(text);

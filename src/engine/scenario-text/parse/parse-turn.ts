@@ -20,7 +20,10 @@ export function turnLineOf(rest: string): { readonly who: string; readonly quest
 export const serverOfTurn = (who: string, names: readonly string[]): ServerId | null =>
   findServer(names, who) ?? (/^(?:(?:the )?client|客户端)$/i.test(who) ? null : serverNamed(names, who));
 
-/** Parses a line such as `if Yes: S1 wins.` into its option and sentence. Returns null for any other line. */
+/**
+ * Parses a line such as `if Yes: S1 wins.` into its option and sentence. Returns null if it doesn't start with `if` or
+ * `如果`, and rejects it if it names none of the wrong options.
+ */
 export function detourLineOf(typed: string, options: readonly QuestionOption[]) {
   const rest = /^(?:if\s|如果)\s*(.+)$/i.exec(typed)?.[1];
   if (rest === undefined) return null;

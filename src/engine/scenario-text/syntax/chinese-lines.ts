@@ -169,7 +169,10 @@ export const CHINESE_WORDS: Readonly<Record<string, string>> = {
   和: 'and',
 };
 
-/** The maximum length of an instruction. A limit is needed because some patterns take cubic time. */
+/**
+ * The maximum length of a Chinese instruction, not counting quoted text. A whole line in either language may be twice
+ * as long. A limit is needed because some patterns take cubic time.
+ */
 export const LONGEST_INSTRUCTION = 300;
 
 /**
