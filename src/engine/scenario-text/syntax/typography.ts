@@ -40,7 +40,7 @@ const inAscii = (text: string): string =>
     .replace(/(?<![←=] ?)【([\d\s,|]*|leader|follower|领导者|跟随者)】/gi, '[$1]')
     .replace(/\s+/g, (space) => (space.includes('\t') ? space.replace(/[^\t]/g, '') : ' '));
 
-/** Normalizes a line to ASCII punctuation, straight quotes, and single spaces. Quoted text is left alone. */
+/** Normalizes a line to ASCII punctuation, straight quotes, and single spaces. Tabs and quoted text are left alone. */
 export const normalize = (line: string): string =>
   line
     .split(ANY_QUOTES)

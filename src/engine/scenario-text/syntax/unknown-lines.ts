@@ -19,9 +19,9 @@ const SLOTS: Readonly<Record<string, string>> = {
 const CLIENT = '(?:(?:the |a )?client )?';
 
 /**
- * Patterns for common wrong phrasings, and the line to suggest for each. `suggestions.test.ts` runs them all. A line
- * about the network takes only one server, because “S1 and S2 are disconnected” could mean from each other or from the
- * rest.
+ * Patterns for common wrong phrasings, and the line to suggest for each. `suggestions.test.ts` runs them all. The
+ * patterns for `isolate` take only one server, because “S1 and S2 are disconnected” could mean from each other or from
+ * the rest.
  */
 export const REWORDINGS = Object.entries({
   '(?:stop|fail|shut ?down|take down) MANY': 'crash $1',

@@ -265,7 +265,8 @@ function rawRowOf(line: number, text: string): RawRow {
 
 /**
  * Tutorials often write `[1:x=3] [2:y=7]` for indexes and commands. If every log counts up from the same number, this
- * returns the longest log's numbers. Plain `1 2 3` and `1:x=3 2:y=7` are our own notation, and too common to warn about.
+ * returns the longest log's numbers. It makes an exception for plain `1 2 3` and for just two entries like `1:x=3
+ * 2:y=7`, which are our own notation and too common to warn about.
  */
 function rowThatMayListIndexes(rows: readonly RawRow[]): SourceLine | undefined {
   const logs = rows.map(({ line, tokens }) => ({
