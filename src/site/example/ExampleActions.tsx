@@ -1,4 +1,4 @@
-/** The actions that take an example elsewhere: to the projector, a link, a file, a lecture, an embed, or a download. */
+/** The buttons and menu for using an example elsewhere, such as on a projector, in a link, or in an embed. */
 import { useState } from 'react';
 import { hasPuzzle, type Lesson } from '../../engine/scenario-text';
 import { hasSpeakerNotes } from '../../engine/share/for-audience';

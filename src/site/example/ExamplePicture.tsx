@@ -46,11 +46,11 @@ interface ExamplePictureProps {
   readonly cursor: { readonly line: number };
   /** Called when the reader edits the log table. Null while the scenario text can't be parsed. */
   readonly onTable: ((table: LogTable, scene: number) => void) | null;
-  /** Appends the scenario lines for a reader's action. Null while the text has an error. */
+  /** Appends the scenario lines for a reader's action. Null while the text has an error or the preview is behind. */
   readonly onLines: ((lines: readonly string[]) => void) | null;
   /** Called when the reader moves to another step. */
   readonly onStep: (step: PreviewStep) => void;
-  /** Called with the line number of a step to skip. Null while the text has an error. */
+  /** Called with the line number of a step to skip. Null while the text has an error or the preview is behind. */
   readonly onSkip: ((line: number) => void) | null;
   readonly onUndo: (() => void) | null;
   /** The problem in the current text, which may be newer than `preview`. */
@@ -156,7 +156,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
   const typedSearch = useLogAnswers(typeof typed === 'string' ? null : typed);
   const ownSearch = useLogAnswers(typeof asked === 'string' || asked === typed ? null : asked);
   const search = asked === typed ? typedSearch : ownSearch;
-  // While the text has an error, hide the answers, since they describe the last valid version.
+  // If an error leaves the text with no preview of its own, hide the answers, which describe an earlier version.
   const isOutdated = onTable === null && detour === null;
   const impossible = isOutdated ? null : impossibilityIn(typedSearch);
   /** What the reader pointed at, or the error from a failed action, along with the step where it happened. */
