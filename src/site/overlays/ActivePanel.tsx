@@ -36,7 +36,7 @@ export interface ActivePanelProps {
   readonly onClose: () => void;
 }
 
-/** Renders the open panel. Help and search are modal, while the other panels leave the cluster usable. */
+/** Renders the open panel, as a modal dialog or as a side sheet that leaves the cluster usable. */
 export function ActivePanel({ onClose }: ActivePanelProps) {
   const store = useAppStore();
   const { app } = useTexts();
