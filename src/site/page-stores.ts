@@ -1,17 +1,20 @@
-/** One store for each page. They live as long as the tab, so that nothing is lost when the user switches pages. */
+/**
+ * The pages' stores, which some pages share. They live as long as the tab, so the sandbox keeps its run when the user
+ * switches pages.
+ */
 import type { ProtocolKit } from '../engine/trace/protocol-kit';
 import { setServerNames } from '../i18n/server-display-names';
 import { type AppStore, browserEnvironment, createAppStore, type StoreEnvironment, type UserSettings } from '../store';
 import { loadedLinkCodec, loadedScenario, preloadForAddress } from '../store/loading/preload-for-address';
 import { parseRoute, type Route, withoutSandboxOrigin, withSandboxOrigin } from '../store/route';
 
-/** A run opened in the sandbox gets a separate store for each place it came from, so undo never crosses tasks. */
+/** The sandbox gets a separate store for each place that it's opened from, so undo never crosses between them. */
 type StoreId = 'home' | 'story' | 'challenge' | 'lecture' | 'example' | `play${string}`;
 
 export interface PageStores {
   /** The store of a page, created on first visit with the settings of the previous store. */
   storeOf(route: Route): AppStore;
-  /** Pauses every other page's store and updates the URL. */
+  /** Pauses every other store. If the URL is a bare `#play`, replaces it with a link to the open run. */
   settle(route: Route): void;
 }
 
@@ -129,7 +132,7 @@ function withAddress(base: StoreEnvironment, id: StoreId): StoreEnvironment {
         if (window.location.hash === written) window.history.replaceState(window.history.state, '', hash);
         opening = hash;
         void preloadForAddress(hash).then((isReadable) => {
-          // If the code that parses the URL failed to load, leave the URL unchanged so that the reader can try again.
+          // If something that the URL needs failed to load, leave the URL unchanged so that the reader can try again.
           if (!isReadable) return;
           if (opening === hash) opening = null;
           // The user may have left in the meantime.

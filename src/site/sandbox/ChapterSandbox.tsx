@@ -128,7 +128,7 @@ function useTask({ steps, tryIt: chapterTask = '' }: Story, step: Step): void {
 /** Stop waiting for a leader after this many election timeouts, because the cluster may never elect one. */
 const MAX_ELECTION_TIMEOUTS = 2;
 
-/** Whether a majority of the voters are running and can reach each other. */
+/** Whether a majority of the voters are running, not isolated, and on the same side of any partition. */
 function canElect({ servers, network: { groups, isolated } }: Frame): boolean {
   const voters = servers.filter(({ membership }) => membership === 'voter');
   const up = voters.filter(({ id, status }) => status === 'up' && !isolated[id - 1]);

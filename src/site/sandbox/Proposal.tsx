@@ -13,7 +13,7 @@ const IDS = Object.keys(PROPOSALS) as ProposalId[];
 /** How long the cluster must be calm before a suggestion appears, in real milliseconds. */
 const CALM_FOR = 3000;
 
-/** The suggestions that the reader has tried since the page loaded. */
+/** The suggestions that the reader has tried, or whose situation came up anyway, since the page loaded. */
 const tried = new Set<ProposalId>();
 
 export interface ProposalProps {
