@@ -18,7 +18,7 @@ export interface SandboxTaskBannerProps {
   readonly id: string;
 }
 
-/** The banner above the sandbox, which shows the task, the run's progress, and a link to the solution. */
+/** The banner above the sandbox, with the task and the run's progress. Once it's done, the reader can copy a link. */
 export function SandboxTaskBanner({ id }: SandboxTaskBannerProps) {
   const tasks = useTasks();
   const contents = useLocalizedResource(CHALLENGE_LIST_TEXTS).data;

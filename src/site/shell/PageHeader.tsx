@@ -20,7 +20,7 @@ interface PageHeaderProps {
   readonly sandbox?: boolean;
 }
 
-/** The header for all pages, with the site's name, page links, language, and theme. Phones get a menu. */
+/** The default header, with the site's name, page links, search, language, and theme. Phones get a menu. */
 export function PageHeader({ page, content, title, sandbox }: PageHeaderProps) {
   const { form } = usePageLayout();
   return (

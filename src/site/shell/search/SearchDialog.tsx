@@ -41,7 +41,7 @@ const LIBRARY = createLazyCache(async (language): Promise<Library> => {
   return { documents, index: createSearchIndex(documents, all.flat()) };
 });
 
-/** Finds questions, glossary terms, chapters, scenarios, rules, experiments, and commands as you type. */
+/** Searches the site's content and commands as you type. */
 export function SearchDialog({ page, onClose, onLeave }: SearchDialogProps) {
   const texts = useTexts(SEARCH_TEXTS);
   const { app } = useTexts();
@@ -195,6 +195,6 @@ function resultsOf({ documents, index }: Library, query: string, isSandbox: bool
   return OFTEN_ASKED.flatMap((wanted) => documents.find(({ kind, id }) => kind === 'question' && id === wanted) ?? []);
 }
 
-/** Whether a result is offered on every page. Commands that need a server, a message, or a time are sandbox-only. */
+/** Whether a result is offered on every page. The playback, server, and message commands are sandbox-only. */
 const isForAll = ({ kind, id }: SearchDocument): boolean =>
   kind !== 'command' || ['view', 'run', 'client', 'network'].includes(uiCommandById(id as UiCommandId).group);
