@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { type UiCommandId, useAppStore } from '../../store';
 import { uiCommandForKey } from '../../store/commands/shortcuts';
 
-/** Gives a page the same shortcut keys as the sandbox, such as S to present it as a lecture. */
+/** Runs each of these actions on the key that its command has in the sandbox, such as S for `lecture`. */
 export function usePageShortcuts(actions: Partial<Readonly<Record<UiCommandId, () => void>>>): void {
   const store = useAppStore();
   useEffect(() => {

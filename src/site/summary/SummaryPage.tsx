@@ -20,7 +20,7 @@ import { SummaryParts } from './SummaryParts';
 import { SummaryRoles } from './SummaryRoles';
 
 interface SummaryPageProps {
-  /** `place` is a name for `findSummaryLine`, one of `pseudocode`, `glossary`, and `own`, or empty. */
+  /** `place` is a name for `findSummaryLine`, a section such as `pseudocode` or `glossary`, or empty. */
   readonly link: { readonly place: string };
 }
 

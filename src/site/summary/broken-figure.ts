@@ -14,7 +14,7 @@ export function counterexampleOf(rule: SummarySwitch) {
   return found;
 }
 
-/** The figure pauses before each timeout, request, or crash, and ends at the violation, whose caption is `story`. */
+/** The figure pauses before each action in `CAUSES` and ends at the violation, whose caption is `story`. */
 export function brokenFigure(rule: SummarySwitch, story: string): Lesson {
   const { run, until, breaking } = counterexampleOf(rule);
   const trace = createTrace(run);
@@ -37,5 +37,5 @@ export function brokenFigure(rule: SummarySwitch, story: string): Lesson {
   return { ...blank.value, scenes: [{ ...scene, run, start, end, steps }] };
 }
 
-/** The actions that get a step. The others only decide which messages arrive. */
+/** The actions that get a step. */
 const CAUSES: readonly Action['type'][] = ['expireTimer', 'clientRequest', 'crash'];

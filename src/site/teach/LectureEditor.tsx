@@ -386,7 +386,7 @@ const keyOf = ({ minutes: _, notes: __, ...shown }: LectureStep) => JSON.stringi
 
 type Slides = ReadonlyMap<string, SlideStep | null>;
 
-/** Each step's slide, or null for an unrecognized step. Returns undefined until the first load finishes. */
+/** Each step's first slide, or null if it has none. Returns undefined until the first load finishes. */
 function useSteps(steps: readonly LectureStep[]): Slides | undefined {
   const texts = useTexts();
   const [slides, setSteps] = useState<Slides>();
