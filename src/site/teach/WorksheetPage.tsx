@@ -28,7 +28,7 @@ const LmsQuizDownloads = lazyComponent<LmsQuizDownloadsProps>(
   () => null,
 );
 
-/** The default selection, with one question each on elections, logs, commits, and partitions. */
+/** The default selection of challenges, each as `ID.VARIANT`. */
 const FIRST = 'first-candidate.1,short-log.1,whose-answer.1,healing.1';
 
 /** What can be printed: the two sheets and their solutions. */

@@ -1,4 +1,4 @@
-/** Actions to save a lecture, download it, or copy its link. */
+/** Actions to download a lecture, duplicate it, or copy its link. */
 
 import { useState } from 'react';
 import { type Lecture, lectureToJson, withoutSpeakerNotes } from '../../engine/share/lecture-file';
