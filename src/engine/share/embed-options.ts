@@ -220,7 +220,7 @@ interface EmbedReading {
 }
 
 /**
- * Parses options from pairs of names and values. If a name occurs twice, the last one counts.
+ * Parses options from pairs of names and values. If a name occurs twice, the last valid value counts.
  *
  * @param languages the supported languages, or null to accept any. A language matches by its first two letters, so `zh`
  * means `zh-CN`, and an unsupported one is an error.

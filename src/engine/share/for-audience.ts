@@ -1,4 +1,4 @@
-/** Everything that goes to an audience passes through here, including links, QR codes, embeds, figures, and slides. */
+/** Removes the instructor's private material from a run or lesson before it goes to an audience. */
 import { withoutNoteLines } from './note-lines';
 
 /** A run, or anything else that holds a lesson's source. It doesn't have to be validated yet. */

@@ -15,7 +15,7 @@ export interface ParsedRunText {
   readonly time: Microseconds | null;
 }
 
-/** How long a link can be apart from its run, to allow for the host, the path, and other fields. */
+/** How many characters a link may have besides its run, to allow for the host, the path, and other fields. */
 const ADDRESS = 2000;
 
 /**

@@ -14,7 +14,7 @@ export const RUN_LIMITS = {
   /** Characters in a server's name. */
   name: 16,
   timerStops: 500,
-  /** The smallest cluster that the UI offers. A scenario may go as low as `hostsLeast`. */
+  /** The smallest cluster that the UI offers. A run may have as few servers as `hostsLeast`. */
   serversLeast: 3,
   hostsLeast: 2,
   serversMost: 9,
