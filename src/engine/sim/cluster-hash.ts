@@ -7,7 +7,7 @@ import type { ServerHost, SimulatedCluster } from './cluster-state';
 import type { ProtocolTypes } from './protocol-types';
 import type { RaftTypes } from './raft-types';
 
-/** How many of each log's last entries are hashed. An earlier difference still shows in the counts of random draws. */
+/** How many of each log's last entries are hashed. */
 const TAIL = 256;
 
 /** 16 hexadecimal digits, the same in every JavaScript engine. */

@@ -1,6 +1,6 @@
 /**
- * The state of the simulated world. It contains everything that will happen next (messages in flight, timers, disk
- * writes, recorded actions), so all of it can be drawn. There is no hidden event queue.
+ * The state of the simulated world. Apart from the run's recorded actions, it contains everything that will happen
+ * next, such as messages in flight, timers, and disk writes, so all of it can be drawn. There is no hidden event queue.
  */
 
 import type { ServerId } from '../cluster-model';
@@ -115,7 +115,7 @@ export interface ClientResponse {
 }
 
 export type ClientAnswer =
-  /** The operation completed as the entry at `index`, with this answer from the state machine. */
+  /** The operation completed with this answer. If it went through the log, `index` is the index of its entry. */
   | ({ readonly type: 'done'; readonly index: number } & KeyValueAnswer)
   /** The client should ask `leader` instead, which is null if this server doesn't know of one. */
   | { readonly type: 'redirect'; readonly leader: ServerId | null };

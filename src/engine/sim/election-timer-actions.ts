@@ -17,7 +17,7 @@ export function hostsWithElectionTimer({ hosts }: Pick<SimulatedCluster, 'hosts'
 /** The time between one server's timeout and the next server's. */
 export function timerExpirySpacing({ hosts, network }: SimulatedCluster, type: TimerMove): Microseconds {
   if (type === 'alignTimers') return 0;
-  // The longest round trip of a vote request, including disk writes.
+  // The round trip of a vote request at the network's maximum latency, including disk writes.
   const write = Math.max(...hosts.map(({ disk }) => disk.max));
   return Math.max(MILLISECOND, 2 * (network.quality.latency.max + write));
 }

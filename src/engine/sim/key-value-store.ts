@@ -10,7 +10,7 @@ export interface KeyValueStore {
 
 /** One client's session. */
 interface Session {
-  /** The client has the answers to all operations below this serial, so duplicates of those are ignored. */
+  /** The client has finished or given up on all operations below this serial, so duplicates of those are ignored. */
   oldest: number;
   /** Answers that the client may still ask for, by serial. */
   readonly answers: Map<number, KeyValueAnswer>;
@@ -48,7 +48,8 @@ export interface KeyValueAnswer {
 export const EMPTY_KEY_VALUE_ANSWER: KeyValueAnswer = { value: null, ok: true };
 
 /**
- * Applies an entry and returns the answer. A duplicate gets the first answer.
+ * Applies an entry and returns the answer. A duplicate gets the first answer, or an empty one if the client has stopped
+ * waiting for it.
  *
  * @param repeatsCommands whether to execute duplicates again, for when the deduplication rule is turned off
  */
@@ -99,7 +100,7 @@ export function evaluateKeyValueOperation(operation: Operation, present: string 
 /** A number as `inc` writes it, with at most 15 digits. */
 const NUMBER = /^(?:0|[1-9]\d{0,14})$/;
 
-/** The client's session, without the answers that the client already has. */
+/** The client's session, without the answers that the client no longer needs. */
 function sessionOf(store: KeyValueStore, command: ClientCommand): Session {
   let session = store.sessions.get(command.client);
   if (session === undefined) {

@@ -50,7 +50,7 @@ export interface AnyProtocolTypes extends ProtocolTypes {
 /** A server learned a decision. */
 export interface DecideEvent {
   readonly type: 'decide';
-  /** The transaction, slot, or zxid that was decided. */
+  /** What was decided, such as a transaction, slot, or zxid. */
   readonly id: string;
   readonly value: string;
 }

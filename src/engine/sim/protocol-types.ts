@@ -74,7 +74,7 @@ export interface ClientCommandOf<P extends ProtocolTypes> {
   readonly type: 'client';
   readonly client: number;
   readonly serial: number;
-  /** The client has the answers to all its commands before this one. */
+  /** The client has finished or given up on all its commands with a lower serial than this. */
   readonly oldest: number;
   readonly operation: P['operation'];
 }
