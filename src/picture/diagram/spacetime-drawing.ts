@@ -251,7 +251,7 @@ function styleOf(
   };
 }
 
-/** Ends a request with an arrowhead and a lost message with a cross. Heartbeats get neither. */
+/** Ends a request that has arrived with an arrowhead, and a lost message with a cross. Heartbeats get neither. */
 function drawEnd(
   pen: DrawingContext,
   palette: CanvasPalette,

@@ -23,7 +23,10 @@ interface LogRowProps extends ServerFacts {
   /** Set if the server isn't a voting member. */
   apart: 'learner' | 'spare' | null;
   firstVoters: readonly ServerId[];
-  /** The highest committed index, which this server may not know yet. */
+  /**
+   * The last entry in this server's log that is committed, which the server may not know yet. If commits are hidden,
+   * it's the log's last index.
+   */
   committedUpTo: number;
   /**
    * Whether leaders committed a different entry at this index. It's set only while one of Raft's rules is switched off,
@@ -114,7 +117,10 @@ function ServerName({ id, role, status, term, apart, log, commitIndex, match, ne
 
 interface LogCellProps extends StoredStateView {
   entry: Entry;
-  /** Whether this entry starts a run of entries with the same term. Only the first in a run shows the term. */
+  /**
+   * Whether this entry starts a run of entries with the same note, which in Raft is the term. Only the first in a run
+   * gets a tab.
+   */
   beginsRun: boolean;
   /** Whether the entry is committed, even if this server does not know that. */
   isCommitted: boolean;
@@ -130,7 +136,8 @@ interface LogCellProps extends StoredStateView {
 export const tabOf = (note: string): string => (/\d/.test(note) ? note : '');
 
 /**
- * One entry, showing its command if there's room and its term otherwise. It's memoized, because there are many cells.
+ * One entry, showing its command if there's room. In Raft, a narrow cell shows the term instead. It's memoized, because
+ * there are many cells.
  */
 const LogCell = memo(function LogCell(props: LogCellProps) {
   const { entry, note, look, beginsRun, isCommitted, durable, layout, firstVoters } = props;
