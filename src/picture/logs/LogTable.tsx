@@ -261,7 +261,7 @@ interface LogHeadProps {
   scroll: LogScrollState;
 }
 
-/** The title, the legend of the triangles, and a button that returns to the end of the logs. */
+/** The title, the buttons that scroll back and return to the end of the logs, and the legend of the triangles. */
 function LogHead({ leader, scroll }: LogHeadProps) {
   const texts = useTexts().tables.log;
   return (

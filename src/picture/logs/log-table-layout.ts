@@ -12,7 +12,7 @@ export type LogColumn =
   | { readonly type: 'gap'; readonly from: LogIndex; readonly to: LogIndex };
 
 export interface LogTableLayout {
-  /** Whether cells have room for commands. If not, they show only their terms. */
+  /** Whether cells have room for commands. If not, Raft's cells show only their terms. */
   readonly hasCommands: boolean;
   readonly font: number;
   /** The width of the extra column between the server names and the entries, or 0 if there's none. */
@@ -85,10 +85,7 @@ interface LogExtent {
   readonly start: LogIndex | null;
   /** An index to keep visible while following the end, even if another log is much longer; 0 for none. */
   readonly keep: LogIndex;
-  /**
-   * The first index that can have a column, which is 1 by default. Every server has replaced the entries before it with
-   * a snapshot.
-   */
+  /** The first index that can have a column, which is 1 by default. See `firstShownIndex`. */
   readonly floor?: LogIndex;
   /** Entries that differ from the leader's log, shown separately if they would be out of view; null for none. */
   readonly focus: { readonly from: LogIndex; readonly to: LogIndex } | null;
@@ -164,6 +161,7 @@ export function columnEntries(log: Log, columns: readonly LogColumn[]): (Entry |
 
 /**
  * The first index to show, which is the last index of the shortest snapshot, or the run's first index if that's higher.
+ * Servers with empty logs are ignored.
  */
 export function firstShownIndex({ servers, firstIndex }: Pick<Frame, 'servers' | 'firstIndex'>): LogIndex {
   const bases = servers.filter(({ log }) => log.index > 0).map(({ base }) => base);

@@ -9,7 +9,10 @@ import type { Point, Size } from '../primitives/geometry';
 /** The drawing layers, from back to front. */
 export const LAYER = { ground: 0, ways: 1, bodies: 2, notes: 3, signs: 4, messages: 5 } as const;
 
-/** `x` and `y` are the mark's center, except that text is aligned to `x` by its anchor. */
+/**
+ * `x` and `y` are usually the mark's center. Text is aligned to `x` by its anchor, a commit bar starts at `x`, and a
+ * path is drawn relative to that point.
+ */
 interface MarkBase extends Point {
   readonly key: string;
   readonly layer: number;
@@ -69,7 +72,7 @@ export interface EntryMark extends MarkBase, Size {
   /** The entry's text, already shortened to fit. */
   readonly label: string;
   readonly font: number;
-  /** A label with the entry's term or serial number. It's drawn only once for consecutive entries that share it. */
+  /** The entry's term or serial number, for screen readers. The picture shows it as a `tab` or a separate text mark. */
   readonly head?: string;
   /** The entry's term, shown on a tab when there's no room above the cell. */
   readonly tab?: string;
@@ -142,9 +145,9 @@ export interface TextMark extends MarkBase {
 }
 
 /**
- * `ground` is the background of a row or a role, `veil` hides a log, and `envelope` holds a message's entries. `named`
- * outlines a server or entry that the caption is about, and `broken` outlines one where something went wrong. `shared`
- * highlights a row that's in two majorities.
+ * `ground` is a background, such as that of a row, an empty slot, or a role. `veil` hides a log, and `envelope` holds a
+ * message's entries. `named` outlines a server or entry to draw attention to it, and `broken` outlines one where
+ * something went wrong. `shared` highlights a row that's in two majorities.
  */
 export interface BoxMark extends MarkBase, Size {
   readonly type: 'box';
