@@ -55,7 +55,7 @@ export function logarithmicDomain(values: readonly number[]): [number, number] {
   return low === undefined ? [1, 1000] : [low * 0.85, high * 1.15];
 }
 
-/** Whether the numbers differ so much that only a log axis can compare them. */
+/** Whether the numbers are all positive, and differ so much that only a log axis can compare them. */
 export function needsLogarithmicAxis(values: readonly number[]): boolean {
   const positive = values.filter((value) => value > 0);
   if (positive.length < values.length || positive.length === 0) return false;

@@ -128,7 +128,7 @@ function charWidth(char: string): number {
 
 /**
  * The leader whose nextIndex and matchIndex are shown. That's the selected server if it's a leader, and otherwise the
- * leader with the highest term.
+ * leader with the highest term. Crashed servers don't count.
  */
 export function leaderWhoseIndexesAreShown(servers: readonly ServerView[], chosen: ServerId | null): ServerView | null {
   const leaders = servers.filter((server) => server.role === 'leader' && server.status !== 'crashed');

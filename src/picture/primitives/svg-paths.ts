@@ -70,7 +70,7 @@ export const questionPath = (r: number) => {
 export const pausePath = (size: number): string =>
   [-0.55, 0.55].map((side) => `M${formatSvgPoint({ x: side * size, y: -size })}V${size}`).join('');
 
-/** An open arrowhead at the end of a curve. It shows a message's direction while nothing is moving. */
+/** An open arrowhead at the end of a curve. */
 export function arrowHeadPath(curve: QuadraticCurve, size = 7): string {
   const [left, right] = [2.65, -2.65].map((turn) => polarPoint(curve.b, size, angleOnCurve(curve, 1) + turn));
   return `M${formatSvgPoint(left)}L${formatSvgPoint(curve.b)}L${formatSvgPoint(right)}`;

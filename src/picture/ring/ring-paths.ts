@@ -42,14 +42,14 @@ export function pointOnRing({ seating, hub, rx, ry }: Ring, place: number, beyon
 /** How far a partition line extends outside the ring, in server radii. */
 const OVERHANG = 0.35;
 /**
- * A partition line's end moves up by at least this many pixels, so that it clears the crown below it in the tightest
- * ring.
+ * At the left and right of the ring, a partition line's end moves up by at least this many pixels, so that it clears
+ * the crown below it in the tightest ring. Toward the top and bottom, it moves less.
  */
 const MIN_LIFT = 4.2;
 
 /**
  * How far a message path's control point moves toward the hub, where 1 is the hub itself. Pulling more than `most`
- * would cross partition lines. With three servers, paths bend outward instead.
+ * would cross partition lines. With three servers, the paths of small messages bend outward instead.
  */
 const PULL = { usual: 0.6, most: 1.3, ofThree: -0.35 };
 
