@@ -26,7 +26,7 @@ export interface SpokenPicture {
 
 /** A stage size that's large enough that no label is shortened or dropped. */
 const SIZE = { width: 2400, height: 1400 };
-/** The table lists only this many entries from the end of each log. */
+/** The table has columns for this many cells from the end of each log. */
 const MAX_CELLS = 12;
 
 type SpokenOptions = Omit<StageOptions, 'size'>;

@@ -14,8 +14,8 @@ import { type Count, isMajority, lengthOfStrip, shareOf, stripInLine } from './s
 import { talliesOf } from './tallies';
 
 /**
- * The limits on a seat's size, as shares of a server's radius, of the hub's radius, and (for all seats together) of the
- * hub's width. With two rival candidates, seats are scaled by `rival`.
+ * The limits on a seat's radius, as shares of a server's radius, of the hub's radius, and (for all the seats' radii
+ * together) of the hub's width. With two rival candidates, seats are scaled by `rival`.
  */
 const SHARE = { server: 0.4, hub: 0.26, width: 0.42, rival: 0.85 };
 
@@ -38,7 +38,10 @@ const seatRadius = ({ layout: { r, hub } }: StageScene, seats: number): number =
 
 export type CountPlace = 'hub' | 'below';
 
-/** Whether no partition line or message crosses the hub at the end of the step. Always false outside a step. */
+/**
+ * Whether no partition line or message crosses the hub at the end of the step. Routine messages, such as heartbeats,
+ * don't count. Always false outside a step.
+ */
 function isHubFree(scene: StageScene): boolean {
   if (scene.view.subject === undefined) return false;
   const { layout, cuts, history, emphasis } = scene.atEnd();

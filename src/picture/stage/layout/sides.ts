@@ -42,8 +42,8 @@ export function seatingOf(ids: readonly ServerId[], sides: Sides, arrangement: A
 
 /**
  * The server that a client sends to, followed by the others on that server's side of a partition. This uses the
- * client's first request during the partition, falling back to its last request. Without a partition, it's just the
- * server that the client sends to most.
+ * client's first request since the run's first partition began, falling back to its last request. Without a partition,
+ * it's just the server that the client sends to most.
  */
 export function serversOfClient(run: AnyRun, client: number): readonly ServerId[] {
   const partitions = actionsOfType(run, 'partition').map(({ at, action }) => ({ at, ...action }));
