@@ -56,7 +56,8 @@ export function clientMarks(scene: StageScene): Mark[] {
     const isRead = asked !== undefined && isReading(asked);
     const result =
       done === undefined ? '' : words.clientResult(done.status, isRead ? scene.wordOf(done.value ?? '∅') : null);
-    // If a request won't be retried and its target is down or isn't a leader, show its outcome as unknown.
+    // When the reader sends the requests, one that won't be retried is shown with an unknown outcome if its target is
+    // down or isn't a leader.
     const waits = ({ once, target }: (typeof pending)[number]) => {
       const { role, status } = frame.servers[target - 1];
       const isInVain = scene.view.expectsClient && once && (role !== 'leader' || status === 'crashed');

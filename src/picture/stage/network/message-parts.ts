@@ -62,7 +62,7 @@ export function pillMark(
   return { ...style, type: 'pill', key, layer, x: 0, y: 0, width, height, lines, font, opacity: 1 };
 }
 
-/** Whether a message shows its label. Only one message in a broadcast does, but a lost message keeps its label. */
+/** Whether a message shows its label. Usually only one message in a broadcast does. A lost message keeps its label. */
 const speaks = ({ emphasis }: StageScene, journey: Journey): boolean =>
   emphasis.message({ ...journey, end: undefined }) === 1 &&
   emphasis.hasWords(journey) &&
@@ -104,7 +104,10 @@ function hueOfMessage(scene: StageScene, { flight }: Journey, message: Message):
   return scene.hueOf(carriesSenderTerm ? Number(message.term) : scene.history.termAt(message.from, flight.sentAt));
 }
 
-/** The entries to draw in a message. Null if logs are hidden or the message repeats an earlier one. */
+/**
+ * The entries to draw in an AppendEntries request. Null for any other message, and if logs are hidden, the request
+ * repeats an earlier one, or it has neither entries nor a consistency check to show.
+ */
 export function entriesCarried(
   scene: StageScene,
   journey: Journey,
@@ -117,7 +120,8 @@ export function entriesCarried(
 }
 
 /**
- * Whether to show a request's consistency check. It's shown if it will fail, is selected, or is what the step is about.
+ * Whether to show a request's consistency check. It's shown if it will fail, is selected, or is what the step is about,
+ * but only if indexes and terms are shown and the request can reach its receiver.
  */
 export function isChecked(scene: StageScene, journey: Journey, { index, term, entries }: Append): boolean {
   const { to } = journey.flight.packet;
@@ -138,8 +142,8 @@ export function isChecked(scene: StageScene, journey: Journey, { index, term, en
 }
 
 /**
- * Whether to show the candidate's last entry on a vote request. It's shown if the request is selected or the step is
- * about its receiver.
+ * Whether to show the candidate's last entry on a vote request. Where logs and indexes are shown, a request that has a
+ * label shows the entry if the request is selected or the step is about its receiver.
  */
 export function comparesLogs(scene: StageScene, journey: Journey, message: Message): boolean {
   const { subject, kit } = scene;
@@ -205,7 +209,10 @@ export function partsInColumns(
 const fitsGap = ({ layout: { sizes, logs } }: StageScene, lines: number, font: number): boolean =>
   (logs?.table?.gap ?? 0) >= (lines * 1.15 + 0.5) * font + (lines > 1 ? 2 * sizes.line : sizes.note);
 
-/** In a step, message labels are enlarged if there's room, and most of all when the reader plays a server. */
+/**
+ * Enlarges message labels if there's room. They're largest when the reader plays a server, and otherwise grow only in a
+ * step in the row layout.
+ */
 function sizesOfMessage(scene: StageScene, lines: number): Sizes {
   const { sizes, arrangement, seating } = scene.layout;
   const hasRoom = arrangement === 'ring' ? seating.length <= 3 : fitsGap(scene, lines, sizes.word);
@@ -286,7 +293,7 @@ export function entriesInLine(
   );
 }
 
-/** Draws a message that carries no Raft log entries. */
+/** Draws a message for which `entriesCarried` returns null. */
 export function partsOfMessage(scene: StageScene, journey: Journey, message: Message): Mark[] {
   const { kit, layout } = scene;
   const { key } = journey.flight;

@@ -92,7 +92,8 @@ function shareOf(scene: StageScene, journey: Journey, way: Way, reach: number | 
   const at = (time: Microseconds) =>
     mix(Math.min(way.start, goal), goal, last > sentAt ? clamp((time - sentAt) / (last - sentAt)) : 1);
   const now = at(end?.at ?? scene.time);
-  // In free play, a message is drawn at its true position. Only steps move it to a resting place.
+  // Only steps move a message to a resting place. In free play, it's drawn at its true position, unless `pauseAt` moves
+  // it while the run is paused.
   const { since, until, settle } = scene.progress;
   if (scene.view.subject === undefined) return until === null ? now : Math.min(goal, way.pauseAt?.(now) ?? now);
   const restAt = (share: number) => Math.min(goal, way.restAt(share));

@@ -15,8 +15,8 @@ import type { StageScene } from '../scene/stage-scene';
 const MARGIN = 11;
 
 /**
- * An event's label stays visible until its server changes state or a later event replaces it. The label for an election
- * win can be replaced only by another win.
+ * An event's label disappears when its server changes state or a later event replaces it, if it hasn't timed out by
+ * then. The label for an election win can be replaced only by another win.
  */
 function opacityOf(scene: StageScene, labeledChange: LabeledChange): number {
   const { kind, server, at } = labeledChange;
@@ -53,7 +53,7 @@ function fitsLabel(scene: StageScene, labeledChange: LabeledChange): boolean {
   return label !== null && estimateTextWidth(wordOf(scene, labeledChange), sizes.note) <= label.right - label.left;
 }
 
-/** The label for a server's latest event, shown in place of the server's role. */
+/** The label for a server's latest event that isn't about its log, shown in place of the server's role. */
 export function changeStatement(scene: StageScene, id: ServerId, rank: number): Statement | null {
   const labeledChange = scene.changes.findLast((one) => one.server === id && !isInLog(one) && one.at <= scene.time);
   const opacity = labeledChange === undefined ? 0 : opacityOf(scene, labeledChange);

@@ -116,7 +116,6 @@ function verdictMarks(scene: StageScene): Mark[] {
     const shown = scene.emphasis.counts * scene.during(at, until);
     if (shown === 0 || !scene.isSeated(server) || (evidence?.type === 'count' && question.type !== 'adopt')) return [];
     const key = `verdict ${server} ${at}`;
-    // Only answers to requests get a check or a cross.
     const isAnswer = !['overwrite', 'commit', 'stepDown', 'read', 'compact', 'stand'].includes(question.type);
     const sign = isAnswer ? { yes: '✓ ', no: '✕ ', open: '' }[answer] : '';
     // For a vote, name the candidate instead of the sender, because in Zab a third server may pass a vote on.

@@ -13,7 +13,7 @@ interface CuttingOptions {
   sides: readonly (readonly ServerId[])[];
   /** When this is set, every press starts drawing a partition line. */
   onCut?: (groups: ServerId[][]) => void;
-  /** Like `onCut`, but a press counts as a click unless it's dragged between servers. */
+  /** Like `onCut`, but a press that isn't dragged still counts as a click, and the line has to pass between servers. */
   onDragCut?: (groups: ServerId[][]) => void;
   onDragLink?: (from: ServerId, to: ServerId) => void;
 }
@@ -74,7 +74,7 @@ export function usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDrag
     setLine(points);
   };
 
-  // A drag that starts on a server aims at a link, and never partitions the network.
+  // Unless `onCut` is set, a drag that starts on a server aims at a link instead of partitioning the network.
   const from = line === null || onCut ? undefined : serverNear(layout, line[0], SLACK.start);
   const to = line === null || from === undefined ? undefined : serverNear(layout, line[line.length - 1], SLACK.end);
 
