@@ -9,7 +9,7 @@ import type { Trace } from '../../../engine/trace/trace-types';
 import { clamp } from '../../../engine/utils';
 import type { Hold } from '../stage-view';
 
-/** How long an effect takes in virtual time: about a quarter of a second at the speed of a chapter. */
+/** How long an effect takes in virtual time, which is a quarter of a second at 1/50 speed. */
 const EFFECT: Microseconds = 5 * MILLISECOND;
 /** How long the explanation of a decision, a rejected entry, or a lost message stays visible. */
 export const LINGER: Microseconds = 15 * MILLISECOND;
@@ -21,8 +21,8 @@ const LEAST_EFFECT_MS = 90;
 const LEAST_FLIGHT_MS = 140;
 
 /**
- * The level of detail. With `messages`, messages move, but there are no effects or verdicts. With `states`, only the
- * servers' states and logs are shown.
+ * The level of detail. With `messages`, messages move, but there are no effects or explanations of decisions. With
+ * `states`, individual messages aren't drawn either.
  */
 export type Detail = 'all' | 'messages' | 'states';
 

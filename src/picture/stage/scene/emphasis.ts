@@ -90,7 +90,7 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
     ].map(Number);
   };
   const speaksFor = (journey: Journey) => {
-    // With up to three servers, messages don't overlap in the ring, so each keeps its own label.
+    // In a step with up to three servers, messages don't overlap in the ring, so each keeps its own label.
     if (view.arrangement === 'ring' && frame.servers.length <= 3 && view.subject !== undefined) return 1;
     const { sentAt, packet } = journey.flight;
     const alike = scene.history.journeys.filter(
@@ -211,7 +211,7 @@ function entriesOf(scene: StageInstant, flight: Journey['flight']): string | nul
   return last === undefined ? null : `${request?.index} ${last.index} ${last.term}`;
 }
 
-/** A string key for comparing requests by content. Null for heartbeats and responses. */
+/** A string key for comparing requests by content. Null unless the message requests a vote or carries entries. */
 function contentOf(scene: StageInstant, flight: Journey['flight']): string | null {
   const { packet } = flight;
   if (requestOf(scene, flight)?.type !== 'vote') return entriesOf(scene, flight);

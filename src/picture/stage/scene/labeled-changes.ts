@@ -1,7 +1,7 @@
 /**
  * Finds the state changes that get a short label during an animation. A decisive change, such as an election win or a
- * commit, also gets a pause. Lesser changes are labeled only when nothing more important is, so that every animation
- * ends by showing what just happened.
+ * commit, also gets a pause. A lesser change to a log is labeled only if no more important log change is, so that an
+ * animation still ends by showing what just happened.
  */
 import type { LogIndex, ServerId } from '../../../engine/cluster-model';
 import { type AnyTransition, MILLISECOND, type Microseconds } from '../../../engine/sim';

@@ -23,11 +23,14 @@ import { remember } from './remember';
 /** A message that's in flight, or that has just arrived or been lost. */
 export interface Journey {
   readonly flight: Flight<AnyProtocolTypes>;
-  /** The sender's last decision before it sent the message. A reply carries this decision. */
+  /**
+   * What the sender decided in the last event that it handled before sending the message, or null if it decided nothing
+   * or that's too long ago. A reply carries this decision.
+   */
   readonly origin: DecisionView | null;
   /** Whether the message checks that its sender is still the leader for a read, or responds to such a check. */
   readonly confirmsRead: boolean;
-  /** Set if the message is waiting, either at the end of a held link or at a busy server. */
+  /** Set if the message is waiting, either at the end of a held link or in its receiver's inbox. */
   readonly waits?: 'link' | 'server';
   readonly end?: { readonly at: Microseconds; readonly isLost: boolean; readonly decision: DecisionView | null };
 }
@@ -87,7 +90,7 @@ function readHistory(trace: Trace, frame: Frame): RecentHistory {
     const { at, kind, server, flight, events } = transition;
     const decision = decisionIn(trace.kit, transition, servers);
     if (decision !== null) decisions.push(decision);
-    // Messages leave when the disk write finishes, which is after the transition that made the decision.
+    // A message may have to wait for a disk write, which finishes after the transition that made the decision.
     if (server !== null && kind !== 'diskWrite' && kind !== 'wait' && kind !== 'lose') {
       const answers = flight !== null && confirming.flights.has(flight.key) && transition.after?.role !== 'leader';
       confirming.servers.set(server, answers || trace.kit.confirmsRead?.(transition) === true);

@@ -41,7 +41,7 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
     const values = layout.machines ? [] : valueStatements(scene, server, RANK.value);
     const hasCrown = scene.shows('roles') && server.role !== 'follower' && server.status !== 'crashed';
     const drop = seat.isOverCrown && !hasCrown ? crownHeight(layout.r) - 3 : 0;
-    // A new candidate keeps its role label next to the event label, because the role just changed too.
+    // In a ring, a new candidate keeps its role label next to the event label, because the role just changed too.
     const isNewCandidate = server.role === 'candidate' && server.status === 'up' && layout.arrangement === 'ring';
     const draw = () => {
       const standing = standingStatements(scene, server, change !== null && !isNewCandidate);
@@ -114,7 +114,7 @@ function standingStatements(scene: StageScene, server: ServerView, hasChange: bo
   ];
   if (!scene.shows('roles')) return own;
   const state = stageServerStateOf(server, currentLeader(frame.servers), frame);
-  // Where logs are shown, a server's vote is named only until it has heard from a leader.
+  // Where logs are shown, a server's vote is named only until it has heard from a leader, unless `showsVotes` is set.
   const isOpen =
     leader === null && !(view.isQuestion && frame.servers.some((one) => one.role === 'leader' && one.term === term));
   const isNews = () =>
@@ -143,7 +143,7 @@ function standingStatements(scene: StageScene, server: ServerView, hasChange: bo
     layout.r < 2 * layout.sizes.note &&
     (view.you === id || (status === 'crashed' && special !== ''));
   const isLit = role !== 'follower' && status === 'up';
-  // A small disc shows its term as a bare number, so the leader's label says what the number is.
+  // A small disc shows its term as a bare number, so a leader's or candidate's label says what the number is.
   const namesTerm =
     isLit &&
     isAtDisc &&

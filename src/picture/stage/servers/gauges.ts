@@ -20,7 +20,7 @@ const SLOW_DISK: Microseconds = 100 * MILLISECOND;
 const isLeaseRead = (operation: unknown): boolean =>
   (operation as Operation | undefined)?.type === 'read' && Reflect.get(operation as Operation, 'mode') === 'lease';
 
-/** Whether any client's latest request was a lease read. */
+/** Whether `stickyLeader` is on and any client's latest request was a lease read. */
 const usesLease = ({ frame }: StageInstant): boolean =>
   frame.options.stickyLeader === true &&
   frame.clients.some(({ pending, recent }) => isLeaseRead((pending.at(-1) ?? recent.at(-1))?.operation));
