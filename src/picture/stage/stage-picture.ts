@@ -244,7 +244,7 @@ const COVERED = 7;
 const boxOfServerName = (mark: Mark): Box[] =>
   mark.type === 'server' ? [boxAround(mark, 1.3 * mark.r, 1.6 * mark.r)] : [];
 
-/** When messages overlap, only the top one keeps its label. A message that passes over a server's name has none. */
+/** When messages overlap, only the top one keeps its label. A message that passes over one of `names` has none. */
 function withoutCoveredWords(messages: readonly Mark[], names: readonly Box[], { sign }: Sizes): readonly Mark[] {
   const boxes = messages.map((mark) => (mark.layer === LAYER.messages && mark.opacity > 0.25 ? boxOfMark(mark) : null));
   return messages.map((mark, i) => {

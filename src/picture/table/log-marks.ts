@@ -200,7 +200,7 @@ function landing(scene: StageScene, id: number, entry: Entry, mark: EntryMark): 
   return { ...mark, x, y, width, height, font, layer: LAYER.signs };
 }
 
-/** The bounds of a snapshot. It's narrower than the entries it replaces and sits where the last of them was. */
+/** The bounds of a snapshot. It's no wider than the entries it replaces, and ends where the last of them did. */
 export function boxOfSnapshot(
   scene: StageScene,
   { id, base, snapshotValues }: ServerView,

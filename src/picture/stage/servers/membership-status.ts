@@ -7,9 +7,9 @@ import { configurationBefore, entryAtIndex } from '../../logs/log-lookup';
 export type ShownConfiguration = ServerView['configuration'];
 
 /**
- * - voter: is in both its own configuration and the leader's
+ * - voter: is in its own configuration, and no leader's configuration is known to have removed it
  * - learner: is catching up before it can vote, or hasn't heard yet that it can
- * - spare: isn't in any configuration
+ * - spare: is in neither its own configuration nor the leader's
  * - leaving: its own log removes it, but it's still a leader or candidate, or the cluster hasn't adopted the change
  * - removed: considers itself a voter, but the leader's configuration, which is at least as new, excludes it
  */
@@ -50,7 +50,9 @@ export function membershipStatusOf(view: ServerView, leader: ServerView | null, 
   return leader !== null && isIn(leader.configuration, view.id) ? 'learner' : view.membership;
 }
 
-/** The halves of a joint configuration that a server is in; null if the configuration is not joint. */
+/**
+ * The halves of a joint configuration that a server is in. Null if it's in neither or the configuration isn't joint.
+ */
 export type JointConfigurationHalf = 'old' | 'new' | 'both' | null;
 
 export function jointConfigurationHalfOf({ voters, next }: ShownConfiguration, id: ServerId): JointConfigurationHalf {
