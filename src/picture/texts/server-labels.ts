@@ -43,7 +43,7 @@ export function serverHint({ votedFor, commitIndex, status }: ServerView, texts:
   return [vote, status === 'crashed' ? '' : texts.commit(commitIndex)].filter(Boolean).join(' · ');
 }
 
-/** Describes a server for screen readers, leaving out whatever the picture leaves out. */
+/** Describes a server for screen readers, leaving out its role and term if the picture does. */
 export function describeServer(
   server: StageServerState,
   texts: StageTexts,
