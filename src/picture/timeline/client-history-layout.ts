@@ -26,7 +26,7 @@ export interface ClientOperationBar<Interval extends ClientOperationInterval> {
   readonly width: number;
   /** The vertical center of the bar. */
   readonly y: number;
-  /** Whether the outcome is unknown, in which case the bar is open at its right end. */
+  /** Whether the operation is pending or its outcome is unknown, in which case the bar is open at its right end. */
   readonly isOpen: boolean;
   /** Whether the operation began before the window. */
   readonly isClipped: boolean;

@@ -146,7 +146,7 @@ export function messageLineSegment(line: MessageLineEnds, axis: TimeAxis, lanes:
   return { x1, y1, x2: x1 + (x2 - x1) * line.reach, y2: end };
 }
 
-/** The line nearest to a point, within `reach` pixels. Other messages take precedence over heartbeats. */
+/** The line nearest to a point, within `reach` pixels. Heartbeats count as slightly farther away than they are. */
 export function nearestMessageLine<Line extends MessageLineEnds & { readonly kind: string }>(
   lines: Iterable<Line>,
   axis: TimeAxis,
@@ -171,7 +171,10 @@ function distanceTo({ x1, y1, x2, y2 }: LineSegment, { x, y }: { x: number; y: n
 
 // Data for the overview of the whole run, including its event rate. Times are in microseconds of virtual time.
 
-/** A period with a leader. If there were several, `term` is the highest. Gaps between bands had no leader. */
+/**
+ * A period with a leader. If there were several, `term` is the highest. Gaps between bands had no leader, or only a
+ * paused one.
+ */
 interface TermBand extends TimeWindow {
   readonly term: number;
 }

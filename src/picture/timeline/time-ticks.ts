@@ -19,13 +19,13 @@ const MILLISECOND = 1000;
 const SECOND = 1_000_000;
 const MINUTE = 60 * SECOND;
 
-/** The minimum distance between two labels, in pixels. */
+/** The approximate distance between two labels, in pixels. */
 const TICK_GAP = 84;
 
 /** Steps in seconds for labels with minutes. d3 provides the finer ones. */
 const CLOCK_STEPS = [5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 43_200, 86_400];
 
-/** Ticks at round times, in the unit with the shortest labels. */
+/** Ticks at round times, in a unit that suits the times and their spacing. */
 export function timeAxisTicks(axis: TimeAxis): TimeTickLayout {
   const count = Math.max(2, Math.floor((axis.right - axis.left) / TICK_GAP));
   const times = roundTimes(axis, count);

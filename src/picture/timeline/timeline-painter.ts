@@ -44,7 +44,7 @@ export class TimelinePainter {
   }
 
   /**
-   * Paints up to the given time in microseconds, which must not be past the trace's horizon.
+   * Paints up to the given time in microseconds.
    *
    * @param over draws on top, in device pixels
    */
