@@ -21,8 +21,8 @@ const newlyIn = ({ spans }: Trace, { time }: Frame, at: Microseconds, was: strin
   });
 
 /**
- * The situation that describes an action, or null if none covers this kind of action. If the action changed the
- * cluster's overall state, that state is described instead, because it says more.
+ * The situation that describes an action, or null if none does. For a crash, pause, partition, or isolation, the
+ * cluster's overall state may be described instead, because it says more.
  */
 export function situationOfAction(trace: Trace, frame: Frame, recorded: ActionOfRun): Situation | null {
   const { at, action } = recorded;

@@ -24,7 +24,10 @@ export const lastReigns = ({ spans }: Trace, { time }: Frame) =>
     .flatMap((own) => own.findLast(({ role, from }) => role === 'leader' && from <= time) ?? [])
     .sort((a, b) => b.term - a.term);
 
-/** The period in which a server first took a role in its current term. Pausing and resuming it start later periods. */
+/**
+ * The period in which a server first took a role in its current term. Pausing and resuming it start later periods.
+ * Undefined if the server never had that role in this term, or began the run with it.
+ */
 export function firstSpan({ spans }: Trace, { id, term }: ServerView, role: ServerView['role']) {
   const own = spans[id - 1];
   const isIt = (at: number) => own[at]?.role === role && own[at].term === term;
@@ -196,7 +199,10 @@ export function disruption(trace: Trace, frame: Frame, before: Frame): Situation
   return isSameReign ? { type: 'disrupted', server, leader: leader.id, decidedAt: last.at } : null;
 }
 
-/** The latest server to become the leader or to step down, if that happened at or after `since`. */
+/**
+ * The latest running server to become the working leader, or to step down because of a higher term, if that happened at
+ * or after `since`.
+ */
 export function newCrown(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
   let latest: Situation | null = null;
   for (const server of frame.servers.filter(isUp)) {

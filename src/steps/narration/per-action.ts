@@ -31,8 +31,8 @@ export function frameBeforeSpan(trace: Trace, span: ServerRolePeriod): Frame {
 }
 
 /**
- * The reader's last action up to a given time. Settings made at the start, or while timers were stopped, only set the
- * scene and don't count.
+ * The reader's last action up to a given time. Settings made at the start, or by the end of the run's last timer stop,
+ * only set the scene and don't count.
  *
  * @param except a type of action to skip
  */

@@ -1,6 +1,4 @@
-/**
- * Works out what's going on in a Raft run. It reads the cluster's state, so it never describes something that's over.
- */
+/** Works out what's going on in a Raft run, from the cluster's current state and its recent events. */
 import { isMember, membersOf } from '../../engine/cluster-model';
 import type { Message } from '../../engine/raft';
 import type { Microseconds, Transition } from '../../engine/sim';
@@ -61,8 +59,8 @@ export function justDone(trace: Trace, frame: Frame): Situation | RecentEvent | 
 }
 
 /**
- * The most important thing to say. In order, that's a failure or repair by the reader, a violation, whatever is in
- * progress, the outcome of the last action, and the steady state.
+ * The most important thing to say. Roughly in order, that's a failure or repair by the reader, a violation, a request's
+ * result, whatever is in progress, an older outcome of the last action, and the steady state.
  *
  * @param jumps whether the reader jumps through the run instead of watching it play
  */
@@ -145,7 +143,7 @@ const hasNewRoles = ({ spans }: Trace, after: Microseconds, until: Microseconds)
 const candidatesOf = (voting: Situation): readonly number[] =>
   'candidates' in voting ? voting.candidates : 'server' in voting ? [voting.server] : [];
 
-/** The events that situations already describe, which are those of failures, elections, and replication. */
+/** The events that situations already describe, such as failures, elections, and replication. */
 const TOLD: readonly ExplanationTopic[] = [
   'crash',
   'pause',
@@ -201,7 +199,7 @@ function recentEvent(trace: Trace, { time }: Frame, since: Microseconds, action?
   return transition === undefined ? null : { type: 'event', transition };
 }
 
-/** Detects something that Raft guarantees against, which can only happen with a rule off or after a lost disk. */
+/** Detects two leaders in one term, or a lost committed entry. Neither can happen while `followsRules` is true. */
 function harm(trace: Trace, frame: Frame): Situation | null {
   const [newest, ...others] = leadersOf(frame);
   const rivals = others.filter(({ term }) => term === newest.term).map(({ id }) => id);
@@ -258,7 +256,7 @@ function snapshotSent(frame: Frame): Situation | null {
   return sent ? { type: 'snapshotSent', server: sent.to, leader: sent.from, decidedAt: sent.sentAt } : null;
 }
 
-/** The progress of the last action, if it made a leader start adding or removing one server. */
+/** The progress of the last action, if it created a server or made a leader start adding or removing one. */
 function newMembers(trace: Trace, frame: Frame, recorded: ActionOfRun, since: Microseconds): Situation | null {
   const { at, action } = recorded;
   if (action.type === 'addServer') return at < since ? null : situationOfAction(trace, frame, recorded);
