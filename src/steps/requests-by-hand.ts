@@ -7,8 +7,8 @@ import type { Trace } from '../engine/trace/trace-types';
 import { leaderWhoseIndexesAreShown } from '../picture/primitives/geometry';
 
 /**
- * The server to contact when the reader doesn't pick one. Returns null if the client's last known leader is still the
- * leader, and otherwise the leader in the picture.
+ * The server to contact when the reader doesn't pick one. Returns null if the client's last known leader hasn't crashed
+ * and still considers itself the leader. Otherwise, it returns the leader with the highest term, if there is one.
  */
 export function defaultRequestReceiver({ clients, servers }: Frame, client: number): ServerId | null {
   const last = clients[client - 1]?.leader ?? null;

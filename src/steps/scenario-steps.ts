@@ -129,7 +129,7 @@ const lastTurnIn = ({ steps }: CompiledScenario): number => steps.findLastIndex(
 
 /**
  * Removes skipped steps. If one of them began a part of the lesson, the next remaining step begins that part instead. A
- * question is dropped if its answer is skipped.
+ * question that's separate from its step's caption is dropped if its answer is skipped.
  */
 function withoutSkipped(steps: readonly TextStep[]): readonly TextStep[] {
   const shown = steps.flatMap((step, i) => {

@@ -22,7 +22,10 @@ export interface StepPlayer<S extends Step = Step> {
   /** The steps as they were given. */
   readonly written: readonly S[];
   position(): StepPosition;
-  /** Calls the listener when the position is set. `isOwn` is false if `follow` or `mirror` set it. */
+  /**
+   * Calls the listener when the position is set. `isOwn` is false if `follow` or `mirror` set it, or if `retell` left
+   * it in place.
+   */
   subscribe(listener: (isOwn: boolean) => void): () => void;
   /** The time and motion for the picture, which change on every frame. */
   readonly progress: {
@@ -188,6 +191,7 @@ export function createStepPlayer<S extends Step>(
   };
   /**
    * Returns -1 if the play head is before the current step, 0 if it's at it, and 1 if it's after it or in another run.
+   * Without `tracksPlayhead`, it's always 0.
    */
   const side = () => {
     if (!tracksPlayhead) return 0;

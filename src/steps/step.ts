@@ -110,7 +110,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly point?: () => StageSelectionTarget | null;
   /** Makes this a text-only step, with this title (which may be empty) and its sentence. */
   readonly heading?: string;
-  /** A figure shown instead of the cluster. There's no animation into or out of it. */
+  /** A figure shown instead of the cluster. The run isn't played on the way into or out of it. */
   readonly figure?: StepFigure;
   /** Runs of several protocols, side by side in place of `run`, with a caption for each protocol. */
   readonly together?: {
@@ -147,7 +147,7 @@ export interface Story {
     /** Empty if the lesson is assembled from other lessons. */
     readonly text: string;
     stepsWith(word: string): readonly Step[];
-    /** Removes the story's remaining actions and special settings from a run, so that the reader can take over. */
+    /** Removes the story's remaining actions from a run and adjusts its settings, so that the reader can take over. */
     release(run: AnyRun, time: Microseconds): Pick<Step, 'run' | 'time'>;
   };
 }
@@ -167,7 +167,7 @@ export const stepToTakeOver = (steps: readonly Step[], step: Step): Step =>
 export interface StepPosition {
   /** The step that was reached last. */
   readonly index: number;
-  /** The step that the current animation leads to, or null if none is playing. */
+  /** The step that the run is playing toward. Null at rest, and during an animation that doesn't move the play head. */
   readonly goal: number | null;
   /** The state of the interactive question that the reader answered most recently. */
   readonly turn?: TurnState;

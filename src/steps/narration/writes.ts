@@ -36,7 +36,7 @@ export function lostCommitAt(trace: Trace, frame: Frame): { readonly entry: Entr
   return entry === undefined ? null : { entry, leader: leader.id };
 }
 
-/** Actions that only advance an existing request. */
+/** A request still counts as the last action if only these actions follow it. */
 const HELPING: readonly string[] = ['retryRequest', 'deliver'];
 
 const invocationOf = perAction((trace, { at }) => transitionAt(trace, at)?.events.find((one) => one.type === 'invoke'));
@@ -126,7 +126,10 @@ export function openRequest(trace: Trace, frame: Frame): Situation | null {
   return leader === undefined ? null : { ...waiting, remedy: { type: 'retryRequest', client, to: leader.id } };
 }
 
-/** Finds a write that was ordered in the log after a newer one to the same key, if either finished since `since`. */
+/**
+ * Finds a write that was ordered in the log after the same client's newer write to the same key, if either finished
+ * since `since`.
+ */
 export function lateWrite({ clients, servers }: Frame, since: Microseconds): Situation | null {
   for (const { id, recent } of clients) {
     const writes = recent
