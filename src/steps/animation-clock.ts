@@ -114,7 +114,7 @@ export function createAnimationClock(
   };
 }
 
-/** The only place that calls requestAnimationFrame or checks page visibility for playback. */
+/** A clock environment that uses the browser's animation frames and page visibility. */
 export function browserAnimationFrames(): ClockEnvironment {
   return {
     requestFrame: (callback) => requestAnimationFrame(callback),
