@@ -6,7 +6,7 @@ import type { FoundMistake, MistakeDetector, MistakeDetectorContext } from './mi
 /** A follower may commit only up to leaderCommit, and only entries that its leader has too. */
 export class FollowerCommitMistakeDetector implements MistakeDetector {
   private readonly notes: MistakeDetectorContext;
-  /** The highest leaderCommit sent to each server. Null if some messages were sent before the recording began. */
+  /** The highest leaderCommit or snapshot index sent to each server. Null if the recording is missing some sends. */
   private readonly leaderCommits: Map<ServerId, LogIndex> | null;
 
   /** The index of the highest entry that has been sent to each server. */

@@ -29,7 +29,7 @@ export class LeaderMistakeDetector implements MistakeDetector {
   private readonly led = new Map<ServerId, Term>();
   /** For each leader that moved to the next term and voted for itself, the term that it moved to. */
   private readonly left = new Map<ServerId, Term>();
-  /** Leaders that received a newer term, and when. */
+  /** Leaders that received a newer term without adopting it, and when. */
   private readonly newerTerms = new Map<
     ServerId,
     { readonly term: Term; readonly newer: Term; readonly at: Microseconds }
@@ -209,7 +209,7 @@ function setOf(all: Map<string, Set<ServerId>>, key: string): Set<ServerId> {
   return known;
 }
 
-/** Whether a log has an entry, or a snapshot that covers it. */
+/** Whether a log has an entry, or a snapshot that covers it. An unknown term (0) counts as a match. */
 function holds(log: Log, { index, term }: Entry): boolean {
   if (index > log.index) return false;
   const own = entryAt(log, index);

@@ -24,7 +24,7 @@ export class LostStateDetector implements MistakeDetector {
   private readonly votes = new Map<string, Vote>();
   private readonly restartCounts = new Map<ServerId, number>();
   private readonly ends = new Map<ServerId, CrashSnapshot>();
-  /** The newest term in which a server sent a message. */
+  /** The newest term in which a server sent a message, not counting PreVote requests and responses. */
   private readonly terms = new Map<ServerId, Term>();
   /** The last entry that each server has acknowledged as a follower, and the last that it has sent as a leader. */
   private readonly confirmed = new Map<ServerId, Entry>();

@@ -18,11 +18,13 @@ export type ImplementationMistake =
   | MistakeOf<'votedLate' | 'acceptedLate', { other: string; term: Term; ownTerm: Term }>
   /** The server denied a vote because it hadn't cleared its vote from an earlier term. */
   | MistakeOf<'keptVote', { term: Term; candidate: string; votedFor: string }>
-  /** The server cleared its vote within a term, in response to a message of this type. */
+  /**
+   * The server cleared its vote within a term. `message` is the type of the message that likely caused this, if any.
+   */
   | MistakeOf<'clearedVote', { term: Term; candidate: string; message: MessageType | null }>
   /**
-   * The server became the leader without a majority. `oldTerm` is set if counting votes from that earlier term would
-   * explain this, and `refusals` is set if counting that many denials as votes would. Otherwise they're null and 0.
+   * The server became the leader without a majority. `oldTerm` is set if votes from that earlier term are the likely
+   * cause, and `refusals` is set if counting that many denials as votes is. Otherwise they're null and 0.
    */
   | MistakeOf<'tooFewVotes', { term: Term; votes: number; voters: number; oldTerm: Term | null; refusals: number }>
   /**
@@ -34,7 +36,7 @@ export type ImplementationMistake =
   | MistakeOf<'stoodAgainstItself', { term: Term }>
   /**
    * The server's election timeout (`waited`) is shorter than the time between heartbeats (`interval`). Both are in
-   * milliseconds, and `interval` is null if no leader lasts long enough to measure it.
+   * milliseconds. `interval` is null if it couldn't be measured, or if the measurement isn't longer than `waited`.
    */
   | MistakeOf<'impatient', { waited: number; interval: number | null }>
   | MistakeOf<'committedOldTerm', { index: LogIndex; entryTerm: Term; term: Term }>
@@ -117,9 +119,9 @@ export class MistakeDetectorContext {
   sent: readonly Message[] = [];
   /** When each message was sent. */
   readonly sentAt = new Map<number, Microseconds>();
-  /** The receiver's state around the latest delivery of each request, by message ID. */
+  /** The receiver's state around the latest delivery of each RequestVote and AppendEntries, by message ID. */
   readonly receipts = new Map<number, Receipt>();
-  /** The servers that asked for votes in each term. */
+  /** The known candidates in each term. */
   readonly stood = new Map<Term, Set<ServerId>>();
   readonly name: (server: ServerId) => string;
   /** Which kinds of events the recording includes. */
