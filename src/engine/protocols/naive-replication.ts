@@ -1,7 +1,7 @@
 /**
  * Naive replication, to show why copying isn't enough. One server stores a value, replies, and sends copies to the
  * others. If it goes silent, the first server to notice takes over, so an acknowledged write can be lost in a crash.
- * This is also the smallest example of a protocol; see docs/contributing/development.md.
+ * This is also the smallest example of a protocol; see src/engine/README.md.
  */
 import type { ServerId } from '../cluster-model';
 import { type ClientCommandOf, type HostStatus, hostClockTime, type Protocol, type ServerHost } from '../sim';
