@@ -177,7 +177,9 @@ export type WorldAction<Requested> =
   /** The process stops, as in a long garbage collection. It keeps its state but handles nothing. */
   | { readonly type: 'pause'; readonly server: ServerId }
   | { readonly type: 'resume'; readonly server: ServerId }
-  /** The running timer (a leader's heartbeat timer, otherwise the election timer) expires now. */
+  /**
+   * The server's election timer expires now or, if that isn't running, as on a Raft leader, its heartbeat timer does.
+   */
   | { readonly type: 'expireTimer'; readonly server: ServerId }
   /** The server's clock runs at `rate` millionths of true speed and is ahead by `offset`. */
   | {
@@ -262,7 +264,8 @@ export type RaftAction =
   /** The server draws its election timeouts from this range, and restarts its timer. */
   | { readonly type: 'setElectionTimeout'; readonly server: ServerId; readonly timeout: DurationRange }
   /**
-   * Sets how long the server waits for a silent leader or, if it's the leader, for a silent majority (D§6.2, D§9.6).
+   * Sets the minimum election timeout that the server assumes, for example to judge whether a leader is still active
+   * and how long a lease lasts. It doesn't change the range from which the server draws its election timeouts.
    */
   | { readonly type: 'setElectionMin'; readonly server: ServerId; readonly electionMin: Microseconds }
   /** The client sends its latest unanswered request to this server, with the same serial (§8). */

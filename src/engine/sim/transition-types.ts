@@ -28,7 +28,10 @@ export interface Transition<P extends ProtocolTypes = RaftTypes> {
   readonly seq: TransitionNumber;
   readonly at: Microseconds;
   readonly kind: TransitionKind;
-  /** The transition that caused this one by sending the message or setting the timer, or 0 if there's none. */
+  /**
+   * The transition that caused this one by sending the message, setting the timer, or starting the disk write, or 0 if
+   * there's none.
+   */
   readonly cause: TransitionNumber;
   /** The server involved, or null. */
   readonly server: ServerId | null;

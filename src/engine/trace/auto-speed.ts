@@ -63,9 +63,9 @@ const VOTING = 1 / 75;
 const ELECTION = 3200;
 /** The maximum speed from the time the user sends a request until it's answered. */
 const WRITING = 1 / 50;
-/** The longest time from a request to its answer, even if it's redirected first. */
+/** How long after a request to look for its answer. It allows for a redirect. */
 const MAX_REQUEST: Microseconds = 125 * MILLISECOND;
-/** The longest time from a candidacy to its majority, or to its last vote. */
+/** How long after a candidacy to look for its win or its last vote. */
 const MAX_ELECTION_ROUND: Microseconds = 50 * MILLISECOND;
 
 /**
