@@ -22,7 +22,10 @@ const MIN_NOTABLE_HOLD: Microseconds = 60_000;
 /** How long a notable event stays the caption before background commits are narrated again. */
 const NOTABLE_EVENT_HOLD: Microseconds = 800_000;
 
-/** The latest notable event during playback, or else the latest background commit. */
+/**
+ * The transition to narrate during playback, or null. A recent commit of automatic requests is narrated only if nothing
+ * notable has happened recently.
+ */
 export function latestNotableEventAt(trace: RaftTrace, time: Microseconds): Transition | null {
   const recent = transitionsBetween(trace, time - NOTABLE_EVENT_HOLD, time);
   const commit = recent.findLast((transition) => isCommitOfAutomaticRequests(trace, transition));

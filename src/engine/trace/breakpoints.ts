@@ -121,7 +121,7 @@ export function isBreakpointPassed(rule: Breakpoint, trace: Trace, time: Microse
   return rule.type === 'termAbove' && trace.spans.some((spans) => (rolePeriodAt(spans, time)?.term ?? 0) > rule.term);
 }
 
-/** The first breakpoint hit with after < at <= upTo, or null. */
+/** The first breakpoint hit with after < at <= upTo, or null. It ignores `violation` breakpoints. */
 export function firstBreakpointHit(
   trace: Trace,
   rules: readonly Breakpoint[],

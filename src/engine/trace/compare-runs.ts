@@ -91,8 +91,8 @@ export interface ServerDifference {
   /** The fields that differ. Empty if the server exists in only one run. */
   readonly facets: readonly DifferingServerField[];
   /**
-   * The first and last index at which the entries differ or, if they don't, at which their commit status does. Null if
-   * neither does.
+   * The range of indexes to mark. If the logs differ, it's from the first difference to Infinity. Otherwise it covers
+   * the entries that only one run has committed, or is null if there are none.
    */
   readonly entries: readonly [LogIndex, LogIndex] | null;
 }

@@ -84,7 +84,7 @@ export type DecisionEvidence =
 
 export interface ProtocolDecision {
   readonly question: DecisionSubject;
-  /** `open` means that the server is waiting for more responses. */
+  /** `open` means neither yes nor no, as when the server is waiting for more responses. */
   readonly answer: 'yes' | 'no' | 'open';
   /** What the server compared or counted. The answer may contradict it if a rule is off or the reader decided. */
   readonly evidence: DecisionEvidence | null;

@@ -100,10 +100,10 @@ export class MessageColumns {
   start = new Float64Array(FIRST);
   arrives = new Float64Array(FIRST);
   end = new Float64Array(FIRST);
-  /** The row that sent the message and the row that received or lost it, or -1 if unknown. */
+  /** The row that sent the message, and the row in which it arrived or was lost on the way. Each is -1 if unknown. */
   origin = new Int32Array(FIRST);
   ending = new Int32Array(FIRST);
-  /** The row that handled the message after it had waited, or -1 if there's none. */
+  /** The row that handled or lost the message after it had waited, or -1 if there's none. */
   handled = new Int32Array(FIRST);
   /** Index in MESSAGE_FATES. */
   fate = new Uint8Array(FIRST);

@@ -1,6 +1,6 @@
 /**
  * A run's transitions with their causes, and its messages with their fates, as columns of numbers. To bound its memory,
- * a table covers at most MAX_EVENT_ROWS transitions. Any other part of the run is read again from the preceding
+ * a table covers at most about MAX_EVENT_ROWS transitions. Any other part of the run is read again from the preceding
  * keyframe.
  */
 import {
@@ -79,7 +79,7 @@ export class EventTable {
     for (const flight of under.sort((a, b) => a.sentAt - b.sentAt || a.key - b.key)) this.send(flight, -1);
   }
 
-  /** Whether there are more transitions to read. */
+  /** Whether there are more transitions to read, and room for them. */
   get isBehind(): boolean {
     return this.until < this.trace.horizon && !this.isFull;
   }

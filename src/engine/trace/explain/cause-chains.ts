@@ -264,7 +264,7 @@ function lastReset(trace: RaftTrace, timeout: Transition): Transition | null {
   return recentTransitions(trace, timeout).findLast(isReset) ?? null;
 }
 
-/** Whether a message from the leader to the server was lost. */
+/** Whether a message from the leader that would have reset the server's timer was lost. */
 function isLostTo({ kind, flight }: Transition, leader: ServerId, server: ServerId): boolean {
   if (kind !== 'lose' || flight === null) return false;
   const { packet } = flight;
@@ -399,7 +399,7 @@ const DISTURBANCES: readonly ActionType[] = ['crash', 'pause', 'partition', 'iso
 /** How long after such an action a response in flight may still arrive. */
 const BEFORE: Microseconds = 100_000;
 
-/** The last response of each voter that went silent, and what happened to the network since. */
+/** The last response of each voter that went silent, and the actions that may have silenced them. */
 function withLastAnswers(
   trace: RaftTrace,
   transition: Transition,
