@@ -171,7 +171,10 @@ function tally(
   };
 }
 
-/** The disabled rule that let the leader count servers that don't have the entry on disk, or '' if they all have it. */
+/**
+ * The disabled rule that may have let the leader count servers that don't have the entry on disk, or ''. With
+ * `countSentAsAcked`, it's always that rule.
+ */
 function wrongCount(
   { options, log, commitIndex }: RaftServer,
   counted: readonly ServerId[],

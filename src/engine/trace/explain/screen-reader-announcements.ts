@@ -1,4 +1,4 @@
-/** Summarizes a period of time for screen readers: elections, membership changes, snapshots and failures. */
+/** Summarizes a period of time for screen readers, such as its elections, membership changes, and failures. */
 import { membersOf, type ServerId, type Term } from '../../cluster-model';
 import type { AnyTransition } from '../../sim';
 import { becameLeader } from './detect-server-changes';
@@ -6,9 +6,9 @@ import { becameLeader } from './detect-server-changes';
 export interface ScreenReaderAnnouncement {
   /** The latest new leader. */
   readonly leader: { readonly server: ServerId; readonly term: Term } | null;
-  /** Candidates that have not become leader since. */
+  /** Candidates that haven't become the leader or crashed since. */
   readonly candidates: readonly ServerId[];
-  /** Servers that requested pre-votes and have not started an election since. */
+  /** Servers that requested pre-votes and haven't started an election or crashed since. */
   readonly preCandidates: readonly ServerId[];
   /** Leaders that stepped down, except those in `lostQuorum` and `left`. */
   readonly steppedDown: readonly ServerId[];

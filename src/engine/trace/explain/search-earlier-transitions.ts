@@ -40,7 +40,7 @@ export function recentTransitions(trace: RaftTrace, { at }: Transition, lookback
   return transitionsBetween(trace, at - lookback, at);
 }
 
-/** The last time one of the rules fired at a server, up to and including a transition. */
+/** The last time one of the rules fired at a server, up to and including a transition, looking back at most `FAR`. */
 export function lastRuleFiring(
   trace: RaftTrace,
   transition: Transition,
@@ -57,8 +57,8 @@ export function lastRuleFiring(
 export const LEADERSHIP_TRANSFER_RULES: readonly RuleId[] = ['yieldToPriority', 'beginTransfer'];
 
 /**
- * The latest transition, up to and including this one, in which the same server fired one of these rules. Returns it as
- * a list of one cause, or null if there's none.
+ * The latest transition within `FAR`, up to and including this one, in which the same server fired one of these rules.
+ * Returns it as a list of one cause, or null if there's none.
  */
 export function findInitiatingTransition(
   trace: RaftTrace,

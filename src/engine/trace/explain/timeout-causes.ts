@@ -14,7 +14,7 @@ import { clusterAt, transitionByNumber, transitionsBetween } from '../trace-oper
 import type { KeyMoment, Trace } from '../trace-types';
 import { leaderSteppedDown } from './detect-server-changes';
 
-/** How far back to look for the cause of a timeout. It's longer than servers wait for each other. */
+/** How far back to look for the cause of a timeout. It's longer than servers wait for each other by default. */
 export const TIMEOUT_CAUSE_LOOKBACK: Microseconds = 2_000_000;
 
 /** What was known when a timer ran out: the state of all servers, the key moments, and every step of the last seconds. */
@@ -26,8 +26,8 @@ interface TimeoutContext {
 }
 
 /**
- * The crashes, cuts, and lost messages that made a server's timer expire, in order of time. Empty if it's not a
- * timeout.
+ * The failures that made a server's timer expire, such as crashes, cuts, and lost messages, in order of time. Empty if
+ * the transition isn't a timeout.
  */
 export function faultsBeforeTimeout(trace: Trace, timeout: AnyTransition): readonly AnyTransition[] {
   const { server, at, kind, seq } = timeout;
@@ -74,7 +74,10 @@ function silencesFor(past: TimeoutContext, server: ServerId, asked: Set<ServerId
   return others.flatMap((other) => (asked.has(other) ? [] : silencesFor(past, other, asked)));
 }
 
-/** One-way cuts that block this server's requests to the servers that it waits for. */
+/**
+ * The cuts, partitions, and isolations since the last `heal` key moment that block this server's requests to the
+ * servers that it waits for.
+ */
 function unheard(past: TimeoutContext, server: ServerId): readonly AnyTransition[] {
   const others = awaitedBy(past, server).filter((other) => other !== server);
   const standing = past.marks.slice(past.marks.findLastIndex(({ type }) => type === 'heal') + 1);
@@ -108,7 +111,7 @@ function lastContact({ marks, recent }: TimeoutContext, from: ServerId, to: Serv
   return marks.findLast(isBack)?.at ?? 0;
 }
 
-/** The crash, cut or step-down that has silenced `from` for `to` since their last contact. */
+/** The crash, pause, cut, hold, or step-down that has silenced `from` for `to` since their last contact. */
 function stopOf(past: TimeoutContext, from: ServerId, to: ServerId): AnyTransition | undefined {
   const since = lastContact(past, from, to);
   for (const { at, type, server, seq } of past.marks.toReversed()) {
@@ -142,7 +145,7 @@ function silences(action: AnyAction, from: ServerId, to: ServerId): boolean {
   ].some(([a, b]) => actionCutsLink(action, a, b) || (action.type === 'hold' && action.from === a && action.to === b));
 }
 
-/** Whether an action keeps the messages from one server from reaching another. */
+/** Whether an action cuts the link from one server to another. */
 export function actionCutsLink(action: AnyAction, from: ServerId, to: ServerId): boolean {
   if (action.type === 'isolate') return action.server === from || action.server === to;
   if (action.type === 'cut') return action.from === from && action.to === to;

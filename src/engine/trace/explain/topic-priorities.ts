@@ -22,7 +22,7 @@ export type RecordingExplanationTopic =
 type EventTopic =
   | RecordingExplanationTopic
   | Exclude<ActionType, 'restart' | 'inGroup'>
-  /** An election timer expired. The rule for starting an election always follows. */
+  /** An election timer expired. */
   | 'electionTimer'
   | 'lose'
   | 'wait'
@@ -31,7 +31,7 @@ type EventTopic =
   | 'clientRetries'
   | 'clientGivesUp'
   | 'clientDone'
-  /** A compare-and-swap found a different value. */
+  /** The operation failed, as when a compare-and-swap finds a different value. */
   | 'clientRefused'
   | 'clientRedirected'
   | 'clientIgnores'
@@ -139,8 +139,8 @@ export const EXPLANATION_TOPIC_PRIORITY: readonly RuleId[] = [
 ];
 
 /**
- * How long, in virtual time, a topic remains the headline while less important ones follow. Topics not listed never
- * become the headline.
+ * How long, in virtual time, a topic remains the headline while less important ones follow. `mostNotableTransition`
+ * skips the topics that aren't listed.
  */
 export const TOPIC_HOLD_DURATIONS: { readonly [T in ExplanationTopic]?: Microseconds } = {
   winElection: 150_000,

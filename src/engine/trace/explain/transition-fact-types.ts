@@ -78,7 +78,7 @@ export interface TransitionFacts {
   readonly client: number;
   /** An operation of a client, such as x←7. */
   readonly command: string;
-  /** The key of a read that bypasses the log. */
+  /** The key of a read. For a read through the log, it's set only in the client's own transitions. */
   readonly key: string;
   readonly message: Packet['type'];
   /** Whether the message is an AppendEntries without entries. */
@@ -91,7 +91,7 @@ export interface TransitionFacts {
   /** The decision that went against Raft's rules. */
   readonly decision: DecisionAnswer | null;
   readonly changes: readonly OptionChange[];
-  /** The values that an action set, under the action's own field names. */
+  /** The values that an action set. `latency` is a disk's latency or an election timeout. */
   readonly quality: LinkQuality;
   readonly timing: Timing;
   readonly latency: DurationRange;

@@ -58,7 +58,10 @@ function mostImportant(rules: readonly RuleId[]): RuleId | undefined {
   return best;
 }
 
-/** The topic of an action. If the action made a rule fire, that rule describes it best. */
+/**
+ * The topic of an action. For a restart, a membership change, a transfer, or a snapshot, a rule that fired describes it
+ * best.
+ */
 function topicOfAction(type: Exclude<ActionType, 'inGroup'>, rules: readonly RuleId[]): ExplanationTopic {
   switch (type) {
     case 'restart':
@@ -102,7 +105,7 @@ const BY_HAND: Microseconds = 60_000;
 /**
  * The transition that a reader would call "what just happened", or null if they're all trivial.
  *
- * @param trace if given, the outcome of a request that the user sent replaces the headline at once
+ * @param trace if given, a notable step of a request that the user sent replaces the headline at once
  */
 export function mostNotableTransition(
   transitions: readonly Transition[],
@@ -163,7 +166,7 @@ export function mostNotableTransitionAt(
 
 type ClientCommand = Extract<Command, { readonly type: 'client' }>;
 
-/** The topics that every request goes through. */
+/** The topics that a request goes through on its way through the log. */
 const ROUTINE: ReadonlySet<ExplanationTopic> = new Set<ExplanationTopic>([
   'acceptCommand',
   'commitByCounting',

@@ -17,7 +17,7 @@ export function userDecisionFacts(transition: Transition, topic: ExplanationTopi
  * gives a conflicting entry that was kept.
  */
 function overruledFacts({ at, server, before, flight }: Transition, { actions }: Run): PartialTransitionFacts {
-  // A decision is recorded right before the step that it is for.
+  // Assume that the server's latest recorded decision is the one for this step.
   const action = actions.findLast(
     (one) => one.at <= at && one.action.type === 'decide' && one.action.server === server,
   )?.action;
