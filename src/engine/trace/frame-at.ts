@@ -107,10 +107,7 @@ export function serverViewsAt(
   });
 }
 
-/**
- * A frame's timers and disk writes at a different time. Nothing else about its servers changes until the next
- * transition.
- */
+/** A frame's timers and disk writes at a different time, assuming that no transition comes in between. */
 export function serverClocksAt(trace: Trace, { time: at, servers }: Frame, time: Microseconds): ServerClocks[] {
   const { hosts } = clusterAt(trace, at);
   return servers.map((server) => ({

@@ -19,7 +19,7 @@ import type { MessageAppearance, RequestSummary } from './message-appearance';
 
 export interface Frame {
   readonly time: Microseconds;
-  /** Number of the last transition. Frames with the same number differ only in motion. */
+  /** Number of the last transition. Frames with the same number differ only in what depends on time, such as motion. */
   readonly transitions: number;
   /** Index 0 is S1. */
   readonly servers: readonly ServerView[];
@@ -97,7 +97,10 @@ export interface ProtocolServerView {
   /** The latest configuration that the server knows, committed or not. Its index is 0 if it's the initial one. */
   readonly configuration: Configuration;
   readonly configurationIndex: LogIndex;
-  /** A `learner` is catching up before it votes. A `spare` isn't in any configuration that it or a leader knows. */
+  /**
+   * A `voter` is in its own latest configuration, and a `learner` is catching up with a leader before it votes. Any
+   * other server is a `spare`.
+   */
   readonly membership: MembershipKind;
   /** The last index in the server's snapshot, after which the log starts, or 0 if it has no snapshot. */
   readonly base: LogIndex;

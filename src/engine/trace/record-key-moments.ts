@@ -17,7 +17,7 @@ export function initialRolePeriods<P extends ProtocolTypes>(
   });
 }
 
-/** The period that contains `time`, or undefined if it's so old that it has been dropped. */
+/** The period that contains `time`, or undefined if the server didn't exist yet or the period has been dropped. */
 export const rolePeriodAt = (spans: readonly ServerRolePeriod[], time: Microseconds): ServerRolePeriod | undefined =>
   spans.findLast(({ from }) => from <= time);
 

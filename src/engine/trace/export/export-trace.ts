@@ -1,7 +1,7 @@
 /**
- * Exports a run as raft-trace/1: JSON Lines from which an independent checker can verify every transition. Each handled
- * input is one line with the state after it, followed by a line for each applied entry, completed write and sent
- * message.
+ * Exports a run as raft-trace/1: JSON Lines from which an independent checker can verify every transition. A server's
+ * timeout or a message from another server is one line with the changes to its state, followed by a line for each
+ * applied entry, completed write and sent message.
  */
 import type { Log, ServerId } from '../../cluster-model';
 import { type Message, messageInfoOf, type RaftOptions, type RuleId, type Snapshot } from '../../raft';
