@@ -29,11 +29,11 @@ export interface Trace<P extends ProtocolTypes = AnyProtocolTypes> {
   horizon: Microseconds;
   /** The cluster at the horizon. It's mutated in place, so copy it to keep it. */
   head: SimulatedCluster<P>;
-  /** Copies of the cluster in order of time, starting with the initial one. Never changed. */
+  /** Copies of the cluster in order of time, starting with the initial one. The copies are never changed. */
   keyframes: SimulatedCluster<P>[];
   /** Number of transitions between keyframes. Doubled when there are too many keyframes. */
   interval: number;
-  /** The status, role and term of each server over the whole past, in order of time; index 0 is S1. */
+  /** The status, role and term of each server, in order of time; index 0 is S1. Very old periods are dropped. */
   spans: ServerRolePeriod[][];
   /** The key moments, in order of time. Commits aren't included, because there are too many. */
   marks: KeyMoment[];
@@ -61,7 +61,9 @@ export interface TraceSource<P extends ProtocolTypes = AnyProtocolTypes> {
   readonly origin: RecordingOrigin | null;
   /** The end of a recording, or Infinity for a simulation. */
   readonly end: Microseconds;
-  /** How far the run can be simulated right now, which is Infinity unless a worker is still recording user code. */
+  /**
+   * How far the run can be simulated right now. For a user protocol, that's as far as a worker has recorded its code.
+   */
   readonly known: Microseconds;
   /** The cluster before its first transition. */
   start(): SimulatedCluster<P>;
@@ -161,15 +163,15 @@ export type KeyMomentType =
   | 'restart'
   | 'pause'
   | 'resume'
-  /** A link was cut, or the network was partitioned. */
+  /** A link was cut or held, a server was isolated, or the network was partitioned. */
   | 'cut'
-  /** A link or the network was repaired. */
+  /** A link was repaired or released, a server rejoined, or the network healed. */
   | 'heal'
   /** The user dropped, duplicated or delivered a message. */
   | 'message'
   /** The user sent a client request. */
   | 'request'
-  /** A host was added, or a leader appended a new configuration. */
+  /** A host was added, a server handled a request to change the members, or a leader appended a new configuration. */
   | 'members'
   /** A server took a snapshot on request, or installed its leader's. */
   | 'snapshot'
