@@ -1,6 +1,7 @@
 /**
  * Separates clusters that use the same server IDs. For example, Dgraph's zero1 and alpha1 are both server 1. If two
- * containers log as the same server at the same time, containers are grouped by their name without its number.
+ * containers log as the same server at the same time, containers are grouped by their name without its number, provided
+ * that this tells them apart.
  */
 import { groupBy } from '../../../engine/utils';
 import type { LogFactCollector, LogFileSection } from '../parse/log-facts';

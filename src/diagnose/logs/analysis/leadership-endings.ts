@@ -45,7 +45,7 @@ export type LeadershipEndReason =
   | 'outvoted'
   /** Another server became the leader later, but the logs don't show what happened in between. */
   | 'replaced'
-  /** The leader learned of a newer term from a server that wasn't a leader. */
+  /** The leader learned of a newer term. `next` is the server that it learned the term from, if known. */
   | 'newerTerm'
   /** Another server was the leader in the same term. */
   | 'shared'
@@ -98,7 +98,7 @@ const MAX_TRANSFER_MS = 2500;
 /** The lines that a leader logs as it steps down all fall within this time. */
 const SAME_EXIT_MS = 1000;
 
-/** The reasons for stepping down that a leader logs itself. */
+/** The end reason for each kind of fact that states one outright. */
 const STATED_END_REASONS: Partial<Record<LogFactKind, LeadershipEndReason>> = {
   stopped: 'stopped',
   crashed: 'crashed',

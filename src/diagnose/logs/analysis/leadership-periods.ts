@@ -30,7 +30,7 @@ interface Vacancy {
 
 export interface LeadershipPeriod extends LogFilePosition {
   readonly server: string;
-  /** Null if the logs don't show the term. */
+  /** If the logs don't show the term, this is a fractional placeholder, which the report replaces with null. */
   readonly term: number | null;
   /** The index of the run, starting at 0. A recreated cluster starts a new run, whose terms start over. */
   readonly run: number;
@@ -276,7 +276,7 @@ function mayIncludeDowntime({ end, doubt, moment }: LeadershipEnding): boolean {
   );
 }
 
-/** The time between two lines, rounded to the precision of their timestamps. */
+/** The time between two lines, rounded to the precision of their timestamps. Null if it's unknown or under 1 ms. */
 function timeBetween(from: LoggedEvent, to: LoggedEvent): number | null {
   if (from.at === null || to.at === null) return null;
   const ms =

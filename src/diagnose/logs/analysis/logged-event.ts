@@ -21,10 +21,10 @@ export interface LoggedEvent {
   readonly server: string;
   readonly other: string | null;
   readonly term: number | null;
-  /** The range of possible terms, if the line doesn't state one. */
+  /** The range of possible terms, if the term had to be inferred. */
   readonly termRange?: TermRange;
   readonly last: LoggedLastEntry | null;
-  /** Null if the log has no timestamps. */
+  /** Null if the time is unknown. */
   readonly at: number | null;
   readonly until: number | null;
   readonly isCoarse: boolean;
@@ -34,7 +34,7 @@ export interface LoggedEvent {
   readonly lastLine: number;
   readonly file: number;
   readonly line: number;
-  /** Identifies the log by its file and its writer, which is the server that logged the line. */
+  /** Identifies the log stream that the line is in (see `logStreamKey`). */
   readonly log: string;
   readonly writer: string;
   /** Identifies the writer's clock. Writers whose clocks are shown to agree have the same value. */
@@ -56,7 +56,10 @@ export const CLOCK_SKEW_TOLERANCE_MS = 1500;
 /** Lines this close together count as one step. It's shorter than an election timeout. */
 const MAX_STEP_MS = 500;
 
-/** Whether two lines are too close together for another election to have happened between them. */
+/**
+ * Whether two lines are too close together for another election to have happened between them. True if either has no
+ * timestamp.
+ */
 export const isSameStep = (a: LoggedEvent, b: LoggedEvent): boolean =>
   a.at === null || b.at === null || Math.abs(a.at - b.at) <= (a.isCoarse === b.isCoarse ? MAX_STEP_MS : 1000);
 

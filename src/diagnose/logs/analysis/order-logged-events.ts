@@ -19,7 +19,7 @@ import { logStreamKey, type ServerIdentities } from './server-identities';
 interface WrongClock {
   readonly server: string;
   readonly other: string;
-  /** A lower bound on how far the clock of `server` is ahead of that of `other`, in milliseconds. */
+  /** The least amount by which the clocks differ, in milliseconds. Positive if `server` is ahead of `other`. */
   readonly by: number;
   /** Whether the two servers seem to be in different time zones. If so, `by` is the offset between the zones. */
   readonly isZone: boolean;
