@@ -319,8 +319,8 @@ function isBefore(a: LogFileSection, b: LogFileSection): boolean {
 }
 
 /**
- * The length of the host name in an ID such as rabbit@mq-0.mq.default, if `text` contains that name. Returns 0 if it
- * doesn't, or if the name is just a number.
+ * The length of the host name in an ID such as rabbit@mq-0.mq.default, if `text` contains that name as a whole word.
+ * Returns 0 if it doesn't, or if the name is just a number or one letter.
  */
 function partOf(text: string, id: string): number {
   const host = id.replace(/^.*@/, '').replace(/[.:].*$/, '');
@@ -347,5 +347,5 @@ function preferredName(names: ReadonlySet<string> | undefined): string | null {
   return shortest !== undefined && others.every((name) => name.startsWith(`${shortest}.`)) ? shortest : null;
 }
 
-/** The id as the program writes it, without the group that some ids start with. */
+/** The ID as the program writes it, without a leading group or the `?` that marks an unknown writer. */
 const idWithoutGroup = (id: string): string => id.replace(/^[\w.-]+\/(?=\d+$)/, '').replace(/^\?/, '');

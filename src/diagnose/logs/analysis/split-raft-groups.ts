@@ -10,7 +10,7 @@ import { isUnknownWriterId, type ServerIdentities } from './server-identities';
 
 export interface LoggedRaftGroup {
   readonly program: LoggingProgram;
-  /** Null if the program has only one group. */
+  /** The group's name in the logs, or its servers' names if the logs mix several unnamed clusters. Otherwise null. */
   readonly name: string | null;
   /** The group's lifetimes, oldest first. Recreating the cluster starts a new run, whose terms start over. */
   readonly runs: readonly (readonly LoggedEvent[])[];
@@ -90,7 +90,10 @@ function numberElections(all: readonly LoggedEvent[]): readonly LoggedEvent[] {
   });
 }
 
-/** Facts that only voting members log. `follows` isn't included, because non-members can follow a leader too. */
+/**
+ * Facts that show that their `server` is a voting member. `follows` isn't included, because non-members can follow a
+ * leader too.
+ */
 const MEMBER_ONLY_FACTS: ReadonlySet<string> = new Set([
   'probed',
   'stood',

@@ -12,7 +12,7 @@ import type { LogFactKind } from '../parse/log-facts';
 import { isSameStep, type LoggedEvent, possibleTermsOf, UNKNOWN_LOG_WRITER } from './logged-event';
 import { isUnknownWriterId } from './server-identities';
 
-/** The first line about a leadership, with the leader as `server`. `at` is null if the election may be much earlier. */
+/** The line that shows a leadership, with the leader as `server`. `at` is null if the election may be much earlier. */
 export interface LoggedLeader extends LoggedEvent {
   /** If the term is unknown, this is a fractional placeholder that's only useful for sorting. */
   readonly term: number;
