@@ -156,7 +156,7 @@ interface Trouble {
   readonly from: number;
   to: number;
   times: number;
-  /** The longest duration in milliseconds, if the lines include durations. */
+  /** The longest duration in milliseconds, or 0 if the lines include none. */
   worst: number;
   line: number;
 }
@@ -184,7 +184,7 @@ export interface LogFileSection {
   readonly from: string | null;
   /** The order of the lines, which is 1 for oldest first, -1 for newest first, and 0 if it's unknown. */
   direction: 1 | -1 | 0;
-  /** The number of times that the timestamp goes up from one line to the next, minus the times that it goes down. */
+  /** How many more times the timestamp goes up than down from one line to the next, not counting large jumps back. */
   trend: number;
   /** Has 1 if the timestamps ever go up and -1 if they ever go down, ignoring small jitter between threads. */
   readonly steps: Set<number>;

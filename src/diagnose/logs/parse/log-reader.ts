@@ -73,7 +73,7 @@ export class LogFileReader implements UnpackedTextSink {
   private readonly calendar = new TimestampCompleter();
   private containers = new LogLineUnwrapper();
   private rest = '';
-  /** The first and the last line of the file. One of them is the newest. */
+  /** The first and the last line of the file. One of them is usually the newest. */
   private edges: readonly { readonly raw: string; readonly line: number }[] = [];
   /** The time of the last line that had a timestamp. It's used for panics, which don't have one. */
   private lastAt: number | null = null;

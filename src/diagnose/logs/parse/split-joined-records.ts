@@ -20,7 +20,7 @@ const RECORD_STARTS: readonly RegExp[] = [
 
 export function splitJoinedRecords(line: string): string[] {
   const parts = line.includes('\0\0') ? line.split(/\0{2,}/) : [line];
-  // Drop a record that ends in a digit right before the null bytes, because the number may be truncated.
+  // Where null bytes separate two records, drop the first if it ends in a digit, because the number may be truncated.
   const whole = parts.filter((part, i) => !/\d$/.test(part) || (parts[i + 1] ?? '').trim() === '');
   return whole.flatMap((part) => (/\}\s*\{"/.test(part) ? part.split(/(?<=\})\s*(?=\{")/) : textRecordsIn(part)));
 }

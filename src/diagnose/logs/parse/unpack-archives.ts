@@ -10,7 +10,7 @@ export interface UnpackedTextSink {
   open(name: string): void;
   feed(text: string): void;
   close(): void;
-  /** Reports a file that can't be read, because it isn't text or is damaged. */
+  /** Reports a file that can't be read, because it's compressed in an unsupported format, isn't text, or is damaged. */
   skip(name: string, why: UnreadableFileReason): void;
 }
 

@@ -46,7 +46,7 @@ const LABELS = ['kubernetes', 'labels', 'resource', 'fields', 'stream', 'host', 
 const NAME = '[a-z0-9]+(?:[-.][a-z0-9]+)+';
 const POD = new RegExp(String.raw`^\[(?:pod/([^\]\s/]+)/[^\]\s]*|(${NAME}))\] `);
 
-/** Prefixes that may name a line's writer. The first capture group is the name. */
+/** Prefixes that may name a line's writer. A capture group holds the name, if there is one. */
 const NAME_PREFIXES: readonly RegExp[] = [
   // A line quoted in an email.
   /^(?:> ?)+()/,

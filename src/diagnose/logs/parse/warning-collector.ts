@@ -1,6 +1,6 @@
 /**
- * Collects errors, and warnings that no log format recognizes. The report shows the ones that are near a leader change
- * or the end of a log.
+ * Collects errors, and warnings that no log format recognizes. The report shows the ones that are fatal, near a leader
+ * change, or near the end of a log.
  */
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import {
@@ -68,7 +68,7 @@ export function logSeverityOf(text: string): LogSeverity | null {
 /** Warnings within this window around a change of leader are shown. */
 const WINDOW_BEFORE_MS = 15_000;
 const WINDOW_AFTER_MS = 5000;
-/** To limit memory use, warnings this far from every leader change in their file are dropped while reading. */
+/** To limit memory use, warnings further than this from every leader change in their file may be dropped. */
 const KEEP_WINDOW_MS = 60_000;
 const BURST_MS = 2000;
 /** This many lines count as the end of a log. */

@@ -29,7 +29,7 @@ export interface LogReport {
   readonly last: number | null;
   /** The files' time zone as an offset from UTC in milliseconds, or 0 if they have different zones. */
   readonly zone: number;
-  /** The part of the date that's missing from every file's timestamps. */
+  /** The part of the date that the timestamps are missing. It's `nothing` if any file has full dates. */
   readonly lacks: LogTimestamp['lacks'];
   /** Whether the lines of all the files, in the order they were read, are chronological apart from clock jitter. */
   readonly isInOrder: boolean;
