@@ -3,7 +3,7 @@ import { type Advice, type BoardMove, formatMoves, type Puzzle } from '../../eng
 
 export type Hint =
   | { readonly type: 'words'; readonly text: string }
-  /** The player asked for a hint, but the search is still running or couldn't start. */
+  /** The player asked for a hint, but the search is still running or has failed. */
   | { readonly type: 'searching' | 'failed' }
   | { readonly type: 'distance'; readonly moves: number }
   | { readonly type: 'move'; readonly move: BoardMove }
@@ -21,7 +21,7 @@ export interface Hints {
 const hintOf = (advice: Advice): Hint =>
   advice.type === 'way' ? { type: 'distance', moves: advice.moves.length } : advice;
 
-/** Advances to the next hint. If no win is known, the author's hints start over. */
+/** Advances to the next hint. The author's hints start over if the search found no win or the puzzle is unwinnable. */
 export function nextHint({ hint, seen, advice }: Hints, { task, isUnwinnable }: Puzzle): Hints {
   const written = task.hints ?? [];
   const read = hint?.type === 'none' || (isUnwinnable && seen === written.length) ? 0 : seen;
@@ -39,7 +39,7 @@ export function nextHint({ hint, seen, advice }: Hints, { task, isUnwinnable }: 
 export const needsAdvice = ({ hint, advice }: Hints): boolean =>
   advice === null && (hint?.type === 'words' || hint?.type === 'searching');
 
-/** Adds the search result to the hints. `advice` is null if the search couldn't start. */
+/** Adds the search result to the hints. `advice` is null if the search failed. */
 export function withAdvice({ hint, seen }: Hints, advice: Advice | null): Hints {
   if (hint?.type !== 'searching') return { hint, seen, advice };
   return { hint: advice === null ? { type: 'failed' } : hintOf(advice), seen, advice };

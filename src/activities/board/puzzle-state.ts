@@ -40,7 +40,7 @@ export type PuzzleAction =
   /** Takes back every move after the first `moves`. */
   | { readonly type: 'back'; readonly moves: number }
   | { readonly type: 'hint' }
-  /** The search result for `game`. `advice` is null if the search couldn't start. */
+  /** The search result for `game`. `advice` is null if the search failed. */
   | { readonly type: 'advice'; readonly game: Game; readonly advice: Advice | null }
   | { readonly type: 'pick'; readonly pick: 'asked' | number };
 

@@ -75,8 +75,8 @@ const leavingOut = (picture: StepPicture, ...parts: StagePart[]): StepPicture =>
 });
 
 /**
- * The messages to hide in a question's picture. Heartbeats, replies, and messages that won't arrive are always hidden.
- * The rest are shown only if they all come from one server.
+ * The messages to hide in a question's picture. Client messages, heartbeats, replies, and messages that won't arrive
+ * are always hidden. The others in flight are shown only if they all come from one server.
  */
 function idleMessagesAt(step: Step): number[] {
   const trace = traceOfStep(step);

@@ -1,4 +1,4 @@
-/** Describes choices and answers. */
+/** Builds the text of a challenge's questions, choices, and answers. */
 
 import type {
   AnswerChoice,
@@ -9,7 +9,6 @@ import type {
 import type { AnyProtocolOptions } from '../../engine/trace/frame-types';
 import { type ChallengeListTexts, type ChallengeTexts, fillCaptionPlaceholders, type Texts } from '../../i18n';
 
-/** The texts needed to describe a situation. */
 export interface ChallengeTextFormatter {
   /**
    * The full question. It starts with the protocol's name, unless that's Raft, and ends with any assumptions that

@@ -4,7 +4,7 @@ import { MILLISECOND } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { type ChallengeListTexts, formatInstant, useTexts } from '../../i18n';
 
-/** The note for each server in a frame. */
+/** The note for each server in a frame; undefined if the challenge has no notes. */
 export function serverNotesAt(
   notes: ChallengeServerAnnotation | undefined,
   frame: Frame,
@@ -15,13 +15,13 @@ export function serverNotesAt(
   return serverNoteValues(notes, frame).map((value) => (value === null ? null : word(value)));
 }
 
-/** Round-trip times without their unit, for small pictures. The question states the unit. */
+/** Round-trip times without a label, for small pictures. Null if the challenge doesn't show round-trip times. */
 export function shortServerNotes({ notes }: Pick<ChallengeInstance, 'notes'>): readonly (string | null)[] | null {
   if (notes?.type !== 'roundTrips') return null;
   return notes.values.map((value) => (value === null ? null : formatInstant(value * MILLISECOND)));
 }
 
-/** The number beside each server, or null. */
+/** The number in each server's note, in milliseconds; null for a server that has no note. */
 export function serverNoteValues(
   notes: ChallengeServerAnnotation | undefined,
   { servers }: Frame,
