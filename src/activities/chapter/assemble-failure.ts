@@ -40,7 +40,7 @@ export async function loadFailureStory(language: Language, id: string): Promise<
   };
 }
 
-/** Keeps only a step's run, picture, and caption, and makes it show the rule's line of pseudocode. */
+/** Drops a step's extras, such as its question, and makes it show the rule's line of pseudocode. */
 function plainStep(
   { id, run, time, sentence, about, picture, voice }: Step,
   caption: string | undefined,

@@ -54,11 +54,11 @@ interface MessagePath {
   readonly text: { readonly x: number; readonly y: number; readonly anchor: 'start' | 'end' };
 }
 
-/** The fraction of the distance that a lost message travels. */
+/** The fraction of the distance that a lost message travels, unless a partition stops it. */
 const LOST_AT = 0.62;
 /** The gap between a message and the lane, in pixels. */
 const GAP = 5;
-/** The gap between a message and its label, which is halfway between the sender's lane and the next. */
+/** The horizontal gap between a message and its label, in pixels. */
 const TEXT_OFF = 9;
 
 export function diagramMessagePath(

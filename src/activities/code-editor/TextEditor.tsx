@@ -45,10 +45,10 @@ const EDITOR_THEME = [
   ),
 ];
 
-/** Marks a change that came from the `source` prop, and was not typed. */
+/** Marks a transaction that came from a prop (`source` or `goTo`) rather than from the user. */
 const GIVEN = Transaction.remote.of(true);
 
-/** @param props.language returns the CodeMirror extension for the language, and is called only once */
+/** @param props.language returns the CodeMirror extension for the language, and is called when the editor is created */
 export function TextEditor(props: TextEditorProps & { readonly language: () => Extension }) {
   const { label, hint, source, goTo, fault } = props;
   const box = useRef<HTMLDivElement>(null);
