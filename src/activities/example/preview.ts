@@ -23,7 +23,7 @@ export interface PreviewStep extends TextStep {
 
 export interface ScenarioPreview {
   readonly lesson: Lesson;
-  /** The first step of each scene shows the scene's table as it was typed. */
+  /** A scene with setup lines gets an extra first step, which shows its table as it was typed. */
   readonly steps: readonly PreviewStep[];
 }
 

@@ -1,6 +1,4 @@
-/**
- * Uses a worker to find out whether a table of logs is possible, who can win an election, and which entries are safe.
- */
+/** Uses a worker to find out whether a table of logs is possible and which entries are safe. */
 import { useEffect, useState } from 'react';
 import { type LogAnswers, SEARCH_EFFORT } from '../../engine/log-questions';
 import type { LogTable } from '../../engine/scenario-text';
@@ -55,7 +53,7 @@ export function useLogAnswers(table: LogTable | null): AnswerSearch | null {
     : { phase: 'done', answers: outcome };
 }
 
-/** Why the table is impossible, or null if it's possible or the search hasn't finished. */
+/** Why the table is impossible, or null unless the search has shown that it is. */
 export function impossibilityIn(search: AnswerSearch | null) {
   return search?.phase === 'done' && search.answers.possible.answer === 'no' ? search.answers.possible : null;
 }

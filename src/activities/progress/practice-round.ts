@@ -12,7 +12,10 @@ import { type Attempts, daysAfter, daysUntil, isMissed, withAttempt } from './sc
 const wasMissedEarlier = ({ kind, id, key }: CourseExercise, { practice, answers }: Progress): boolean =>
   kind === 'challenge' && !(key in practice.attempts) && latestAnswerOf(id, answers)?.right === false;
 
-/** The exercises that can be used to practice a rule, given what the reader has read or tried. Omits solved puzzles. */
+/**
+ * The exercises that can be used to practice a rule, given what the reader has read or tried. Omits solved puzzles,
+ * unless their latest result is `skipped`.
+ */
 function exercisesFor(rule: PracticeRule, progress: Progress): readonly CourseExercise[] {
   const { attempts, read } = progress.practice;
   const all = exerciseKeysOf(rule).flatMap((key) => findExercise(key) ?? []);

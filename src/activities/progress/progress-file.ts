@@ -6,7 +6,7 @@ import { changePractice, loadPractice, PRACTICE_VERSION, type PracticeRecord, pr
 import { loadReadingProgress, readingProgressOf, saveReadingStep } from './reading-progress';
 import { saveSolvedPuzzle, solvedPuzzles, solvedPuzzlesOf } from './solved-puzzles';
 
-/** Challenge progress stays at the top level, as in older files. All other progress goes in additional fields. */
+/** Challenge progress stays at the top level, as in older files. Other progress goes in additional fields. */
 export const progressFileText = (): string =>
   JSON.stringify({
     version: CHALLENGE_PROGRESS_FORMAT_VERSION,

@@ -4,7 +4,7 @@ import { loadPractice, type PracticeRecord } from './practice-record';
 import { loadReadingProgress, type ReadingProgress } from './reading-progress';
 import { solvedPuzzles } from './solved-puzzles';
 
-/** Everything that this device has saved about the reader's progress. */
+/** The reader's progress, as saved on this device. */
 export interface Progress {
   readonly reading: ReadingProgress;
   readonly answers: SavedAnswers;
