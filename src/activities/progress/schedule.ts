@@ -12,7 +12,7 @@ export interface Attempts {
   /** The time of the latest attempt. */
   readonly at: number;
   readonly result: AttemptResult;
-  /** Correct answers since the last miss, not counting early reviews or answers on the day of the miss. */
+  /** The number of correct answers since the last miss that advanced the schedule (see `withAttempt`). */
   readonly rights: number;
   /** When it's next due; null once the reader has mastered it. */
   readonly due: number | null;
@@ -41,9 +41,9 @@ export const isMissed = (attempts: Attempts | undefined): boolean =>
   lastMissOf(attempts) !== undefined && (attempts?.rights ?? 0) < 2;
 
 /**
- * Records an attempt and schedules the next one. After a wrong answer, the exercise is due immediately. Any other early
- * review leaves the schedule alone. Otherwise, after a skip or a correct answer on the same day as a wrong one, it's
- * due tomorrow.
+ * Records an attempt and schedules the next one. After a wrong answer, the exercise is due immediately. Once `rights`
+ * is above 0, any other early attempt leaves the schedule alone. Otherwise, after a skip or a correct answer on the
+ * same day as a wrong one, it's due tomorrow.
  */
 export function withAttempt(before: Attempts | undefined, result: AttemptResult, now: number): Attempts {
   const { count = 0, rights = 0, due = now } = before ?? {};
