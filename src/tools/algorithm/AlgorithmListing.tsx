@@ -10,10 +10,12 @@ import { type ListingRow, listingBlocks } from './listing-rows';
 import { reveal } from './reveal';
 import type { LineSelection } from './useSelectedLine';
 
-/** The handlers that stay open during playback. Following the run would make the lines jump around. */
+/**
+ * The handlers that stay open during playback, except on a phone. Following the run would make the lines jump around.
+ */
 const MAIN_HANDLERS = ['electionTimeout', 'requestVote', 'appendEntries'];
 
-/** These blocks run for most events, so they open only when one of their lines does something. */
+/** These blocks run for most events, so running alone isn't a reason to open them (see `isEventful`). */
 const COMMON_BLOCKS = ['anyMessage', 'afterEvent'];
 
 interface AlgorithmListingProps {

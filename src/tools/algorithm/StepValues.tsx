@@ -96,7 +96,7 @@ function variableOfRole(
   return [`${list}[${nameOf(packet.from)}]`, (server) => String(server[list][packet.from])];
 }
 
-/** Shows a server's variables, with the old value of any that changed. They keep the same positions in every step. */
+/** Shows a server's variables and how the step changed them. They keep the same positions in every step. */
 export function ServerVariables({ step }: { readonly step: ListingStep }) {
   const { words } = useTexts(ALGORITHM_TEXTS).values;
   const [old, now] = [step.before.server, step.after.server];

@@ -22,7 +22,7 @@ export function eventOf({ transition: { kind, flight } }: ListingStep, { events 
 
 /**
  * The engine's rules whose explanations fit a line, best first. They state only what the server itself can see, so they
- * stay true while another rule is off. The other lines have sentences of their own.
+ * stay true while another rule is off.
  */
 const RULES_OF_LINE: Readonly<Record<string, readonly RuleId[]>> = {
   load: ['restartFromDisk'],
@@ -134,7 +134,7 @@ function reasonOf(trace: Trace, step: ListingStep, id: string, isDecisive: boole
     return topicTextsOf(explanations, rule).why(explainTransition(trace as RaftTrace, transition, rule).facts);
   if (isDecisive) return words.reasons[id]?.(factsOfStep(step)) ?? words.nothingChanges(serverName(step.after.id));
   if (id === 'apply') return words.applies(factsOfStep(step));
-  // Any other line gets the reason that holds in every step.
+  // Any other line that took effect gets its general reason, if it has one.
   const general = (listing.reasons as Readonly<Record<string, string>>)[id];
   if (!values?.tookEffect) return words.conditionIsFalse;
   return general ?? words.ranWith([values.read, ...values.did].filter(Boolean));

@@ -11,7 +11,10 @@ const HANDLER_STAYS_MS = 800;
 /** During playback, a notable step stays on screen for this much simulated time, even if routine steps follow it. */
 const NEWS_STAYS = 200 * MILLISECOND;
 
-/** A server's last step, or the last step of any server if `server` is null. */
+/**
+ * A server's last step, or the last step of any server if `server` is null. During playback, a recent notable step
+ * takes priority.
+ */
 export function useFollowedStep(server: ServerId | null): ListingStep | null {
   const store = useAppStore();
   const trace = useAppState(({ session }) => session.trace);

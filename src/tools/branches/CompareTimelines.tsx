@@ -48,7 +48,7 @@ interface HalfProps {
   readonly rate: number;
   readonly window: TimeWindow;
   readonly onWindow: (window: TimeWindow) => void;
-  /** When the branches diverge, or null. */
+  /** When the branches diverge, or null if no difference has been found. */
   readonly difference: Microseconds | null;
 }
 
