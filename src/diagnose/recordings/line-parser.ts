@@ -30,7 +30,7 @@ const STATUSES = { ok: 'ok', fail: 'fail', info: 'unknown' } as const;
 export class RecordingLineParser {
   /** Parts of the format that the recording uses. */
   readonly seen = { disk: false, applied: false, deadline: false };
-  /** Whether a server sent a request before any line recorded its state. */
+  /** Whether a server sent a request in a term above 0 before any line recorded its term. */
   startsLate = false;
   /** The time in the file, in milliseconds, that corresponds to the start of the recording. */
   zero = 0;
@@ -357,7 +357,7 @@ export class RecordingLineParser {
 const answerOf = (operation: Operation): string | null =>
   operation.type === 'put' || operation.type === 'cas' ? operation.value : null;
 
-/** Whether a line changes the server's role, which starts a new step even if the time is the same. */
+/** Whether a line sets the server's role. A step sets it only once, so a second such line starts a new step. */
 function changesRole(kind: string, { state }: JsonObject): boolean {
   return kind in ROLE_OF || (isRecord(state) && state.role !== undefined);
 }

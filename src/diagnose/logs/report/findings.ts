@@ -18,7 +18,7 @@ import type { RaftGroupReport, ReportedDataLoss, ReportedMistake, ReportedViolat
 import type { ReportedNotice } from './notices';
 
 export type ReportFinding = LogFilePosition & {
-  /** Null if there is only one group. */
+  /** Null if there is only one group, or if the finding isn't tied to a named group. */
   readonly group: string | null;
   readonly proof: EvidenceLines;
 } & (
@@ -99,7 +99,7 @@ export function reportFindings(groups: readonly RaftGroupReport[], sums: readonl
   const of = (find: (group: RaftGroupReport) => readonly Ungrouped[]): ReportFinding[] =>
     groups.flatMap((group) => find(group).map((one) => ({ ...one, group: name(group) })));
   // Skip these findings if several groups may be mixed together, which makes them unreliable. Skip them for recordings
-  // too, where everything is known and a leader change isn't a problem in itself.
+  // too, where a leader change isn't a problem in itself.
   const clear = (find: (group: RaftGroupReport) => readonly Ungrouped[]) =>
     of((group) => (group.unclear.length > 0 || group.program === 'trace' ? [] : find(group)));
   return [

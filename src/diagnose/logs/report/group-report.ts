@@ -70,9 +70,9 @@ export interface RaftGroupReport {
   readonly elections: number;
   /** Terms without a known leader. */
   readonly failed: readonly FailedElection[];
-  /** Safety violations, in chronological order. */
+  /** Violations of safety properties. */
   readonly broken: readonly ReportedViolation[];
-  /** Implementation mistakes, in chronological order. They can only be found in recordings. */
+  /** Implementation mistakes, which can only be found in recordings. */
   readonly mistakes: readonly ReportedMistake[];
   /** Terms that several servers led, without proof that this breaks Election Safety. */
   readonly unclear: readonly { readonly term: number; readonly servers: readonly string[] }[];
@@ -156,7 +156,10 @@ export function buildRaftGroupReport(
   };
 }
 
-/** Whether the logs show the election itself, and not just its winner. */
+/**
+ * Whether a term counts as an election. It doesn't if its number is unknown, or if the only evidence is an undated
+ * mention of an established leader.
+ */
 const isElection = ({ term, stood, leaders, refused }: AnalyzedTerm): boolean =>
   Number.isInteger(term) &&
   (stood.length + refused.length > 0 ||
@@ -192,7 +195,7 @@ function lossesOf(all: readonly LoggedEvent[], nameOf: LeadershipContext['nameOf
     const { kind, server, isOwn } = one;
     if (isOwn && kind !== 'lostData') crashes.delete(server);
     const crash = crashes.get(server);
-    // Each crash is logged twice, once by the logger and once by the runtime.
+    // A crash may be logged twice, once by the logger and once by the runtime.
     if (kind !== 'lostData' || (crash !== undefined && (one.at ?? 0) - (crash.at ?? one.at ?? 0) <= 1000)) continue;
     crashes.set(server, one);
     const known = losses.get(server) ?? {
