@@ -1,4 +1,4 @@
-/** Converts raft-trace/1 messages to the engine's messages. Missing fields get empty values. */
+/** Converts raft-trace/1 messages to the engine's messages. Missing optional fields get default values. */
 
 import {
   appendToLog,

@@ -18,7 +18,7 @@ interface Copy {
   state: 'open' | 'received' | 'lost';
 }
 
-/** The travel time of messages whose arrival is not recorded. */
+/** The travel time to assume if the recording has no arrivals to measure it from. */
 const DEFAULT_LATENCY: Microseconds = 10_000;
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -97,8 +97,9 @@ export class RecordedMessagesInFlight {
   }
 
   /**
-   * Whether no line is known to be missing, meaning that every received message was sent and every answered request was
-   * received. Messages whose numeric IDs show that they were sent before the recording began don't count.
+   * Whether no line is known to be missing, meaning that every received message was sent and, if any receipts are
+   * recorded, every answered request was received. Messages whose numeric IDs show that they were sent before the
+   * recording began don't count.
    */
   get isWhole(): boolean {
     const first = this.firstSent ?? 0;

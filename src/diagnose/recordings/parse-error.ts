@@ -23,7 +23,7 @@ export type ExpectedFieldValue =
   | { readonly type: 'names'; readonly low: number; readonly high: number }
   /** As many items as another field has. */
   | { readonly type: 'asMany'; readonly as: string; readonly count: number }
-  /** An index between the snapshot's last entry and the end of the log. */
+  /** An index from just after the snapshot's last entry to just after the end of the log. */
   | { readonly type: 'within'; readonly low: number; readonly high: number }
   /** A time at most this many days after the first line. */
   | { readonly type: 'days'; readonly days: number }

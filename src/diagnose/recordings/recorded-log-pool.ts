@@ -28,7 +28,7 @@ export class RecordedLogPool {
   private readonly next = new Map<Entry, Entry>();
   private readonly others = new Map<Entry, Entry[]>();
   private readonly roots = new Map<string, Entry>();
-  /** How many entries have no known command. */
+  /** How many times a line has listed a log entry without its command. */
   unnamed = 0;
 
   constructor(parts: Parts) {

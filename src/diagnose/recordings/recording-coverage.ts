@@ -111,7 +111,7 @@ function namesOf({ client, serial, operation }: Pick<Invocation, 'client' | 'ser
   return serial > 0 ? [`${client} ${serial}`, content] : [content];
 }
 
-/** The index of the last entry that the message shows its sender to have, or 0 if it shows none. */
+/** The last index that a RequestVote, AppendEntries, or AppendEntriesResponse shows its sender to have, or else 0. */
 function lastIn(message: Message): LogIndex {
   if (message.type === 'RequestVote') return message.lastLogIndex;
   if (message.type === 'AppendEntries') return message.prevLogIndex + message.entries.length;

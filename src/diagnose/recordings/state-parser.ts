@@ -138,7 +138,7 @@ export class RecordedStateParser {
     return { configuration: stated, index: last.index };
   }
 
-  /** Finds the entry with this index and term in any known log, trying the server's own log first. */
+  /** Finds the entry with this index and term in any known log, trying `own` first. Creates one if there's none. */
   entry(index: LogIndex, term: Term, own: Log): Log {
     return this.parts.logs.entry(index, term, [own, ...[...this.servers.values()].map(({ log }) => log)]);
   }

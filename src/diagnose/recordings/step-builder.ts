@@ -1,4 +1,7 @@
-/** Groups lines into steps. A step is what one server did at one moment, and no two steps have the same time. */
+/**
+ * Groups lines into steps. A step is what one server, one client, or the network did at one moment. No two steps have
+ * the same time.
+ */
 import type { ServerId } from '../../engine/cluster-model';
 import type { Action, Flight, Microseconds, TransitionKind, TransitionNumber } from '../../engine/sim';
 import type { RecordedStep, RecordedStepItem } from './recorded-step';
