@@ -67,7 +67,7 @@ export class BackgroundDivergenceSearch {
   }
 }
 
-/** Caches one search for each pair of traces. */
+/** Caches each trace's latest search, along with the trace that it was compared to. */
 const known = new WeakMap<Trace, { readonly other: Trace; readonly search: BackgroundDivergenceSearch }>();
 
 export function searchForDivergence(trace: Trace, other: Trace): BackgroundDivergenceSearch {

@@ -143,7 +143,7 @@ function SubjectSelect({ draft, onChange }: PartProps) {
   );
 }
 
-/** The fields for the chosen kind of condition, such as the new state, the message, or the comparison. */
+/** The fields for the chosen kind of condition, such as the role, the message, or the comparison. */
 function ConditionFields({ draft, onChange }: PartProps) {
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;
   const words = useTexts(NOTICE_TEXTS).stops;

@@ -243,7 +243,7 @@ export class SpacetimeDiagramController {
     return this.scene === null ? NO_DIAGRAM_HIT : hitTestDiagram(this.eventTable, this.scene, point);
   }
 
-  /** Handles a click by seeking to the event and selecting it. */
+  /** Handles a click. It selects the event or message at the point, or clears the selection, and seeks there. */
   press(point: Point): void {
     if (this.scene === null) return;
     const { message, row } = this.at(point);
@@ -360,7 +360,7 @@ export class SpacetimeDiagramController {
     return this.state.isFolded ? this.quiet : [];
   }
 
-  /** Recomputes everything after the event table or the options change. */
+  /** Updates the quiet periods and the clients if they may have changed, and then repaints. */
   private refresh(): void {
     const { events, until } = this.eventTable;
     const { playing } = this.store.getState().playback;

@@ -24,7 +24,7 @@ export interface DiagramState {
   readonly isPart: boolean;
   /** The visible rows, from the first up to but excluding the last. */
   readonly rows: readonly [number, number];
-  /** Whether heartbeats are drawn, in which case the events that they cause are listed too. */
+  /** Whether no heartbeats are hidden or folded away, in which case routine events are listed too. */
   readonly showsHeartbeats: boolean;
   readonly scene: SpacetimeScene | null;
 }

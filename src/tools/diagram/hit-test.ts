@@ -21,7 +21,7 @@ const HIT_RADIUS_PX = 9;
 /** Routine events count as this many pixels farther away, so that a click prefers a notable one. */
 const NO_EFFECT_PENALTY_PX = 3;
 
-/** Finds what's at a point. Events take precedence over messages, because every message ends at an event. */
+/** Finds what's at a point. Events take precedence over messages, whose lines start and end at events. */
 export function hitTestDiagram(eventTable: EventTable, scene: SpacetimeScene, point: Point): DiagramHit {
   const { axis, layout, lines } = scene;
   if (point.x < axis.left || point.x > axis.right) return NO_DIAGRAM_HIT;

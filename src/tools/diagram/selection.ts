@@ -87,7 +87,10 @@ export function messagesOfEvent(eventTable: EventTable, row: number, key: number
   return new Set(meant.length > 0 ? meant : all);
 }
 
-/** Where an event is drawn, which is on its lane or at the end of its message. Null if there's no event. */
+/**
+ * Where an event is drawn: on its lane, at the end of its message, or else in the row of markers. Null if there's no
+ * event.
+ */
 export function diagramEventPosition(eventTable: EventTable, scene: SpacetimeScene, row: number): Point | null {
   if (row < 0) return null;
   const { axis, layout, lines } = scene;
