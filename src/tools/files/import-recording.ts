@@ -35,7 +35,10 @@ interface LoadedRecording {
 
 let isReading = false;
 
-/** Opens a recording, or shows a notice with the error. Returns whether it was opened. */
+/**
+ * Opens a recording, or shows a notice with the error. Returns whether it was opened. Does nothing while another
+ * recording is being read.
+ */
 export async function importRecording(store: AppStore, file: Blob, name: string | null): Promise<boolean> {
   if (isReading) return false;
   if (file.size > MAX_RECORDING_BYTES) return refuse(store, name, 'tooLong');

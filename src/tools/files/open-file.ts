@@ -69,7 +69,7 @@ export async function openScenario(text: string, isKnown = false): Promise<boole
   return isScenario === true;
 }
 
-/** Whether the files were opened as logs, or null if they aren't logs. */
+/** Whether the files were opened as logs, or null if the caller should try to open them another way. */
 async function openReport(store: AppStore, files: readonly File[]): Promise<boolean | null> {
   if (files.length === 0) return null;
   const opening = await loadLogReport().catch(() => null);

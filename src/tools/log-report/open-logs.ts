@@ -1,9 +1,11 @@
-/** Opens log files as a report. A single file with one Raft group is also opened on the stage, behind the report. */
+/**
+ * Opens log files as a report. A single file with one Raft group may also be opened on the stage, behind the report.
+ */
 import { explainEmptyReport } from '../../diagnose/logs';
 import type { AppStore } from '../../store';
 import { readLogFiles, showFindingOnStage } from './read-logs';
 
-/** Whether the files were opened, or null if they aren't logs. */
+/** Whether the files were opened as a report, or null if they turn out to be a recording. */
 export async function openLogFiles(store: AppStore, files: readonly File[]): Promise<boolean | null> {
   const report = await readLogFiles(store, files);
   if (report === null) return false;

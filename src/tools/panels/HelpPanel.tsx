@@ -10,7 +10,7 @@ import {
 } from '../../store';
 import { Button } from '../../ui';
 
-/** An introduction, and all shortcuts from the registry. */
+/** An introduction, and the keyboard shortcuts that apply to the current protocol. */
 export function HelpPanel() {
   const store = useAppStore();
   const texts = useTexts();

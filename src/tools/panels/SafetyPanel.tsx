@@ -109,7 +109,7 @@ function Proof({ violation }: { readonly violation: SafetyStatus['violations'][n
   );
 }
 
-/** Explains that this run breaks rules on purpose. */
+/** Lists the rules that are turned off at the play head, if any. */
 function DisabledRules() {
   const words = useTexts(NOTICE_TEXTS).safety.off;
   const { switches } = useTexts(DIALOG_TEXTS);
