@@ -1,4 +1,4 @@
-/** A minimal recording, and one line of each kind. Not translated. */
+/** Examples for the panel that documents the recording format. Not translated. */
 
 /** A recording of three servers, in which n1 is elected and one entry is replicated and committed. */
 export const EXAMPLE_RECORDING = `{"v":"raft-trace/1","kind":"header","t":0,"nodes":["n1","n2","n3"]}
@@ -17,7 +17,7 @@ export const EXAMPLE_RECORDING = `{"v":"raft-trace/1","kind":"header","t":0,"nod
 {"t":220,"node":"n1","kind":"recv","id":4,"state":{"commitIndex":1,"lastApplied":1}}
 `;
 
-/** One line of each kind. */
+/** An example line for each entry in the panel's list of kinds. */
 export const EXAMPLE_TRACE_LINES_BY_KIND = {
   header: '{"v":"raft-trace/1","kind":"header","nodes":["n1","n2","n3"]}',
   state: '{"t":150,"node":"n1","kind":"becomeLeader","state":{"currentTerm":2,"role":"leader"}}',

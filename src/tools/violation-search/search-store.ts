@@ -10,7 +10,10 @@ export type ViolationSearchState =
   | { readonly phase: 'idle' }
   | {
       readonly phase: 'hunting' | 'paused';
-      /** The number of actions tried, the number of distinct states seen, and the actions tried per second of work. */
+      /**
+       * The number of actions tried, the sum of the states seen in each round, and the actions tried per second of
+       * work.
+       */
       readonly moves: number;
       readonly situations: number;
       readonly rate: number;
@@ -168,5 +171,5 @@ class Tally {
 
 const total = (numbers: readonly number[]): number => numbers.reduce((sum, number) => sum + (number ?? 0), 0);
 
-/** One store is shared by the whole page, so that a run that was found stays available until the page is closed. */
+/** One store is shared by the whole page, so that a run that was found is still there when the panel opens again. */
 export const violationSearchStore = createViolationSearchStore(createBrowserWorkerPool);
