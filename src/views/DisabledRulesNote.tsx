@@ -3,7 +3,7 @@ import type { Step } from '../steps/step';
 import { unnamedRuleOf } from '../steps/step-stage';
 import { useAppState } from '../store';
 
-/** The names of rules, such as the disabled ones; null while they load. */
+/** The names of rules, such as the disabled ones; null while they load, or if there are no rules. */
 export function useRuleNames(rules: readonly string[]): readonly string[] | null {
   const switches = useLocalizedResource(rules.length === 0 ? null : DIALOG_TEXTS).data?.switches;
   return switches === undefined ? null : rules.map((id) => switches[id]?.name ?? id);

@@ -7,7 +7,7 @@ import { Button, SelectField } from '../../ui';
 import { useExample } from './example-write';
 import { AUTOMATIC_REQUEST_TARGET, requestTargetOf, useRequestTargets } from './request-targets';
 
-/** A form for sending one operation to a chosen server or to the leader. */
+/** A form for sending one operation, either to a chosen server or to the automatic target. */
 export function OperationInput() {
   const store = useAppStore();
   const texts = useTexts(CLIENT_TEXTS);

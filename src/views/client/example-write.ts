@@ -8,7 +8,10 @@ import { parseOperation } from '../../store/texts/operation-text';
 /** Shuffled, so that example values look random. */
 const DIGITS = [...'8359271460'];
 
-/** Returns a function that picks a value that the run hasn't seen yet. It's a word if earlier values were words. */
+/**
+ * Returns a function that picks a value that the reader hasn't written yet. It prefers a word if an earlier value was
+ * one.
+ */
 function useExampleIn(): (state: AppState) => string {
   const { suggestions } = useTexts().pages.hero;
   const { placeholder } = useTexts(CLIENT_TEXTS);

@@ -24,7 +24,7 @@ export interface NarratedEvent {
   readonly section: string | null;
   /** The ID of the Raft rule that the explanation cites. */
   readonly rule?: string;
-  /** The events that led to this one, in order. The last step is the event itself. */
+  /** The events that led to this one, in order, usually ending with the event itself. */
   readonly steps: readonly NarratedStep[];
 }
 

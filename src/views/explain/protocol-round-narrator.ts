@@ -85,7 +85,10 @@ function interruptedWriteSentence(texts: ProtocolTexts, trace: Trace, { action, 
   return writeDoneAt > at && Number.isFinite(writeDoneAt) ? texts.crashWhileWriting(action.server) : null;
 }
 
-/** The transition that elected the leader that received the request, or null if it was the leader from the start. */
+/**
+ * The transition that elected the leader that received the chain's request. Null if no leader received a request, or if
+ * it was the leader from the start.
+ */
 function electionOfLeader(trace: Trace, chain: readonly AnyTransition[]): AnyTransition | null {
   const taken = chain.find(({ flight, after }) => flight?.packet.type === 'ClientRequest' && after?.role === 'leader');
   const mark =
@@ -95,7 +98,7 @@ function electionOfLeader(trace: Trace, chain: readonly AnyTransition[]): AnyTra
 }
 
 const STEPS_MAX = 10;
-/** The maximum number of background steps, which aren't causes but explain what the servers knew. */
+/** The extra room, beyond `STEPS_MAX`, for background steps, which aren't causes but explain what the servers knew. */
 const BACKGROUND_MAX = 5;
 /** The depth of the causal search: enough to reach the crash or request at its root. Most steps are skipped. */
 const LINKS_MAX = 200;

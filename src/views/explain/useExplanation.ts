@@ -10,7 +10,10 @@ import type { NarratedEvent, Narrator } from './narrator-types';
 /** The fastest playback rate (virtual time divided by real time) at which each step of a request can be read. */
 const READABLE = 1 / 60;
 
-/** At automatic speed, a sentence stays for at least this many real milliseconds, unless the reader acts. */
+/**
+ * While Raft plays at automatic speed, a sentence about the whole cluster stays for at least this many real
+ * milliseconds, unless the reader acts.
+ */
 const LEAST_SHOWN = 1500;
 
 /** Explains the latest notable event on a server, or in the whole cluster. The result is stable until the next one. */

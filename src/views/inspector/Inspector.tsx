@@ -37,7 +37,10 @@ export function Inspector({ commands = NOT_IN_MENU }: { readonly commands?: read
   );
 }
 
-/** The ID of the leader with the highest term, falling back to the candidate with the highest term, and then to 0. */
+/**
+ * The ID of the leader with the highest term, falling back to the candidate with the highest term, and then to 0.
+ * Crashed servers don't count.
+ */
 function leaderOf({ servers }: Frame): number {
   return newest(servers, 'leader') || newest(servers, 'candidate');
 }

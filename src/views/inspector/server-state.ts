@@ -22,7 +22,7 @@ export type InspectorServerState = Omit<ServerView, 'timer' | 'writing' | 'durab
   readonly baseDurable: boolean;
   /** The server's election priority, or null if all servers have the same one. */
   readonly priority: number | null;
-  /** Whether leases are safe, which requires that voters reject candidates while they hear from a leader. */
+  /** Whether voters reject candidates while they hear from a leader, which leases need in order to be safe. */
   readonly leases: boolean;
 };
 

@@ -20,7 +20,9 @@ const TALL = 1150;
 const FLAT = 480;
 /** Windows shorter than this have no room for the medium layout's stage, unless they use the projector theme. */
 const MEDIUM_HEIGHT = 640;
-/** Windows shorter than this, such as those zoomed to 400%, only have room for one row of buttons at the bottom. */
+/**
+ * Small windows shorter than this, such as those zoomed to 400%, only have room for one row of buttons at the bottom.
+ */
 const LOW = 400;
 /** A window shorter than `FLAT` gets two columns if it's at least this wide. */
 const FLAT_WIDTH = 640;
