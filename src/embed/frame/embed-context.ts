@@ -20,7 +20,7 @@ export function useEmbedState<Part>(select: (state: EmbedState) => Part): Part {
 
 const NONE = { index: 0, goal: null };
 
-/** The current step and target in the chapter, or the starting position if there's no chapter. */
+/** The step player's current step and target, or the starting position if there's no player. */
 export function useChapterPosition() {
   const player = useEmbedState((state) => state.player);
   return useSyncExternalStore(player?.subscribe ?? subscribeToNothing, player?.position ?? (() => NONE));

@@ -23,7 +23,7 @@ import type { EmbedModel } from '../embed-state-types';
 import { fullPageUrl, lessonAddressOf } from '../full-page-url';
 import { describeClusterForScreenReader } from './describe-cluster';
 
-/** Runs the command in a message, if it has one and the sender is allowed to give it, and then replies. */
+/** Runs the command in a message, if it has one and the sender is allowed to give it. Replies if it has an ID. */
 export function handleHostMessage(
   embed: EmbedModel,
   { data, origin }: MessageEvent,
@@ -141,7 +141,10 @@ async function carryOut(embed: EmbedModel, command: EmbedCommand, host: HostPage
   }
 }
 
-/** A challenge refuses commands that would reveal the answer or change the question. */
+/**
+ * The reason that a challenge or a level refuses a command, or null. Acting, branching, stepping, or playing before the
+ * prediction would change the question or reveal the answer.
+ */
 function refusalOf(embed: EmbedModel, { type }: EmbedCommand): string | null {
   const phase = embed.state().exercisePlayer?.state().phase;
   if (['act', 'branch', 'step'].includes(type)) return `A challenge does not accept ${type}.`;

@@ -142,8 +142,8 @@ function watchStore(embed: EmbedModel, tell: HostPageBridge['emit']): () => void
 }
 
 /**
- * Reports the embed's preferred height to the host, now and whenever it changes. It depends on the width and the
- * content, never on the current height.
+ * Reports the embed's preferred height to the host, now and whenever it changes. It's meant to depend on the width and
+ * the content, not on the current height.
  */
 function announceHeight(root: HTMLElement, post: (message: unknown) => void): () => void {
   let sent = 0;
@@ -198,7 +198,9 @@ function wantedHeight(root: HTMLElement): number {
   return Math.ceil(wanted * zoom);
 }
 
-/** The caption's content height, without the space reserved for longer sentences. */
+/**
+ * The caption's content height, without the space reserved for longer sentences. At least `NARROW_CAPTION_HEIGHT_PX`.
+ */
 function heightOfCaption(text: HTMLElement): number {
   const parts = text.querySelectorAll<HTMLElement>(':scope > *');
   if (parts.length === 0) return NARROW_CAPTION_HEIGHT_PX;

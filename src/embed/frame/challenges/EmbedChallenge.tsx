@@ -49,7 +49,10 @@ export interface EmbedChallengeProps {
   readonly fallback: ReactNode;
 }
 
-/** A challenge: the run is paused, the reader predicts, then the run plays and the prediction is compared with it. */
+/**
+ * A level, or a challenge: the run is paused, the reader predicts, then the run plays and the prediction is compared
+ * with it.
+ */
 export function EmbedChallenge(props: EmbedChallengeProps) {
   const { embed, challenge, fallback } = props;
   // If the host loads the same challenge again, it must start over without answers.

@@ -17,7 +17,7 @@ import { PlainTextEditor } from './PlainTextEditor';
 export interface EmbedCodeExerciseProps {
   readonly embed: EmbedModel;
   readonly challenge: EmbedCodeExerciseContent;
-  /** Shown until the texts are loaded. */
+  /** Shown while this component loads. */
   readonly fallback: ReactNode;
 }
 

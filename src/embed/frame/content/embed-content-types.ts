@@ -74,7 +74,7 @@ export interface EmbedContent {
   readonly what: EmbedContentOptions;
   /** The protocol to use for a new cluster. */
   readonly protocol: ProtocolId;
-  /** Null for a new cluster. */
+  /** Null for a new cluster, and for a built-in puzzle, which opens its own run. */
   readonly run: AnyRun | null;
   readonly time: Microseconds;
   readonly scenario: string | null;

@@ -22,7 +22,7 @@ import { stepsInRange } from './step-range';
 export const shownLanguage = (): Language =>
   negotiateLanguage('auto', [globalThis.document?.documentElement.lang ?? 'en']);
 
-/** Loads what the options name. Rejects only if the server cannot be reached, never because of the options. */
+/** Loads what the options name. Rejects if a download fails. Options that name nothing valid set `fault` instead. */
 export async function fetchEmbedContent(what: EmbedContentOptions, language = shownLanguage()): Promise<EmbedContent> {
   const content = await withBookmarkSteps(trimmed(await find(what, language)));
   await loadProtocol(protocolIdOf(content.run ?? content));

@@ -1,4 +1,4 @@
-/** Loads a tour, a chapter, or a typed lesson. */
+/** Loads a built-in story, such as a tour or a chapter. */
 
 import { STORY_CACHE, storyKeyOf } from '../../../activities/chapter/load-story';
 import { findChapter } from '../../../content/chapters/catalog';

@@ -3,8 +3,8 @@ import { withOpenings } from '../../../steps/parts';
 import type { Step, Story } from '../../../steps/step';
 
 /**
- * The steps from `from` to `to`, or null if the range is invalid. A bound that doesn't name a step is ignored, but if
- * `from` is missing and both `t` and `to` name steps, the range begins at `t`.
+ * The steps from `from` to `to`, or null if the range is invalid. A bound that's a time is ignored. If `from` is
+ * missing and both `t` and `to` name steps, the range begins at `t`.
  */
 export function stepsInRange<S extends Step>(
   steps: readonly S[],
