@@ -16,7 +16,7 @@ export interface EmbedState {
   readonly exercisePlayer: ExercisePlayer | null;
   /** Whether autoplay stopped after five seconds and is waiting for the reader. */
   readonly resting: boolean;
-  /** Whether a download failed. */
+  /** Whether the embed's first content failed to download. */
   readonly missing: boolean;
   /** URL parameters that look like misspellings of known ones. */
   readonly misspelt: readonly string[];
@@ -39,8 +39,8 @@ export interface EmbedModel {
   /** Shows different content, paused at its starting time. */
   show(content: EmbedContent): void;
   /**
-   * Goes to the next or previous step, or to a key moment if there are no steps. Returns false if it can't move, as
-   * during a challenge.
+   * Goes to the next or previous step. Goes to a key moment instead if there are no steps, or if the steps are
+   * bookmarks and the reader has changed the run. Returns false if it can't move, as during a challenge.
    */
   step(direction: -1 | 1): boolean;
   /** Goes to a step. Returns false if it does not exist. */

@@ -1,4 +1,4 @@
-/** Tracks whether the embed is visible. Nothing runs while it's off screen or in a hidden tab. */
+/** Tracks whether the embed is visible, so that it can stop animating while it's off screen or in a hidden tab. */
 
 export interface EmbedVisibility {
   /** Whether part of the embed is on screen and its tab is active. */

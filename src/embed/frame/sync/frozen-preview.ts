@@ -1,4 +1,4 @@
-/** A preview: a still picture that neither the reader nor the host can change. */
+/** A preview: a static picture whose run and time neither the reader nor the host can change. */
 import { errorResult } from '../../../engine/utils';
 import { commandChangesRun, type EmbedCommandType } from '../../protocol/command-parser';
 import { refuseHostCommands } from '../../protocol/host-message-filter';
@@ -7,7 +7,7 @@ import type { EmbedModel } from '../embed-state-types';
 
 const MOVING: readonly EmbedCommandType[] = ['play', 'seek', 'step', 'setSpeed'];
 
-/** Freezes the embed, rejecting any command that would change the picture. Returns a cleanup function. */
+/** Freezes the embed, rejecting commands that would change the run or its playback. Returns a cleanup function. */
 export function freezeEmbedAsPreview(embed: EmbedModel, inbox: HostMessageQueue): () => void {
   const { store } = embed;
   embed.set({
