@@ -54,7 +54,7 @@ const Puzzle = lazyComponent<EmbedPuzzleProps>(
     )[0].EmbedPuzzle,
 );
 
-/** The whole embed: a challenge, or a run to play. */
+/** The whole embed: a story, an exercise, or a run to play. */
 export function EmbedPlayer() {
   const { language, protocolOverrides } = useTexts();
   const texts = useTexts(EMBED_TEXTS);
@@ -186,8 +186,8 @@ function Caption({ brief, isSilent, words }: StoryParts & { readonly brief: bool
   const voice = step?.voice;
   const explanation = brief ? <LazyHeadline /> : <LazyExplanationPane />;
   return (
-    // The live region is off during playback, when the text changes constantly. Important events are announced
-    // separately.
+    // Outside a story, the live region is off during playback, when the text changes constantly. Important events are
+    // announced separately.
     <section className="embed__text" aria-label={texts.narration} aria-live={playing && !words ? 'off' : 'polite'}>
       <Faults />
       <DisabledRulesNote className="embed__fault" step={step} />

@@ -8,7 +8,7 @@ import { useShortcutNames } from '../playback/useShortcutNames';
 /** The button's distance from the edges of the stage, in pixels. */
 const INSET = 6;
 
-/** Puts the button into a corner of the stage where it covers no server. */
+/** Puts the button into a corner of the stage where it covers no server, if there is such a corner. */
 function moveAside(button: HTMLElement, embed: Element): void {
   button.style.translate = '';
   const stage = embed.querySelector('.embed__stage')?.getBoundingClientRect();

@@ -23,7 +23,9 @@ export function seekBarEndTime(
   return Math.max(from + MIN_DURATION, last + AFTER, horizon);
 }
 
-/** Key moments up to the end of the slider, including those that are not simulated yet. */
+/**
+ * Key moments up to `end`. Simulates ahead to find them, unless that would take more than `AHEAD_MOST` of virtual time.
+ */
 export function keyMomentsUntil(trace: Trace, end: Microseconds): readonly KeyMoment[] {
   if (!isAhead(trace, end)) return trace.marks.filter(({ at }) => at <= end);
   const ahead = forkTrace(trace, trace.run);
@@ -34,7 +36,10 @@ export function keyMomentsUntil(trace: Trace, end: Microseconds): readonly KeyMo
 /** How much virtual time to simulate in one task. */
 const STRETCH: Microseconds = 200 * MILLISECOND;
 
-/** Like `keyMomentsUntil`, but simulates ahead in short tasks. Returns a function that cancels it. */
+/**
+ * Like `keyMomentsUntil`, but simulates ahead in short tasks, and calls `onFound` only if it did. Returns a function
+ * that cancels it.
+ */
 export function findKeyMomentsAhead(
   trace: Trace,
   end: Microseconds,

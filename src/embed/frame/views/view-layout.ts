@@ -24,7 +24,7 @@ export const PREFERRED_STAGE_HEIGHT = 256;
 const BAR = 46;
 const ACTIONS = 38;
 export const NARROW_CAPTION_HEIGHT_PX = 84;
-/** Narrower frames stack everything. */
+/** A frame narrower than this has no room for anything beside the cluster. */
 export const NARROW_EMBED_WIDTH = 520;
 /** The minimum height for the cluster, four lines of text, and the controls, in pixels. */
 const MIN_MAIN_HEIGHT = 265;
@@ -62,7 +62,7 @@ export function stackedViewsHeight(views: readonly EmbedView[], servers: number,
 const belowOf = (views: readonly EmbedView[]): number =>
   MIN_VIEW_HEIGHT + (separateViews(views).length > 2 ? CHOICE : 0);
 
-/** Whether the frame is too short for the cluster and another view. */
+/** Whether a narrow frame is too short for the cluster and another view below it. */
 export const isTooShortToStackViews = (views: readonly EmbedView[], width: number, height: number): boolean =>
   width < NARROW_EMBED_WIDTH &&
   height < MIN_MAIN_HEIGHT + belowOf(views) &&
