@@ -10,11 +10,11 @@ interface MomentWords {
   readonly isTried: boolean;
 }
 
-/** The texts about a scenario's climax, or null if they no longer apply. */
+/** The texts about a scenario's key moment (its climax), or null if there are none or they don't apply now. */
 export function useCurrentClimaxTexts(): MomentWords | null {
   const words = useScenarioClimaxTexts(useAppState((state) => state.session.scenario));
   const shown = useAppState(({ playback: { climax, time }, session: { run } }) => {
-    // The texts are shown only while the climax's task is pending.
+    // The texts are shown only while the action that they suggest is pending.
     if (climax === null || !isClimaxTaskPending(climax, time)) return 'nothing';
     // A bookmark has its own caption.
     if (run.bookmarks?.some(({ at, caption }) => caption !== '' && (at === climax.at || at === time))) return 'nothing';

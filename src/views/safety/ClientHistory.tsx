@@ -15,7 +15,7 @@ import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { formatOperation, returnsValue } from '../../store/texts/operation-text';
 import { useSize } from '../../ui';
 
-/** The operations around the play head, with one lane for each client. */
+/** The operations leading up to the play head, with one lane for each client. */
 export function ClientHistory({ violations }: { readonly violations: readonly Violation<string>[] }) {
   const store = useAppStore();
   const texts = useTexts(NOTICE_TEXTS);
@@ -58,7 +58,10 @@ export function ClientHistory({ violations }: { readonly violations: readonly Vi
   );
 }
 
-/** The span of time to show before the play head, extended if necessary to include a violation's evidence. */
+/**
+ * The span of time to show before the play head. It's extended to include a violation's evidence, unless that's too far
+ * back.
+ */
 function windowOf(now: Microseconds, span: Microseconds, violation: Violation<string> | null): TimeWindow {
   const first = violation?.proof[0].at ?? now;
   const from = first > now - 8 * span ? Math.min(now - span, first - span / 10) : now - span;

@@ -21,7 +21,7 @@ export function AnswerPane() {
   const caption = useCurrentClimaxTexts()?.sees;
   const time = useAppState(({ playback }) => (caption ? playback.time : null));
   const explanation = useMemo(() => {
-    // A scenario's caption is about the event at its climax, whichever server is selected.
+    // A scenario's caption is about the event at its key moment, whichever server is selected.
     const event = time === null ? told && decidingEvent(trace as RaftTrace, told) : narrator.headline(trace, time);
     return event && narrator.explain(trace, event);
   }, [narrator, trace, told, time]);

@@ -38,7 +38,7 @@ function useWrongInstant(): number | null {
   return useThrottledSnapshot(snapshot);
 }
 
-/** What the selected message says and why it was sent, or null if no message is selected. */
+/** What the selected message says and why it was sent or lost, or null if no message is selected. */
 export function useMessageNarration(): Pick<NarratedEvent, 'question' | 'why'> | null {
   const trace = useAppState(({ session }) => session.trace);
   const narrator = useNarrator();

@@ -19,7 +19,7 @@ interface PaperCitationProps {
   readonly children: ReactNode;
 }
 
-/** A citation. If it cites Figure 2, it links to that rule. */
+/** A citation. If it cites Figure 2 and `SummaryPlaceContext` allows it, it links to that rule. */
 export function PaperCitation({ section, rule, at, children }: PaperCitationProps) {
   const place = use(SummaryPlaceContext);
   const store = useAppStore();
