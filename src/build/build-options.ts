@@ -2,7 +2,10 @@
 import { readdirSync } from 'node:fs';
 import { OLDEST_SUPPORTED_BROWSERS } from '../i18n/oldest-browser-versions.ts';
 
-/** The site's public URL, if the build knows it. QR codes use it when the page is opened as a file. */
+/**
+ * The site's public URL, or an empty string if the build doesn't know it. Shared links fall back on it when the page's
+ * own URL isn't public.
+ */
 export const SITE_URL_DEFINE = { 'import.meta.env.RAFTARIUM_SITE': JSON.stringify(process.env.RAFTARIUM_SITE ?? '') };
 
 /** The browsers that bundles support. */

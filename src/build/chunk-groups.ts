@@ -9,7 +9,7 @@ import type { Rolldown } from 'vite';
 const modules = (...paths: string[]) =>
   new RegExp(`[\\\\/](${paths.join('|').replaceAll('/', '.').replaceAll('*', '[\\w-]+')})\\.tsx?$`);
 
-/** The files that `loadTexts` loads, in one chunk for each language. */
+/** The core texts and the small text bundles that many pages need, in one chunk for each language. */
 const CORE_TEXTS: Rolldown.CodeSplittingGroup = {
   debugName: 'language',
   name: (id) =>

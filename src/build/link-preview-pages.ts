@@ -105,7 +105,7 @@ export function localizedHomePages(english: string, site: string | null): BuildO
 const drawnIn = (language: Language) =>
   new RegExp(`<script type="text/html" lang="${language}"[^]*?</script>\\s*`, 'g');
 
-/** Lists every page for search engines, along with its translations. */
+/** Lists the home page, the article, and the given pages for search engines, along with their translations. */
 function sitemapOf(root: string, pages: readonly BuildOutputFile[]): BuildOutputFile {
   const others = LANGUAGES.map(languageSuffix).filter((ending) => ending !== '');
   const names = pages

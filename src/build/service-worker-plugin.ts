@@ -5,7 +5,7 @@ import type { Plugin } from 'vite';
 import { bundleScript } from './bundle-script.ts';
 import { insertAfter } from './content-security-policy.ts';
 
-/** Matches the files that aren't cached, which are for other sites, downloads, or installation. */
+/** Matches the files that aren't cached, because the site doesn't need them offline. */
 const NOT_CACHED =
   /^\.vite\/|^(?:book-)?sw\.js$|^raftarium\.html$|^(?:old-browser|redirect|figure)\.js$|^article\.|^(?:[cqs]|first|oembed|preview)\/|^(?:pages\.css|sitemap\.xml)$|\.png$|\.map$/;
 

@@ -1,5 +1,5 @@
 /**
- * The service worker. It caches a build of the site either completely or not at all. An older build's cache is kept
+ * The service worker. It finishes installing only once it has cached all of its files. An older build's cache is kept
  * until the pages that use it are closed, so they can still load their assets, which have hashed names. A new worker
  * waits until the reader accepts the update, reloads, or closes all pages.
  */
