@@ -55,7 +55,10 @@ export interface AskReport extends AnswerReport {
   readonly table: string;
   /** Notes on what was ignored, ambiguous or assumed. */
   readonly notes: readonly string[];
-  /** The events up to the chosen step or time, or otherwise to the end. Absent if the scenario has only a table. */
+  /**
+   * The events up to the chosen step or time, or otherwise to the end. Absent if the scenario has only a table or has
+   * an error.
+   */
   readonly happened?: readonly Happening[];
 }
 
@@ -68,8 +71,9 @@ type Texts = typeof ASK_TEXTS.en;
 
 /**
  * Answers three questions about a scenario or the moment in a link: can these logs happen, who can win the next
- * election, and which entries are safe? Throws a RangeError if the text is invalid, or if the questions don't apply and
- * there are no events to report.
+ * election, and which entries are safe? Throws a RangeError for invalid input, or if the questions don't apply and
+ * there are no events to report. An impossible row is reported in the result instead, as is a line that can't be run if
+ * the questions are about the scenario's table.
  */
 export function ask(text: string, { language = 'en', step }: AskOptions = {}): AskReport {
   if (!Object.hasOwn(ASK_TEXTS, language)) throw new RangeError('language must be en or zh');

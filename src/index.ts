@@ -152,8 +152,8 @@ export interface Simulation {
   /** Goes back to the previous time at which something happened, or to the start. */
   stepBack(): readonly Transition[];
   /**
-   * Steps until `look` returns something, such as `({ leader }) => leader`, and returns that. Throws if nothing is
-   * found within the given virtual time, which defaults to ten seconds.
+   * Steps until `look` returns a truthy value, as in `({ leader }) => leader`, and returns that value. Throws if
+   * nothing is found within the given virtual time, which defaults to ten seconds.
    */
   waitFor<Found>(look: (cluster: Cluster) => Found, within?: Microseconds): NonNullable<Found>;
   /**

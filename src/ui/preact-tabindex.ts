@@ -1,6 +1,6 @@
 /**
- * Renames React's `tabIndex` to `tabindex` on SVG elements. Preact writes SVG attributes as they're spelled, and
- * browsers ignore `tabIndex`.
+ * Renames React's `tabIndex` to `tabindex`, which SVG elements need. Preact writes SVG attributes as they're spelled,
+ * and browsers ignore `tabIndex`.
  */
 import { options } from 'preact';
 

@@ -1,4 +1,4 @@
-/** The tasks that a worker can run, by name. */
+/** The tasks that the general-purpose worker can run, by name. */
 import type { BOARD_TASKS } from '../engine/board/search/board-tasks';
 import { answerLogQuestions } from '../engine/log-questions';
 import {

@@ -1,4 +1,4 @@
-/** Ports for the two kinds of worker in a browser, which are a web worker and a substitute on the main thread. */
+/** Ports for a web worker and for its substitute on the main thread. */
 import { createWorkerHandler, type WorkerPort, type WorkerRequest, type WorkerResponse } from './message-handler';
 
 export const portOfWorker = (worker: Worker): WorkerPort => ({
