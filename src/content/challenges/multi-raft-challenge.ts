@@ -75,7 +75,7 @@ export const multiRaftChallenge: Challenge = {
   },
 };
 
-/** The servers that crash, in ascending order, or null if this case isn't possible with these leaders. */
+/** The servers that crash, in ascending order, or null if this draw doesn't make a good example of `kind`. */
 function chooseCrashedServers(
   random: SeededRandom,
   kind: 'one' | 'majority' | 'follower',

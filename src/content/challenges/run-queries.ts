@@ -40,7 +40,7 @@ export function firstMatchingTransition(
   return found;
 }
 
-/** Votes that a candidate received in a term, including its own. */
+/** The votes granted to a candidate in a term, including its own. Votes that never reach the candidate count too. */
 export function countVotesFor(candidate: ServerId, term: number, transitions: readonly Transition[]): number {
   const givers = transitions
     .filter(({ rules }) => rules.includes('grantVote'))
@@ -77,7 +77,10 @@ export function runningElectionTimers(instant: ClusterAtStep): { readonly id: Se
     .sort((a, b) => a.at - b.at);
 }
 
-/** Whether the timers shown predict the winner, meaning that its timer expires first among the servers that can win. */
+/**
+ * Whether the timers shown predict the winner, meaning that among the servers that can win, its timer expires first by
+ * at least 1 ms.
+ */
 export function timersDecide(instant: ClusterAtStep, able: readonly ServerId[], winner: ServerId | null): boolean {
   const [first, second] = runningElectionTimers(instant).filter(({ id }) => able.includes(id));
   return first?.id === winner && (second === undefined || second.at - first.at >= ms(1));

@@ -38,7 +38,7 @@ export interface SandboxGoalProgress {
   readonly doneAt: Microseconds | null;
   /**
    * Why the goal can't be reached in this run, which is either a disabled rule or a crash in a task that forbids
-   * crashes.
+   * crashes. Null if neither applies, or if the goal was already reached.
    */
   readonly blockedBy: 'rules' | 'crash' | null;
 }

@@ -30,7 +30,9 @@ import {
   withRaftOptions,
 } from '../run-queries';
 
-/** Responses are sent before the state they depend on is on disk. */
+/**
+ * A leader and two followers crash after a commit. In some variants, responses are sent before the entry is on disk.
+ */
 export const replyBeforePersistChallenge: Challenge = {
   id: 'lost-tail',
   logs: true,
@@ -238,7 +240,7 @@ export const figureEightChallenge: Challenge = {
   },
 };
 
-/** A new leader has all entries, but its commitIndex does not advance. */
+/** A new leader has all entries, but can't advance its commitIndex until it commits an entry from its own term. */
 export const stuckCommitIndexChallenge: Challenge = {
   id: 'silent-leader',
   logs: true,

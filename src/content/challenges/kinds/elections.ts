@@ -243,7 +243,7 @@ export const longLogChallenge: Challenge = {
   },
 };
 
-/** A server that didn't persist its vote votes again after a restart. */
+/** Servers restart after voting. If they didn't persist their votes, they can vote again in the same term. */
 export const forgottenVoteChallenge: Challenge = {
   id: 'forgotten-vote',
   logs: false,

@@ -11,7 +11,7 @@ import {
 } from '../challenge-builders';
 import { runStateAt, serversExcept, withRaftOptions } from '../run-queries';
 
-/** A leader that removes itself steps down as soon as it has stored the change. */
+/** A leader removes itself. In most variants, it steps down without waiting for the change to be committed. */
 export const leaderRemovesItselfEarlyChallenge: Challenge = {
   id: 'leaving-early',
   logs: true,

@@ -30,7 +30,7 @@ const config = (options = {}, patience: Microseconds = 3 * SECOND) => {
   return { ...base, clients: { ...base.clients, count: 2, patience } };
 };
 
-/** The clients whose operations completed during a period. */
+/** The clients whose operations succeeded during a period. */
 function answered(run: Run, from: Microseconds, until: Microseconds): ReadonlySet<number> {
   const events = runTransitionsBetween(run, from, until).flatMap((transition) => transition.events);
   return new Set(events.flatMap((event) => (event.type === 'return' && event.status === 'ok' ? [event.client] : [])));

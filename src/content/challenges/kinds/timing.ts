@@ -166,7 +166,7 @@ export const oneWayLinkFailureChallenge: Challenge = {
   },
 };
 
-/** A server returns from a partition with a much higher term than the others. */
+/** A server returns from a partition. Without PreVote, its term is now much higher than the others'. */
 export const inflatedTermChallenge: Challenge = {
   id: 'rocket-term',
   logs: true,
