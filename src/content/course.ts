@@ -9,7 +9,8 @@ interface PartPlan {
   /** The step to use for the part's thumbnail, optionally followed by the servers to limit it to. */
   readonly thumbnail: readonly [step: string, ...servers: number[]];
   /**
-   * The summary line shown on the part's closing screen. Without one, the tour continues straight into the next part.
+   * The summary line shown on the part's closing screen. Without one, the part has a closing screen only if it ends its
+   * tour.
    */
   readonly line?: SummaryLineId;
   /** The main exercise, if there is one, as `puzzle/ID`, `challenge/ID` or `written`. */

@@ -9,7 +9,7 @@ import type { ScenarioTopic } from './scenarios/scenario-builders';
 interface NamedScenario {
   /** The scenario's name in links. For protocols other than Raft, it starts with the protocol, as in `paxos/duel`. */
   readonly id: string;
-  /** The heading that the scenario is listed under. A scenario with no topic belongs to a chapter. */
+  /** The heading that the scenario is listed under. A scenario with no topic isn't listed. */
   readonly topic?: ScenarioTopic;
   /** The rule that the scenario demonstrates by disabling it. */
   readonly rule?: string;

@@ -86,7 +86,7 @@ export class ClusterAtStep {
     );
   }
 
-  /** The client values that a server has stored. */
+  /** The entries in a server's log, not counting those in its snapshot. */
   storedValues(id: ServerId): readonly StoredValue[] {
     const { log, base, commitIndex, stored } = this.view(id);
     return entriesBetween(log, base + 1, log.index).map((entry) => ({

@@ -30,7 +30,10 @@ export interface LocatedStep {
   readonly time: Microseconds;
   /** The time of the transition that the step matched. */
   readonly since: Microseconds;
-  /** The number of the transition that the step matched, or 0 for the start of the run. */
+  /**
+   * The number of the transition that the step matched. It's 0 for a diagram or the start of the run, and Infinity in
+   * an act with several runs.
+   */
   readonly seq: number;
 }
 

@@ -1,6 +1,6 @@
 import { chapterStepRef, type FaqTopic } from './faq-types';
 
-/** The properties of the paper's Figure 3, and the messages of its Figure 2. */
+/** Questions about the properties in the paper's Figure 3, the messages in its Figure 2, liveness, and CAP. */
 export const raftPaperFaq: FaqTopic = {
   id: 'paper',
   questions: [

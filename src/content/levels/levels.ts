@@ -21,8 +21,8 @@ function runWithTimers(seed: number, ...actions: readonly TimedAction[]): Run {
 }
 
 /**
- * A cluster whose timers expire only when the level says so. Every server has one entry, and the first `voters` can
- * vote.
+ * A cluster whose election timers expire only when the level says so. Every server has one entry, and the first
+ * `voters` servers can vote.
  */
 function figureOf(voters: number, ...actions: readonly TimedAction[]): Run {
   const start = { currentTerm: 1, votedFor: null, log: [1] };

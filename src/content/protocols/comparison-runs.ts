@@ -62,7 +62,10 @@ const othersThan = (leader: ServerId): ServerId[] => [1, 2, 3, 4, 5].filter((id)
 
 interface FailureActions {
   readonly begin: (leader: ServerId) => readonly AnyAction[];
-  /** When the failure ends, in milliseconds after its start, and the actions that end it. Omitted if it never ends. */
+  /**
+   * How many milliseconds after the previous action the failure ends, and the actions that end it. Omitted if it never
+   * ends.
+   */
   readonly end?: readonly [number, (leader: ServerId) => readonly AnyAction[]];
 }
 
@@ -134,7 +137,7 @@ interface CrashConditions extends Pick<RunConfig, 'servers' | 'timing' | 'networ
 /** A run in which one value is stored, and then the leader crashes and a client writes another. */
 export interface LeaderCrashRun {
   readonly trace: Trace;
-  /** When the client writes the first value, and when the leader crashes. Null if there never was a leader. */
+  /** When the client writes the first value, and when the leader crashes. Null if the run never gets that far. */
   readonly moments: { readonly asked: Microseconds; readonly crashed: Microseconds } | null;
 }
 

@@ -1,6 +1,6 @@
 /**
- * A counterexample for each rule: the fewest actions that violate a property when the rule is disabled. With the rule,
- * the same run violates none.
+ * A counterexample for each rule: a short run that violates a property when the rule is disabled. With the rule, the
+ * same run violates none.
  */
 import type { NonRaftProtocolId } from '../../engine/protocols/protocol-definition';
 import { act, on } from '../vocabulary';

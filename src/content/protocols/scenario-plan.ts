@@ -117,7 +117,7 @@ export function performPlanSteps(
 const MATCH_TIMEOUT = 10_000 * MILLISECOND;
 const STRETCH = 250 * MILLISECOND;
 
-/** The first matching transition after a time, or null. */
+/** The first matching transition after a time, or null if there's none within `MATCH_TIMEOUT`. */
 export function nextMatchingTransition(
   trace: Trace,
   time: Microseconds,

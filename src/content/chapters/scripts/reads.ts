@@ -25,7 +25,7 @@ const confirmed = (at: ClusterAtStep, id: ServerId) => {
   return at.ids.filter((other) => other === id || at.server(id).ackedStamp[other] >= since);
 };
 
-/** A client starts a read of this kind at a server, and asks no other server. */
+/** Matches when a client starts a read of this kind at a server. */
 const asks =
   (mode: ReadMode, to: ServerId): StepMatcher =>
   ({ action }) =>
