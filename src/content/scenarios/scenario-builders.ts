@@ -30,7 +30,7 @@ export interface Scenario {
   readonly id: string;
   /** One line in English about what the scenario shows. Readers see the text from `i18n` instead. */
   readonly about: string;
-  /** The heading that the scenario is listed under. Scenarios without a topic belong to chapters. */
+  /** The heading that the scenario is listed under. A scenario with no topic isn't listed. */
   readonly topic?: ScenarioTopic;
   readonly run: Run;
   readonly until: Microseconds;
@@ -52,7 +52,7 @@ interface BrokenRule {
 /** A time in milliseconds and an action. */
 export type TimedAction = readonly [at: number, action: Action];
 
-/** Sorts actions by time. Two in the same millisecond end up one microsecond apart. */
+/** Sorts actions by time. Two at the same time end up one microsecond apart. */
 export function toRecordedActions(...steps: TimedAction[]): RecordedAction[] {
   let last = -1;
   return steps
@@ -70,8 +70,8 @@ export function randomTimeoutConfig(servers = 5, options: Partial<RaftOptions> =
 }
 
 /**
- * For the paper's figures: timers do not expire by themselves, every message takes 10 ms and every disk write 1 ms,
- * leaders append no no-op entries, and clients wait patiently.
+ * For the paper's figures: election timeouts are too long to expire by themselves, every message takes 10 ms and every
+ * disk write 1 ms, leaders append no no-op entries by default, and clients wait patiently.
  */
 export function paperFigureConfig(
   initial: readonly InitialServerState[],

@@ -8,7 +8,10 @@ export const TOURS: readonly Tour[] = [{ id: 'tour' }, { id: 'tour-2' }, { id: '
 
 export const isTour = (id: string | null): boolean => TOURS.some((tour) => tour.id === id);
 
-/** Whether the ID names a lesson in this folder. Answers and the article can show steps from these lessons. */
+/**
+ * Whether the ID names a tour, or the lesson `bugs` or `article`. Answers and the article can show steps from these
+ * lessons.
+ */
 export const isBuiltInLesson = (id: string): boolean => isTour(id) || id === 'bugs' || id === 'article';
 
 /** Lessons that are assembled from the tours, following the outlines in `ready-lectures.ts`. */

@@ -42,7 +42,7 @@ export const diskWrite =
   (step) =>
     step.kind === 'diskWrite' && fits(server, step.server);
 
-/** A client's operation ends. */
+/** A client's operation ends with this status. */
 export const clientResponse =
   (status: 'ok' | 'unknown' = 'ok'): TransitionMatcher =>
   ({ events }) =>
