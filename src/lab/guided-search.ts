@@ -37,7 +37,10 @@ export interface GuidedSearchProgress {
 
 const STREAM = 8000;
 
-/** After its first finding, a round continues for this share of its moves, because the next finding may be shorter. */
+/**
+ * After its first finding, a round continues for up to this share of its moves, because the next finding may be
+ * shorter.
+ */
 const EXTRA_MOVES_SHARE = 0.3;
 
 /** Number of moves between progress reports. */

@@ -21,7 +21,7 @@ export interface ExperimentVariant {
   /** An ID made of letters, digits, and hyphens. */
   readonly id: string;
   readonly settings: PartialExperimentSettings;
-  /** The number of trials, if it differs from the experiment's. */
+  /** The number of trials, if it's lower than the experiment's. */
   readonly trials?: number;
   /** The panels that the variant is drawn in. Defaults to all of them. */
   readonly panels?: readonly number[];

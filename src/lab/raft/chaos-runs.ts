@@ -144,7 +144,7 @@ function chaosActions(seed: number, servers: number, length: Microseconds, force
   return inOrder(actions.filter((action) => action.at < length));
 }
 
-/** A failure, and the action that ends it. */
+/** A failure, and the action that ends it, or null if it needs none. */
 function chooseFault(pick: Pick, servers: number, forced: boolean): [Action, Action | null] {
   const server = pick(1, servers);
   const other = ((server + pick(0, servers - 2)) % servers) + 1;

@@ -1,6 +1,6 @@
 /**
- * A leader crashes just after it has sent heartbeats to all servers (§9.3), so the other servers' timers start
- * together. Its election is nearly instant and doesn't depend on the seed, so all trials share that part.
+ * A leader sends heartbeats to all servers, so that their timers start together, and crashes before it sends the next
+ * ones (§9.3). Its election is nearly instant and doesn't depend on the seed, so all trials share that part.
  */
 
 import {

@@ -58,7 +58,7 @@ export function measureReadStaleness(trial: ExperimentTrial): TrialMeasurement {
   return { value, at: oldest?.read.invokedAt ?? WARM_UP_TIME };
 }
 
-/** The completed operations, in the order they completed. */
+/** The successful operations, in the order they completed. */
 function operationsOf({ cluster, run, limit }: ExperimentTrial): FinishedOperation[] {
   const done: FinishedOperation[] = [];
   const seen = cluster.clients.map(({ recent }) => recent);

@@ -21,7 +21,7 @@ export function measureTermsWithoutLeader(trial: ExperimentTrial): TrialMeasurem
   return { value: found ? highestLeader(cluster) - before - 1 : null, at: crash };
 }
 
-/** Simulates up to the first crash. Returns its time, or null if there is none. */
+/** Simulates up to the run's last crash. Returns its time, or null if there is none. */
 function toCrash({ cluster, run }: ExperimentTrial): number | null {
   const crash = run.actions.findLast(({ action }) => action.type === 'crash');
   if (crash === undefined) return null;
