@@ -24,7 +24,7 @@ export function faultFreeProtocolRun(
   };
 }
 
-/** A run with the failures that `chaosRun` gives Raft: crashes, pauses, cut links, and lost and duplicated messages. */
+/** A run with the same network and failures that `chaosRun` gives Raft. */
 export function chaosProtocolRun(
   protocol: string,
   seed: number,

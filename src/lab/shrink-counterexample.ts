@@ -24,7 +24,7 @@ export interface CounterexampleShrinkProgress {
 }
 
 /**
- * The shortest run that can be derived from any of the findings, of which there must be at least one.
+ * Shrinks each of the findings, of which there must be at least one, and returns the shortest result.
  *
  * @param customJudge checks runs in which servers' decisions differ from their protocol's
  * @param usual creates the configuration that the page would give a new cluster
@@ -109,7 +109,7 @@ class Shrinker {
     }
   }
 
-  /** Moves each action earlier, as long as the violation comes earlier too. */
+  /** Moves each action earlier, as long as the violation doesn't come later. */
   private *moveActionsEarlier(): Generator<void, void, void> {
     for (let i = 0; i < counterexampleLength(this.best); i++) {
       for (let by = MAX_TIME_SHIFT; by >= GRID; by = Math.floor(by / 2 / GRID) * GRID) {
@@ -195,7 +195,7 @@ const usualFor =
 
 /**
  * The run without its last server. Empty if the run has three servers or fewer, an initial state, or an action that
- * uses that server.
+ * adds a server or may use the last one.
  */
 function fewerServers(run: Run): readonly Run[] {
   const { servers, voters } = run.config;

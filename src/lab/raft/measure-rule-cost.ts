@@ -54,7 +54,7 @@ export const RULE_COST_SETUPS: Record<
 /** How long to wait for a leader or an answer. */
 const MAX_WAIT = 60 * SECOND;
 
-/** A leader that has led for this long counts as stable. */
+/** The cluster counts as stable once it has had a leader for this long. */
 const SETTLED = SECOND;
 
 interface RuleCostOptions {
@@ -139,7 +139,7 @@ function hasLeader({ hosts }: SimulatedCluster): boolean {
   return hosts.some(({ status, server }) => status === 'up' && server.role === 'leader');
 }
 
-/** The highest term with a leader. */
+/** The highest term of any server whose role is leader, or 0 if there's none. */
 function highestTerm({ hosts }: SimulatedCluster): number {
   return Math.max(0, ...hosts.map(({ server }) => (server.role === 'leader' ? server.currentTerm : 0)));
 }

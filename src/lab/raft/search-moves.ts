@@ -256,7 +256,7 @@ export interface SearchRoundConfig {
   readonly options: Partial<RaftOptions>;
   /** Whether to also make moves before the cluster is quiet. */
   readonly hurry: boolean;
-  /** No move starts an election above term `termMost` or grows a log past `logMost` entries. */
+  /** No timeout starts an election above term `termMost`, and no write grows a log past `logMost` entries. */
   readonly termMost: number;
   readonly logMost: number;
   readonly anyMembers: boolean;
