@@ -1,4 +1,4 @@
-/** Maps each finding to a scenario that shows how it can happen. */
+/** Maps findings to scenarios that show how they can happen. */
 import type { ImplementationMistake } from '../../diagnose/causes';
 import type { ReportFinding } from '../../diagnose/logs';
 

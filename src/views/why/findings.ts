@@ -1,4 +1,4 @@
-/** Lists what went wrong in a recording, with the same wording and order as the `explain` command. */
+/** Lists what went wrong in a recording: first the mistakes, and then the safety violations. */
 import type { Microseconds } from '../../engine/sim';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { NoticeTexts, RecordingTexts } from '../../i18n';

@@ -73,8 +73,8 @@ function hasReason(situation: Situation | Trouble): boolean {
 }
 
 /**
- * Whether an event has a cause worth explaining. Most actions have none, except those that ask a server to do
- * something.
+ * Whether an event has a cause worth explaining. Among actions, only membership changes, leadership transfers, and log
+ * compaction do.
  */
 const hasCause = (transition: AnyTransition): boolean =>
   transition.action === null
