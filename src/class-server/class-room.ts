@@ -71,7 +71,10 @@ export class ClassRoomModel {
     }
   }
 
-  /** Whether the event would be accepted now. An event that wouldn't be doesn't have to be written to the log. */
+  /**
+   * Whether the event would be accepted now, except that a `leave` always passes. An event that fails this check
+   * doesn't have to be written to the log.
+   */
   accepts(event: ClassRoomEvent): boolean {
     switch (event.type) {
       case 'join':

@@ -6,8 +6,8 @@ const VIRTUAL =
   /docker|podman|^br-|^veth|^virbr|^vmnet|vEthernet|VirtualBox|VMware|^utun|^tun|^tap|^wg|tailscale|zerotier/i;
 
 /**
- * This computer's IPv4 addresses, best first. Physical networks come before virtual ones, and then private before
- * public.
+ * This computer's IPv4 addresses other than loopback, best first. Physical networks come before virtual ones, and then
+ * private before public.
  */
 export function lanAddresses(networks = networkInterfaces()): string[] {
   const found = Object.entries(networks).flatMap(([name, all = []]) =>
