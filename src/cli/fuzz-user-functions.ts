@@ -21,8 +21,8 @@ import { functionResultLines } from './hunt-result-lines';
 import { localSiteUrl } from './package-info';
 
 /**
- * Returns exit code 1 if a function causes a violation or fails, and 2 if the file can't be read, has a syntax error,
- * or defines no user function.
+ * Returns exit code 1 if a function causes a violation, stalls the cluster, or fails, and 2 if the file can't be read,
+ * has a syntax error, or defines no user function. A user protocol goes to `fuzzProtocolFile` instead.
  */
 export async function fuzzFunctionsFile(path: string, seed: number, runs: number): Promise<number> {
   const text = readTextFile(path);

@@ -14,7 +14,10 @@ import { localSiteUrl } from './package-info';
 export const definesUserProtocol = (source: string): boolean =>
   /^\s*(?:function|const|let|var)\s+(?:start|request|receive|timeout|promises)\b/m.test(source);
 
-/** Exits with 1 on a violation or invalid code, with 2 if the code defines no property. */
+/**
+ * Returns exit code 1 if a property is violated, no client gets an answer, or the code fails. Otherwise it returns 2 if
+ * the code defines no property.
+ */
 export async function fuzzProtocolFile(source: string, seed: number, runs: number): Promise<number> {
   const found = runGeneratorToEnd(fuzzUserProtocol, { source, code: compressUserCode(source), seed, runs });
   process.stdout.write(`${protocolFuzzSentence(found, { ...texts, ...protocolResultLines })}\n`);

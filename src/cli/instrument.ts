@@ -147,7 +147,10 @@ const LEGACY_APPLY_HOOK: Insertion = {
 const TESTERS = ['raft/config.go', 'raft1/server.go', 'raft/server.go'];
 const GROUPS = ['tester1/group.go', 'tester/group.go'];
 
-/** Changes all files of a checkout or none. Returns one line of output for each change. */
+/**
+ * Adds or removes the tracer, and returns the lines to print. If any file has unexpected contents, no tracer is added
+ * and nothing changes.
+ */
 export function instrumentMitLab(path: string, isUndo: boolean): Result<string[]> {
   const folder = [path, join(path, 'src'), join(path, '..'), join(path, '../..')].find((one) =>
     existsSync(join(one, 'labrpc/labrpc.go')),

@@ -106,7 +106,7 @@ export function browserHostName(host: string): string {
   return host.includes(':') ? `[${host}]` : host;
 }
 
-/** Tries the next port while one is in use. */
+/** Tries the next port while one is in use, unless `ifInUse` gives an error message to throw instead. */
 async function listen(server: Server, port: number, host: string, ifInUse?: string): Promise<void> {
   try {
     server.listen(port, host);
