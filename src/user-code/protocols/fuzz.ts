@@ -1,4 +1,4 @@
-/** Fuzzes a user protocol with random failures, and finds the shortest run that violates a property. */
+/** Fuzzes a user protocol with random failures, and looks for a short run that violates a property. */
 import type { Violation } from '../../engine/invariants/safety-property';
 import { formatChangedFields } from '../../engine/protocols/user-defined/format-values';
 import { userViolationsIn } from '../../engine/protocols/user-defined/user-protocol-kit';

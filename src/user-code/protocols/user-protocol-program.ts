@@ -121,8 +121,8 @@ export class UserProtocolProgram {
   }
 
   /**
-   * Checks a property, and returns null if it holds. It holds if its function returns true or nothing, and is violated
-   * if that returns false or a string.
+   * Checks a property, and returns null if it holds. It's violated if its function returns a string, or a falsy value
+   * other than undefined. The result is then the start of that string, or an empty one.
    */
   judge(judge: UserCallback, facts: object, call: UserCodeCallContext): string | null {
     const answer = this.run(call, () => judge(facts));
@@ -195,7 +195,7 @@ class ProtocolRunner implements UserProtocolBehavior {
   private answered: readonly JsonLikeFields[] = [];
   private readonly answers = new Map<string, JsonLikeFields>();
   private was: JsonLikeFields = {};
-  /** Whether a server started or changed state since the properties were last checked. */
+  /** Whether the latest call started a server or changed its state. */
   private hasUncheckedChanges = true;
   private readonly disks: UserServerDisk[] = [];
   private readonly broken = new Set<string>();

@@ -14,7 +14,7 @@ export interface UserFunctionCallReport {
   readonly unknownFields: readonly UnknownFieldAccess[];
   /** Whether this call read one of the `unknownFields`. */
   readonly readsUnknownField: boolean;
-  /** Whether the result depends on `me.matchIndex[0]`, which belongs to no server. */
+  /** Whether the result differs from Raft's and depends on `me.matchIndex[0]`, which belongs to no server. */
   readonly countsSlotZero: boolean;
 }
 

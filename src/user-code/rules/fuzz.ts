@@ -1,4 +1,4 @@
-/** Fuzzes a user's function with random failures, and finds the shortest run that the function causes to fail. */
+/** Fuzzes a user's function with random failures, and looks for a short run that the function causes to fail. */
 import { createSafetyMonitor } from '../../engine/invariants/safety-monitor';
 import type { Violation } from '../../engine/invariants/safety-property';
 import type { RuleId, RuleSwitch } from '../../engine/raft';
@@ -152,7 +152,7 @@ function judgeWritten(run: Run, until: Microseconds, written: UserFunctionSource
   return { played, broken: violation === undefined ? null : { run, violation } };
 }
 
-/** The run with the function's answers as actions, and the one answer without which nothing would have broken. */
+/** The run with the function's answers as actions, and the last answer that the violation depends on. */
 function explainViolation({ run, violation }: ViolatingRun, written: UserFunctionSource): Finding {
   const played = simulateUserFunction(run, violation.at, written);
   const because = played.differences.findLast(({ decision, server }) => {
@@ -161,7 +161,7 @@ function explainViolation({ run, violation }: ViolatingRun, written: UserFunctio
     );
     return findFirstViolation({ ...played.run, actions }, violation.at)?.violation.property !== violation.property;
   });
-  // If several answers would each cause the violation alone, the first is reported.
+  // If the violation depends on no single answer, blame the first deviation.
   return { type: 'broken', run: played.run, violation, because: because ?? played.differences[0] };
 }
 

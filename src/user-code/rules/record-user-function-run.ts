@@ -18,12 +18,15 @@ export type UserFunctionRecording =
       /** The run, with the function's answers as actions. */
       readonly run: Run;
       readonly printed: readonly ConsoleLine[];
-      /** The first call that deviates from Raft, or else the very first call. */
+      /** The first call that deviates from Raft, or else the very first call. Null if there were no calls. */
       readonly call: UserFunctionCallReport | null;
     }
   | UserCodeFailedResult;
 
-/** Maximum number of printed lines. The latest are kept, because the playhead is near the end of the recording. */
+/**
+ * Once more than twice this many lines are stored, this many are dropped. The latest are kept, because the playhead is
+ * near the end of the recording.
+ */
 const MAX_PRINTED_LINES = 20_000;
 
 /** A worker task that records the run with the function's answers. */
