@@ -1,4 +1,4 @@
-/** The “Add to a lecture” forms, which are offered in a chapter, in a challenge, and in the sandbox. */
+/** The “Add to a lecture” forms for a chapter, a challenge, a scenario, and the sandbox. */
 import '../views/layout/panels.css';
 import { type ReactNode, useState } from 'react';
 import { LECTURE_LIMITS, type LectureStep } from '../engine/share/lecture-file';
@@ -104,7 +104,7 @@ interface ChoosingProps extends AddToLectureProps {
   readonly offers: readonly StepsOffered[];
 }
 
-/** A form for choosing what to add and to which lecture. It defaults to the lecture that was most recently added to. */
+/** A form for choosing what to add and to which lecture. It defaults to the one most recently created or added to. */
 function AddToLectureForm({ offers, onClose }: ChoosingProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const { app } = useTexts();

@@ -15,7 +15,7 @@ import { displayUrl, useLecturerState } from './sync/lecturer-client';
 
 interface ClassPollProps {
   readonly poll: ClassPollQuestion;
-  /** The slide's default lines, shown while there are no votes. */
+  /** The slide's default lines, shown until there are results to display. */
   readonly lines: readonly string[];
   /** Whether the answer has been revealed, so that the bars mark it and the phones show the run. */
   readonly isRevealed: boolean;

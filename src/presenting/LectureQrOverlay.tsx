@@ -7,8 +7,8 @@ import { readerAddressOf } from './qr/step-address';
 import { displayUrl, useLecturerState } from './sync/lecturer-client';
 
 /**
- * A QR code that opens this step or, if the instructor has gone off script, the current state. During a class, it joins
- * the class instead, which shows the same thing.
+ * A QR code that opens this step or, if the instructor has changed the run or moved the play head off the step, the
+ * current state. During a class, it joins the class instead.
  */
 export function LectureQrOverlay() {
   const words = useTexts(LECTURE_TEXTS);

@@ -116,7 +116,8 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
   const { plan } = useLectureSession();
   const step = plan.steps[useLectureState().place.index];
   const { picture = pictureOfRun(step.run), lines } = step;
-  // Servers arranged in rows get the slide's full width, unless the slide also needs room for answer options.
+  // Servers arranged in rows get the slide's full width, unless the slide has `lines` to show beside them or its
+  // picture sets `words`.
   const isWide = picture.arrangement === 'rows' && picture.words === undefined && lines === undefined;
   const isWhole = isWide || !showsStage(step);
   return (

@@ -19,7 +19,7 @@ const Results = lazy(async () => ({
   default: (await import('../activities/chapter/side-by-side/ProtocolComparisonResults')).ProtocolComparisonResults,
 }));
 
-/** A still of the stage, or one frame of a video. */
+/** A static picture of the stage, or one frame of a video. */
 export type StepStill = Pick<StageProps, 'trace' | 'time' | 'view' | 'animation' | 'groups'>;
 
 interface PrintedStepPictureProps {

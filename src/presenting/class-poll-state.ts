@@ -26,7 +26,7 @@ export function classPollStateOf(
     const sizes = parts.map(({ choices }) => choices.length);
     const next = { id: question, parts: sizes, ...change, wording: wordingOf(poll, change.isShown) };
     const tell = async () => {
-      // Phones already have a challenge's run, so only a custom question needs to send one.
+      // Phones already have a challenge's run, so it's sent only for other questions.
       const look = poll.text === undefined ? null : await writeLook(slide);
       await sendPhoneDisplayState({ question: next, look: look !== null && look.length <= LOOK_MAX ? look : null });
     };

@@ -28,7 +28,10 @@ export const withoutLectureStep = (lecture: Lecture, place: number): Lecture => 
   steps: lecture.steps.toSpliced(place, 1),
 });
 
-/** A section's planned time is stored on its first slide, so removing that slide passes the time on to the next. */
+/**
+ * Removes a slide. A section's planned time is stored on its first slide, so the time passes to the next step if that's
+ * a chapter step with no time of its own.
+ */
 export function withoutLectureSlide(lecture: Lecture, place: number): Lecture {
   const { minutes } = lecture.steps[place];
   const rest = withoutLectureStep(lecture, place);
