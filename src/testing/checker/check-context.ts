@@ -57,8 +57,9 @@ export function heardFromQuorum(
 }
 
 /**
- * Whether the server was allowed to ignore vote requests when this input arrived, because it was the leader, had heard
- * from one, or may have heard from one before a crash (D§4.2.3). True if the trace doesn't give the election timeout.
+ * Whether the server was allowed to ignore vote requests when this input arrived (D§4.2.3). That takes one of these
+ * within the minimum election timeout: hearing from a leader, restarting, being elected, or hearing from a quorum as
+ * the leader. True if the trace doesn't give the election timeout.
  */
 export function mayIgnoreVoteRequests(
   { id, memory }: TracedServer,
