@@ -23,7 +23,7 @@ export interface ProjectedStep extends Pick<Step, 'sentence' | 'voice'> {
 export interface ProjectedRunState {
   readonly run: AnyRun;
   readonly time: Microseconds;
-  /** Absent while the instructor has gone off script. */
+  /** Absent while the instructor has gone off script, or if it was too long to send. */
   readonly step?: ProjectedStep;
 }
 

@@ -98,6 +98,6 @@ export interface LectureScenarioHighlights {
   readonly title: string;
   /** The moment that the scenario is about, if it has a caption. */
   readonly about: readonly NamedInstant[];
-  /** The first occurrence of each kind of event. */
+  /** The first occurrence of each kind of event. Empty unless the protocol is narrated round by round. */
   readonly firsts: readonly NamedInstant[];
 }

@@ -70,14 +70,15 @@ export const printedSentenceOf = ({ sentence, name }: SlideStep): Sentence =>
   sentence.text === '' ? plainSentence(name) : sentence;
 
 /**
- * The question to show above an answer. Null if the step isn't an answer or its caption already repeats the question.
+ * The question to show above an answer. Null if the step isn't the answer to a poll that has a `text`, or if its
+ * caption already repeats the question.
  */
 export function answeredQuestionOf({ isQuestion, poll, asks, sentence }: SlideStep): Sentence | null {
   if (isQuestion || poll?.text === undefined || poll.text === sentence.text) return null;
   return asks ?? plainSentence(poll.text);
 }
 
-/** The step count shown to the audience. A question and its answer count as one step. */
+/** The step count shown to the audience. Slides marked `continues` don't count. */
 export const countLectureSteps = (steps: readonly SlideStep[]): number =>
   steps.filter(({ continues }) => !continues).length;
 
@@ -95,7 +96,7 @@ export const withoutSolutions = (steps: readonly SlideStep[]): readonly SlideSte
     return step.asks === undefined ? [] : { ...step, asks: undefined, lines: undefined, poll: undefined };
   });
 
-/** Turns a prediction or its answer into a plain slide if the instructor included one without the other. */
+/** Turns a built-in prediction or its answer into a plain slide if the instructor included one without the other. */
 export function withoutLonePrediction(step: SlideStep, i: number, steps: readonly SlideStep[]): SlideStep {
   const { asks, poll, lines: _, isQuestion, question: __, ...plain } = step;
   const isPaired = steps[isQuestion ? i + 1 : i - 1]?.poll?.question === poll?.question;

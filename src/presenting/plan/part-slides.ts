@@ -74,8 +74,8 @@ export const withFrameSlides = (slides: readonly SlideStep[], ruleHeading: strin
 const RULES_ON_A_SLIDE = 3;
 
 /**
- * Puts each part between its opening slide and its rule slide. A lecture with several parts also gets a title slide and
- * ends with a summary of their rules.
+ * Puts each part between its opening slide and its rule slide. A lecture with several rules also gets a title slide and
+ * a closing summary of those rules, unless it already has them.
  *
  * @param groups the slides for each step of the lecture. `isWhole` is true for whole parts, and false for a single
  * step.

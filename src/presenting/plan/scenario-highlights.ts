@@ -14,7 +14,10 @@ import { instantWithCaption, loadTextsForProtocol } from './auto-captions';
 
 type ById<Words> = Readonly<Record<string, Words | undefined>>;
 
-/** Loads a scenario's highlights. Returns null if the run diverges from the scenario before its climax. */
+/**
+ * Loads a scenario's highlights. Returns null if the scenario is unknown or has no `climax` (the time of the moment
+ * that it's about), or if the run diverges from it by that time.
+ */
 export async function loadLectureScenarioHighlights(
   id: string,
   trace: Trace,

@@ -90,8 +90,8 @@ const withLetters = (choices: readonly string[]): readonly string[] =>
     : choices.map((choice, i) => `${String.fromCharCode(65 + i)}. ${choice}`);
 
 /**
- * The poll for a step's question. Its ID includes a hash of the whole story, because another story may ask the same
- * question about different logs.
+ * The poll for a step's question. Its ID includes a hash of `story` (the story's ID, or a custom lesson's text),
+ * because another story may ask the same question about different logs.
  */
 function pollOf(story: string, { id, sentence, question }: Step): ClassPollQuestion {
   const options = question?.options ?? [];
