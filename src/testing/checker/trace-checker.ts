@@ -10,7 +10,7 @@ import { isObject, type JsonLine, type TraceCheckerRuleId, type TraceViolation }
 
 export type { TraceViolation } from './trace-line-fields';
 
-/** The violations in a trace in the order of its lines, at most `most` of them. */
+/** At most `most` violations in a trace. They're in line order, except that linearizability violations come last. */
 export function checkTrace(text: string, most = 20): TraceViolation[] {
   const lines = text.split('\n').filter((line) => line !== '');
   const checker = new Checker();

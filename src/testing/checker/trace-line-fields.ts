@@ -3,7 +3,7 @@
 export type JsonLine = { readonly [key: string]: unknown };
 
 export interface TraceViolation {
-  /** The 1-based line number, or 0 if no single line is to blame. */
+  /** The line number, counting from 1. */
   readonly line: number;
   readonly rule: TraceCheckerRuleId;
   readonly text: string;
