@@ -2,10 +2,7 @@
 export interface ClassPollQuestion {
   /** The question's ID. For a challenge, that's the challenge's ID and variant, as in `healing.2`. */
   readonly question: string;
-  /**
-   * The text of an instructor's custom question, which has one part. A challenge has none, because phones know its
-   * text.
-   */
+  /** The text of a story's question, which has one part. A challenge has none, because phones know its text. */
   readonly text?: string;
   readonly parts: readonly PollPart[];
 }

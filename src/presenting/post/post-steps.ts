@@ -39,7 +39,10 @@ export const defaultPartOf = (parts: readonly PostPart[], stepId?: string | null
 const orAll = <T>(all: readonly T[], isWanted: (one: T) => boolean) =>
   all.some(isWanted) ? all.filter(isWanted) : all;
 
-/** Leaves out the empty first step and the interactive steps, because readers can't interact with an exported image. */
+/**
+ * Leaves out the empty first step and the interactive steps, because readers can't interact with an exported image.
+ * Keeps every step if none would be left.
+ */
 const toldStepsOf = ({ steps }: PostPart) =>
   orAll(steps, (step) => {
     const isTurn = step.question?.turn || steps[steps.indexOf(step) - 1]?.question?.turn;

@@ -12,8 +12,8 @@ import type { SlideStep } from '../plan/lecture-plan';
 const OF_THE_PART = ['opening', 'rule', 'exercise'];
 
 /**
- * The URL hash that opens the step in the reader. If the whole lesson is too long, it holds only the step's scene. Null
- * if the step belongs to no story, or if even the scene is too long.
+ * The URL hash that opens the step in the reader. If the whole lesson is too long, it holds only the step's scene, or
+ * just the step and the next one. Null if the step belongs to no story, or if even that is too long.
  *
  * @param most the maximum length of the hash
  */

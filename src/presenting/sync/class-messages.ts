@@ -1,7 +1,7 @@
 /** The messages between the class server, the phones and the lecture, and their validation. */
 import { isRecord } from '../../engine/utils';
 
-/** The text of an instructor's custom question, which has one part. */
+/** The text of a question that phones don't already have, such as an instructor's own. It has one part. */
 export interface CustomPollWording {
   readonly text: string;
   readonly choices: readonly string[];
