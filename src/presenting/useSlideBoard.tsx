@@ -38,7 +38,7 @@ export function useSlideBoard(isAllowed: boolean) {
     const lesson = parseLesson(run.text ?? '');
     return lesson.ok ? lesson.value.scenes.flatMap(({ steps }) => steps).find(({ goal }) => goal) : undefined;
   }, [run.text]);
-  // Until the first move, the logs of a typed scenario are a table to edit.
+  // Until the first move, the logs of a typed scenario that isn't a puzzle are a table to edit.
   const editsTable = run.text !== undefined && task === undefined && !hasMoved;
   const board = useWhiteboard(isAllowed ? position : null, {
     language: step.voice?.language ?? language,

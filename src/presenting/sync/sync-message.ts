@@ -28,7 +28,7 @@ export type SyncMessage =
    * missing.
    */
   | { readonly raftarium: 1; readonly type: 'sync:have'; readonly stamps: Readonly<Record<string, LamportTimestamp>> }
-  /** A heartbeat. `digest` is a hash of the paused state, so that windows can tell whether they show the same thing. */
+  /** A heartbeat. `digest` is a hash of the cluster's state, so that windows can tell if they show the same thing. */
   | {
       readonly raftarium: 1;
       readonly type: 'sync:here';

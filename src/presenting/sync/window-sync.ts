@@ -12,7 +12,7 @@ export interface SyncPeer {
   readonly role: SyncRole;
   /** A digest of what the peer shows. */
   readonly digest: string;
-  /** The time of its last message, in real milliseconds. */
+  /** The time of its last heartbeat, in real milliseconds. */
   readonly at: number;
 }
 
@@ -51,7 +51,10 @@ interface SyncOptions {
 
 /** How often a window announces itself and its versions, in real milliseconds; hidden windows may be slower. */
 const ANNOUNCE_INTERVAL_MS = 1000;
-/** A window is gone after this long without a message: browsers may run timers of hidden windows only once a minute. */
+/**
+ * A window counts as gone after this many milliseconds without a heartbeat. Browsers may run the timers of hidden
+ * windows only once a minute.
+ */
 const PEER_TIMEOUT = 70_000;
 
 /** The protocol of the run in a message, if this window still has to load it in order to decode the run. */

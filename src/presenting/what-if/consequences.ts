@@ -102,7 +102,8 @@ function firstMissing(server: ServerView, log: Entry): Entry | null {
 }
 
 /**
- * Detects a reply that arrives after its sender crashed. It needs a caption, or the crashed server seems to respond.
+ * Detects a successful reply that reaches a client after its sender crashed. It needs a caption, or the crashed server
+ * seems to respond.
  */
 function lateReplyIn(trace: RaftTrace, { at, kind, flight }: Transition): Consequence<Entry> | null {
   const reply = flight?.packet;
