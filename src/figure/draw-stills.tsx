@@ -16,7 +16,9 @@ import { type DrawingTheme, escapeXml, svgMarkup } from './svg-markup';
 
 export interface Still extends StageMoment {
   readonly broken: Violation<string> | null;
-  /** The caption below the picture. Without one, nothing is dimmed, because nothing would explain why. */
+  /**
+   * The caption below the picture. Outside a video, nothing is dimmed without one, because nothing would explain why.
+   */
   readonly sentence?: string;
   /** A warning shown above the picture. */
   readonly warning?: string;
@@ -45,7 +47,7 @@ export interface Drawing {
   readonly height: number;
 }
 
-/** LibreOffice and PowerPoint only try the first font. Every system has Arial or a substitute with the same widths. */
+/** LibreOffice and PowerPoint only try the first font. Most systems have Arial or a substitute with the same widths. */
 const FONTS = "Arial, 'Liberation Sans', Helvetica, 'Noto Sans CJK SC', 'PingFang SC', sans-serif";
 const OWN_FONTS = `'Source Sans 3', 'Raftarium Arrows', ${FONTS}`;
 const MARGIN = 6;

@@ -127,7 +127,7 @@ export class FigurePlayer {
     this.onVisibility();
   }
 
-  /** Wraps around to the first step after the last. */
+  /** Goes to the next step, wrapping around after the last. If the reader has acted, it only undoes that. */
   next(): void {
     if (this.reset()) return;
     if (!this.player.next()) this.player.goTo(0);
@@ -203,7 +203,9 @@ export class FigurePlayer {
   readonly crashOrRestart = (server: ServerId): void =>
     this.perform({ type: this.frame().servers[server - 1].status === 'crashed' ? 'restart' : 'crash', server });
 
-  /** Goes back to the author's step. Returns whether the reader had left it. */
+  /**
+   * Goes back to the author's step. Returns whether the reader had left it, which is always true for a live cluster.
+   */
   reset(): boolean {
     if (this.isLive) {
       this.continueLive(this.steps[0]);

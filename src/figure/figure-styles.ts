@@ -38,7 +38,8 @@ export const figureCss = (): string => `${STAGE_CSS}${palette()}${figure}`;
 const sheets = new WeakMap<Document, CSSStyleSheet>();
 
 /**
- * Returns an empty shadow root with the styles. It uses a constructed sheet, because strict policies block `<style>`.
+ * Returns the host's shadow root, which it empties and styles the first time. It uses a constructed sheet, because
+ * strict policies block `<style>`.
  */
 export function figureRootOf(host: HTMLElement): ShadowRoot {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
