@@ -75,7 +75,7 @@ class Past {
     );
   }
 
-  /** Whether a member was down or paused at any time in an interval. */
+  /** Whether a member was down, paused, or removed at any time in an interval. */
   wasAway(member: string, from: number, to: number): boolean {
     const own = this.truth.operations.filter((one) => one.member === member && one.type !== 'transferTo');
     const relevant = [own.findLast(({ at }) => at <= from), ...own.filter(({ at }) => at > from && at <= to)];

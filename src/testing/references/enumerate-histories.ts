@@ -12,7 +12,8 @@ export const electableLogs = (logs: Logs): string[] =>
   logs.filter((log) => logs.filter((other) => isUpToDate(log, other)).length > logs.length / 2);
 
 /**
- * Adds every state that one term can lead to from these logs. Its leader appends until its log has `longest` entries.
+ * Adds every state that one term can lead to from these logs. Its leader may append until its log has `longest`
+ * entries.
  */
 function addSuccessors(logs: Logs, term: number, longest: number, to: Set<string>): void {
   for (const elected of new Set(electableLogs(logs))) {
