@@ -1,4 +1,4 @@
-/** The elections, votes, rejections, commits, and deletions that happen while a step plays. */
+/** The elections, votes, rejections, commits, deletions, and step-downs that happen while a step plays. */
 import type { ServerId } from '../../engine/cluster-model';
 import type { AnyTransition } from '../../engine/sim';
 import type { ProtocolDecision } from '../../engine/trace/decision-evidence';
