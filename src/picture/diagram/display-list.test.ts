@@ -26,7 +26,7 @@ const palette = new Proxy(
   },
 );
 
-/** A scene with crashes, elections, a partition and clients, to cover every kind of mark. */
+/** A scene with elections, a client, a partition, and a crash, so that it has many kinds of marks. */
 function busyScene(): SpacetimeScene {
   const config = defaultRunConfig(5);
   const calm = createRaftRun(3, { ...config, clients: { ...config.clients, count: 1, interval: 20 * MILLISECOND } });

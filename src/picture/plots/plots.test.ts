@@ -96,7 +96,7 @@ describe('cumulative curves', () => {
 });
 
 describe('labels of close curves', () => {
-  // Every twentieth trial of Figure 16, in milliseconds.
+  // Sample times from the Figure 16 experiment, in milliseconds.
   const TIMES = {
     '150–151 ms': [
       92, 458, 696, 763, 900, 1039, 1189, 1337, 1484, 1641, 1803, 2052, 2203, 2402, 2667, 2974, 3307, 3742, 4459, 5659,

@@ -17,7 +17,7 @@ const size = fc.oneof(
   fc.record({ width: fc.integer({ min: 640, max: 1400 }), height: fc.integer({ min: 290, max: 700 }) }),
 );
 
-/** A cluster with diverging logs, a partition, and writes or elections in progress. */
+/** A random cluster, which may have diverging logs, a partition, and writes or elections in progress. */
 const cluster = fc.integer({ min: 3, max: 9 }).chain((servers) => {
   const server = fc.integer({ min: 1, max: servers });
   return fc.record({
