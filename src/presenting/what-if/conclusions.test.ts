@@ -1,6 +1,6 @@
 /**
- * Crashes a server (C) or partitions the network (P) on each default slide, and checks the last caption against a
- * simulation of the resulting run.
+ * Crashes a server (C) or partitions the network (P) on slides of the 45-minute lecture, and checks the last caption
+ * against a simulation of the resulting run.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultEditionOf } from '../../content/tours/catalog';
@@ -35,7 +35,9 @@ const CHINESE: Readonly<Record<string, string>> = { tea: '茶', milk: '牛奶', 
 
 const links = await importLinkCodec();
 
-/** Presses a key on a slide, and then Next until the lecture resumes. Returns the last picture and all the captions. */
+/**
+ * Presses a key on a slide, and then Next until the lecture resumes. Returns the run, time, and moment at each stop.
+ */
 function playOut(plan: LecturePlan, slide: SlideStep, key: string) {
   const { store } = createFakeEnvironment({ hash: '#seed=0&t=0.001', reduced: true });
   const ignore = () => undefined;
