@@ -38,7 +38,10 @@ describe.each(['en', 'zh-CN'] as const)('in %s', async (language) => {
     importLinkCodec(),
   ]);
 
-  /** All the text that the audience reads. */
+  /**
+   * The text of a syllabus item that's checked for terms: a puzzle's captions and hints, or the slides' captions,
+   * questions, and lines.
+   */
   async function wordsOf(item: SyllabusItem): Promise<readonly string[]> {
     const puzzle = item.kind === 'puzzle' && findPuzzle(item.id);
     if (puzzle) return puzzles[puzzle.id].split('\n').filter((line) => /^(>|hint|提示)/.test(line));
