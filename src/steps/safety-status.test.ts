@@ -22,7 +22,7 @@ async function watchedPage(time = 0) {
   return opened;
 }
 
-/** Advances frames until playback stops, for a few seconds at most. */
+/** Advances frames until playback stops, for 15 seconds at most. */
 function playOn({ page, store }: ReturnType<typeof createFakeEnvironment>): void {
   store.play();
   for (let i = 0; i < 300 && store.getState().playback.playing; i++) page.pass(50);
