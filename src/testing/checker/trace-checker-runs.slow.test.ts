@@ -58,7 +58,7 @@ describe('the independent checker accepts runs', () => {
   });
 });
 
-/** Each rule that can be turned off, with the violations that the independent checker must report. */
+/** The rules whose absence the independent checker detects, each with the violations that it must report. */
 const CAUGHT: readonly [off: RuleSwitch, rules: readonly string[]][] = [
   ['voteTwice', ['one-vote', 'election-safety']],
   ['noElectionRestriction', ['vote', 'leader-completeness']],

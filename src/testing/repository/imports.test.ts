@@ -41,7 +41,7 @@ const FOLDERS: Readonly<Record<string, readonly string[]>> = {
   'class-server': ['engine', 'presenting', 'node'],
 };
 
-/** The folders of `site` that pages build on. All others are pages, and none imports another. */
+/** The folders of `site` that any page may import. Every other folder is a page, which its siblings may not import. */
 const SITE_PARTS = ['shell', 'activity', 'overlays'];
 
 /** Raft's own code imports nothing of the simulator or of traces. */

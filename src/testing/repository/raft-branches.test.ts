@@ -1,4 +1,7 @@
-/** Above the engine, code asks the protocol kit what a protocol can do. Only `raft` folders ask whether it is Raft. */
+/**
+ * Above the engine, code asks the protocol kit what a protocol can do. Apart from the exceptions below, only `raft`
+ * folders ask whether the protocol is Raft.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

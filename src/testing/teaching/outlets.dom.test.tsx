@@ -1,4 +1,4 @@
-/** Every other output (embed, slide, export and so on) shows the same marks, sentence and question as the page. */
+/** Outputs such as embeds, slides, and exports show the same marks, sentence, and question as the page. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, describe, expect, test } from 'vitest';
 import { loadTour } from '../../activities/chapter/load-lesson';
