@@ -54,7 +54,7 @@ const logsUpTo = (term: number, log = [0]): readonly number[][] => [
     : upTo(term, Math.max(1, log[log.length - 1])).flatMap((next) => logsUpTo(term, [...log, next]))),
 ];
 
-/** All small states of S1 in a cluster of three. */
+/** States of S1 in a cluster of three, for each term up to 3, each short log, and each commit index. */
 const STATES = upTo(3, 1).flatMap((currentTerm) =>
   logsUpTo(currentTerm).flatMap((log) =>
     upTo(log.length - 1).map((commitIndex) => ({
@@ -141,7 +141,10 @@ const CALLS: Readonly<Record<UserFunctionId, () => readonly (readonly object[])[
   takeSnapshot: () => STATES.filter(({ commitIndex }) => commitIndex > 0).map((me) => [me]),
 };
 
-/** Runs source code without the product's guards. A loop that doesn't end throws an error. */
+/**
+ * Runs source code without the product's guards. A loop that counts `index` down throws an error instead of running
+ * forever.
+ */
 function answersOf(id: UserFunctionId, source: string): (call: readonly object[]) => string {
   const bounded = source.replace('index--) {', 'index--) { if (index < -9) throw new Error();');
   const written = new Function(`${bounded}; return ${id}`)();
