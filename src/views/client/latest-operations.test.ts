@@ -15,7 +15,7 @@ const write: Action = {
   to: null,
 };
 
-/** The frame some time after the request, with optional actions before it. */
+/** The frame `wait` microseconds after a write is sent to the leader. `before` may return an action to take first. */
 function frameAfter(wait: number, before: (leader: number) => Action | null): Frame {
   const run = createRaftRun(7, config);
   const settled = 600 * MILLISECOND;

@@ -9,7 +9,7 @@ import { LANGUAGES } from '../../i18n';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
 import { loadNarrator } from './load-narrator';
 
-/** Runs that together contain every type of message of the protocol. */
+/** Runs that contain a variety of the protocol's messages. For Raft, they contain every type. */
 const runsOf = (id: (typeof PROTOCOL_IDS)[number]) =>
   id === 'raft'
     ? SCENARIOS.filter(({ id }) =>
