@@ -79,7 +79,7 @@ test('on every page axe finds nothing, the tab key comes out again, and at 400 %
         await waitForPaint(page);
         const where = `${hash}, ${size.width} wide`;
         expect(await page.evaluate(unreachableWhenZoomed), where).toEqual([]);
-        // Tab order doesn't depend on the window's size, so one size is enough. keyboard.spec.ts covers the sandbox.
+        // The tab order is checked only at the zoomed size. keyboard.spec.ts covers the sandbox.
         if (size === WIDE) continue;
         const stops = await walkTabOrder(page);
         expect(stops.length, where).toBeGreaterThan(5);
@@ -96,7 +96,7 @@ test('on every page axe finds nothing, the tab key comes out again, and at 400 %
   });
   expect(await findLowContrastText(page)).toHaveLength(3);
 
-  // On a small screen, a lecture's buttons are drawn over the servers.
+  // On a small screen, a lecture's buttons must not cover the server that has the focus.
   await enter(page, '#lecture=log-replication&cue=append');
   const servers = (await walkTabOrder(page)).filter(({ name }) =>
     matching(describeServer(ANY, 'leader'), describeServer(ANY, 'follower')).test(name),

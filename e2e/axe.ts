@@ -31,8 +31,8 @@ async function loadAxe(): Promise<void> {
 }
 
 /**
- * Lists the violations that axe-core finds, one line per rule, plus any text with too little contrast in any theme.
- * Axe's own contrast check is off, because it covers only one theme and takes most of the time.
+ * Lists the violations that axe-core finds, one line per rule, plus any text with too little contrast. Axe's own
+ * contrast check is off, because it covers only one theme and takes most of the time.
  */
 export async function accessibilityViolations(page: Page, { within, except = [] }: AxeScope = {}): Promise<string[]> {
   await arrive(page);

@@ -4,7 +4,7 @@ import { expect, linkTo, openAt, openPage, quietRun, test, waitForPaint } from '
 
 test.use({ drawers: ['timeline', 'inspector', 'clients'] });
 
-/** Words that stay Latin in Chinese: names of the protocol, its fields, keys, this program, and units. */
+/** Words that stay Latin in Chinese, such as the names of protocols, fields, products, and file formats. */
 const LATIN = [
   'raftarium.example.org',
   'Raftarium',

@@ -29,7 +29,7 @@ const sites = servedSites(pages);
 // An emulated color scheme would override the host page's scheme inside iframes.
 test.use({ colorScheme: null });
 
-/** Collects the errors from the page and its frames. */
+/** Collects the errors and warnings from the page and its frames. */
 function watch(page: Page): string[] {
   const faults: string[] = [];
   page.on('console', (message) => {
@@ -46,7 +46,7 @@ function watch(page: Page): string[] {
 
 const embedIn = (page: Page, frame = 'raftarium-embed iframe'): FrameLocator => page.frameLocator(frame);
 
-/** The frames of embeds, in page order. */
+/** The frames that show embeds. */
 const embedsOf = (page: Page): Frame[] => page.frames().filter((frame) => frame.url().includes('/embed.html'));
 
 const playing = (frame: Frame): Promise<boolean> => frame.getByRole('button', { name: en.embed.pause }).isVisible();
@@ -643,7 +643,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
     await expect(choice.getByRole('radio')).toBeChecked();
     await expect(code).toContainText(text);
   }
-  // Seeking in the preview changes the code.
+  // After a step in the preview, a button copies the preview's state into the code.
   await preview.getByRole('button', { name: en.embed.forward }).click();
   await page.getByRole('button', { name: en.embedBuilder.take }).click();
   await expect(page.getByLabel(en.embedBuilder.content, { exact: true })).toHaveValue('link');

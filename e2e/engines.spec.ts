@@ -11,7 +11,7 @@ const textOf = (tab: BrowserTab, selector: string) =>
 
 const leadersIn = (tab: BrowserTab) => tab.evaluate(`document.querySelectorAll('[role=button]${LEADER}').length`);
 
-/** Clicks the button with this name as soon as it is there. */
+/** Clicks the first enabled button whose name starts with `name`, as soon as there is one. */
 async function click(tab: BrowserTab, name: string): Promise<void> {
   const button = `[...document.querySelectorAll('#root button:enabled')].find((one) => (one.ariaLabel ?? one.textContent).startsWith(${JSON.stringify(name)}))`;
   await expect.poll(() => tab.evaluate(`${button} !== undefined`), name).toBe(true);
