@@ -1,4 +1,4 @@
-/** Every text of every language at once, for tests and the build. The page loads bundles lazily. */
+/** Every text of every language at once, for tests and the scripts in `e2e`. The page loads bundles lazily. */
 
 import { type Language, languageFolder, languageInfo } from './language';
 import { overlayTexts } from './overlay-texts';

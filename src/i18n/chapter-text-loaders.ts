@@ -98,7 +98,7 @@ export function fillCaptionPlaceholders(
   return withUnbrokenNumbers(filled);
 }
 
-/** Keeps a number on the same line as its unit or noun. */
+/** Keeps a number on the same line as the word before it, and as a millisecond unit after it. */
 export const withUnbrokenNumbers = (text: string): string => text.replace(/ (?=\d)|(?<=\d) (?=ms|毫秒)/g, '\u00a0');
 
 /** The end of a sentence, or the start of the text. */

@@ -39,7 +39,7 @@ type EntryFacts = {
   readonly index: number;
   readonly term: number;
   readonly command: string;
-  /** The entry's state, in protocols that don't have terms. */
+  /** The entry's term in Raft. Other protocols put their own number or the entry's state here. */
   readonly note: string;
   readonly committed: boolean;
   readonly durable: boolean;
