@@ -81,8 +81,9 @@ async function firstThatStarts(machine: HostMachine, paths: string[]): Promise<B
 }
 
 /**
- * Tries RAFTARIUM_CHROMIUM, Playwright's own Chromium, an installed browser, Playwright's download, and Debian's
- * package, in that order. If none of them works, it returns instructions.
+ * Uses only RAFTARIUM_CHROMIUM if it's set. Otherwise, tries Playwright's own Chromium, an installed browser,
+ * Playwright's download, and Debian's package (as root on Debian), in that order. If no browser starts, the result
+ * explains why.
  */
 export async function findBrowser(machine: HostMachine): Promise<BrowserSearch> {
   const found = (browser: Browser): BrowserSearch => ({ ok: true, browser });
@@ -149,7 +150,7 @@ async function startsHere(path: string, args: string[]): Promise<boolean> {
   }
 }
 
-/** Runs an installer without mixing its output into the test results. */
+/** Runs an installer and discards its standard output. Returns whether it succeeded. */
 function runQuietly(command: string, args: string[], errors: 'inherit' | 'ignore' = 'inherit'): boolean {
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
   const result = spawnSync(command, args, { stdio: ['ignore', 'ignore', errors], env, timeout: 300_000 });

@@ -66,7 +66,7 @@ async function atRest(frame: Frame): Promise<EmbedState> {
   return before;
 }
 
-/** Expects both embeds to be paused at the same time. */
+/** Waits until both embeds have the same time and digest, and are both playing or both paused. */
 async function expectSame(one: Frame, other: Frame): Promise<EmbedState> {
   await expect(async () => {
     expect(seen(await stateOf(other))).toEqual(seen(await stateOf(one)));

@@ -7,8 +7,8 @@ import { ANY, describeServer, en, exactly, matching, type ServerState, startingW
 import { test as base } from './shared-tab-fixture.ts';
 
 /**
- * A test fails if the page logs an error, throws, or contacts another host. Tests that break the page on purpose
- * clear the list.
+ * A test fails if the page logs an error or a warning, throws, or contacts another host. Tests that break the page on
+ * purpose clear `faults`.
  */
 export const test = base.extend<{ faults: string[]; drawers: readonly Drawer[] }>({
   // Drawers start closed, as they do for a new reader. A test can open them with `test.use`.
@@ -100,7 +100,7 @@ export function linkTo(run: Run, milliseconds: number): string {
   return `#run=${encodeRun(run)}&t=${milliseconds}`;
 }
 
-/** Opens a URL hash as if on a first visit. The default is the sandbox. */
+/** Loads the page afresh at a URL hash, and waits for the cluster. The default is the sandbox. */
 export async function openPage(page: Page, hash = '#play'): Promise<void> {
   if (page.url() !== 'about:blank') await page.goto('about:blank');
   await page.goto(`./${hash}`);

@@ -44,7 +44,7 @@ export function serveBuild(): Promise<ServedSite> {
   }));
 }
 
-/** Serves this folder and the given pages. `{{base}}` in them becomes the origin of the embeds. */
+/** Serves this folder and the given pages. `{{base}}` in them becomes `base`, the URL of the built site. */
 export async function serveHosts(base: string, pages: Readonly<Record<string, string>>): Promise<ServedSite> {
   const site = await listen('', async (path) => {
     if (path.startsWith('reveal/')) return { body: await readFile(join('node_modules/reveal.js/dist', path.slice(7))) };
