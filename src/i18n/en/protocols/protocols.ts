@@ -266,7 +266,7 @@ export const nonRaftProtocolTexts = {
     clientRequest: ({ value, to }: ProtocolStepTextParams) =>
       to === '' ? `A client wants to store ${value}.` : `A client asks ${to} to store ${value}.`,
   } as Readonly<Record<string, (facts: ProtocolStepTextParams) => string>>,
-  /** Describes an event that changes nothing, such as a heartbeat. */
+  /** The fallback for a routine event that has no sentence of its own. */
   routine: 'Nothing new.',
   busy: 'The client is still waiting for a reply, so it doesn’t send a new request.',
   crashWhileWriting: (id: number) => `S${id} crashes in the middle of a disk write, and that write is lost.`,
