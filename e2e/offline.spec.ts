@@ -31,7 +31,7 @@ const test = base.extend<{ site: { folder: string; host: StaticHost } }>({
   },
 });
 
-/** Collects the page's errors. */
+/** Collects the page's errors and warnings. */
 function complaintsOf(page: Page): string[] {
   const complaints: string[] = [];
   page.on('pageerror', (error) => complaints.push(error.message));
@@ -178,7 +178,7 @@ async function hostOf(folder: string): Promise<StaticHost> {
   return host;
 }
 
-/** Turns the build in the folder into a newer one, by renaming every file and changing each page's title. */
+/** Turns the build in the folder into a newer one, by renaming every asset and adding a meta tag to `index.html`. */
 async function renew(folder: string): Promise<void> {
   const parts = new Set(readdirSync(join(folder, 'assets')));
   const renamed = (name: string) => name.replace(/(\.\w+)$/, '-newer$1');
@@ -206,7 +206,7 @@ async function buildsIn(page: Page): Promise<string[]> {
   return [...new Set(builds)];
 }
 
-/** Why the browser would not install the page. Ignores that this browser cannot install any. */
+/** Why the browser would not install the page. Ignores the error about incognito mode. */
 async function installFaults(page: Page): Promise<string[]> {
   const browser = await page.context().newCDPSession(page);
   const { installabilityErrors } = await browser.send('Page.getInstallabilityErrors');

@@ -20,7 +20,7 @@ import {
 
 test.use({ drawers: ['timeline', 'clients'] });
 
-/** Sends a request with the field below the actions. */
+/** Sends a request to a server with the sandbox's form. */
 async function ask(page: Page, id: number, operation: string): Promise<void> {
   const client = await openSendForm(page);
   await client.getByRole('combobox', { name: en.client.target }).selectOption(en.client.toServer(id));

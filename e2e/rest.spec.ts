@@ -203,7 +203,7 @@ declare global {
   }
 }
 
-/** Runs in the page: records when a server's disc is filled, emptied, shown or hidden. */
+/** Runs in the page: records when the fill or opacity of a server's disc changes. */
 function watchFills(): void {
   const changes = new Map<Element, number[]>();
   const looks = new Map<Element, string>();

@@ -34,7 +34,10 @@ const runWith = (...actions: (readonly [milliseconds: number, action: Action])[]
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-/** Runs in the page. Returns the positions of the controls, and the pairs of visible texts that overlap. */
+/**
+ * Runs in the page. Returns the positions of the controls, the pairs of visible texts that overlap, and whether the
+ * caption area is cut off.
+ */
 function survey() {
   const controls = [...document.querySelectorAll('.few .button, .transport .button, .sandbox__words')].map((one) => {
     const { x, y, width, height } = one.getBoundingClientRect();

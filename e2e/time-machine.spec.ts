@@ -159,7 +159,7 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.addInitScript('delete window.VideoEncoder');
   await openAt(page, quietRun(7, 5, 200), 700);
-  // Loop one second of the run at full speed.
+  // Speed up playback, and set a loop over one second of the run.
   await page.keyboard.press(']');
   await page.keyboard.press(']');
   await page.keyboard.press('(');

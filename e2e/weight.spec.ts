@@ -9,7 +9,7 @@ const kilobytes = (sizes: readonly number[]) => Math.round(sizes.reduce((sum, si
 
 /**
  * For each page, the maximum gzipped size in kB and the maximum number of the HTML, script, and style files that it
- * loads before it goes idle.
+ * loads before it goes idle. Workers don't count.
  */
 const LIMITS = {
   '#home': [360, 18],
@@ -37,7 +37,8 @@ for (const [address, [limit, maxFiles]] of Object.entries(LIMITS)) {
     expect(files.size).toBeLessThanOrEqual(maxFiles);
   });
 
-  // If this fails, a late group in `src/build/chunk-groups.ts` has taken a shared module. List it in an earlier group.
+  // If this fails, a group in `src/build/chunk-groups.ts` that loads after the first render has taken a module that the
+  // first render needs. List that module in an earlier group.
   test(`${address} shows its cluster before the late chunks`, async ({ page }) => {
     await delayRequests(page, chunkNamed('(links|background|log-table|logs|explain|controls|safety)'));
     await page.goto(`./${address}`, { waitUntil: 'commit' });
