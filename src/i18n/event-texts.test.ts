@@ -100,7 +100,7 @@ function firstFiring(id: RuleId): [RaftTrace, Transition] {
   throw new Error(`No scenario shows ${id}.`);
 }
 
-/** The headlines of a period, each once. */
+/** Explains the most notable recent transition every 10 ms, and lists each transition once. */
 function headlines(trace: RaftTrace, until: number): TransitionExplanation[] {
   const found = new Map<number, TransitionExplanation>();
   for (let time = 0; time <= until; time += 10 * MS) {
@@ -295,8 +295,8 @@ group.each(languages)('%s', (language, texts) => {
 });
 
 test('every type of action is in the registry', () => {
-  // Actions on another group are recorded as one of these actions inside `inGroup`.
-  // `decide` comes only from a reader who plays a server, and the timeouts and retries only from a scenario's text.
+  // Actions on another group are recorded as one of these actions inside `inGroup`. No command in the registry lists
+  // the other excluded types.
   const types: Record<
     Exclude<
       AnyAction['type'],

@@ -20,7 +20,7 @@ export interface RaftMessageTextParams {
 export interface ExplanationTopicTexts {
   /** The question that the explanation answers, such as "Why is S3 leader?" */
   readonly question: (facts: TransitionFacts) => string;
-  /** One or two sentences that answer it and name the actor. */
+  /** The answer to `question`. */
   readonly why: (facts: TransitionFacts) => string;
   /** A step in a chain of causes. */
   readonly step: (facts: TransitionFacts) => string;

@@ -29,7 +29,7 @@ export const LANGUAGES: readonly Language[] = [...FOLDERS.keys()];
 
 export const languageFolder = (language: Language): string => FOLDERS.get(language) ?? 'en';
 
-/** The suffix of preview pages: none for English, the language for others. */
+/** The suffix in a page's file name, such as ".zh". English has none. */
 export const languageSuffix = (language: Language): string => (language === 'en' ? '' : `.${languageFolder(language)}`);
 
 export const languageInfo = (language: Language): LanguageInfo =>

@@ -16,7 +16,10 @@ export interface ProtocolStepTextParams {
   readonly carried: string;
   /** The number of a proposal, an epoch, a view or a transaction. */
   readonly n: string;
-  /** A user protocol's own description of the step, or the state that it changed. */
+  /**
+   * A user protocol's own description of the step, or the state that it changed. For a client's failed request, it's
+   * the value that was chosen instead.
+   */
   readonly description: string;
   /** Whether an action has just made the server accept writes again. */
   readonly yes: boolean;
@@ -31,7 +34,7 @@ export interface ProtocolMessageTextParams {
   readonly from: string;
   readonly to: string;
   readonly value: string;
-  /** The number of a proposal or an epoch. */
+  /** The number of a proposal, an epoch, or a view. */
   readonly n: string;
   readonly yes: boolean;
   /** Whom the sender votes for. */

@@ -67,7 +67,10 @@ interface SituationFacts {
   stuck: OfWrite;
   /** `isByRules` is true if no rule has been broken and a majority stores the write. */
   committed: OfWrite & { readonly isByRules: boolean };
-  /** `write` is null for a read. There is a `remedy` if the client won't try another server by itself. */
+  /**
+   * `write` is null for a read. `remedy` resends the request to the leader, for a client that won't try another server
+   * by itself.
+   */
   unanswered: {
     readonly write: string | null;
     readonly server: ServerId;
@@ -82,10 +85,10 @@ interface SituationFacts {
   readWaits: { readonly server: ServerId };
   read: OfRead & { readonly how: 'log' | 'confirmed' | 'lease' | 'unchecked' };
   staleRead: OfRead & { readonly newer: string };
-  /** A committed entry was lost, which can only happen with a rule off or after a disk is wiped. */
+  /** A committed entry was lost, which can't happen while Raft's rules and assumptions hold. */
   lostCommit: { readonly write: string | null; readonly index: number; readonly leader: ServerId };
   sharedTerm: { readonly servers: readonly ServerId[]; readonly term: Term };
-  /** `leaders` is oldest first, and `able` is the one that can commit. Several can only if a rule is broken. */
+  /** `leaders` is oldest first. `able` is the one that can still get a majority, or null if none can. */
   twoLeaders: { readonly leaders: readonly Leader[]; readonly able: ServerId | 'several' | null };
   leaderCutOff: { readonly leader: ServerId };
   tooFewUp: { readonly down: number; readonly all: number; readonly isPaused: boolean };

@@ -69,8 +69,8 @@ export const whatIfTexts = {
   join: (sentences: readonly string[]) => sentences.join(' '),
   entry: (index: number) => `entry ${index}`,
   /**
-   * Values for the write that lets a leader commit an entry from an earlier term. No slide uses them, so they can't be
-   * mistaken for a later write.
+   * Values for the write that lets a leader commit an entry from an earlier term. The tours don't use them, so they
+   * can't be mistaken for a later write.
    */
   words: ['rice', 'soup', 'pie'],
   next: {
