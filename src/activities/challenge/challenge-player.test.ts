@@ -9,7 +9,7 @@ async function begin(id: string, variant = 1, reduced = false) {
   if (challenge === undefined) throw new Error('the challenge has gone');
   const situation = challengeInstanceOf(challenge, variant);
   const { page, store } = createFakeEnvironment({ hash: '#servers=3&seed=1&t=1', reduced });
-  // The monitor loads asynchronously.
+  // The safety monitor loads asynchronously.
   await new Promise((done) => setTimeout(done));
   const player = createChallengePlayer(store, { ...challenge, situation });
   /** Advances the clock, at 60 frames a second. */

@@ -16,7 +16,7 @@ function pass(milliseconds: number): void {
 
 async function begin(reduced = false): Promise<void> {
   ({ page, store } = createFakeEnvironment({ hash: '#servers=3&seed=1&t=1', reduced }));
-  // The monitor loads asynchronously.
+  // The safety monitor loads asynchronously.
   await new Promise((done) => setTimeout(done));
   const level = findLevel('second-candidate');
   if (level === null) throw new Error('the level has gone');

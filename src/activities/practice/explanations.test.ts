@@ -67,7 +67,7 @@ test.each(LANGUAGES)('in %s, the questions that no tour asks keep their events a
   expectGolden('events/practice', listEvents(steps));
 });
 
-/** A cluster has at most five servers, so four variants cover all the ways to rotate its rows. */
+/** Variants 1 to 4 of each question, in every language. */
 const VARIANTS = cross(
   COURSE_EXERCISES.filter(({ kind }) => kind === 'turn'),
   cross(LANGUAGES, range(1, 5)),
