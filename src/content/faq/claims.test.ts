@@ -150,7 +150,7 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'hung-disk': (at) => at.leaders.length === 2 && at.host(1).writeDoneAt > at.time + SECOND,
   // The write has waited for the leader's disk.
   'leader-disk': (at) => at.server(1).commitIndex === 2 && at.host(1).durable.log.index === 2,
-  // The winner's log is longer than its voter's, but ends in an older term.
+  // The winner's log ends in an older term than the log of one of its voters.
   'debug-lab': (at) =>
     at.leaders.some((id) => at.voters(id).some((voter) => at.server(voter).log.term > at.server(id).log.term)),
   'broken-link': (at) => at.crashed.length === 0 && at.transition.before?.role === 'leader' && termOf(at, 1) === 2,

@@ -13,7 +13,7 @@ const downOf = (cluster: SimulatedCluster) =>
 const leadersOf = (cluster: SimulatedCluster) =>
   cluster.hosts.filter(({ server }) => server.role === 'leader').map(({ id, server }) => [id, server.currentTerm]);
 
-/** The servers that voted for the winner of a term. */
+/** The servers that granted a vote request in a term. A candidate's vote for itself isn't included. */
 function votesFor(run: Run, term: number): number[] {
   const voters: number[] = [];
   simulateRaftRun(run, FIGURE_8_TIMES.d, ({ events }) => {
