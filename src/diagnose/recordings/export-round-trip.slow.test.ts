@@ -51,7 +51,7 @@ function withTimersOf(look: Look, other: Look): Look {
   return { ...look, servers };
 }
 
-/** One scenario of each kind. The rest differ only in disabled rules that affect a server's disk or state machine. */
+/** One scenario of each kind. */
 const SHOWN = [
   'leader-crash',
   'split-vote',
