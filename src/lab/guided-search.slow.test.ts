@@ -15,8 +15,8 @@ import {
 import { ROUNDS_BEFORE_CORNER_CASE_SEARCH } from './raft/raft-only-searches';
 
 /**
- * The rules that a property depends on. `most` is twice the length of the shortest known schedule, counting an exchange
- * of messages as one step, and `seed` finds a violation quickly.
+ * Rules that a safety property depends on. `most` is the longest counterexample allowed, usually twice the shortest
+ * known schedule, counting an exchange of messages as one step. `seed` finds a violation quickly.
  */
 const KNOWN: readonly (readonly [off: RuleSwitch, most: number, seed: number])[] = [
   ['voteTwice', 8, 14],
