@@ -8,7 +8,7 @@ import { findProtocolViolations, transitionsOf } from '../../testing/runs/protoc
 import { MILLISECOND } from '../sim';
 import type { NonRaftProtocolId } from './protocol-definition';
 
-/** How far past a scenario's climax the dialogue goes, to include its consequences. */
+/** How far past a scenario's key moment the dialogue goes, to include its consequences. */
 const LATER = 60 * MILLISECOND;
 
 async function dialogueOf(id: NonRaftProtocolId, scenario: string): Promise<string> {

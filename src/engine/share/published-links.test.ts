@@ -15,7 +15,8 @@ interface Published {
 }
 
 /**
- * Published links with the JSON of their runs, as written by the release that made them. Only add lines to this file.
+ * Published links with the JSON of their runs, as written by the release that made them. Never change or remove a line
+ * of `links.jsonl`.
  */
 const PUBLISHED: readonly Published[] = readFileSync('src/testing/golden/links.jsonl', 'utf8')
   .trim()

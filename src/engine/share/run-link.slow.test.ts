@@ -175,7 +175,9 @@ function resealed(change: (bytes: number[]) => number[], link = LINK): string {
   return toBase64Url([...bytes, sum >> 8, sum & 0xff]);
 }
 
-/** The n-th corrupted link. Half of them have edited text, and half have a valid checksum over changed bytes. */
+/**
+ * The n-th corrupted link. Half of them are spliced or random text, and half have a valid checksum over changed bytes.
+ */
 function mutated(n: number): string {
   const at = seededRandom(1, 1, n);
   const link = LINKS[(n >> 2) % LINKS.length];

@@ -61,7 +61,7 @@ describe('messages that depend on the disk', () => {
     // The process does one thing at a time.
     const played = calm([[0.9, { type: 'expireTimer', server: 2 }]], 60);
 
-    // Both start an election at about 1 ms, so each receives the other's request while writing its own or S1's vote.
+    // S2 starts its election just before S1, so S1's request reaches the others while they write their votes for S2.
     const waits = played.transitions.filter(({ kind }) => kind === 'wait');
     expect(waits.length).toBeGreaterThan(0);
     for (const { flight, at } of waits) {

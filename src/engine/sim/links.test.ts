@@ -143,7 +143,7 @@ describe('a partition', () => {
       ],
       60,
     );
-    // The first requests were already in flight when the partition started; they are lost too.
+    // The first requests were sent during the partition, so they're lost even though it heals while they're in flight.
     expect(lostMessages(played, 'RequestVote', 1).map(({ at }) => at)).toEqual([4801, 4802, 4803, 4804]);
     expect(deliveryTransitions(played, 'RequestVote', 1).map(({ at }) => at)).toEqual([40_001, 40_002, 40_003, 40_004]);
   });

@@ -241,7 +241,7 @@ describe('a pause', () => {
   });
 
   test('of the leader makes it stale; it steps down on resuming', () => {
-    // The old leader learns the newer term from the first message that it handles (§5.1).
+    // The old leader steps down when it sees the newer term (§5.1).
     const { cluster } = calm(
       [
         [30, pause(1)],

@@ -21,7 +21,7 @@ const ask = (operation: Operation, to: number | null = null, client = 1): Action
   to,
 });
 
-/** The servers that the client asked, with times in ms. */
+/** The time of each request that the client sent, in microseconds, and the server that it went to. */
 const asked = ({ events }: ReturnType<typeof simulateTestRun>) =>
   events.flatMap((event) =>
     event.type === 'send' && event.flight.packet.type === 'ClientRequest' ? [[event.at, event.flight.packet.to]] : [],

@@ -31,8 +31,8 @@ interface Period {
 }
 
 /**
- * The periods in which something happens in a run: messages other than heartbeats are in flight, or the cluster
- * changes.
+ * The elections in a run, and the periods in which something happens: messages are in flight, or the cluster changes.
+ * Unless `countsHeartbeats` is set, heartbeats and servers' replies marked `success` or `rejected` are ignored.
  */
 function whatHappens(run: AnyRun, until: Microseconds, countsHeartbeats = false) {
   const busy: Period[] = [];

@@ -19,7 +19,7 @@ function decisionsIn(run: AnyRun, milliseconds: number): DecisionView[] {
 const inWords = (decision: DecisionView): string =>
   `${decisionCardTexts.decided(decision)}: ${decision.evidence && decisionCardTexts.reason(decision.evidence, decision.asker)}`;
 
-/** The distinct verdicts that one server gives on one type of question. */
+/** The distinct decisions that one server makes on one type of question, in words and one per line. */
 const verdictsIn = (decisions: readonly DecisionView[], server: number, type: DecisionView['question']['type']) =>
   [...new Set(decisions.filter((one) => one.server === server && one.question.type === type).map(inWords))].join('\n');
 

@@ -33,7 +33,7 @@ function transitionsOf(run: Run, until = UNTIL): Transition[] {
   return all;
 }
 
-/** The transitive closure of the direct relation, computed by definition. */
+/** For each event, all the events that could have influenced it, computed naively as a transitive closure. */
 function reachable({ count, prior, cause, also }: CausalOrder): Set<number>[] {
   const past: Set<number>[] = [];
   for (let i = 0; i < count; i++) {

@@ -153,7 +153,7 @@ describe('elections', () => {
 });
 
 describe('a server whose timer the user expires', () => {
-  /** S1 is the leader from the start, and S2's timer expires at 260 ms. */
+  /** S1's timer expires at 20 ms, which makes it the leader, and S2's expires at 260 ms. */
   const second = (actions: TimedTestActions): TransitionExplanation => {
     const expire = (server: number) => ({ type: 'expireTimer', server }) as const;
     const trace = createTrace(testRun({ actions: [[20, expire(1)], ...actions, [260, expire(2)]] }));
