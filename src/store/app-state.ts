@@ -143,7 +143,9 @@ export type SideView = 'diagram' | 'algorithm';
 export interface OpenedLogReport {
   readonly report: LogReport;
   readonly files: readonly File[];
-  /** False while the reader is viewing a moment from the report, which can then be reopened. */
+  /**
+   * False once the reader closes the report or views a moment from it. The report is kept so that it can be reopened.
+   */
   readonly isOpen: boolean;
 }
 
