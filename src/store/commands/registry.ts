@@ -1,4 +1,6 @@
-/** The registry of all commands. Menus, buttons, shortcuts, help and command palette are built from it. */
+/**
+ * The registry of all commands except the lecture's own. Menus, buttons, shortcuts, help and search are built from it.
+ */
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import { protocolSupportsAction } from '../../engine/trace/supported-actions';
 import { bookmarkUiCommands } from './bookmark-commands';
@@ -29,7 +31,7 @@ export function uiCommandById(id: UiCommandId): UiCommand<UiCommandId> {
   return UI_COMMAND_REGISTRY.find((other) => other.id === id) as UiCommand<UiCommandId>;
 }
 
-/** Whether a command applies to a protocol. Commands that belong to other protocols aren't offered. */
+/** Whether a command runs no actions, or at least one that the protocol supports. */
 export const commandSuitsProtocol = (
   { acts }: Pick<UiCommand, 'acts'>,
   kit: Pick<ProtocolKit, 'actions' | 'idle'>,

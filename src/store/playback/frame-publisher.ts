@@ -40,15 +40,16 @@ export interface FramePublisher {
   subscribeFrame(listener: FrameListener): () => void;
   /** Whether anything has subscribed with `subscribeFrame` or `subscribeTime`. */
   isWatched(): boolean;
-  /**
-   * Whether the device is struggling to keep up, in which case everything except the stage should update less often.
-   */
+  /** Whether the device is struggling to keep up with playback. */
   isSlow(): boolean;
   /** Like `subscribeFrame` with the time only, which is cheaper. */
   subscribeTime(listener: TimeListener): () => void;
   /** Called after events, and a few times a second in between, for counters such as the clock. */
   subscribeTick(listener: TimeListener): () => void;
-  /** Called only on ticks that follow an event. Throttled during playback. */
+  /**
+   * During playback, called only on ticks that follow an event. While paused, called whenever the time or the run
+   * changes.
+   */
   subscribeTransition(listener: FrameListener): () => void;
   /**
    * Notifies the subscribers that draw motion. It only builds a frame if one of them needs it.
