@@ -56,7 +56,7 @@ export interface StoreInternals {
   isHeld: boolean;
   /** The time at which selecting a message paused playback. Playback resumes once the reader acts on the message. */
   interruptedAt: Microseconds | null;
-  /** Whether the current speed was set by a step's animation instead of by the reader. */
+  /** Whether the current speed was set by a play request instead of by the reader. */
   hasRateOfPlayRequest: boolean;
   /** The remaining delay before playback starts, in real milliseconds, which gives the reader time to read. */
   startDelayMs: number;

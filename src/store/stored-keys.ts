@@ -7,7 +7,9 @@ import { loadText, storeText } from './browser-storage';
 export const READING_KEY = 'raftarium.reading';
 export const PRACTICE_KEY = 'raftarium.practice';
 export const LECTURES_KEY = 'raftarium.lectures';
-/** The sessionStorage key for the word that the reader wrote on the home page, which the tours then use. */
+/**
+ * The sessionStorage key for the word that the reader wrote on the home page or in a tour, which the tours then use.
+ */
 const TOUR_WORD_KEY = 'raftarium.tour-word';
 
 const hasStored = (key: string): boolean => (loadText(key) ?? '[]') !== '[]';

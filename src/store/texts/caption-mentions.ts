@@ -19,8 +19,7 @@ export function splitCaption(caption: string): readonly CaptionPart[] {
 }
 
 /**
- * Infers what a caption is about. Chapter steps declare their subject, but other steps don't, such as those that an
- * instructor wrote.
+ * Infers what a caption is about, for captions that don't come with a subject, such as those that an instructor wrote.
  */
 export function mentionsInCaption(caption: string): StepSubject {
   return {

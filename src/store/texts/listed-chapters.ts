@@ -50,7 +50,7 @@ const isListed = ({ id }: ListedChapter) => REPLACED_CHAPTERS[id] === undefined;
 
 export const LISTED_CHAPTERS: readonly ListedChapter[] = CHAPTERS.filter(isListed);
 
-/** The tours and chapters that can be presented or embedded. */
+/** The tours and the listed chapters, which authors choose from when they build a lecture or an embed. */
 export const TOUR_AND_CHAPTERS: readonly ListedChapter[] = [...TOURS, ...LISTED_CHAPTERS];
 
 /** What comes before and after this tour or chapter in a lecture. */
