@@ -86,7 +86,7 @@ function useSurroundings({ challenge: { id }, variant }: ChallengeProps) {
 export interface ChallengePageProps extends ChallengeProps {
   /** Whether the URL's variant is malformed. */
   readonly lost: boolean;
-  /** The course or chapter step to return to after the challenge. */
+  /** Where the reader continues after the challenge: `STORY/STEP` or `summary`. */
   readonly from?: string | undefined;
 }
 
@@ -134,7 +134,7 @@ function PlayedPage(props: ChallengePageProps & Played) {
 export interface InlineChallengeProps extends ChallengeProps {
   /** The button shown after the result. Defaults to the buttons on the challenge's own page. */
   readonly end?: ExerciseAction;
-  /** Called once, when the outcome is known and the answer is saved. */
+  /** Called once, when the outcome is known. */
   readonly onAnswered?: (isRight: boolean) => void;
   /** Shows the whole explanation with the result, along with a link to the step that teaches it. */
   readonly review?: ChallengeReview;
