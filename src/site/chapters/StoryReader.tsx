@@ -204,7 +204,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
 const chapterOfPart = (steps: readonly Step[], index: number): string | undefined =>
   steps.slice(0, index + 1).findLast(({ chapter, part }) => chapter ?? part)?.chapter;
 
-/** The challenges offered at the last step. A deeper chapter's challenges appear at the end of its part instead. */
+/** The challenges offered at the last step of a whole chapter, or after a part's extra steps. */
 function challengesAfter({ id }: Story, reading: Reading): readonly string[] {
   if (reading.type === 'asides') return reading.part.afterAsides ?? [];
   const ids = reading.type === 'chapter' ? findChapter(id ?? '')?.challenges : undefined;

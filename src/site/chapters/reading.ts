@@ -1,4 +1,4 @@
-/** Which steps of a story a link shows. Embeds and lectures always have all of them. */
+/** Which steps of a story a link shows. */
 import { type CoursePart, isAside, partEndingAt, partWithStep } from '../../content/course';
 import { isFailureStory, isReadyLecture, isTour } from '../../content/tours/catalog';
 import { stepSaying, withOpenings, withRules } from '../../steps/parts';

@@ -46,10 +46,7 @@ export function wayBackTo(from: string | undefined, words: Words): WayOn | undef
   return title ? { label: words.texts.backTo(title), address: placeAddress(from) } : undefined;
 }
 
-/**
- * Links to the part of the course that replaced this chapter, or else to the next reference chapter, or else back to
- * the reference page.
- */
+/** Links to this chapter's replacement, or else to the next reference chapter, or else back to the reference page. */
 export function wayAfterChapter(id: string, words: Words): WayOn {
   const inOrder: readonly string[] = [...CHAPTER_SUBJECTS.running, ...CHAPTER_SUBJECTS.protocols];
   const next = REPLACED_CHAPTERS[id] ?? (inOrder.includes(id) ? inOrder.at(inOrder.indexOf(id) + 1) : undefined);
