@@ -65,7 +65,7 @@ export interface NarratedHomeEvent extends PacedNarrationEvent {
 }
 
 interface HomeNarrator {
-  /** The events up to the given time, in order. */
+  /** The events up to at least the given time, in order. It includes later ones if an earlier call went further. */
   until(time: Microseconds): readonly NarratedHomeEvent[];
   /** The committed log at a time that `until` has already reached. */
   committedLogAt(time: Microseconds): Log;
