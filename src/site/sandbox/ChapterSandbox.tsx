@@ -14,7 +14,7 @@ import { type ChapterSandboxSettings, IN_WORDS } from './chapter-sandbox-setting
 
 export interface ChapterSandboxProps {
   readonly back: ChapterLink;
-  /** Renders the sandbox. `taken` is null if there's no such chapter. */
+  /** Renders the sandbox. `taken` is null if the chapter doesn't exist or failed to load. */
   readonly children: (taken: ChapterSandboxSettings | null) => ReactNode;
 }
 
@@ -34,7 +34,7 @@ export function ChapterSandbox({ back, children }: ChapterSandboxProps) {
       </TakenChapter>
     );
   }
-  // After the last step, the sandbox no longer keeps the lesson's picture and caption.
+  // If the reader takes over at the last step or an unknown one, the sandbox drops the lesson's picture and caption.
   if (step === undefined || step === steps.at(-1)) return children(IN_WORDS);
   const { arrangement, entries, keepsHues, room } = viewOfStep(step, steps);
   return children({
