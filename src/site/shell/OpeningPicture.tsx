@@ -18,7 +18,7 @@ interface OpeningPictureProps {
   readonly children: ReactNode;
 }
 
-/** A page's introduction, next to a still picture that links to the lesson it comes from. */
+/** A page's introduction, next to a still picture whose caption links to a lesson on the same subject. */
 export function OpeningPicture({ page, children }: OpeningPictureProps) {
   const step = OPENING_STEPS[page];
   return (

@@ -110,7 +110,7 @@ interface CardProps {
   readonly onClose: () => void;
 }
 
-/** A glossary term's definition, with a link to the run that illustrates it. */
+/** A glossary term's definition, with a link to a lesson that covers it. */
 function Card({ id, anchor, isPressed, onStay, onLeave, onClose }: CardProps) {
   const { pages } = useTexts();
   const words = useLocalizedResource(GLOSSARY_TEXTS).data?.[id];

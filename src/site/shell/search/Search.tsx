@@ -25,9 +25,7 @@ export function SearchButton() {
   );
 }
 
-/**
- * Renders the search dialog when it's open. Ctrl+K opens it on any page, and static pages link to it with `?search`.
- */
+/** Renders the search dialog when it's open. Ctrl+K opens it, and static pages link to it with `?search`. */
 export function Search({ page }: { readonly page: PageId }) {
   const store = useAppStore();
   const isOpen = useAppState((state) => state.view.panel === 'palette');
