@@ -92,7 +92,7 @@ function Summary({ link }: SummaryPageProps) {
   );
 }
 
-/** The glossary, where each term links to the lesson step that illustrates it. */
+/** The glossary, where each term links to a lesson that covers it. */
 function Glossary() {
   const { language } = useTexts();
   const terms = Object.entries(useTexts(GLOSSARY_TEXTS));

@@ -237,7 +237,10 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
   );
 }
 
-/** Opens the tour's text in the editor, because its steps cannot be edited one by one. */
+/**
+ * Links to the tour's text in the scenario editor. A tour's step gets this instead of the button that changes its
+ * cluster.
+ */
 function MakeItYours({ tour, stepId }: { readonly tour: string; readonly stepId: string }) {
   const text = useLocalizedResource(STORY_CACHE, tour).data?.lesson?.text;
   const label = useLocalizedResource(TOUR_TEXTS).data?.makeItYours;

@@ -89,7 +89,7 @@ export interface SearchIndex {
   find(query: string, commandsFirst?: boolean): readonly SearchDocument[];
 }
 
-/** @param others the same documents in the other languages */
+/** @param others the documents in every language, whose names and paragraphs are searched too */
 export function createSearchIndex(
   documents: readonly SearchDocument[],
   others: readonly SearchDocument[],
