@@ -17,7 +17,10 @@ interface StageLegendProps {
   readonly examples?: readonly LegendMessageExample[];
 }
 
-/** Every mark of the stage with its meaning, grouped by subject. Marks without a text are omitted. */
+/**
+ * The main marks of the stage and the timeline with their meanings, grouped by subject. Marks without a text are
+ * omitted.
+ */
 export function StageLegend({ texts, examples = [] }: StageLegendProps) {
   return (
     <div className="legend">

@@ -1,4 +1,4 @@
-/** Builds a sample of each of the stage's marks, centered on the origin. */
+/** Builds samples of the stage's marks for the legend, centered on the origin. */
 import type { MessageSymbol } from '../../engine/cluster-model';
 import type { DialogTexts } from '../../i18n';
 import type { LegendMessageExample } from '../../i18n/protocol-text-params';

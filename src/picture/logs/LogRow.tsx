@@ -20,7 +20,7 @@ type ServerFacts = Pick<
 interface LogRowProps extends ServerFacts {
   layout: LogTableLayout;
   columns: readonly LogColumn[];
-  /** Set if the server isn't a voting member. */
+  /** Replaces the role in the row's header if the server is a learner or a spare. */
   apart: 'learner' | 'spare' | null;
   firstVoters: readonly ServerId[];
   /**
