@@ -38,7 +38,10 @@ export interface ChallengePoll {
   readonly isOpen: boolean;
   readonly isShown: boolean;
   readonly round: number;
-  /** The text shown once the answer has been sent. */
+  /**
+   * The status to show when there's nothing left to answer, such as that the answer was sent or that the poll has
+   * closed.
+   */
   readonly message: string;
   /** What this phone answered before a reload, or in another tab. */
   readonly given: ChallengeAnswers | null;
