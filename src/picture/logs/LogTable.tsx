@@ -41,13 +41,13 @@ export interface LogTableProps extends Pick<LogTableScene, 'decision' | 'differi
   onSelect?: (id: ServerId) => void;
   /** The table's width, in CSS pixels. */
   width: number;
-  /** The table's height including its title, in CSS pixels. Nine servers need 210. */
+  /** The table's height including its title, in CSS pixels. */
   height: number;
   /** The name of the table, if there are several. */
   of?: string;
   /** Aligns side-by-side tables. `from` is the first index shown, and `last` is the highest index in any table. */
   together?: { readonly from: number; readonly last: number };
-  /** Hides the title, to save space on phones. */
+  /** Hides the title, along with its scroll buttons and legend, to save space. */
   compact?: boolean;
 }
 

@@ -1,6 +1,6 @@
 import type { Entry } from '../../engine/cluster-model';
 
-/** A client gives up on a request long before this many entries follow it. */
+/** How many entries back to look for the original of a retry. */
 const MAX_DISTANCE = 1000;
 
 const originals = new WeakMap<Entry, Entry | null>();

@@ -46,8 +46,7 @@ export const MarkView = memo(function MarkView({
   if (mark.type === 'server') {
     const { id, r, look, status, description, hint, value } = mark;
     const classes = `${hue} is-${look} is-${status}`;
-    // Scripts read a server's name, term, vote, and commitIndex from the text inside `data-server`, so the server's
-    // stored value is drawn outside that element.
+    // Browser tests read the text inside `data-server`, so the server's stored value is drawn outside that element.
     return (
       <>
         <g {...placement} data-server={isAside ? undefined : id} className={`server ${classes}${selected}`}>

@@ -37,7 +37,9 @@ export interface ServerMark extends MarkBase {
   readonly description: string;
   /** Hover text with the server's vote and commitIndex. */
   readonly hint?: string;
-  /** `outsider` is a server that isn't a voting member. */
+  /**
+   * `outsider` is a learner or a spare in Raft. In other protocols, it's a server that's blocked waiting for others.
+   */
   readonly look: 'leader' | 'candidate' | 'precandidate' | 'follower' | 'outsider';
   readonly status: HostStatus;
   /** The server's term, as a phrase and as a bare number. Both are empty if terms are hidden. */

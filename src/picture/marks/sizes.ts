@@ -2,7 +2,7 @@
 import type { Size } from '../primitives/geometry';
 
 const LARGE = {
-  /** The font sizes for a server's name, an entry's command, and everything else. */
+  /** The font sizes for the largest text (`name`), an entry's command (`word`), and most other text (`note`). */
   name: 24,
   word: 20,
   note: 15,
