@@ -32,7 +32,7 @@ export function StepReading({ step: { scene, line, time } }: { readonly step: Te
   );
 }
 
-/** @param lesson null while the text has errors */
+/** @param lesson null while there's no lesson for the current text */
 export function ReadingNotes({ lesson }: { readonly lesson: Lesson | null }) {
   const { note } = useTexts(SCENARIO_ERROR_TEXTS);
   const notes = useMemo(() => (lesson ? notesOfLesson(lesson, STEP_IDS) : []), [lesson]);

@@ -3,7 +3,7 @@
  */
 import { browserStorage, loadText, storeText } from '../../store/browser-storage';
 
-/** The storage key of the first text. The keys of later texts add a dot and an ID. */
+/** The prefix of the storage keys. A new text's key adds a dot and an ID, but a text under the bare key is read too. */
 const FIRST_KEY = 'raftarium.example';
 const LATEST_KEY = 'raftarium.latest-example';
 

@@ -19,7 +19,7 @@ export interface ExerciseView {
   readonly moment: string;
   readonly picture: ReactNode;
   readonly sentence: ReactNode;
-  /** The exercise's longest caption, which determines the font size. */
+  /** The exercise's longest caption. Room is reserved for it, so that the layout doesn't shift between captions. */
   readonly longest: string;
   /** Secondary text below the caption. */
   readonly aside?: ReactNode;
