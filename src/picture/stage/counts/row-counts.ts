@@ -119,8 +119,8 @@ export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): M
   const place = logs?.table?.strips;
   if (!place) return [];
   const [top = 0, bottom = 0] = extent(scene.servers, ({ id }) => seats[id - 1].y);
-  // The tallies that a step asks for (its claim) have no `owner`. They're never shown together with the servers' own
-  // tallies, so each kind is laid out from the left on its own.
+  // The tallies that a step asks for (its claim) have no `owner`. They replace the servers' own tallies, so each kind
+  // is laid out from the left on its own.
   const kin = (count: Count) => counts.filter(({ owner }) => (owner === undefined) === (count.owner === undefined));
   const presence = ({ opacity, rows }: Count) => Math.min(1, opacity * 3) * rows.length;
   const vacated = (last: ServerId) => sum(scene.servers, (one) => (one.id <= last ? roomLeftBy(scene, one) : 0));
