@@ -22,7 +22,7 @@ function leavingTo(label: string, address: string): WayOnLink {
   return { label, address, go, onClick };
 }
 
-/** The links for finishing or skipping an exercise; null unless it was opened from the course. */
+/** The links for finishing or skipping an exercise; null unless `from` says where the reader continues. */
 export function useWayOn(from: string | undefined): Readonly<Record<'end' | 'skip', WayOnLink>> | null {
   const { language, pages } = useTexts();
   const words = useTexts(PROGRESS_TEXTS).next;
