@@ -122,7 +122,7 @@ function placeOf(
 ): (Point & { hasArrow?: boolean }) | null {
   const { layout, viewBox } = scene;
   const { logs, sizes } = layout;
-  // A rejection needs no label when it's already marked by a cross in the log.
+  // A rejection needs no label when a cross in the log or the line below the picture can show it.
   if (logs === null || (kind === 'refuses' && (scene.view.showsNext || scene.shows('verdicts')))) return null;
   // The arrow to the state machine already shows that the entry was applied.
   if (kind === 'learned' && layout.machines && scene.shows('values')) return null;

@@ -51,8 +51,9 @@ const showsVerdicts = (scene: StageScene): boolean =>
   scene.shows('verdicts') && !scene.view.isQuestion && !scene.view.isNarrated;
 
 /**
- * Draws the line below the picture. A safety violation or a stuck cluster takes priority, then the step's claim and the
- * servers' decisions, then a notice. `isHarmMarked` means that the picture already has a red label for what went wrong.
+ * Draws the line below the picture. A safety violation or a stuck cluster takes priority, then the tallies or
+ * comparisons that a step asks for (its `claim`) and the servers' decisions, then a notice. `isHarmMarked` means that
+ * the picture already has a red label for what went wrong.
  */
 export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Mark[] {
   const { frame, options, view, texts, time } = scene;
