@@ -92,6 +92,6 @@ export function wasCommitted({ run, time }: Position, entry: Entry): boolean {
   return was;
 }
 
-/** The keys of the messages that the player's moves have dropped after `since`. */
+/** The keys of the messages that the run's actions drop after `since`. */
 export const withheldSince = ({ actions }: Run, since: Microseconds): number[] =>
   actions.flatMap(({ at, action }) => (at > since && action.type === 'drop' ? action.message : []));
