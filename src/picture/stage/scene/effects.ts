@@ -13,7 +13,7 @@ import type { Hold } from '../stage-view';
 const EFFECT: Microseconds = 5 * MILLISECOND;
 /** How long the explanation of a decision, a rejected entry, or a lost message stays visible. */
 export const LINGER: Microseconds = 15 * MILLISECOND;
-/** How long a new value is highlighted, and how long an overwritten entry stays visible. */
+/** How long a new value is highlighted, and how long an overwritten entry stays visible in free play. */
 export const CHANGE_STAYS: Microseconds = 2 * LINGER;
 
 /** The shortest effect and the shortest flight that a reader can follow, in real milliseconds. */
@@ -42,7 +42,7 @@ export interface SceneProgress {
   readonly until: Microseconds | null;
   /** The progress of the animation's last phase, after virtual time has stopped, from 0 to 1. */
   readonly settle: number;
-  /** How far the claim of the step is drawn, 0 to 1. */
+  /** The opacity of the tallies or comparisons that the step asks for (its `claim`), from 0 to 1. */
   readonly claimed: number;
   /**
    * If this step is the first to show the state machines, how far along they are in receiving their values, from 0 to

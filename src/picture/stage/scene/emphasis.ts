@@ -24,7 +24,10 @@ export interface Emphasis {
   hasWords(journey: Journey): boolean;
   /** How many identical messages this one's label represents. 0 if another one has the label. */
   speaksFor(journey: Journey): number;
-  /** The opacity of the servers' tallies and explanations, which fade out as the step's claim fades in. */
+  /**
+   * The opacity of the servers' own tallies and explanations, which fade out as the marks that the step asks for (its
+   * `claim`) fade in.
+   */
   readonly counts: number;
 }
 

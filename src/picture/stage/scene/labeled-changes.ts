@@ -1,6 +1,6 @@
 /**
  * Finds the state changes that get a short label during an animation. A decisive change, such as an election win or a
- * commit, also gets a pause. A lesser change to a log is labeled only if no more important log change is, so that an
+ * commit, can also get a pause. A lesser change to a log is labeled only if no more important log change is, so that an
  * animation still ends by showing what just happened.
  */
 import type { LogIndex, ServerId } from '../../../engine/cluster-model';

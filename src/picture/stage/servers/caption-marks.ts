@@ -126,7 +126,8 @@ function standingStatements(scene: StageScene, server: ServerView, hasChange: bo
     scene.shows('terms') && role === 'follower' && status !== 'crashed' && (view.showsVotes || isNews());
   const mayHaveForgotten = hasChange && scene.trace.run.config.options.off.includes('noPersistVote');
   const vote = !tellsVote ? '' : votedFor !== null ? texts.voted(votedFor) : mayHaveForgotten ? texts.noVote : '';
-  // In rows or with a claim, the tallies already show which half of a joint configuration a server is in.
+  // In rows, or when a step asks for its own tallies (`claim`), the tallies already show which half of a joint
+  // configuration a server is in.
   const half = layout.arrangement === 'rows' || scene.subject.claim !== undefined ? null : state.half;
   const waiting = state.waiting > 0 ? texts.waiting(state.waiting) : null;
   const special = groupsLedBy(scene, id) || (waiting ?? specialStandingText({ ...state, half }, texts) ?? vote);
