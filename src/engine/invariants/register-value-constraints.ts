@@ -57,7 +57,7 @@ export function possibleValuesBeforeOperation(
   }
 }
 
-/** Whether the operation can change the store. One that can't is irrelevant unless it gets an answer. */
+/** Whether the operation is anything other than a read. A read is irrelevant unless it gets an answer. */
 export function isWriteOperation(operation: Operation): boolean {
   return operation.type !== 'get' && operation.type !== 'read';
 }

@@ -51,7 +51,7 @@ const NEWS: readonly (readonly [id: string, test: Test])[] = [
   ['followLeader', changes],
 ];
 
-/** Lines to show when nothing above applies. The Next button skips these steps. */
+/** Lines to show when nothing above applies. The Next button skips these steps unless the pane shows every step. */
 const BOOKKEEPING: typeof NEWS = [
   ['staleReply', holds],
   ['retriedCommand', holds],
