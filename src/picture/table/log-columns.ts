@@ -17,7 +17,7 @@ const MAX_COMMAND = 11;
 /** In a log longer than this, older entries are about a pixel wide, so only a fixed number of them are sampled. */
 const MAX_UNSAMPLED = 80;
 const SAMPLES = 20;
-/** How many of the newest entries the sandbox tries to keep readable. */
+/** How many of the newest entries to try to keep readable when the reader sends the requests. */
 const RECENT_ENTRIES = 6;
 
 /** Beyond this many entries, individual cells are hard to count and don't fit on a phone. */

@@ -15,7 +15,7 @@ export type ShownConfiguration = ServerView['configuration'];
  */
 export type MembershipStatus = 'voter' | 'learner' | 'spare' | 'leaving' | 'removed';
 
-/** The running leader of the highest term, or null. */
+/** The leader with the highest term, or null if there's none. Crashed servers don't count, but paused ones do. */
 export function currentLeader(servers: readonly ServerView[]): ServerView | null {
   let found: ServerView | null = null;
   for (const server of servers) {
