@@ -95,7 +95,7 @@ export type EntryFate = EntryId & { readonly servers: readonly ServerId[] } & (
 /** A story that continues from the table, and ends when `leader` has committed its log. */
 export interface Future extends ProofStory {
   readonly leader: string;
-  /** Whether other leaders come first. */
+  /** Whether a leader has to overwrite or append entries before `leader` wins its final election. */
   readonly isIndirect: boolean;
 }
 
