@@ -19,7 +19,7 @@ interface HistoryProps {
   readonly clients: readonly number[];
   /** The timeline's axis, or another one with the same window. */
   readonly axis: TimeAxis;
-  /** The play head's time. Later events are hidden. */
+  /** The play head's time. Operations that begin later are hidden. */
   readonly now: number;
   readonly onSeek: (time: number) => void;
 }
