@@ -53,7 +53,7 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   /** The in-memory state of a server that boots from this disk. */
   serverOf(id: ServerId, durable: Readonly<P['durable']>, clock: number): P['server'];
   copyServer(server: P['server']): P['server'];
-  /** The styles in which a server of this protocol can be drawn. */
+  /** The looks that give the kit's `roles`, such as those that breakpoints offer. `factsOf` may also return others. */
   readonly looks: readonly ServerAppearance['look'][];
   /** How the picture shows a server. */
   factsOf(host: ServerHost<P>, cluster: SimulatedCluster<P>): ServerAppearance;
@@ -81,7 +81,7 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   readonly labelOf: ProtocolKit<P>['labelOf'];
   /** The server that a vote is for, if that isn't its sender. */
   candidateIn?(message: P['message']): ServerId | undefined;
-  /** Whether a message hardly affects its receiver, in which case the picture de-emphasizes it. */
+  /** Whether a message hardly affects its receiver. It sets `MessageView.minor`. */
   isMinor?(message: P['message'], receiver: ServerHost<P>, cluster: SimulatedCluster<P>): boolean;
   /**
    * The servers that this one must hear from before its timeout. Defaults to the sender of the message that set its
