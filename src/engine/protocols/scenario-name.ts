@@ -6,7 +6,7 @@ import { DEFAULT_PROTOCOL } from './default-protocol';
 export const qualifiedScenarioName = (protocol: string | null | undefined, scenario: string | null): string =>
   `${(protocol ?? DEFAULT_PROTOCOL) === DEFAULT_PROTOCOL ? '' : `${protocol}/`}${scenario ?? ''}`;
 
-/** An empty `scenario` in the result means the protocol's first scenario. */
+/** If a name has a protocol's prefix but no scenario, as in `paxos/`, it stands for that protocol's first scenario. */
 export function parseScenarioName(name: string): { readonly protocol: string; readonly scenario: string } {
   const [scenario, protocol = DEFAULT_PROTOCOL] = name.split('/').reverse();
   return { protocol, scenario };
