@@ -248,7 +248,7 @@ const ownNames = (names: readonly string[]) => (names.some((name, i) => name !==
 function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
   const { table, names, options, timing } = scene;
   const clients = linesOfScene(scene).map(({ instruction }) => ('client' in instruction && instruction.client) || 1);
-  // The board sends reads from a second client, so that they don't wait for the first client's writes.
+  // The board sends reads from a second client.
   if (scene.steps.some(({ allows }) => allows?.includes('read'))) clients.push(2);
   const { rows, firstIndex } = table;
   // A single server gets two spare hosts.
