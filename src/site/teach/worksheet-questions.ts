@@ -18,7 +18,7 @@ export type WorksheetVersion = 'a' | 'b';
 export interface WorksheetQuestionVariant {
   readonly variant: number;
   readonly situation: ChallengeInstance;
-  /** The URL hash that opens the run at the moment of the question. */
+  /** The URL hash that opens the run at the start of the segment that shows the answer. */
   readonly address: string;
 }
 

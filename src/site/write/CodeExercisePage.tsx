@@ -21,7 +21,10 @@ export interface CodeExercisePageProps {
   readonly code: string | null;
 }
 
-/** Shows the logs in rows if the function reads entries. No exercise involves clients or the state machine. */
+/**
+ * Shows the logs in rows if the function is given entries or their replication state. The client and the state machine
+ * are always hidden.
+ */
 const viewOf = ({ given }: UserFunctionExercise): Partial<StageView> => ({
   arrangement: given.some((name) => /entries|\.log\b|matchIndex|commitIndex/i.test(name)) ? 'rows' : 'ring',
   without: [
