@@ -213,7 +213,7 @@ export interface PartTeaching {
   readonly section?: string;
   /** How long the part takes in a lecture. */
   readonly minutes?: number;
-  /** Used when the part is shown on its own: a self-contained introduction, and the rule that the part teaches. */
+  /** `opening` introduces the part so that it can stand alone, and `rule` states what the part teaches. */
   readonly opening?: string;
   readonly rule?: string;
   /** A question to answer in writing, and the points that an answer should make. */
