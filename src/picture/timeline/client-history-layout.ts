@@ -63,7 +63,7 @@ const GAP = 1;
 /**
  * Lays out a lane for each client, with enough rows for its concurrent operations.
  *
- * @param now the play head's time, after which events are ignored
+ * @param now the play head's time. Pending operations extend to it, and those that begin later are left out.
  */
 export function clientHistoryLayout<Interval extends ClientOperationInterval>(
   intervals: readonly Interval[],

@@ -1,4 +1,4 @@
-/** Places the markers on a compact timeline, with the reader's actions in one row and new leaders in another. */
+/** Places the markers on a compact timeline, with the run's actions in one row and new leaders in another. */
 import { bisector, sort } from 'd3';
 import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
