@@ -39,9 +39,15 @@ export interface EmbedOptions {
   /** The part of the run to show. Null means the start of the run for `from`, and its end for `to`. */
   readonly from: EmbedBound | null;
   readonly to: EmbedBound | null;
-  /** The size of a new cluster, from 3 to 9. If null, Raft gets five servers and other protocols show a scenario. */
+  /**
+   * The size of a new cluster, from 3 to 9. If null, it has five servers, but a non-Raft protocol shows a scenario
+   * instead unless `seed` is set.
+   */
   readonly servers: number | null;
-  /** The seed of a new cluster, or null for a random one. */
+  /**
+   * The seed of a new cluster or of a challenge's variant. If null, it's random, except that a new cluster of a
+   * non-Raft protocol uses seed 1.
+   */
   readonly seed: number | null;
   readonly autoplay: boolean;
   /** A period to repeat, in microseconds. Links give it in milliseconds. */
@@ -50,7 +56,7 @@ export interface EmbedOptions {
   readonly speed: 'auto' | number;
   readonly controls: 'full' | 'min' | 'none';
   readonly views: readonly EmbedView[];
-  /** With `off`, only warnings are shown beside the cluster. */
+  /** With `off`, only warnings are shown beside the cluster, unless the `why` view is shown there. */
   readonly narration: 'on' | 'off';
   readonly theme: 'auto' | 'light' | 'dark' | 'projector';
   /** Scale of text and marks, 0.75 to 2.5. */
@@ -64,7 +70,10 @@ export interface EmbedOptions {
   /** Embeds with the same name stay synchronized. */
   readonly sync: string | null;
   readonly role: 'presenter' | 'audience' | 'preview' | null;
-  /** The only host origin whose commands are accepted. */
+  /**
+   * The only host origin whose commands are accepted. If null, any page may send commands, but only one with the
+   * embed's own origin may change the run.
+   */
   readonly origin: string | null;
 }
 
