@@ -1,7 +1,4 @@
-/**
- * During playback, a sentence stays long enough to be read, but never after it becomes false or the servers have moved
- * on.
- */
+/** During playback, a sentence stays long enough to be read, unless it may have become false. */
 import { formatOperation } from '../../engine/sim/operation-text';
 import type { Frame } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';

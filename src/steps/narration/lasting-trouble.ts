@@ -1,4 +1,4 @@
-/** When trouble persists, the sandbox names the setting behind it instead of narrating one failed election after another. */
+/** When trouble persists, this names the setting behind it instead of narrating one failed election after another. */
 import { type Action, defaultRunConfig, directedLinkIndex, isLinkCut, isServerToServerPacket } from '../../engine/sim';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority } from '../../engine/trace/reach';
