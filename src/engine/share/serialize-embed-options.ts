@@ -15,7 +15,8 @@ const DEFAULT_SERVERS = 5;
 /** The options as strings, in order, without those that have their default value. */
 export function serializeEmbedOptions(options: Partial<EmbedOptions>): readonly (readonly [EmbedOptionName, string])[] {
   const isUsual = (options.protocol ?? DEFAULT_PROTOCOL) === DEFAULT_PROTOCOL;
-  // Other protocols begin with a scenario, unless a number of servers is given.
+  // Only Raft has a default for `servers`, because giving it makes other protocols open a new cluster instead of a
+  // scenario.
   const usual = { ...EMBED_DEFAULTS, protocol: DEFAULT_PROTOCOL, servers: isUsual ? DEFAULT_SERVERS : null };
   return EMBED_OPTION_NAMES.flatMap((name) => {
     const value = options[name];
