@@ -17,8 +17,9 @@ export function defaultRequestReceiver({ clients, servers }: Frame, client: numb
 }
 
 /**
- * The action for a request from the reader. A request to a leader is sent only once, because a retry would bring back a
- * write that the reader just watched get lost. If `chosen` is null, the client picks the server.
+ * The action for a request from the reader. If the protocol lets the reader retry by hand, a request to a leader is
+ * sent only once, because an automatic retry would bring back a write that the reader just watched get lost. If
+ * `chosen` is null, `defaultRequestReceiver` picks the server or leaves that to the client.
  */
 export function requestByHand(
   { kit }: Trace,

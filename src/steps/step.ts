@@ -78,7 +78,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly sentence: Sentence;
   /** A question for the reader, which the next step answers. */
   readonly question?: StepQuestion;
-  /** For a screen that introduces or sums up a course part, the ID of the adjacent step. */
+  /** For a screen that introduces or sums up a part of a lesson, the ID of the adjacent step. */
   readonly standsAt?: string;
   /** Whether the step continues the story in a new run, in which case it isn't announced as a new example. */
   readonly isSequel?: boolean;
