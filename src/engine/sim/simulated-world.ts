@@ -208,8 +208,8 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
   }
 
   /**
-   * Handles the server's next event: a finished disk write, a waiting message or a timer. Messages and timers come in the
-   * order in which they became due, messages first.
+   * Handles the server's next event. A disk write in progress finishes first. Otherwise it's the waiting message or the
+   * timer that became due first, and a message wins a tie.
    */
   private wakeHost(host: ServerHost<P>): void {
     if (host.writeDoneAt < NEVER) {

@@ -47,7 +47,7 @@ export const ACTION_REFUSAL_REASONS = [
   'noChange',
 ] as const;
 
-/** Why an action is refused; `texts.refusals` has a sentence for each reason. */
+/** Why an action is refused. `actionRefusalTexts` has a sentence for each reason. */
 export type ActionRefusalReason = (typeof ACTION_REFUSAL_REASONS)[number];
 
 /** Refuses an action that would change nothing. */

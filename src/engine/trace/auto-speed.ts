@@ -313,7 +313,8 @@ function watchOf({ at, mark, weight }: DecisiveMoment, moments: readonly Decisiv
     // A reply that arrives sooner than the network allows belongs to a different request.
     const isOwn = (other: DecisiveMoment) => other.at > at + LATENCY * grain && other.at <= at + MAX_REQUEST * grain;
     const done = moments.find((other) => (other.mark === 'answer' || other.mark === 'commitAlone') && isOwn(other));
-    // A leader that commits alone sends no messages, so there is nothing to slow down for after this moment.
+    // Slow down only around the request itself if no answer comes in time, or if a commit that no incoming message
+    // triggered comes first.
     if (done?.mark !== 'answer') return { until: at, slowest: VOTING * grain };
     const slowest = clamp((done.at - at) / MILLISECOND / gear.request, leastOf(grain), WRITING * grain);
     return { until: done.at, slowest };
