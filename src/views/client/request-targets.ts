@@ -5,7 +5,7 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { CLIENT_TEXTS, useTexts } from '../../i18n';
 import { defaultRequestReceiver, useAppState, useFrameSelector } from '../../store';
 
-/** The automatic target: the client finds a server by itself. */
+/** The automatic target, which means that the reader hasn't chosen a server. */
 export const AUTOMATIC_REQUEST_TARGET = '0';
 
 export const requestTargetOf = (value: string): ServerId | null =>

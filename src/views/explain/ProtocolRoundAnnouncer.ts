@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { ANNOUNCE_INTERVAL_MS, useAppState, useAppStore } from '../../store';
 import { useExplanation } from './useExplanation';
 
-/** Announces each round to screen readers during playback. While paused, each step is announced separately. */
+/** Announces each round to screen readers during playback. */
 export function ProtocolRoundAnnouncer() {
   const store = useAppStore();
   const playing = useAppState((state) => state.playback.playing);

@@ -10,7 +10,7 @@ export interface Narrator {
   news(trace: Trace, time: Microseconds): AnyTransition | null;
   /** Describes one event in a sentence, without the final period. */
   step(trace: Trace, transition: AnyTransition): string;
-  /** What a message says, without the final period, and why it was sent or lost. Routine messages get no reason. */
+  /** What a message says, without the final period, and why it was sent or lost. The reason may be empty. */
   message(trace: Trace, message: SelectedMessage): Pick<NarratedEvent, 'question' | 'why'>;
   /** Explains an event. Set `passing` if it's one of many similar events during playback, like those from `news`. */
   explain(trace: Trace, transition: AnyTransition, passing?: boolean): NarratedEvent;
@@ -22,7 +22,7 @@ export interface NarratedEvent {
   readonly why: string;
   /** The section of the paper that states the rule, or null if no rule applies. */
   readonly section: string | null;
-  /** The ID of the Raft rule that the explanation cites. */
+  /** The topic of a Raft explanation, which is usually the ID of a rule. */
   readonly rule?: string;
   /** The events that led to this one, in order, usually ending with the event itself. */
   readonly steps: readonly NarratedStep[];

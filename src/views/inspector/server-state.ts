@@ -20,7 +20,7 @@ export type InspectorServerState = Omit<ServerView, 'timer' | 'writing' | 'durab
   readonly baseTerm: number;
   /** Whether the snapshot is on disk. */
   readonly baseDurable: boolean;
-  /** The server's election priority, or null if all servers have the same one. */
+  /** The server's election priority, or null if no priorities are set. */
   readonly priority: number | null;
   /** Whether voters reject candidates while they hear from a leader, which leases need in order to be safe. */
   readonly leases: boolean;
