@@ -1,5 +1,6 @@
 /**
- * What a server decided, and on what evidence. Each kit works this out from its transitions, and the picture draws it.
+ * What a server decided, and on what evidence. A kit's `decisionOf` works this out from a transition, and the picture
+ * draws it.
  */
 import { type Configuration, entryAt, type Log, type LogIndex, type ServerId, type Term } from '../cluster-model';
 import type { Microseconds } from '../sim';
@@ -88,7 +89,7 @@ export interface ProtocolDecision {
   readonly answer: 'yes' | 'no' | 'open';
   /** What the server compared or counted. The answer may contradict it if a rule is off or the reader decided. */
   readonly evidence: DecisionEvidence | null;
-  /** Whether the decision changed nothing, like accepting a heartbeat. */
+  /** Whether the server accepted AppendEntries without changing its log or its commitIndex, as with most heartbeats. */
   readonly isRoutine?: boolean;
 }
 
