@@ -15,7 +15,10 @@ import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
 import { holds } from '../../steps/narration/writes';
 import { formatOperation, withoutWordKey } from '../../store/texts/operation-text';
 
-/** Returns null for a message or a mark that's gone. The facts leave out any parts that the picture hides. */
+/**
+ * Returns null for any message, and for a mark that's gone or has nothing to explain. The facts leave out any parts
+ * that the picture hides.
+ */
 export function factsOfMark(
   trace: Trace,
   frame: Frame,

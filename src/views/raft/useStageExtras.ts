@@ -8,7 +8,7 @@ import { shallowEqual } from '../../store/shallow-equal';
 type Extras = Pick<StageView, 'tracked' | 'showsTimeLeft'>;
 
 /**
- * The extra marks that the sandbox draws only while they matter: a selected leader's nextIndex and matchIndex, and the
+ * The extra marks that the stage draws only while they matter: a selected leader's nextIndex and matchIndex, and the
  * time left on each timer once the election timeout has been changed.
  */
 export function useStageExtras({ arrangement, without = [] }: Partial<StageView>): Extras {
