@@ -3,9 +3,15 @@ import type { Entry, LogIndex, MessageSymbol, ServerId, Term } from '../cluster-
 
 export interface MessageAppearance {
   readonly mark: MessageSymbol;
-  /** Whether a response is positive. Null for a request. */
+  /**
+   * Whether a response is positive. Null for a request. Non-Raft protocols derive it from `mark`, whether or not the
+   * message is really a response.
+   */
   readonly positive: boolean | null;
-  /** Terms of the entries that it carries. */
+  /**
+   * The terms of the entries that it carries. In non-Raft protocols, it's `[0]` if `mark` is `append`, and otherwise
+   * empty.
+   */
   readonly terms: readonly number[];
   /** The server that a vote is for, if that isn't its sender. */
   readonly candidate?: ServerId;

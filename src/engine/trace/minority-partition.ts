@@ -5,7 +5,8 @@ import { hasMajority, isUp, leaderOrCandidate, leadersOf } from './reach';
 
 /**
  * The classic partition, which leaves the leader in a minority. The leader keeps as many of its neighbors as the other
- * side can spare while still having a majority of running servers. Without a leader, a candidate takes its place.
+ * side can spare while still having a majority of running servers. Without a leader, a candidate or another server
+ * takes its place.
  */
 export function minorityPartition(frame: Frame): Extract<Action, { type: 'partition' }> {
   const { servers } = frame;

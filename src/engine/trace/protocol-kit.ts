@@ -41,7 +41,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   deletedIn?(transition: Transition<P>): readonly Entry[] | undefined;
   /** The indexes that were added to a server's log, for protocols whose transitions carry no `log`. */
   appendedIn?(transition: Transition<P>): { readonly from: number; readonly to: number } | undefined;
-  /** Whether clients write automatically in a new cluster. Otherwise, the cluster is idle until the user writes. */
+  /** Whether clients write automatically in a new cluster by default. */
   readonly clientsWrite?: boolean;
   /** Whether a new cluster starts in a way that's easy to follow. If absent, it always does. */
   hasCleanStart?(run: P['run']): boolean;
@@ -61,7 +61,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   awaits?(host: ServerHost<P>, cluster: SimulatedCluster<P>): readonly ServerId[];
   /** The fields of a message, for the inspector. */
   fieldsOf(message: P['message']): readonly MessageField[];
-  /** Whether a message hardly affects its receiver, in which case the picture de-emphasizes it. */
+  /** Whether a message hardly affects its receiver. It sets `MessageView.minor`. */
   isMinor?(message: P['message'], receiver: ServerHost<P>, cluster: SimulatedCluster<P>): boolean;
   /** A server's state in an exported trace. Raft has its own format instead. */
   stateOf?(host: ServerHost<P>): Readonly<Record<string, unknown>>;

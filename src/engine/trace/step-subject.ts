@@ -36,21 +36,21 @@ export interface LogCellRange {
   readonly to: LogIndex;
 }
 
-/** The parts of a frame that a step is about. If it names servers or cells, the picture dims the others. */
+/** The parts of a frame that a step is about, so that the picture can highlight them. */
 export interface StepSubject {
   readonly servers?: readonly ServerId[];
   /** Exactly these cells are highlighted in pictures that show the logs. */
   readonly cells?: readonly LogCellRange[];
   /** Draws the disks of `servers`. */
   readonly disk?: boolean;
-  /** Draws the client, with its latest request or reply. */
+  /** Whether the step is about a client's request or reply. */
   readonly client?: boolean;
-  /** Whether the step is about timers or heartbeats, which are otherwise dimmed. */
+  /** Whether the step is about timers or heartbeats. Heartbeats are dimmed or hidden in other steps. */
   readonly timers?: boolean;
   readonly heartbeats?: boolean;
   /**
-   * The time of the event that the step is about. The step's final picture shows only the messages that were sent or
-   * ended since then. Setting `messages` to true shows all messages instead, and false shows none.
+   * The time of the event that the step is about. The step's final picture hides most messages from before then.
+   * Setting `messages` to true keeps them, and false hides most later messages too. Heartbeats also need `heartbeats`.
    */
   readonly since?: Microseconds;
   readonly messages?: boolean;
