@@ -28,7 +28,8 @@ export interface NarrationOptions {
   /** Whether reduced motion is on, in which case the reader doesn't watch the run play. */
   readonly jumps?: boolean;
   /**
-   * Whether the reader is stepping through events. If so, each gets its own sentence unless it changes the situation.
+   * Whether the reader has paused playback, as when stepping through events. If so, an event at the play head gets its
+   * own sentence, unless it's an action or it changes the situation.
    */
   readonly isStepping?: boolean;
 }
