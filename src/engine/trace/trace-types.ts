@@ -35,7 +35,7 @@ export interface Trace<P extends ProtocolTypes = AnyProtocolTypes> {
   interval: number;
   /** The status, role and term of each server, in order of time; index 0 is S1. Very old periods are dropped. */
   spans: ServerRolePeriod[][];
-  /** The key moments, in order of time. Commits aren't included, because there are too many. */
+  /** The key moments, in order of time. Raft's commits aren't included, because there are too many. */
   marks: KeyMoment[];
   /** The transitions since the last keyframe. */
   tail: Transition<P>[];
@@ -95,7 +95,7 @@ export interface RecordingCaveat {
 }
 
 export const RECORDING_CAVEAT_TYPES = [
-  /** A received message was never sent. */
+  /** A message is received or duplicated without having been sent, or is dropped while it isn't in flight. */
   'receivedUnsent',
   /** A message was received more often than it was sent or duplicated. */
   'receivedTwice',
@@ -152,7 +152,7 @@ export interface ServerRolePeriod {
 }
 
 export type KeyMomentType =
-  /** A quorum decided a value, in protocols where that is rare enough to be a key moment. */
+  /** A leader, proposer, or coordinator decided a value, in a protocol other than Raft. */
   | 'decision'
   /** A transaction was aborted. */
   | 'refusal'
