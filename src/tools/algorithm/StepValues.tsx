@@ -84,7 +84,7 @@ function variableOfRole(
   const packet = transition.flight?.packet;
   const { role } = after.server;
   if (role === 'candidate' || (role === 'leader' && before.server.role === 'candidate')) {
-    // The engine forgets the votes once they've elected a leader, so read them from the step's changes.
+    // If the pseudocode changed `votes` in this step, show its value instead of the engine's.
     const counted = lines.flatMap(({ changes }) => changes).findLast(({ name }) => name === 'votes')?.to;
     const votesOf = (server: RaftServer) => ((server === after.server && counted) || server.votesGranted) as ServerId[];
     return ['votes', (server) => (server.role === 'follower' ? '' : votesOf(server).map(nameOf).join(' '))];

@@ -10,7 +10,7 @@ export function useBookmarkCaption(): string {
   return useFrameSelector(
     useCallback(
       ({ time }: Frame) => {
-        // If playback is heading for a key moment that has a bookmark, show that bookmark's caption early.
+        // While playback is approaching a bookmark (see `playIntoClimax`), show that bookmark's caption early.
         const isNear = climax !== null && time >= climax.from && time < climax.at;
         return bookmarks?.[bookmarkIndexAt(bookmarks, isNear ? climax.at : time)]?.caption ?? '';
       },

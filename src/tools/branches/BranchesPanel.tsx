@@ -205,7 +205,7 @@ function OtherRun({ onClose }: { readonly onClose: () => void }) {
   const [kind, setKind] = useState<'rule' | 'scenario'>('rule');
   const [rule, setRule] = useState(rules.find((one) => run.config.options.off.includes(one)) ?? rules[0]);
   const [scenario, setScenario] = useState(scenarios[0]?.value);
-  // A user protocol has neither rules nor scenarios.
+  // Some protocols, such as a user's own, have no rules to toggle.
   if (rules.length === 0) return null;
   const isOff = run.config.options.off.includes(rule);
   const show = () => {
