@@ -54,9 +54,9 @@ interface PosedSituation {
    * Set if the answer depends on random delays or timeouts that the reader can't see yet. The question then says so.
    */
   readonly needsLuck?: boolean;
-  /** Notes to show beside the servers instead of their votes. */
+  /** Notes to show beside the servers. */
   readonly notes?: ChallengeServerAnnotation;
-  /** The selected server, whose view the log table shows. */
+  /** The server to select in the worksheet's log table. */
   readonly select?: ServerId;
   /** The only servers to draw, when the others would add nothing. */
   readonly drawn?: readonly ServerId[];

@@ -10,7 +10,7 @@ export interface ChallengeProgress {
    * The answered variants in the order they were answered, keyed by challenge and variant, as in "first-candidate.2".
    */
   readonly answers: SavedAnswers;
-  /** The completed tasks by ID, each with the URL hash of the user's run, without the `#`. */
+  /** The completed tasks and passed levels by ID, each with the URL hash of the user's run, starting with `#run=`. */
   readonly tasks: Readonly<Record<string, string>>;
 }
 

@@ -17,8 +17,8 @@ export class SeededRandom {
   }
 
   /**
-   * Whether this variant is in the range that self-tests draw from. If so, the challenges that the tests use must not
-   * depend on luck. Other variants may, if they say so.
+   * Whether this is one of the last `SELF_TESTS` variants, from which self-tests take most of their questions. If so,
+   * the challenges that the tests use must not depend on luck. Other variants may, if they say so.
    */
   get isForTest(): boolean {
     return this.variant > MAX_CHALLENGE_VARIANTS - SELF_TESTS;

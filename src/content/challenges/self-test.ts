@@ -5,9 +5,9 @@ import { MAX_CHALLENGE_VARIANTS, SELF_TESTS } from './variant-numbers';
 import type { WorksheetItem } from './worksheet-items';
 
 /**
- * A test has one question from each row, and successive tests rotate through the row. Four questions are always asked,
- * to catch misconceptions that the first tour may leave: that the longer log wins, that an entry on a majority is
- * committed, that no answer means a write was lost, and that an old leader is harmless. The last three rows cover the
+ * A test has one question from each row, and successive tests rotate through the row. The first four rows with a single
+ * question catch misconceptions that the first tour may leave: that the longer log wins, that no answer means a write
+ * was lost, that an entry on a majority is committed, and that an old leader is harmless. The last three rows cover the
  * third tour's remedies.
  */
 const QUESTIONS: readonly (readonly string[])[] = [

@@ -9,7 +9,7 @@ export const challengeVariantOfSeed = (seed: number): number =>
   1 + ((seed + MAX_CHALLENGE_VARIANTS - 1) % MAX_CHALLENGE_VARIANTS);
 
 /**
- * The number of self-tests. Each uses its own variant, counting down from the last to stay far from those used for
- * practice.
+ * The number of self-tests. Each uses its own variant of a challenge, counting down from the last, while practice
+ * counts up from the first.
  */
 export const SELF_TESTS = 50;

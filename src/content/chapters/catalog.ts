@@ -4,7 +4,7 @@ import type { Chapter } from './chapter-types';
 export interface ChapterCatalogEntry {
   /** Identifies the chapter in links and texts. */
   readonly id: string;
-  /** The IDs of the challenges offered at the end of the chapter. */
+  /** The IDs of the challenges offered at the last step, when the chapter is read as a whole. */
   readonly challenges?: readonly string[];
   /** Loads the chapter, and rejects if that fails. */
   load(): Promise<{ readonly chapter: Chapter }>;

@@ -72,7 +72,8 @@ export const minorityLeaderChallenge: Challenge = {
         isOf(i + 1),
       ),
     );
-    // Skip situations in which the election takes longer.
+    // Skip the situation unless the run ends with the expected number of leaders, and only the write on the majority's
+    // side has succeeded.
     const isPlain =
       end.leaders.length === (isMinor && !checkQuorum ? 2 : 1) && isOf(1) !== isMinor && isOf(2) === isMinor;
     if (parts === null || !isPlain) return null;
