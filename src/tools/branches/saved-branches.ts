@@ -8,7 +8,7 @@ import type { AppStore, BranchName, RunBranch, SavedBranches } from '../../store
 import { type StorageArea, storedJson } from '../../store/browser-storage';
 
 const stored = storedJson('raftarium.branches', (saved) => saved, 1);
-/** The same limit as in the store. */
+/** The same limit as the store's `BRANCHES_MAX`. */
 const MAX_BRANCHES = 50;
 /** The format of a branch's name. `TITLE` is the maximum length of its title. */
 const NAME = /^[A-Z]{1,4}$/;
