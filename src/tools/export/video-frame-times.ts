@@ -26,7 +26,7 @@ export function videoFrameTimes(
 
 /** The frame times for a video that leads up to the play head and ends there. */
 export function videoFrameTimesUpTo(trace: Trace, time: Microseconds, pace: Pace): readonly Microseconds[] {
-  // The automatic speed can only be computed forward, so start further back than a video can reach.
+  // The automatic speed can only be computed forward, so start early and keep the last frames.
   const from = Math.max(0, time - MAX_VIDEO_FRAMES * VIDEO_FRAME_MS * MILLISECOND * (pace.auto ? 1 : pace.rate));
   return [...timesBetween(trace, from, time - 1, pace, Number.POSITIVE_INFINITY), time].slice(-MAX_VIDEO_FRAMES);
 }

@@ -23,7 +23,7 @@ async function filesIn(entry: FileSystemEntry): Promise<File[]> {
   const reader = (entry as FileSystemDirectoryEntry).createReader();
   const inside: FileSystemEntry[] = [];
   for (;;) {
-    // Each call returns at most a hundred entries.
+    // Chrome returns at most a hundred entries per call.
     const some = await new Promise<FileSystemEntry[]>((done, fail) => reader.readEntries(done, fail));
     if (some.length === 0) break;
     inside.push(...some);
@@ -49,7 +49,7 @@ export async function openFiles(store: AppStore, given: readonly File[]): Promis
   return isOpen;
 }
 
-/** The largest scenario, in bytes. A larger `.raft` file is truncated here, and the editor then reports the limit. */
+/** The most bytes to read as a scenario. A larger `.raft` file is truncated. */
 const SCENARIO_FILE_MOST = 100_000;
 
 async function openScenarioFile(file: File): Promise<boolean> {
