@@ -5,7 +5,7 @@ import type { Frame, ServerView } from '../../engine/trace/frame-types';
 export interface MembersPanelState {
   /** The number of servers, members or not. */
   readonly count: number;
-  /** The server that would receive the request, or 0 if there's no leader. */
+  /** The leader that a membership change would be sent to, or 0 if there's none. */
   readonly leader: ServerId;
   /** The voters in the leader's configuration or, if there's no leader, in the newest one on any server. */
   readonly voters: readonly ServerId[];
