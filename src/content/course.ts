@@ -17,7 +17,10 @@ interface PartPlan {
   readonly exercises?: readonly [] | readonly [string];
   /** Optional exercises, in the same format. */
   readonly offered?: readonly string[];
-  /** The "Go deeper" chapter and the range of its steps to show. Unlisted chapters stay here so that old links work. */
+  /**
+   * The "Go deeper" chapter and the range of its steps to show. It's offered only if `CHAPTER_SUBJECTS.deeper` lists
+   * it. The others stay here so that old links work.
+   */
   readonly deeper?: readonly [chapter: string, first: string, last?: string];
   /** Optional steps that the main path skips and offers at the end of the part. */
   readonly asides?: readonly string[];

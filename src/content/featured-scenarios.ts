@@ -1,7 +1,7 @@
 import type { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
 import type { NonRaftProtocolId } from '../engine/protocols/protocol-registry';
 
-/** The scenarios for small menus, chosen to show things that rarely happen in a new cluster. */
+/** The scenarios for an embed's menu, chosen to show things that rarely happen in a new cluster. */
 export const FEATURED_SCENARIOS: Readonly<Record<typeof DEFAULT_PROTOCOL | NonRaftProtocolId, readonly string[]>> = {
   raft: ['replication', 'writes-wait', 'split-vote', 'figure-7'],
   'two-phase-commit': ['all-say-yes', 'one-says-no', 'coordinator-gone', 'giving-up'],

@@ -28,7 +28,9 @@ export interface LocatedStep {
   /** The index of the step's act. */
   readonly act: number;
   readonly time: Microseconds;
-  /** The time of the transition that the step matched. */
+  /**
+   * The time of the transition that the step matched. For a diagram or in an act with several runs, it equals `time`.
+   */
   readonly since: Microseconds;
   /**
    * The number of the transition that the step matched. It's 0 for a diagram or the start of the run, and Infinity in

@@ -9,7 +9,8 @@ import { type BeAServerLevel, USER_PLAYED_SERVER_ID } from './level-types';
 
 interface Delay {
   /**
-   * When the event happens after the mistake (null if not within a second), and when it would have happened otherwise.
+   * When the event happens after the mistake, and when it would have happened otherwise. `late` is null if it still
+   * hasn't happened a second after the level's end.
    */
   readonly late: Microseconds | null;
   readonly usual: Microseconds;
