@@ -105,7 +105,7 @@ export interface Cluster {
   /** The leader with the newest term among the running servers, or null. */
   readonly leader: ServerState | null;
   readonly clients: readonly ClientState[];
-  /** Messages in transit. Actions refer to them by `key`. */
+  /** Messages that haven't been delivered or lost yet, including held ones. Actions refer to them by `key`. */
   readonly messages: readonly Flight[];
 }
 
