@@ -15,7 +15,7 @@ type PacketType = MessageType | 'ClientRequest' | 'ClientResponse';
 
 const fits = (wanted: number | undefined, actual: number | null) => wanted === undefined || wanted === actual;
 
-/** Stands for the start of the run. Use it only for the first step of an act. */
+/** Stands for the start of the run. Use it only for the first step of an act, or for a diagram, which ignores it. */
 export const start: TransitionMatcher = () => false;
 
 /** An external action, such as a crash, a partition, or a write. */
