@@ -109,7 +109,7 @@ export function createClassRequestHandler(
     const isAdmitted = room.knows(phone) || admitsNewName(clientAddress(request, forPhones));
     if (!isAdmitted || !(await tell({ type: 'join', phone, connection, server }))) return refuse(response, 429);
     open(response, phones, room.steering, () => {
-      // A failure to record the leave is harmless while the server shuts down.
+      // `append` rejects while the log is unavailable. The phone is already gone, so there's nobody to tell.
       append({ type: 'leave', phone, connection }).catch(() => undefined);
     });
   };

@@ -97,7 +97,10 @@ export interface InputFilePath {
   readonly name: string;
 }
 
-/** Lists the given files, and the files inside the given folders, except those whose names start with a dot. */
+/**
+ * Lists the given files, and the files inside the given folders. In folders, it skips files whose names start with a
+ * dot.
+ */
 export function listFilesRecursively(paths: readonly string[]): InputFilePath[] {
   const all = paths.flatMap((path) => {
     if (path === '-' || !statSync(path, { throwIfNoEntry: false })?.isDirectory()) return [path];

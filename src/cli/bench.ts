@@ -87,7 +87,7 @@ export async function main(argv: string[]): Promise<number> {
   return 1;
 }
 
-/** Five servers, a fast network, and four clients that write again after each answer. */
+/** Five servers, a fast network, and four busy clients. */
 function steadyRun(): Run {
   const base = defaultRunConfig();
   return createRaftRun(7, {
@@ -172,7 +172,7 @@ function times(count: number, work: () => void): void {
   for (let i = 0; i < count; i++) work();
 }
 
-/** Simulates and records a run a tenth of a second at a time, as the page does. */
+/** Simulates and records a run in small steps, as the page does. */
 function recordHistory(run: Run, length: number): Trace {
   const trace = createTrace(run);
   for (let time = 0; time <= length; time += 100 * MILLISECOND) extendTrace(trace, time);
