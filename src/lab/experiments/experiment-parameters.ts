@@ -18,9 +18,7 @@ interface Parameter {
   /** Default value. */
   readonly usual: number;
   readonly unit: ParameterUnit;
-  /**
-   * Whether only integers are allowed. Other values have up to three decimals, because virtual time is in microseconds.
-   */
+  /** Whether only integers are allowed. */
   readonly whole: boolean;
 }
 

@@ -14,7 +14,7 @@ import {
 } from '../../engine/sim';
 import { seededRandomBetween } from '../../engine/utils';
 
-/** A random stream that the simulation doesn't use. The streams right after it are unused too. */
+/** The first of three random streams for these runs. The simulation uses none of them. */
 const STREAM = 77;
 
 /** A network on which messages often overtake each other. */

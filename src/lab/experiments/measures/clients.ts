@@ -9,7 +9,7 @@ import {
 } from '../../../engine/sim';
 import type { ExperimentTrial, TrialMeasurement } from '../trial-setup';
 
-/** Measurements start at this time, by which the clients know the leader. */
+/** Operations that start before this time aren't measured, to give the clients time to find the leader. */
 export const WARM_UP_TIME: Microseconds = SECOND / 2;
 
 const isRead = ({ operation }: FinishedOperation): boolean => operation.type === 'get' || operation.type === 'read';
@@ -66,7 +66,7 @@ function operationsOf({ cluster, run, limit }: ExperimentTrial): FinishedOperati
     for (let i = 0; i < clients.length; i++) {
       const { recent } = clients[i];
       if (recent === seen[i]) continue;
-      // A transition completes at most one operation of a client.
+      // A transition delivers at most one response, so checking the last operation is enough.
       const last = recent[recent.length - 1];
       seen[i] = recent;
       if (last !== undefined && last.status === 'ok') done.push(last);
