@@ -153,7 +153,7 @@ function jsonOf(report: LogReport, problem: string | null, linesOf: LinesOf) {
     ...(one.group === null ? {} : { group: one.group }),
     lines: linesOf(one),
   });
-  // Leaders elected before the logs begin are left out here: the findings list them.
+  // Leave out leaders that were elected before the logs begin.
   const leaders = groups
     .flatMap(({ name, leaderships, first }) =>
       leaderships
