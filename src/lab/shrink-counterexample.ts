@@ -90,7 +90,7 @@ class Shrinker {
     }
   }
 
-  /** Removes pairs of actions that depend on each other, such as a cut and its repair. */
+  /** Tries removing each pair of actions, because some can only go together, such as a cut and its repair. */
   private *removePairs(): Generator<void, void, void> {
     for (let i = 0; i < counterexampleLength(this.best); i++) {
       for (let j = i + 1; j < counterexampleLength(this.best) && counterexampleLength(this.best) <= PAIRS_MOST; j++) {

@@ -201,7 +201,10 @@ const ROUNDS_BY_RULE: Partial<Record<RuleSwitch, readonly SearchRoundConfig[]>> 
   snapshotRules: [COMPACT],
 };
 
-/** A round's style. Two rounds out of three suit the disabled rules, and the third cycles through all the styles. */
+/**
+ * A round's style. Two rounds out of three use the styles for the disabled rules, or the general ones if there are
+ * none. The third cycles through all the styles.
+ */
 export function searchRoundConfigOf(off: readonly RuleSwitch[], round: number): SearchRoundConfig {
   const suited = off.flatMap((rule) => ROUNDS_BY_RULE[rule] ?? []);
   const third = Math.floor(round / 3);
