@@ -1,7 +1,10 @@
 /** Validates and freezes the state that user code leaves in a server, so that it can be stored, sent and shown. */
 import type { JsonLikeFields, JsonLikeValue } from '../../engine/protocols/user-defined/behavior-types';
 
-/** The size limit for one server's state, counting the characters in its keys and strings, plus its elements. */
+/**
+ * The size limit for a value, such as a server's state or a message. It counts elements, and the characters in keys and
+ * changed strings.
+ */
 const MAX_STATE_SIZE = 50_000;
 
 /** A copy that can be changed. */

@@ -8,7 +8,7 @@ export interface UserFunctionExercise {
   /** The fields that the function is likely to need. */
   readonly given: readonly string[];
   readonly start: string;
-  /** A link to a run in which the starter code fails. */
+  /** An encoded run, for `decodeRun`, in which the starter code fails. */
   readonly mistake: string;
 }
 

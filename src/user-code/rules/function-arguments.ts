@@ -23,7 +23,7 @@ export interface UserFunctionServer {
   readonly commitIndex: LogIndex;
   /** All servers of the cluster. */
   readonly servers: readonly ServerId[];
-  /** The servers that have voted for this one in the current term. */
+  /** The servers whose votes this one has collected as a candidate. It's empty on a follower. */
   readonly votes: readonly ServerId[];
   /** On a leader, how far each server's log is known to match. `matchIndex[2]` is S2's, and slot 0 is always 0. */
   readonly matchIndex: readonly LogIndex[];
