@@ -7,7 +7,9 @@ import { intField, type JsonLine, stringField, type TraceViolation } from './tra
 interface TracedOperation {
   readonly line: number;
   readonly f: string;
-  /** The value written, or the value that a cas expects. Null stands for a missing key. */
+  /**
+   * The value written, the amount of an inc, or the value that a cas expects. For a cas, null stands for a missing key.
+   */
   readonly value: string | null;
   /** The new value of a cas. */
   readonly other: string;
