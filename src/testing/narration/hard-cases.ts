@@ -1,4 +1,7 @@
-/** Moments at which a plausible explanation is the wrong one. In each run, S1 is the leader of five from 50 ms on. */
+/**
+ * Moments at which a plausible explanation is the wrong one. Each run has five servers, and S1 is elected by about 50
+ * ms.
+ */
 import { type Action, defaultRunConfig } from '../../engine/sim';
 import type { ActionAt } from '../runs/led-trace';
 
