@@ -1,6 +1,9 @@
 import { afterAll, beforeAll } from 'vitest';
 
-/** Lets a test file render with React's `act`. The other files of the worker don't use it, and would cause warnings. */
+/**
+ * Lets a test file render with React's `act`. The flag is cleared afterward, because test files share their globals,
+ * and those that don't use `act` would cause warnings.
+ */
 export function enableReactAct(): void {
   const enable = (isEnabled: boolean) => Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: isEnabled });
   beforeAll(() => void enable(true));
