@@ -11,7 +11,10 @@ import {
 } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 
-/** The maximum lengths of the texts, in characters. The first sentence has to fit in three lines on a phone. */
+/**
+ * The maximum lengths of the texts, in characters. The explanation's first sentence has to fit in three lines on a
+ * phone.
+ */
 const limitsOf = (language: Language) =>
   language === 'zh-CN' ? { long: 90, firstSentence: 48, short: 26 } : { long: 200, firstSentence: 100, short: 70 };
 
