@@ -36,7 +36,7 @@ export class LeaderNeverAppendsDetector implements MistakeDetector {
     if (server === null || after?.role !== 'leader') return;
     if (this.leader?.term !== after.currentTerm)
       this.leader = { server, term: after.currentTerm, since: at, askedAt: null };
-    // A delivery without a message is a client's request: recordings have no message for those.
+    // Treat a delivery without a message as a client's request, because recordings have no message for those.
     if (kind === 'deliver' && flight === null) this.leader.askedAt ??= at;
   }
 
