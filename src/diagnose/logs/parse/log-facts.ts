@@ -116,7 +116,7 @@ interface Notice {
 export interface LoggedLastEntry {
   readonly index: number;
   readonly term: number;
-  /** The commit index, if the line includes it. */
+  /** The commit index, or 0 if the line doesn't include it. */
   readonly commit?: number;
 }
 
@@ -129,7 +129,7 @@ export interface ParsedLogFact {
   readonly record: number;
   readonly at: number | null;
   readonly group: string | null;
-  /** The server that the fact is about. Null means the server that logged the line. */
+  /** The server that logged the line, or null if the line doesn't say. */
   readonly server: string | null;
   readonly other: string | null;
   readonly term: number | null;
@@ -276,7 +276,10 @@ const MAX_COUNTED_LINES = 20;
 const CLOCK_JITTER_MS = 5000;
 /** Threads in one process rarely log lines out of order by more than this. */
 const THREAD_JITTER_MS = 50;
-/** A problem such as a slow disk is kept only if it happens this close to a Raft event. */
+/**
+ * An occurrence of a problem such as a slow disk is kept only if it's this close to a Raft event. Section totals still
+ * count all of them.
+ */
 const TROUBLE_WINDOW_MS = 60_000;
 const TROUBLE_MERGE_MS = 5000;
 
