@@ -19,7 +19,7 @@ export type RecordingDecodeResult =
   | { readonly ok: true; readonly recording: Recording }
   | { readonly ok: false; readonly problem: RecordingParseError };
 
-/** Longer lines are rejected. */
+/** An unfinished line is rejected once it grows longer than this. */
 const MAX_LINE_CHARS = 16_000_000;
 
 export interface RecordingDecoder {

@@ -91,7 +91,7 @@ export type ReportFinding = LogFilePosition & {
 /** A finding before its group is known. */
 type Ungrouped<T = ReportFinding> = T extends unknown ? Omit<T, 'group'> : never;
 
-/** More changes of leader than this appear only in the list of leaders. */
+/** The maximum number of findings about ended leaderships. */
 const MAX_LISTED_ENDINGS = 200;
 
 export function reportFindings(groups: readonly RaftGroupReport[], sums: readonly TroubleSummary[]): ReportFinding[] {
