@@ -111,7 +111,7 @@ export class RecordedMessagesInFlight {
     });
   }
 
-  /** A flight of zero duration, for a message whose receipt is recorded but whose sending is not. */
+  /** A flight of zero duration, for a message that's received while no copy of it is in flight. */
   instantFlight(message: Message, at: Microseconds): Flight {
     return { ...this.add(message, at, 0, false).flight, arrivesAt: at, due: at };
   }

@@ -1,7 +1,7 @@
 /** Describes an error in a file by its line, its field, and the expected and actual values. */
 
 export interface RecordingParseError {
-  /** The line number, starting at 1. For an error in the file as a whole, it's 0. */
+  /** The line number, starting at 1. It's 0 if the file is too large. */
   readonly line: number;
   /** The field's path, such as state.currentTerm, or null for the whole line. */
   readonly field: string | null;

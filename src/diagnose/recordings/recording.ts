@@ -37,7 +37,7 @@ export interface RecordingFeatures {
   readonly stickyLeader: boolean;
 }
 
-/** Whether the recording comes from the tracer for MIT's Raft lab, which numbers servers from 0. */
+/** Guesses whether the recording comes from the tracer for MIT's Raft lab, which names its first server S0. */
 export const isMitLabRecording = ({ nodes }: Recording): boolean => nodes[0] === 'S0';
 
 export const MAX_RECORDING_MEGABYTES = 64;
