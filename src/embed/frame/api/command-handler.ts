@@ -142,8 +142,8 @@ async function carryOut(embed: EmbedModel, command: EmbedCommand, host: HostPage
 }
 
 /**
- * The reason that a challenge or a level refuses a command, or null. Acting, branching, stepping, or playing before the
- * prediction would change the question or reveal the answer.
+ * The reason that a challenge or a level refuses a command, or null. Acting, branching, and stepping are always
+ * refused, and playing is refused until the reader has predicted, because it would reveal the answer.
  */
 function refusalOf(embed: EmbedModel, { type }: EmbedCommand): string | null {
   const phase = embed.state().exercisePlayer?.state().phase;
