@@ -54,7 +54,7 @@ export interface EmbedModel {
   inLecture: boolean;
   /** Closes the lecture view, because the synced embeds have left it. */
   leaveLecture?: () => void;
-  /** Whether the run is still the one that the options specify. */
+  /** Whether the run is still the one that was loaded, or another run that the steps play. */
   isUntouched(): boolean;
 }
 
