@@ -18,7 +18,7 @@ export type EmbedCommand =
   | {
       readonly type: 'play' | 'pause' | 'reset' | 'getState' | 'getLink' | 'getEmbedCode' | 'describe' | 'destroy';
     }
-  /** With `play`, the embed plays up to the target and stops there, instead of jumping. */
+  /** With `play`, the embed plays the lead-up to the target and stops there, instead of jumping straight to it. */
   | { readonly type: 'seek'; readonly to: EmbedInstant; readonly play?: true }
   | { readonly type: 'step'; readonly by: 'event' | 'key' | 'cue'; readonly n: number }
   | { readonly type: 'setSpeed'; readonly speed: EmbedOptions['speed'] }

@@ -197,7 +197,7 @@ export const Raftarium: ForwardRefExoticComponent<RaftariumProps & RefAttributes
         maxWidth: '100%',
         aspectRatio: `${width} / ${height}`,
         height: 'auto',
-        // There's no minimum height if the author sets a height in `style`.
+        // If the author sets a height in `style`, only the minimum for narrow windows applies.
         minHeight: usual.least(style?.height === undefined ? height : 0),
         border: 0,
         ...style,
