@@ -33,7 +33,7 @@ interface Shot {
 const FILM = { width: 960, height: 540 };
 const FILM_SCALE = 2;
 
-/** The scale for pictures exported without a caption. They're 1760 pixels wide and fill about half a slide. */
+/** The scale for pictures exported without a caption. A cluster's is 1760 pixels wide and fills about half a slide. */
 const BARE_SCALE = 4;
 
 /** How long to wait before capturing a diagram, in milliseconds. Diagrams measure their container before they draw. */
