@@ -20,7 +20,7 @@ interface Received {
   readonly answers: readonly SyncMessage[];
 }
 
-/** How far a user's write advances the timestamp. It's more than the number of updates that playback sends in a day. */
+/** How far a user's write advances the timestamp. It's about as many updates as playback sends in a day. */
 const UPDATES_MOST = 2 ** 20;
 
 const NOTHING: Received = { changed: [], answers: [] };

@@ -1,6 +1,6 @@
 /**
- * The instructor's connection to a class, which sends questions and receives the counts. It connects only if there's a
- * class.
+ * The instructor's connection to a class, which sends questions and receives the counts. It connects only if this
+ * browser has an instructor's key.
  */
 import { useSyncExternalStore } from 'react';
 import { loadText, storeText } from '../../store/browser-storage';
@@ -74,7 +74,7 @@ export async function sendPhoneDisplayState(steering: PhoneDisplayState): Promis
 /** Downloads all the answers as CSV. */
 export const loadClassAnswers = (key: string): Promise<string> => request(key, 'answers.csv');
 
-/** The file that `raftarium class` was started with. */
+/** The lecture that `raftarium class` was started with, as JSON. */
 export const loadLectureFile = (key: string): Promise<string> => request(key, 'lecture.json');
 
 /** A URL without its scheme, as someone would type it. */
