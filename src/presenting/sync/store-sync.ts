@@ -151,8 +151,8 @@ export function syncStoreAcrossWindows(
     }
     if (changed.includes('time') && !store.getState().playback.playing) sync.announce();
   };
-  // Send on every frame, even if the time hasn't changed, so that other windows don't take over while this one pauses
-  // before a step.
+  // Keep sending even if the time hasn't changed, so that other windows don't take over while this one pauses before a
+  // step.
   let stopSending = () => {};
   const sendWhilePlaying = () => {
     stopSending();
