@@ -19,8 +19,8 @@ function usualPictureOf({ figure: { arrangement, without, sandbox }, buttons }: 
 }
 
 /**
- * A lesson's steps for a figure. The opening step, if there is one, has no caption, because the page around the figure
- * provides the title.
+ * A lesson's steps for a figure. Step 0, if there is one, has no caption, because the page around the figure provides
+ * the title.
  */
 export const stepsOfFigure = (lesson: Lesson): readonly TextStep[] =>
   withOpenings(stepsOfLesson(lesson, { usual: usualPictureOf })).map((step) =>
