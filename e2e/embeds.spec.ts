@@ -316,10 +316,12 @@ test('in a deck it plays when its slide is shown, also after a reload, pages thr
   }
   expect(texts.size).toBeGreaterThan(8);
   await expect.poll(() => page.evaluate('deck.getIndices().h')).toBe(2);
-  // Paging back shows the story where it was left, not at its start. A slow machine may have missed some captions.
-  const early = [null, ...[...texts].slice(0, 5)];
+  // Paging back shows the story at its last step, even after reveal.js has unloaded it, as it does with distant slides.
+  await page.evaluate('deck.unloadSlide(deck.getSlide(1))');
+  await expect(page.locator('iframe[src*="embed.html"]')).toHaveCount(0);
   await page.keyboard.press('PageUp');
-  await expect.poll(async () => early.includes(await caption.textContent())).toBe(false);
+  const progress = embed.getByRole('slider', { name: en.pages.story.progress });
+  await expect(progress).toHaveAttribute('aria-valuenow', (await progress.getAttribute('aria-valuemax')) ?? '');
   await page.keyboard.press('PageDown');
   await expect.poll(() => page.evaluate('deck.getIndices().h')).toBe(2);
 

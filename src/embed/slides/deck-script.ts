@@ -15,8 +15,8 @@ const REPLY_TIMEOUT_MS = { unheard: 400, heard: 3000 };
 /** Embeds that have sent a message. */
 const connectedEmbeds = new WeakSet<object>();
 
-/** The step that each chapter has reached. reveal.js unloads the frames of a slide that it leaves. */
-const steps = new WeakMap<HTMLIFrameElement, unknown>();
+/** The step that each chapter has reached. reveal.js unloads the frames of distant slides. */
+const steps = new WeakMap<HTMLIFrameElement, string>();
 
 /** `embed.html` is in the folder of this script. */
 const address = new URL('embed.html', (document.currentScript as HTMLScriptElement).src).href;
@@ -119,7 +119,7 @@ window.addEventListener(
     const frame = frames().find(({ contentWindow }) => contentWindow === source);
     if (frame === undefined || source === null) return;
     connectedEmbeds.add(source);
-    if (data?.type === 'cue') steps.set(frame, data.id);
+    if (data?.type === 'cue') steps.set(frame, `cue:${data.id}`);
     if (data?.type === 'ready') {
       light();
       tellTheme(frame);

@@ -14,28 +14,22 @@ const STOP = 'slide:stop';
 const REPLY_WINDOW_MS = 5000;
 
 /**
- * reveal.js reports a shown slide once, which a frame that is still loading misses. So the embed asks the deck to
- * repeat it when it first becomes visible.
+ * reveal.js sends `slide:start` once, so an iframe that's still loading misses it. When the embed first becomes
+ * visible, it asks the deck to send the message again.
  *
- * Call it before anything else guards messages. Returns a function that starts asking.
+ * Call this before any other `inbox.guard` call. Returns a function that starts watching the embed's visibility.
  */
 export function listenToSlideVisibility(inbox: HostMessageQueue): (embed: EmbedModel, bridge: HostPageBridge) => void {
   let isHeard = false;
   let startedAt = Number.NEGATIVE_INFINITY;
-  /** Whether the chapter has finished. Returning to its slide then shows the end instead of restarting playback. */
-  let isOver = () => false;
   inbox.guard(({ data, timeStamp }) => {
     if (data !== START && data !== STOP) return false;
     isHeard = true;
-    const isRepeated = data === START && (timeStamp - startedAt < REPLY_WINDOW_MS || isOver());
+    const isRepeated = data === START && timeStamp - startedAt < REPLY_WINDOW_MS;
     startedAt = data === START ? timeStamp : Number.NEGATIVE_INFINITY;
     return isRepeated;
   });
   return ({ visibility, state }, { post }) => {
-    isOver = () => {
-      const { player, content } = state();
-      return player !== null && player.position().index + 1 === content.story?.steps.length;
-    };
     const ask = () => {
       if (isHeard || !visibility.isMostlyVisible()) return;
       isHeard = true;

@@ -32,6 +32,8 @@ export function handleHostMessage(
 ): void {
   const heard = parseHostMessage(data);
   if (heard === null) return;
+  // Returning to the slide of a finished chapter shows its end instead of restarting it.
+  if (data === 'slide:start' && isAtLastStep(embed)) return;
   const { id, command } = heard;
   const reply = (fields: object) => {
     if (id !== undefined) send({ id, ...fields });
@@ -47,6 +49,11 @@ export function handleHostMessage(
     (value) => reply({ ok: true, value: value ?? null }),
     (fault: unknown) => reply({ ok: false, error: fault instanceof Error ? fault.message : String(fault) }),
   );
+}
+
+function isAtLastStep(embed: EmbedModel): boolean {
+  const { player, content } = embed.state();
+  return player !== null && player.position().index + 1 === content.story?.steps.length;
 }
 
 /** The reason to refuse a command from this origin, or null. */
