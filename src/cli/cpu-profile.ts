@@ -21,7 +21,7 @@ const PARTS: readonly { readonly part: string; readonly file: RegExp; readonly n
   {
     part: 'pickingTheNextTransition',
     file: /^sim\/simulated-world\.ts$/,
-    name: /^(findNext|dueAt|advance|nextTime|isInboxFirst)$/,
+    name: /^(findNext|dueAt|advance|nextTime|nextWaiting|updateDueTimes)$/,
   },
   { part: 'raft', file: /^raft\// },
   { part: 'networkDrawsAndHeap', file: /^(sim\/(network|flight-heap|random-streams)|utils)\.ts$/ },
