@@ -105,7 +105,7 @@ const REMOVED_SELECTORS = [
   '.unseen, .skip, .newer, .probe, canvas, .stage-elsewhere, .hit, .arcs, g:empty, [display=none], [visibility=hidden]',
   '.client, .question__more, .embed__logs > *, .embed__track *',
   'details:not([open]) > :not(summary), .summary__body ~ *',
-  // Narrow frames have no room for these.
+  // Narrow frames have no room for the menus or the link's text, and the URL appears only in print.
   '.embed__menus, .embed__open-text, .embed__address',
 ].join();
 const UNUSED_ATTRIBUTES = [

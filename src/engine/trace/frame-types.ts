@@ -186,7 +186,7 @@ export interface MessageView extends MessageAppearance {
   readonly arrivesAt: Microseconds;
   /** Whether the message only asserts its sender's leadership. */
   readonly heartbeat: boolean;
-  /** Whether the message hardly affects its receiver. */
+  /** Whether this is a Zab election vote that won't change its receiver's own vote. False in other protocols. */
   readonly minor: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** Finds what can't be read in a still picture of the stage. Messages pass over everything, so they don't count. */
+/**
+ * Finds what can't be read in a still picture of the stage. Messages pass over everything, so they count only when one
+ * comes to rest on a server's label.
+ */
 import { range } from 'd3';
 import { boxOfMark } from '../../picture/marks/mark-box';
 import { LAYER, type Mark } from '../../picture/marks/mark-types';

@@ -103,7 +103,7 @@ function pendingOutcome(
       // If a majority stores the entry and it's still uncommitted, it must be from an older term (§5.4.2).
       return index <= stored ? 'older' : 'waiting';
     }
-    // This leader can't commit the entry, so whether it survives is up to the next leader.
+    // This leader can't commit the entry unless it regains a majority.
     if (server.role === 'leader') return 'stuck';
   }
   if (operation.type === 'read' && (server?.leaderActivity?.readsWaiting ?? 0) > 0) return 'reading';

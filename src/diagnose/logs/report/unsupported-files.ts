@@ -47,8 +47,8 @@ const PROGRAMS: readonly OtherProgram[] = [
 ];
 
 /**
- * The supported programs, recognized by lines that need not be about Raft. CockroachDB is listed above, because it
- * needs a flag.
+ * Recognizes supported programs by lines that need not be about Raft. Qdrant has no pattern here, and CockroachDB is
+ * listed above because it needs a flag.
  */
 const READABLE_PROGRAMS: Readonly<Record<string, RegExp>> = {
   Nomad: /\bnomad(?:\[\d+\]|\.[a-z.]+)?: |"@module":"nomad|\bNomad agent\b/,
