@@ -267,7 +267,7 @@ function electionOf(leader: LoggedLeader, { stood }: AnalyzedTerm): LoggedEvent 
 }
 
 function mayIncludeDowntime({ end, doubt, moment }: LeadershipEnding): boolean {
-  if (end === 'open') return doubt !== null;
+  if (end === 'open') return doubt?.isDisconnect === true;
   if (doubt?.at == null || moment?.at == null || doubt.at > moment.at) return false;
   return (
     end === 'restarted' ||

@@ -56,10 +56,12 @@ test('a region in which a server only grants a pre-vote is reported', () => {
   expect(findings).toContainEqual(expect.objectContaining({ type: 'searched', group: '6', server: '62' }));
 });
 
-test('a follower that loses the last known leader is mentioned', () => {
+// The follower may just have been removed or cut off, so the line says nothing about the leader.
+test('a follower that loses the last known leader is mentioned, but not as the end of its leadership', () => {
   const lost = etcd('12:00', 'raft.node: b2 lost leader a1 at term 5');
-  const { groups } = read([etcd('10:00', 'a1 became leader at term 5'), lost]);
-  expect(groups[0].leaderships).toMatchObject([{ end: 'open', lostBy: { server: 'b2', after: 120_000 } }]);
+  const { groups, left } = read([etcd('10:00', 'a1 became leader at term 5'), lost]);
+  expect(groups[0].leaderships).toMatchObject([{ end: 'open', lostBy: null }]);
+  expect(left).toEqual([{ type: 'unusedLines', file: 'a.log', lines: [2] }]);
 });
 
 test('a region that only shows its leader stepping down is reported', () => {

@@ -4,8 +4,9 @@ import { isOfProcess } from '../analysis/split-raft-groups';
 import type { RaftGroupReport } from './group-report';
 
 /**
- * The events outside every reported group, those that end a leadership that the report doesn't list, and those from a
- * later term than any that the report mentions.
+ * The events outside every reported group, those that end a leadership that the report doesn't list, those from a
+ * later term than any that the report mentions, and a final line in which a follower loses a leader that may still
+ * be in office.
  */
 export function unusedEvents(all: readonly LoggedEvent[], groups: readonly RaftGroupReport[]): LoggedEvent[] {
   const used = new Set<number>();
@@ -24,7 +25,9 @@ export function unusedEvents(all: readonly LoggedEvent[], groups: readonly RaftG
       (last, { term }) => Math.max(last, term ?? 0),
       searches.length > 0 ? Infinity : 0,
     );
+    const last = leaderships.at(-1)?.end === 'open' ? events.findLast((event) => !isOfProcess(event)) : undefined;
     for (const event of events) {
+      if (event === last && event.kind === 'lostLeader' && !isCited(event)) continue;
       const isEnd = event.kind === 'lostQuorum' || event.kind === 'resigned';
       if (isCited(event) || (isEnd ? endsListed(event) : (event.term ?? 0) <= lastTerm)) used.add(event.place);
     }
