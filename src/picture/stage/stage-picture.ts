@@ -6,7 +6,6 @@ import { blendMarks, faded } from '../marks/blend-marks';
 import { textMark } from '../marks/label';
 import { boxOfMark } from '../marks/mark-box';
 import { LAYER, type Mark } from '../marks/mark-types';
-import type { Sizes } from '../marks/sizes';
 import { type Box, boxAround, overlapDepth } from '../primitives/geometry';
 import { roleMarks } from '../roles/role-marks';
 import { deletedMarks } from '../table/deleted-marks';
@@ -179,7 +178,7 @@ function marksOf(scene: StageScene): Mark[] {
   // A step is composed so that its messages stay readable, but in a narrated run, such as the sandbox's, they can pass
   // over servers' names.
   const names = scene.view.isNarrated ? bodies.flatMap(boxOfServerName) : [];
-  const shown = withoutCoveredWords([...others, ...running], names, scene.layout.sizes);
+  const shown = withoutCoveredWords([...others, ...running], names, scene);
   return [...givingWay(standing, [...standing, ...shown]), ...shown];
 }
 
@@ -245,7 +244,8 @@ const boxOfServerName = (mark: Mark): Box[] =>
   mark.type === 'server' ? [boxAround(mark, 1.3 * mark.r, 1.6 * mark.r)] : [];
 
 /** When messages overlap, only the top one keeps its label. A message that passes over one of `names` has none. */
-function withoutCoveredWords(messages: readonly Mark[], names: readonly Box[], { sign }: Sizes): readonly Mark[] {
+function withoutCoveredWords(messages: readonly Mark[], names: readonly Box[], scene: StageScene): readonly Mark[] {
+  const { sign } = scene.layout.sizes;
   const boxes = messages.map((mark) => (mark.layer === LAYER.messages && mark.opacity > 0.25 ? boxOfMark(mark) : null));
   return messages.map((mark, i) => {
     const own = boxes[i];
@@ -253,8 +253,11 @@ function withoutCoveredWords(messages: readonly Mark[], names: readonly Box[], {
       own !== null &&
       (boxes.some((box, k) => k > i && box !== null && overlapDepth(own, box) > COVERED) ||
         (mark.flight !== undefined && names.some((name) => overlapDepth(own, name) > 2)));
-    // Don't shrink a covered vote response. It's already so small that the change would look like flicker.
-    if (!isCovered || (mark.type === 'pill' && mark.ballot === 'vote' && mark.look !== 'ask')) return mark;
+    if (!isCovered) return mark;
+    // A covered vote response keeps its size, because it's so small that shrinking would look like flicker. In a step,
+    // whose messages are placed to stay readable, it also keeps its label.
+    if (mark.type === 'pill' && mark.ballot === 'vote' && mark.look !== 'ask')
+      return scene.view.isNarrated ? { ...mark, lines: [] } : mark;
     if (mark.type === 'pill') return { ...mark, lines: [], width: 2 * sign, height: 2 * sign };
     return mark.type === 'entry' ? { ...mark, label: '' } : mark;
   });
