@@ -13,6 +13,7 @@ import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { MILLISECOND } from '../../engine/sim';
 import { errorResult, okResult, type Result } from '../../engine/utils';
 import { LANGUAGES } from '../../i18n';
+import { isSlideMessage, SLIDE_START } from './slide-messages';
 
 export type EmbedCommand =
   | {
@@ -54,13 +55,10 @@ type Fields = Readonly<Record<string, unknown>>;
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** The messages that slide decks send when a slide is shown or hidden. */
-const SLIDES: Readonly<Record<string, 'play' | 'pause'>> = { 'slide:start': 'play', 'slide:stop': 'pause' };
-
 /** Parses a message. Null if it is not for an embed. */
 export function parseHostMessage(data: unknown): ParsedCommand | null {
-  if (typeof data === 'string') {
-    return Object.hasOwn(SLIDES, data) ? { id: undefined, command: okResult({ type: SLIDES[data] }) } : null;
+  if (isSlideMessage(data)) {
+    return { id: undefined, command: okResult({ type: data === SLIDE_START ? 'play' : 'pause' }) };
   }
   if (!isFields(data)) return null;
   const { method } = data;

@@ -2,6 +2,7 @@
 
 import { type EmbedCommand, parseHostMessage } from './command-parser';
 import type { HostMessageQueue } from './host-message-queue';
+import { isSlideMessage } from './slide-messages';
 
 /** @param refusalOf the reason to refuse a command, or null */
 export function refuseHostCommands(
@@ -20,8 +21,6 @@ export function refuseHostCommands(
   });
 }
 
-const SLIDES: readonly unknown[] = ['slide:start', 'slide:stop'];
-
 /**
  * Filters a deck's slide messages. A deck reports that its slide is showing, and reports it again when the speaker
  * window opens. That repeat must not restart playback, and neither may the first report if the embed has joined others.
@@ -35,7 +34,7 @@ export function filterHostMessages(
   const kept: MessageEvent[] = [];
   let last: unknown = null;
   const end = inbox.guard((event) => {
-    if (!SLIDES.includes(event.data)) return false;
+    if (!isSlideMessage(event.data)) return false;
     const isNews = event.data !== last;
     last = event.data;
     if (!isOpen) kept.push(event);

@@ -3,9 +3,7 @@
 import type { HostPageBridge } from '../frame/api/host-page-bridge';
 import type { EmbedModel } from '../frame/embed-state-types';
 import type { HostMessageQueue } from '../protocol/host-message-queue';
-
-const START = 'slide:start';
-const STOP = 'slide:stop';
+import { isSlideMessage, SLIDE_START } from '../protocol/slide-messages';
 
 /**
  * How long the deck may take to reply, in milliseconds. Each reply goes to every embed on the slide, so repeats within
@@ -23,10 +21,10 @@ export function listenToSlideVisibility(inbox: HostMessageQueue): (embed: EmbedM
   let isHeard = false;
   let startedAt = Number.NEGATIVE_INFINITY;
   inbox.guard(({ data, timeStamp }) => {
-    if (data !== START && data !== STOP) return false;
+    if (!isSlideMessage(data)) return false;
     isHeard = true;
-    const isRepeated = data === START && timeStamp - startedAt < REPLY_WINDOW_MS;
-    startedAt = data === START ? timeStamp : Number.NEGATIVE_INFINITY;
+    const isRepeated = data === SLIDE_START && timeStamp - startedAt < REPLY_WINDOW_MS;
+    startedAt = data === SLIDE_START ? timeStamp : Number.NEGATIVE_INFINITY;
     return isRepeated;
   });
   return ({ visibility, state }, { post }) => {

@@ -17,6 +17,7 @@ import {
   parseHostMessage,
 } from '../../protocol/command-parser';
 import type { HostPageConnection } from '../../protocol/host-message-queue';
+import { SLIDE_START } from '../../protocol/slide-messages';
 import type { EmbedContent } from '../content/embed-content-types';
 import { fetchEmbedContent, shownLanguage } from '../content/load-content';
 import type { EmbedModel } from '../embed-state-types';
@@ -33,7 +34,7 @@ export function handleHostMessage(
   const heard = parseHostMessage(data);
   if (heard === null) return;
   // Returning to the slide of a finished chapter shows its end instead of restarting it.
-  if (data === 'slide:start' && isAtLastStep(embed)) return;
+  if (data === SLIDE_START && isAtLastStep(embed)) return;
   const { id, command } = heard;
   const reply = (fields: object) => {
     if (id !== undefined) send({ id, ...fields });
