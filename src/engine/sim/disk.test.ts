@@ -59,15 +59,27 @@ describe('messages that depend on the disk', () => {
 
   test('messages that arrive during a write are handled after it, in order', () => {
     // The process does one thing at a time.
-    const played = calm([[0.9, { type: 'expireTimer', server: 2 }]], 60);
+    const played = calm(
+      [
+        [0.8, { type: 'expireTimer', server: 3 }],
+        [0.9, { type: 'expireTimer', server: 2 }],
+      ],
+      60,
+    );
 
-    // S2 starts its election just before S1, so S1's request reaches the others while they write their votes for S2.
+    // S3, S2, and S1 start elections in that order, so two requests reach S4 while it writes its vote for S3.
     const waits = played.transitions.filter(({ kind }) => kind === 'wait');
     expect(waits.length).toBeGreaterThan(0);
     for (const { flight, at } of waits) {
       const handled = played.transitions.find(({ kind, flight: other }) => kind === 'deliver' && other === flight);
       expect(handled?.at).toBeGreaterThan(at);
     }
+    const requestsAtS4 = (step: 'wait' | 'deliver') =>
+      played.transitions.flatMap(({ kind, flight }) =>
+        kind === step && flight?.packet.type === 'RequestVote' && flight.packet.to === 4 ? flight.packet.from : [],
+      );
+    expect(requestsAtS4('wait')).toEqual([2, 1]);
+    expect(requestsAtS4('deliver')).toEqual([3, 2, 1]);
   });
 });
 
