@@ -28,12 +28,14 @@ interface TracedOperation {
 /** Return time of an operation without an answer. */
 const UNKNOWN = Number.POSITIVE_INFINITY;
 
-/** Maximum number of search steps per key. */
-const STEPS_MAX = 2_000_000;
-
 export class TraceLinearizabilityChecker {
   private readonly operations = new Map<string, TracedOperation & { key: string }>();
   private clock = 0;
+  private readonly maxStepsPerKey: number;
+
+  constructor(maxStepsPerKey = 2_000_000) {
+    this.maxStepsPerKey = maxStepsPerKey;
+  }
 
   invoke(number: number, line: JsonLine): TraceViolation | null {
     const name = `${stringField(line, 'client')} ${intField(line, 'op')}`;
@@ -71,7 +73,7 @@ export class TraceLinearizabilityChecker {
       if (isRelevant(operation)) byKey.set(operation.key, [...(byKey.get(operation.key) ?? []), operation]);
     }
     return [...byKey].flatMap(([key, operations]) => {
-      const stuck = findOrder(relevant(operations));
+      const stuck = findOrder(relevant(operations), this.maxStepsPerKey);
       if (stuck === null) return [];
       const text = `no order of the operations on ${key} explains the answers up to this one`;
       return [{ line: stuck.line, rule: 'linearizability', text } as const];
@@ -114,13 +116,13 @@ interface SearchStep {
 
 /**
  * Searches for a valid order. Returns the furthest operation at which the attempts got stuck, or null if there's a
- * valid order or the search gives up after `STEPS_MAX` steps.
+ * valid order. Throws after `maxSteps` steps, so that an unchecked history can't pass as a valid one.
  */
-function findOrder(operations: readonly TracedOperation[]): TracedOperation | null {
+function findOrder(operations: readonly TracedOperation[], maxSteps: number): TracedOperation | null {
   const tried = new Set<string>();
   const open: SearchStep[] = [{ low: 0, ahead: [], value: null }];
   let furthest = 0;
-  for (let steps = 0; steps < STEPS_MAX; steps++) {
+  for (let steps = 0; steps < maxSteps; steps++) {
     const step = open.pop();
     if (step === undefined) return operations[furthest] ?? null;
     const { low, ahead } = step;
@@ -139,7 +141,7 @@ function findOrder(operations: readonly TracedOperation[]): TracedOperation | nu
       open.push(following);
     }
   }
-  return null;
+  throw new Error(`The search for a linearizable order gave up after ${maxSteps} steps.`);
 }
 
 const isDone = (operations: readonly TracedOperation[], { low, ahead }: SearchStep): boolean =>
