@@ -20,7 +20,7 @@ const confirmed = (f: TransitionFacts): string => {
 const lease = (f: TransitionFacts): string => {
   const others = f.members.filter((id) => id !== f.server);
   if (others.length === 0) return `${actingServerName(f)} 一个节点就是多数派。`;
-  return `${actingServerName(f)} 在最近十分之九个最短选举超时之内发出的消息，${servers(others)} 已经回复。`;
+  return `${servers(others)} 回复了 ${actingServerName(f)} 不久前发出的消息，从发出到现在，还不到最短选举超时的 90%。`;
 };
 
 export const snapshotAndReadRuleExplanations: typeof en = {
