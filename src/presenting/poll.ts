@@ -2,7 +2,7 @@
 export interface ClassPollQuestion {
   /** The question's ID. For a challenge, that's the challenge's ID and variant, as in `healing.2`. */
   readonly question: string;
-  /** The text of a story's question, which has one part. A challenge has none, because phones know its text. */
+  /** The question's text, if it comes from a story. Students' phones look up a challenge's text by its ID instead. */
   readonly text?: string;
   readonly parts: readonly PollPart[];
 }

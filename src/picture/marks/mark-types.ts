@@ -98,7 +98,7 @@ export interface CommitBarMark extends MarkBase, Size {
   readonly to: number;
 }
 
-/** A message, drawn as a rounded label or, if it has no text, as a small symbol. */
+/** A rounded label, such as a message or a term chip. Without text, it's drawn as a small symbol. */
 export interface PillMark extends MarkBase, Size {
   readonly type: 'pill';
   /**

@@ -43,7 +43,7 @@ export interface SlideStep extends Step {
   readonly asks?: Sentence;
   /** The goal of the slide's puzzle, which stays visible. */
   readonly task?: Sentence;
-  /** The answer options or the correct answer, shown below the caption. */
+  /** Lines shown below the caption, such as the answer options, the correct answer, or an exercise's starter code. */
   readonly lines?: readonly string[];
   /** What the class can vote on. */
   readonly poll?: ClassPollQuestion;

@@ -1,4 +1,3 @@
-/** Pure edits of a list of bookmarks. */
 import type { Bookmark, Microseconds } from '../../engine/sim';
 
 type List = readonly Bookmark[];
