@@ -75,7 +75,7 @@ Looks for a run that breaks a safety property and prints a link to it. Exits wit
   raftarium hunt my-protocol.js
 
   FILE.js         test your own server functions, such as grantVote, or your own protocol; exits with status 1 if
-                  something is wrong
+                  something is wrong. The file runs with your permissions, so use only code that you trust.
 
   --protocol ID   ${PROTOCOLS.join(', ')}
   --off RULE,…    turn off these rules
