@@ -97,7 +97,7 @@ class Checker implements ClientHistoryChecker {
     // A put does not depend on the key's current value, so its failure says nothing about that value.
     const isRefused = event.status === 'fail' && begun.operation.type === 'put';
     const status = event.status === 'unknown' || isRefused ? 'unknown' : 'ok';
-    if (event.status !== 'unknown') this.answered++;
+    if (event.status !== 'unknown' && event.client !== 0) this.answered++;
     const { key } = begun.operation;
     const history = this.history(key);
     const asked = event.status === 'fail' ? failedTo(begun.operation) : { operation: begun.operation };

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { runsOf, TEST_SEED } from '../../testing/seeded-sample';
 import { possibilityOf, searchToEnd } from '../log-questions';
 import { compileScenario, parseScenario } from '../scenario-text';
-import { MILLISECOND } from '../sim';
-import { findViolations } from './safety-monitor';
+import { createRaftCluster, MILLISECOND } from '../sim';
+import { createSafetyMonitor, findViolations } from './safety-monitor';
 
 /** The properties that a scenario breaks, in order. In `text`, " / " stands for a line break. */
 function broken(text: string): string[] {
@@ -33,6 +33,15 @@ test('a read must see every committed command of the table, not only writes of a
   expect(broken(`without leadership-check / ${table} / partition S1 | S2 S3 / read x at S1`)).toEqual([
     'linearizability',
   ]);
+});
+
+test('the writes of the table count neither as operations nor as replies', () => {
+  const scenario = compileScenario('S1: 1:x=a 1:x=b |\nS2: 1 1 |\nS3: 1 1 |');
+  if (!scenario.ok) throw new Error(JSON.stringify(scenario.error));
+  expect(createSafetyMonitor(createRaftCluster(scenario.value.run)).counts()).toMatchObject({
+    operations: 0,
+    answers: 0,
+  });
 });
 
 test('with all rules on, no table that can happen raises an alarm', () => {
