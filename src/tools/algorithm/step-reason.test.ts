@@ -7,6 +7,7 @@ import { LINKABLE_RAFT_SCENARIOS } from '../../content/scenarios/linkable-scenar
 import { LINE_SWITCHES } from '../../engine/listing/line-switches';
 import { type ListingStep, listingStepsBetween } from '../../engine/listing/listing-step';
 import { defaultRaftOptions, type Entry, type Message, type RuleSwitch } from '../../engine/raft';
+import { compileScenario } from '../../engine/scenario-text';
 import { type Run, SECOND } from '../../engine/sim';
 import { createTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -318,6 +319,18 @@ test.each(SWITCHES)('the run that breaks with %s blames that line, and truthfull
   const blamed = reasonsIn(run, until).flatMap(({ id, isFault }) => (isFault ? LINE_SWITCHES[id] : []));
   expect(blamed).toContain(rule);
   expect(falseIn(run, until)).toEqual([]);
+});
+
+test('a server whose disk was wiped isn’t said not to have voted', () => {
+  const scenario = compileScenario(
+    'S1: -\nS2: -\nS3: -\npartition S1 S2 | S3\nS1 times out\nwipe S2\npartition S1 | S2 S3\nS3 times out',
+  );
+  if (!scenario.ok) throw new Error(JSON.stringify(scenario.error));
+  const votes = reasonsIn(scenario.value.run, 2 * SECOND).filter(({ id }) => id === 'grantVote');
+  expect(votes.map(({ reason }) => reason.replaceAll('\u00a0', ' ').split(',')[0])).toEqual([
+    'S2 hasn’t voted in term 1',
+    'S2 remembers no other vote in term 1',
+  ]);
 });
 
 test('a reason for another server, term, or entry is caught', () => {

@@ -4,9 +4,11 @@ import { LINE_SWITCHES } from '../../engine/listing/line-switches';
 import type { ListingStep } from '../../engine/listing/listing-step';
 import { type AppendEntries, type RequestVote, type RuleId, termAt } from '../../engine/raft';
 import { explainTransition } from '../../engine/trace/explain/explain-transition';
+import { frameAt } from '../../engine/trace/frame-at';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import { type AlgorithmTexts, type ExplanationTexts, type ListingTexts, serverName, topicTextsOf } from '../../i18n';
 import type { StepFacts } from '../../i18n/en/sandbox/algorithm';
+import { followsRules } from '../../steps/narration/per-action';
 import { lineValues } from './line-values';
 
 /** Describes a step's event as the phrase that follows the server's name, such as "receives RequestVote from S4". */
@@ -49,7 +51,7 @@ const RULES_OF_LINE: Readonly<Record<string, readonly RuleId[]>> = {
   advanceMatch: ['advanceMatch'],
 };
 
-function factsOfStep({ transition, before, after }: ListingStep): StepFacts {
+function factsOfStep(trace: Trace, { transition, before, after }: ListingStep): StepFacts {
   const [old, now] = [before.server, after.server];
   const m = (transition.flight?.packet ?? {}) as Partial<Omit<AppendEntries, 'type'> & Omit<RequestVote, 'type'>>;
   const { from = 0, entries = [], prevLogIndex = 0, lastLogIndex = 0, lastLogTerm = 0 } = m;
@@ -69,7 +71,10 @@ function factsOfStep({ transition, before, after }: ListingStep): StepFacts {
     wasCandidate: old.role === 'candidate',
     oldVote: old.votedFor === null ? null : old.votedFor === old.id ? 'itself' : serverName(old.votedFor),
     hasGranted: now.votedFor === from,
-    isByRules: now.options.off.length === 0,
+    // This is lazy because building an earlier frame replays the run from a keyframe, and few reasons need it.
+    get isByRules() {
+      return followsRules(trace, frameAt(trace, transition.at));
+    },
     leader: now.leader === null ? null : serverName(now.leader),
     ownLast: { index: old.log.index, term: old.log.term },
     theirLast: { index: lastLogIndex, term: lastLogTerm },
@@ -106,19 +111,21 @@ export function litLineOf(trace: Trace, step: ListingStep, texts: Texts, sought?
   const id = step.lines.some((line) => line.id === sought) ? sought : decisive?.id;
   if (id === undefined) return null;
   const isFault = id === decisive?.id && decisive.kind === 'fault';
-  const reason = isFault ? faultOf(step, id, texts.words) : reasonOf(trace, step, id, id === decisive?.id, texts);
+  const reason = isFault
+    ? faultOf(trace, step, id, texts.words)
+    : reasonOf(trace, step, id, id === decisive?.id, texts);
   // The no-op appears in the picture in the same step, so it can't go unmentioned.
   const addsNoop = id === 'becomeLeader' && step.after.server.log.index > step.before.server.log.index;
   return { id, isFault, reason: addsNoop ? texts.words.withNoop(reason) : reason };
 }
 
-function faultOf(step: ListingStep, id: string, { faults, needed }: AlgorithmTexts): string {
+function faultOf(trace: Trace, step: ListingStep, id: string, { faults, needed }: AlgorithmTexts): string {
   const isBySwitch = step.before.server.options.off.every((rule) => Object.values(LINE_SWITCHES).flat().includes(rule));
-  return (isBySwitch && faults[id]?.(factsOfStep(step))) || needed;
+  return (isBySwitch && faults[id]?.(factsOfStep(trace, step))) || needed;
 }
 
-function isOfCurrentTerm(step: ListingStep): boolean {
-  const { term, theirTerm } = factsOfStep(step);
+function isOfCurrentTerm(trace: Trace, step: ListingStep): boolean {
+  const { term, theirTerm } = factsOfStep(trace, step);
   return term === theirTerm;
 }
 
@@ -128,12 +135,13 @@ function reasonOf(trace: Trace, step: ListingStep, id: string, isDecisive: boole
   const values = lineValues(step, id, words.values);
   const rule = RULES_OF_LINE[id]?.find(
     // A late vote's explanation names the server's own term, but with a rule off, the vote may be from an earlier one.
-    (one) => transition.rules.includes(one) && (one !== 'ignoreLateVote' || isOfCurrentTerm(step)),
+    (one) => transition.rules.includes(one) && (one !== 'ignoreLateVote' || isOfCurrentTerm(trace, step)),
   );
   if (rule !== undefined && (isDecisive || values?.tookEffect))
     return topicTextsOf(explanations, rule).why(explainTransition(trace as RaftTrace, transition, rule).facts);
-  if (isDecisive) return words.reasons[id]?.(factsOfStep(step)) ?? words.nothingChanges(serverName(step.after.id));
-  if (id === 'apply') return words.applies(factsOfStep(step));
+  if (isDecisive)
+    return words.reasons[id]?.(factsOfStep(trace, step)) ?? words.nothingChanges(serverName(step.after.id));
+  if (id === 'apply') return words.applies(factsOfStep(trace, step));
   // Any other line that took effect gets its general reason, if it has one.
   const general = (listing.reasons as Readonly<Record<string, string>>)[id];
   if (!values?.tookEffect) return words.conditionIsFalse;
