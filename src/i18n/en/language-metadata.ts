@@ -4,6 +4,6 @@ export const languageMetadata: LanguageInfo = {
   tag: 'en',
   name: 'English',
   switchTo: 'English interface',
-  locale: 'en_GB',
+  locale: 'en_US',
   isComplete: true,
 };
