@@ -23,3 +23,13 @@ test('of two embeds on a page, each reports only the events of its own frame', (
   window.dispatchEvent(new MessageEvent('message', { source, data: { raftarium: 1, type: 'play' } }));
   expect(heard).toEqual(['second']);
 });
+
+test('an embed that waits for a click keeps one play button when it’s moved', () => {
+  onTestFinished(() => document.body.replaceChildren());
+  defineEmbedElement(location.href);
+  const embed = document.createElement('raftarium-embed');
+  embed.setAttribute('load', 'click');
+  document.body.append(embed);
+  document.body.appendChild(document.createElement('section')).append(embed);
+  expect(embed.shadowRoot?.querySelectorAll('button')).toHaveLength(1);
+});

@@ -151,6 +151,8 @@ class RaftariumEmbed extends Element {
 
   /** Adds a play button over the poster. */
   #offer(): void {
+    // Moving the element connects it again, and the first button may still be there.
+    this.#box.querySelector('button')?.remove();
     const button = document.createElement('button');
     button.setAttribute('aria-label', this.getAttribute('title') ?? 'Raftarium');
     const sign = document.createElement('i');
