@@ -1,9 +1,9 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { BUILT_IN_PROTOCOL_IDS } from '../../../engine/protocols/protocol-registry';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../../engine/share/embed-options';
 import { fetchEmbedContent } from '../content/load-content';
 import { createEmbedModel } from '../embed-model';
-import { runEmbedCommand } from './command-handler';
+import { handleHostMessage, runEmbedCommand } from './command-handler';
 
 const visibility = { isVisible: () => true, isMostlyVisible: () => true, onChange: () => () => undefined };
 const host = { listenTo: () => undefined, destroy: () => undefined };
@@ -51,5 +51,18 @@ test.each(BUILT_IN_PROTOCOL_IDS)('%s: getState tells which server is down', asyn
       { id: 3, status: 'up' },
     ],
   });
+  embed.store.dispose();
+});
+
+test('returning to the slide of a finished excerpt doesn’t restart it', async () => {
+  const options = { ...EMBED_DEFAULTS, story: 'earlier-terms', from: 'cue:a', to: 'cue:b' } as const;
+  const embed = createEmbedModel(visibility, options, await fetchEmbedContent(options));
+  const play = vi.spyOn(embed, 'play').mockReturnValue();
+  const showSlide = () => handleHostMessage(embed, new MessageEvent('message', { data: 'slide:start' }), host, vi.fn());
+  showSlide();
+  expect(play).toHaveBeenCalledOnce();
+  expect(embed.goToStep('b')).toBe(true);
+  showSlide();
+  expect(play).toHaveBeenCalledOnce();
   embed.store.dispose();
 });

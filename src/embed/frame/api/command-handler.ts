@@ -54,7 +54,7 @@ export function handleHostMessage(
 
 function isAtLastStep(embed: EmbedModel): boolean {
   const { player, content } = embed.state();
-  return player !== null && player.position().index + 1 === content.story?.steps.length;
+  return content.story !== null && player !== null && player.position().index + 1 === player.steps.length;
 }
 
 /** The reason to refuse a command from this origin, or null. */

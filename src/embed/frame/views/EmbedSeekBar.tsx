@@ -4,6 +4,7 @@ import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { preventTouchScroll } from '../../../picture/gestures/prevent-touch-scroll';
 import { ServerBadge } from '../../../picture/marks/badges';
 import { type TimeAxis, timeToX, xToTime } from '../../../picture/timeline/time-axis';
+import type { Step } from '../../../steps/step';
 import { useAppState, useAppStore, useFrameSelector } from '../../../store';
 import { useSize } from '../../../ui';
 import type { EmbedContent } from '../content/embed-content-types';
@@ -70,7 +71,8 @@ function useAxis(width: number) {
   const run = useAppState((state) => state.session.run);
   const content = useEmbedState((state) => state.content);
   const { index } = useChapterPosition();
-  const until = model.isUntouched() ? untilOf(content, index) : null;
+  const player = useEmbedState((state) => state.player);
+  const until = model.isUntouched() ? untilOf(content, player?.steps ?? [], index) : null;
   // For an endless run, the axis grows in jumps of up to a quarter, so that its scale doesn't change constantly.
   const horizon = useFrameSelector(useMemo(() => () => grown(trace.horizon), [trace]));
   const { from } = content;
@@ -93,8 +95,8 @@ function useAxis(width: number) {
  * Where the shown part of the run ends. A chapter may play several runs, so there it's the time of the last step that
  * has the same run as step `index`.
  */
-function untilOf({ story, until }: EmbedContent, index: number): number | null {
-  return story === null ? until : (story.steps.findLast(({ run }) => run === story.steps[index]?.run)?.time ?? null);
+function untilOf({ story, until }: EmbedContent, steps: readonly Step[], index: number): number | null {
+  return story === null ? until : (steps.findLast(({ run }) => run === steps[index]?.run)?.time ?? null);
 }
 
 function grown(horizon: number): number {
