@@ -14,14 +14,17 @@ export function validateNonRaftRun(run: {
   readonly version: 1;
   readonly protocol: Exclude<ProtocolId, 'raft'>;
   readonly seed: unknown;
-  readonly config: Record<string, unknown>;
-  readonly actions: readonly { readonly at: unknown; readonly action: unknown }[];
+  readonly config: unknown;
+  readonly actions: unknown;
   readonly bookmarks?: unknown;
 }): Result<AnyRun> {
   const { protocol, seed, config, actions, bookmarks } = run;
+  if (!isRecord(config)) return errorResult('config must be an object');
   const { servers, network, disk, clients, timing, options } = config;
   const { patience, repeat } = isRecord(timing) ? timing : { patience: null, repeat: null };
   const { min, max } = isRecord(patience) ? patience : { min: null, max: null };
+  const isTimedRefusal = (timed: unknown) =>
+    isRecord(timed) && Number.isFinite(timed.at) && isRefusal(timed.action, Number(servers));
   const alike = validateRunWithBookmarks({
     version: 1,
     seed,
@@ -33,7 +36,7 @@ export function validateNonRaftRun(run: {
       clients: isRecord(clients) ? { ...clients, reads: 'log' } : clients,
       timing: { electionMin: min, electionMax: max, heartbeat: repeat },
     },
-    actions: actions.filter(({ action }) => !isRefusal(action, Number(servers))),
+    actions: Array.isArray(actions) ? actions.filter((timed) => !isTimedRefusal(timed)) : actions,
     ...(bookmarks === undefined ? {} : { bookmarks }),
   });
   if (!alike.ok) return alike;
