@@ -58,8 +58,8 @@ function parseSymbols(trimmed: string): Operation | null {
   const put = PUT.exec(trimmed);
   if (put !== null) return { type: 'put', key: put[1], value: put[2].trim() };
   const get = GET.exec(trimmed);
-  const read = get === null ? undefined : MODES[get[2].toLowerCase()];
-  if (get === null || read === undefined) return null;
+  if (get === null || !Object.hasOwn(MODES, get[2].toLowerCase())) return null;
+  const read = MODES[get[2].toLowerCase()];
   return read === 'log' ? { type: 'get', key: get[1] } : { type: 'read', key: get[1], mode: read };
 }
 

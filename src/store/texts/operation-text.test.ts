@@ -47,6 +47,7 @@ describe('operations as text', () => {
     'x y = 8',
     '?',
     'x? soon',
+    'x? constructor',
     `${'k'.repeat(65)}?`,
     `x = ${'v'.repeat(65)}`,
   ])('%s is not understood', (text) => {
