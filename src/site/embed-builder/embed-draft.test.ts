@@ -120,6 +120,7 @@ test('the code of an embed links to the same on the full page, from the first mo
     '#story=leader-election',
     '#challenge=first-candidate&v=7',
     '#server=restart',
+    '#puzzle=two-votes',
     '#write=grantVote',
     '#write=grantVote&code=S87PK',
     '#servers=3&seed=9&t=40',

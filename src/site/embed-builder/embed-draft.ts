@@ -379,6 +379,9 @@ export function draftFromPageLink(draft: EmbedDraft, link: string): EmbedDraft {
     const keepsTrim = storyOfDraft(draft) === null && story === null;
     return { ...draft, content: 'link', link, ...(keepsTrim ? { instant } : placeIn(fields)) };
   }
+  // An embedded puzzle always starts fresh, so it can't stand in for a link to a game.
+  if (fields.has('puzzle') && !fields.has('moves'))
+    return { ...draft, content: 'challenge', challenge: `puzzle-${fields.get('puzzle')}`, variant: '' };
   if (story !== null) return { ...draft, content: 'story', story, ...placeIn(fields) };
   const protocol = fields.get('protocol');
   if (scenario !== null) {
