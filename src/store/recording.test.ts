@@ -80,6 +80,15 @@ test('a saved trace opens where the saved run does, and others with their first 
   store.dispose();
 });
 
+test('a recording doesn’t inherit the previous run’s loop', () => {
+  const store = createAppStore(createFakeEnvironment({ hash: '#servers=5&seed=3' }).environment);
+  store.setLoop(300_000, 340_000);
+  expect(store.getState().playback.loop).not.toBeNull();
+  store.openRecording(recording());
+  expect(store.getState().playback.loop).toBeNull();
+  store.dispose();
+});
+
 test('a recording that counts from S0 keeps its names and opens at the first mistake', () => {
   const store = createAppStore(createFakeEnvironment({ hash: '#servers=5&seed=3' }).environment);
   const text = TEXT.replaceAll('"a"', '"S0"').replaceAll('"b"', '"S1"').replaceAll('"c"', '"S2"');

@@ -272,9 +272,11 @@ export function openRecording(
   mistakesIn.set(trace.source, mistakes);
   core.past = undoStackWithCurrent(core);
   core.opened = {};
+  core.playRequest = null;
   core.others.clear();
   pause(core);
   replaceSession(core, { run: trace.run, group: 1, trace, branches: [], current: null, scenario: null }, 0);
+  patchAppState(core, 'playback', { loop: null, climax: null });
   patchAppState(core, 'view', { selection: null, notice: null, client: 1, comparedTo: null });
   const violation = violationBetween(trace, 0, trace.source.end);
   movePlayheadTo(core.playhead, mistakes[0]?.at ?? violation?.at ?? time);
