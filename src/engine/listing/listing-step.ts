@@ -13,7 +13,7 @@ export interface ListingStep {
   readonly transition: Transition;
   readonly before: ServerHost;
   readonly after: ServerHost;
-  /** The lines that ran, in order. Empty if an extension took over. */
+  /** The lines that ran, in order. Empty if `extension` is set, because the listing then doesn't describe the step. */
   readonly lines: readonly ExecutedLine[];
   readonly extension: Extension | null;
 }

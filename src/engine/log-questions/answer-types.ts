@@ -21,7 +21,7 @@ export type Possibility =
   | {
       readonly answer: 'yes';
       readonly story: ProofStory;
-      /** The index at which all logs end when the story begins. */
+      /** The index at which all logs end when `story` begins, which is just before the table's first column. */
       readonly after: LogIndex;
       /** The story's last term, if every possible story needs a term later than any in the table; otherwise null. */
       readonly laterTerm: Term | null;

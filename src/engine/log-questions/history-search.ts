@@ -14,9 +14,9 @@ import { beforeTerm, contains, getsVote, type LogNode, type LogTree, majorityOf,
 export interface HistoryBounds {
   /** The last term that each server takes part in. */
   readonly lastTerms: readonly Term[];
-  /** Each server's vote in its last term, or undefined if any vote will do. */
+  /** Each server's vote in its last term. It's null if the server didn't vote, or undefined if any vote will do. */
   readonly votes: readonly (number | null | undefined)[];
-  /** The required leader of each term that has one. */
+  /** The terms that must have a particular leader, and that leader. */
   readonly leaders: ReadonlyMap<Term, number>;
   /**
    * An entry that must be committed in its own term, so every server that has it must have received it in that term.

@@ -3,7 +3,10 @@ import { isUpToDate } from '../raft';
 import type { LogTable } from '../scenario-text/scenario-types';
 import type { EntryId } from './answer-types';
 
-/** An entry, or the root: the empty log, with term 0. */
+/**
+ * An entry, which also stands for the log that ends with it. The root has term 0 and stands for whatever comes before
+ * the table's first index.
+ */
 export interface LogNode extends EntryId {
   /** Unique in its tree. */
   readonly id: number;

@@ -10,7 +10,7 @@ export interface AnswerReport {
   readonly possible: {
     readonly answer: 'yes' | 'no' | 'unknown';
     readonly why: string;
-    /** If the answer is `yes`, a scenario that leads from empty logs to the table, and a link to its end. */
+    /** If the answer is `yes`, a scenario that leads from identical logs to the table, and a link to its end. */
     readonly story?: string;
     readonly link?: string;
   };

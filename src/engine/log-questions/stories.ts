@@ -70,13 +70,17 @@ function copyStep(server: string, reached: readonly string[], copy: LogNode, log
   return { fact: { type: 'copy', server, reached, upTo: copy.index }, lines: [line] };
 }
 
-/** A move in which `leader` gives `server` this log, or appends an entry if they're the same. Servers count from 0. */
+/**
+ * A move in which `leader` replicates `log` to `server`, or appends an entry if `server` is the leader itself. Servers
+ * count from 0.
+ */
 export interface FutureMove {
   readonly leader: number;
   readonly server: number;
   readonly log: LogNode;
   /**
-   * Whether `leader` has to win an election first. It's false if it acts as the leader that it already is in the table.
+   * Whether `leader` has to win an election first. It's false if the table already marks it as a leader and it acts in
+   * that term.
    */
   readonly isElected: boolean;
 }

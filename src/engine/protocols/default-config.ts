@@ -52,7 +52,7 @@ export interface NonRaftRunConfig {
 export interface NonRaftTiming {
   /** The range of the random timeout, like Raft's election timeout. */
   readonly patience: DurationRange;
-  /** The retransmission interval, like Raft's heartbeat interval. */
+  /** The interval between heartbeats or retransmissions. */
   readonly repeat: Microseconds;
 }
 

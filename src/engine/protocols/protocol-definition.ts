@@ -59,11 +59,11 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   factsOf(host: ServerHost<P>, cluster: SimulatedCluster<P>): ServerAppearance;
   /** What a server decided, and what it compared or counted. */
   readonly decisionOf?: ProtocolKit<P>['decisionOf'];
-  /** The entries that a server deleted in favor of its leader's, between two of its states. */
+  /** The entries that a server deleted in favor of another server's, between two of its states. */
   deletedIn?(before: P['summary'], after: P['summary']): readonly Entry[];
   /** Where a server's log ends, so that the picture can let it grow smoothly. */
   lastIndexOf?(summary: P['summary']): number;
-  /** The latest ballot, view, or epoch that the server knows, which corresponds to Raft's term. */
+  /** The server's ballot, view, or epoch, which corresponds to Raft's term. */
   numberOf?(host: ServerHost<P>): number;
   /** The server's stored state, as a log for display. */
   logOf(host: ServerHost<P>): Log;
@@ -75,11 +75,11 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
       | MessageSymbol
       | ((message: Extract<P['message'], { readonly type: Type }>) => MessageSymbol);
   };
-  /** The message fields that the inspector shows, named as in the protocol's paper. */
+  /** The message fields that the inspector shows. */
   readonly fieldsOf: ProtocolKit<P>['fieldsOf'];
   /** The label of a message in the picture, and the entries that it carries. */
   readonly labelOf: ProtocolKit<P>['labelOf'];
-  /** The server that a vote is for, if that isn't its sender. */
+  /** The server that a vote is for, in a protocol whose votes name their candidate. */
   candidateIn?(message: P['message']): ServerId | undefined;
   /** Whether a message hardly affects its receiver. It sets `MessageView.minor`. */
   isMinor?(message: P['message'], receiver: ServerHost<P>, cluster: SimulatedCluster<P>): boolean;
@@ -94,7 +94,10 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   readonly actions?: readonly string[];
   refuse?(cluster: SimulatedCluster<P>, action: P['action']): ActionRefusalReason | null;
   readonly refusal?: ProtocolKit['refusal'];
-  /** False if requests need no leader, or if the leader is fixed. */
+  /**
+   * Whether requests have to wait until a leader is elected, which is the default. It's false if the leader is fixed,
+   * or if the protocol can run without one.
+   */
   readonly needsLeader?: boolean;
   /** The rules that can be switched off. */
   readonly switches: readonly string[];
@@ -121,9 +124,9 @@ export interface ProtocolSafetyCheck<P extends NonRaftTypes> {
 
 interface Contradiction {
   readonly text: string;
-  /** The ID of an earlier decision that this one contradicts, when the two have different IDs. */
+  /** The ID of the earlier decision that this transition contradicts, unless the transition decides that same ID. */
   readonly decision?: string;
-  /** The earlier event that this one contradicts, if that was not a decision. */
+  /** The earlier event that this transition contradicts, if that event wasn't a decision. */
   readonly step?: ProofStep;
   /** The part that this transition plays in the proof, if it is not a decision. */
   readonly role?: ProofStep['role'];

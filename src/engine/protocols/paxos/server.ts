@@ -142,7 +142,7 @@ type PaxosRuleId =
 /** The rules that can be switched off. */
 export const PAXOS_RULE_SWITCHES = ['persistFirst', 'keepPromise', 'adoptValue', 'randomWait'] as const;
 
-/** What the disk holds. */
+/** The state that a server persists. */
 export interface PaxosDisk {
   /** The acceptor has promised to ignore ballots lower than this. */
   readonly promised: BallotNumber;
@@ -199,7 +199,8 @@ export interface PaxosServerSummary {
   readonly accepted: readonly AcceptedProposal[];
   readonly chosen: ChosenValue | null;
   /**
-   * The replies that the picture counts, and the waiting requests, which tell it what the proposer wanted to propose.
+   * What's needed to explain a proposer's decisions: the replies that it has counted, and the requests that it wants to
+   * propose.
    */
   readonly counted: Pick<PaxosServer, 'promises' | 'running' | 'waiting'>;
 }

@@ -56,7 +56,7 @@ export interface UserProtocolReply {
   readonly serial: number;
   /** The write that's being answered, as the server's code passed it. */
   readonly write: JsonLikeFields;
-  /** `done` if the write is stored. Otherwise it's the server to redirect the client to, or null for any server. */
+  /** `done` acknowledges the write. Otherwise it's the server to redirect the client to, or null for any server. */
   readonly answer: 'done' | ServerId | null;
 }
 
@@ -71,7 +71,10 @@ export interface UserProtocolBehavior {
     occasion: UserProtocolInput,
     now: Microseconds,
   ): UserProtocolStepResult | null;
-  /** The properties that are violated now, given these answers to clients. */
+  /**
+   * The properties that are violated for the first time now. `told` holds the acknowledgments that the server is
+   * sending to clients.
+   */
   judge(
     host: ServerHost<UserProtocolTypes>,
     told: readonly ClientResponse[],
