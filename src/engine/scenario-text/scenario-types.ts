@@ -24,9 +24,9 @@ export interface TableRow {
   /** Set if the server has voted for itself. Unless it's down, its vote requests are in flight. */
   readonly candidate?: true;
   readonly down: boolean;
-  /** Absent unless the scenario specifies it. */
+  /** The server's current term. If it's absent, it's inferred from the table. */
   readonly term?: Term;
-  /** Absent unless the scenario specifies it. Null means that the server hasn't voted. */
+  /** Null means that the server hasn't voted. If it's absent, the vote is inferred from the table. */
   readonly votedFor?: ServerId | null;
 }
 
@@ -69,9 +69,9 @@ export interface ReadingNote {
     | 'unknownChapter'
     | 'unknownStep';
   readonly line: number;
-  /** The text that the note is about. */
+  /** The value that the note's message mentions, such as part of the line or a server's name. It may be empty. */
   readonly text: string;
-  /** What may have been meant. */
+  /** A second value for the note's message, such as a suggested spelling or the leader's name. */
   readonly hint?: string | undefined;
 }
 
@@ -85,7 +85,7 @@ export type Until =
   /** `sent` stops once the messages have been sent, before any of them arrives. */
   | { readonly type: 'sent' | 'clientHears' };
 
-/** How far the consequences of a line go. */
+/** The clauses that qualify an exchange of messages, such as which servers receive them and when the exchange stops. */
 export interface Reach {
   /** The servers that receive the messages, or null for all of them. */
   readonly only: readonly ServerRef[] | null;
@@ -216,7 +216,7 @@ export interface PartTeaching {
   /** `opening` introduces the part so that it can stand alone, and `rule` states what the part teaches. */
   readonly opening?: string;
   readonly rule?: string;
-  /** A question to answer in writing, and the points that an answer should make. */
+  /** A question to answer in writing. `marking` lists the points that an answer should make. */
   readonly exercise?: string;
   readonly marking?: readonly string[];
 }
@@ -269,9 +269,12 @@ export interface ParsedStep extends StepDetails {
   readonly line: number;
   /** The line number of each detail. */
   readonly detailLines: Readonly<Partial<Record<keyof StepDetails, number>>>;
-  /** The sentence or the question, which may be empty. */
+  /** The step's caption, or its question if it has `options`. It may be empty. */
   readonly sentence: Sentence;
-  /** Null unless the step is a question. A question has no instructions. */
+  /**
+   * The options if `sentence` is a question, in which case the step has no instructions. Otherwise it's null, even if
+   * the step has a `prediction`.
+   */
   readonly options: readonly QuestionOption[] | null;
   readonly instructions: readonly NumberedInstruction[];
   readonly view: ScenarioView<ServerRef>;

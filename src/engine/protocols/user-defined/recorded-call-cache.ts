@@ -8,7 +8,7 @@ export interface RecordedProtocolCalls {
   readonly until: Microseconds;
   readonly stepResults: ReadonlyMap<number, UserProtocolStepResult>;
   readonly broken: ReadonlyMap<number, readonly UserProtocolViolation[]>;
-  /** The protocol's safety properties. */
+  /** The names of the protocol's safety properties. */
   readonly promises: readonly string[];
 }
 

@@ -156,7 +156,8 @@ type ViewRuleId =
 export const VIEWSTAMPED_RULE_SWITCHES = ['needMajority', 'bestLog', 'recoverFirst', 'ignoreForgotten'] as const;
 
 /**
- * A row of the client table. A client may have several requests open, so each row stays until its answer has arrived.
+ * A row of the client table. A client may have several requests open, so each row stays until a later request shows
+ * that the client no longer needs it.
  */
 export interface ClientTableRow extends Pick<ViewstampedRequest, 'client' | 'serial' | 'oldest'> {
   readonly op: number;

@@ -32,10 +32,11 @@ export const TIE = 400;
 
 type Loss = (packet: Packet) => boolean;
 
-/** What a line does with the transitions that follow from it. */
+/** Tests that decide which of a line's messages are dropped and when the line ends. */
 export interface Watch {
   /**
-   * Whether to drop a message that's being sent. The test also applies to all the messages that follow from this line.
+   * Whether to drop a message that's being sent. The deliveries and disk writes that follow from this line inherit the
+   * test, but timers don't.
    */
   readonly loses?: Loss;
   /**
