@@ -34,7 +34,7 @@ export interface FailedElections extends LogFilePosition {
   /** Whether the server is still asking for votes when its log ends. */
   readonly isOpen: boolean;
   readonly isWon: boolean;
-  /** Whether the candidate had been removed from the cluster. */
+  /** Whether the candidate was removed from the cluster shortly before or during these elections. */
   readonly isRemoved: boolean;
   readonly refusals: readonly VoteRefusalGroup[];
   /** Servers that the candidate couldn't send its vote request to. */
@@ -45,7 +45,7 @@ export interface FailedElections extends LogFilePosition {
   readonly returned: readonly string[];
   /** Non-voting members, which the candidate didn't ask for a vote. */
   readonly learners: readonly string[];
-  /** Servers that were asked for a vote but have no logged response. */
+  /** Servers that were asked for a vote but have no logged response. Empty if `voters` is null. */
   readonly silent: readonly string[];
   /** The number of servers that the candidate asked, plus itself. Null if the logs don't show that. */
   readonly voters: number | null;

@@ -76,13 +76,16 @@ export interface LeadershipEnding {
   readonly next: string | null;
   /** The log line that shows why the leadership ended. */
   readonly reason: LoggedEvent | null;
-  /** The line that shows that the leadership was over, or that the leader had started to step down. */
+  /**
+   * The line that dates the end, such as the leader stepping down or its successor's election. For `challenged`, it's
+   * the challenge, which doesn't prove that the leadership was over.
+   */
   readonly moment: LoggedEvent | null;
   /** Whether `reason` directly ended this leadership, with no other term in between. */
   readonly isDirect: boolean;
   /** Whether the logs prove that the server was still the leader up to `moment`. */
   readonly isExact: boolean;
-  /** Whether the only evidence linking a transfer to the election is timestamps from two different servers. */
+  /** Whether a transfer was matched to the election by comparing timestamps from clocks that may not agree. */
   readonly comparesClocks: boolean;
   /** The first line in which another server reports losing this leader, after the last sign that it led. */
   readonly doubt: LoggedEvent | null;

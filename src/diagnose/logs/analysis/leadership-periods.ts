@@ -30,15 +30,15 @@ interface Vacancy {
 
 export interface LeadershipPeriod extends LogFilePosition {
   readonly server: string;
-  /** If the logs don't show the term, this is a fractional placeholder, which the report replaces with null. */
+  /** Null if the term is unknown. Until the report is built, an unknown term has a placeholder for sorting instead. */
   readonly term: number | null;
   /** The index of the run, starting at 0. A recreated cluster starts a new run, whose terms start over. */
   readonly run: number;
   /** Whether the logs show the election. If not, the leadership may have begun long before `at`. */
   readonly isElectionKnown: boolean;
   /**
-   * The latest time that the leadership can have ended. If it hasn't ended, the time up to which the logs show no
-   * change.
+   * The time of the line that dates the end (see `LeadershipEnding.moment`). For an open leadership, it's the time up
+   * to which the logs show no change. Null if it's unknown.
    */
   readonly until: number | null;
   readonly isEndExact: boolean;

@@ -5,7 +5,7 @@ import type { ServerIdentities } from './server-identities';
 
 export interface MemberRemoval extends LogFilePosition {
   readonly server: string;
-  /** The name under which other lines may report the same removal. */
+  /** Another name under which lines may report the same removal. It equals `server` if there's none. */
   readonly alias: string;
   readonly isAddedAgain: boolean;
   readonly proof: EvidenceLines;

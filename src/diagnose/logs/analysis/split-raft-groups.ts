@@ -10,7 +10,10 @@ import { isUnknownWriterId, type ServerIdentities } from './server-identities';
 
 export interface LoggedRaftGroup {
   readonly program: LoggingProgram;
-  /** The group's name in the logs, or its servers' names if the logs mix several unnamed clusters. Otherwise null. */
+  /**
+   * The group's name in the logs, or null if it has none. To tell unnamed groups apart, clusters are named after their
+   * servers, and recordings after their files.
+   */
   readonly name: string | null;
   /** The group's lifetimes, oldest first. Recreating the cluster starts a new run, whose terms start over. */
   readonly runs: readonly (readonly LoggedEvent[])[];

@@ -38,7 +38,7 @@ type Row = readonly [
 
 /** What a format knows about a line before matching it, such as its writer and its Raft group. */
 interface Context {
-  /** The part of the line to match, if not all of it. */
+  /** The text to match instead of the whole line. */
   readonly text?: string;
   /** The Raft group, for programs that run several. */
   readonly group?: string | null;
@@ -53,13 +53,19 @@ interface Context {
 export interface ServerLogFormat {
   readonly program: LoggingProgram;
   readonly sentences: readonly CompiledPattern[];
-  /** More substrings that pass the prefilter, for lines that only `context` reads. */
+  /**
+   * More substrings that pass the prefilter, for lines that the patterns' own signs would miss, such as those that only
+   * `context` reads.
+   */
   readonly signs?: readonly string[];
   /** Whether to skip a line because it's too frequent and unimportant to parse. */
   ignores?(raw: string): boolean;
   /** Normalizes a line in another notation to the one that the patterns expect. */
   rewrite?(line: string): string;
-  /** Extracts a line's context, or returns null if the line isn't from this program. */
+  /**
+   * Extracts a line's context, and may also record facts. Returns null to skip the patterns, as for a line from another
+   * program.
+   */
   context?(text: string, evidence: LogFactCollector): Context | null;
 }
 

@@ -133,14 +133,14 @@ export interface ParsedLogFact {
   readonly server: string | null;
   readonly other: string | null;
   readonly term: number | null;
-  /** The last entry of the writer's log. */
+  /** The last entry in the writer's Raft log, or null if the line doesn't state it. */
   readonly last: LoggedLastEntry | null;
   /** The writer's term before this line. */
   readonly formerTerm: number | null;
   readonly reason: VoteRefusalReason | null;
   /** Whether the timestamp only has whole seconds. */
   readonly isCoarse: boolean;
-  /** When and where the fact was last repeated. Repetitions count as one fact. */
+  /** The time of the fact's last occurrence, which is on `lastLine`. Repetitions count as one fact. */
   until: number | null;
   lastLine: number;
   times: number;

@@ -54,7 +54,7 @@ const LEADER_CHANGE_FACTS: ReadonlySet<LogFactKind> = new Set([
 export interface ParsedLogFile {
   readonly name: string;
   lines: number;
-  /** How many lines are about Raft. */
+  /** How many lines yielded a new fact or a notice. Repeated facts, trouble, and recordings don't count. */
   raftLines: number;
   /** The newest line that was read, which may have nothing to do with Raft. */
   latest: { readonly line: number; readonly at: number } | null;

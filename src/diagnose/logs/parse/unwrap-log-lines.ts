@@ -9,10 +9,10 @@ import { type LogTimestamp, parseTimestamp } from './timestamps';
 export interface UnwrappedLogLine {
   /** The line as the program wrote it, without color codes. The fields of a JSON object are appended as name=value. */
   readonly text: string;
-  /** The original JSON, if `text` was built from its fields. */
+  /** The original JSON, if `text` was built from its fields. It can be empty, as when the JSON held several records. */
   readonly json?: string;
   readonly stamp: LogTimestamp | null;
-  /** The container, pod or host that wrote the line, if known. */
+  /** The source of the line, such as a container, pod, host, or file, if known. */
   readonly from: string | null;
 }
 
