@@ -305,7 +305,7 @@ export interface ParsedScenario {
   /** The names of the table's servers, followed by those of servers that instructions add. */
   readonly names: readonly string[];
   readonly options: RaftOptions;
-  /** The timing instructions that come before the first action. */
+  /** The timing instructions that come before the first action or step. */
   readonly timing: readonly NumberedInstruction[];
   /** The view at the start. */
   readonly view: ScenarioView<ServerRef>;
@@ -322,7 +322,7 @@ export interface ScenarioStep extends Omit<ParsedStep, 'instructions' | 'view' |
   readonly at: Microseconds;
   /**
    * What to highlight. It comes from the step's `about` line if there is one, and otherwise from what its sentence
-   * names.
+   * names and whether it has a line that sends heartbeats.
    */
   readonly subject: StepSubject;
   readonly view: ScenarioView;

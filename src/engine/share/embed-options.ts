@@ -36,7 +36,10 @@ export interface EmbedOptions {
   readonly run: string | null;
   /** The time or step to show first. Links give times in milliseconds. */
   readonly t: EmbedInstant;
-  /** The part of the run to show. Null means the start of the run for `from`, and its end for `to`. */
+  /**
+   * The part of the run to show. A null `to` means the end. A null `from` means the start, or the step in `t` if both
+   * `t` and `to` name steps.
+   */
   readonly from: EmbedBound | null;
   readonly to: EmbedBound | null;
   /**

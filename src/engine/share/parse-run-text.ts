@@ -11,7 +11,7 @@ import { jsonDamageOf } from './text-damage';
 
 export interface ParsedRunText {
   readonly run: AnyRun;
-  /** The time in the link, or null if there's none. */
+  /** The time in a link, or the time at which a scenario ends. Null if the text gives no time. */
   readonly time: Microseconds | null;
 }
 

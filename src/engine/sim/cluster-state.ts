@@ -87,7 +87,10 @@ export interface ServerHost<P extends ProtocolTypes = RaftTypes> {
   clockSetAt: Microseconds;
   clockThen: Microseconds;
   store: P['machine'];
-  /** Number of values drawn so far from this host's random streams. */
+  /**
+   * How many values have been drawn from this host's random stream for election timeouts. `diskDraws` is the same for
+   * disk writes.
+   */
   electionDraws: number;
   diskDraws: number;
 }
@@ -169,11 +172,20 @@ export interface SimulatedClient<P extends ProtocolTypes = RaftTypes> {
   /** Serial of the last operation. */
   serial: number;
   interval: Microseconds;
-  /** See the `setClients` action. It's absent unless set, so that older runs keep their hashes. */
+  /**
+   * Set if automatic operations don't wait for requests that were sent `once`. It's absent unless set, so that older
+   * runs keep their hashes.
+   */
   steady?: true;
-  /** When the client starts its next automatic operation, or Infinity if it won't. */
+  /**
+   * When the client's next automatic operation is due, or Infinity if there's none. The client skips it if it's still
+   * waiting for an earlier operation.
+   */
   nextAt: Microseconds;
-  /** When the client acts next, which is the earliest of `nextAt` and each pending operation's `retryAt`. */
+  /**
+   * When the client acts next, which is the earliest of `nextAt` and each pending operation's `retryAt`. It's Infinity
+   * while the client is crashed.
+   */
   wakeAt: Microseconds;
   /** Operations without an answer, oldest first. */
   pending: PendingOperation<P>[];
@@ -193,9 +205,9 @@ export interface PendingOperation<P extends ProtocolTypes = RaftTypes> {
   readonly target: ServerId;
   /** Whether the user chose the server, in which case the client keeps using it unless it's redirected. */
   readonly pinned: boolean;
-  /** Set if the client must not retry or follow a redirect. It just waits, and then gives up. */
+  /** Set if the client must not retry after a timeout or follow a redirect. It just waits, and then gives up. */
   readonly once?: true;
-  /** When the client retries if it gets no response. */
+  /** When the client retries or gives up if it gets no response. */
   readonly retryAt: Microseconds;
   readonly attempts: number;
   /** The transition that sent the latest request. */

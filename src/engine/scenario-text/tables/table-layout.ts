@@ -68,7 +68,10 @@ const columnOf = (cell: string) =>
 const isBlank = (cell: string) => /^(?:[-–—_∅]*|n\/a)$/i.test(cell);
 
 export interface Layout {
-  /** The lines, with the header turned into a line of indexes or removed. */
+  /**
+   * The table's lines after any rewriting, such as replacing a header with a line of indexes, or labeled entries with
+   * their terms.
+   */
   readonly lines: readonly SourceLine[];
   readonly notes: readonly ReadingNote[];
 }
