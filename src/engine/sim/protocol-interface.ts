@@ -20,7 +20,7 @@ export interface AnyServerSummary {
   readonly status: HostStatus;
   /** The closest equivalent Raft role. */
   readonly role: Role;
-  /** The server's term, ballot, or epoch, or 0 if the protocol has none. */
+  /** The server's term or its equivalent, such as a ballot, view, or epoch. It's 0 if the protocol has none. */
   readonly currentTerm: Term;
   /** Whether the server is a fixed leader, which never has a transition to the leader role. */
   readonly isAppointed?: boolean;
@@ -131,7 +131,10 @@ export interface Protocol<P extends ProtocolTypes> {
   operation(number: number, client: SimulatedClient<P>): P['operation'];
 }
 
-/** `election` is a timeout of random length, and `heartbeat` is a fixed interval for retransmissions. */
+/**
+ * `election` is a timeout whose length is random by default. `heartbeat` is a fixed interval for periodic work, such as
+ * heartbeats and retransmissions.
+ */
 export type ServerTimerKind = 'election' | 'heartbeat';
 
 /** The simulator's services for a protocol's servers, actions, and clients. */
@@ -144,7 +147,10 @@ export interface WorldContext<P extends ProtocolTypes> {
   readonly isObserved: boolean;
   /** The server handling the current transition, or null. */
   host: ServerHost<P> | null;
-  /** Marks the server's durable state as changed, so that it's written to disk before any later message is sent. */
+  /**
+   * Marks the server's durable state as changed, so that it's written to disk. Later messages wait for the write,
+   * unless `Protocol.sendsEarly` is true.
+   */
   persist(): void;
   send(message: P['message']): void;
   transmit(packet: Packet<P>): void;

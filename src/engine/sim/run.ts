@@ -5,7 +5,7 @@ import { type DecisionAnswer, defaultRaftOptions, type RaftOptions } from '../ra
 /** A point in virtual time or a duration, as an integer number of microseconds. */
 export type Microseconds = number;
 
-/** A probability in millionths, an integer in [0, 1_000_000]. */
+/** A probability in millionths, an integer in [0, 1_000_000]. Clock rates also use this type, and can be higher. */
 export type ProbabilityPpm = number;
 
 export const MILLISECOND: Microseconds = 1000;
@@ -35,7 +35,7 @@ export interface Bookmark {
 }
 
 export interface RunConfig {
-  /** Number of servers, 2 to 9. */
+  /** The number of servers at the start, from 2 to 9. */
   readonly servers: number;
   /** The number of initial voters, starting from S1, or 0 for all servers. The others wait to be added (§6). */
   readonly voters: number;
@@ -44,7 +44,7 @@ export interface RunConfig {
   readonly network: LinkQuality;
   readonly disk: DurationRange;
   readonly clients: ClientConfig;
-  /** Initial durable state instead of an empty one, for setups such as Figure 7. Index 0 is S1. */
+  /** The servers' initial states, for setups such as Figure 7, or null if they start empty. Index 0 is S1. */
   readonly initial: readonly InitialServerState[] | null;
   /** Number of Raft groups on the same servers, from 1; see multi-raft.ts. */
   readonly groups: number;
@@ -59,7 +59,7 @@ export interface RunConfig {
   readonly timerStops?: readonly TimerStop[];
 }
 
-/** From `from` up to, but not including, `to`. */
+/** A period in which timers are stopped. It includes `from` but not `to`. */
 export interface TimerStop {
   readonly from: Microseconds;
   readonly to: Microseconds;
@@ -75,7 +75,7 @@ export interface Timing {
   /** Each election timeout is drawn from [electionMin, electionMax) (§5.2, §9.3). */
   readonly electionMin: Microseconds;
   readonly electionMax: Microseconds;
-  /** Heartbeat interval of leaders. */
+  /** The interval between a leader's heartbeats. Other protocols also use it for retransmissions. */
   readonly heartbeat: Microseconds;
 }
 
@@ -117,9 +117,14 @@ export interface InitialServerState {
    * term.
    */
   readonly commands?: readonly (Operation | null)[];
-  /** How many of these entries the server knows are committed, and has applied. */
+  /**
+   * How many of these entries are committed. Unless the server starts out crashed, it knows this and has applied them.
+   */
   readonly committed?: number;
-  /** Whether the server starts as a leader that hasn't heard from its followers yet. */
+  /**
+   * Whether the server starts as a leader that hasn't heard from its followers yet. If it starts out crashed, it was
+   * the leader before the crash.
+   */
   readonly leader?: boolean;
   readonly crashed?: boolean;
   /**
@@ -217,7 +222,7 @@ export type WorldAction<Requested> =
       readonly client: number;
       readonly operation: Requested;
       readonly to: ServerId | null;
-      /** Set if the client must never retry the request on its own. */
+      /** Set if the client must not retry after a timeout or follow a redirect. */
       readonly once?: true;
     }
   // With `steady`, automatic operations don't wait for requests that were sent `once`, which may never get a reply.

@@ -33,9 +33,15 @@ export interface Transition<P extends ProtocolTypes = RaftTypes> {
    * there's none.
    */
   readonly cause: TransitionNumber;
-  /** The server involved, or null. */
+  /**
+   * The server that handles the event or that the action names. Null if there's none, as when a message is lost or has
+   * to wait.
+   */
   readonly server: ServerId | null;
-  /** The client involved, or null. */
+  /**
+   * The client that handles the event, such as a response or its own timer, or null. It's null for an action, even one
+   * that names a client.
+   */
   readonly client: number | null;
   /** The message involved, or null. */
   readonly flight: Flight<P> | null;
@@ -43,7 +49,7 @@ export interface Transition<P extends ProtocolTypes = RaftTypes> {
   readonly rules: readonly P['rule'][];
   /** What happened, in order. */
   readonly events: readonly TransitionEvent<P>[];
-  /** The server before and after, or null if no server was involved. */
+  /** A summary of `server` before this transition, or null if `server` is null. `after` is the summary afterward. */
   readonly before: P['summary'] | null;
   readonly after: P['summary'] | null;
   /** Set if this comes from a recording of another Raft implementation, which doesn't say which rules fired. */
