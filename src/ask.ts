@@ -53,11 +53,11 @@ export interface AskReport extends AnswerReport {
   readonly about: string;
   /** That table, in scenario syntax. Empty if one of its rows is impossible or the questions don't apply. */
   readonly table: string;
-  /** Notes on what was ignored, ambiguous or assumed. */
+  /** Notes on what was ignored, ambiguous or assumed. If a line can't be run, they include its error. */
   readonly notes: readonly string[];
   /**
-   * The events up to the chosen step or time, or otherwise to the end. Absent if the scenario has only a table or has
-   * an error.
+   * The events up to the chosen step or time, or otherwise to the end of the first scene. Absent if the scene has only
+   * a table or the scenario has an error.
    */
   readonly happened?: readonly Happening[];
 }

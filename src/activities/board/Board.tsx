@@ -26,7 +26,9 @@ interface BoardProps {
   readonly isFirst?: boolean;
   /** Replaces the help text below the caption. */
   readonly notice?: string;
-  /** A link to the step that teaches the puzzle's rule. */
+  /**
+   * A link to the step that teaches the puzzle's rule or, for the unwinnable puzzle, to the proof that it can't be won.
+   */
   readonly lessonAddress?: string;
   /**
    * Each solved puzzle's winning moves (empty if not saved). They're replayed if the player gives up on the unwinnable

@@ -22,7 +22,10 @@ export interface BoardHandlesProps {
   readonly marks: readonly Mark[];
   readonly hosts: readonly ServerHost[];
   readonly gesture: BoardGesture;
-  /** Set these to false if clicking a server or the end of a log already does something else. Dragging always works. */
+  /**
+   * Set `hasTaps` to false if clicking a server already does something else, and `hasWrites` if clicking the end of a
+   * log does. Dragging always works.
+   */
   readonly hasTaps?: boolean;
   readonly hasWrites?: boolean;
   /** A move to suggest. */

@@ -14,7 +14,7 @@ export interface Hints {
   readonly hint: Hint | null;
   /** How many of the author's hints the player has seen. */
   readonly seen: number;
-  /** The search result for the current position; null until the search finishes. */
+  /** The search result for the current position; null until the search finishes, or if it failed. */
   readonly advice: Advice | null;
 }
 

@@ -18,7 +18,7 @@ interface LogsToJudgeProps {
   readonly frame: Frame;
   readonly wording: ChallengeTextFormatter;
   readonly judged: Judgments;
-  /** Null once the reader has answered. */
+  /** Null while the reader can't answer, such as after they've answered or the poll has closed. */
   readonly onJudge: ((judged: Judgments) => void) | null;
   /** Null until the answer has been revealed. */
   readonly onWatch: ((stretch: RunSegment) => void) | null;

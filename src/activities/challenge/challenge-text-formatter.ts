@@ -15,7 +15,7 @@ export interface ChallengeTextFormatter {
    * differ from the chapters.
    */
   readonly question: string;
-  /** The two halves of `question`: the state of the cluster, and the additional assumptions. */
+  /** `question` without its assumptions, which are in `conditions`. */
   readonly situation: string;
   readonly conditions: readonly string[];
   /** The question for one part of the challenge. */

@@ -43,7 +43,7 @@ export interface ChallengePoll {
    * closed.
    */
   readonly message: string;
-  /** What this phone answered before a reload, or in another tab. */
+  /** This phone's answer, even if it was given in another tab or before a reload. Null if there's none yet. */
   readonly given: ChallengeAnswers | null;
 }
 
@@ -59,7 +59,7 @@ interface ChallengeOptions {
   readonly poll?: ChallengePoll | undefined;
   /** Set when the reader returns to a missed question. */
   readonly review?: ChallengeReview | undefined;
-  /** The buttons after the result. */
+  /** The primary button after the result. `another` is the secondary one. */
   readonly end?: ExerciseAction | undefined;
   readonly another?: ExerciseAction | undefined;
   /** Navigates to a link within the site. */

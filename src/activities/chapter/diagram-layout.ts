@@ -49,7 +49,7 @@ export function layoutProtocolDiagram(
 
 interface MessagePath {
   readonly d: string;
-  /** The end of a message, where it arrives or is lost, with its direction. */
+  /** The end of a message, where it arrives or is lost, with its direction in degrees. */
   readonly tip: { readonly x: number; readonly y: number; readonly angle: number };
   readonly text: { readonly x: number; readonly y: number; readonly anchor: 'start' | 'end' };
 }

@@ -25,7 +25,7 @@ export interface ExerciseView {
   readonly aside?: ReactNode;
   /** The answer buttons, while a question is open. */
   readonly answers?: ReactNode;
-  /** The primary button and an optional secondary one. */
+  /** The primary button. `other` is the secondary one. */
   readonly next?: ExerciseAction | null;
   readonly other?: ExerciseAction | null;
   readonly onBack?: (() => void) | null;

@@ -18,7 +18,7 @@ const isFocusUnused = (): boolean => document.hasFocus() && document.activeEleme
 
 interface AskProps {
   readonly due: PendingLevelDecision;
-  /** The index of the answer that was given, if it can be changed. */
+  /** The index of the chosen answer, or null if there's none yet. Omit it if an answer can't be changed. */
   readonly given?: number | null;
   readonly onDecide: (answer: PendingLevelDecision['choices'][number]) => void;
 }

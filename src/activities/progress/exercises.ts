@@ -7,7 +7,10 @@ import { findPuzzle, PUZZLES } from '../../content/puzzles';
 
 export interface CourseExercise {
   readonly kind: 'turn' | 'puzzle' | 'challenge' | 'written';
-  /** The puzzle's or challenge's ID, `LESSON/STEP` for a tour question, or the part's key for a written question. */
+  /**
+   * The puzzle's or challenge's ID, `LESSON/STEP` for a tour or practice question, or the part's key for a written
+   * question.
+   */
   readonly id: string;
   /** `KIND/ID`, which identifies the exercise in the practice record and in URLs. */
   readonly key: string;

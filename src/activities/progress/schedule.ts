@@ -12,7 +12,7 @@ export interface Attempts {
   /** The time of the latest attempt. */
   readonly at: number;
   readonly result: AttemptResult;
-  /** The number of correct answers since the last miss that advanced the schedule (see `withAttempt`). */
+  /** How many correct answers have advanced the schedule since the last miss (see `withAttempt`). */
   readonly rights: number;
   /** When it's next due; null once the reader has mastered it. */
   readonly due: number | null;

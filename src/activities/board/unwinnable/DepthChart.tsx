@@ -4,7 +4,7 @@ import type { SearchProgress } from '../../../engine/board';
 import { BOARD_TEXTS, useTexts } from '../../../i18n';
 
 interface DepthChartProps extends SearchProgress {
-  /** The number of rows. */
+  /** The minimum number of rows. Each row is one search depth, counted in moves. */
   readonly moves: number;
 }
 
