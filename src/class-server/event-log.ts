@@ -22,7 +22,10 @@ export interface ClassSecrets {
 export interface ClassEventLog extends ClassSecrets {
   /** Replays the log from its start, then follows it. */
   follow(onEvent: ClassEventListener, onTrouble: StorageTroubleListener): void;
-  /** Resolves to whether the room accepted the event, once it is applied. Rejects while the log is unavailable. */
+  /**
+   * Resolves to whether the room accepted the event, once it is applied. A log in Redis rejects if it can't store the
+   * event, but a log in a file continues in memory.
+   */
   append(event: ClassRoomEvent): Promise<boolean>;
   /** Whether all answers survive a restart of this process. */
   isDurable(): boolean;

@@ -10,7 +10,10 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 
 export interface FileLock {
-  /** Sets what other processes are told. Any user of this computer can read it. */
+  /**
+   * Sets the description that other processes get when they try to take the lock. Any user of this computer can read
+   * it.
+   */
   describe(text: string): void;
   release(): void;
 }

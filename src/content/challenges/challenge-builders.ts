@@ -15,7 +15,7 @@ export { MAX_CHALLENGE_VARIANTS } from './variant-numbers';
 export interface Challenge {
   /** Identifies the challenge in links, texts and saved progress. */
   readonly id: string;
-  /** Whether to show the servers' logs, and whether to show the clients' requests. */
+  /** Whether to show the servers' logs. `client` says whether to show the clients' requests. */
   readonly logs: boolean;
   readonly client: boolean;
   /** Set if showing which entries are committed would give away the answer. */
@@ -48,7 +48,10 @@ interface PosedSituation {
   readonly instant: Microseconds;
   /** The part of the run to play after the prediction. It ends when the answer is clear. */
   readonly play: RunSegment;
-  /** The same situation with one change, to open in the sandbox. */
+  /**
+   * The follow-up to open in the sandbox. It's usually the same situation with one change, but some challenges leave
+   * the change to the reader.
+   */
   readonly change: RunInstant;
   /**
    * Set if the answer depends on random delays or timeouts that the reader can't see yet. The question then says so.

@@ -60,7 +60,7 @@ export function progressWithCompletedTask(progress: ChallengeProgress, id: strin
 }
 
 export interface ChallengeScore {
-  /** How many variants were answered, and how many of those were right on the first try. */
+  /** How many variants were answered. `right` counts those that were right on the first try. */
   readonly answered: number;
   readonly right: number;
   /** Like `answered` and `right`, but only counting answers that the user was certain of. */

@@ -15,7 +15,7 @@ export interface ChapterCatalogEntry {
   readonly captions?: string;
   /** Set if the chapter shows several clusters at once, which embeds can't do. */
   readonly together?: true;
-  /** The chapter as it was released, for links that name one of its steps. */
+  /** The version of the chapter from before it was rewritten, for links that name one of that version's steps. */
   readonly released?: ReleasedChapter;
 }
 

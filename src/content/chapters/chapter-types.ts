@@ -15,7 +15,10 @@ export type TeachablePictureSymbol = (typeof TEACHABLE_PICTURE_SYMBOLS)[number];
 export interface Chapter {
   /** Identifies the chapter in links and texts. */
   readonly id: string;
-  /** `logs` says whether the stage shows logs, and `client` whether it shows a client even without them. */
+  /**
+   * Whether the stage shows logs. Setting `words` or `stage` also turns them on. `client` says whether the stage shows
+   * a client even without logs.
+   */
   readonly logs: boolean;
   readonly client: boolean;
   /**
@@ -32,7 +35,7 @@ export interface Chapter {
    * introduces them.
    */
   readonly knows?: readonly TeachablePictureSymbol[];
-  /** The chapter's runs, in order. Most chapters have one. */
+  /** The chapter's runs, in order. */
   readonly acts: readonly ChapterAct[];
 }
 
@@ -92,9 +95,9 @@ export interface ChapterStep {
   readonly stage?: 'logs' | 'next' | 'ring';
   /** The servers to draw. By default, all of them are drawn. */
   readonly focus?: StepFocus;
-  /** The marks that this step leaves out. */
+  /** The parts of the picture that this step leaves out. */
   readonly without?: readonly StagePart[];
-  /** Set to show each protocol's outcome at this step. */
+  /** Set to include each protocol's outcome at this step in the chapter's `verdicts` figure. */
   readonly verdict?: true;
   /** What the caption is about, in every language. Defaults to the whole cluster. */
   readonly about?: StepSubject;
