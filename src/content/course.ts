@@ -15,7 +15,7 @@ interface PartPlan {
   readonly line?: SummaryLineId;
   /** The main exercise, if there is one, as `puzzle/ID`, `challenge/ID` or `written`. */
   readonly exercises?: readonly [] | readonly [string];
-  /** Optional exercises, in the same format. */
+  /** Optional exercises, as `puzzle/ID` or `challenge/ID`. */
   readonly offered?: readonly string[];
   /**
    * The "Go deeper" chapter and the range of its steps to show. It's offered only if `CHAPTER_SUBJECTS.deeper` lists

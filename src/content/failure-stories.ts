@@ -4,7 +4,7 @@
 type Passage = readonly [lesson: string, first: string, last: string];
 
 export interface FailureOutline {
-  /** The passage with the line off, from the beginning until the damage is done. */
+  /** The passage with the line of pseudocode turned off, from the beginning until the damage is done. */
   readonly off: Passage;
   /** The step of `off` after which the story stops to show the line. */
   readonly stop: string;

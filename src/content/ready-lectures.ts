@@ -18,7 +18,9 @@ export interface TourSection {
   readonly hasOpening?: true;
   /** Leaves out the slide with the section's rule, because the captions have just stated it. */
   readonly omitsRule?: true;
-  /** For each line of the parts' speaker notes, the step that it's about. */
+  /**
+   * For each line of the parts' speaker notes, the name of the step that it's about. The names are separated by spaces.
+   */
   readonly notes: string;
   /** A step that starts a new scene but continues the story. */
   readonly sequel?: string;

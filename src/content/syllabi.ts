@@ -1,4 +1,4 @@
-/** Sample syllabi for instructors to copy. Each is a sequence of tour parts, challenges, puzzles, and quizzes. */
+/** One item of a sample syllabus for instructors to copy, such as a tour part, a challenge, or a quiz. */
 export interface SyllabusItem {
   readonly kind: 'part' | 'chapter' | 'challenge' | 'puzzle' | 'task' | 'quiz';
   /** For a part, its tour and first step. For a quiz, its questions, in the format of `serializeWorksheet`. */

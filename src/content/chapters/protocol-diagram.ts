@@ -40,7 +40,10 @@ export interface DiagramMessage {
   readonly to: string;
   readonly sent: number;
   readonly arrives: number;
-  /** Whether the message is about leadership or carries the value. */
+  /**
+   * `lead` is for establishing a leader or collecting votes and promises. `value` is for replicating a value or a
+   * decision.
+   */
   readonly kind: 'lead' | 'value';
   readonly text?: string;
   /** Which side of the message its text goes on. Defaults to the left. */

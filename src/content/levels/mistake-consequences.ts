@@ -17,7 +17,7 @@ interface Delay {
 }
 
 export type MistakeConsequence = {
-  /** Where playback stops, because the consequence can be seen. */
+  /** The time at which playback stops, which is normally as soon as the consequence can be seen. */
   readonly at: Microseconds;
 } & (
   | { readonly type: 'broken'; readonly violation: Violation }

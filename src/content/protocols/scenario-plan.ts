@@ -30,12 +30,12 @@ export interface ScenarioPlan {
   readonly steps: readonly {
     readonly when: number | 'then' | on.TransitionMatcher;
     readonly after?: number;
-    /** One action, or several in a row. */
+    /** One action or several in a row, or a function that chooses them from the transition that `when` matched. */
     readonly act: AnyAction | readonly AnyAction[] | ((transition: AnyTransition) => AnyAction | readonly AnyAction[]);
   }[];
   /** The disabled rule, if the scenario is its counterexample. */
   readonly rule?: string;
-  /** The transition that the scenario is about. Playback pauses there. */
+  /** The transition that the scenario is about. Playback pauses there, or `climaxAfter` milliseconds later. */
   readonly climax: on.TransitionMatcher;
   readonly climaxAfter?: number;
 }
@@ -45,10 +45,7 @@ export interface NonRaftScenario {
   readonly protocol: NonRaftProtocolId;
   readonly run: AnyRun;
   readonly climax: Microseconds;
-  /**
-   * When to start watching. That's just before the first action that's close to the climax or, if there's none, a
-   * little before the climax.
-   */
+  /** When to start watching, shortly before the climax or the actions that lead up to it (see `startOf`). */
   readonly start: Microseconds;
 }
 

@@ -30,7 +30,10 @@ export interface Scenario {
   readonly id: string;
   /** One line in English about what the scenario shows. Readers see the text from `i18n` instead. */
   readonly about: string;
-  /** The heading that the scenario is listed under. A scenario with no topic isn't listed. */
+  /**
+   * The heading that the scenario is listed under. A scenario with `breaking` is always listed under `shortest`. Any
+   * other scenario without a topic isn't listed.
+   */
   readonly topic?: ScenarioTopic;
   readonly run: Run;
   readonly until: Microseconds;
@@ -43,7 +46,10 @@ interface BrokenRule {
   readonly rule: RuleSwitch;
   /** The property that ends up violated, or null if the only cost is time or an election. */
   readonly property: PropertyId | null;
-  /** Number of steps. An RPC with its response is one step. */
+  /**
+   * The number of steps. If `shortest` is known, an RPC with its response is one step. Otherwise, each action is one
+   * step.
+   */
   readonly steps: number;
   /** The length of the shortest possible schedule, found by exhaustive search, or null if it's unknown. */
   readonly shortest: number | null;

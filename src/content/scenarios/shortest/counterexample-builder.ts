@@ -24,7 +24,7 @@ interface Shortest {
   readonly shortest: number;
   readonly about: string;
   readonly steps: readonly CounterexampleStep[];
-  /** These optional fields override the default cluster of three servers. */
+  /** The number of servers, which is three by default. */
   readonly servers?: number;
   readonly voters?: number;
   readonly options?: Partial<RaftOptions>;
