@@ -10,7 +10,7 @@ import { MAX_RECORDING_BYTES, MAX_RECORDING_MEGABYTES } from './recording';
 export interface RecordedRuns {
   /** The runs in file order. An error in one doesn't affect the others. */
   readonly runs: readonly RecordingDecodeResult[];
-  /** The number of lines that aren't part of a trace. */
+  /** The number of nonblank lines that were skipped because they aren't part of a trace. */
   readonly skipped: number;
 }
 

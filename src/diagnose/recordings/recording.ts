@@ -9,7 +9,7 @@ import type { RecordingCoverage } from './recording-coverage';
 export interface Recording {
   /** The names of the servers; index 0 is S1. Servers that were added later are last. */
   readonly nodes: readonly string[];
-  /** How many servers exist at the start, and how many of them, from S1 on, are voters. */
+  /** How many servers exist at the start. The first `voters` of them are voting members. */
   readonly atFirst: number;
   readonly voters: number;
   /** The initial state of each server, or null if it starts empty. Index 0 is S1. */

@@ -10,7 +10,7 @@ import type { EmbedVisibility } from './playback/visibility';
 export interface EmbedState {
   readonly options: EmbedOptions;
   readonly content: EmbedContent;
-  /** Plays the chapter, or the bookmarks of the run; null if there is neither. */
+  /** Plays the story, or the bookmarks of the run; null if there is neither. */
   readonly player: StepPlayer | null;
   /** Runs a prediction challenge or a level. Null for any other content, including puzzles and code exercises. */
   readonly exercisePlayer: ExercisePlayer | null;
@@ -34,7 +34,7 @@ export interface EmbedModel {
   state(): EmbedState;
   readonly subscribe: StoreApi<EmbedState>['subscribe'];
   set(fields: Partial<EmbedState>): void;
-  /** Loads a variant of a challenge and shows it. Rejects if it cannot be loaded. */
+  /** Loads an exercise, such as a challenge or a level, by its ID and shows it. Rejects if a download fails. */
   loadChallenge(challenge: string, seed: number): Promise<void>;
   /** Shows different content, paused at its starting time. */
   show(content: EmbedContent): void;
@@ -72,8 +72,11 @@ export interface SyncedEmbeds {
    * The URL hash of the lecture that the others are in. Null if they've left it, and undefined if none was reported.
    */
   lecture(): string | null | undefined;
-  /** Moves all synced embeds into the lecture with this URL hash, or out of their lecture if it's null. */
+  /**
+   * Moves all synced embeds into the lecture with this URL hash, or out of their lecture if it's null. Does nothing in
+   * an audience embed.
+   */
   sendLecture(address: string | null): void;
-  /** Listeners that are called when another embed sends its playback time. */
+  /** Listeners that are called when another embed sends its playback time, unless this is an audience embed. */
   readonly positionListeners: Set<() => void>;
 }

@@ -27,7 +27,7 @@ export interface LogReport {
   readonly findings: readonly ReportFinding[];
   readonly first: number | null;
   readonly last: number | null;
-  /** The files' time zone as an offset from UTC in milliseconds, or 0 if they have different zones. */
+  /** The files' time zone as an offset from UTC in milliseconds, or 0 if it's unknown or their zones differ. */
   readonly zone: number;
   /** The part of the date that the timestamps are missing. It's `nothing` if any file has full dates. */
   readonly lacks: LogTimestamp['lacks'];
@@ -39,7 +39,7 @@ export interface LogReport {
   readonly unnamed: readonly string[];
   /** Servers that led a one-server group and later deleted it. The report leaves those groups out. */
   readonly ledAlone: readonly string[];
-  /** What was recognized, but isn't part of any group or leadership in the report. */
+  /** The events that were recognized but that the report doesn't account for (see `unusedEvents`). */
   readonly unused: readonly LoggedEvent[];
   /** Whether lines from several servers are mixed together, and some of them don't say which server wrote them. */
   readonly isMixed: boolean;

@@ -44,7 +44,9 @@ export type ReportFinding = LogFilePosition & {
         readonly type: 'leaderless';
         readonly lasted: BoundedDuration;
         readonly term: number | null;
-        /** Whether a term in between may have had a leader that the logs don't show. */
+        /**
+         * Whether there may have been a leader during this time, either the old one or one that the logs don't show.
+         */
         readonly mayHaveHadLeader: boolean;
         /** Whether the times come from different clocks, which could be skewed without the logs showing it. */
         readonly comparesClocks: boolean;

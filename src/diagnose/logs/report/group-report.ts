@@ -62,13 +62,13 @@ export interface RaftGroupReport {
   readonly isCounted: boolean;
   readonly runs: number;
   readonly leaderships: readonly LeadershipPeriod[];
-  /** The periods in which a server kept asking for votes. */
+  /** Each series of vote requests from one server, including those that ended with its election. */
   readonly searches: readonly FailedElections[];
   readonly removals: readonly MemberRemoval[];
   readonly losses: readonly ReportedDataLoss[];
   /** The number of terms in which an election is known to have happened. */
   readonly elections: number;
-  /** Terms without a known leader. */
+  /** Terms that had a candidate but no known leader. */
   readonly failed: readonly FailedElection[];
   /** Violations of safety properties. */
   readonly broken: readonly ReportedViolation[];

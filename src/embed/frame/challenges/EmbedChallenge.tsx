@@ -43,7 +43,6 @@ async function loadTextsOfChallenge(language: Language, id: string): Promise<Cha
 export interface EmbedChallengeProps {
   readonly embed: EmbedModel;
   readonly challenge: EmbedChallengeContent | EmbedLevelContent;
-  /** The player that runs the challenge. */
   readonly exercisePlayer: ExercisePlayer;
   /** Shown until the texts are loaded. */
   readonly fallback: ReactNode;

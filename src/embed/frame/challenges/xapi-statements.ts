@@ -19,14 +19,14 @@ export interface ReportedPrediction {
   /** The URL fragment on the full page, including `#`. Defaults to the fragment for the challenge's variant. */
   readonly address?: string;
   readonly title: string;
-  /** The whole question. */
+  /** The main question. Each of `parts` also has a question of its own. */
   readonly question: string;
   readonly confidence: string;
   readonly parts: readonly AnsweredPart[];
   /** The URL of the page's folder, with a trailing slash. It's the prefix for xAPI IDs. */
   readonly base: string;
   readonly language: Language;
-  /** Time from showing the question to locking the answer, in real milliseconds. */
+  /** The time from showing the question to locking the answer or winning the puzzle, in real milliseconds. */
   readonly responseTimeMs: number;
   /** The current time, in milliseconds since 1970. */
   readonly now: number;

@@ -80,7 +80,10 @@ export interface EmbedContent {
   readonly scenario: string | null;
   /** The time at which the visible part of the run begins. */
   readonly from: Microseconds;
-  /** The time at which the demonstration ends, or null if the run continues indefinitely. */
+  /**
+   * The time at which the demonstration ends, or null if the run continues indefinitely. For a story, it's the time of
+   * the last step in the run that it opens with.
+   */
   readonly until: Microseconds | null;
   readonly story: EmbedStoryContent | null;
   readonly bookmarks: EmbedBookmarks | null;

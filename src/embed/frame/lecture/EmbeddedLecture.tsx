@@ -32,7 +32,7 @@ export interface EmbeddedLectureRequest {
   readonly stepId: string | null;
   readonly title: string;
   readonly moments: readonly NamedInstant[];
-  /** The URL hash of a lecture in progress, which overrides the fields above. Null if there's none. */
+  /** The URL hash of a lecture in progress, which determines the story or run to present. Null if there's none. */
   readonly source: string | null;
   /** The lecture's URL hash before a reload, or null to start at the current time. */
   readonly address: string | null;
