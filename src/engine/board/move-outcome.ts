@@ -14,7 +14,7 @@ import { highestValueOnQuorum, isRuleDisabled, type RaftServer, type RuleId } fr
 import type { ServerHost, Transition } from '../sim';
 import { type BoardMove, talkKindOf, termOfTalk } from './board-move';
 
-/** The value that an entry writes, or null if it doesn't write one. */
+/** The value that an entry writes or a read returns, or null if there's none. */
 export type Word = string | null;
 
 /** The result of a leader sending its log to one follower. */

@@ -22,7 +22,7 @@ export interface AnsweredOperation {
 /** Operations without an answer that have the same effect, so it does not matter which of them took effect. */
 export interface UnansweredOperations {
   readonly operation: Operation;
-  /** When each was invoked, in ascending order. */
+  /** When each was invoked, as a position in the order of all invocations and returns. The list is ascending. */
   readonly invoked: readonly number[];
   /** Whether there are too many to count, in which case the search may use any number of them. */
   readonly endless: boolean;

@@ -30,7 +30,7 @@ import { StateMachineSafetyCheck } from './state-machine-safety';
 export interface SafetyMonitor {
   /** Checks the next transition and the cluster after it. Returns new violations. */
   observe(transition: Transition, cluster: SimulatedCluster): readonly Violation[];
-  /** All violations so far, in order of time. */
+  /** The first violation of each property so far, in order of time. */
   violations(): readonly Violation[];
   counts(): SafetyCheckCounts;
   /** The history of the clients' operations. Read or copy it, but do not change it. */

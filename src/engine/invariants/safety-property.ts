@@ -12,9 +12,11 @@ export interface Violation<Property extends string = PropertyId> {
   readonly at: Microseconds;
   /** The transition that violated it. */
   readonly seq: TransitionNumber;
-  /** The servers whose states contradict each other. */
+  /**
+   * The servers involved, such as two leaders of the same term. It can be empty, as for Raft's linearizability check.
+   */
   readonly servers: readonly ServerId[];
-  /** Describes the contradiction in English, for logs and tests. */
+  /** Describes the violation. It isn't translated, and the built-in checks write it in English. */
   readonly text: string;
   /** The transitions that explain the violation, in order of time. */
   readonly proof: readonly ProofStep[];
@@ -62,7 +64,7 @@ export interface ProofStep {
   readonly seq: TransitionNumber;
   readonly server: ServerId | null;
   readonly client: number | null;
-  /** The server's term. */
+  /** The server's term, or 0 if no term applies to this step. */
   readonly term: Term;
   readonly other: ServerId | null;
   readonly index: LogIndex;

@@ -13,7 +13,10 @@ import type {
 } from '../raft';
 import { assert } from '../utils';
 
-/** The variables that the listing names. The lists are indexed by ServerId, and only a leader uses them. */
+/**
+ * The variables that the listing names. `nextIndex`, `matchIndex`, and `sentIndex` are indexed by ServerId, and only a
+ * leader uses them.
+ */
 export interface Variables {
   role: Role;
   currentTerm: Term;
@@ -97,7 +100,7 @@ export interface Line<M = ListingEvent> {
   /** Makes `when` the condition of a while loop. */
   readonly repeats?: true;
   readonly act?: (x: LineScope<M>) => unknown;
-  /** The inputs of a line without a condition, such as "min(3, 2)". */
+  /** The values to show for a line without a condition, such as "min(3, 2)". */
   readonly shows?: (x: LineScope<M>) => string;
   readonly body?: readonly Line<M>[];
   /** The ID of the heading whose block this line calls. */

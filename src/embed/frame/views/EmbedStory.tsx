@@ -30,7 +30,7 @@ import { FullPageLink } from './EmbedControlBar';
 export interface StoryParts {
   readonly className?: string;
   readonly words?: ReactNode;
-  /** Replaces both the stage and the caption. */
+  /** Replaces both the stage and the caption, if the cluster is the only view and narration isn't off. */
   readonly scene?: ReactNode;
   readonly controls?: ReactNode;
   readonly wayBack?: ReactNode;

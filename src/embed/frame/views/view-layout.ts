@@ -75,7 +75,7 @@ const onResize = (listener: () => void) => {
 };
 
 interface FoldedLayout {
-  /** The height at which all the views could be stacked, in pixels. */
+  /** The preferred height for stacking all the views, in pixels. */
   readonly wanted: number;
   /** Whether the frame is also too narrow to put the views beside the cluster. */
   readonly narrow: boolean;
