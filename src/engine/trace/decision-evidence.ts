@@ -8,7 +8,7 @@ import type { Microseconds } from '../sim';
 /** With `granting` and `refusing`, the voter has decided but its response is still in flight. */
 export type VoteState = 'unknown' | 'granting' | 'granted' | 'refusing' | 'refused';
 
-/** The votes in one configuration, as far as the counting server knows. */
+/** The voters of one configuration, and which of them agree, such as by voting or by storing an entry. */
 export interface VoteTallyRow {
   readonly voters: readonly ServerId[];
   /** Each voter's vote, in the order of `voters`. */

@@ -27,7 +27,7 @@ export const FLIGHT_KINDS: readonly FlightKind[] = [
   'read',
 ];
 
-/** Events with their own mark in the picture. */
+/** The symbol that marks an event in the space-time diagram. */
 export type EventSymbol = 'plain' | 'timer' | 'snapshot' | 'members';
 
 export const EVENT_SYMBOLS: readonly EventSymbol[] = ['plain', 'timer', 'snapshot', 'members'];

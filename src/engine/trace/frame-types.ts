@@ -76,7 +76,7 @@ export interface ServerView extends ProtocolServerView {
  */
 export interface ProtocolServerView {
   readonly role: Role;
-  /** The server's term, ballot, or epoch, or 0 if the protocol has none. */
+  /** The server's term, ballot, view, or epoch, or 0 if the protocol has none. */
   readonly term: Term;
   readonly votedFor: ServerId | null;
   /** The term's leader, if this server knows it. */
@@ -92,9 +92,12 @@ export interface ProtocolServerView {
    * for other roles.
    */
   readonly votes: readonly VoteState[] | null;
-  /** Votes needed for a majority. */
+  /** The number of votes needed for a majority. In a joint configuration, it refers to the old half. */
   readonly majority: number;
-  /** The latest configuration that the server knows, committed or not. Its index is 0 if it's the initial one. */
+  /**
+   * The latest configuration that the server knows, committed or not. `configurationIndex` is the index of its entry,
+   * or 0 for the initial configuration.
+   */
   readonly configuration: Configuration;
   readonly configurationIndex: LogIndex;
   /**
@@ -133,7 +136,10 @@ export interface ServerStateLabel {
 }
 
 export interface StoredStateView {
-  /** A short label on the entry, such as its ballot or outcome, which may be empty. A number also sets its color. */
+  /**
+   * A short label on the entry, such as its ballot or outcome, which may be empty. If it starts with a number, that
+   * number also sets the entry's color.
+   */
   readonly note: string;
   /** Whether the entry may still change (`open`), is decided (`sure`), or was aborted (`void`). */
   readonly look: 'open' | 'sure' | 'void';

@@ -19,7 +19,7 @@ export interface TransitionExplanation {
   readonly at: Microseconds;
   readonly topic: ExplanationTopic;
   readonly facts: TransitionFacts;
-  /** The section of the paper, as in `RAFT_RULES`, or null if no rule applies. */
+  /** The section of the paper, as in `RAFT_RULES`, or null if the topic isn't one of those rules. */
   readonly section: string | null;
   /** All rules that fired, in order. */
   readonly rules: readonly RuleId[];

@@ -16,16 +16,16 @@ import type {
 import { clientRequestUpdate } from './detect-server-changes';
 
 export interface TransitionFacts {
-  /** The acting server. For a message in transit, its sender. */
+  /** The server that acts, or that an action applies to. For a message that's lost or has to wait, it's the sender. */
   readonly server: ServerId;
-  /** The server at the other end of the message. */
+  /** The server at the other end of the message or link. */
   readonly other: ServerId;
-  /** The recipients. */
+  /** The servers that `server` sends messages to. */
   readonly others: readonly ServerId[];
   /** The server's term after the transition, and before it. */
   readonly term: Term;
   readonly oldTerm: Term;
-  /** The term of the message, or of the entry that it names. */
+  /** The term of the message or, depending on the topic, of an entry, such as the one that was just committed. */
   readonly otherTerm: Term;
   /** The term for which a pre-vote is asked. */
   readonly nextTerm: Term;
@@ -39,7 +39,7 @@ export interface TransitionFacts {
    * hosts.
    */
   readonly servers: number;
-  /** The servers that voted for this one, store the entry, or have responded, depending on the topic. */
+  /** The servers that the topic is about, such as those that voted for this one, store the entry, or have responded. */
   readonly members: readonly ServerId[];
   /**
    * The configuration that the server uses for majorities, or that a change introduces. If it's joint, this is the old
@@ -51,7 +51,7 @@ export interface TransitionFacts {
   readonly nextCount: number;
   readonly nextMajority: number;
   readonly oldVoters: readonly ServerId[];
-  /** Servers that catch up before they vote, and the current round. */
+  /** The new servers that catch up before they can vote. `round` is the current round of catching up. */
   readonly newcomers: readonly ServerId[];
   readonly round: number;
   /** The server that leadership is transferred to. */
@@ -66,7 +66,10 @@ export interface TransitionFacts {
   /** The role before the transition, and after it. */
   readonly role: Role;
   readonly newRole: Role;
-  /** The last entry of the candidate's log. */
+  /**
+   * The last entry of the candidate's log. After a conflict hint, `lastIndex` is instead the end of a follower's log
+   * that's too short.
+   */
   readonly lastIndex: number;
   readonly lastTerm: Term;
   /**
@@ -81,7 +84,10 @@ export interface TransitionFacts {
   /** The key of a read. For a read through the log, it's set only in the client's own transitions. */
   readonly key: string;
   readonly message: Packet['type'];
-  /** Whether the message is an AppendEntries without entries. */
+  /**
+   * Whether the message is an AppendEntries without entries. For the `heartbeat` topic, it's whether none of the
+   * messages sent has entries.
+   */
   readonly heartbeat: boolean;
   readonly reason: MessageLossReason;
   readonly because: RuleReason;
@@ -136,7 +142,10 @@ export type RuleReason =
   /** A client retries the same server because the user chose it, so it only switches on a redirect. */
   | 'named';
 
-/** The disabled rule that changed the outcome, so that the usual explanation doesn't apply. */
+/**
+ * The disabled rule that may have changed the outcome, so that the usual explanation doesn't apply, or '' if there's
+ * none.
+ */
 export type DisabledRuleEffect = '' | RuleSwitch;
 
 export type PartialTransitionFacts = { -readonly [Name in keyof TransitionFacts]?: TransitionFacts[Name] };
