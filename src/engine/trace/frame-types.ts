@@ -190,9 +190,12 @@ export interface MessageView extends MessageAppearance {
   readonly end: number;
   readonly sentAt: Microseconds;
   readonly arrivesAt: Microseconds;
-  /** Whether the message only asserts its sender's leadership. */
+  /** Whether the message is drawn as a heartbeat. In Raft, that's any AppendEntries without entries. */
   readonly heartbeat: boolean;
-  /** Whether this is a Zab election vote that won't change its receiver's own vote. False in other protocols. */
+  /**
+   * Whether this is a Zab election vote that isn't for its receiver and won't change the receiver's own vote. False in
+   * other protocols.
+   */
   readonly minor: boolean;
 }
 

@@ -13,7 +13,7 @@ export interface MessageAppearance {
    * empty.
    */
   readonly terms: readonly number[];
-  /** The server that a vote is for, if that isn't its sender. */
+  /** The server that a vote is for, in a protocol whose votes name their candidate. */
   readonly candidate?: ServerId;
 }
 

@@ -3,7 +3,7 @@ import type { MessageSymbol } from '../cluster-model';
 import { type AnyProtocolTypes, type ClientResponse, isServerToServerPacket, type Packet } from '../sim';
 import type { ProtocolKit } from './protocol-kit';
 
-/** A request and its response are the same kind. Heartbeats are a separate kind from `append`. */
+/** In Raft, a request and its response are the same kind. Heartbeats are a separate kind from `append`. */
 export type ServerMessageKind = 'vote' | 'prevote' | 'handover' | 'append' | 'snapshot' | 'read' | 'heartbeat';
 
 /** Includes messages between clients and servers. */
@@ -30,9 +30,12 @@ const KINDS: Readonly<Record<MessageSymbol, ServerMessageKind>> = {
 /** How a message looks in a time diagram. */
 interface FlightLook {
   readonly kind: FlightKind;
-  /** Whether a response is positive. Null for a request. */
+  /** Whether a response is positive, or null for a request. For a message between servers, see `MessageAppearance`. */
   readonly positive: boolean | null;
-  /** How many entries it carries. */
+  /**
+   * How many entries it carries. In non-Raft protocols, it's 1 for a message that's drawn as AppendEntries, and
+   * otherwise 0.
+   */
   readonly entries: number;
 }
 

@@ -32,7 +32,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   /** The protocol's own part of a server's view. The simulator adds timers, disk writes and the like. */
   viewOf(host: ServerHost<P>, cluster: SimulatedCluster<P>, time: Microseconds): ProtocolServerView;
   /**
-   * What a server decided when it handled a message or a timer, or null if it decided nothing.
+   * What a server decided in a transition, or null if it decided nothing.
    *
    * @param view the server's current view, which may be from slightly after the transition
    */
@@ -63,7 +63,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   fieldsOf(message: P['message']): readonly MessageField[];
   /** Whether a message hardly affects its receiver. It sets `MessageView.minor`. */
   isMinor?(message: P['message'], receiver: ServerHost<P>, cluster: SimulatedCluster<P>): boolean;
-  /** A server's state in an exported trace. Raft has its own format instead. */
+  /** A server's state as exported traces, the inspector, and embeds report it. Raft has its own formats instead. */
   stateOf?(host: ServerHost<P>): Readonly<Record<string, unknown>>;
   /** Loads the safety monitor, lazily if it is large. */
   loadMonitor(): Promise<TraceObserverFactory<P>>;
@@ -75,20 +75,26 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   readonly actions: readonly string[];
   /** Generic actions that have no effect in this protocol. */
   readonly idle?: readonly string[];
-  /** Why an action isn't possible right now, or null if it is. It's only called for servers that exist. */
+  /**
+   * Why one of the protocol's own `actions` isn't possible right now, or null if it is. It isn't called if the action's
+   * `server` doesn't exist.
+   */
   refuse?(cluster: SimulatedCluster<P>, action: P['action']): ActionRefusalReason | null;
   /** The decision that means "aborted", in protocols that can abort. */
   readonly refusal?: string;
   /** What clients can ask for. */
   readonly operations: readonly string[];
-  /** The types of messages between servers, as readers know them. */
+  /** The types of messages between servers. It's empty for a user protocol. */
   readonly messages: readonly string[];
   /** The numeric fields of a server that breakpoints can compare. */
   readonly numbers: readonly string[];
-  /** Whether the servers must elect a leader before they can handle requests. */
+  /**
+   * Whether requests have to wait until a leader is elected. It's false if the leader is fixed, or if the protocol can
+   * run without one.
+   */
   readonly needsLeader: boolean;
   readonly roles: readonly Role[];
-  /** Whether servers are labeled with Raft's role names. */
+  /** Whether servers have Raft's roles and terms. Many features that only make sense for Raft depend on it. */
   readonly hasRoles: boolean;
   /** Whether its servers follow the pseudocode in `engine/listing`. */
   readonly hasListing?: true;

@@ -41,11 +41,14 @@ export interface StepSubject {
   readonly servers?: readonly ServerId[];
   /** Exactly these cells are highlighted in pictures that show the logs. */
   readonly cells?: readonly LogCellRange[];
-  /** Draws the disks of `servers`. */
+  /** Draws the disks of `servers`, or of every server if `servers` is absent. */
   readonly disk?: boolean;
   /** Whether the step is about a client's request or reply. */
   readonly client?: boolean;
-  /** Whether the step is about timers or heartbeats. Heartbeats are dimmed or hidden in other steps. */
+  /**
+   * Whether the step is about timers, and whether it's about heartbeats. Without `heartbeats`, heartbeats are dimmed or
+   * hidden.
+   */
   readonly timers?: boolean;
   readonly heartbeats?: boolean;
   /**

@@ -35,7 +35,10 @@ export interface Trace<P extends ProtocolTypes = AnyProtocolTypes> {
   interval: number;
   /** The status, role and term of each server, in order of time; index 0 is S1. Very old periods are dropped. */
   spans: ServerRolePeriod[][];
-  /** The key moments, in order of time. Raft's commits aren't included, because there are too many. */
+  /**
+   * The key moments, in order of time. Very old ones are dropped, and Raft's commits aren't included, because there are
+   * too many.
+   */
   marks: KeyMoment[];
   /** The transitions since the last keyframe. */
   tail: Transition<P>[];
