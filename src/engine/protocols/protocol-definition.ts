@@ -79,7 +79,7 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   readonly fieldsOf: ProtocolKit<P>['fieldsOf'];
   /** The label of a message in the picture, and the entries that it carries. */
   readonly labelOf: ProtocolKit<P>['labelOf'];
-  /** The server that a vote is for, in a protocol whose votes name their candidate. */
+  /** The server that a vote is for, in a protocol such as Zab, where servers announce their votes to each other. */
   candidateIn?(message: P['message']): ServerId | undefined;
   /** Whether a message hardly affects its receiver. It sets `MessageView.minor`. */
   isMinor?(message: P['message'], receiver: ServerHost<P>, cluster: SimulatedCluster<P>): boolean;

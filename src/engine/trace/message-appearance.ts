@@ -13,7 +13,7 @@ export interface MessageAppearance {
    * empty.
    */
   readonly terms: readonly number[];
-  /** The server that a vote is for, in a protocol whose votes name their candidate. */
+  /** The server that a vote is for, in a protocol such as Zab, where servers announce their votes to each other. */
   readonly candidate?: ServerId;
 }
 

@@ -78,7 +78,7 @@ export interface TraceSource<P extends ProtocolTypes = AnyProtocolTypes> {
 
 export interface RecordingOrigin {
   readonly format: 'trace' | 'logs';
-  /** The file's name, or null if the recording was pasted. */
+  /** The file's name, or null if there's none, as with pasted text. */
   readonly name: string | null;
   /** The recording's names for the servers; index 0 is S1. */
   readonly nodes: readonly string[];
