@@ -5,7 +5,10 @@ import { importLanguageFile, languageFilesNamed } from './text-bundle-loader';
 
 export type ChallengeListTexts = typeof english;
 
-/** The texts of one challenge, with placeholders. The situation picks one of several wordings. */
+/**
+ * The texts of one challenge, with placeholders. `ask` and `why` can have several wordings, and each instance of the
+ * challenge picks one of each.
+ */
 export interface ChallengeTexts {
   readonly ask: Readonly<Record<string, string>>;
   /** The prompt for each part of the question. */
@@ -15,7 +18,7 @@ export interface ChallengeTexts {
   readonly why: Readonly<Record<string, string>>;
   /** The rule behind the answer. Raft challenges omit it, because they refer to one of Raft's rules instead. */
   readonly rule?: string;
-  /** The change to suggest after the challenge, keyed by the outcome or by the question's wording. */
+  /** The change to suggest after the challenge, keyed by the outcome or by a key of `ask`. */
   readonly change: Readonly<Record<string, string>>;
 }
 

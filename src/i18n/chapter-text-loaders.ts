@@ -16,7 +16,7 @@ interface StepText {
   readonly tryIt?: string;
   /** The label of the button that goes to the next step. Defaults to "Next". */
   readonly next?: string;
-  /** A question for the instructor to ask the audience, which a later step answers. Only the presenter sees it. */
+  /** A note for the instructor, usually a question to ask the class. The audience doesn't see it. */
   readonly ask?: string;
   /** A prediction for the reader to make. The next step shows the answer. */
   readonly predict?: StepPrediction;
@@ -31,7 +31,10 @@ interface StepPrediction {
 }
 
 export interface ChapterCaptions {
-  /** What to try: shown at the end, and when the reader takes over at a step without its own suggestion. */
+  /**
+   * The chapter's suggestion for what to try. The last step shows it unless it has its own, and the sandbox can use it
+   * when the reader takes over.
+   */
   readonly tryIt: string;
   /** The names of the chapter's parts. */
   readonly parts: Readonly<Record<string, string>>;

@@ -12,7 +12,10 @@ export interface RaftMessageTextParams {
   readonly yes: boolean;
   /** How many entries the message carries. */
   readonly count: number;
-  /** The last index that the message refers to, or 0 if there's none. */
+  /**
+   * The last index that an AppendEntries request or a snapshot covers, a reply's matchIndex, or a read index. It's 0
+   * for other messages.
+   */
   readonly index: number;
 }
 

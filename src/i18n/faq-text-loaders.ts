@@ -13,9 +13,9 @@ export interface FaqTexts {
   readonly ask: string;
   /** The answer, in about three sentences. */
   readonly answer: string;
-  /** The fields of a message, each with its meaning. */
+  /** A list of names, such as a message's fields or a leader's variables, each with its meaning. */
   readonly fields?: Readonly<Record<string, string>>;
-  /** For a real bug, what its report says wherever that differs from our run. */
+  /** For a real bug, what its report says, including any way in which that differs from our run. */
   readonly report?: string;
   /** Step-by-step instructions, each with an optional command to type. */
   readonly howTo?: readonly { readonly says: string; readonly command?: string }[];

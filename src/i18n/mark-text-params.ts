@@ -4,7 +4,7 @@ import type { ServerId } from '../engine/cluster-model';
 interface FactsByType {
   server: {
     readonly id: ServerId;
-    /** The state is `plain` if the picture doesn't show roles. */
+    /** A running server's state is `plain` if the picture doesn't show roles. */
     readonly state: 'plain' | 'crashed' | 'paused' | 'leader' | 'stranded' | 'candidate' | 'follower' | 'outsider';
   };
   /** `isWon` is true for a leader's crown, and false for a candidate's hollow one. */

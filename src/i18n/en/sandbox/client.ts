@@ -25,9 +25,9 @@ export interface OperationTextParams {
     | 'sent';
   readonly target: number;
   readonly index: number;
-  /** The value that was read, or null if the key has no value. */
+  /** The value in the reply, such as the one that was read. Null if there's no such value or no reply. */
   readonly value: string | null;
-  /** How long the request has taken, in virtual microseconds. */
+  /** How long the operation took, in virtual microseconds, or 0 if it's still pending. */
   readonly age: number;
   readonly attempts: number;
 }

@@ -16,7 +16,7 @@ export interface ProofStepTextParams {
   readonly operation: string;
   /** Whether the operation only reads. */
   readonly isRead: boolean;
-  /** The value in the reply, or null if the key has no value. */
+  /** The value that a client got in a reply, or that servers accepted or decided on. Null if there's none. */
   readonly value: string | null;
 }
 

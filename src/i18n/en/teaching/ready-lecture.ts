@@ -10,7 +10,10 @@ export interface ListSlideText {
 /** What a ready-made lecture adds to the text that it takes from the tours. */
 export interface ReadyLectureText {
   readonly subtitle: string;
-  /** The caption and the speaker notes for each slide of the default edition. */
+  /**
+   * Captions and speaker notes for the slides of the default edition, by slide ID. These captions take priority over
+   * the ones below.
+   */
   readonly script: Readonly<Record<string, readonly [caption: string, speech: string] | undefined>>;
   /** Replacement captions, needed only for a slide that merges steps or is next to a skipped step. */
   readonly captions: BySlide;
