@@ -27,7 +27,10 @@ interface Deposing {
 interface SituationFacts {
   /** `fallen` is the last leader, if it has crashed or is paused. */
   leaderless: { readonly fallen: ServerId | null; readonly isPaused: boolean; readonly hadLeader: boolean };
-  /** The leader can reach a majority, but those servers already know about the later `term`. */
+  /**
+   * The leader can reach a majority, but only by counting servers that are already in a later term. `term` is the
+   * highest term of any server.
+   */
   outdatedLeader: { readonly leader: ServerId; readonly term: Term };
   preVote: { readonly candidates: readonly ServerId[] };
   /** `isAfterTie` is true if the vote in the previous term was split. */
@@ -65,7 +68,7 @@ interface SituationFacts {
   sending: OfWrite;
   copying: OfWrite;
   stuck: OfWrite;
-  /** `isByRules` is true if no rule has been broken and a majority stores the write. */
+  /** `isByRules` is true if a majority stores the write and Raft's guarantees still hold (see `followsRules`). */
   committed: OfWrite & { readonly isByRules: boolean };
   /**
    * `write` is null for a read. `remedy` resends the request to the leader, for a client that won't try another server
@@ -88,7 +91,10 @@ interface SituationFacts {
   /** A committed entry was lost, which can't happen while Raft's rules and assumptions hold. */
   lostCommit: { readonly write: string | null; readonly index: number; readonly leader: ServerId };
   sharedTerm: { readonly servers: readonly ServerId[]; readonly term: Term };
-  /** `leaders` is oldest first. `able` is the one that can still get a majority, or null if none can. */
+  /**
+   * `leaders` is oldest first. `able` is the one that can still get a majority, `several` if more than one can, or null
+   * if none can.
+   */
   twoLeaders: { readonly leaders: readonly Leader[]; readonly able: ServerId | 'several' | null };
   leaderCutOff: { readonly leader: ServerId };
   tooFewUp: { readonly down: number; readonly all: number; readonly isPaused: boolean };
@@ -143,7 +149,7 @@ export interface SituationText {
 }
 
 export interface SituationTexts {
-  /** @param isOwn whether the reader has acted in this run, rather than just watching a scenario */
+  /** @param isOwn whether the run is the reader's own, rather than a scenario that they're only watching */
   readonly sentences: {
     readonly [Type in keyof SituationFacts]: (facts: SituationFacts[Type], isOwn: boolean) => string;
   };

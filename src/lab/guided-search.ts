@@ -23,7 +23,7 @@ export interface GuidedSearchInput {
   readonly off: readonly string[];
   /** The round's number. Rounds differ in their actions, number of servers, and options. */
   readonly round: number;
-  /** Maximum number of moves to try. */
+  /** The round's budget of moves. The generic search makes fewer than this, because its moves take longer. */
   readonly moves: number;
 }
 

@@ -18,7 +18,7 @@ import { EXPERIMENT_MEASURE_IDS, type ExperimentMeasureId, experimentMeasureById
 
 /** A variant of an experiment's settings. All of its series share a name and a color. */
 export interface ExperimentVariant {
-  /** An ID made of letters, digits, and hyphens. */
+  /** Identifies the variant within its experiment, such as `servers3` or `150-300`. */
   readonly id: string;
   readonly settings: PartialExperimentSettings;
   /** The number of trials, if it's lower than the experiment's. */

@@ -40,7 +40,7 @@ export interface TrialSetup {
 
 /** The result of one trial. */
 export interface TrialMeasurement {
-  /** The measured value, or null if the event being waited for didn't happen during the run. */
+  /** The measured value, or null if there was nothing to measure, as when the event being waited for never happened. */
   readonly value: number | null;
   /** The most interesting moment in the run. */
   readonly at: Microseconds;

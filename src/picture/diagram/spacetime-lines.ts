@@ -33,7 +33,8 @@ export interface SpacetimeLine extends MessageLineEnds {
 export interface VisibleMessageLines {
   readonly lines: readonly SpacetimeLine[];
   /**
-   * How many messages in the window aren't drawn. Heartbeats and their responses are counted separately from the rest.
+   * How many messages in the window aren't drawn, apart from those hidden by a fold. Heartbeats and their responses are
+   * counted separately from the rest.
    */
   readonly hiddenHeartbeats: number;
   readonly hiddenOthers: number;
