@@ -1,4 +1,4 @@
-/** A font and the URL of its file. */
+/** A font for a worker to load. `source` names its file as a CSS `url(…)` value. */
 export interface FontSource {
   readonly family: string;
   readonly source: string;

@@ -24,8 +24,8 @@ interface LogRowProps extends ServerFacts {
   apart: 'learner' | 'spare' | null;
   firstVoters: readonly ServerId[];
   /**
-   * The last entry in this server's log that is committed, which the server may not know yet. If commits are hidden,
-   * it's the log's last index.
+   * In Raft, the index of the last committed entry in this server's log, which the server may not know yet. If commits
+   * are hidden, it's the log's last index.
    */
   committedUpTo: number;
   /**

@@ -87,7 +87,10 @@ interface LogExtent {
   readonly keep: LogIndex;
   /** The first index that can have a column, which is 1 by default. See `firstShownIndex`. */
   readonly floor?: LogIndex;
-  /** Entries that differ from the leader's log, shown separately if they would be out of view; null for none. */
+  /**
+   * Entries that differ from the leader's log, or from the longest log if there's no leader. They're shown separately
+   * if they would be out of view. Null for none.
+   */
   readonly focus: { readonly from: LogIndex; readonly to: LogIndex } | null;
 }
 

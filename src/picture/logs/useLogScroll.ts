@@ -6,7 +6,7 @@ import { type LogTableLayout, maxLogScrollIndex } from './log-table-layout';
 export interface LogScrollState {
   /** The first visible index, or null while the table follows the end of the logs. */
   readonly start: number | null;
-  /** Whether there are more entries than columns. */
+  /** Whether the entries and the empty slot after them need more columns than fit. */
   readonly scrollable: boolean;
   /** Scrolls by a number of pages, which can be fractional. -1 is one page toward the first entry. */
   readonly by: (pages: number) => void;

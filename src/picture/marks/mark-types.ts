@@ -21,7 +21,10 @@ interface MarkBase extends Point {
   readonly term?: number;
   /** Whether the mark is non-interactive, as in a legend, a badge, or a Raft group other than the selected one. */
   readonly isAside?: boolean;
-  /** Text for screen readers, when the visible text only makes sense in its position. */
+  /**
+   * What screen readers get in place of the mark's visible text, if it has any. An empty string hides that text from
+   * them.
+   */
   readonly says?: string;
   /** The key of the in-flight message that this mark is part of. */
   readonly flight?: number;
@@ -76,7 +79,7 @@ export interface EntryMark extends MarkBase, Size {
   readonly font: number;
   /** The entry's term or serial number, for screen readers. The picture shows it as a `tab` or a separate text mark. */
   readonly head?: string;
-  /** The entry's term, shown on a tab when there's no room above the cell. */
+  /** The entry's term, or another protocol's number for it, shown on a tab if it isn't shown above the cell. */
   readonly tab?: string;
   /** How committed the entry looks, from 0 (pale and dashed) to 1 (solid). */
   readonly solid: number;
@@ -102,8 +105,8 @@ export interface CommitBarMark extends MarkBase, Size {
 export interface PillMark extends MarkBase, Size {
   readonly type: 'pill';
   /**
-   * `echo` is a response to a heartbeat. `plain` is a message between a client and a server. `handled` is the message
-   * that the Algorithm pane is about.
+   * `echo` is a successful response that's drawn small, such as one to a heartbeat. `plain` is a message between a
+   * client and a server. `handled` is the message that the Algorithm pane is about.
    */
   readonly look: 'heartbeat' | 'echo' | 'ask' | 'yes' | 'no' | 'snapshot' | 'plain' | 'handled';
   readonly lines: readonly string[];
@@ -117,7 +120,10 @@ export interface StripSeat extends Point {
   readonly id: ServerId;
   /** `twice` means that the server also voted for another winner of the same term. */
   readonly vote: 'open' | 'yes' | 'no' | 'twice';
-  /** The voter's name, or empty if it doesn't fit or isn't needed. */
+  /**
+   * The voter's name, or only its last character if the whole name doesn't fit. Empty if there's no room or no need for
+   * it.
+   */
   readonly name: string;
 }
 

@@ -19,7 +19,7 @@ export interface PlotTick {
 export interface PlotAxis {
   readonly log: boolean;
   readonly ticks: readonly PlotTick[];
-  /** The position of a value in pixels, limited to the ends of the axis. */
+  /** The position of a value in pixels. Axes from `linearAxis` and `logarithmicAxis` limit it to their ends. */
   readonly of: (value: number) => number;
 }
 
