@@ -104,7 +104,9 @@ interface StepQuestionProps {
   readonly player: StepPlayer;
   /** Called when the options are about to be disabled, so that the caller can move the focus. */
   readonly onAnswered?: () => void;
-  /** Whether the caption already asks the question, in which case only the options are rendered. */
+  /**
+   * Whether the caption already asks the question, in which case it's repeated only once the reader leaves that step.
+   */
   readonly isAsked?: boolean;
   /** Renders what follows the question, such as the Next button. `isOpen` is true until the reader answers. */
   readonly children?: (isOpen: boolean) => ReactNode;

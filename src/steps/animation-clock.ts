@@ -20,7 +20,7 @@ export interface AnimationClock {
   animate(draw: (elapsed: number) => boolean): () => void;
   /** Whether a frame has been requested and hasn't run yet. */
   isPending(): boolean;
-  /** Stops the clock permanently. */
+  /** Stops the clock and its animations, and stops listening for visibility changes. */
   dispose(): void;
 }
 
@@ -28,7 +28,7 @@ export interface ClockEnvironment {
   /** Requests one animation frame. The callback receives real time in milliseconds, on the scale of `now`. */
   requestFrame(callback: (now: number) => void): number;
   cancelFrame(id: number): void;
-  /** Real time in milliseconds. */
+  /** Real time in milliseconds. A figure multiplies it by its speed. */
   now(): number;
   isHidden(): boolean;
   /** Returns a function that removes the listener. */

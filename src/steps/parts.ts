@@ -21,7 +21,7 @@ export interface PartSentence<S extends Step> {
   readonly id: string;
   readonly title: string;
   readonly text: string;
-  /** The part's first step for an opening, or its last step for a rule. */
+  /** The part's first step for an opening. For a rule, it's the part's last step that isn't text-only. */
   readonly at: S;
   /** The step whose picture is shown with the sentence, if that isn't `at`. */
   readonly shown?: S;

@@ -9,7 +9,10 @@ export interface PlayRequest {
   readonly rate?: number;
   /** How far to move in one frame, in virtual microseconds, given the real milliseconds since the last frame. */
   pace?: (elapsed: number) => number;
-  /** Whether the reader is waiting for the end, in which case the automatic speed skips quiet periods. */
+  /**
+   * Whether the reader is waiting for the end, in which case the automatic speed fast-forwards between decisive
+   * moments.
+   */
   readonly hurries?: boolean;
   /** Whether to keep playing through a violation, which is still reported. */
   readonly passesViolations?: boolean;

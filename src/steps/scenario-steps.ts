@@ -9,9 +9,12 @@ import { plainSentence, SILENCE, type Step, type StepPicture, type StepTurn } fr
 export interface TextStep extends Step {
   readonly run: Run;
   readonly scene: CompiledScenario;
-  /** The step's 1-based number in the lesson. A scene's opening step shares the previous step's number. */
+  /**
+   * The step's 1-based number in the lesson. A scene's opening step shares the previous step's number, or has 0 if it
+   * comes first.
+   */
   readonly number: number;
-  /** The line number of the step's `>` or `?`, or null for a scene's opening. */
+  /** The line number of the step's `>` or `?`, or null for a scene's opening or a live figure's step. */
   readonly line: number | null;
   readonly isSkipped?: true;
 }

@@ -56,7 +56,7 @@ export interface StepPlayer<S extends Step = Step> {
   mirror(position: StepPosition): void;
   /** Replaces the steps with reworded ones, keeping the position. */
   retell(steps: readonly S[]): void;
-  /** Syncs with the playhead. This also happens automatically on every frame. */
+  /** Syncs with the playhead. This also happens automatically whenever the time changes. */
   look(): void;
   dispose(): void;
 }

@@ -10,7 +10,7 @@ import { FurtherReading } from './FurtherReading';
 interface AnsweredProps extends LoadedFaqAnswer {
   readonly contents: FaqListTexts;
   readonly onTakeOver: () => void;
-  /** Whether the run is asking a question that the written answer would give away. */
+  /** Whether the reader has yet to get past a question in the run, which the written answer would give away. */
   readonly isAsking?: boolean;
   /** Whether the run fills the first screen, with the written answer after it. */
   readonly isRunFirst?: boolean;

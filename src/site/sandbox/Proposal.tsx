@@ -17,7 +17,10 @@ const CALM_FOR = 3000;
 const tried = new Set<ProposalId>();
 
 export interface ProposalProps {
-  /** Called with a sentence about what the experiment showed, and with null once the reader acts again. */
+  /**
+   * Called with a sentence about what the experiment showed, or with null when there's none, such as after the reader
+   * acts again.
+   */
   readonly onFinding: (finding: string | null) => void;
   /** Explains how to draw a partition. Left out where the picture can't be drawn on. */
   readonly onDraw?: () => void;

@@ -12,7 +12,7 @@ import { linkItem, usePageItems, usePreferenceItems } from './site-menu';
 
 interface PageHeaderProps {
   readonly page: PageId;
-  /** The ID of the page's main element, for the skip link. Defaults to the page's heading. */
+  /** The ID of the element that the skip link jumps to. Defaults to the page's heading. */
   readonly content?: string;
   /** Shown on phones between the site's name and the menu, in place of the links to the sections. */
   readonly title?: ReactNode;

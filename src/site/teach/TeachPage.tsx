@@ -31,7 +31,7 @@ const PREVIEWS = [
 ] as const;
 
 interface TeachPageProps {
-  /** The lecture to edit. */
+  /** The ID of the saved lecture to edit. */
   readonly lecture?: string | null;
   /** The syllabus to show on its own, for students. */
   readonly course?: string | null;

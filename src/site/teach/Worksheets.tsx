@@ -149,7 +149,7 @@ function Part({ part, label, wording, texts }: PartProps) {
 }
 
 interface SolutionSheetProps extends SheetProps {
-  /** The site's public URL, or null if phones can't reach it. */
+  /** The site's public URL for links, or null if it isn't known. */
   readonly site: string | null;
 }
 

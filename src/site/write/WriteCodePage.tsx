@@ -17,7 +17,7 @@ import { loadCodeDrafts } from './code-drafts';
 import type { UserProtocolPageProps } from './UserProtocolPage';
 
 export interface WriteCodePageProps {
-  /** The function to write; null for the list. */
+  /** The exercise's ID, `own` for the editor for a whole protocol, or null for the list of exercises. */
   readonly id: string | null;
   /** The compressed source code from the link. */
   readonly code: string | null;
