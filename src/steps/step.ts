@@ -76,7 +76,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly time: Microseconds;
   /** Empty if the step has no sentence. */
   readonly sentence: Sentence;
-  /** A question for the reader, which the next step answers. */
+  /** A question for the reader. The next step usually shows the answer. */
   readonly question?: StepQuestion;
   /** For a screen that introduces or sums up a part of a lesson, the ID of the adjacent step. */
   readonly standsAt?: string;
@@ -87,11 +87,17 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   /** Speaker notes for the instructor. */
   readonly notes?: string;
   readonly voice?: Voice;
-  /** Whether to hide the names of disabled rules, which would give away the answer to a later question. */
+  /**
+   * Whether to hide the names of disabled rules, which would give away the answer to this step's question or a later
+   * one.
+   */
   readonly hidesRules?: boolean;
   /** The default value to write, which the reader can replace with a word of their own. */
   readonly usualWord?: string;
-  /** The supporting passage in the paper. `details` is the ID of the FAQ entry that explains more. */
+  /**
+   * A citation for the step, such as a section of the Raft paper. `details` is the ID of the FAQ entry that explains
+   * more.
+   */
   readonly source?: { readonly section: string; readonly text: string; readonly details?: string };
   /** What to try after taking over the cluster. `tryAt` is the ID of the step to start from, if not this one. */
   readonly tryIt?: string;
@@ -104,7 +110,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly picture?: StepPicture;
   /** The Raft group to show, counting from 1. */
   readonly group?: number;
-  /** The name of the run, if it is a listed scenario. */
+  /** The scenario's ID, if the run is a listed scenario. */
   readonly scenario?: string | null;
   /** What to select at this step. */
   readonly point?: () => StageSelectionTarget | null;
@@ -128,7 +134,7 @@ export interface DeckList extends Pick<Step, 'id' | 'sentence' | 'speech'> {
   readonly section?: { readonly before: string; readonly minutes: number };
 }
 
-/** A tour, a chapter, or a user-written lesson, in one language. */
+/** A titled sequence of steps in one language, such as a tour, a chapter, or a user-written lesson. */
 export interface Story {
   /** Null for a user-written lesson. */
   readonly id: string | null;

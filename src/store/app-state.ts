@@ -20,15 +20,15 @@ export interface AppState {
 }
 
 export interface RunSession {
-  /** The run with all its groups. */
+  /** The whole run, including all of its Raft groups. */
   readonly run: AnyRun;
   /** The number of the Raft group that's shown, starting at 1. */
   readonly group: number;
   /** The trace of that group. It grows in place, and `revision` changes when it's replaced. */
   readonly trace: Trace;
-  /** The other branches, oldest first. */
+  /** The other branches. The one that was added or left most recently comes last. */
   readonly branches: readonly RunBranch[];
-  /** The name of the current branch, or null while it's the only one. */
+  /** The name of the current branch, or null until the run first gets another branch. */
   readonly current: BranchName | null;
   readonly scenario: string | null;
   /** Increases whenever run and trace are replaced. */
@@ -42,19 +42,23 @@ export interface BranchName {
   readonly id: number;
   /** One or more letters, starting at A, which the translations turn into a display name. */
   readonly name: string;
-  /** The title given by the user, or null. */
+  /** A title to show instead of the name, such as one that the user typed, or null. */
   readonly title: string | null;
 }
 
 export interface RunBranch extends BranchName {
   readonly run: AnyRun;
-  /** The position of the play head when the user left the branch. */
+  /**
+   * The position of the play head when the branch was saved or left, or 0 for a run that was only added for comparison.
+   */
   readonly leftAt: Microseconds;
-  /** How far the branch had been simulated when the user left it. */
+  /**
+   * How far the branch had been simulated when it was saved or left, or 0 for a run that was only added for comparison.
+   */
   readonly seen: Microseconds;
 }
 
-/** The branches of a run as saved across reloads. */
+/** A session's branches and the name of the current one, which are saved and restored together. */
 export type SavedBranches = Pick<RunSession, 'branches' | 'current'>;
 
 /** A part of the run that repeats. `to` is null until the user has chosen an end. */
@@ -111,7 +115,7 @@ export interface ViewState {
   readonly saving: number | null;
   /** The recording that's being read and its progress from 0 to 1, or null if there's none. */
   readonly reading: { readonly name: string | null; readonly share: number } | null;
-  /** The open report on log files, or null. */
+  /** The latest report on log files, even if the reader has closed it, or null if there's none. */
   readonly report: OpenedLogReport | null;
   readonly sideView: SideView | null;
   /** A line for the Algorithm pane to highlight at time `at`, instead of the one that it would choose itself. */
@@ -123,7 +127,7 @@ export interface ViewState {
    * it or is acting on messages in a paused run.
    */
   readonly task: string | null;
-  /** The branch shown side by side with the current one, or null. */
+  /** The ID of the branch shown side by side with the current one, or null. */
   readonly comparedTo: number | null;
   /** Whether the two panes are swapped, which keeps each branch in place after the user switches between them. */
   readonly comparedFirst: boolean;
@@ -188,7 +192,7 @@ const PANELS = [
 ] as const;
 export type PanelId = (typeof PANELS)[number];
 
-/** A short message to the user. Its text comes from `texts.notices`. */
+/** A short message to the user. Most notices get their text from `texts.notices`. */
 export type Notice = { readonly id: number } & NoticeContent;
 
 export type NoticeContent =
@@ -255,7 +259,7 @@ export interface UserSettings {
   readonly motion: 'auto' | 'reduce' | 'full';
   /** Whether single-key shortcuts are on (WCAG 2.1.4). */
   readonly shortcuts: boolean;
-  /** Whether to play sounds for role changes and commits. */
+  /** Whether to play sounds for events such as role changes and commits. */
   readonly sound: boolean;
   /** Scale of text and marks, one of `UI_SCALES`. */
   readonly scale: number;

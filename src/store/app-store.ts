@@ -192,7 +192,7 @@ export interface AppStore extends Bound<typeof COMMANDS>, Omit<FramePublisher, '
   subscribe(listener: (state: AppState, before: AppState) => void): () => void;
   /** Frame sources for pictures: every frame for motion, and `settled` for text and discrete state. */
   readonly frames: Frames & { readonly settled: Frames };
-  /** Stops the clock and removes all listeners. */
+  /** Stops the clock and stops listening to the environment. */
   dispose(): void;
 }
 

@@ -9,7 +9,7 @@ export type UiCommandGroup = (typeof UI_COMMAND_GROUPS)[number];
 /** What a command needs to decide whether it is available, and to run. */
 export interface UiCommandContext {
   readonly store: AppStore;
-  /** The target of an open menu. Defaults to the selection. */
+  /** What the command acts on, such as the target of an open menu. Defaults to the selection. */
   readonly target?: StageSelection | null;
   /** Absent if the browser doesn't support full screen. */
   toggleFullScreen?(): void;
@@ -23,7 +23,7 @@ export interface UiCommandContext {
   readonly lecture?: LectureControls;
 }
 
-/** The actions that keyboard shortcuts can trigger in a lecture. */
+/** The actions that keyboard shortcuts and buttons can trigger in a lecture. */
 export interface LectureControls {
   /** Absent where slides can't be edited. */
   edit?(): void;
@@ -39,16 +39,19 @@ export interface LectureControls {
   black(): void;
   /** Switches between black and light slides. */
   light(): void;
-  /** Opens the presenter window. */
+  /** Opens the presenter's window from the audience's window, or the other way around. */
   presenter(): void;
-  /** Enlarges the selected server, or shows all of them again. */
+  /** Enlarges the selected server (by default, the leader), or shows all servers again. */
   focus(): void;
   laser(): void;
   ink(): void;
   /** Erases the drawing. */
   wipe(): void;
   qr(): void;
-  /** Closes whatever covers the picture. */
+  /**
+   * Turns off the laser pointer or the pen, and hides the QR code. If none of them was on, it discards the presenter's
+   * changes to the simulation.
+   */
   close(): void;
 }
 
