@@ -1,7 +1,7 @@
 /** Maps URL hashes to pages. The sandbox's own URLs are parsed in store/address. */
 import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
 
-/** A step of a chapter in a link. */
+/** A link to a step of a story, such as a tour or a chapter. */
 export interface ChapterLink {
   readonly chapter: string;
   /** The step to open, or null for the start of the chapter. */

@@ -36,7 +36,10 @@ export interface StoreInternals {
   readonly clock: AnimationClock;
   /** The undo stack, oldest first. */
   past: UndoRecord[];
-  /** An identity token that's new for each opened run, to distinguish its undo records from those of earlier runs. */
+  /**
+   * An identity token that's new each time a run or a branch is opened, to distinguish its undo records from earlier
+   * ones.
+   */
   opened: object;
   /** Traces of hidden groups by number, created on first use. */
   others: Map<number, { readonly whole: AnyRun; readonly trace: Trace }>;
@@ -48,17 +51,19 @@ export interface StoreInternals {
   playRequest: PlayRequest | null;
   notices: number;
   branches: number;
-  /** Whether the user has moved the play head since the last frame. */
+  /** Whether something has interrupted steady playback since the last frame, such as a seek or a pause. */
   hasJumped: boolean;
   /** Whether an action on a paused run starts playback, up to the action's outcome. */
   showsOutcomes: boolean;
-  /** Whether the reader paused playback, as opposed to the page pausing by itself. */
+  /** Whether playback was paused with `hold`, usually by the reader, in which case an action doesn't resume it. */
   isHeld: boolean;
   /** The time at which selecting a message paused playback. Playback resumes once the reader acts on the message. */
   interruptedAt: Microseconds | null;
   /** Whether the current speed was set by a play request instead of by the reader. */
   hasRateOfPlayRequest: boolean;
-  /** The remaining delay before playback starts, in real milliseconds, which gives the reader time to read. */
+  /**
+   * How many more real milliseconds playback waits before advancing, such as to give the reader time to read a caption.
+   */
   startDelayMs: number;
   /** When the URL hash was last written, in real milliseconds, and what was written. */
   addressedAt: number;

@@ -4,7 +4,7 @@
 export interface PrerenderedEmbeds {
   /** The HTML, keyed by language and then by number of servers. */
   readonly html: Readonly<Record<string, Readonly<Record<number, string>>>>;
-  /** The number of servers in each scenario that begins with a new cluster. */
+  /** The number of servers, by scenario ID, for each scenario whose first frame looks like a prerendered cluster. */
   readonly scenarios: Readonly<Record<string, number>>;
 }
 

@@ -14,7 +14,7 @@ export interface TraceCheckContext {
   /** The range of election timeouts in milliseconds, if the header has it. */
   readonly timeout: { readonly min: number; readonly max: number } | null;
   readonly history: GlobalPropertyChecker;
-  /** Whether this log is on a server's disk. */
+  /** Whether the log on the given server's disk begins with all of `log`. */
   holds(id: string, log: TracedLog): boolean;
   readonly report: ViolationReporter;
 }

@@ -6,14 +6,19 @@ import { type TracedConfig, tracedConfigInCommand } from './traced-config';
 export interface TracedLog {
   readonly index: number;
   readonly term: number;
-  /** Canonical JSON of the command. */
+  /**
+   * Canonical JSON of the last entry's command. It's `'null'` for the root and for an entry known only from a snapshot.
+   */
   readonly cmd: string;
   /** The previous entry, or the root if a snapshot hides that entry. Null for the root itself. */
   readonly parent: TracedLog | null;
   readonly children: Map<string, TracedLog>;
   /** The latest configuration up to here, committed or not: the one that a server with this log uses (§6). */
   readonly config: TracedConfig;
-  /** The index of the configuration's entry, or 0 for the initial configuration. */
+  /**
+   * The index of the configuration's entry, or 0 for the initial configuration. If a snapshot hides that entry, it's
+   * the snapshot's last index.
+   */
   readonly configIndex: number;
 }
 

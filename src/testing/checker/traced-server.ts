@@ -26,7 +26,7 @@ export interface TracedServer {
   input: TracedInput | null;
   /** Last index applied to the state machine, by an `apply` line or by a snapshot. */
   applied: number;
-  /** The vote of each term, once it is on disk or another server may know it. */
+  /** The candidate that the server voted for in each term, once that vote is on disk or another server may know it. */
   readonly promised: Map<number, string>;
   memory: ServerMemory;
 }
@@ -46,12 +46,15 @@ interface ServerMemory {
   /** When the server last heard from a leader, and in which term. */
   heard: { readonly time: number; readonly term: number } | null;
   /**
-   * When the process started, or -Infinity if that was before the trace. It may have heard from a leader until then.
+   * When the process started, or -Infinity if that was before the trace. The server may have heard from a leader just
+   * before then, so it's allowed to ignore vote requests for a while.
    */
   readonly since: number;
   /** When the server was last elected. */
   elected: number;
-  /** The term in which the server is a candidate because its leader sent TimeoutNow. */
+  /**
+   * The latest term in which the server became a candidate because its leader sent TimeoutNow, or -1 if there's none.
+   */
   timeoutNowTerm: number;
 }
 
