@@ -7,7 +7,7 @@ import type { StageMoment } from './stage-view';
 
 export interface SpokenCell {
   readonly label: string;
-  /** A label with the entry's term or serial number. Empty if the picture shows neither. */
+  /** A label for the entry, such as its term or serial number. Empty if the picture shows none. */
   readonly head: string;
   /** Null if the picture doesn't show what's committed. */
   readonly state: 'open' | 'unaware' | 'committed' | 'snapshot' | 'aborted' | null;

@@ -11,8 +11,8 @@ export interface FrameSource {
   /** Calls the listener with each new frame. Returns a function that unsubscribes. */
   subscribe(listener: (frame: Frame) => void): () => void;
   /**
-   * Throttled frames for text such as roles and numbers: shared by all pictures of a page, and published only after
-   * events. Defaults to this source.
+   * Throttled frames for text such as roles and numbers. They're published after events and a few times a second in
+   * between, at the same moments for every picture on a page. Defaults to this source.
    */
   readonly settled?: Pick<FrameSource, 'current' | 'subscribe'>;
   /** Calls the listener with each new time, without making a frame for it. */

@@ -91,7 +91,7 @@ export interface ViolationLocation {
   readonly servers: readonly ServerId[];
   /** The index of the entry that the servers disagree about, or 0 if the violation isn't about an entry. */
   readonly index: LogIndex;
-  /** If two leaders were elected, their term and the voters that are in both majorities. */
+  /** If two leaders were elected in the same term, that term and the voters that are in both majorities. */
   readonly election: { readonly term: Term; readonly voters: readonly ServerId[] } | null;
 }
 

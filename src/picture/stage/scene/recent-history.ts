@@ -24,8 +24,8 @@ import { remember } from './remember';
 export interface Journey {
   readonly flight: Flight<AnyProtocolTypes>;
   /**
-   * What the sender decided in the last event that it handled before sending the message, or null if it decided nothing
-   * or that's too long ago. A reply carries this decision.
+   * What the sender decided in the last event that it handled before sending the message. A reply carries this
+   * decision. Null if the sender decided nothing, if that's too long ago, or if the message is to or from a client.
    */
   readonly origin: DecisionView | null;
   /** Whether the message checks that its sender is still the leader for a read, or responds to such a check. */
@@ -50,9 +50,12 @@ export interface RecentHistory {
   readonly decisions: readonly DecisionView[];
   /** The messages that have ended, in the order they ended, followed by those still in flight. */
   readonly journeys: readonly Journey[];
-  /** What earlier leaders committed. A server forgets that when it crashes, but the entries stay committed. */
+  /**
+   * The last committed entry according to the initial state and each recent former leader. A server forgets its
+   * commitIndex when it crashes, but the entries stay committed.
+   */
   readonly committed: readonly Log[];
-  /** The latest partition or repair of the network, if it's recent. */
+  /** The latest change to the network, such as a partition, a cut link, or a repair, if it's recent. */
   readonly networkChange?: { readonly at: Microseconds; before(): Frame['network'] };
   /** A Raft server's term at a recent time. */
   termAt(id: ServerId, at: Microseconds): number;

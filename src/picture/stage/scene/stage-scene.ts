@@ -29,7 +29,7 @@ export interface StagePicture {
   readonly viewBox: Box;
   readonly columns: LogColumns;
   readonly cuts: readonly QuadraticCurve[];
-  /** The groups of a partition. */
+  /** The servers, grouped by their side of the partition. Without a partition, there's one group. */
   readonly sides: readonly (readonly ServerId[])[];
 }
 

@@ -18,7 +18,10 @@ export interface StageServerState {
   readonly membership: MembershipStatus;
   /** Which halves of the leader's joint configuration include this server. */
   readonly half: JointConfigurationHalf;
-  /** The server's vote tally, with one row per configuration in which it needs a majority. Null if it has none. */
+  /**
+   * The server's vote tally, with one row per configuration in which it needs a majority. For a leader in joint
+   * consensus, it counts the replicas of the joint configuration entry instead. Null if there's no tally to show.
+   */
   readonly ballots: readonly VoteTallyRow[] | null;
   /** The target of its leadership transfer, or null. */
   readonly handsOverTo: ServerId | null;
