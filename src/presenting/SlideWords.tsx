@@ -20,7 +20,7 @@ export const SlideTask = ({ task }: Pick<SlideStep, 'task'>) =>
 
 interface SlideWordsProps {
   readonly step: SlideStep;
-  /** Shown before the sentence. */
+  /** The slide's number. It goes before the caption, or before the question if that's shown first. */
   readonly number?: ReactNode;
   /** Shown instead of the step's `lines`. */
   readonly children?: ReactNode;

@@ -25,7 +25,10 @@ export interface LectureAddress {
     | { readonly type: 'own'; readonly run: string; readonly of?: string }
     /** A custom lecture, encoded by `encodeLecture`. */
     | { readonly type: 'named'; readonly steps: string };
-  /** A chapter step's ID, or the 1-based number of a bookmark or step. Null means the first step. */
+  /**
+   * A chapter step's ID, or the 1-based number of a bookmark or step. Null means the step at `time`, or the first step
+   * if `time` is null too.
+   */
   readonly stepId: string | null;
   /** The playback position. Null means the step's own time. */
   readonly time: Microseconds | null;

@@ -17,7 +17,6 @@ export interface NamedOperationInterval extends ClientOperationInterval {
 interface HistoryProps {
   readonly intervals: readonly NamedOperationInterval[];
   readonly clients: readonly number[];
-  /** The timeline's axis, or another one with the same window. */
   readonly axis: TimeAxis;
   /** The play head's time. Operations that begin later are hidden. */
   readonly now: number;

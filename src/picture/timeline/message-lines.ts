@@ -26,7 +26,10 @@ export interface MessageLine {
   readonly start: number;
   /** When the message arrives, or would have arrived. */
   readonly end: number;
-  /** How far the message got, from 0 to 1. This is less than 1 only if it was lost on the way. */
+  /**
+   * How far the message got, from 0 to 1. This is less than 1 only if it was lost on the way or, in the spacetime
+   * diagram, is still in flight.
+   */
   readonly reach: number;
   /** The lane above the partition line that stopped the message, or 0 if none did. */
   readonly rail: number;

@@ -1,4 +1,5 @@
 /** Canvases outside of the page, and helpers that draw on any canvas. */
+
 export type Context2D = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 export type AnyCanvas = HTMLCanvasElement | OffscreenCanvas;
 

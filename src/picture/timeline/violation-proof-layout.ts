@@ -23,7 +23,7 @@ interface ProofMark<Part extends ViolationProofEvent> {
   readonly y: number;
   /** Other parts at about the same position, merged into this one. */
   readonly others: readonly Part[];
-  /** Whether this is the last part, which violates the property. */
+  /** Whether this mark includes the proof's last part, which violates the property. */
   readonly isLast: boolean;
 }
 

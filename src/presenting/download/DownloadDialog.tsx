@@ -12,7 +12,7 @@ interface DownloadDialogProps {
   readonly address: string;
   /** The step whose part is selected by default for exporting as an image or video. */
   readonly stepId?: string | null;
-  /** Whether the lecture is made of parts of the tours, so that its notes are built in and safe to include. */
+  /** Whether all of the lecture's notes are built in, so that they're safe to include by default. */
   readonly hasOurNotes?: boolean;
   /** Whether to offer only images and videos. */
   readonly isForPost?: boolean;
