@@ -12,13 +12,13 @@ import type { ClassPollQuestion } from '../poll';
 export interface SlideStep extends Step {
   /** Marks the slide that introduces a part (`opening`) or the one that states its rule at the end (`rule`). */
   readonly frames?: 'opening' | 'rule';
-  /** On a rule slide, the `origin` of the part's last slide, which says whose rule it is. */
+  /** On a rule slide, the `origin` of the part's last slide, which identifies the part that the rule comes from. */
   readonly follows?: SlideStep['origin'];
   /** On a rule slide, the pseudocode of each of its rules. */
   readonly ruleCode?: readonly RuleCode[];
   /** On a text slide, shows the lines of the sentence as a list. */
   readonly isList?: true;
-  /** Marks a text slide of pseudocode, which is set in small type and keeps its indentation. */
+  /** Marks a text slide of pseudocode or its notation, which is set in small type and keeps its indentation. */
   readonly isCode?: true;
   /** The presenter's notes; may be empty. */
   readonly notes: string;
@@ -39,7 +39,7 @@ export interface SlideStep extends Step {
   readonly showsFaults?: boolean;
   /** Whether to replace the caption with a generated explanation of what just happened. */
   readonly explains?: boolean;
-  /** The question that `lines` answers, if it's separate from the caption. */
+  /** The question that this slide asks or answers, if it's separate from the caption. */
   readonly asks?: Sentence;
   /** The goal of the slide's puzzle, which stays visible. */
   readonly task?: Sentence;
@@ -47,7 +47,7 @@ export interface SlideStep extends Step {
   readonly lines?: readonly string[];
   /** What the class can vote on. */
   readonly poll?: ClassPollQuestion;
-  /** Marks a step that asks what will happen, which the next step answers. */
+  /** Marks a slide that poses a question or an exercise, which the next slide answers. */
   readonly isQuestion?: true;
   /** The index of the wrong option whose outcome this slide shows. */
   readonly played?: number;
@@ -55,7 +55,10 @@ export interface SlideStep extends Step {
   readonly continues?: true;
   /** Steps that older links may name, which redirect to this one. */
   readonly replaces?: readonly StepAddress[];
-  /** How long the instructor plans to spend. */
+  /**
+   * How long the instructor plans to spend on this slide. On a section's first slide, it also covers the section's
+   * slides that have no time of their own.
+   */
   readonly minutes?: number;
   /**
    * The story step that an embed can show for this slide. If `story` is null, the lesson's text is in the slide's run.
@@ -146,7 +149,7 @@ export function withoutRepeatedNotes({ notes, speech, source }: SlideStep, befor
 export interface LecturePlan {
   readonly title: string;
   readonly steps: readonly SlideStep[];
-  /** The previous and next chapters. */
+  /** The ID of the previous chapter or tour. */
   readonly before?: string;
   readonly next?: { readonly id: string; readonly title: string };
   /** The URL hash for the back link, such as that of the lecture's editor. */

@@ -9,7 +9,7 @@ import type { LecturePlan, SlideStep } from '../plan/lecture-plan';
 
 export interface PostPart {
   readonly title: string;
-  /** The part's introduction and its closing rule. Either may be empty. */
+  /** The part's introduction. Both it and the closing `rule` may be empty. */
   readonly opening: string;
   readonly rule: string;
   /** The part's steps that show a cluster. */

@@ -20,7 +20,8 @@ const LETTERS_MOST = 160;
 interface CurrentStateQrCodeProps {
   readonly tooLong: string;
   /**
-   * Returns the URL hash to encode, with at most `most` characters. By default, the code links to the run on the stage.
+   * Returns the URL hash to encode, with at most `most` characters. If this is absent or returns null, the code links
+   * to the run on the stage.
    */
   readonly address?: (most: number) => string | null;
 }

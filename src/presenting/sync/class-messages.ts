@@ -22,7 +22,7 @@ export interface ActivePollQuestion {
   /** The round of voting, counting from 1. The class may vote again after a discussion. */
   readonly round: number;
   readonly isOpen: boolean;
-  /** Whether phones may show the run's outcome. */
+  /** Whether the answer has been revealed, so that phones may show it. */
   readonly isShown: boolean;
   /** The server whose group of students is asked. By default, the whole class is. */
   readonly server?: number;
@@ -32,7 +32,10 @@ export interface ActivePollQuestion {
 /** What the phones show. */
 export interface PhoneDisplayState {
   readonly question: ActivePollQuestion | null;
-  /** The URL hash for the run and time on the projector, or null if there's none. */
+  /**
+   * The URL hash for the run and time on the projector. Null if there's none for the phones to show, as when the run
+   * would give away an answer.
+   */
   readonly look: string | null;
   /** How many groups of students are playing the servers of a cluster. By default, there are none. */
   readonly groups?: number;
@@ -55,9 +58,12 @@ export interface PollCounts {
   readonly phones: number;
   /** How many phones play each server, from S1 on. */
   readonly groups: readonly number[];
-  /** The rounds of each question so far, by its `id`. */
+  /**
+   * The rounds of each question so far, by its `id`. A question for one server's group of students is included only
+   * while it's the current question.
+   */
   readonly votes: Readonly<Record<string, readonly PollRoundResult[]>>;
-  /** The instructor's custom questions so far, by `id`. */
+  /** The `wording` of each question so far that has one, by its `id`. */
   readonly wordings?: Readonly<Record<string, CustomPollWording>>;
   /** Set if the current round has more answers than the number of phones can account for. */
   readonly surplus: { readonly answers: number; readonly phones: number } | null;

@@ -10,7 +10,7 @@ import { subscribeToSharedEventStream } from './shared-event-stream';
 
 /** The latest state from the server. */
 export interface LecturerState extends ServerToLecturerMessage {
-  /** Why this state may be outdated and the class can't be polled right now. Null while the connection works. */
+  /** Why the class can't be polled right now, or null if it can. During an outage, this state may be outdated. */
   readonly outage: 'away' | 'gone' | 'redisAway' | 'redisFull' | null;
 }
 

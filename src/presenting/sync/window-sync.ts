@@ -30,7 +30,7 @@ export interface WindowSync {
    * leaves, or reports a different digest or role.
    */
   subscribe(listener: (changed: readonly string[]) => void): () => void;
-  /** The other windows by name. */
+  /** The other windows, by ID. */
   peers(): ReadonlyMap<string, SyncPeer>;
   /** Announces again what this window shows. */
   announce(): void;
