@@ -14,7 +14,7 @@ type StoreId = 'home' | 'story' | 'challenge' | 'lecture' | 'example' | `play${s
 export interface PageStores {
   /** The store of a page, created on first visit with the settings of the previous store. */
   storeOf(route: Route): AppStore;
-  /** Pauses every other store. If the URL is a bare `#play`, replaces it with a link to the open run. */
+  /** Pauses every store except the route's. If the URL is a bare `#play`, replaces it with a link to the open run. */
   settle(route: Route): void;
 }
 

@@ -13,7 +13,7 @@ import { writesIn } from './slide-write';
 
 export interface Moment {
   readonly at: Microseconds;
-  /** Empty for an action that has no caption of its own. */
+  /** What the caption reports. Empty for an action that has no caption of its own. */
   readonly says: readonly Consequence<Entry>[];
 }
 

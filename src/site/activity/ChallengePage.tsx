@@ -132,7 +132,9 @@ function PlayedPage(props: ChallengePageProps & Played) {
 }
 
 export interface InlineChallengeProps extends ChallengeProps {
-  /** The button shown after the result. Defaults to the buttons on the challenge's own page. */
+  /**
+   * The button shown after the result. Defaults to the buttons on the challenge's own page, or to none in a class poll.
+   */
   readonly end?: ExerciseAction;
   /** Called once, when the outcome is known. */
   readonly onAnswered?: (isRight: boolean) => void;

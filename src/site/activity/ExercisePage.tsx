@@ -12,7 +12,7 @@ import { type ChallengeVariant, useLectureItems } from './useLectureItems';
 
 interface ExerciseHeaderProps extends Omit<ComponentProps<typeof HeaderFrame>, 'children'> {
   readonly title: string;
-  /** The exercise's position in its list, and a link to that list. */
+  /** The link before the title. It leads out of the exercise, usually to the list that the exercise is in. */
   readonly list: { readonly label: string; readonly address: string; readonly onClick?: MouseEventHandler };
   /** Identifies the exercise when the reader adds it to a lecture. */
   readonly place: ChallengeVariant;

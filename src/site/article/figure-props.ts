@@ -12,7 +12,10 @@ export interface ArticleFigureProps {
  * image's title.
  */
 export interface FigureImage {
-  /** `LESSON#FIRST..LAST`, `LESSON#FIRST..LAST@REST`, or `experiment#NAME` */
+  /**
+   * `LESSON#FIRST..LAST`, `LESSON#FIRST..LAST@REST`, or `experiment#NAME`. `REST` is the step that the figure shows
+   * before it plays, which defaults to `LAST`.
+   */
   readonly source: string;
   readonly caption: string;
   readonly rule?: string;

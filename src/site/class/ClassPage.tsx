@@ -43,7 +43,7 @@ interface ClassPageProps {
   readonly code: string;
   /** The instructor's key, or null on a student's phone. An empty string means the key saved in this browser. */
   readonly desk: string | null;
-  /** Whether groups of students play the servers of a cluster. */
+  /** Whether the instructor gets the role-play, in which groups of students play the servers. Phones ignore it. */
   readonly groups: boolean;
 }
 

@@ -11,7 +11,7 @@ import { LoadBoundary } from '../../store/loading/LoadBoundary';
 
 interface OwnFigureProps {
   readonly lesson: Lesson;
-  /** The line that the author's cursor is on, or 0. */
+  /** The line that the author's cursor is on, counting from 1, or 0 until they place the cursor. */
   readonly line: number;
 }
 

@@ -7,7 +7,7 @@ export interface BlogTool {
   readonly setting?: { readonly file: string; readonly line: string };
   /** The URL of the published folder, for a tool that can't work it out. The author can enter a different one. */
   readonly base?: string;
-  /** What loads the script from a post, given that URL. */
+  /** Returns the code that loads `figure.js` from a post, given its folder's URL. Absent if `setting` loads it. */
   readonly loader?: (base: string) => string;
   /** The post's syntax, if plain HTML won't work. MDX needs JSX, and templates would interpret a scenario's braces. */
   readonly syntax?: 'mdx' | 'template' | 'vue';

@@ -35,11 +35,11 @@ export interface EmbedDraft {
   readonly variant: string;
   /** An exercise's starter code, taken from a link. Empty for the default code. */
   readonly code: string;
-  /** The link as pasted. */
+  /** The link to embed. The author pastes it, or the builder fills it in, for example from the preview. */
   readonly link: string;
   /** Whether to publish the notes on the run's bookmarks too. */
   readonly notes: boolean;
-  /** These numbers are stored as typed, so they may be incomplete. */
+  /** The number of servers. Like `seed` and `instant`, it's stored as typed, so it may be incomplete. */
   readonly servers: string;
   readonly seed: string;
   readonly instant: string;

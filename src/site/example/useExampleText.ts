@@ -24,7 +24,7 @@ export interface ExampleText {
   readonly isUnreadable: boolean;
   /** Whether the last change failed to save. */
   readonly isUnsaved: boolean;
-  /** Opens another scenario. The current one stays saved on this device. */
+  /** Opens another scenario, without overwriting the saved copy of the current one. */
   open(text: string): void;
   type(text: string): void;
   /** Replaces the text after a click, which `undo` can revert. Typing uses the editor's own undo instead. */

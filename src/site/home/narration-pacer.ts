@@ -29,11 +29,11 @@ interface TempoOptions {
   time(): Microseconds;
   /** The scenes so far, and those that follow soon. */
   scenes(): readonly PacedNarrationEvent[];
-  /** The playback speed while nothing is narrated, as a ratio of virtual to real time. */
+  /** The default playback speed, as a ratio of virtual to real time. A scene's `least` and `most` take priority. */
   readonly usual: number;
   /** Whether each scene is a still picture. */
   isStill(): boolean;
-  /** Called when nothing more follows soon. */
+  /** Called repeatedly while `scenes` has no next scene. */
   onEnd?(): void;
 }
 

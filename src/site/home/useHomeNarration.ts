@@ -47,9 +47,9 @@ export function translateHomePageRun(store: AppStore, words: readonly string[]):
 }
 
 export interface HomeNarrationState {
-  /** Undefined until something happens, if a link's run begins without a leader. */
+  /** The event being narrated. If a link's run begins without a leader, it's undefined until something happens. */
   readonly narration: NarratedHomeEvent | undefined;
-  /** What each server has stored; index 0 is S1. */
+  /** The words in each server's log. Index 0 is S1. */
   readonly words: readonly (readonly HomeWordLogEntry[])[];
 }
 

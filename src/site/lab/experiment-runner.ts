@@ -25,7 +25,7 @@ export interface ExperimentRunnerState {
   readonly status: Status;
   readonly done: number;
   readonly total: number;
-  /** The estimated time left in seconds, or null if it isn't known yet. */
+  /** The estimated time left in seconds. Null if it isn't known yet or no trials are running. */
   readonly remaining: number | null;
   /** Whether an unfinished experiment's results were restored from an earlier visit. */
   readonly wasKept: boolean;
