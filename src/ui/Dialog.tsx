@@ -9,7 +9,7 @@ interface DialogProps {
   readonly onClose: () => void;
   readonly children: ReactNode;
   readonly shape?: 'usual' | 'wide' | 'top';
-  /** Hides the title visually. */
+  /** Hides the title visually and leaves out the close button. */
   readonly quiet?: boolean;
 }
 

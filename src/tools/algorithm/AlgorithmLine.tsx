@@ -12,7 +12,7 @@ import type { LineSelection } from './useSelectedLine';
 
 interface AlgorithmLineProps {
   readonly row: ListingRow;
-  /** The step whose values to show. Null during playback. */
+  /** The step whose values to show. Null during playback, or if no step is highlighted. */
   readonly step: ListingStep | null;
   /** Whether this is the heading of the handler that ran last. */
   readonly isHandler?: boolean;

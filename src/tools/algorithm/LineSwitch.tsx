@@ -12,7 +12,7 @@ export const rulesOffAt = ({ line }: ListingRow): RuleSwitch[] =>
 
 interface LineSwitchProps {
   readonly row: ListingRow;
-  /** The paused step, which runs again with the new rules. */
+  /** The paused step, if any. It runs again with the new rules, unless the reader has acted since. */
   readonly step: ListingStep | null;
   readonly onSwitch?: () => void;
 }

@@ -96,7 +96,7 @@ interface Texts {
 
 interface LitLine {
   readonly id: string;
-  /** Whether the step would have gone differently with the line on. */
+  /** Whether the step would have gone differently if no rule switch had changed this line. */
   readonly isFault: boolean;
   readonly reason: string;
 }

@@ -22,7 +22,7 @@ export interface DiagramState {
   readonly isCovered: boolean;
   /** Whether only part of the run is stored, in which case all counts are lower bounds. */
   readonly isPart: boolean;
-  /** The visible rows, from the first up to but excluding the last. */
+  /** The range of visible rows. The end is exclusive. */
   readonly rows: readonly [number, number];
   /** Whether no heartbeats are hidden or folded away, in which case routine events are listed too. */
   readonly showsHeartbeats: boolean;

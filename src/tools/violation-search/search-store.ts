@@ -11,8 +11,8 @@ export type ViolationSearchState =
   | {
       readonly phase: 'hunting' | 'paused';
       /**
-       * The number of actions tried, the sum of the states seen in each round, and the actions tried per second of
-       * work.
+       * The number of actions tried. `situations` is the sum of the states seen in each round, and `rate` is the number
+       * of actions tried per second of work.
        */
       readonly moves: number;
       readonly situations: number;

@@ -19,11 +19,10 @@ import {
 
 export interface ProtocolFuzzInput extends UserProtocolCode {
   readonly seed: number;
-  /** Number of clusters to try. */
+  /** The maximum number of random clusters to try. Fuzzing stops early once it has enough findings. */
   readonly runs: number;
 }
 
-/** The outcome of fuzzing a protocol. */
 export type ProtocolFuzzResult =
   /** A property was violated. `server` is the one whose step caused it. */
   | {

@@ -14,7 +14,6 @@ import { type AnyRun, MILLISECOND, type Microseconds, SimulatedWorld, type Trans
 import { type UserCodeError, UserCodeException } from '../rules/errors';
 import { UserProtocolProgram } from './user-protocol-program';
 
-/** A run of a user protocol, with its source. */
 export interface UserProtocolRun {
   readonly run: AnyRun;
   readonly source: string;

@@ -31,6 +31,6 @@ export interface UnknownFieldAccess {
   readonly owner: string | null;
   readonly name: string;
   readonly line: number | null;
-  /** The field that was probably meant, with its owner. */
+  /** The field that was probably meant, such as `request.from`, or null if there's no likely match. */
   readonly nearest: string | null;
 }

@@ -17,7 +17,7 @@ export interface UserCodeError {
   /** The line number, counting from 1, or null if it's unknown. */
   readonly line: number | null;
   readonly type: (typeof USER_CODE_ERROR_TYPES)[number];
-  /** The browser's error message, the invalid return value, or the name of the missing function. It may be empty. */
+  /** The text of the thrown error, the invalid return value, or the name of the missing function. It may be empty. */
   readonly detail: string;
 }
 
