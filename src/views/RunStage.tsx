@@ -10,7 +10,7 @@ interface RunStageProps extends Pick<StageProps, 'view' | 'selection' | 'onSelec
   readonly trace: Trace;
   /** The time to show. Defaults to the play head. */
   readonly at?: Microseconds;
-  /** How much later everything happens in this run. */
+  /** An offset that's added to the time, for a run in which everything happens that much later. */
   readonly shift?: Microseconds;
 }
 

@@ -21,7 +21,7 @@ export interface UserFunctionServer {
   readonly lastLogIndex: LogIndex;
   readonly lastLogTerm: Term;
   readonly commitIndex: LogIndex;
-  /** All servers of the cluster. */
+  /** The voters in this server's configuration, including both halves of a joint one. */
   readonly servers: readonly ServerId[];
   /** The servers whose votes this one has collected as a candidate. It's empty on a follower. */
   readonly votes: readonly ServerId[];

@@ -31,7 +31,7 @@ import type { UserFunctionId, UserFunctionSource } from './user-functions';
 
 export interface FunctionFuzzInput extends UserFunctionSource {
   readonly seed: number;
-  /** Number of clusters to try. */
+  /** The maximum number of random clusters to try. Fuzzing stops early once it has enough findings. */
   readonly runs: number;
   /** Rounds of the guided search, for functions that differ from Raft. */
   readonly corners?: number;
@@ -52,7 +52,6 @@ interface PassedVerdict {
   readonly decisions: number;
 }
 
-/** The outcome of fuzzing a function. */
 export type FunctionFuzzResult =
   | (Finding & { readonly call: UserFunctionCallReport })
   | PassedVerdict

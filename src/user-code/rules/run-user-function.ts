@@ -39,7 +39,7 @@ export interface UserFunctionSimulation {
   readonly differences: readonly DeviationFromRaft[];
   /** The first call for each rule that Raft decided by. Together, they reach most of a function's lines. */
   readonly samples: ReadonlyMap<RuleId, RecordedUserFunctionCall>;
-  /** How many times the function was asked to decide. */
+  /** How many decisions the function made, not counting those that it left to Raft. */
   readonly decisions: number;
 }
 

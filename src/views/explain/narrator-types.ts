@@ -4,7 +4,10 @@ import type { Trace } from '../../engine/trace/trace-types';
 import type { SelectedMessage } from '../useSelectedMessage';
 
 export interface Narrator {
-  /** The latest event worth narrating on one server, or in the whole cluster by default. Null if there's none. */
+  /**
+   * The recent event that's most worth narrating, on one server or, by default, in the whole cluster. Null if there's
+   * none.
+   */
   headline(trace: Trace, time: Microseconds, server?: ServerId): AnyTransition | null;
   /** Like `headline`, but for playback, so it only returns events that stay on screen long enough to read. */
   news(trace: Trace, time: Microseconds): AnyTransition | null;
@@ -20,7 +23,7 @@ export interface Narrator {
 export interface NarratedEvent {
   readonly question: string;
   readonly why: string;
-  /** The section of the paper that states the rule, or null if no rule applies. */
+  /** The section of the Raft paper that states the rule, or null if there's none to cite, as for other protocols. */
   readonly section: string | null;
   /** The topic of a Raft explanation, which is usually the ID of a rule. */
   readonly rule?: string;

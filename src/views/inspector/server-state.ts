@@ -2,11 +2,14 @@
 import { type Entry, entryAt, type ServerId } from '../../engine/cluster-model';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 
-/** State that's in memory but not on disk yet. `term` and `vote` are null if the disk already has them. */
+/**
+ * State that's in memory but not on disk yet. `term` and `vote` are null if the disk already has them, and `vote` is
+ * also null if the server hasn't voted.
+ */
 export interface UnpersistedState {
   readonly term: number | null;
   readonly vote: ServerId | null;
-  /** The indexes of the first and last entries that aren't on disk. */
+  /** The index of the first entry that isn't on disk. `to` is the last one, or less than `from` if there are none. */
   readonly from: number;
   readonly to: number;
   /** Whether the disk still has entries that were deleted from memory. */
@@ -16,7 +19,7 @@ export interface UnpersistedState {
 export type InspectorServerState = Omit<ServerView, 'timer' | 'writing' | 'durable'> & {
   readonly writing: boolean;
   readonly lag: UnpersistedState | null;
-  /** The term of the last entry in the snapshot, or 0 if there's no snapshot. */
+  /** The term of the last entry in the snapshot, or 0 if there's no snapshot or its term wasn't recorded. */
   readonly baseTerm: number;
   /** Whether the snapshot is on disk. */
   readonly baseDurable: boolean;
