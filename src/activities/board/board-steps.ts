@@ -17,7 +17,7 @@ function decisivePointer({ hosts }: Position): StepPicture['onlyPointer'] {
   const { configuration, options } = hosts[0].server;
   // nextIndex only matters without the consistency check. With it, a leader finds the right value within one move.
   if (options.off.includes('noConsistencyCheck')) return 'nextIndex';
-  // If the leader and one follower make a majority, an acknowledgment counts at once, so matchIndex isn't needed.
+  // If the leader and one follower are enough to commit, an acknowledgment counts at once, so matchIndex isn't needed.
   const most = options.off.includes('quorumHalf') ? 4 : 3;
   return configuration.voters.length > most ? 'matchIndex' : undefined;
 }

@@ -71,7 +71,7 @@ const playedIn = ({ game, win, pick }: PuzzleState): Game =>
 export const movesShown = (state: PuzzleState, { index }: ClipPlace, texts: BoardTexts): string[] =>
   playedIn(state).flatMap(({ time, outcome }) => (time <= state.clip.steps[index].time ? texts.outcome(outcome) : []));
 
-/** Explains why a suggested move helps even though it will be rejected. Empty for any other move. */
+/** Explains why a suggested move helps if it will be rejected but passes on a term. Empty for any other move. */
 function purposeOf(move: BoardMove, { puzzle, game }: PuzzleState, texts: BoardTexts): string {
   const outcome = withMove(puzzle, game, move)?.at(-1)?.outcome;
   if (outcome?.type !== 'noVote' && outcome?.type !== 'notTaken') return '';

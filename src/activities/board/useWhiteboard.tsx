@@ -64,7 +64,7 @@ export function playOnStage(store: AppStore, from: Microseconds, until: Microsec
     store.playTo({ until, rate: Math.min(MAX_RATE, (until - from) / MILLISECOND / MOVE_MS), passesViolations: true });
 }
 
-/** At higher playback rates, the stage leaves out its effects. */
+/** A little above this playback rate, the stage starts to leave out its effects. */
 const MAX_RATE = 0.05;
 
 /** Hides the messages that the player's moves have dropped after `since`, so that only delivered ones are drawn. */

@@ -7,7 +7,7 @@ import { serverNotesAt } from './server-notes';
 
 /**
  * Gives screen readers the details that the answer depends on but the usual description of a cluster leaves out, namely
- * the complete logs and the times.
+ * the complete logs and any timer values or round-trip times.
  */
 export function ChallengeDescription({
   situation,

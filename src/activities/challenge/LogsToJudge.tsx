@@ -24,7 +24,9 @@ interface LogsToJudgeProps {
   readonly onWatch: ((stretch: RunSegment) => void) | null;
 }
 
-/** The picture for a question about which logs are possible. Each log is lined up below the leader's. */
+/**
+ * The picture for a question about which logs are possible. The logs are lined up below the leader's, if there is one.
+ */
 export function LogsToJudge({ part, facts, frame, wording, judged, onJudge, onWatch }: LogsToJudgeProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const leaders = frame.servers.filter(({ role }) => role === 'leader');

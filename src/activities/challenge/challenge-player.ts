@@ -1,4 +1,4 @@
-/** Runs a challenge. The run stays paused until the reader answers, and then plays to the decisive moment. */
+/** Runs a challenge. The run stays paused at the question until `watch` plays it to the decisive moment. */
 import type { RunSegment } from '../../content/challenges/challenge-builders';
 import type { AppStore } from '../../store';
 import { createExercisePlayer, type ExercisePhase, type ExercisePlayer } from '../exercise/exercise-player';

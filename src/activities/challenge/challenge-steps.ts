@@ -110,7 +110,7 @@ export function questionStep(posed: PosedChallenge): Step {
 /** In a segment longer than this, messages are hidden because they would only flicker. */
 const LONGEST_WITH_MESSAGES = 2 * SECOND;
 
-/** The first and last steps of the segment that shows the answer. */
+/** The first and last steps of a segment, which shows either the outcome or an example of one of the choices. */
 export function outcomeSteps(posed: PosedChallenge, { run: played, from, until }: RunSegment): [Step, Step] {
   const picture = pictureOf(posed);
   const run = drawnRun(played, picture);

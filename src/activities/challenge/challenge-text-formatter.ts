@@ -91,5 +91,5 @@ export const challengeFollowUpText = (
   { outcome, ask = 'ask' }: ChallengeInstance,
 ): string => change[outcome] ?? change[ask] ?? change.ask;
 
-/** An explanation starts with its key sentence. The rest is hidden until the reader selects "Why?". */
+/** An explanation starts with its key sentence, so the rest can be hidden until the reader selects "Why?". */
 export const firstSentenceOf = (text: string): string => /^.+?(?:\.(?= )|。)/.exec(text)?.[0] ?? text;

@@ -2,8 +2,8 @@ import type { BoardMove, Puzzle } from '../../../engine/board';
 import { type PuzzleState, puzzleReducer, watchGame } from '../puzzle-state';
 
 /**
- * Replays a winning game up to the move that Raft would stop, or to the violation if no rule was off. Uses the author's
- * solution if `moves` doesn't win.
+ * Replays a winning game up to the move that Raft would stop, or to the violation if Raft would stop none. Uses the
+ * author's solution if `moves` doesn't win.
  */
 export function againstRaft(
   puzzle: Puzzle,

@@ -28,7 +28,7 @@ export function useEveryGame(unwinnable: Puzzle, proofAddress: string | undefine
   const all = useTexts(PUZZLE_TEXTS);
   const { unwinnable: texts, failed } = useTexts(BOARD_TEXTS);
   const [rule, setRule] = useState<Rule | null>(null);
-  /** The saved progress of the search with all rules on, or null once the reader starts that search. */
+  /** The progress to show while the search with all rules on is stopped. Setting it to null starts that search. */
   const [savedProgress, setSavedProgress] = useState<SearchProgress | null>(NOT_BEGUN);
   const raft = useBoardTask(
     'searchPuzzle',
