@@ -75,7 +75,7 @@ interface HeadProps {
   readonly r: number;
 }
 
-/** The play head: a vertical line with a handle on the bar. */
+/** Draws the play head as a vertical line that ends in a circle of radius `r`. */
 export function PlayheadHandle({ axis, top, y, r }: HeadProps) {
   const head = useRef<SVGGElement>(null);
   usePlayheadPosition(axis, (x) => head.current?.setAttribute('transform', `translate(${x} 0)`));

@@ -1,4 +1,4 @@
-/** The geometry of a diagram in pixels: lanes, messages, partitions and labels. */
+/** The geometry of a diagram's lanes, messages, and labels, in pixels. */
 import type { DiagramMessage, ProtocolDiagram } from '../../content/chapters';
 import { estimateTextWidth, roundToTenth } from '../../picture/primitives/geometry';
 

@@ -92,7 +92,8 @@ export function TextEditor(props: TextEditorProps & { readonly language: () => E
     if (editor === null || goTo === undefined || goTo.line < 1 || goTo.line > editor.state.doc.lines) return;
     const { to } = editor.state.doc.line(goTo.line);
     editor.dispatch({ selection: { anchor: to }, annotations: GIVEN });
-    // `scrollIntoView` would also scroll a phone's page, away from the picture. Heights are estimates until lines are drawn.
+    // `scrollIntoView` would also scroll a phone's page, away from the picture. Scroll a few times, because line
+    // heights are only estimates until the lines are drawn.
     const scroll = (tries: number) =>
       editor.requestMeasure({
         read: ({ scrollDOM }) => editor.lineBlockAt(editor.state.selection.main.head).top - scrollDOM.clientHeight / 4,

@@ -20,7 +20,7 @@ export type UserFunctionOutcome =
   | FunctionFuzzResult
   | { readonly type: 'playing'; readonly call: UserFunctionCallReport | null }
   | { readonly type: 'searching'; readonly done: number; readonly all: number }
-  /** The worker ended without an answer. */
+  /** The worker didn't give a valid answer. */
   | { readonly type: 'lost' };
 
 interface OutcomeProps {

@@ -56,7 +56,7 @@ export function useUserFunction(written: UserFunctionSource, isTrusted: boolean,
   useEffect(() => {
     if (job !== null) stop();
   }, [written.source]);
-  /** Plays what the search found, or a new cluster in which nothing goes wrong. */
+  /** Plays the run that the search found, or the demo run if the function passed. */
   const watch = (found: FunctionFuzzResult) => {
     if (found.type === 'failed') return;
     const run = 'run' in found ? found.run : undefined;

@@ -21,7 +21,7 @@ import {
 const LOOKAHEAD = 10 * SECOND;
 const NEAR = 4 * SECOND;
 
-/** Why the function is no longer being called. `lost` means that the worker stopped without answering. */
+/** Why the function is no longer being called. `lost` means that the worker didn't give a valid answer. */
 export type UserFunctionFault = UserCodeFailedResult | { readonly type: 'lost' };
 
 export function toUserFunctionFault(error: Error): UserFunctionFault {

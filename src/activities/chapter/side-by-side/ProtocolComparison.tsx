@@ -24,7 +24,7 @@ export interface ProtocolComparisonProps {
   readonly onOpen?: (run: SideBySideRun) => void;
 }
 
-/** Shows several protocols facing the same failure, each with the reply that its client got. */
+/** Shows several protocols facing the same failure, each with the status of its client's request. */
 export function ProtocolComparison({ runs, each, at, onOpen }: ProtocolComparisonProps) {
   const words = useTexts(PROTOCOL_TEXTS);
   return (
