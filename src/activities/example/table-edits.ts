@@ -1,7 +1,4 @@
-/**
- * The edits that clicks make to a log table. Every result can be printed and parsed again. Rows and columns are
- * 0-based.
- */
+/** Functions that edit a log table. Every result can be printed and parsed again. Rows and columns are 0-based. */
 import {
   highestTermOf,
   initialStatesOf,

@@ -46,7 +46,7 @@ export function useTableEditor(
   const [wanted, setWanted] = useState<Place>({ row: 0, column: -1 });
   const [open, setOpen] = useState<(Place & { readonly anchor: DOMRect }) | null>(null);
   const group = useRef<SVGGElement>(null);
-  /** Whether the table has the keyboard focus. It is restored if an edit removes the focused cell. */
+  /** Whether the table was last used by keyboard. If so, the active cell takes the focus after a move or an edit. */
   const hasKeys = useRef(false);
   useEffect(() => {
     const { activeElement, body } = document;

@@ -15,11 +15,11 @@ export interface ExerciseAction {
 
 /** What an exercise is currently showing. The page or embed that hosts the exercise decides on the layout. */
 export interface ExerciseView {
-  /** A key that changes whenever the buttons do. */
+  /** A key that changes with the exercise's phase or question, so that the focus can move to the new buttons. */
   readonly moment: string;
   readonly picture: ReactNode;
   readonly sentence: ReactNode;
-  /** The exercise's longest caption. Room is reserved for it, so that the layout doesn't shift between captions. */
+  /** A long caption from the exercise. Room is reserved for it, so that the layout shifts less between captions. */
   readonly longest: string;
   /** Secondary text below the caption. */
   readonly aside?: ReactNode;

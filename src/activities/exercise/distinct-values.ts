@@ -4,7 +4,7 @@ import type { AnyRun, RecordedAction, Run } from '../../engine/sim';
 
 const known = new WeakMap<AnyRun, AnyRun>();
 
-/** Returns the same run, but with a distinct value for every initial entry and every repeated write. */
+/** Returns the same run, but with fresh values for repeated writes and for initial logs that have no commands. */
 export function withDistinctValues(run: AnyRun): AnyRun {
   const changed = known.get(run) ?? renumbered(run as Run);
   known.set(run, changed);

@@ -23,7 +23,7 @@ interface AskProps {
   readonly onDecide: (answer: PendingLevelDecision['choices'][number]) => void;
 }
 
-/** Shows the message's fields next to the server's persistent state, followed by the answer buttons. */
+/** Shows the facts that a decision depends on, followed by the answer buttons. */
 export function LevelDecisionPrompt({ due, given, onDecide }: AskProps) {
   const words = useTexts(LEVEL_TEXTS);
   const texts = useTexts();

@@ -1,5 +1,6 @@
 /**
- * Describes a decision as a question and a small table that compares the message with the server's persistent state.
+ * Describes a decision as a question and the facts that it depends on, such as a message's fields and the server's
+ * persistent state.
  */
 
 import {
@@ -106,7 +107,7 @@ export function decisionPromptContent(
 const voted = ({ disk }: PendingLevelDecision, { facts }: LevelTexts): string =>
   disk.votedFor === null ? facts.none : facts.voted(disk.votedFor, disk.currentTerm);
 
-/** Converts the table to lines of text, for layouts that have no room for a table. */
+/** Converts the table to lines of text, for slides and screen readers. */
 export function decisionPromptLines(
   { head, rows, note }: DecisionPromptContent,
   { common }: Pick<Texts, 'common'>,

@@ -1,4 +1,4 @@
-/** The pictures of a level. A decision's picture shows only the servers and the message that it involves. */
+/** The pictures of a level. A decision about a request focuses on its sender and the reader's server. */
 import type { PendingLevelDecision } from '../../content/levels/judge-decisions';
 import { type BeAServerLevel, USER_PLAYED_SERVER_ID } from '../../content/levels/level-types';
 import type { MistakeConsequence } from '../../content/levels/mistake-consequences';
