@@ -104,8 +104,8 @@ const EMBED_GROUP = {
 const FIGURE_GROUP = { name: 'figure', test: /\/src\/embed\/react\/Figure\.tsx$/ };
 
 /**
- * The chunks of the package, each with what it imports. Worker threads load a second copy of the chunk that holds
- * `node-worker-pool.ts`.
+ * The chunks for the ES build of the library and the CLI. Each also includes its modules' imports. Worker threads load
+ * a second copy of the chunk that holds `node-worker-pool.ts`.
  */
 const GROUPS = [
   { name: 'engine', test: /\/src\/index\.ts$/, priority: 3 },

@@ -36,7 +36,9 @@ export const treeshakeOptions = {
   unknownGlobalSideEffects: false,
 } as const;
 
-/** Embeds run on Preact, a fifth of React's size, because their host page pays for every byte. */
+/**
+ * Embeds and the figure scripts run on Preact, a fifth of React's size, because their host page pays for every byte.
+ */
 export const PREACT_ALIAS = [
   { find: /^react-dom\/client$/, replacement: 'preact/compat/client' },
   { find: /^react\/jsx-(dev-)?runtime$/, replacement: 'preact/jsx-runtime' },

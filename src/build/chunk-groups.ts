@@ -211,7 +211,7 @@ export const EMBED_CHUNKS: Rolldown.CodeSplittingGroup[] = [
     debugName: 'first texts',
     name: (id) => /src.i18n.(\w+).(core.startup-texts|embed.embed)\.ts/.exec(id)?.[1].concat('-startup-texts') ?? null,
   },
-  // Loaded after the first render.
+  // Usually loaded after the first render.
   CORE_TEXTS,
   {
     name: 'controls',

@@ -100,7 +100,7 @@ const ROUND_SECONDS = 300;
 export const hasPracticedToday = ({ practice: { practisedAt } }: Progress, now = Date.now()): boolean =>
   practisedAt !== undefined && daysUntil(now, practisedAt) === 0;
 
-/** Picks one exercise per due rule, up to five minutes in total. Empty if the reader has already practiced today. */
+/** Picks one exercise per due rule, up to five minutes in total. Empty if the reader has finished a round today. */
 export function todaysRound(progress: Progress, now = Date.now()): readonly CourseExercise[] {
   if (hasPracticedToday(progress, now)) return [];
   let left = ROUND_SECONDS;

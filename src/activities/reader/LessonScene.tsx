@@ -40,7 +40,7 @@ const SHORT_SENTENCE = 110;
 
 const widthOf = (text: string) => text.replace(/\p{Script=Han}/gu, '  ').length;
 
-/** Everything that can appear below a step's picture: its caption and question, and the outcome of each wrong answer. */
+/** The captions that a step can show: its own, along with its question, and those of its wrong answers' detours. */
 const captionsOf = ({ sentence, question }: Step): string[] => [
   `${sentence.text} ${question?.sentence?.text ?? ''}`,
   ...Object.values(question?.turn?.detours ?? {}).flatMap(captionsOf),

@@ -1,4 +1,4 @@
-/** The one row of controls below every story, on its page and in an embed. */
+/** The row of controls below a story, on its page or in an embed with full controls. */
 import './reader.css';
 import { type ReactNode, useEffect, useState, useSyncExternalStore } from 'react';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
@@ -23,7 +23,10 @@ interface ReaderControlsProps {
   readonly children?: ReactNode;
 }
 
-/** Moves the focus to Next. Call it from a control that disappears when used, or the keyboard focus is lost. */
+/**
+ * Moves the focus to Next, or to the button in its place. Call it from a control that disappears when used, or the
+ * keyboard focus is lost.
+ */
 export const focusNext = (): void =>
   document.querySelector<HTMLElement>('.controls__next')?.focus({ preventScroll: true });
 
@@ -138,12 +141,15 @@ export function partItems({ steps, position, goTo }: StepPlayer): Extract<MenuIt
   );
 }
 
-/** How long autoplay waits for the reader to make a prediction, in real milliseconds. */
+/** The extra time that autoplay allows for a prediction, in real milliseconds. */
 const GUESSING_MS = 3000;
 
 export type Autoplay = ReturnType<typeof useAutoplay>;
 
-/** Goes to the next step after the sentence's reading time. Stops at the end, and while a text field has the focus. */
+/**
+ * Goes to the next step after the sentence's reading time. Turns itself off at the end, or if an input has the focus
+ * when that time is up.
+ */
 export function useAutoplay(player: StepPlayer) {
   const position = useSyncExternalStore(player.subscribe, player.position);
   const [isOn, setOn] = useState(false);

@@ -3,7 +3,7 @@ import { useAppStore } from '../../store';
 import { type ProtocolTextsProps, ProtocolTextsProvider } from '../../store/texts/ProtocolTextsProvider';
 import { LazyUserProtocolRunner } from './LazyUserProtocolRunner';
 
-/** Provides the texts for the current run's protocol. If the protocol is user-written, this also runs its code. */
+/** Provides the texts for the current run's protocol. For a user-written protocol, it also mounts the runner. */
 export function CurrentProtocolTextsProvider({ children, first }: ProtocolTextsProps) {
   const store = useAppStore();
   // Pages open their run during render, when other components must not be updated.

@@ -9,7 +9,10 @@ import { createUserCodeWorker } from '../code-editor/user-code-worker';
 import { allowUserCode, isUserCodeAllowed, userProtocolStore } from './draft-and-consent';
 import { runUserProtocolInStore } from './run-protocol-in-store';
 
-/** Executes the current run's user-written protocol, on any page, once the reader has agreed. */
+/**
+ * Executes the current run's user-written protocol on any page. It asks first, unless the reader has already allowed
+ * the code or it's their saved draft.
+ */
 export function UserProtocolRunner() {
   const store = useAppStore();
   const texts = useTexts(USER_PROTOCOL_TEXTS);

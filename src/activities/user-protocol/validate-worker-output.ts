@@ -15,7 +15,9 @@ import { isUserCodeError } from '../code-editor/validate-worker-output';
 const MAX_DEPTH = 24;
 const LONGEST = 50_000;
 
-/** Returns a function that checks whether a value is plain JSON-like data. It visits each object only once. */
+/**
+ * Returns a function that checks whether a value is plain JSON-like data. It skips objects that have already passed.
+ */
 function plainChecker(): (value: unknown, depth?: number) => value is JsonLikeValue {
   const known = new WeakSet<object>();
   const isPlain = (value: unknown, depth = 0): value is JsonLikeValue => {
