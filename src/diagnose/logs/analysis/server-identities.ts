@@ -140,7 +140,7 @@ export class ServerIdentities {
     );
   }
 
-  /** All ids of a server. */
+  /** All IDs of a server, starting with the canonical one. */
   idsOf(id: string): string[] {
     const root = this.root(id);
     return [root, ...[...this.roots.keys()].filter((one) => one !== root && this.root(one) === root)];
@@ -207,7 +207,7 @@ export class ServerIdentities {
 
   /**
    * Works out which server wrote each log stream, from the lines that name their writer, from the name of the file or
-   * container, or by ruling out all other servers.
+   * container, or by ruling out all other servers. Falls back to a placeholder ID that starts with `?`.
    */
   private assign(program: LoggingProgram, group: string | null): Map<string, string | null> {
     const streams = groupBy(this.evidence.sections, logStreamKey);
@@ -330,7 +330,7 @@ function partOf(text: string, id: string): number {
   return isPart ? host.length : 0;
 }
 
-/** Whether an id stands for the unknown writer of a file or container. */
+/** Whether an ID stands for the unknown writer of a file or container. */
 export const isUnknownWriterId = (id: string): boolean => id.startsWith('?');
 
 /** Identifies a log stream, which is the lines from one container, pod, or host in one file. */

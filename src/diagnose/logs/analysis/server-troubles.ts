@@ -25,7 +25,7 @@ export interface TroubleSummary extends Omit<TroubleOccurrence, 'clock'> {
 /** Trouble shortly before the end of a leadership may be its cause, and may be logged shortly after it. */
 const CAUSE_WINDOW_BEFORE_MS = 30_000;
 const CAUSE_WINDOW_AFTER_MS = 5000;
-/** Followers wait at most this long for a leader that they can't reach. */
+/** Assume that followers wait at most this long for a leader that they can't reach. */
 const LOST_PEER_WINDOW_MS = 10_000;
 
 /** The kinds of trouble, ordered so that causes come before their effects. */
@@ -60,7 +60,7 @@ export const peersLostAround = (troubles: TroublesByServer, { at, clock }: Logge
     return all.slice(from, to).some((one) => one.kind === 'lostPeer' && one.clock === clock) ? server : [];
   });
 
-/** The worst trouble of each kind just before a leadership ended. */
+/** The worst trouble of each kind around the end of a leadership, with causes before their effects. */
 export function worstTroublesBefore(
   all: readonly TroubleOccurrence[],
   since: number | null,

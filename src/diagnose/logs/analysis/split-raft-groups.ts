@@ -192,7 +192,7 @@ interface TermRegression {
   readonly at: number;
   /** The term that the server had reached before it went backward. */
   readonly former: number;
-  /** Whether the server takes part in elections for terms that it had already passed. */
+  /** Whether the server has taken part in an election, or heard from a leader, in a term that it had already passed. */
   isNew: boolean;
 }
 

@@ -10,7 +10,7 @@ function nameSelf(name: string | null | undefined, evidence: LogFactCollector): 
   if (name && name !== 'default') evidence.isCalled(name);
 }
 
-/** etcd warns about delays of 100 ms or more, which are routine. It takes a full second to trigger an election. */
+/** etcd warns about delays of 100 ms or more, which are routine. By default, its election timeout is a full second. */
 const MIN_NOTABLE_DELAY_MS = 500;
 
 export const etcdLogFormat: ServerLogFormat = {

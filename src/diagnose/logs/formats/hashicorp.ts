@@ -154,7 +154,7 @@ export const hashicorpLogFormat: ServerLogFormat = {
       '{g|G}racefully shutting down',
       'shutdown triggered',
       '{r|R}equesting shutdown',
-      // SIGHUP only reloads the configuration.
+      // Match only these signals, because SIGHUP just reloads the configuration.
       'aught signal…{interrupt|terminated}',
       'Caught…signal={interrupt|terminated}',
       'rqlite server stopped',

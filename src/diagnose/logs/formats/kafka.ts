@@ -22,7 +22,7 @@ function readVotes(state: string, me: string | null, evidence: LogFactCollector)
   }
 }
 
-/** Extracts the leader from a logged state. It can be a peer or the logging server itself. */
+/** Extracts the leader from a logged state. `other` is null if the leader is the logging server itself. */
 function leaderIn(state: string): { readonly other: string | null; readonly term: number } | null {
   const [, own, epoch, other] =
     /^(?:(Leader|Resigned)|Follower)\w*\(.*?epoch=(\d+)(?:.*?(?:leader(?:Id)?=|\(id: )(\d+))?/.exec(state) ?? [];

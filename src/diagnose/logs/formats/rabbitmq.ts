@@ -4,7 +4,10 @@
  */
 import { compileLinePatterns, type ServerLogFormat } from './log-format';
 
-/** Lines begin with `queue 'orders' in vhost '/':`, or before RabbitMQ 3.8.10 with `{'%2F_orders',rabbit@mq-a}:`. */
+/**
+ * A line about a queue begins with `queue 'orders' in vhost '/':`, or before RabbitMQ 3.8.10 with
+ * `{'%2F_orders',rabbit@mq-a}:`.
+ */
 const QUEUE = /queue '([^']*)' in vhost '([^']*)':? (.*)/;
 const SERVER = /(?:^|[\s>])\{?'?(?:%2F_)?([\w%.-]+)'?(?:,'?[\w@.-]+'?\})?: (.*)/;
 
