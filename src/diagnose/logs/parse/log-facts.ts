@@ -17,7 +17,10 @@ export type LogFactKind =
   | 'crashed'
   /** The writer deleted its copy of a group, with its term and its log. */
   | 'deleted'
-  /** The server became a follower. If the line names a peer, the server learned of a newer term from that peer. */
+  /**
+   * The server became a follower or already was one. If the line names a peer, the server learned of a newer term from
+   * that peer.
+   */
   | 'follows'
   /** The server started a pre-vote. */
   | 'probed'
@@ -58,8 +61,8 @@ export type LogFactKind =
   /** The writer, or the server that it names, is the leader. The line doesn't say since when. */
   | 'leads'
   /**
-   * The writer lost the named leader in or before the given term. If the line has no term, this happened just before
-   * the writer started an election.
+   * The writer lost the named leader (or its own leadership, if no leader is named) in or before the given term. If the
+   * line has no term, this happened just before the writer started an election.
    */
   | 'lostLeader'
   /** The writer lost its connection to its leader, and does not name it. */
@@ -272,7 +275,7 @@ export const REQUEST_RETRY_WINDOW_MS = 21_000;
 const MAX_REPEATED_FACTS = 500;
 const MAX_COUNTED_LINES = 20;
 
-/** The largest difference between the clocks of threads or log collectors. */
+/** Assume that the clocks of threads or log collectors differ by at most this much. */
 const CLOCK_JITTER_MS = 5000;
 /** Threads in one process rarely log lines out of order by more than this. */
 const THREAD_JITTER_MS = 50;
@@ -290,11 +293,11 @@ export class LogFactCollector {
   /** Keyed by section index and peer. */
   readonly drifts = new Map<string, Drift>();
   readonly notices = new Map<string, Notice>();
-  /** Members of the cluster, by group. */
+  /** The members of each Raft group, keyed by program and group. */
   readonly members = new Map<string, Set<string>>();
   /** A union-find structure that groups servers named in the same line. It maps each server to its parent. */
   readonly together = new Map<string, string>();
-  /** Pairs of ids of the same server. */
+  /** Pairs of IDs of the same server. */
   readonly same: (readonly [string, string])[] = [];
   /** The human-readable names of each server ID or address. */
   readonly names = new Map<string, Set<string>>();

@@ -22,8 +22,8 @@ const MAX_REPARSED_LINE_CHARS = 100_000;
 const quoted = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`);
 const RECORDING = '"raft-trace/';
 /**
- * A prefilter, so that only lines that match it are parsed. journald's byte arrays could hold anything, so they always
- * match.
+ * A prefilter, so that only lines that match it are searched for facts. journald's byte arrays could hold anything, so
+ * they always match.
  */
 const SIGNS = [
   ...new Set([

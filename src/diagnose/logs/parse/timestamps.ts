@@ -1,4 +1,4 @@
-/** A log line's timestamp. The year or the whole date may be missing, and few timestamps have a time zone. */
+/** A log line's timestamp. The year, the whole date, or the time zone may be missing. */
 
 export interface LogTimestamp {
   /**

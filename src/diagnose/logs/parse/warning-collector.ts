@@ -1,6 +1,6 @@
 /**
- * Collects errors, and warnings that no log format recognizes. The report shows the ones that are fatal, near a leader
- * change, or near the end of a log.
+ * Collects errors, unrecognized warnings, and warnings that are notices (`NOTICE_KINDS`). The report shows the ones
+ * that are fatal, near a leader change, or near the end of a log.
  */
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import {
@@ -31,7 +31,7 @@ export interface ReportedWarning extends LogFilePosition {
   readonly proof: EvidenceLines;
 }
 
-/** A regular expression that matches every line with a severity of warning or worse. */
+/** A regular expression that prefilters for lines with a severity of warning or worse. */
 export const SEVERITY_PATTERN = String.raw`WARN|ERR|FATAL|PANIC|CRIT|[Ww]arn|[Ee]rr(?:or)? ?[\]>"\\\t]|(?:=|level"?: ?)[Ee]rr|[Ff]atal|[Pp]anic|[Cc]rit| [WEC] \| |[WEF]\d{4}(?:\d\d)? \d\d:`;
 
 const LEVELS = 'trace|debug|info(?:rmation)?|notice|warn(?:ing)?|err(?:or)?|crit(?:ical)?|fatal|d?panic';
@@ -107,7 +107,7 @@ export class WarningCollector {
     else if (this.recent.push(warning) > 2 * MAX_RECENT) this.recent = this.recent.slice(-MAX_RECENT);
   }
 
-  /** Notes that a server changed its role or its leader. */
+  /** Notes that a server started, stopped, or changed its role or its leader. */
   change(at: number | null): void {
     this.changeAt = at;
     if (this.kept.length < MAX_KEPT)
