@@ -52,7 +52,7 @@ export interface RuleLines {
   readonly lit: string;
 }
 
-/** The lines that implement each part's rule. A part is missing if its rule is a property, or needs an extension. */
+/** The lines that implement a part's rule. Some parts have none, such as those whose rule is a property. */
 export const RULE_LINES: Readonly<Partial<Record<PartKey, RuleLines>>> = {
   'tour/raft': { lines: ['oneVote', 'majorityOfVotes', 'becomeLeader'], step: 'leader', lit: 'becomeLeader' },
   'tour/ready': { lines: ['appendCommand', 'countReplicas', 'commitOwnTerm'], step: 'committed', lit: 'commitOwnTerm' },

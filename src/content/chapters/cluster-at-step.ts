@@ -33,7 +33,7 @@ interface StoredValue extends StoredStateView {
 
 export class ClusterAtStep {
   readonly time: Microseconds;
-  /** The transition that the step matched, or `EMPTY_TRANSITION` if none has happened yet. */
+  /** The transition that the step matched, by default the latest one. It's `EMPTY_TRANSITION` if there's none. */
   readonly transition: Transition;
   readonly cluster: SimulatedCluster;
   private readonly kit: ProtocolKit;
@@ -57,12 +57,12 @@ export class ClusterAtStep {
     return this.around.groups;
   }
 
-  /** Another of the run's Raft groups at the same time. Groups are numbered from 1. */
+  /** One of the run's Raft groups at the same time. Groups are numbered from 1. */
   group(group: number): ClusterAtStep {
     return this.around.group(group);
   }
 
-  /** The state of another protocol's run with the same failure. */
+  /** The state of a protocol's run, in an act that shows several side by side. */
   of(protocol: string): ClusterAtStep {
     return this.around.of(protocol);
   }
@@ -74,7 +74,7 @@ export class ClusterAtStep {
     return this.kit.viewOf(cluster.hosts[id - 1], cluster, this.time);
   }
 
-  /** A server's state label, as a key of the protocol's texts with its numbers. */
+  /** A key into the protocol's texts that describes a server's state, and the numbers to fill in. */
   stateLabel(id: ServerId): ServerStateLabel {
     return this.view(id).stateLabel;
   }
@@ -129,7 +129,7 @@ export class ClusterAtStep {
     return this.cluster.hosts[id - 1];
   }
 
-  // Queries for Raft only.
+  // `server` and the queries that use it work only for Raft.
 
   server(id: ServerId): RaftServer {
     return this.host(id).server;

@@ -152,8 +152,9 @@ export function clusterAtStep(chapter: Chapter, { act, step, time, seq }: Locate
 }
 
 /**
- * A Raft group's state at a given time, right after a transition.
+ * A Raft group's state at a given time.
  *
+ * @param seq the number of the result's `transition`, by default the latest one
  * @param runs the runs that are shown side by side
  */
 export function raftGroupClusterAt(

@@ -19,7 +19,7 @@ export interface JudgedLevelDecision {
 
 export type LevelAnswers = readonly RecordedAction[];
 
-/** A part of a run with decisions for readers. */
+/** The part of a run in which readers make decisions. */
 export type LevelDefinition = Omit<BeAServerLevel, 'id'>;
 
 /** A level's run, including the reader's decisions. */

@@ -21,8 +21,8 @@ function runWithTimers(seed: number, ...actions: readonly TimedAction[]): Run {
 }
 
 /**
- * A cluster whose election timers expire only when the level says so. Every server has one entry, and the first
- * `voters` servers can vote.
+ * A cluster whose election timers expire only when the level says so. Every server has one entry. The first `voters`
+ * servers can vote, or all of them if it's 0.
  */
 function figureOf(voters: number, ...actions: readonly TimedAction[]): Run {
   const start = { currentTerm: 1, votedFor: null, log: [1] };
@@ -79,7 +79,7 @@ export const LEVELS: readonly BeAServerLevel[] = [
       [60, act.cut(2, 1)],
       [60, act.cut(2, 5)],
       [62, act.put('x', '1', { to: 2 })],
-      // This is early enough for the followers to hear that it's committed.
+      // This write is early enough for S3 and S4 to hear that it's committed.
       [80, act.put('x', '2', { to: 2 })],
       [150, act.crash(2)],
       [160, act.heal()],
@@ -108,7 +108,7 @@ export const LEVELS: readonly BeAServerLevel[] = [
       [205, act.partition()],
       [262, act.crash(2)],
       [268, act.expireTimer(1)],
-      // If the reader left a gap in the log, its server now becomes the leader without a committed entry.
+      // If the reader left a gap in the log, its server now becomes the leader although it's missing a committed entry.
       [310, act.expireTimer(3)],
     ),
     from: ms(135),

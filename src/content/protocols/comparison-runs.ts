@@ -106,7 +106,7 @@ export function protocolComparisonRun(
   };
   const steps: ScenarioPlan['steps'] = [
     { when: inCharge ?? 30, after: 60, act: act.put('x', '1') },
-    // The leader crashes just before it would count the last response. Other failures begin before the write.
+    // The leader crashes just before it would commit the second write. Other failures begin before that write.
     ...(trouble === 'leader-dies'
       ? [
           { when: decided, after: 100, act: act.put('x', '2') },

@@ -1,6 +1,6 @@
 /**
- * A counterexample for each rule: a short run that violates a property when the rule is disabled. With the rule, the
- * same run violates none.
+ * A counterexample for each safety rule: a short run that violates a property when the rule is disabled. With the rule,
+ * the same run violates none.
  */
 import type { NonRaftProtocolId } from '../../engine/protocols/protocol-definition';
 import { act, on } from '../vocabulary';
@@ -8,7 +8,7 @@ import { CONSTANT_LATENCY_CONFIG, loseMessagePlanStep, type ScenarioPlan } from 
 
 const THREE = { ...CONSTANT_LATENCY_CONFIG, servers: 3 };
 
-/** Two clients that want different values, when only one can be chosen. */
+/** Two clients that wait a long time before they retry. */
 const TWO_CLIENTS = { count: 2, interval: 0, timeout: 5_000_000, patience: 30_000_000 };
 
 const without = (id: string, mode: string | null = null) => ({ options: { off: [id], mode } });

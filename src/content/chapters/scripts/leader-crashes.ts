@@ -17,7 +17,7 @@ const flying = (at: ClusterAtStep, type: 'ClientRequest' | 'ClientResponse') =>
 const isWaiting = (at: ClusterAtStep) => at.client.pending.length === 1;
 const x = (at: ClusterAtStep, id = 2) => fact.text(at.value(id, 'x') ?? '');
 const command = fact.text('x+=a');
-/** How many times a server's log contains the client's command. */
+/** How many times a server's log contains the command that appends to x. */
 const times = (at: ClusterAtStep, id: number) => {
   let count = 0;
   for (let entry = at.server(id).log; entry.previous !== null; entry = entry.previous) {

@@ -10,7 +10,7 @@ import { fact, on } from '../../vocabulary';
 import type { Chapter, ChapterAct, StepCaptionValues } from '../chapter-types';
 import type { ClusterAtStep } from '../cluster-at-step';
 
-/** The maximum time from the start of the failure to the last step. */
+/** The maximum time from the start of an act to its last step. */
 const ACT_LENGTH = 3_000_000;
 
 /** The runs of all compared protocols with the same failure. */
