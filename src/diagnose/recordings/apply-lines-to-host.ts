@@ -155,8 +155,8 @@ export function addRecordedHost(cluster: SimulatedCluster, patch: ServerStatePat
 }
 
 /**
- * Applies an entry and returns the new value of its key. A command without a client sequence number is never treated as
- * a duplicate.
+ * Applies an entry and returns its command's result. A command without a client sequence number is never treated as a
+ * duplicate.
  */
 export function applyRecordedEntry(store: KeyValueStore, entry: Entry): string | null {
   const { command } = entry;

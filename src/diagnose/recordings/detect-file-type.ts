@@ -1,11 +1,11 @@
 /** Detects a file's encoding, and whether it's a recording, from its beginning. */
 
-/** How many characters are needed to recognize a recording. */
+/** How many bytes at the start of a file are read to detect its type. */
 export const FILE_SNIFF_LENGTH = 200_000;
 
 const TRACE = /^\uFEFF?\s*\{[^\n]{0,400}?"(?:v"\s*:\s*"raft-trace|kind"\s*:\s*")/;
 
-/** @param head the first FILE_SNIFF_LENGTH characters of the text, or all of a shorter one */
+/** @param head the start of the text */
 export const looksLikeRecording = (head: string): boolean => TRACE.test(head);
 
 /** Removes Markdown code fences, which surround files and logs that were copied from a chat. */
@@ -14,7 +14,7 @@ export const stripCodeFences = (text: string): string =>
 
 const ENCODING_SAMPLE_BYTES = 1024;
 
-/** A file with a larger share of control characters than this isn't text. */
+/** A file with null bytes isn't UTF-8 text if at least this share of its other bytes are control characters. */
 const MAX_CONTROL_CHAR_SHARE = 0.02;
 
 /**

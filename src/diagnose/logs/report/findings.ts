@@ -57,7 +57,7 @@ export type ReportFinding = LogFilePosition & {
     | ({ readonly type: 'ended'; readonly cause: TroubleKind | null; readonly worst: number } & LeadershipPeriod)
     /** A leadership transfer that isn't known to have succeeded. */
     | { readonly type: 'transfer'; readonly server: string; readonly target: string }
-    /** Consecutive terms without an elected leader. */
+    /** Consecutive terms that had a candidate but no known leader. */
     | {
         readonly type: 'failed';
         /** The first term, or null if the logs have no terms. */

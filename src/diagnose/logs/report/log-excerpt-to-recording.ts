@@ -91,7 +91,7 @@ class Writer {
   private readonly leaderships: readonly LeadershipPeriod[];
   /** Leaderships, keyed by the file and line that show their start. */
   private readonly begun: ReadonlyMap<string, LeadershipPeriod>;
-  /** The events in which each server logs its own role. */
+  /** The events in which each server logs its own role, start, or stop. */
   private readonly told: ReadonlyMap<string, readonly LoggedEvent[]>;
   /** Whether any server logs becoming a follower. */
   private readonly tellsFollowers: boolean;

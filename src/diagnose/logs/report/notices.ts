@@ -20,8 +20,8 @@ export interface ReportedNotice extends LogFilePosition {
 }
 
 /**
- * @param hasLeaders whether any leader is known. If so, only `otherCluster` is reported, because every new server logs
- * that it has no peers.
+ * @param hasLeaders whether any leader is known. If so, only `otherCluster` is reported, because new servers often log
+ * that they have no peers.
  */
 export function reportNotices(
   { notices }: LogFactCollector,

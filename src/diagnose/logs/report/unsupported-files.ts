@@ -10,7 +10,7 @@ export type UnsupportedFileKind =
   /** A recording with an error. */
   | { readonly type: 'recording'; readonly problem: RecordingParseError };
 
-/** A program whose logs cannot be read. */
+/** A program whose elections can't be read from its logs, at least with its default settings. */
 interface OtherProgram {
   readonly name: string;
   readonly sign: RegExp;
