@@ -60,7 +60,7 @@ export const counterexampleScenarioIdFor = (protocol: string, rule: string): str
 
 const opened = new Map<string, (OpenedScenario & Pick<NamedScenario, 'id'>) | null>();
 
-/** The scenario with this name. An unknown id after a protocol prefix falls back to that protocol's first scenario. */
+/** The scenario with this name, or null. For protocols other than Raft, an unknown ID falls back to the first one. */
 export function resolveScenarioByName(name: string) {
   const known = opened.get(name);
   if (known !== undefined) return known;

@@ -21,7 +21,7 @@ export const SCENARIO_PLANS: Readonly<Record<NonRaftProtocolId, readonly Scenari
 /** Whether this is a protocol other than Raft that has scenarios. */
 export const hasScenarioPlans = (id: string): id is NonRaftProtocolId => Object.hasOwn(SCENARIO_PLANS, id);
 
-/** A protocol's demonstrations, followed by a counterexample for each of its rules. */
+/** A protocol's demonstrations, followed by its counterexamples. */
 export const scenarioPlansOf = (protocol: NonRaftProtocolId): readonly ScenarioPlan[] => [
   ...SCENARIO_PLANS[protocol],
   ...(COUNTEREXAMPLE_PLANS[protocol] ?? []),

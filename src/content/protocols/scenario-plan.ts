@@ -63,7 +63,7 @@ export const initialRunOfPlan = (
 
 /** How long to play before the climax, if there's no action near it. */
 const LEAD_IN = 80 * MILLISECOND;
-/** How long the cluster is shown before the first action. */
+/** How long the cluster is shown before the first action near the climax. */
 const PAUSE_BEFORE_ACTION = 5 * MILLISECOND;
 
 function startOf({ run, climax }: Pick<NonRaftScenario, 'run' | 'climax'>): Microseconds {

@@ -1,7 +1,4 @@
-/**
- * The actions that a lesson performs on its cluster. Each has its exact type, so it fits every protocol that supports
- * it.
- */
+/** Shorthand for actions on a cluster. Each has its exact type, so it fits every protocol that supports it. */
 import type { Operation, ReadMode, ServerId } from '../../engine/cluster-model';
 import { defaultRunConfig, type SingleGroupAction } from '../../engine/sim';
 import { ms } from './ms';

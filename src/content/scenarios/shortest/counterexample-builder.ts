@@ -1,4 +1,4 @@
-/** Builds the counterexample scenarios from their shortest schedules. */
+/** Builds counterexample scenarios from their schedules. */
 import type { PropertyId } from '../../../engine/invariants/safety-property';
 import { defaultRaftOptions, type RaftOptions, type RuleSwitch } from '../../../engine/raft';
 import {

@@ -1,6 +1,6 @@
 /**
- * The notation in which the shortest schedules are known, and its translation into actions. No timer expires by itself,
- * and the network delivers exactly the listed exchanges.
+ * A notation for the counterexamples' schedules, and its translation into actions. No timer expires by itself, and the
+ * network delivers exactly the listed exchanges.
  *
  * A step is a timeout, a client request, a restart, a membership change, a read, or an RPC with its response.
  * Independent steps can be reordered, and the order used here needs the fewest actions.

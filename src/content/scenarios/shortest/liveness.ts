@@ -4,7 +4,7 @@ import { createRaftRun, MILLISECOND, type RunConfig } from '../../../engine/sim'
 import { act } from '../../vocabulary';
 import { randomTimeoutConfig, type Scenario, type TimedAction, toRecordedActions } from '../scenario-builders';
 
-/** Builds a scenario in which the rule starts to matter at the last action. */
+/** Builds a scenario that shows, after its last action, what goes wrong without the rule. */
 function livenessCounterexample(
   rule: LivenessRule,
   about: string,
