@@ -59,8 +59,8 @@ export const withCspMeta = (page: string, policy: readonly string[]): string =>
 /**
  * Builds `embed.html`. The preload links come before the policy, because browsers don't scan past a policy for files to
  * load early. `embed-start.js` runs the first preloaded script. In a sandboxed frame or from `file://`, it also writes
- * its own policy and comments out this one, up to the empty comment. Its query string changes with each build, so that
- * a copy from an older build is never taken from the cache.
+ * its own policy and comments out this one, up to the empty comment. Its query string is the entry chunk's hashed name,
+ * so that browsers don't use a cached copy from an older build.
  */
 export const embedPageWithCsp = (source: string, scripts: readonly string[], sheets: readonly string[]): string => {
   const preload = [

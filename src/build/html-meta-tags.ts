@@ -8,7 +8,7 @@ export interface BuildOutputFile {
   readonly text: string;
 }
 
-/** The size of the pictures in `preview`. */
+/** The size of the link preview images, in pixels. */
 export const PREVIEW_IMAGE_SIZE = { width: 800, height: 420 };
 
 /** Links to the same page in every language. Search engines want absolute URLs. */

@@ -22,7 +22,7 @@ const BUNDLED = [
   'zustand',
 ];
 
-/** Our license, and those of the bundled libraries, their dependencies, and the fonts. Each names its source. */
+/** Our license, and those of the bundled libraries, their dependencies, and the fonts. */
 export function licenses(): string {
   const namesOf = new Map([
     [readFileSync('LICENSE', 'utf8').trim(), ['Raftarium']],

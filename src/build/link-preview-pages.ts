@@ -31,9 +31,9 @@ import {
 } from './html-meta-tags';
 import { staticFaqPages } from './static-faq-pages';
 
-/** A scenario or chapter that gets a preview page. */
+/** A scenario, chapter, or tour that gets a preview page. */
 interface Subject {
-  /** `s` for scenarios, `c` for chapters. */
+  /** `s` for scenarios, `c` for chapters and tours. */
   readonly kind: 's' | 'c';
   readonly id: string;
   /** The URL fragment that opens the scenario or chapter. */

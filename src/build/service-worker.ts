@@ -22,7 +22,7 @@ const MEMORY = addressOf('.raftarium/memory');
 interface Memory {
   /** The caches of earlier builds. */
   readonly older: readonly string[];
-  /** The pages that were open when this build took over. */
+  /** The client IDs of the pages that were open when this build took over. */
   readonly pages: readonly string[];
 }
 
@@ -34,7 +34,7 @@ async function remembered(): Promise<Memory> {
 }
 
 let hurry = () => {};
-/** Resolves once someone is waiting for the download. */
+/** Resolves once the download should run at full speed, because it's an update or a page has asked to hurry. */
 const hurried = new Promise<void>((resolve) => {
   hurry = resolve;
 });

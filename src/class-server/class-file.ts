@@ -179,7 +179,7 @@ function recoverEvents(lines: readonly Line[]) {
   const room = new ClassRoomModel();
   const events: ClassRoomEvent[] = [];
   const apply = (event: ClassRoomEvent) => room.applyEvent(event) && events.push(event) > 0;
-  /** Set after a damaged line, which may have asked a question, until the instructor's next command. */
+  /** Set after a damaged line that may have asked a question, until the instructor's next command. */
   let gap: { readonly question: ActivePollQuestion | null; readonly answered: ReadonlySet<string> } | null = null;
   let answered = new Set<string>();
   let lost = 0;
@@ -209,7 +209,7 @@ function recoverEvents(lines: readonly Line[]) {
 
 /**
  * Guesses the question for votes that don't name one. It's the question that's still readable in the damaged line, or
- * else the one that's closed next.
+ * else the one that the instructor's next command closes. Null if there's neither.
  */
 function questionAtGap(lines: readonly Line[], at: number): ActivePollQuestion | null {
   const shown = parsePollQuestion(parseRecord(/\{"id":[^}]*\}/.exec(lines[at].text)?.[0] ?? ''));

@@ -12,7 +12,7 @@ import {
   pollRoundKey,
 } from '../presenting/sync/class-messages';
 
-/** Once this many phones are connected, new ones have to wait. */
+/** Once this many phones are connected, new ones are rejected. */
 export const MAX_PHONES = 5000;
 
 /** There may be slightly more answers than connected phones, because some phones go to sleep after answering. */
