@@ -1,4 +1,4 @@
-/** Matchers for the transitions that a lesson waits for. If `server` is omitted, any server matches. */
+/** Matchers for transitions, such as the one that a step waits for. If `server` is omitted, any server matches. */
 
 import type { LogIndex, ServerId } from '../../engine/cluster-model';
 import type { TwoPhaseMessage } from '../../engine/protocols/two-phase-commit/server';
@@ -48,7 +48,7 @@ export const clientResponse =
   ({ events }) =>
     events.some((event) => event.type === 'return' && event.status === status);
 
-// Raft.
+// Mostly for Raft.
 
 /** A server starts an election, for the first time or again. */
 export const electionStart =

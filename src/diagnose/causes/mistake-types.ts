@@ -80,7 +80,7 @@ export type ImplementationMistake =
   | MistakeOf<'forgotEntries', { from: LogIndex; to: LogIndex }>
   | Stall;
 
-/** No rule is broken, but progress stopped. `lasted` is in milliseconds. */
+/** A reason why progress stopped. `lasted` is in milliseconds. */
 type Stall =
   /** Servers that cannot win prevent others from starting elections. */
   | StallOf<'timerReset', { candidates: readonly string[]; server: string }>
