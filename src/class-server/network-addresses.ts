@@ -18,7 +18,7 @@ export function lanAddresses(networks = networkInterfaces()): string[] {
   return found.sort((a, b) => b.rank - a.rank).map(({ address }) => address);
 }
 
-/** Whether an address is in a private, link-local, or loopback range. */
+/** Whether an address is `localhost`, or is in a private, link-local, or loopback IPv4 range. */
 export const isPrivateAddress = (address: string): boolean =>
   /^(?:10|127|192\.168|169\.254|172\.(?:1[6-9]|2\d|3[01]))\.|^localhost$/.test(address);
 

@@ -84,8 +84,8 @@ class RedisLog implements ClassEventLog {
   /** The process through which each phone is connected. */
   private readonly phones = new Map<string, { readonly connection: string; readonly process: string }>();
   /**
-   * The prefix of this process's event ids. It changes with each connection to Redis, because its phones are
-   * disconnected whenever Redis is.
+   * The prefix of this process's event IDs. It changes with each connection to Redis, because the process disconnects
+   * its phones whenever it loses Redis.
    */
   private process = '';
   private readonly presenceSeconds: number;
@@ -157,7 +157,7 @@ class RedisLog implements ClassEventLog {
     if (performance.now() - this.checkedPresenceAt < (this.presenceSeconds * 1000) / 4) return;
     this.checkedPresenceAt = performance.now();
     const own = this.presenceKey(this.process);
-    // EXPIRE works even if Redis is out of memory. The SET after it detects whether it is.
+    // EXPIRE works even if Redis is out of memory, but SET doesn't, so the SET detects a full database.
     await writer.expire(own, this.presenceSeconds);
     const expiration = { type: 'EX', value: this.presenceSeconds } as const;
     await this.watchWrite(writer, writer.set(own, '', { expiration })).catch(() => undefined);

@@ -10,7 +10,10 @@ async function follow<Message>(address: string, onMessage: (message: Message) =>
   await readServerSentEvents(await fetch(address), onMessage);
 }
 
-/** Starts the phones. For each round of voting, prints how long it takes a tap to reach the instructor's bar chart. */
+/**
+ * Starts the phones. Once all of them have answered a round, prints how long it took their taps to reach the
+ * instructor's bar chart.
+ */
 export function simulatePhones(server: string, code: string, key: string, phones: number): void {
   /** For each round of voting, the times at which answers were sent. The server counts them in about the same order. */
   const sent = new Map<string, number[]>();

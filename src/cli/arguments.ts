@@ -116,7 +116,7 @@ export function listFilesRecursively(paths: readonly string[]): InputFilePath[] 
   }));
 }
 
-/** Prints an error about the command line, and returns the exit code. */
+/** Prints an error about the command line or a file that it names, and returns the exit code. */
 export function printUsageError(command: string, error: string): number {
   process.stderr.write(`${command}: ${error}\n`);
   return 2;

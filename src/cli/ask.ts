@@ -1,4 +1,4 @@
-/** `raftarium ask FILE`: answers three questions about a table of logs. */
+/** `raftarium ask FILE`: describes a scenario or a run, and answers three questions about its logs. */
 import { readFileSync } from 'node:fs';
 import { ASK_TEXTS, type AskReport, ask } from '../ask';
 import { printable } from '../engine/scenario-text';

@@ -30,7 +30,7 @@ export function twentiethMoveMs(): number {
  */
 const OPENINGS = ['', '21-32', 'w1-12-13', 'w1-12-21-32-32'];
 
-/** The slowest hint in the built-in puzzles of three and four servers, in milliseconds of processor time. */
+/** The slowest hint in the winnable built-in puzzles of up to four servers, in milliseconds of processor time. */
 export function slowestHintMs(): number {
   const puzzles = Object.keys(puzzleTexts).flatMap((id) => builtInPuzzle(id, puzzleTexts, 'en') ?? []);
   const times = puzzles
