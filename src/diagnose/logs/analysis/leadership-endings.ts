@@ -260,7 +260,7 @@ function exitOf({ leader, successor, aboutLeader }: LeadershipEndContext): Logge
   });
   if (index < 0) return null;
   const [exit, next] = [aboutLeader[index], aboutLeader.at(index + 1)];
-  // If this line has no timestamp, prefer the next line of the same kind, which may have one.
+  // If this line has no timestamp, prefer the next line if it's of the same kind, because it may have one.
   if (exit.at === null && next?.kind === exit.kind) return next;
   // A server that's starting up logs "became follower" before its startup message.
   return NOT_LEADING.has(exit.kind) && next?.kind === 'began' && isNear(exit, next) ? next : exit;

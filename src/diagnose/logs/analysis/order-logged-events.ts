@@ -1,6 +1,6 @@
 /**
- * Sorts log events by timestamp. Where timestamps only have whole seconds or the servers' clocks disagree, it puts
- * causes before their effects, such as the start of an election before its votes.
+ * Sorts log events by timestamp, after correcting for clocks that disagree. Clock skew shows when an effect, such as a
+ * vote, has an earlier timestamp than its cause.
  */
 import { groupBy } from '../../../engine/utils';
 import {
