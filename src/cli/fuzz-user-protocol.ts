@@ -10,7 +10,7 @@ import { counterexampleSentences, fuzzUserProtocol, protocolFuzzSentence } from 
 import { protocolResultLines } from './hunt-result-lines';
 import { localSiteUrl } from './package-info';
 
-/** Whether the source is a user protocol rather than a set of user functions. */
+/** Whether the source looks like a user protocol rather than a set of user functions. */
 export const definesUserProtocol = (source: string): boolean =>
   /^\s*(?:function|const|let|var)\s+(?:start|request|receive|timeout|promises)\b/m.test(source);
 

@@ -1,8 +1,8 @@
 /**
  * `npm run --silent hunt` searches for a run that violates a property. With rules turned off, and for protocols other
  * than Raft, it starts with a guided search in rounds. For Raft, it then tries random runs full of failures. These
- * include membership changes, snapshots, transfers, and all kinds of reads. With `--plain`, they use only what's in
- * Figure 2, with timers that expire early.
+ * include membership changes, snapshots, transfers, and all kinds of reads. With `--plain`, they leave those out and
+ * make timers expire early instead.
  */
 
 import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';

@@ -127,7 +127,7 @@ const PROCESS_HOOKS: readonly Insertion[] = [
   },
 ];
 
-/** The tester checks what a server has applied here, and ends the process if it is wrong. */
+/** Records an applied entry before the tester checks it, because a failed check ends the process. */
 const APPLY_HOOK: Insertion = {
   within: null,
   at: /^(?!func).*\b[cC]heckLogs\((\w+(?:\.\w+)*), m\)$/,

@@ -100,7 +100,7 @@ const interruption = (atStake: ServeSiteHooks['exitWarning']): Promise<unknown> 
     });
   });
 
-/** The host name that a browser on this computer should use. */
+/** Formats a host for a URL. A wildcard address becomes `localhost`. */
 export function browserHostName(host: string): string {
   if (host === '0.0.0.0' || host === '::') return 'localhost';
   return host.includes(':') ? `[${host}]` : host;

@@ -14,7 +14,7 @@ export interface ChallengeCatalogEntry {
 }
 
 const RAFT_TOPICS = ['elections', 'logs', 'commits', 'partitions', 'timing', 'members'] as const;
-/** Each protocol other than Raft is a topic. */
+/** The topics that each cover one protocol other than Raft. */
 export const PROTOCOL_CHALLENGE_TOPICS = ['two-phase-commit', 'paxos', 'zab', 'viewstamped-replication'] as const;
 export const CHALLENGE_TOPICS = [...RAFT_TOPICS, ...PROTOCOL_CHALLENGE_TOPICS] as const;
 export type ProtocolChallengeTopic = (typeof PROTOCOL_CHALLENGE_TOPICS)[number];

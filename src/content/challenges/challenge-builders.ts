@@ -101,7 +101,10 @@ export type AnswerChoice =
   /** A command or a value. */
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'entry'; readonly index: LogIndex; readonly term: Term }
-  /** A log, given as its entries' terms with 0 for a hole. `made` is a run that produces it, if there is one. */
+  /**
+   * A log, given as its entries' terms with 0 for a hole. `made` is a run that produces it, or null if the log is
+   * impossible or the question doesn't need the run.
+   */
   | {
       readonly type: 'log';
       readonly terms: readonly Term[];

@@ -47,8 +47,7 @@ export function firstUnansweredVariant(id: string, answers: SavedAnswers): numbe
 }
 
 /**
- * The answer to the variant of a challenge that the user started most recently. Answering an older variant again
- * doesn't change which one that is.
+ * The newest saved answer to any variant of a challenge. Answering an older variant again doesn't make it the newest.
  */
 export const latestAnswerOf = (id: string, answers: SavedAnswers): SavedAnswer | undefined =>
   Object.entries(answers).findLast(([name]) => name.startsWith(`${id}.`))?.[1];

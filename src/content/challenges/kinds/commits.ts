@@ -42,7 +42,8 @@ export const replyBeforePersistChallenge: Challenge = {
     const wanted = random.cycle(['gone', 'kept', 'luck'] as const);
     const isOff = wanted !== 'kept';
     const slow = wanted === 'luck' ? [one_] : [one_, two];
-    // The other servers' timers started earlier, so restart those servers to let one that has the entry time out first.
+    // The other servers' timers started earlier. For a self-test, restart those servers too, so that a server with the
+    // entry can time out first.
     const late = wanted === 'luck' && random.isForTest ? others : [];
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { off: isOff ? ['ackBeforeFsync'] : [] })),
@@ -171,7 +172,7 @@ export const deposedLeaderChallenge: Challenge = {
   },
 };
 
-/** A recorded run with its servers renumbered. */
+/** Renumbers the servers in a run's actions. */
 function renamed(run: Run, name: (id: number) => number): Run {
   const actions = run.actions.map(({ at: time, action }) => {
     const changed: Record<string, unknown> = { ...action };
