@@ -30,7 +30,7 @@ const VOTERS = [3, 4, 5];
  * term.
  */
 const RETRY_TIMEOUT_MS = 2;
-/** Time until the votes have arrived. The leader is cut off before it sends anything. */
+/** Enough time for the votes to arrive. After that, the new leader is cut off. */
 const ELECTION_MS = 25;
 
 /**
@@ -105,7 +105,7 @@ class RunBuilder {
   }
 }
 
-/** Whether a run produces the two logs. */
+/** Whether a run ends with S1 as the leader, and with these logs on S1 and S2. */
 export function runEndsWithLogs(
   { run, until }: RunSegment<Run>,
   leader: readonly Term[],

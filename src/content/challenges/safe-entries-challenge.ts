@@ -48,7 +48,7 @@ function randomLeaderlessRun(random: SeededRandom): SafetyStart {
   return { run, instant: ms(time + 40) };
 }
 
-/** Every majority of five servers that includes this one. */
+/** Every set of three of the five servers that includes this one. */
 function majoritiesWith(server: number): number[][] {
   const others = serversExcept(5, server);
   return others.flatMap((a, i) => others.slice(i + 1).map((b) => [server, a, b]));
@@ -99,7 +99,7 @@ export const safeToApplyChallenge: Challenge = {
     );
     const until = worst.won + ms(400);
     const end = runStateAt(healed, until);
-    // If an entry can be lost, the run must show it disappear everywhere.
+    // The run must show the first unsafe entry disappear from every log.
     if (serversExcept(5).some((id) => end.log(id)[count] === log[count])) return null;
     return {
       run: start.run,

@@ -54,7 +54,7 @@ class Elections {
   }
 }
 
-/** Two candidates in one term, and neither wins. */
+/** A term has at least two candidates, and none of them wins. */
 export function splitVoteGoal(): SandboxGoalChecker {
   const elections = new Elections();
   const isContested = (term: Term) => (elections.candidates.get(term)?.size ?? 0) > 1;

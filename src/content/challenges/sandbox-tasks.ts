@@ -54,8 +54,8 @@ const runWithClientLoad = (seed: number, interval: number, clients = 1): Run => 
 const LIVE = { run: runWithClientLoad(3, 350), time: 300 * MILLISECOND };
 
 /**
- * Figure 8 (a), where S1 is the leader of term 2 and has replicated its entry only to S2. Timers expire only on
- * request.
+ * Figure 8 (a), where S1 is the leader of term 2 and has replicated its entry only to S2. Election timeouts are at
+ * least ten seconds, so the reader can choose which server times out.
  */
 const FIGURE = {
   run: { ...figure8Scenario.run, actions: figure8Scenario.run.actions.filter(({ at }) => at <= 110 * MILLISECOND) },

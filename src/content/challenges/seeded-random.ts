@@ -29,7 +29,7 @@ export class SeededRandom {
     return items[(this.variant - 1) % items.length];
   }
 
-  /** A seed for a run. */
+  /** A seed for a run. Each read draws a new one. */
   get runSeed(): number {
     return seededRandom(this.seed, 1, this.count++);
   }

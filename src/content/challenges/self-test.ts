@@ -75,6 +75,6 @@ export function finishedSelfTests(answers: SavedAnswers): number {
   return count;
 }
 
-/** The test in progress, or a new one if there's none. */
+/** The test in progress, or else the next one. Once all tests are finished, it's the last one. */
 export const currentSelfTest = (answers: SavedAnswers): readonly WorksheetItem[] =>
   selfTest(Math.min(finishedSelfTests(answers), SELF_TESTS - 1), answers);

@@ -4,7 +4,7 @@
  */
 export const MAX_CHALLENGE_VARIANTS = 99;
 
-/** The variant for a seed. Seeds up to the number of variants map to themselves, and larger ones wrap around. */
+/** The variant for a seed. Seeds from 1 to the number of variants map to themselves, and the others wrap around. */
 export const challengeVariantOfSeed = (seed: number): number =>
   1 + ((seed + MAX_CHALLENGE_VARIANTS - 1) % MAX_CHALLENGE_VARIANTS);
 

@@ -28,7 +28,7 @@ export function parseWorksheet(text: string): readonly WorksheetItem[] {
   return [...items.values()];
 }
 
-/** Whether the text names a question that does not exist. */
+/** Whether the text names a challenge that doesn't exist. */
 export const worksheetHasUnknownChallenge = (text: string): boolean =>
   text.split(',').some((part) => parseWorksheet(part).length === 0);
 
@@ -42,10 +42,10 @@ export const worksheetQuizAddress = (items: readonly WorksheetItem[]): string =>
 export const quizReviewAddress = (items: readonly WorksheetItem[], place: string): string =>
   `${worksheetQuizAddress(items)}&review=${place}`;
 
-/** How many variants to search for a different answer before giving the neighbor the same one. */
+/** How many variants to search for a different answer before settling for one with the same answer. */
 const MAX_VARIANTS_TRIED = 12;
 
-/** The variant for the next seat: the same question about another run, with a different answer if possible. */
+/** The variant for the next seat. If possible, it asks the same question but has a different answer. */
 export function variantForNeighboringStudent(challenge: Challenge, variant: number): number {
   const own = challengeInstanceOf(challenge, variant);
   const others = Array.from({ length: MAX_VARIANTS_TRIED }, (_, i) => ((variant + i) % MAX_CHALLENGE_VARIANTS) + 1);

@@ -110,7 +110,6 @@ export function findChapterByTextsId(captions: string): ChapterCatalogEntry | nu
   return newer?.released === undefined ? null : { ...newer, load: newer.released.load, captions, released: undefined };
 }
 
-/** The ID of a chapter's texts. */
 export const chapterTextsId = ({ id, captions = id }: Pick<ChapterCatalogEntry, 'id' | 'captions'>): string => captions;
 
 /** The chapter with this id, or its released version if `stepId` is one of that version's steps. */

@@ -1,6 +1,6 @@
 /**
  * Describes a chapter as data: its runs, and the moments at which playback stops to explain something. The texts are in
- * `i18n` under the same IDs, and every fact in them comes from the cluster's state at that moment.
+ * `i18n` under the same IDs, and each step supplies the values for its caption's placeholders.
  */
 import type { ServerId } from '../../engine/cluster-model';
 import type { AnyRun, Microseconds, SimulatedCluster, Transition } from '../../engine/sim';
@@ -119,7 +119,7 @@ export type ChapterFigure =
     }
   /** A comparison of several protocols as a table. */
   | { readonly type: 'table' }
-  /** The outcomes of the requests in all acts. */
+  /** Each protocol's outcome at the steps that set `verdict`. */
   | { readonly type: 'verdicts' };
 
 /** Whether a transition is the one to find, given the cluster right after it. */

@@ -126,7 +126,7 @@ export const possibleFollowerLogsChallenge: Challenge = {
   },
 };
 
-/** A variation of the leader's log that's shorter, is longer, or has different terms. */
+/** A random variation of the leader's log, which may be shorter, be longer, or have different terms. */
 function mutatedLog(random: SeededRandom, leader: readonly number[], term: number): number[] {
   const kept = leader.slice(0, random.int(1, leader.length));
   const last = kept.at(-1) ?? 1;
@@ -213,7 +213,7 @@ function tooLarge(random: SeededRandom, isDiverged: boolean): ChallengeInstance 
   return repairSituation(run, ms(507), leader, late, isDiverged ? 'diverged' : 'large', random);
 }
 
-/** Asks what happens until the logs match: how many requests the follower rejects, and what it deletes. */
+/** Asks what happens until the logs match: how many requests the follower rejects, and whether it deletes entries. */
 function repairSituation(
   run: Run,
   instant: Microseconds,

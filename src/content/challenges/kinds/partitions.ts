@@ -235,7 +235,7 @@ export const clusterSizeChallenge: Challenge = {
   },
 };
 
-/** Whether the write after the given crash was answered before the next crash. */
+/** Whether the write after the given crash, counting from 0, was answered before the next crash. */
 function isWritten(run: Run, crashes: number): boolean {
   const from = ms(200 + RECOVERY_MS * crashes);
   return answered(run, from, from + ms(RECOVERY_MS) - 1).has(1);

@@ -47,7 +47,7 @@ function isStable(run: Run, latency: number, timeout: number): boolean {
   return countElections(fresh, 4 * SECOND, 10 * SECOND) === 0 && runStateAt(fresh, 10 * SECOND).leaders.length === 1;
 }
 
-/** The servers move far apart, but the timeout stays the same. */
+/** The servers move farther apart, but the election timeout stays the same. */
 export const highLatencyTimeoutChallenge: Challenge = {
   id: 'go-worldwide',
   logs: false,

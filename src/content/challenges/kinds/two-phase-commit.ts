@@ -180,7 +180,7 @@ export const twoPhaseCoordinatorRestartChallenge: Challenge = {
 
 const PATTERNS = ['xxy', 'xyx', 'xyy', 'xxx', 'xyz'];
 
-/** Three writes at once, some of them to the same key. */
+/** Three writes at once. In most variants, at least two of them are to the same key. */
 export const twoPhaseConflictingWritesChallenge: Challenge = {
   id: 'three-writes',
   logs: true,
