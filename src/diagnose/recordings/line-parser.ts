@@ -37,7 +37,7 @@ export class RecordingLineParser {
   private readonly parts: RecordingParserContext;
   private isFirst = true;
   private latest: Microseconds = 0;
-  /** Client operations that are waiting for a response. */
+  /** The client operations invoked so far, keyed by client and sequence number. */
   private readonly asked = new Map<string, Operation>();
 
   constructor(parts: RecordingParserContext) {

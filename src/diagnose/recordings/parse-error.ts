@@ -14,7 +14,7 @@ export type ExpectedFieldValue =
   | { readonly type: 'integer'; readonly low: number; readonly high: number }
   | { readonly type: 'number' | 'text' | 'boolean' | 'list' | 'object' | 'json' }
   | { readonly type: 'oneOf'; readonly values: readonly string[] }
-  /** A name from the header's `nodes`. */
+  /** The name of a server that the header lists or that an earlier line added. */
   | { readonly type: 'node'; readonly values: readonly string[] }
   /** The first line must be the header. */
   | { readonly type: 'header' }
@@ -27,7 +27,7 @@ export type ExpectedFieldValue =
   | { readonly type: 'within'; readonly low: number; readonly high: number }
   /** A time at most this many days after the first line. */
   | { readonly type: 'days'; readonly days: number }
-  /** An id that no other message has. */
+  /** An ID that no other message has. */
   | { readonly type: 'newId' }
   /** The name of the server that sent or received the message. */
   | { readonly type: 'own'; readonly node: string }

@@ -35,7 +35,7 @@ export class RecordedLogPool {
     this.parts = parts;
   }
 
-  /** Appends an entry, reusing an equal one if it exists. An unknown command matches any command. */
+  /** Appends an entry, reusing an equal one if it exists. If `command` is unknown, only the terms have to match. */
   append(log: Log, term: Term, command: Command): Log {
     const known = this.followers(log).find(
       (entry) => entry.term === term && (entry.command === command || command === UNKNOWN_COMMAND),

@@ -148,7 +148,7 @@ class StepApplier {
   }
 
   /**
-   * If the recording has no role changes except election wins, makes a leader step down when it adopts a newer term.
+   * If the only role changes recorded for a server are election wins, makes it step down when it adopts a newer term.
    */
   private withRole(patch: ServerStatePatch, { id, server }: ServerHost): ServerStatePatch {
     const isNewer = (patch.currentTerm ?? 0) > server.currentTerm && server.role === 'leader';

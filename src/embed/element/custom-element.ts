@@ -1,6 +1,6 @@
 /**
- * The custom element `<raftarium-embed>`. It shows its children as a poster until the iframe is needed. Its attributes
- * are the parameters of `embed.html`, and its methods are the commands of the message API.
+ * The custom element `<raftarium-embed>`. It shows its children as a poster until the iframe is needed. It takes the
+ * parameters of `embed.html` as attributes, and has a method for each command of the message API.
  */
 
 import { defaultEmbedSize } from '../../engine/share/embed-size';
@@ -30,7 +30,7 @@ const STYLE = [
   '.poster,.ready .poster{position:static;display:block;height:auto;visibility:visible}}',
 ].join('');
 
-/** The default location of `embed.html`, used unless the element has a `base` attribute. */
+/** A URL in the folder that contains `embed.html`, used unless the element has a `base` attribute. */
 let home = '';
 
 /** `HTMLElement` doesn't exist during server-side rendering. */
