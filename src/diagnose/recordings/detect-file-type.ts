@@ -1,6 +1,6 @@
 /** Detects a file's encoding, and whether it's a recording, from its beginning. */
 
-/** How many bytes at the start of a file are read to detect its type. */
+/** How much is inspected to detect the type of a file (in bytes) or of a text (in characters). */
 export const FILE_SNIFF_LENGTH = 200_000;
 
 const TRACE = /^\uFEFF?\s*\{[^\n]{0,400}?"(?:v"\s*:\s*"raft-trace|kind"\s*:\s*")/;
