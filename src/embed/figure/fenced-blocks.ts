@@ -83,7 +83,7 @@ const codeIn = (block: Element) => [...block.children].find(({ localName }) => l
 export const sourceTextOf = (figure: Element): string =>
   figure.getAttribute('text') ?? textOf([...figure.querySelectorAll('pre')].at(-1) ?? figure);
 
-/** A block's scenario text, or null if it isn't a `raft` block. */
+/** A block's scenario text, or null if it isn't a `raft` block that should become a figure. */
 function scenarioIn(block: Element): string | null {
   const code = codeIn(block);
   const isNamed = block.matches(NAMED) || code.matches(NAMED) || block.closest(NAMED_AROUND) !== null;

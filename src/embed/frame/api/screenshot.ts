@@ -13,7 +13,7 @@ export async function takeStageScreenshot(as: 'svg' | 'png'): Promise<string> {
   const title = createSvgElement('title', {}, stage.getAttribute('aria-label') ?? '');
   const marks = createSvgElement('g', { transform: `translate(${-x} ${-y})` });
   marks.append(...[...stage.children].map((child) => cloneWithInlineStyles(child)));
-  // A standalone file can't load the page's fonts, so use system fonts with the same widths.
+  // A standalone file can't load the page's fonts, so list system fonts as fallbacks.
   for (const text of marks.querySelectorAll('[font-family]')) text.setAttribute('font-family', FONTS);
   const svg = standaloneSvgText(width, height, getComputedStyle(document.body).backgroundColor, [title, marks]);
   if (as === 'svg') return svg;

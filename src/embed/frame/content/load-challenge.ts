@@ -12,7 +12,7 @@ export const withPuzzle = (content: EmbedContent, puzzle: PuzzleLink, text?: str
   challenge: { id: PUZZLE + puzzle.puzzle, variant: 1, address: puzzleAddress(puzzle), puzzle, text },
 });
 
-/** Loads only the paused run, which is enough for the first render. The question and its texts load later. */
+/** Loads a challenge, a level, a puzzle, or a code exercise. Its texts and components load later. */
 export async function fetchEmbedChallenge(
   plain: EmbedContent,
   id: string,

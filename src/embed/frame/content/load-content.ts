@@ -108,7 +108,7 @@ async function find(what: EmbedContentOptions, language: Language): Promise<Embe
     await (await import('../../../engine/protocols/load-detected-protocol')).loadDetectedProtocol(`#run=${what.run}`);
     const run = (await importLinkCodec()).decodeRun(what.run);
     if (!run.ok) return { ...plain, fault: 'run' };
-    // Embeds never run user code. That takes a click on the full page.
+    // An embed never runs code that comes with a run. That takes a click on the full page.
     if (run.value.config.code !== undefined) return { ...plain, fault: 'code' };
     return { ...plain, run: run.value, fault: stepId === null ? null : 'step' };
   }

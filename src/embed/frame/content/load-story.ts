@@ -12,7 +12,8 @@ import { embeddedSteps } from './step-range';
 export async function fetchEmbedStory(plain: EmbedContent, id: string, language: Language): Promise<EmbedContent> {
   const { t } = plain.what;
   const entry = findChapter(id);
-  // A link with a time refers to the chapter's earlier, released version, whose cache key is the chapter's ID.
+  // If the chapter has been rewritten, a link with a time refers to its earlier, released version, whose cache key is
+  // the chapter's ID.
   const key = entry?.released && plain.time > 0 ? id : storyKeyOf(id, t.type === 'cue' ? t.id : null);
   if (key === '' || entry?.together) return { ...plain, fault: 'story' };
   const story = await STORY_CACHE.load(language, key);
