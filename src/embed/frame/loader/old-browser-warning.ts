@@ -29,7 +29,7 @@ function showMessage(): void {
 }
 
 if (!canRun()) {
-  // Module scripts run after the whole document has been parsed, so this one runs first.
+  // `readystatechange` fires once the document has been parsed, before any module script runs.
   if (document.readyState === 'loading') document.addEventListener('readystatechange', showMessage, { once: true });
   else showMessage();
 }

@@ -1,5 +1,6 @@
 /**
- * Plays automatically, but only while the embed is visible, reduced motion is off, and no other embed is autoplaying.
+ * Starts playback automatically, but only if the embed is visible, reduced motion is off, and no other embed holds the
+ * autoplay lock.
  */
 import type { EmbedModel } from '../embed-state-types';
 
@@ -14,7 +15,7 @@ export function beginAutoplay(embed: EmbedModel): void {
   let turn: AbortController | null = null;
   /** Whether autoplay started the current playback. */
   let unasked = false;
-  /** Whether the reader or the host has taken over, which ends autoplay. */
+  /** Whether autoplay has ended permanently, such as when the reader or the host takes over. */
   let over = false;
   let played = 0;
   let since = 0;

@@ -58,7 +58,7 @@ function isPace(values: Readonly<Record<string, unknown>>, known: SyncedPlayhead
 /**
  * Whether playback could have reached `next` by continuing from `last`, without a seek.
  *
- * @param elapsed the real milliseconds since `last` was sent
+ * @param elapsed the real milliseconds since `last` was received or sent
  */
 export function isPlaybackContinuation(
   next: SyncedPlayhead,

@@ -82,7 +82,7 @@ const Shape = (path: SVGProps<SVGPathElement>) => (
   </svg>
 );
 
-/** A link that opens the same step, or the same run and time, on the full page. */
+/** A link that opens the same step, exercise, or run and time on the full page. */
 export function FullPageLink() {
   const store = useAppStore();
   const model = useEmbedModel();

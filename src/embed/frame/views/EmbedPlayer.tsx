@@ -172,8 +172,8 @@ function Faults() {
 }
 
 /**
- * The current caption, which comes from the chapter or explains what just happened. With `isSilent`, it shows only
- * warnings.
+ * The current caption, which comes from the story or a bookmark, or explains what just happened. With `isSilent`, it
+ * shows only warnings.
  */
 function Caption({ brief, isSilent, words }: StoryParts & { readonly brief: boolean; readonly isSilent: boolean }) {
   const texts = useTexts(EMBED_TEXTS);
