@@ -70,7 +70,7 @@ export function parseHostMessage(data: unknown): ParsedCommand | null {
   if (data.raftarium !== 1)
     return { id, command: errorResult('This embed supports only version 1 of the message API.') };
   const { type } = data;
-  // Converting another value to text could throw.
+  // Require a string, because converting any other value to text could throw.
   if (typeof type !== 'string') return { id, command: errorResult('A command needs a type.') };
   if (!Object.hasOwn(READERS, type)) {
     return { id, command: errorResult(`There is no command "${type.slice(0, 40)}".`) };

@@ -15,7 +15,7 @@ export const EMBED_PARAMETER_NAMES = (
 export interface EmbedCommands {
   play(): Promise<unknown>;
   pause(): Promise<unknown>;
-  /** Seeks to a virtual time in milliseconds, or to a step of the chapter, given as `cue:` followed by its ID. */
+  /** Seeks to a virtual time in milliseconds, or to a step, given as `cue:` followed by its ID. */
   seek(t: number | string): Promise<unknown>;
   /** Resolves with the number of steps taken. */
   step(fields?: { by?: 'event' | 'key' | 'cue'; n?: number }): Promise<unknown>;
@@ -35,7 +35,7 @@ export interface EmbedCommands {
   }): Promise<unknown>;
   reset(): Promise<unknown>;
   getState(): Promise<unknown>;
-  /** Resolves with a link that opens this run at the current time on the full page. */
+  /** Resolves with a link that opens the current step, exercise, or run and time on the full page. */
   getLink(): Promise<unknown>;
   getEmbedCode(): Promise<unknown>;
   /** Acts on the cluster, such as `{ type: 'crash', server: 2 }`. */
@@ -108,7 +108,7 @@ export class EmbedClient {
     const check = () => {
       if (!this.ready && frame.isConnected) onSilence(address.replace(/[?#].*/, ''));
     };
-    // An embed whose `origin` option names another origin sends nothing to this one.
+    // An embed whose `origin` option names another origin doesn't send its `ready` event to this one.
     const isAddressed = (searchParams.get('origin') ?? window.origin) === window.origin;
     if (isAddressed) frame.addEventListener('load', () => setTimeout(check, READY_TIMEOUT_MS), { once: true });
   }

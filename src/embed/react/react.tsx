@@ -38,7 +38,7 @@ export interface RaftariumParameters {
   readonly code?: string;
   /** The value of `run=` in a link. */
   readonly run?: string;
-  /** The time to start at, or `cue:` followed by the ID of a step in the chapter. */
+  /** The time to start at, or `cue:` followed by a step's ID. */
   readonly t?: number | string;
   /** The range to show. `from` and `to` are each a time, or `cue:` followed by a step's ID. */
   readonly from?: number | string;

@@ -20,7 +20,7 @@ export interface RaftsGame {
 const effectOf = (outcome: MoveOutcome): string =>
   outcome.type === 'restart' ? '' : JSON.stringify(outcome, (key, value) => (key === 'term' ? undefined : value));
 
-/** Returns null if every move has the same outcome as before, as in a puzzle that has no rule turned off. */
+/** Returns null if no replayed move has a different outcome, as in a puzzle that has no rule turned off. */
 export function byRaftsRules(puzzle: Puzzle, own: Game): RaftsGame | null {
   const { run, time } = puzzle.start;
   const start = positionAt({ ...run, config: { ...run.config, options: { ...run.config.options, off: [] } } }, time);

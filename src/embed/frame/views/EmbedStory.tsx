@@ -78,7 +78,7 @@ export function EmbedStory({ story, player, layOut }: EmbedStoryProps) {
     if (!store.isMotionReduced()) store.play();
   };
   const onWord = (typed: string) => model.set({ options: { ...options, word: typed || null } });
-  // With the full controls, the answers replace the Next button instead of appearing here.
+  // With the full controls, the answers appear in the control bar instead of here.
   const question = options.controls !== 'full' && <StepQuestion player={player} onAnswered={focusNext} isAsked />;
   return layOut({
     className,
