@@ -41,7 +41,7 @@ const VOTES = 100;
 
 /**
  * Election Safety (Figure 3, §5.2): at most one leader can be elected in a term. A leader that adopts a newer term
- * without stepping down counts as a leader of that term, too.
+ * without stepping down counts as a leader of that term too, once it acts as one.
  */
 export class ElectionSafetyCheck implements SafetyPropertyCheck {
   private wins: RecentItems<Win> = NO_RECENT_ITEMS;

@@ -45,8 +45,8 @@ const EMPTY_DISK: PersistentState = { currentTerm: 0, votedFor: null, log: EMPTY
 const NONE: readonly never[] = [];
 
 /**
- * Returns the position after a move without modifying `state`. Returns null if the board wouldn't allow the move, or if
- * the move exceeds `MOST_MESSAGES`.
+ * Returns the position after a move without modifying `state`. Returns null if the server can't make the move, as with
+ * a write to a follower, or if the move exceeds `MOST_MESSAGES`.
  */
 export function quickMove(state: QuickPosition, move: BoardMove): QuickPosition | null {
   const { status, server } = state.hosts[(move.type === 'talk' ? move.from : move.server) - 1];
