@@ -13,7 +13,10 @@ import {
 /** The last entry committed in a term. */
 interface Commitment {
   readonly entry: Entry;
-  /** The term in which it was committed, and the leader that committed it. */
+  /**
+   * The term in which it was committed, and the leader that committed it. If that happened before the run, these come
+   * from a server that reports the commit.
+   */
   readonly term: Term;
   readonly server: ServerId;
   readonly at: Microseconds;

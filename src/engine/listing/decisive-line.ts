@@ -17,7 +17,7 @@ const withholds: Test = (line, step) => {
   return fails(line, step) && stored[Math.floor(stored.length / 2)] > commitIndex;
 };
 
-/** Whether the acknowledged entry is still short of a majority. */
+/** Whether the acknowledged entry is still uncommitted. */
 const fallsShort: Test = (_, { transition, after: { server } }) =>
   server.matchIndex[transition.flight?.packet.from ?? 0] > server.commitIndex;
 
