@@ -45,7 +45,7 @@ const forget = (variant: string, blank: Partial<Disk>): Edit => ({
 
 const half = ({ peers }: LineScope<unknown>): number => Math.ceil((peers.length + 1) / 2);
 
-/** Edits apply in this order, so if two replace the same line, the later one wins. */
+/** Edits apply in this order, so if two replace the same part of a line, the later one wins. */
 const EDITS = {
   voteTwice: [skip('oneVote')],
   noElectionRestriction: [skip('upToDate')],

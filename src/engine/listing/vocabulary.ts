@@ -13,7 +13,7 @@ const RELATIONS = {
 
 export const check = (holds: boolean, values: string): Check => ({ holds, values });
 
-/** Compares two numbers, and formats the comparison for display. */
+/** Compares two numbers and formats the comparison for display. */
 export const compare = (a: number, relation: keyof typeof RELATIONS, b: number): Check =>
   check(RELATIONS[relation](a, b), `${a} ${relation} ${b}`);
 

@@ -70,7 +70,7 @@ export type Impossibility =
   | ({ readonly type: 'cannotSpread'; readonly server: string; readonly toLead: Term | null } & EntryId)
   /** The search found no history, and there is no simpler reason to give. */
   | { readonly type: 'noHistory' }
-  /** The logs are possible only if the servers may reach this term, which is higher than the table allows. */
+  /** The logs are possible in a history that ends in `term`, but not with the table's terms and votes. */
   | { readonly type: 'termsTooLow'; readonly term: Term }
   | { readonly type: 'twoLeaders'; readonly servers: readonly string[]; readonly term: Term }
   | { readonly type: 'cannotLead'; readonly servers: readonly string[] }

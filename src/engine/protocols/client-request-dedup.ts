@@ -1,4 +1,4 @@
-/** Client request handling shared by the non-Raft protocols. */
+/** The base class of the non-Raft protocols, and helpers for deduplicating client requests. */
 import type { ServerId } from '../cluster-model';
 import type { ClientCommandOf, ServerHost, WorldContext } from '../sim';
 import type { NonRaftTypes, WriteRequest } from './protocol-definition';
@@ -11,8 +11,8 @@ export const isSameRequest = (a: Omit<Request, 'oldest'>, b: Omit<Request, 'olde
   a.client === b.client && a.serial === b.serial;
 
 /**
- * Whether the client has already received an answer or given up. If so, executing the request could overwrite a later
- * write.
+ * Whether one of the `later` requests shows that the client has already received an answer to this one or given up. If
+ * so, executing the request could overwrite a later write.
  */
 export const isRequestObsolete = ({ client, serial }: Request, later: readonly Request[]): boolean =>
   later.some((other) => other.client === client && other.oldest > serial);
