@@ -5,7 +5,7 @@ import { PROTOCOL_IDS } from './protocol-registry';
 /** The link format's versions for non-Raft runs, without and with bookmarks. */
 export const NON_RAFT_LINK_VERSIONS = { plain: 4, marked: 5 };
 
-/** The protocol of an encoded run, or null if it's a Raft run or is damaged. */
+/** The protocol of an encoded run, or null if it's a Raft run or its first bytes name no known version and protocol. */
 export function protocolInLink(text: string): string | null {
   const [version, id] = fromBase64Url(text.slice(0, 4)) ?? [];
   return Object.values(NON_RAFT_LINK_VERSIONS).includes(version) ? (PROTOCOL_IDS[id] ?? null) : null;

@@ -44,7 +44,7 @@ export function createProtocolTraceExporter(
     // The full initial state. Later lines hold only the fields that change.
     state: Object.fromEntries(cluster.hosts.map((host) => [exportedServerId(host.id), stateOf(host)])),
     seed: run.seed,
-    // The page needs the link to open the file. It is left out if the run is too long for one.
+    // The page needs the run's link to open the file, but a link that's too long is left out.
     ...(link.length > RUN_LIMITS.link ? {} : { run: link }),
     ...(options.mode === null ? {} : { mode: options.mode }),
     ...(options.off.length === 0 ? {} : { off: options.off }),

@@ -95,7 +95,10 @@ class CopyingProtocol extends NonRaftProtocolBase<Copying> implements Protocol<C
   summary = (host: ServerHost<Copying>) => ({ status: host.status, ...this.durable(host) });
 }
 
-/** Checks that a new primary has every write that was acknowledged to a client. */
+/**
+ * Checks that a new primary isn't behind the latest write that was acknowledged to a client. It compares only the
+ * writes' numbers.
+ */
 function checkConfirmedWritesSurvive(): ProtocolSafetyCheck<Copying> {
   let confirmed: CopiedWrite | null = null;
   return {

@@ -1,4 +1,4 @@
-/** The definition of a non-Raft protocol, and how its runs are simulated. */
+/** The types that define a non-Raft protocol, and helpers for its safety checks. */
 
 import type { Entry, Log, MessageSymbol, ServerId } from '../cluster-model';
 import type { ProofStep } from '../invariants/safety-property';

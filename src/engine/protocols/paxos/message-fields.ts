@@ -1,4 +1,4 @@
-/** The fields of the messages, named as in "Paxos Made Simple". */
+/** The fields of Paxos's messages. A ballot is called a proposal number, as in "Paxos Made Simple". */
 import type { MessageField } from '../../trace/protocol-kit';
 import { formatList, formatWrite, messageFields } from '../message-fields';
 import type { PaxosMessage, PaxosProposal, SlotValue } from './server';

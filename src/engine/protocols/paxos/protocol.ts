@@ -1,4 +1,4 @@
-/** How proposers, acceptors and learners act. */
+/** How proposers, acceptors, and learners act. */
 
 import type { ServerId } from '../../cluster-model';
 import { hostClockTime, type Protocol, type ServerHost, type WorldContext } from '../../sim';
@@ -186,7 +186,7 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
     }
   }
 
-  /** In the leaderless modes, finishes other proposers' values first, or else proposes the oldest waiting request. */
+  /** In the leaderless modes, finishes the values found in phase 1, or else proposes the oldest waiting request. */
   private proposeNext(host: Node): void {
     const { server } = host;
     server.phase = 'proposing';
@@ -249,7 +249,7 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
     this.tryAgain(host, promised);
   }
 
-  /** Abandons a ballot that's too low to get a majority, and tries again with a higher one. */
+  /** Abandons a ballot that has been preempted and tries again with a higher one. */
   private tryAgain(host: Node, promised: BallotNumber): void {
     const { server } = host;
     this.world.rule('tryAgain');
@@ -398,8 +398,9 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
   }
 
   /**
-   * With a leader, the other servers time out if they don't hear from it. In the leaderless modes, a server sets its
-   * timer only if it knows of a value that may not be chosen yet. When the timer fires, it runs phase 1 to find out.
+   * With a leader, the other servers time out if they don't hear from it. In the leaderless modes, an idle server sets
+   * its timer only if it has a waiting request or knows of a slot whose chosen value it hasn't learned. When the timer
+   * fires, it runs phase 1.
    */
   private waitForOthers(host: Node): void {
     const { server } = host;

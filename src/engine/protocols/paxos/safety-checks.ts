@@ -48,7 +48,7 @@ function oneValue(): ProtocolSafetyCheck<PaxosTypes> {
   };
 }
 
-/** Checks that only values that a client requested are chosen. */
+/** Checks that every chosen value is a no-op or was requested by a client. */
 function validity(): ProtocolSafetyCheck<PaxosTypes> {
   const asked = new Set(['']);
   return {

@@ -1,4 +1,4 @@
-/** The fields of Raft's messages, named as in the paper. */
+/** The fields of Raft's messages. Those that are in the paper keep their names from there. */
 
 import { type Message, messageInfoOf } from '../../raft';
 import { type KeyValueStore, keyValueContents } from '../../sim/key-value-store';
