@@ -3,7 +3,10 @@ import type { AnyAction, AnyRun } from '../sim';
 import { okResult, type Result } from '../utils';
 import { validateNonRaftRun } from './validate-run';
 
-/** Checks an untrusted action for a run of any protocol with this many servers. The error names the field. */
+/**
+ * Checks an untrusted action for a run of any protocol. `servers` is the current number of servers, which can grow in a
+ * Raft run.
+ */
 export function validateActionForRun(action: unknown, run: AnyRun, servers: number): Result<AnyAction> {
   if (run.protocol !== undefined) {
     const checked = validateNonRaftRun({ ...run, actions: [{ at: 1, action }] } as never);

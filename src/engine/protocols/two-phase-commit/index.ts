@@ -122,7 +122,7 @@ function participant({ promised, refuses, log }: TwoPhaseServer, begun: number):
   };
 }
 
-/** Shows each transaction with its latest log record. */
+/** Shows each transaction with its latest log record that includes the write. */
 const logOf = createDisplayLogConverter(({ transaction, type, write }: TwoPhaseLogRecord) =>
   write === null
     ? null

@@ -125,14 +125,17 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     this.decide(host, more, 'commit');
   }
 
-  /** The decision takes effect once it's on disk, and no server or client hears about it before then. */
+  /**
+   * The decision takes effect once it's on disk. Unless `persistFirst` is off, no server or client hears about it
+   * before then.
+   */
   private decide(host: Node, asked: OpenTransaction, decision: CommitOrAbort): void {
     const { server } = host;
     const { transaction, command } = asked;
     this.log(server, decision, transaction, command.operation);
     this.replace(server, { ...asked, decision });
     const { client, serial, oldest } = command;
-    // Forget the outcomes that this client has already received, because it won't ask for them again.
+    // Forget the outcomes of the requests that this client has stopped retrying.
     const open = server.answered.filter((answered) => !isRequestObsolete(answered, [command]));
     server.answered = [...open, { client, serial, oldest, transaction, decision }];
     server.deciding = [...server.deciding, { type: 'decide', id: String(transaction), value: decision }];
@@ -207,10 +210,7 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     if (server.promised.length === 0) this.world.clearTimer('election');
   }
 
-  /**
-   * Votes no, which aborts the transaction on this participant whatever arrives later. It takes effect once it's on
-   * disk.
-   */
+  /** Aborts the transaction on this participant, whatever arrives later. The abort takes effect once it's on disk. */
   private refuse({ server }: Node, transaction: TransactionId, write: WriteRequest | null): void {
     server.deciding = [...server.deciding, { type: 'decide', id: String(transaction), value: 'abort' }];
     this.close(server, transaction, 'abort', write);
