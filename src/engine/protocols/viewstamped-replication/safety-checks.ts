@@ -32,7 +32,7 @@ const answersIn = ({ events }: Step) =>
     return answer.type === 'done' ? [{ client, serial, op: answer.index }] : [];
   });
 
-/** Checks that a new primary has every request that has been acknowledged to a client, except in a later view. */
+/** Checks that a new primary has every request that was acknowledged to a client in its view or an earlier one. */
 function confirmed(servers: number): Check {
   const told = new Map<number, { readonly client: number; readonly serial: number; readonly view: number }>();
   return {

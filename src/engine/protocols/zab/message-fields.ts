@@ -1,4 +1,4 @@
-/** The fields of the messages, named as in Zab's paper and in ZooKeeper. */
+/** The fields of the messages, mostly named as in Zab's paper and in ZooKeeper. */
 import type { MessageField } from '../../trace/protocol-kit';
 import { formatList, formatWrite, messageFields } from '../message-fields';
 import { formatZxid, type ZabMessage } from './server';

@@ -69,8 +69,8 @@ class ZabProtocol extends NonRaftProtocolBase<ZabTypes> implements Protocol<ZabT
   }
 
   /**
-   * Whether a proposal has to wait for an earlier one. Followers must handle them in order, but the network can reorder
-   * them.
+   * Whether a proposal has to wait for the leader's history or for an earlier proposal. Followers must handle these in
+   * order, but the network can reorder them.
    */
   isEarly({ server }: Node, packet: Packet<ZabTypes>): boolean {
     if (packet.type !== 'Proposal' || server.state !== 'following' || packet.session !== server.session) return false;

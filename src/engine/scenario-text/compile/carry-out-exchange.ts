@@ -12,7 +12,10 @@ import type { ScenarioServers } from './scenario-servers';
 import { refuseUnreached } from './unreached-end';
 
 export class ExchangeRunner {
-  /** If the latest line deliberately stopped with messages in flight, the time at which the first of them was sent. */
+  /**
+   * If the latest line ended with `until sent` or `until S2 answers`, the time at which the first of those messages was
+   * sent.
+   */
   sentSince: Microseconds | null = null;
   /** If the latest line ended with `until sent`, the time at which its messages will be halfway there. */
   halfWay: Microseconds | null = null;
@@ -231,7 +234,7 @@ export class ExchangeRunner {
     return false;
   }
 
-  /** Whether there is no leader that reaches a majority. */
+  /** Whether there is no leader that reaches a majority, or in a legacy scenario, no leader at all. */
   private isLeaderGone(): boolean {
     return this.recorder.isLegacy
       ? this.servers.currentLeader() === null

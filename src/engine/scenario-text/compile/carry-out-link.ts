@@ -16,7 +16,7 @@ export function carryOutLink(line: LinkInstruction, recorder: RunRecorder, serve
     senders.flatMap((from) => receivers.flatMap((to) => (from === to ? [] : { from, to })));
   const [senders, receivers] = [servers.ids(line.from), servers.ids(line.to)];
   const links = [...pairs(senders, receivers), ...(line.isBothWays ? pairs(receivers, senders) : [])];
-  // In `cut S1 to all`, S1 is among the receivers, and has no link to itself.
+  // `cut S1 to all` has S1 on both sides, so naming a server twice is an error only if no link is left.
   const [first = refuse({ type: 'namedTwice', server: servers.name(senders[0]) })] = links;
   const ends = { server: servers.name(first.from), other: servers.name(first.to) };
 

@@ -1,4 +1,4 @@
-/** Carries out the lines that set a duration or another numeric setting of a link or server. */
+/** Carries out the lines that set a duration or another number, such as a link's delay or a server's clock rate. */
 import { DIRECTED_LINK_INDEX_STRIDE } from '../../sim';
 import { directedLinkIndex } from '../../sim/cluster-state';
 import type { TimingInstruction } from '../scenario-types';
@@ -48,7 +48,10 @@ export function carryOutTiming(line: TimingInstruction, recorder: RunRecorder, s
   }
 }
 
-/** Lets an election timeout pass, because servers that have just heard from a leader deny votes and pre-votes. */
+/**
+ * Lets an election timeout pass if `preVote` or `stickyLeader` is on, because servers that have just heard from a
+ * leader wouldn't support a candidate.
+ */
 export function forgetLeader(recorder: RunRecorder, isExact: boolean): void {
   const { options, timing, hosts } = recorder.cluster;
   if (!options.preVote && !options.stickyLeader) return;
