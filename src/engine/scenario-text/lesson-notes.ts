@@ -69,7 +69,7 @@ export function wrappedSentenceAt(lines: readonly string[], error: ScenarioError
   return !isProse(line) && (isLikeNoLine || continues(above, line)) ? wrapped(error.line) : null;
 }
 
-/** Warns about `//` in captions and options, which are shown in full, so it doesn't start a comment there. */
+/** Warns about `//` in text that's shown in full, such as a caption or an option, where it doesn't start a comment. */
 export const visibleCommentsIn = (lines: readonly string[]): ReadingNote[] =>
   lines.flatMap((line, i) => {
     const keyword = stepLineOf(line)?.keyword;

@@ -9,7 +9,7 @@ import type { RunRecorder } from './run-recorder';
 
 const SENDS_ENTRIES = ['request', 'retry', 'heartbeats', 'copy'] as const;
 
-/** The instructions that can trigger each kind of decision. */
+/** The instructions that typically trigger a kind of decision. */
 const OCCASIONS: Partial<Record<DecisionId, readonly Instruction['type'][]>> = {
   grantVote: ['timeout', 'askVote', 'elect'],
   acceptEntries: SENDS_ENTRIES,
@@ -41,7 +41,7 @@ export class DecisionNotes {
     this.names = names;
   }
 
-  /** Runs one of a step's lines, and records it if it overrides a decision. */
+  /** Runs `lines[i]`, and records it if it overrides a decision. */
   watch(lines: readonly NumberedInstruction[], i: number, carryOut: () => void): void {
     const { line, instruction } = lines[i];
     const { cluster, isQuiet } = this.recorder;

@@ -12,7 +12,7 @@ const entriesOf = (last: Entry): unknown[] => {
   return entries;
 };
 
-/** The state that a reader can see at a given time, without any timestamps. */
+/** A summary of the servers' and clients' visible state at a given time, without any timestamps. */
 function endingOf(run: Run, at: Microseconds): string {
   const { servers, clients } = frameAt(createTrace(run), at);
   return JSON.stringify([

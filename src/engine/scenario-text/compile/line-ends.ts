@@ -16,7 +16,6 @@ export class LineEnds {
     this.servers = servers;
   }
 
-  /** The messages that have only just been sent. */
   justSent(): Flight[] {
     const { cluster, now } = this.recorder;
     return cluster.flights.filter(

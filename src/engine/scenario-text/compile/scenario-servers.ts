@@ -23,7 +23,7 @@ export class ScenarioServers {
     return (other) => ids?.includes(other) ?? true;
   }
 
-  /** Why `other` can't answer `id`, or null if it can. */
+  /** Whether `other` is down, paused, or cut off from `id`'s messages. Null if it's none of these. */
   silenceOf(id: ServerId, other: ServerId): 'down' | 'paused' | 'cutOff' | null {
     const { status } = this.host(other);
     if (status !== 'up') return status === 'crashed' ? 'down' : 'paused';

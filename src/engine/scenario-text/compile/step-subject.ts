@@ -1,7 +1,7 @@
 import type { StepSubject } from '../../trace/step-subject';
 import type { CompiledScenario, ScenarioStep } from '../scenario-types';
 
-/** What a step highlights: what its sentence names, and the messages that its lines leave in flight on purpose. */
+/** What a step highlights: its subject, and the messages that its lines leave in flight on purpose. */
 export const subjectOfStep = (
   { unaskedLosses }: CompiledScenario,
   step: Pick<ScenarioStep, 'subject' | 'sentSince' | 'at'>,

@@ -23,7 +23,7 @@ export function refuseUnreached(
   if (seconds !== null && (until.type === 'leads' || until.type === 'timesOut'))
     refuseBecauseOfLeader(servers, until.type, awaited);
   const others = servers.named().flatMap((host) => (host.id === awaited ? [] : host.id));
-  // Waiting for one server to hear something depends only on that server and the sender.
+  // If the line waits for one server, suspect only that server and the sender, unless it has to win an election.
   const suspects = awaited === null || until.type === 'leads' ? others : [sender ?? awaited];
   const absence = (awaited === null ? null : servers.absenceAmong([awaited])) ?? servers.absenceAmong(suspects);
   const server = awaited === null ? null : servers.name(awaited);

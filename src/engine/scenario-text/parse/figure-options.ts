@@ -5,7 +5,7 @@ import { excerpt, refuse } from '../scenario-errors';
 /** Matches the `figure` line, which can appear anywhere in a scenario. */
 export const FIGURE_LINE = /^figure[\s:]+(\p{L}{2}.*)$/iu;
 
-/** The marks that every picture has. A mark is a part of the picture that an author can show or hide. */
+/** The marks that the figure builder offers. A mark is a part of the picture that an author can show or hide. */
 export const FIGURE_MARKS = [
   'timers',
   'terms',
