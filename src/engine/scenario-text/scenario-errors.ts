@@ -14,7 +14,7 @@ export const SCENARIO_LIMITS = {
   name: RUN_LIMITS.name,
   /** Characters in a key, a value or free text. */
   command: RUN_LIMITS.text,
-  /** Seconds per `wait`. */
+  /** Seconds in any one duration, such as that of a `wait`. */
   wait: 60,
   priority: RUN_LIMITS.priority,
   /** The rate of message loss or duplication. */
@@ -230,7 +230,9 @@ export function attempt<T>(work: () => T): ScenarioResult<T> {
   }
 }
 
-/** Replaces control characters and bidirectional overrides, which could garble a terminal. */
+/**
+ * Replaces bidirectional overrides and control characters other than tabs and newlines, which could garble a terminal.
+ */
 export const printable = (text: string): string =>
   text.replace(/[^\P{Cc}\t\n]|[\u202a-\u202e\u2066-\u2069]/gu, '\ufffd');
 

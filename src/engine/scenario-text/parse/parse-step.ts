@@ -111,8 +111,8 @@ function refuseWord(word: string, words: object): never {
 const ENTRIES = /^(?:entry|entries|条目) ?([1-9]\d{0,8})(?: ?(?:to|[-–到]) ?([1-9]\d{0,8}))?$/i;
 
 /**
- * Whether a word is meant as a server instead of a topic. Topics are lowercase, so `Bob` is a name unless it's close to
- * a topic's spelling.
+ * Whether a word is meant as a server instead of a topic. Topics start with a lowercase letter, so `Bob` is a name
+ * unless it's close to a topic's spelling.
  */
 function isMeantAsServer(word: string, names: readonly string[]): boolean {
   if (findServer(names, word) !== null || /\d$/.test(word)) return true;

@@ -64,8 +64,8 @@ export function decisionOf(text: string, names: readonly string[]): Instruction 
 }
 
 /**
- * Checks that every option of a `turn` question has an outcome, and that a second case is a single `turn` question
- * after a scene that has one.
+ * Checks that every option of a `turn` question has an outcome, and that a `scene after a miss` is a single `turn`
+ * question that follows a scene with one.
  */
 export function checkTurns(scenes: readonly ParsedScenario[]): void {
   for (const [i, { steps, isSecondCase, line }] of scenes.entries()) {

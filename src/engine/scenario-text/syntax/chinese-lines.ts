@@ -1,4 +1,4 @@
-/** The Chinese form of each line. It's rewritten to the English form, so that there's only one grammar to parse. */
+/** Rewrites Chinese instructions and settings to their English form, so that there's only one grammar to parse. */
 import { inUsualSpelling } from './other-spellings';
 import { QUOTED } from './words';
 
@@ -135,7 +135,7 @@ const LINES = rewrites({
   [`${WHO} 恢复`]: 'resume $1',
 });
 
-/** The Chinese names of options, figure settings, and views. */
+/** The Chinese words that can follow `with`, `without`, `figure`, `show`, or `hide`. */
 export const CHINESE_WORDS: Readonly<Record<string, string>> = {
   空操作: 'no-op',
   预投票: 'pre-vote',

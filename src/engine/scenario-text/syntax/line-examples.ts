@@ -1,4 +1,4 @@
-/** An example of each kind of line, which errors and editors offer. */
+/** An example of a line in both languages, for error messages and the editor to suggest. */
 
 export interface LineExample {
   readonly en: string;

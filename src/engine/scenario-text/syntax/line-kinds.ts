@@ -19,8 +19,8 @@ export const LIST_MARK = new RegExp(
 );
 
 /**
- * Replaces a variant of the mark that starts a line, such as `＞`, by its ASCII form. The rest stays as typed, since it
- * may be a sentence.
+ * Replaces a variant of the mark that starts a line, such as `＞`, with its ASCII form. The rest isn't normalized, since
+ * it may be a sentence.
  */
 export function withUsualMarks(typed: string): string {
   const line = typed
@@ -73,7 +73,10 @@ export interface StepLine {
   readonly rest: string;
 }
 
-/** Parses a step annotation, which may be a list item. Null for other lines, including a row named like a keyword. */
+/**
+ * Parses a step annotation, which may be a list item. Null for other lines, including one with only numbers after the
+ * keyword, which is a table row.
+ */
 export function stepLineOf(typed: string): StepLine | null {
   const [, word = '', rest = ''] = STEP_LINE.exec(typed.replace(LIST_MARK, '')) ?? [];
   const keyword = keyOf(KEYWORDS, word);
