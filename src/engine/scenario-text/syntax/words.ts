@@ -45,7 +45,7 @@ export function commandText(text: string): string {
 
 export const textOperation = (text: string): Operation => ({ type: 'text', key: '', text: commandText(text) });
 
-/** Parses a command. Quoted text is free text, and so is a single word that isn't an operation. */
+/** Parses a command. Quoted text is free text, and so is a single word that doesn't look like an operation. */
 export function parseCommand(text: string): Operation {
   const refuseText = () => refuse({ type: 'badCommand', text: excerpt(text) });
   const isOneValue = ONE_VALUE.test(text);

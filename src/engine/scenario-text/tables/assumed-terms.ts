@@ -62,14 +62,14 @@ function termOfLeader(table: LogTable, rows: readonly TableRow[], at: number): T
 }
 
 /**
- * The editor parses on every keystroke, so the search stops after this many progress reports and keeps its current
- * term.
+ * The editor parses on every keystroke, so the search stops after this many progress reports and accepts the term that
+ * it's trying.
  */
 const MOST_REPORTS = 5;
 
 /**
- * The constraints for the history search, or null if a term has two leaders or its leader is missing one of its
- * entries.
+ * The constraints for the history search, or null if a term has two leaders or a leader is missing an entry from its
+ * own term.
  */
 function boundsWith(rows: readonly TableRow[], top: Term, tree: LogTree): HistoryBounds | null {
   const named = rows.flatMap(({ leader, term }, i) => (leader && term !== undefined ? [[term, i] as const] : []));

@@ -109,7 +109,7 @@ function withCells(source: SourceLine, logs: readonly Log[]): string {
     .trim();
 }
 
-/** Replaces each labeled entry with its term. `first` is the logs' first index, or null if nothing was replaced. */
+/** Removes the index from each labeled entry. `first` is the logs' first index, or null if nothing was removed. */
 export function withoutIndexLabels(
   lines: readonly SourceLine[],
   firstIndex: number | null,

@@ -8,8 +8,8 @@ export const LEADER = 'leader|领导者|领导人';
 export const ROLE = `${LEADER}|follower|candidate|跟随者|候选人|候选者`;
 const WORD = String.raw`[^\s:,|()[\]"/;]+`;
 /**
- * Matches “Candidate 1” or “候选人 1” before a colon or a tab. A Chinese colon has no space after it, but in `Leader
- * 1:x=3` and `Leader 1:1 2:1` the number starts the log.
+ * Matches “Candidate 1” or “候选人 1” before a colon or a tab. The colon needs no space after it, because Chinese has
+ * none, but in `Leader 1:x=3` and `Leader 1:1 2:1` the number starts the log.
  */
 const NUMBERED_ROLE = String.raw`(?:${ROLE}|\p{sc=Han}{1,4}(?:[者人]|节点)|副本) \d(?=\t| ?(?:\([^)]*\) ?)?:(?:$|[\s[(|-]|(?:t|term ?|任期 ?)?\d+(?!\d| \d+:\d)|空|${ROLE}))`;
 /**

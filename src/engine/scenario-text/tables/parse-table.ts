@@ -27,7 +27,7 @@ const OF_CLUSTER = /^(?:terms?|commit(?:s|ted)?|applied|majority|quorum|votes?|�
 const CAPTION =
   /^(?:exercise|question|problem|case|example|fig(?:ure|\.)?|table|scenario|situation|part|task|step|slide|page|quiz|exam|homework|lab|第|题目?|例题?|图|表|问题|练习|习题|情况|场景) ?(?:\d[\d.]*[a-z]?|(?<= )[a-z]\b)(?! ?:? ?[\d[|-]|\t|,)/i;
 
-/** Whether a line can only be meant as a part of a table. */
+/** Whether a line looks like part of a table. */
 export const isTableLine = (line: string): boolean =>
   line.startsWith('|') || beginsTableLine(withoutMarkdown(line.slice(0, 100))) || isRule(line);
 
@@ -308,7 +308,10 @@ function areEntriesWords(rows: readonly RawRow[]): boolean {
   return bare.some((tokens) => countOf(tokens, 'term') > 1) || (isInGrid && bare.length === rows.length);
 }
 
-/** Pads the table to `count` rows with empty servers. Rows with names like S2 or S5 stay in those positions. */
+/**
+ * Pads the table to `count` rows with empty servers. If every row has a name like S2 or S5, the names set their
+ * positions.
+ */
 function filledUp(rows: readonly RawRow[], count: number): readonly RawRow[] {
   const usual = Array.from({ length: count }, (_, i): RawRow => ({ line: 1, name: `S${i + 1}`, tokens: [] }));
   const placed = usual.map((empty) => rows.find(({ name }) => name?.toUpperCase() === empty.name) ?? empty);
