@@ -23,7 +23,7 @@ const COUNT_MAX = 255;
 const WEIGHT = 4;
 /** Initial count of each bit, so that both start equally likely. */
 const PRIOR = 2;
-/** In a field that's wider than LARGE bits, only the first LEARNED bits are predicted. */
+/** In a fixed-width field that's wider than LARGE bits, only the first LEARNED bits are predicted. */
 const LARGE = 6;
 const LEARNED = 2;
 
@@ -127,7 +127,7 @@ export class ArithmeticEncoder extends BitWriter {
     super.golomb(value, k);
   }
 
-  /** The fewest bytes that select [low, high] when followed by zeros. */
+  /** Returns the output, which ends with the fewest bytes that select [low, high] when followed by zeros. */
   override end(): number[] {
     let unit = TOP;
     while (Math.ceil(this.low / unit) * unit > this.high) unit /= 256;

@@ -115,7 +115,7 @@ export const listCodec = <T>(codec: BitCodec<T>, count: BitCodec<number>, most: 
   },
 });
 
-/** Encodes a set of positive integers as a bit mask, so they're read back in ascending order. */
+/** Encodes a set of integers from 1 to 30 as a bit mask, so they're read back in ascending order. */
 export const numberSetCodec: BitCodec<readonly number[]> = {
   write: (out, members) =>
     out.golomb(

@@ -1,4 +1,7 @@
-/** The files needed to host only embeds and figures. `embed-files.json` lists the others, whose names change. */
+/**
+ * The files with fixed names that a site needs to host only embeds and figures. `embed-files.json` lists the rest,
+ * whose names change.
+ */
 export const EMBED_FILES = [
   'embed.html',
   'embed.js',

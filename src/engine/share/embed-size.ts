@@ -18,7 +18,7 @@ const CLUSTER: EmbedSize = {
 };
 /** A challenge also needs room for its question and answers, especially in a narrow column. */
 const CHALLENGE: EmbedSize = { width: 640, height: 560, least: (height) => `max(${height}px,970px - 60vw)` };
-/** A tour shows one large picture, with a caption and a question. */
+/** A tour or lesson shows one large picture, with a caption and a question. */
 const TOUR: EmbedSize = { width: 640, height: 580, least: (height) => `max(${Math.min(height, 580)}px,776px - 50vw)` };
 
 export function defaultEmbedSize({ challenge, story }: { challenge?: unknown; story?: unknown }): EmbedSize {

@@ -22,7 +22,7 @@ export const EMBED_SNIPPET_KINDS = [
 ] as const;
 export type EmbedSnippetKind = (typeof EMBED_SNIPPET_KINDS)[number];
 
-/** These snippets include a script that sends the page's colors to the frame, which can't read them itself. */
+/** These snippets include a script that passes the page's theme to the frame, which can't read it itself. */
 export const THEME_AWARE_SNIPPETS: readonly EmbedSnippetKind[] = ['element', 'reveal', 'quarto', 'slidev'];
 
 /**

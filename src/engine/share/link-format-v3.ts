@@ -1,7 +1,7 @@
 /**
  * Version 3 of the link format, which uses the tables of version 1 but keeps long runs short. Round times take fewer
- * bits, message numbers are relative to a prediction, and all bits go through an adaptive coder. It's used when it
- * gives the shortest link. FROZEN like version 1.
+ * bits, message numbers are relative to a prediction, and all bits go through an adaptive coder. It's used only when it
+ * makes the link shorter. FROZEN like version 1.
  */
 import type { Action, Microseconds, RecordedAction, Run, SingleGroupAction } from '../sim';
 import { ArithmeticDecoder, ArithmeticEncoder } from './arithmetic-coder';

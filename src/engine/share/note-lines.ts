@@ -9,7 +9,7 @@ import {
 
 /**
  * Removes the instructor's notes and marking guides from a lesson's source, even those that are commented out with
- * `//`. Above a scene's first step, such a line is a table row and is kept, unless `hasError` makes a misplaced note
+ * `//`. Above a scene's first step, an uncommented one is kept as a table row, unless `hasError` makes a misplaced note
  * more likely.
  */
 export function withoutNoteLines(text: string, hasError = false): string {
