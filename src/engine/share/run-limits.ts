@@ -1,13 +1,13 @@
 /** Limits for runs from links and files. Times are in microseconds of virtual time. */
 export const RUN_LIMITS = {
-  /** Characters in a link. */
+  /** Characters in the encoded run or lecture that a link holds. */
   link: 200_000,
   /** Characters in a JSON text. */
   json: 8_000_000,
   actions: 20_000,
-  /** Characters in a user protocol's compressed code. */
+  /** Characters in compressed user code, and bytes in its source. */
   code: 40_000,
-  /** Characters in a key or value. */
+  /** Characters in a key, a value, or free text. */
   text: 64,
   /** UTF-8 bytes in a scenario's source. A link stores its compressed length in two bytes. */
   scenario: 60_000,
@@ -20,13 +20,13 @@ export const RUN_LIMITS = {
   serversMost: 9,
   clients: 9,
   groups: 5,
-  /** The longest latency of a link or disk, which is 10 minutes. */
+  /** The upper limit of a range of durations, such as a link's latency, which is 10 minutes. */
   span: 600_000_000,
   /** The shortest timer, which is 1 ms. Shorter ones would only slow the page down. */
   timerLeast: 1000,
   /** The longest timer or client wait, which is one hour. */
   timerMost: 3_600_000_000,
-  /** The latest time of an action and the largest clock offset, which is about eleven and a half days. */
+  /** The latest time in a run and the largest clock offset, which is about eleven and a half days. */
   time: 1_000_000_000_000,
   million: 1_000_000,
   clockRateLeast: 10_000,

@@ -29,7 +29,7 @@ export function encodeRun(run: Run): string {
   return text;
 }
 
-/** The fewest actions for which the adaptive coder is tried. With fewer, it has nothing to learn from. */
+/** The fewest actions for which the adaptive coder is tried. With fewer, it has too little to learn from. */
 const LEARNED_FROM = 10;
 
 function shortestOf(run: Run): string {

@@ -1,4 +1,4 @@
-/** Validates untrusted runs. Everything from links, files, and host pages goes through here. */
+/** Validates untrusted runs, such as those from links, files, and host pages. */
 
 import { type Operation, READ_MODES, type ServerId } from '../cluster-model';
 import { type DecisionAnswer, RULE_SWITCHES, type RuleSwitch } from '../raft';

@@ -65,7 +65,7 @@ export const listValidator =
 /** A field that may be missing. */
 export const optionalValidator = (check: Validator): Validator => Object.assign(check.bind(null), { isOptional: true });
 
-/** An object with exactly these fields. */
+/** An object with these fields and no others. */
 export const objectValidator =
   (fields: Readonly<Record<string, Validator>>): Validator =>
   (value, name) => {

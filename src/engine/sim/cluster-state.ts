@@ -239,7 +239,7 @@ export function directedLinkIndex(from: ServerId, to: ServerId): number {
   return from * DIRECTED_LINK_INDEX_STRIDE + to;
 }
 
-/** Whether messages from one server cannot currently reach the other. */
+/** Whether a partition, an isolated server, or a one-way cut blocks messages from `from` to `to`. */
 export function isLinkCut(
   network: Pick<NetworkState, 'groups' | 'isolated' | 'cuts'>,
   from: ServerId,

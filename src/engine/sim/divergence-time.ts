@@ -1,7 +1,7 @@
 import type { BaseRunFields } from './protocol-types';
 import type { Microseconds } from './run';
 
-/** The earliest time at which two runs can differ, or Infinity if they're equal. */
+/** The earliest time at which two runs can differ, or Infinity if their seeds, configs, and actions are equal. */
 export function earliestDivergenceTime(a: BaseRunFields, b: BaseRunFields): Microseconds {
   if (a === b) return Number.POSITIVE_INFINITY;
   if (a.seed !== b.seed || !isSame(a.config, b.config)) return 0;
