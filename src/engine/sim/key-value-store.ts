@@ -44,7 +44,7 @@ export interface KeyValueAnswer {
   readonly ok: boolean;
 }
 
-/** The answer to a command that is not an operation. */
+/** The answer to a command that isn't a client's, and to a duplicate that the client no longer waits for. */
 export const EMPTY_KEY_VALUE_ANSWER: KeyValueAnswer = { value: null, ok: true };
 
 /**

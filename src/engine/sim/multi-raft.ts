@@ -13,7 +13,7 @@ import {
   type UngroupedAction,
 } from './run';
 
-/** The random stream for the seeds of the other groups. */
+/** Each group after the first gets its seed from the random stream `SEEDS + group`. */
 const SEEDS = 900;
 
 /**

@@ -5,14 +5,14 @@
  */
 import type { Operation, ReadMode } from '../cluster-model';
 
-/** A key can't end in an operator. Otherwise `x-=1` would set the key `x-`. */
+/** The key of a put can't end in an operator. Otherwise `x-=1` would set the key `x-`. */
 const PUT = /^([^\s←<=]*[^\s←<=+*/!>:-])\s*(?:←|<-|:?=)\s*(.+)$/u;
 const APPEND = /^([^\s←<=+?]+)\s*\+=\s*(.+)$/u;
 const INC = /^([^\s←<=+?:]+)\s*\+\+$/u;
 const CAS = /^([^\s←<=+?:]+)\s*:\s*([^\s→]+)\s*(?:→|->)\s*(.+)$/u;
 const GET = /^([^\s←<=+?]+)\s*[?？]\s*(\S*)$/u;
 
-/** The names of read modes in Raft's dissertation and in Consul. */
+/** The words that select a read mode. `consistent` and `default` are Consul's names. */
 const MODES: Readonly<Record<string, 'log' | ReadMode>> = {
   '': 'log',
   log: 'log',

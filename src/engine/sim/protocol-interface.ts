@@ -77,7 +77,7 @@ export interface ParticipantVoteAction {
 
 export interface AnyConfig extends WorldConfig {
   readonly options: { readonly off: readonly string[] };
-  // Only Raft has these.
+  // Only Raft has `groups` and `voters`.
   readonly groups?: number;
   readonly voters?: number;
   /** The compressed source code of a custom protocol. */

@@ -1,6 +1,6 @@
 /**
- * The IDs of the random streams. Each server or link has one per purpose, so that changing one action changes few
- * draws.
+ * The IDs of the random streams. Servers, clients, and links have their own streams, so that changing one action
+ * changes few draws.
  */
 import { DIRECTED_LINK_INDEX_STRIDE } from './cluster-state';
 

@@ -152,7 +152,7 @@ export interface RaftGroupAction {
   readonly action: SingleGroupAction;
 }
 
-/** Actions on a single group: its timers, messages, clients and members. */
+/** Actions that affect only one Raft group, such as dropping a message or sending a client request. */
 export const SINGLE_GROUP_ACTION_TYPES = [
   'expireTimer',
   'alignTimers',
@@ -186,7 +186,7 @@ export type WorldAction<Requested> =
    * The server's election timer expires now or, if that isn't running, as on a Raft leader, its heartbeat timer does.
    */
   | { readonly type: 'expireTimer'; readonly server: ServerId }
-  /** The server's clock runs at `rate` millionths of true speed and is ahead by `offset`. */
+  /** The server's clock runs at `rate` millionths of true speed. It's ahead by `offset`, which is only for display. */
   | {
       readonly type: 'setClock';
       readonly server: ServerId;
@@ -208,7 +208,7 @@ export type WorldAction<Requested> =
   | { readonly type: 'hold'; readonly from: ServerId; readonly to: ServerId }
   | { readonly type: 'release'; readonly from: ServerId; readonly to: ServerId }
   | { readonly type: 'setNetwork'; readonly quality: LinkQuality }
-  /** Changes the timeouts and the heartbeat interval. */
+  /** Changes the election timeouts and the heartbeat interval. */
   | { readonly type: 'setTiming'; readonly timing: Timing }
   | { readonly type: 'setLink'; readonly from: ServerId; readonly to: ServerId; readonly quality: LinkQuality }
   // Messages in flight, by their flight key.
@@ -216,7 +216,7 @@ export type WorldAction<Requested> =
   | { readonly type: 'duplicate'; readonly message: number }
   | { readonly type: 'deliver'; readonly message: number }
   // Clients.
-  /** `to` is the server to ask and stick with, or null for the one that the client believes is the leader. */
+  /** `to` is the server to ask until it redirects, or null for the one that the client believes is the leader. */
   | {
       readonly type: 'clientRequest';
       readonly client: number;
@@ -262,11 +262,11 @@ export const WORLD_ACTION_TYPES: readonly string[] = [
 
 /** Actions that apply only to Raft. */
 export type RaftAction =
-  /** All running election timers expire now. */
+  /** All running election timers expire now, if there are at least two. */
   | { readonly type: 'alignTimers' }
   /** The running election timers expire one after another, starting now and far enough apart that the first can win. */
   | { readonly type: 'spreadTimers' }
-  /** The server draws its election timeouts from this range, and restarts its timer. */
+  /** The server draws its election timeouts from this range, and restarts its election timer if that's running. */
   | { readonly type: 'setElectionTimeout'; readonly server: ServerId; readonly timeout: DurationRange }
   /**
    * Sets the minimum election timeout that the server assumes, for example to judge whether a leader is still active
@@ -292,8 +292,8 @@ export type RaftAction =
   | { readonly type: 'transfer'; readonly server: ServerId; readonly to: ServerId }
   | { readonly type: 'compact'; readonly server: ServerId }
   /**
-   * The server loses its disk: term, vote, log and snapshot. A running server restarts at once, and a crashed one stays
-   * down. Raft assumes that this never happens.
+   * The server loses its disk: term, vote, log and snapshot. A crashed server stays down, and any other restarts at
+   * once. Raft assumes that this never happens.
    */
   | { readonly type: 'wipe'; readonly server: ServerId }
   /** Overrides the server's next decision of this kind. */

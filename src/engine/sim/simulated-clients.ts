@@ -20,7 +20,7 @@ const NEVER = Number.POSITIVE_INFINITY;
 /**
  * Starts an operation.
  *
- * @param to the server to ask and stick with, or null for the known leader or a random server
+ * @param to the server to ask until it redirects, or null for the known leader or a random server
  */
 export function invokeOperation<P extends ProtocolTypes>(
   world: WorldContext<P>,
@@ -70,7 +70,7 @@ export function handleClientResponse<P extends ProtocolTypes>(
     client.leader = answer.leader;
     if (!pending.once) resend(world, client, pending, answer.leader);
   } else if (client.leader === from) {
-    // The server doesn't know of a leader, so the client will ask another one after its timeout.
+    // The redirect names no new server to ask, so the client forgets this leader and waits for its timeout.
     client.leader = null;
   }
   setWakeTime(client);
@@ -152,7 +152,7 @@ function sendRequest<P extends ProtocolTypes>(
   world.transmit({ type: 'ClientRequest', id: ++cluster.messageCount, from: client.id, to: target, command });
   const { pinned, once, attempts, invokedAt } = pending;
   const { clients, timerStops } = run.config;
-  // A request that was made while timers were stopped isn't retried. The client just waits, and then gives up.
+  // A request that was sent `once` or while timers were stopped isn't retried. The client waits and then gives up.
   const wait = once || areTimersStopped(timerStops, invokedAt) ? clients.patience : clients.timeout;
   const retryAt = timerExpiry(timerStops, now, wait);
   const sent = { serial, operation, target, pinned, attempts, invokedAt, retryAt, cause: cluster.transitions };
