@@ -9,7 +9,7 @@ export function closestSpelling(word: string, words: readonly string[]): string 
   return word === '' ? null : (nearest?.other ?? null);
 }
 
-/** The Damerau-Levenshtein distance. */
+/** The edit distance, where swapping two adjacent characters counts as one edit. */
 export function editDistance(a: string, b: string): number {
   const rows = [Array.from({ length: b.length + 1 }, (_, j) => j)];
   for (let i = 1; i <= a.length; i++) {

@@ -108,7 +108,7 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
   private nextHost: ServerHost<P> | null = null;
   /** When each server next acts on its own. Index 0 is S1. Only an action can change more than one of these times. */
   private due: number[] = [];
-  /** The server that the current transition may have changed. */
+  /** The server whose due time the current transition may have changed. Null for an action, which updates them all. */
   private touched: ServerHost<P> | null = null;
 
   private updateDueTimes(): void {
@@ -188,7 +188,7 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
     this.finish('client', cause, null, before, null, null, client.id);
   }
 
-  /** When the server next acts on its own, or Infinity if it's crashed or paused. */
+  /** When the server next acts on its own, or Infinity if it's crashed, is paused, or has nothing to do. */
   private dueAt(host: ServerHost<P>): Microseconds {
     if (host.status !== 'up') return NEVER;
     if (host.writeDoneAt < NEVER) return host.writeDoneAt;

@@ -21,7 +21,7 @@ export type TransitionKind =
   | 'heartbeatTimeout'
   /** A disk write finished; the messages waiting for it were sent. */
   | 'diskWrite'
-  /** A client started an operation by itself, retried or gave up. */
+  /** A client's timer expired, so it may start an operation, retry one, or give up on one. */
   | 'client';
 
 export interface Transition<P extends ProtocolTypes = RaftTypes> {

@@ -39,7 +39,7 @@ export const ACTION_REFUSAL_REASONS = [
   'tooManyServers',
   'clientCrashed',
   'clientRuns',
-  /** The protocol supports only writes. */
+  /** The protocol only supports setting a value. */
   'onlyWrites',
   'outOfRange',
   /** Recordings are read-only. */

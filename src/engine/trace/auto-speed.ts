@@ -47,7 +47,7 @@ interface Gear {
 
 const WATCHING: Gear = { calm: 1 / 25, decisive: 1 / 100, request: 3200 };
 const HURRYING: Gear = { calm: 3 / 5, decisive: 1 / 50, request: 2400 };
-/** Used under client load, and for repeated elections after the settings have changed. */
+/** Used under client load, and for split votes after the timing or the network's quality has changed. */
 const BUSY: Gear = { ...WATCHING, calm: 1 / 16 };
 /** Used from the end of a split vote until somebody wins. */
 const TIED: Gear = { ...WATCHING, calm: 1 / 3, inVain: 1 / 20 };

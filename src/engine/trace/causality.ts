@@ -11,8 +11,8 @@ export interface CausalOrder {
   /** For each row, the row that caused it by sending the message, setting the timer, or starting the write, or -1. */
   readonly cause: ArrayLike<number>;
   /**
-   * For each row, another direct cause or -1. That can be the cut or crash that lost a message, or the user's action
-   * that delivered or duplicated it.
+   * For each row, another direct cause or -1, such as the cut that lost a message or the user's action that delivered
+   * it.
    */
   readonly also: ArrayLike<number>;
 }
