@@ -67,7 +67,7 @@ export class EventColumns {
   prior = new Int32Array(FIRST);
   cause = new Int32Array(FIRST);
   also = new Int32Array(FIRST);
-  /** The index of the message that arrived, began waiting, or was lost, or -1 if there's none. */
+  /** The index of the message that arrived, began waiting, or was lost. It's -1 for an action, or if there's none. */
   message = new Int32Array(FIRST);
   /** The first message sent by this transition or a later one. */
   sent = new Int32Array(FIRST);

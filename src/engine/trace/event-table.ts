@@ -329,8 +329,8 @@ function keyframeBefore({ keyframes }: Trace, time: Microseconds): AnyCluster {
 }
 
 /**
- * Whether something notable happened. Heartbeats that change nothing, their responses, disk writes, waiting and the
- * loss of unimportant messages do not count.
+ * Whether something notable happened. Routine events that change nothing, such as heartbeats, acknowledgments, and disk
+ * writes, don't count.
  */
 function isNotable(kit: ProtocolKit, transition: AnyTransition): boolean {
   const { kind, action, client, flight, before, after } = transition;

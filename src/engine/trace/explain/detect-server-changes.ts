@@ -43,7 +43,7 @@ export function commitIndexAdvance({ before, after }: Change): { from: LogIndex;
   return before === null || to <= from ? null : { from, to };
 }
 
-/** The entries removed from the log, and the last index kept. */
+/** The entries removed from the log and the last index kept, or null if none were removed. */
 export function truncatedEntriesOf({
   before,
   after,
@@ -76,7 +76,7 @@ function commonIndex(before: Log, after: Log): LogIndex {
   return low;
 }
 
-/** Whether the server started an election, or another one. */
+/** Whether the server became a candidate, or started a new election while it was one. */
 export function startedElection({ before, after }: Change): boolean {
   if (before === null || after?.role !== 'candidate') return false;
   return before.role !== 'candidate' || after.currentTerm > before.currentTerm;
@@ -91,7 +91,7 @@ export function hasNewSnapshot({ before, after }: Change): boolean {
   return before !== null && last !== undefined && last.term > 0 && last.index > (before.snapshot?.last.index ?? 0);
 }
 
-/** What happens to a client's request in a transition, or null if it neither finishes nor retries one. */
+/** The outcome of a client's request, or its retry after a timeout. Null for any other transition. */
 export function clientRequestUpdate({ kind, events }: RequestStep): ClientRequestUpdate | null {
   const all = events as AnyTransition['events'];
   const answer = all.find((event) => event.type === 'return');
@@ -103,7 +103,10 @@ export function clientRequestUpdate({ kind, events }: RequestStep): ClientReques
   return { status: 'again', client, serial, operation, value: null, to: sent.to };
 }
 
-/** Whether a leader, candidate or proposer reached a decision. Raft's commits are too frequent to count. */
+/**
+ * Whether a leader, candidate or proposer reached a decision. Raft's commits are left out, because they're too
+ * frequent.
+ */
 export function reachedQuorumDecision({ events, before, after }: Change & Pick<AnyTransition, 'events'>): boolean {
   const counts = after?.role === 'candidate' || after?.role === 'leader' || before?.isProposing === true;
   return counts && events.some(({ type }) => type === 'decide');

@@ -55,7 +55,7 @@ const TOPICS_WITH_COUNTS: ReadonlySet<ExplanationTopic> = new Set([
   'refuseSecondChange',
 ]);
 
-/** @param topic defaults to the most important rule that fired */
+/** @param topic defaults to the transition's main topic, such as the most important rule that fired */
 export function explainTransition(
   trace: RaftTrace,
   transition: Transition,

@@ -62,7 +62,10 @@ function isMarkAt({ kit, spans }: Trace, step: AnyTransition, time: Microseconds
   return rolePeriodAt(spans[step.server - 1], time)?.role === 'candidate';
 }
 
-/** The transition that began the round in progress at `time`, or null if nothing has happened yet. */
+/**
+ * The transition that began the round in progress at `time`, or null if no round has begun. For a very long round, it's
+ * a recent event of that round instead.
+ */
 export function roundStartAt(trace: Trace, time: Microseconds): AnyTransition | null {
   const events: AnyTransition[] = [];
   findTransitionBefore(trace, time + 1, (event) => {

@@ -103,7 +103,7 @@ export function quorumFacts(
   }
 }
 
-/** The facts about a leadership transfer, or about new servers that are catching up. */
+/** The facts about a leadership transfer, or about a membership change in progress. */
 function dutyFacts(transition: Transition, topic: ExplanationTopic, host: ServerHost): PartialTransitionFacts {
   const { server } = host;
   switch (topic) {

@@ -18,7 +18,7 @@ export interface ScreenReaderAnnouncement {
   readonly left: readonly ServerId[];
   /** The latest leadership transfer, and whether it failed. */
   readonly handover: { readonly from: ServerId; readonly to: ServerId; readonly failed: boolean } | null;
-  /** New servers that are catching up. */
+  /** New servers that started catching up and haven't become voters since. */
   readonly learners: readonly ServerId[];
   /** Whether a leader gave up on servers that couldn't catch up. */
   readonly gaveUp: boolean;

@@ -23,8 +23,8 @@ export const asTransitionCause = (transition: Transition): TransitionCause => ({
 });
 
 /**
- * The chain of causes back to a timer or an outside action, leaving out the disk writes and waits that only delay a
- * message.
+ * A transition and its recent causes, oldest first, going back at most to a timer or an outside action. It leaves out
+ * the disk writes and waits that only delay a message.
  */
 export function causeChainOf(trace: RaftTrace, transition: Transition): readonly Transition[] {
   const chain: Transition[] = [];
