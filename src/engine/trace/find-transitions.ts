@@ -15,8 +15,8 @@ export function createLookaheadTrace(trace: Trace): Trace {
 }
 
 /**
- * Runs `look` after each quarter of a second simulated beyond the horizon. Returns null after ten virtual seconds or
- * 50,000 transitions.
+ * Runs `look` after each quarter of a second simulated beyond the horizon, until it finds something. Gives up and
+ * returns null after ten virtual seconds or 50,000 transitions.
  */
 function searchBeyondHorizon<Found>(
   trace: Trace,

@@ -98,8 +98,8 @@ function awaitedBy({ trace, cluster }: TimeoutContext, server: ServerId): readon
 }
 
 /**
- * When `from` sent the last message that reached `to` or, if there's none, when it last came back or the network
- * healed.
+ * When `from` sent the last message that reached `to` or, if none arrived recently, when `from` last came back or the
+ * network healed.
  */
 function lastContact({ marks, recent }: TimeoutContext, from: ServerId, to: ServerId): Microseconds {
   const heard = recent.findLast(

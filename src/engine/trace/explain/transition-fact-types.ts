@@ -128,7 +128,10 @@ export type RuleReason =
   | 'minority'
   /** An election is repeated because the servers' timeouts differ by less than a message's latency. */
   | 'tie'
-  /** A server doesn't start an election because its priority is 0, or because it isn't a voter. */
+  /**
+   * A server doesn't start an election because its priority is 0, or because it isn't a voter. 'priority' is also the
+   * reason when a leader yields to a server with a higher priority.
+   */
   | 'priority'
   | 'member'
   /** A change is rejected because new servers are catching up, or the configuration is joint or uncommitted. */

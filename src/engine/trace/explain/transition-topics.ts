@@ -76,7 +76,7 @@ function topicOfAction(type: Exclude<ActionType, 'inGroup'>, rules: readonly Rul
   }
 }
 
-/** The topic for a step that fired no rule, which happens when a disabled rule lets a server skip a check. */
+/** The topic for a step that fired no ranked rule, as when a disabled rule lets a server skip a check. */
 function topicWithoutRule({ kind, flight, after }: Transition): ExplanationTopic {
   if (kind !== 'deliver' || flight === null) return 'quiet';
   const { packet } = flight;
@@ -183,7 +183,10 @@ export function concernsManualRequest(trace: RaftTrace, transition: Transition):
   return request !== null && isManualRequest(trace, request);
 }
 
-/** The client command that a server received or committed in a transition, or null. */
+/**
+ * The command in the transition's client request, or else in the last entry that it committed. Null if there's no such
+ * client command.
+ */
 export function clientCommandIn(transition: Transition): ClientCommand | null {
   const packet = transition.flight?.packet;
   if (packet?.type === 'ClientRequest') return packet.command;
@@ -228,7 +231,7 @@ function leaderTopic(transition: Transition): RecordingExplanationTopic | 'quiet
   return changeOf(transition) ?? inputOf(transition);
 }
 
-/** The topic for an input that changed nothing. */
+/** The topic for an input that caused none of the changes that have their own topic. */
 function inputOf({ kind, flight }: Transition): RecordingExplanationTopic | 'quiet' {
   if (kind === 'heartbeatTimeout') return 'sawTick';
   return kind === 'deliver' && flight !== null ? 'sawReceive' : 'quiet';

@@ -4,8 +4,9 @@ import type { Trace } from '../trace-types';
 import { findRecoveryFromFault, TIMEOUT_CAUSE_LOOKBACK } from './timeout-causes';
 
 /**
- * The context that a chain of causes omits after crashes, with the most informative first. That's what the chain's last
- * server had decided and how, the crashes, and the last step of each restarted server.
+ * The context that a chain of causes omits after crashes, with the most informative first. That's what the server of
+ * the newest transition had decided and how, the crashes and restarts, and each restarted server's last step before its
+ * crash.
  *
  * @param chain the chain of causes, newest first
  * @param isTold whether a step has a caption

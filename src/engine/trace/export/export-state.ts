@@ -40,7 +40,7 @@ export function serverStateJson(host: ServerHost, tellsDeadline: boolean): JsonF
   return { ...serverStateJsonWithoutLog(host, tellsDeadline), ...logJson(host.server.log, host.server.snapshot) };
 }
 
-/** The entries after the snapshot. */
+/** The entries after the snapshot, with the snapshot's last index, term, and configuration as `base`. */
 export function logJson(log: Log, snapshot: Snapshot | null): JsonFields {
   const base = snapshot?.last.index ?? 0;
   const entries = entriesBetween(log, base + 1, log.index);

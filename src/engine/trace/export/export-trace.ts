@@ -63,8 +63,8 @@ class Exporter {
   private readonly write: (line: JsonFields) => void;
   private readonly lastWritten: LastWritten[];
   /**
-   * Whether to write timer deadlines, which let other tools check election timers. They're omitted if the user moved
-   * timers, which would look like a bug.
+   * Whether to write timer deadlines, which let other tools check election timers. They're omitted if something outside
+   * the protocol moves timers, which would look like a bug.
    */
   private readonly writesDeadlines: boolean;
   private readonly network = new PartitionTraceWriter();
