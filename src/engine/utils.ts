@@ -1,4 +1,4 @@
-/** General helpers: assertions, results, seeded random numbers, digests. */
+/** General helpers, such as assertions, results, seeded random numbers, and hashes. */
 
 /** Thrown when one of the program's invariants is violated. Invalid input from outside gives a `Result` instead. */
 export class AssertionError extends Error {

@@ -19,7 +19,7 @@ export const hasMajority = ({ servers }: Frame, { configuration }: ServerView, c
     membersOf(configuration).filter((id) => id <= servers.length && counts(servers[id - 1])),
   );
 
-/** Whether the servers that `from` can reach, and that satisfy `counts`, form a majority. */
+/** Whether `from` is running, and the servers that satisfy `counts` and have two-way links to it form a majority. */
 export const reachesMajority = (frame: Frame, from: ServerView, counts = isUp): boolean =>
   isUp(from) && hasMajority(frame, from, (other) => counts(other) && talksTo(frame, from.id, other.id));
 
@@ -27,7 +27,7 @@ export const reachesMajority = (frame: Frame, from: ServerView, counts = isUp): 
 export const ableLeaderOf = (frame: Frame): ServerView | undefined =>
   leadersOf(frame).find((one) => reachesMajority(frame, one, (other) => isUp(other) && other.term <= one.term));
 
-/** The newest running leader, or else a candidate, or else any running server. */
+/** The newest running leader, or else a running candidate, or else any running server, or else S1. */
 export function leaderOrCandidate({ servers }: Frame): ServerId {
   const up = servers.filter(isUp).sort((a, b) => b.term - a.term || a.id - b.id);
   const found = up.find(({ role }) => role === 'leader') ?? up.find(({ role }) => role === 'candidate') ?? up[0];

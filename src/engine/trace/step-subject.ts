@@ -86,8 +86,8 @@ export type StepClaim =
   /** Two groups, each an entry's holders or a candidate's voters, and the servers that are in both. */
   | { readonly type: 'overlap'; readonly of: readonly (Holders | { readonly candidate: ServerId })[] }
   /**
-   * Each of these servers' configurations, and how many of its members are running, voted for that server, or store an
-   * entry.
+   * Each of these servers' configurations, and how many of its members are running, voted for that server, or have
+   * acknowledged an entry.
    */
   | { readonly type: 'members'; readonly of: readonly ServerId[]; readonly count?: 'running' | 'votes' | LogIndex }
   /** Whether a server's log is more up to date than those of others. */

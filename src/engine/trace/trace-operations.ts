@@ -164,7 +164,7 @@ export function clearTraceCache<P extends ProtocolTypes>({ cache }: Trace<P>): v
   cache.companion = null;
 }
 
-/** Simulates up to a time, or to the end of a recording. Does nothing if that has been simulated already. */
+/** Simulates up to a time, or as far as the source can go. Does nothing if that has been simulated already. */
 export function extendTrace<P extends ProtocolTypes>(trace: Trace<P>, upTo: Microseconds): void {
   const until = Math.min(upTo, trace.source.end, trace.source.known);
   if (until <= trace.horizon) return;
@@ -261,7 +261,8 @@ export function transitionsBetween<P extends ProtocolTypes>(
 }
 
 /**
- * The part of a segment between two times. The second time a segment is requested, all of it is returned and cached.
+ * At least the part of a segment between two times. If the segment was requested recently, all of it is returned and
+ * cached.
  */
 function partOf<P extends ProtocolTypes>(
   trace: Trace<P>,
@@ -327,7 +328,7 @@ export function transitionByNumber<P extends ProtocolTypes>(
   return segmentOf(trace, k)[seq - trace.keyframes[k].transitions - 1] ?? null;
 }
 
-/** A transition and its chain of causes, newest first. */
+/** A transition and its chain of causes, newest first, with at most `most` transitions in all. */
 export function causalChain<P extends ProtocolTypes>(
   trace: Trace<P>,
   seq: TransitionNumber,

@@ -100,7 +100,7 @@ export interface RecordingCaveat {
 export const RECORDING_CAVEAT_TYPES = [
   /** A message is received or duplicated without having been sent, or is dropped while it isn't in flight. */
   'receivedUnsent',
-  /** A message was received more often than it was sent or duplicated. */
+  /** A message was received when none of its copies was still in flight. */
   'receivedTwice',
   /** The recording doesn't say what happened to a message. */
   'fateUnknown',
@@ -110,7 +110,7 @@ export const RECORDING_CAVEAT_TYPES = [
   'kindUnknown',
   /** A crashed server acts. */
   'actsCrashed',
-  /** The entries' commands are missing. */
+  /** Commands are missing for some or all entries. */
   'noCommands',
   /** Disk writes are missing. */
   'noDisk',
@@ -120,7 +120,7 @@ export const RECORDING_CAVEAT_TYPES = [
   'noApplied',
   /** Timers are missing. */
   'noTimers',
-  /** A text log gives only the number of entries. */
+  /** A text log only occasionally mentions the last entry, so earlier entries are unknown. */
   'entriesGuessed',
 ] as const;
 
@@ -176,7 +176,7 @@ export type KeyMomentType =
   | 'request'
   /** A host was added, a server handled a request to change the members, or a leader appended a new configuration. */
   | 'members'
-  /** A server took a snapshot on request, or installed its leader's. */
+  /** A server took a snapshot on request, or installed its leader's. In a recording, any new snapshot counts. */
   | 'snapshot'
   /** An option changed, or a rule was turned off or on. */
   | 'rules';
