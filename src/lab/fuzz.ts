@@ -65,7 +65,7 @@ export function findFirstViolation(run: Run, until: Microseconds): ViolatingRun 
 }
 
 /**
- * A counterexample's length, which is its number of recorded actions. Their consequences don't count, so an election
- * with all of its messages is one action.
+ * A counterexample's length, which is its number of recorded actions. Their consequences, such as messages, don't
+ * count.
  */
 export const counterexampleLength = ({ run }: ViolatingRun): number => run.actions.length;

@@ -100,7 +100,7 @@ interface Style {
   readonly kinds: readonly MoveKind[];
   /** Maximum number of requests. */
   readonly requests: number;
-  /** Set to give every message the same latency, so that little depends on chance. */
+  /** Set to make the network and disk latencies constant, so that little depends on chance. */
   readonly isEven?: true;
 }
 

@@ -74,7 +74,7 @@ export function allFeaturesChaosRun(
     pipeline: coin(),
     snapshotEvery: [0, 5, 20, 100][pick(0, 3)],
     priorities: pick(0, 3) === 0 ? Array.from({ length: servers }, () => pick(0, 3)) : [],
-    // Drawn from a separate stream, so that the other random choices do not change.
+    // Drawn from a separate stream, so that it doesn't affect the other random choices.
     ...(picker(seed, 2)(0, 1) === 1 ? { followerReads: true } : {}),
   });
   const { config } = narrow;
@@ -85,7 +85,10 @@ export function allFeaturesChaosRun(
   return { ...narrow, config: { ...config, voters, clients }, actions };
 }
 
-/** Operator requests. Those that only a leader acts on go to every server, so that they reach the leader. */
+/**
+ * Operator requests, and client crashes and restarts. Requests that only a leader acts on go to every server, so that
+ * they reach the leader.
+ */
 function wideActions(pick: Pick, servers: number, length: Microseconds): RecordedAction[] {
   const all = Array.from({ length: servers }, (_, i) => i + 1);
   const actions: RecordedAction[] = [];

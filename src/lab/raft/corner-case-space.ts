@@ -1,6 +1,7 @@
 /**
- * The search space for Raft's corner cases. No timer expires by itself, and after each action messages are delivered
- * until the cluster is quiet. Clusters are cloned instead of replayed, and a cheap heuristic precedes the invariants.
+ * The search space for Raft's corner cases. No timer expires by itself, and after an action, messages are usually
+ * delivered until the cluster is quiet. Clusters are cloned instead of replayed, and a cheap heuristic runs before the
+ * invariants.
  */
 import type { DecisionOverride, RuleSwitch } from '../../engine/raft';
 import {
@@ -33,7 +34,7 @@ const RAFT_ITSELF: SearchDecisionOverrides = { decide: null, judge: findFirstVio
 interface Corners {
   readonly seed: number;
   readonly off: readonly RuleSwitch[];
-  /** Search as if these rules were off. Defaults to the rules that really are. */
+  /** The rules whose search styles to use. Defaults to the rules that are off. */
   readonly like?: readonly RuleSwitch[];
   readonly round: number;
 }

@@ -22,7 +22,7 @@ const MEASURES = ['terms', 'leaderless', 'answer'] as const;
  */
 export type RuleCostMetric = (typeof MEASURES)[number];
 
-/** The median of all runs, or null if the median run hadn't finished after a minute. */
+/** One run's measurement, or the median of all runs. Null if that run hadn't finished after a minute. */
 type Median = number | null;
 
 interface Figure {
@@ -38,7 +38,7 @@ export interface RuleCostComparison {
   readonly figures: readonly Figure[];
 }
 
-/** What to measure for each rule, and how many runs to use. Median times need more runs than term counts do. */
+/** What to measure for each rule, and how many runs to use. */
 export const RULE_COST_SETUPS: Record<
   LivenessRule,
   { readonly measures: readonly RuleCostMetric[]; readonly runs: number }

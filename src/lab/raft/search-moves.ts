@@ -83,8 +83,8 @@ const MOVES = {
 const SLOW = 400 * MILLISECOND;
 
 /**
- * Whether a move may expire a server's timer. Leases depend on clocks, so with them a timer may expire only after its
- * minimum timeout.
+ * Whether a move may expire a server's election timer. Leases depend on clocks, so with them the timer may expire only
+ * after its minimum timeout.
  */
 function mayExpire({ server }: ServerHost, time: Microseconds, termMost: number): boolean {
   const { options, currentTerm, leaderHeardAt, electionMin } = server;
@@ -181,7 +181,7 @@ const SIZES = [
   { logMost: 3, termMost: 4 },
 ];
 
-/** Extra styles for rules whose violations the general styles find slowly. */
+/** The styles that suit each rule. When the rule is off, they're used instead of the general ones. */
 const ROUNDS_BY_RULE: Partial<Record<RuleSwitch, readonly SearchRoundConfig[]>> = {
   quorumHalf: [FOUR],
   commitOldTerm: [PLAIN],

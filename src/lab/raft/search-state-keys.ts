@@ -1,6 +1,6 @@
 /**
- * Keys that identify situations in the search. Two situations are the same if they differ only in the names of servers,
- * or in the numbers of terms but not their order.
+ * Keys that identify situations in the search. A key orders the servers by state and replaces terms with their ranks,
+ * so that situations that differ only in names or term numbers usually share it.
  */
 import type { Log, ServerId } from '../../engine/raft';
 import {
