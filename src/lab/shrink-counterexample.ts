@@ -26,7 +26,7 @@ export interface CounterexampleShrinkProgress {
 /**
  * Shrinks each of the findings, of which there must be at least one, and returns the shortest result.
  *
- * @param customJudge checks runs in which servers' decisions differ from their protocol's
+ * @param customJudge replaces the usual check for violations, for runs of user code
  * @param usual creates the configuration that the page would give a new cluster
  */
 export function* shrinkCounterexamples(

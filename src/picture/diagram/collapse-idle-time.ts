@@ -23,7 +23,7 @@ const SPAN_MIN = 1_000;
 const SPAN_MAX = 11 * 24 * 3600 * 1_000_000;
 
 /**
- * The periods with only routine events, such as heartbeats and disk writes, in order.
+ * The long periods with only routine events, such as heartbeats and disk writes, in order.
  *
  * @param toEnd whether to include the last period, which may not be over yet
  */

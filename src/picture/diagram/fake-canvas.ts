@@ -18,7 +18,7 @@ export class FakePath2D {
 export class FakeCanvas {
   width: number;
   height: number;
-  /** All calls, in order. */
+  /** The calls and property changes since the last `takeCalls`, in order. */
   readonly log: string[] = [];
   private readonly pen: unknown;
   private isAsked = false;

@@ -94,8 +94,8 @@ function drawAll(pen: DrawingContext, scene: SpacetimeScene, options: SpacetimeD
 }
 
 /**
- * Draws an event as a solid dot. A timeout gets a hollow dot instead, a snapshot gets bars, and a membership change
- * gets a plus sign.
+ * Draws an event as a solid dot. An event of the election timer gets a hollow dot instead, a snapshot gets bars, and a
+ * membership change gets a plus sign.
  */
 function drawDot(pen: DrawingContext, palette: CanvasPalette, x: number, y: number, sign: EventSymbol): void {
   pen.fillStyle = palette.ink;

@@ -47,7 +47,7 @@ export interface VisibleMessageLines {
 export const DENSITY_BIN_WIDTH_PX = 4;
 /** Roughly the most lines that a reader can tell apart and that can be drawn within one frame. */
 const MAX_LINES = 1000;
-/** In a crowded window, lines between the same lanes that start within this many pixels become one. */
+/** In a crowded window, lines between the same lanes become one if they start in the same column of this width. */
 const MERGE_DISTANCE_PX = 12;
 
 /** The number of importance ranks for messages. Rank 0 is the most important. */

@@ -66,7 +66,7 @@ export interface SpacetimeSceneOptions {
   readonly everything?: boolean;
 }
 
-/** Blocked-link periods narrower than this are merged. */
+/** Blocked-link periods narrower than this get no text, and are merged if they're adjacent. */
 const MIN_GATE_WIDTH_PX = 6;
 
 export function spacetimeScene(wish: SpacetimeSceneOptions): SpacetimeScene {
