@@ -52,7 +52,7 @@ export interface LogTableProps extends Pick<LogTableScene, 'decision' | 'differi
 }
 
 const TITLE_HEIGHT_PX = 26;
-/** Cells widen to fit long commands only if the table has fewer columns than this. */
+/** Cells widen to fit long commands only if the logs need fewer columns than this. */
 const MAX_COLUMNS_FOR_WIDE_CELLS = 30;
 
 /** The servers' logs, one row each. Long logs are shown at their end; keys and dragging scroll. */

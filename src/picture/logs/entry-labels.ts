@@ -36,7 +36,7 @@ export function configurationEntryLabel(
   return come.length > 0 ? words.add(come) : words.remove(gone);
 }
 
-/** Removes the key from a write to x, the default key. Any other key has to stay in the label. */
+/** Shortens a label such as x←1 to its value, because x is the default key. Any other key has to stay in the label. */
 export const withoutDefaultKey = (label: string): string => label.replace(/^x[←=]/, '');
 
 /**

@@ -95,8 +95,8 @@ interface LogExtent {
 }
 
 /**
- * Chooses at most `room` columns of entries and gaps, which together cover every index from `floor` to the end once.
- * When the table follows the end of the logs, the last column is the empty slot after the longest log.
+ * Chooses at most `room` columns of entries and gaps. Together they cover every index once, from `floor` to at least
+ * the empty slot after the longest log.
  */
 export function logColumns({ last, room, start, keep, focus, floor = 1 }: LogExtent): LogColumn[] {
   if (last + 2 - floor <= room) return entries(floor, floor + room - 1);

@@ -169,8 +169,8 @@ const hasEntry = ({ servers }: Frame, id: ServerId, index: LogIndex) =>
   entryAtIndex(servers[id - 1].log, index) !== null;
 
 /**
- * While paused, puts a cross at each index where a follower rejected AppendEntries, except the one that `comparison`
- * marks. If the cell has an entry, the cross goes on its corner.
+ * While paused, puts a cross at each index where a follower has rejected AppendEntries since it last accepted one,
+ * except the index that `comparison` marks. If the cell has an entry, the cross goes on its corner.
  */
 function refusals(scene: LogTableScene): Mark[] {
   const { frame, layout, decision } = scene;

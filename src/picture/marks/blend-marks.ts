@@ -29,9 +29,10 @@ const shapeOf = (mark: Mark) =>
         : '';
 
 /**
- * Blends two pictures, with `t` going from 0 to 1. Marks that are in both glide, and the others fade.
+ * Blends two pictures, with `t` going from 0 to 1. Marks that are in both with the same shape glide, and the others
+ * fade.
  *
- * @param glides false for reduced motion, where a mark that changes position fades too
+ * @param glides if false, a mark that changes position fades too, such as for reduced motion
  */
 export function blendMarks(from: readonly Mark[], to: readonly Mark[], t: number, glides = true): Mark[] {
   const leaving = new Map(from.map((mark) => [mark.key, mark]));
