@@ -37,7 +37,7 @@ type Part = (Words | StripMark) & { readonly opacity: number; readonly isWrapped
 /**
  * Gives each statement its own lines if there are enough; otherwise statements share lines.
  *
- * @param statements the first is drawn at `place.y`
+ * @param statements from top to bottom, or from bottom to top if the label grows upward
  */
 export function labelMarks(place: LabelPlace | null, statements: readonly Statement[], sizes: Sizes): Mark[] {
   if (place === null || place.lines === 0 || place.right - place.left < 2 * sizes.note) return [];
@@ -74,7 +74,7 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
     if (fitting !== undefined) return fitting;
     const weakest = least(kept.toReversed(), ({ rank = 0 }) => rank);
     if (kept.length > 1) return linesOf(kept.filter((statement) => statement !== weakest));
-    // If the line is still too wide, the tally's seats are dropped and its text is kept.
+    // If the one remaining statement still doesn't fit, drop its tally's seats and keep its text.
     const words = kept[0].parts.filter((part) => 'text' in part);
     if (words.length < kept[0].parts.length) return linesOf([{ ...kept[0], parts: words }]);
     if (kept[0].brief !== undefined) return linesOf([inBrief(kept[0])]);

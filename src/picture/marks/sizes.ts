@@ -2,7 +2,10 @@
 import type { Size } from '../primitives/geometry';
 
 const LARGE = {
-  /** The font sizes for the largest text (`name`), an entry's command (`word`), and most other text (`note`). */
+  /**
+   * The font sizes for a large notice (`name`), prominent text such as an entry's command (`word`), and most other text
+   * (`note`).
+   */
   name: 24,
   word: 20,
   note: 15,
@@ -24,7 +27,7 @@ const LARGE = {
   /** The largest radius of a server, in a ring and in rows. */
   ringRadius: 84,
   rowRadius: 44,
-  /** The largest distance between rows, in the row arrangement and in the table beside a ring. */
+  /** The largest distance between rows, in the row arrangement and in a ring's table. */
   rowPitch: 168,
   tablePitch: 76,
   /**

@@ -1,7 +1,4 @@
-/**
- * The class that sets `--term-fill`, `--term-line`, and `--term-ink`. Term 0 has no hue, and the hues repeat after term
- * 8.
- */
+/** The class that sets a term's colors, such as `--term-fill`. Term 0 has no hue, and the hues repeat after term 8. */
 export function termColorClassName(term: number): string {
   return term >= 1 ? `term-${((term - 1) % 8) + 1}` : 'term-0';
 }

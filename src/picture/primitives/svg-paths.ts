@@ -66,7 +66,7 @@ export const questionPath = (r: number) => {
   return `M${-s} ${roundToTenth(-s * 0.8)}a${s} ${s} 0 1 1 ${roundToTenth(s * 1.5)} ${roundToTenth(s * 0.85)}q${roundToTenth(-s * 0.5)} ${roundToTenth(s * 0.3)} ${roundToTenth(-s * 0.5)} ${roundToTenth(s * 0.6)}m0 ${roundToTenth(s * 1.2)}v.1`;
 };
 
-/** Two upright bars, `size` pixels to each side. */
+/** Two upright bars that extend `size` pixels above and below the origin. */
 export const pausePath = (size: number): string =>
   [-0.55, 0.55].map((side) => `M${formatSvgPoint({ x: side * size, y: -size })}V${size}`).join('');
 

@@ -1,6 +1,6 @@
 /**
- * Places the clients around a ring. One or two go in the upper corners, and more go in a column on the left. In a
- * lesson with few servers, the top server's client is level with it.
+ * Places the clients around a ring. One or two usually go in the upper corners or level with the top server, and more
+ * go in a column on the left.
  */
 import { mean } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
