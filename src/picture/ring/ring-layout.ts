@@ -52,7 +52,8 @@ export function ringLayout(needs: LayoutNeeds): StageLayout {
     const cells = logs === null ? [] : [{ ...row, y: log.y - 1.5 * cellHeight, height: 3 * cellHeight }];
     return [boxOfDisc(seat, ring.r), ...cells, ...(label === null || !hasLabel ? [] : [boxOfLabel(label, sizes)])];
   };
-  // With a single server, mirror each box around the hub, so that the server stays in the middle of the frame.
+  // With a single server, mirror the clients' boxes around the hub, so that the server stays in the middle of the
+  // frame.
   const balanced = (one: Box) => (seating.length > 1 ? one : [one, { ...one, x: 2 * ring.hub.x - one.x - one.width }]);
   return {
     arrangement: 'ring',

@@ -41,7 +41,7 @@ export interface StageProps extends StageMoment, Omit<StageOptions, 'size'> {
   readonly overlay?: (layout: StageLayout, columns: LogColumns, marks: readonly Mark[]) => ReactNode;
 }
 
-/** A stage up to this size is drawn at its natural scale, and a larger one is magnified. */
+/** A stage is magnified if it's both wider and taller than this. */
 const NATURAL_SIZE: Size = { width: 960, height: 560 };
 /** The projector theme enlarges text only as long as the layout keeps at least this size. */
 const LEAST_SIZE: Size = { width: 540, height: 340 };

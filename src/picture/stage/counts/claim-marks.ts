@@ -87,7 +87,8 @@ function apart([one, other]: readonly Counted[]): Counted[] {
 }
 
 /**
- * The running servers that have an entry and whose votes a candidate would still need if everyone else voted for it.
+ * The votes that a candidate would still need if every server without the entry voted for it, chosen from the running
+ * servers that have the entry.
  */
 function neededHolders({ frame }: StageScene, counted: readonly Counted[]): ServerId[] {
   const [holders, votes] = [false, true].map(

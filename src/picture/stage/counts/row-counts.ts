@@ -11,8 +11,8 @@ import type { StageScene } from '../scene/stage-scene';
 import { type Count, isMajority, seatOf, shareOf, stripOf } from './strip-marks';
 
 /**
- * The largest radius of a seat, as a share of its strip's width, or of a server's radius if the seat is on that
- * server's row.
+ * The limits on a seat's radius, as shares of its strip's width and of a server's radius. During a step, `inStep`
+ * replaces `server`.
  */
 const SHARE = { width: 0.35, server: 0.5, inStep: 0.7 };
 /** The margin around the seats on rows, and between a strip and its text. */
@@ -61,7 +61,7 @@ function stripOnRows(scene: StageScene, count: Count, half: number, { x, width, 
   return { strip: { ...stripOf(count, half), ...size, x, y, r, seats }, above: top - reach, below: bottom + r };
 }
 
-/** @param owner the name of the server that's counting, or an empty string if it's the only one */
+/** @param owner the name of the server that's counting if several servers are, and otherwise an empty string */
 function marksOfHalf(
   scene: StageScene,
   count: Count,

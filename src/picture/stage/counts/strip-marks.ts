@@ -27,7 +27,7 @@ export interface Count {
   readonly isElection?: boolean;
   /** Whether it matters who the voters are, in which case even an empty seat shows its name. */
   readonly isByName?: boolean;
-  /** The servers that also voted for another winner. */
+  /** The servers that voted for another winner of the same term. */
   readonly twice?: readonly ServerId[];
   readonly opacity: number;
 }

@@ -18,7 +18,7 @@ import type { Journey } from '../scene/recent-history';
 import type { StageScene } from '../scene/stage-scene';
 import type { Count } from './strip-marks';
 
-/** How long a count stays visible after its last change. */
+/** How long a decided count stays visible after its last change. */
 const COUNT_STAYS = 45 * MILLISECOND;
 
 /** Whether a message is a response that counts toward its receiver's tally. */
