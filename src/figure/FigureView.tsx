@@ -169,7 +169,10 @@ function PlayerFigure({ player, texts, title = null, language, ...site }: Player
   );
 }
 
-/** Screen reader text for a step: its number and, if it has no caption, a description of its picture. */
+/**
+ * Screen reader text for a step: its number if it comes from a line of the scenario, and a description of its picture
+ * if it has no caption and isn't step 0.
+ */
 function describe(step: TextStep, steps: readonly TextStep[], texts: ScenarioFigureTexts): string {
   const place = step.line === null ? [] : [texts.step(step.number, steps[steps.length - 1].number)];
   if (step.sentence.text !== '' || step.id === '0') return place.join();

@@ -27,7 +27,7 @@ export const stepsOfFigure = (lesson: Lesson): readonly TextStep[] =>
     step.id === '0' ? { ...step, sentence: SILENCE } : step,
   );
 
-/** The index of the step with this name or number; 0 is the start. */
+/** The index of the step with this name or number, or -1 if there's none. Step 0 is the start. */
 export const indexOfStep = (steps: readonly TextStep[], name: string): number =>
   name === '0' ? 0 : steps.findIndex(({ id, number, standsAt }) => id === name || (`${number}` === name && !standsAt));
 
@@ -60,7 +60,10 @@ export function wordsOf({ sentence, question }: TextStep): string {
   return [sentence.text, question?.sentence?.text ?? [], options].flat().join('\n');
 }
 
-/** The figure's own texts. The language that a scenario names takes precedence over that of the host page. */
+/**
+ * The figure's own texts. If we support the language that a scenario names, it takes precedence over that of the host
+ * page.
+ */
 export function figureTextsFor(lesson: Lesson, usual: ScenarioFigureTexts): ScenarioFigureTexts {
   const { language, labels, isForeign } = voiceOf(lesson);
   const texts = language === undefined || isForeign ? usual : figureTextsIn(language);

@@ -37,7 +37,10 @@ export function drawSheet(box: HTMLElement, shown: readonly TextStep[], all: rea
 /** With more steps than this, one slide is unreadable. */
 const MOST_ON_A_SLIDE = 4;
 
-/** The steps for a slide that is printed on one page: its first question if it has one, or else the last few. */
+/**
+ * The steps for a slide that is printed on one page: its first multiple-choice question if it has one, or else the last
+ * few.
+ */
 export function stepsForOnePage(steps: readonly TextStep[]): readonly TextStep[] {
   const question = steps.find((step) => step.question?.options.length);
   return question === undefined ? steps.slice(-MOST_ON_A_SLIDE) : [question];

@@ -9,7 +9,7 @@ const HORIZON: Microseconds = 1000 * MILLISECOND;
 
 const VISIBLE: readonly (keyof ServerSummary)[] = ['role', 'currentTerm', 'log', 'commitIndex'];
 
-/** The time at which the cluster settles, which is its last visible change after the timers start running again. */
+/** The time at which the cluster settles, which is its last visible change within `HORIZON` after `from`. */
 export function restOf(run: Run, from: Microseconds): Microseconds {
   let last = from;
   simulateRaftRun(run, from + HORIZON, ({ at, before, after }) => {

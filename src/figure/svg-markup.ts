@@ -29,8 +29,8 @@ function spelledOut(selector: string): string[] {
 }
 
 /**
- * Tag and class rules, least specific first. The others concern hover, focus, and screen size, which don't apply to a
- * file.
+ * The rules that use only tags and classes, least specific first. The others mostly concern interaction and page
+ * layout, which don't apply to a file.
  */
 function rulesOf(css: string): Rule[] {
   const plain = withoutComments(css).replace(/@media[^{]*\{(?:[^{}]*\{[^{}]*\})*\s*\}/g, '');

@@ -30,7 +30,7 @@ function pageColorsAt(element: Element): CSSProperties {
   const backgrounds = [...outwardsFrom(element)].map((at) => getComputedStyle(at).backgroundColor);
   const background = backgrounds.find((color) => channelsOf(color)[3] > 200);
   const text = lightnessOf(getComputedStyle(element).color);
-  // An image or a gradient may cover the background color, so that only counts if it contrasts with the text.
+  // An image or a gradient may cover the background color, so trust the color only if it contrasts with the text.
   const isBehindText = background !== undefined && Math.abs(lightnessOf(background) - text) > 60;
   const isDark = text > (isBehindText ? lightnessOf(background) : 128);
   return {

@@ -1,4 +1,7 @@
-/** Every text of every language at once, for tests and the scripts in `e2e`. The page loads bundles lazily. */
+/**
+ * Loads several text bundles synchronously in every language, for tests and the scripts in `e2e`. The page loads
+ * bundles lazily.
+ */
 
 import { type Language, languageFolder, languageInfo } from './language';
 import { overlayTexts } from './overlay-texts';
@@ -57,7 +60,7 @@ export type AllTexts = Texts &
 
 const textsByLanguage = new Map<Language, AllTexts>();
 
-/** Returns all the texts for a language, and the same object each time. */
+/** Returns a language's core texts merged with the bundles in `AllTexts`, and the same object each time. */
 export function loadAllTextsSync(language: Language): AllTexts {
   const known = textsByLanguage.get(language);
   if (known !== undefined) return known;
