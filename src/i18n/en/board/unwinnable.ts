@@ -27,7 +27,7 @@ function scope({ servers, words, reads, actions }: Scope): string {
 export const unwinnableTexts = {
   giveUp: 'I give up',
   keepTrying: 'Keep trying',
-  /** @param isOwn false if the player's moves weren't saved and the built-in solution is replayed instead */
+  /** @param isOwn false if the player has no saved moves that win, so the built-in solution is replayed instead */
   replay: (title: string, isOwn: boolean, place: number, count: number): string =>
     `${isOwn ? 'Your' : 'A'} solution to “${title}”, replayed against real Raft (${place} of ${count})`,
   stopped: (move: number): string => `Raft stops it at move ${move}.`,
@@ -52,7 +52,7 @@ export const unwinnableTexts = {
   allOn: 'All rules on',
   found: (moves: number, positions: number, title: string): string =>
     `With the servers and moves from “${title}”, breaking Raft takes at least ${counted(moves, 'move')}. The search checked ${counted(positions, 'position')}.`,
-  /** What each puzzle switches off. */
+  /** The rule or assumption that a puzzle breaks, by puzzle ID. */
   rules: {
     'two-votes': 'One vote per term',
     'anybody-leads': 'Voters compare logs',

@@ -222,7 +222,7 @@ export const decisionCardTexts = {
   lost: 'committed but lost',
   /** Replaces `lost` while the entry can still be restored, such as from the leader's log. */
   deletedCopy: 'committed but deleted',
-  /** Shown when the reader's wrong answer stalls the cluster. */
+  /** Shown when a bad outcome, such as that of a wrong answer, is that the cluster stalls. */
   stalls: {
     noLeader: 'There’s no leader',
     clientWaits: 'The client is still waiting',

@@ -184,9 +184,7 @@ export const scenarioDescriptions = {
 /** Pairs what to notice with what to try. The default suggestion is for runs that have a rule turned off. */
 const at = (sees: string, tries = 'Turn the rule back on. Does it still happen?') => ({ sees, tries });
 
-/**
- * What to notice and what to try at each scenario's key moment. Scenarios that break a rule reuse their descriptions.
- */
+/** What to notice and what to try at each scenario's key moment. The `break-…` scenarios reuse their descriptions. */
 export const scenarioClimaxTexts = {
   ...counterexampleClimaxTexts(scenarioDescriptions, at),
   'first-election': at(

@@ -45,7 +45,7 @@ const stage = {
   role: roles,
   /** The label for a server's role or promise. Empty while its protocol's texts are still loading. */
   says: ({ state }: ServerStateLabel): string => roles[state as Role] ?? '',
-  /** Every text that `says` can return, so that the layout can reserve room for the longest. */
+  /** The labels that `says` can return. */
   states: Object.values(roles),
   usualStates: [roles.follower, roles.candidate, roles.leader],
   crashed: 'Crashed',
@@ -101,7 +101,7 @@ export const startupTexts = {
       time: 'Time',
       describe: 'Text description of the cluster',
     },
-    /** The caption before anything has happened. */
+    /** The default caption before the first leader is elected. */
     quiet: 'There’s no leader yet. Each ring is a timer counting down to an election.',
     /** The loading and error messages for parts of the page that load on demand. */
     missing: {

@@ -121,7 +121,7 @@ export const recordingImportTexts = {
     entriesGuessed: (_: RecordingCaveatTextParams): string =>
       'The logs only occasionally mention the last entry, so earlier entries are unknown.',
   },
-  /** The error in one sentence. */
+  /** The error as a clause, without a capital letter or a final period. */
   problem: ({ line, field, expected: what, found }: ProblemFacts): string => {
     const where = line === 0 ? 'the file' : `line ${line}${field === null ? '' : `, field ${field}`}`;
     return `${where} should be ${expected(what)}, but ${found === '' ? 'it is missing' : found === '""' ? 'it is empty' : `it is ${found}`}`;

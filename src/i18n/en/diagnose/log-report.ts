@@ -1,6 +1,6 @@
 /**
  * The sentences of the report on a cluster's logs. Each must be true even if log lines are missing, repeated, or not
- * understood, so it may say that something is unknown but never that it didn't happen.
+ * understood, so none may conclude from a missing line that something didn't happen.
  */
 
 import type {

@@ -1,4 +1,7 @@
-/** What "Why?" says about each situation. These are Raft's rules, so they aren't shown while one is off. */
+/**
+ * The general reasons that "Why?" gives for situations. They describe Raft's rules, so they aren't shown while one is
+ * off.
+ */
 import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { ReasonTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
