@@ -1,4 +1,4 @@
-/** Rules that keep or change a leader: PreVote, CheckQuorum, leadership transfer. */
+/** Rules that keep or change a leader, such as PreVote, CheckQuorum, and leadership transfer. */
 import type { TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
 import { commonPhrases } from '../core/common-phrases';
 import {

@@ -1,4 +1,4 @@
-/** Why something happened, for each rule of the protocol. The ids are those of raft/rule-catalog.ts. */
+/** Why something happened, for each rule of the protocol. The IDs are those of `engine/raft/rule-catalog.ts`. */
 import type { TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
 import { commonPhrases } from '../core/common-phrases';
 import { overriddenDecisionExplanations } from './overridden-decisions';

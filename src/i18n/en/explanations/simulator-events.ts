@@ -1,4 +1,4 @@
-/** Explains events outside the protocol, which come from the reader, the network, disks, or clients. */
+/** Explains events outside the protocol, such as those that come from the reader, the network, disks, or clients. */
 import type { TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
 import type { ExplanationTopicTexts } from '../../explanation-text-types';
 import { formatDuration, formatPercent } from '../../format-numbers';

@@ -15,7 +15,7 @@ export const faqListTexts = {
     bugs: 'Writing your own Raft: bugs from real libraries',
   },
   all: 'All questions',
-  /** The heading above the picture. */
+  /** The accessible name of the section that contains the picture. */
   see: 'See it happen',
   tryIt: 'Try it',
   takeOver: 'Take over this cluster',

@@ -303,12 +303,12 @@ export const nonRaftProtocolTexts = {
    * different state.
    */
   rules: {
-    // User protocols, and events that no rule covers.
+    // User-written protocols.
     ownSays: ({ s, description }) => `${s} says: ${description}.`,
     ownRequest: ({ s, value }) => `A client asks ${s} to store ${value}.`,
     ownTimeout: ({ s, description }) => `${s} times out. ${description}.`,
     ownStart: ({ s }) => `${s} restarts with only what was on its disk.`,
-    // The protocol "Just copying".
+    // Naive replication.
     answerAtOnce: ({ s, value }) =>
       `${s} stores ${value} and reports success immediately, while the copies are still in flight.`,
     takeCopy: ({ s }) => `${s} stores the copy.`,

@@ -78,8 +78,8 @@ export const clientTexts = {
   noClients: 'This run has no clients.',
   target: 'Target server',
   /**
-   * Labels for the client's default target. The client stays with the server that it knows as the leader, unless that
-   * server has crashed or stepped down. Otherwise, the request goes to the current leader, if there is one.
+   * Labels for the client's default target. The client stays with the server that it knows as the leader. If it knows
+   * none, or that server has crashed or stepped down, the request goes to the current leader, if there is one.
    */
   toAnybody: 'To any server',
   toLast: (id: number) => `To ${server(id)} again`,

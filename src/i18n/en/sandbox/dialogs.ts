@@ -1,4 +1,4 @@
-/** The texts for all the panels, which load when the first one opens. */
+/** Texts for panels, which load when the first one opens. */
 
 import type { RuleSwitchTexts } from '../../build-rule-texts';
 import { formatDuration, formatNumber } from '../../format-numbers';

@@ -1,6 +1,6 @@
 /** Names of the rules and options that can be switched in a run. */
 
-/** Each key names the bug that turning the rule off causes, while its text names the rule. */
+/** Most keys name the bug that turning the rule off causes, while the text names the rule. */
 export const ruleNames = {
   voteTwice: 'One vote per term',
   noElectionRestriction: 'Only up-to-date logs get votes',

@@ -178,7 +178,7 @@ export const safetyTexts = {
   withCause: (what: string, cause: string): string => `${what} ${cause}`,
   proofTitle: 'Proof',
   open: 'Show the proof',
-  /** The title of the proof's marker on the timeline. */
+  /** Starts the accessible name of the proof that's drawn over the timeline. */
   markTitle: 'Proof that a property was violated',
   off: {
     title: 'Rules turned off',

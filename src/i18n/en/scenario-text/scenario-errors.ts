@@ -361,7 +361,7 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
 
 /** Just the errors. Figures don't show the parser's notes, so they load only these texts. */
 export const refusalTexts = {
-  /** Omits the line number, for an editor that highlights the line. */
+  /** Like `error`, but without the line number. */
   problem: describeProblem,
   error: (error: ScenarioError): string => `Line ${error.line}: ${describeProblem(error)}`,
 };

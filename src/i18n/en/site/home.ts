@@ -23,7 +23,7 @@ const rest = ({ up, all }: Strength): string =>
 export const homePageTexts = {
   title: 'Watch five servers agree.',
   about: 'Raft keeps the same data on several servers, even when some of them crash.',
-  /** The words that the servers have already stored when the reader arrives, followed by suggestions to add. */
+  /** The words that the servers have already stored when the reader arrives. */
   words: ['tea', 'bread', 'milk'],
   suggestions: ['plums', 'figs', 'salt', 'rice'],
   word: 'Word to store',
