@@ -1,6 +1,4 @@
-/**
- * The texts of the FAQ, the glossary and their search. Embeds need none of these, so the index does not export them.
- */
+/** The texts of the FAQ and the glossary. Embeds need none of these, so the index doesn't export them. */
 import type { faqListTexts } from './en/faq/contents';
 import type { glossaryTexts } from './en/faq/glossary';
 import type { Language } from './language';

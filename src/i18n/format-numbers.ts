@@ -1,4 +1,4 @@
-/** Numbers and times, the same in all languages. A non-breaking space precedes units. */
+/** Formats numbers and times. A non-breaking space precedes units of time. */
 
 import type { LogReport } from '../diagnose/logs';
 
@@ -51,7 +51,7 @@ export function formatMeasuredDuration(value: number, unit: string, thousand: st
   return `${formatNumber(roundForDisplay(value / 1000, round))}${SPACE}${thousand}`;
 }
 
-/** The time as written in the files, without year or date if they have none. */
+/** Formats a time in the log files' time zone, without the year or date if they have none. */
 export function formatLogTimestamp({ lacks, zone }: Pick<LogReport, 'lacks' | 'zone'>, at: number | null): string {
   if (at === null) return '';
   const text = new Date(at + zone).toISOString().replace('T', ' ').replace('Z', '');

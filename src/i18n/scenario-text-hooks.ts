@@ -10,7 +10,7 @@ export function useScenarioClimaxTexts(id: string | null): { readonly sees: stri
   return id === null ? null : (all[id] ?? null);
 }
 
-/** The name of a scenario, or its id if it has none; null while the names load. */
+/** The name of a scenario, or its ID if it has none. Null while the names load, or if `id` is null. */
 export function useScenarioName(id: string | null): string | null {
   const names: Readonly<Record<string, string>> | undefined = useLocalizedResource(
     id === null ? null : SCENARIO_TEXTS,

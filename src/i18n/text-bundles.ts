@@ -84,7 +84,6 @@ export const EXPLANATION_TEXTS = lazyTextBundle(
 /** A rule of the protocol, or an event outside of it. */
 export type ExplanationTopicId = keyof ExplanationTexts['rules'] | keyof ExplanationTexts['events'];
 
-/** The texts about a topic. */
 export function topicTextsOf(why: ExplanationTexts, topic: ExplanationTopicId): ExplanationTopicTexts {
   return topic in why.rules
     ? why.rules[topic as keyof ExplanationTexts['rules']]
@@ -166,7 +165,7 @@ export const LEVEL_TEXTS = lazyTextBundle(
   import.meta.glob<typeof levelTexts>('./*/site/levels.ts', { import: 'levelTexts' }),
 );
 
-/** Offers to reload when a newer build is available. */
+/** The offer to reload when a newer build is available, and the "Page not found" page. */
 export const NEW_VERSION_TEXTS = lazyTextBundle(
   import.meta.glob<typeof newVersionTexts>('./*/site/new-version.ts', { import: 'newVersionTexts' }),
 );
@@ -253,7 +252,7 @@ export const ANSWER_TEXTS = lazyTextBundle(
   import.meta.glob<typeof answerTexts>('./*/scenario-text/answers.ts', { import: 'answerTexts' }),
 );
 
-/** The controls of the tour. */
+/** The texts that surround the captions of a tour, a chapter, or a lesson. */
 export const TOUR_TEXTS = lazyTextBundle(
   import.meta.glob<typeof tourTexts>('./*/site/tour.ts', { import: 'tourTexts' }),
 );
@@ -290,7 +289,7 @@ export const CHALLENGE_LIST_TEXTS = lazyTextBundle(
   import.meta.glob<ChallengeListTexts>('./*/challenges/contents.ts', { import: 'challengeListTexts' }),
 );
 
-/** The course's contents, practice, and the test's result. */
+/** Texts for the course's contents, the Play and Reference sections, practice, and test results. */
 export const PROGRESS_TEXTS = lazyTextBundle(
   import.meta.glob<typeof progressTexts>('./*/site/progress.ts', { import: 'progressTexts' }),
 );

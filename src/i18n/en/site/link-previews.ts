@@ -1,4 +1,3 @@
-/** Texts of link previews. */
 export const linkPreviewTexts = {
   scenario: (name: string) => `${name}: a live Raft cluster that you can play, rewind, and break in your browser.`,
   picture: (name: string) => `A Raft cluster in the middle of “${name}”`,

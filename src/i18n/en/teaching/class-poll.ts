@@ -43,7 +43,7 @@ export const classPollTexts = {
     lectures: 'Your lectures',
     save: 'Save all answers as CSV',
   },
-  /** Column headings in the CSV file. */
+  /** Column headings and yes-or-no values for the CSV file. */
   columns: {
     question: 'Question',
     vote: 'Vote',

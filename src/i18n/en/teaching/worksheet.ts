@@ -28,7 +28,7 @@ export const worksheetTexts = {
   again: 'Try again',
   unknown: 'This link includes a question that doesn’t exist.',
   empty: 'Select a question to get started.',
-  /** The heading on the printed sheet. */
+  /** The heading when the questions are about several protocols, and the title of a Canvas quiz. */
   heading: 'What happens next?',
   /** The heading when all the questions are about one protocol. */
   headingOf: (protocol: string) => `${protocol}: what happens next?`,
