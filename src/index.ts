@@ -186,8 +186,8 @@ export function simulate(run: Run, group = 1): Simulation {
 }
 
 /**
- * Reads a run from a link, from JSON, or from a scenario's source. `time` is the time in the link, or the end of the
- * scenario's last line. Throws a RangeError if the text is invalid.
+ * Reads a run from a link, from JSON, or from a scenario's source. `time` is the time in the link or the end of the
+ * scenario's last line, or else 0. Throws a RangeError if the text is invalid.
  */
 export function readRun(text: string): { readonly run: Run; readonly time: Microseconds } {
   const protocol = isScenarioText(text) ? null : detectProtocol(text);

@@ -96,9 +96,7 @@ export function experimentSettingsWith(some: PartialExperimentSettings): Experim
   return { ...(usual as Record<ExperimentParameterId, number>), ...some };
 }
 
-/**
- * A problem with a parameter, which is an invalid number, a value out of range, or a conflict with another parameter.
- */
+/** A problem with a parameter: an invalid number, a value out of range, or a conflict with another parameter. */
 interface SettingFault {
   readonly parameter: ExperimentParameterId;
   readonly fault: 'number' | 'range' | 'order';

@@ -71,7 +71,9 @@ function actionsOf(settings: ExperimentSettings, seed: number): RecordedAction[]
 
 // Servers that crash and are repaired independently.
 
-/** The first of the random streams for failures, one per server. The simulation doesn't use them. */
+/**
+ * Each server's failures use the random stream at this number plus its ID. The simulation doesn't use these streams.
+ */
 const FAULT_STREAM = 820;
 
 export const logRepairTrialSetup: TrialSetup = {

@@ -1,4 +1,4 @@
-/** Clients that write again as soon as they get an answer. Some followers are far away. */
+/** Clients that write again soon after they get an answer. Some followers may have slow links. */
 import { createRaftCluster, createRaftRun, MILLISECOND, type RecordedAction } from '../../../engine/sim';
 import type { ExperimentSettings } from '../experiment-parameters';
 import { durationRangeOf, secondsToMicroseconds, type TrialSetup, trialConfig, trialLinkQuality } from '../trial-setup';

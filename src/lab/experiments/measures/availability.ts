@@ -57,7 +57,10 @@ export function leaderChangesPerMinute({ cluster, run, limit }: ExperimentTrial)
   return { value: limit > since ? (changes * 60_000_000) / (limit - since) : 0, at: at === 0 ? since : at };
 }
 
-/** Elections per hour after the first leader, whether or not they're won. `at` is the start of the first one. */
+/**
+ * Elections per hour after the first leader, whether or not they're won. Each new term counts as one election. `at` is
+ * the start of the first one.
+ */
 export function electionsPerHour({ cluster, run, limit }: ExperimentTrial): TrialMeasurement {
   const newestTerm = ({ hosts }: SimulatedCluster) => Math.max(...hosts.map(({ server }) => server.currentTerm));
   if (!advanceClusterUntil(cluster, run, limit, ({ hosts }) => hosts.some(({ server }) => server.role === 'leader'))) {
@@ -89,7 +92,9 @@ function canServe({ hosts, network }: SimulatedCluster): boolean {
 
 // How long a restarted server needs to catch up.
 
-/** Time in milliseconds from the last restart until that server has committed all the leader's entries. */
+/**
+ * Time in milliseconds from the last restart until that server has the same last entry and commit index as the leader.
+ */
 export function measureRecoveryTime({ cluster, run, limit }: ExperimentTrial): TrialMeasurement {
   const restart = run.actions.findLast(({ action }) => action.type === 'restart');
   if (restart === undefined || restart.action.type !== 'restart') return { value: null, at: 0 };

@@ -15,7 +15,7 @@ export const WARM_UP_TIME: Microseconds = SECOND / 2;
 const isRead = ({ operation }: FinishedOperation): boolean => operation.type === 'get' || operation.type === 'read';
 const lengthOf = ({ invokedAt, finishedAt }: FinishedOperation): number => (finishedAt - invokedAt) / 1000;
 
-/** Answered operations per second. */
+/** Successful operations per second. */
 export function measureOperationRate(trial: ExperimentTrial): TrialMeasurement {
   const done = operationsOf(trial).filter(({ invokedAt }) => invokedAt >= WARM_UP_TIME);
   const seconds = (trial.limit - WARM_UP_TIME) / SECOND;
