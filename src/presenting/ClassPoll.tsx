@@ -207,7 +207,7 @@ interface HandCountFormProps extends Pick<BarsProps, 'poll' | 'words'> {
   readonly onDone: (tally: PollTally) => void;
 }
 
-/** A form in which the instructor types the results of a show of hands, for when there's no network. */
+/** A form in which the instructor types the results of a show of hands, which works without a network. */
 function HandCountForm({ poll, words, onDone }: HandCountFormProps) {
   return (
     <form

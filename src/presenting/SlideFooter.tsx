@@ -89,7 +89,7 @@ function KeyList({ keys }: { readonly keys: readonly (readonly string[])[] }) {
   );
 }
 
-/** With more steps than this, only the parts and the current step get a mark. */
+/** With more steps than this, only the first step, the start of each part, and the current step get a mark. */
 const MARKS_MOST = 32;
 
 /** The lecture's progress bar. Each mark jumps to its step. */

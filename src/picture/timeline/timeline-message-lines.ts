@@ -88,7 +88,7 @@ export class TimelineMessageLines {
     return this.dense ? [] : [...this.tracker.flying.values()].filter((line) => this.shows(line));
   }
 
-  /** The key moments in the window, unsorted. */
+  /** The key moments and commits in the window, unsorted. */
   marks(upTo: number): TimelineMarker[] {
     if (this.view === null) return [];
     const { trace, axis } = this.view;
