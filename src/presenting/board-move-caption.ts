@@ -20,7 +20,7 @@ function moveOf({ bookmarks, config, actions }: AnyRun): Bookmark | undefined {
   return isMove && actions.every(({ at }) => at <= mark.at) ? mark : undefined;
 }
 
-/** Describes the move while it plays, and its outcome afterward. Null if the slide isn't showing a move. */
+/** Describes the move while it plays, and its outcome when it ends. Null if the slide isn't showing a move. */
 export function useMoveCaption(): string | null {
   const { improvised } = useLectureState();
   return useAppState(({ session, playback }) => {

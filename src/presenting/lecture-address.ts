@@ -1,6 +1,6 @@
 /**
  * A lecture's URL holds the lecture, the step, and the exact time, so that a reload can restore them. Its forms are:
- * - `#lecture=<chapter>&cue=<id>&t=<ms>` for a chapter
+ * - `#lecture=<chapter>&cue=<id>&t=<ms>` for a chapter, a tour, or a ready-made lecture
  * - `#lecture=own&run=<run>&cue=<number>&t=<ms>` for a run's bookmarks
  * - `#lecture=named&steps=<lecture>&cue=<number>&t=<ms>` for a custom lecture
  *

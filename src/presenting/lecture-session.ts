@@ -329,7 +329,7 @@ export class LectureSession {
 
   readonly goTo = (index: number) => this.step(() => this.player.goTo(index));
 
-  /** Stops at the slide whose caption is showing. */
+  /** Pauses playback. If it was heading to a step, this jumps to the slide whose caption is showing. */
   readonly stop = () => {
     const { place } = this.current;
     if (place.goal === null) this.store.pause();

@@ -51,7 +51,7 @@ async function parseStep(json: string | null): Promise<ProjectedStep | undefined
   return { ...step, view: { ...step.view, wording } };
 }
 
-/** Parses the URL hash that the projector sent. Returns null if it's invalid. */
+/** Parses the URL hash that the projector sent. Returns null if its run is invalid or can't be loaded. */
 export async function parseProjectedRunState(address: string): Promise<ProjectedRunState | null> {
   if (!(await preloadForAddress(address))) return null;
   const fields = new URLSearchParams(address.slice(1));

@@ -1,4 +1,4 @@
-/** Exports a part as an image, a GIF, or a video, for sites that don't allow scripts. */
+/** Exports one part of a lecture as an image, a GIF, or a video, for sites that don't allow scripts. */
 import { useMemo, useState } from 'react';
 import { DOWNLOAD_TEXTS, useTexts } from '../../i18n';
 import { useExportJob } from '../../tools/export/useExportJob';

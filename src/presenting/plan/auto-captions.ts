@@ -50,7 +50,7 @@ async function loadMomentNames(run: AnyRun, language: Language): Promise<(mark: 
   return ({ at }) => happened(at).slice(0, RUN_LIMITS.bookmarkName);
 }
 
-/** The steps of a run without bookmarks: its start, its key moments, and its violations. */
+/** The steps of a run without bookmarks: its start, its key moments, its violations, and any scenario highlights. */
 export async function loadKeyMomentSteps(
   run: AnyRun,
   marks: readonly KeyMoment[],
