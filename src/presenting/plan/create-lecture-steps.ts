@@ -52,7 +52,7 @@ export function lectureStepOfRun(run: AnyRun, at: Microseconds, group = 1): Lect
 export const lectureStepsOfBookmarks = (run: AnyRun): readonly LectureStep[] =>
   (run.bookmarks ?? []).map(({ at }) => lectureStepOfRun(run, at));
 
-/** All steps of a chapter. Rejects if it cannot be loaded. */
+/** All steps of a chapter, or none if it's unknown. Rejects when loading fails. */
 export async function lectureStepsOfChapter(id: string): Promise<readonly LectureChapterStep[]> {
   const stepOf = ({ id: cue }: { readonly id: string }): LectureChapterStep => ({ type: 'chapter', chapter: id, cue });
   return (await loadStory('en', id))?.steps.map(stepOf) ?? [];
@@ -79,7 +79,9 @@ export async function lectureStepsOfFile(text: string): Promise<StepsFound> {
   return found(steps.length > 0 ? steps : [lectureStepOfRun(run.value, run.value.actions.at(-1)?.at ?? 0)]);
 }
 
-/** Creates steps from a Raftarium link or a file's contents. Rejects if a chapter can't be loaded. */
+/**
+ * Creates steps from a Raftarium link or a file's contents. Rejects if a link's chapter or protocol can't be loaded.
+ */
 export async function lectureStepsOfLinkOrText(text: string): Promise<StepsFound> {
   if (/^\s*\{/.test(text)) return lectureStepsOfFile(text);
   const typed = await stepsOfScenarioText(text);

@@ -68,7 +68,7 @@ export interface SlideStep extends Step {
 
 type StepAddress = Pick<LectureAddress, 'stepId' | 'time'>;
 
-/** In print, a step with no caption shows its name instead. */
+/** The step's caption, or its name if it has no caption. */
 export const printedSentenceOf = ({ sentence, name }: SlideStep): Sentence =>
   sentence.text === '' ? plainSentence(name) : sentence;
 
@@ -116,7 +116,7 @@ export const opensPart = ({ heading, part }: SlideStep): boolean => heading !== 
 export const keyStepsOf = (steps: readonly SlideStep[]): readonly SlideStep[] =>
   steps.filter(({ isMinor }) => !isMinor);
 
-/** Whether the step's picture is too wide to have text beside it. */
+/** Whether the step has no stage to put text beside, because it shows a figure, a comparison, or only text. */
 export const stepNeedsFullWidth = (step: SlideStep): boolean => !showsStage(step);
 
 /** Appends the step's `speech` to its caption, for a handout or a video, where nobody says it aloud. */
@@ -139,7 +139,10 @@ export function listItemsOf({ spans }: Sentence): Sentence[] {
   return lines.map((line) => ({ text: line.map(({ text }) => text).join(''), spans: line }));
 }
 
-/** A step's notes without its speech or the lines of the previous step, so that a handout prints each line once. */
+/**
+ * A step's notes without its speech or the previous step's notes, so that a handout doesn't repeat them. The line that
+ * cites the step's source stays.
+ */
 export function withoutRepeatedNotes({ notes, speech, source }: SlideStep, before: SlideStep | undefined): string {
   const known = [speech, ...(before?.notes.split('\n') ?? [])];
   const lines = notes.split('\n').filter((line) => line === source?.text || !known.includes(line));

@@ -1,4 +1,4 @@
-/** Loads the plan that a URL refers to, which can be a chapter, a saved lecture, or a run. */
+/** Loads the plan that a URL refers to, which can be a built-in story, a custom lecture, or a run. */
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import type { Microseconds } from '../../engine/sim';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';

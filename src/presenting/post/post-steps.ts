@@ -16,7 +16,10 @@ export interface PostPart {
   readonly steps: readonly SlideStep[];
 }
 
-/** Splits a lecture into parts. Any steps before the first heading count as a part too. */
+/**
+ * Splits a lecture into parts, and leaves out those that never show a cluster. Any steps before the first heading count
+ * as a part too.
+ */
 export function postPartsOf({ title, steps: all }: LecturePlan): readonly PostPart[] {
   const named = partsOf(all);
   const before = all.slice(0, named.length === 0 ? undefined : all.indexOf(named[0].steps[0]));
@@ -53,8 +56,8 @@ export const keyStepsOfPost = (part: PostPart): readonly SlideStep[] =>
   orAll(toldStepsOf(part), ({ isMinor }) => !isMinor);
 
 /**
- * The steps that `CENTRAL_MOMENTS` lists for this part, or none if it isn't from a tour. If a lecture section covers
- * two tour parts, this uses the first.
+ * The steps that `CENTRAL_MOMENTS` lists for this part, or none if the part has fewer than two of them. If a lecture
+ * section covers two tour parts, this uses the first.
  */
 export function centralStepsOf({ steps }: PostPart): readonly SlideStep[] {
   const idOf = ({ origin }: SlideStep) =>

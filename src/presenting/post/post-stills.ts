@@ -53,7 +53,10 @@ export function openingOf({ part, steps, isClip }: Post): string {
 
 const rulesOffIn = (step: SlideStep | undefined) => step?.run.config.options.off.join();
 
-/** Only the first still with a disabled rule names that rule. The following ones just say that a rule is off. */
+/**
+ * A still names its disabled rules only if they differ from the previous still's. Otherwise, it just says that a rule
+ * is off.
+ */
 export function stillsOfPost(post: Post): PostStill[] {
   const { part, steps } = post;
   const among = steps.length === 1 ? part.steps : steps;
