@@ -25,7 +25,7 @@ function usePausedPosition(): Position | null {
   );
 }
 
-/** @param isAllowed whether the page that embeds the lecture allows moves */
+/** @param isAllowed whether the lecture's permissions allow moves */
 export function useSlideBoard(isAllowed: boolean) {
   const store = useAppStore();
   const { language } = useTexts();

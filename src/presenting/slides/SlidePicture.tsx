@@ -27,7 +27,7 @@ interface SlidePictureProps {
   readonly onDrawn?: () => void;
 }
 
-/** A step laid out as a slide, with the cluster beside its text. */
+/** A step laid out as a slide, for print or export. */
 export function SlidePicture({ ref, step, still, isBare, onDrawn }: SlidePictureProps) {
   const section = step.inPart?.title;
   const title = section && section !== step.heading && <div className="slide-picture__title">{section}</div>;

@@ -41,7 +41,7 @@ const COLORS = { ink: '16191D', quiet: '555C66', wrong: 'B3261E' };
 
 const PART_NAME = { fontSize: 24, color: COLORS.quiet, valign: 'bottom' } as const;
 
-/** XML cannot hold control characters. */
+/** XML can't hold most control characters. */
 const printable = (text: string) => text.replace(/(?![\n\t])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '');
 
 /** pptxgenjs treats every line break as the end of a paragraph, and every bullet as the start of one. */

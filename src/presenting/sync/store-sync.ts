@@ -76,7 +76,7 @@ export interface StoreSync {
   end(): void;
 }
 
-/** A digest of what a store shows. */
+/** A digest of the cluster's state at the play head. */
 export function hashStoreState(store: AppStore): string {
   return String(clusterHashAt(store.getState().session.trace, store.time()));
 }

@@ -1,2 +1,2 @@
-/** A random window name of 64 bits. */
+/** A random ID of 64 bits, such as for a window or a saved lecture. */
 export const randomWindowId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
