@@ -139,7 +139,7 @@ function useTourPrefetch(leadsThere: boolean): void {
   }, [leadsThere]);
 }
 
-/** How long the old page stays visible while the next page's code and content load. */
+/** How long to wait for the next page's code and content before leaving the old page anyway. */
 const OLD_PAGE_STAYS_MS = 250;
 
 /** Returns the route and a function to refresh it. The route is null if `preloadForAddress` failed for the URL. */

@@ -34,7 +34,10 @@ const isSetting = ({ action }: Run['actions'][number]) => action.type.startsWith
 
 const known = new WeakMap<Run, readonly Moment[]>();
 
-/** The moments that follow the instructor's latest action. Empty if there is no such action. */
+/**
+ * The moments that follow the instructor's latest action, or none if there's no such action. Changing a setting counts
+ * only if the instructor has done nothing else.
+ */
 export function momentsOf(run: Run, slide: Step, slides: readonly Step[]): readonly Moment[] {
   const own = ownActions(run, slide);
   const cause = own.findLast((one) => !isSetting(one)) ?? own.at(-1);
@@ -45,7 +48,7 @@ export function momentsOf(run: Run, slide: Step, slides: readonly Step[]): reado
   return moments;
 }
 
-/** What Next plays, or null once the outcome has been shown. */
+/** What Next plays, or null if there's nothing left to play. */
 export function nextConsequence(run: Run, slide: Step, slides: readonly Step[], time: Microseconds) {
   const outcome = momentsOf(run, slide, slides).at(-1);
   if (outcome === undefined) return null;
