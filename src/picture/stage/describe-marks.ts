@@ -24,7 +24,7 @@ export interface SpokenPicture {
   readonly rest: readonly string[];
 }
 
-/** A stage size that's large enough that no label is shortened or dropped. */
+/** A stage size that's large enough that labels aren't shortened or dropped for lack of room. */
 const SIZE = { width: 2400, height: 1400 };
 /** The table has columns for this many cells from the end of each log. */
 const MAX_CELLS = 12;
@@ -109,7 +109,7 @@ function tableOf(marks: readonly Mark[]): Pick<SpokenPicture, 'logs' | 'indexes'
     const place = mark.type === 'entry' ? /^(?:cell|snapshot) (\d+) (\d+)(?: \d+)?$/.exec(mark.key) : null;
     if (mark.type !== 'entry' || place === null) return [];
     const [id, from] = place.slice(1).map(Number);
-    // A bar stands for several old entries.
+    // One mark can stand for several merged entries.
     return { id, from, to: from + (mark.count ?? 1) - 1, mark };
   });
   const ends = groups(cells, ({ id }) => id).flatMap(([, own]) => sort(own.map(({ to }) => to)).slice(-MAX_CELLS));

@@ -7,7 +7,7 @@ import { type Parcel, wayAlong } from './travel';
 
 /** With more messages than this in flight, the stage counts as crowded even if the network's current latency is low. */
 const CROWD = 60;
-/** While the run plays, about this many of one server's requests to another are drawn at once. */
+/** While the run plays, a very crowded link is thinned out to about this many messages. */
 const MAX_PER_LINK = 2;
 const SCALE = 0.75;
 

@@ -243,7 +243,7 @@ function inLine(parts: readonly (EntryMark | PillMark)[]): Mark[] {
   });
 }
 
-/** Shrinks an in-flight entry for the ring layout, keeping it wide enough for its label. */
+/** Shrinks an in-flight entry to a chip that's sized for its label. */
 function asChip(mark: EntryMark, word: string, sizes: Sizes): EntryMark {
   const { note: font, sign } = sizes;
   const size =

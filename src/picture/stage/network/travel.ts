@@ -30,8 +30,8 @@ export interface Way {
 }
 
 /**
- * A path from disc to disc, getting as close to each as the message's size allows. A message comes to rest past the
- * middle, where a broadcast has fanned out and opposing messages have passed each other.
+ * A path along a curve, getting as close to each end as the message's size allows. At the end of a step, a message
+ * rests past the middle, where a broadcast has fanned out and opposing messages have passed each other.
  */
 export function wayAlong(curve: QuadraticCurve, { width, height }: Size): Way {
   const [dx, dy] = [Math.abs(curve.b.x - curve.a.x), Math.abs(curve.b.y - curve.a.y)];
@@ -55,19 +55,19 @@ const EMERGES = 0.1;
 const STAYS = LINGER * 0.7;
 
 /**
- * How long a lost or rejected message stays visible. With no caption to point it out, a random loss stays longer, so
- * that a lossy network looks lossy.
+ * How long to keep drawing a lost or rejected message. In free play, no caption points out a random loss, so its cross
+ * stays longer to make a lossy network look lossy.
  */
 export const staysOf = ({ view, frame }: StageScene, { flight }: Journey): Microseconds =>
   view.subject === undefined && flight.dropReason === 'loss' ? Math.min(frame.timing.heartbeat, 5 * LINGER) : STAYS;
 
-/** Whether the receiver rejected the entries that a message carried. */
+/** Whether a message is an append request, with or without entries, that its receiver rejected. */
 export const wasRefused = ({ end }: Journey): boolean =>
   end?.decision?.answer === 'no' && end.decision.question.type === 'append';
 
 /**
  * How far along its path a blocked message gets, or null to use its true position. The simulator drops it at a fixed
- * point in its flight, but on the stage it should get as far as the partition line.
+ * point in its flight, but on the stage it should get as far as the partition line or the break in its link.
  */
 function reachOf(scene: StageScene, { flight }: Journey, { curve }: Way): number | null {
   if (flight.dropReason !== 'cut' || !isServerToServerPacket<AnyProtocolTypes>(flight.packet)) return null;
