@@ -1,4 +1,4 @@
-/** Labels each state change next to what changed. Deletions are labeled in `deleted-marks.ts`. */
+/** Labels state changes next to what changed. Deletions are labeled in `deleted-marks.ts`. */
 import { min } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { clamp } from '../../../engine/utils';
@@ -53,7 +53,7 @@ function fitsLabel(scene: StageScene, labeledChange: LabeledChange): boolean {
   return label !== null && estimateTextWidth(wordOf(scene, labeledChange), sizes.note) <= label.right - label.left;
 }
 
-/** The label for a server's latest event that isn't about its log, shown in place of the server's role. */
+/** The label for a server's latest event that isn't about its log. It usually replaces the server's role. */
 export function changeStatement(scene: StageScene, id: ServerId, rank: number): Statement | null {
   const labeledChange = scene.changes.findLast((one) => one.server === id && !isInLog(one) && one.at <= scene.time);
   const opacity = labeledChange === undefined ? 0 : opacityOf(scene, labeledChange);
@@ -111,9 +111,9 @@ export function changeMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
 }
 
 /**
- * Positions an event's label after the log if it's about the last entry, and otherwise above or below the entry's cell.
- * Returns null if there's no room. A label in an empty slot could be mistaken for an entry, so that position is a last
- * resort and gets an arrow.
+ * Positions an event's label after the log, or above or below the cell of the entry that it's about. Returns null if
+ * there's no room or the label isn't needed. A label in an empty slot could be mistaken for an entry, so that position
+ * is a last resort and gets an arrow.
  */
 function placeOf(
   scene: StageScene,

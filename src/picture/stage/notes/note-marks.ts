@@ -147,7 +147,7 @@ function violationMarks(scene: StageScene, { property, servers, index, election 
   ];
 }
 
-/** Draws the note's title and reason. In a lesson step, a note that reports an event is enlarged if it fits. */
+/** Draws the note's title and reason. In a lesson step, they're enlarged if they fit, unless the title is `quiet`. */
 function lineMarks({ layout: { sizes }, note, view }: StageScene, title: Words, reason = ''): Mark[] {
   const fits =
     note !== null && estimateTextWidth(`${title.text}  ${reason}`, sizes.cause) + sizes.note < note.right - note.left;

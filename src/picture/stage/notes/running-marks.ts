@@ -1,4 +1,4 @@
-/** Outlines the server whose code is shown, and keeps the message that it's handling on its arrow. */
+/** Outlines the server whose code is shown, and draws any message that it's handling on an arrow from the sender. */
 import { LAYER, type Mark } from '../../marks/mark-types';
 import { distance, pointOnCurve, type QuadraticCurve } from '../../primitives/geometry';
 import { arrowHeadPath, curvePath } from '../../primitives/svg-paths';

@@ -17,7 +17,8 @@ export type StageSelectionTarget =
 const MAX_DECISION_AGE: Readonly<Record<'named' | 'unnamed', Microseconds>> = { named: 15_000, unnamed: 1_000 };
 
 /**
- * The decision that the selected reply carries, or the selected server's latest decision, or the latest of all.
+ * The decision that the selected message carries, if any. With no message selected, it's usually the latest decision
+ * that isn't routine, by the selected server, the `named` servers, or any server.
  *
  * @param named the servers that the caption mentions, or null if there's no caption
  */
@@ -95,7 +96,7 @@ export interface ViolationLocation {
   readonly election: { readonly term: Term; readonly voters: readonly ServerId[] } | null;
 }
 
-/** Locates a violation in the picture. Returns null once the cluster has moved on. */
+/** Locates a violation in the picture. Returns null unless it happened within the last `EVENT_HIGHLIGHT_DURATION`. */
 export function violationLocationOf(
   violation: Violation<string> | null,
   { time, servers }: Frame,

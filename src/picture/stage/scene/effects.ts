@@ -11,7 +11,7 @@ import type { Hold } from '../stage-view';
 
 /** How long an effect takes in virtual time, which is a quarter of a second at 1/50 speed. */
 const EFFECT: Microseconds = 5 * MILLISECOND;
-/** How long the explanation of a decision, a rejected entry, or a lost message stays visible. */
+/** How long the explanation of a decision stays visible. Other durations, such as a lost message's, are based on it. */
 export const LINGER: Microseconds = 15 * MILLISECOND;
 /** How long a new value is highlighted, and how long an overwritten entry stays visible in free play. */
 export const CHANGE_STAYS: Microseconds = 2 * LINGER;

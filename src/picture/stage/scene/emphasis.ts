@@ -136,8 +136,9 @@ function coversDeletion(scene: AnimatedInstant, journey: Journey): boolean {
 }
 
 /**
- * Whether a message with the same label was in flight to the same receiver when this one was sent, and is still visible
- * when the step ends. In Raft, this applies only to rejections in free play.
+ * Whether an earlier message with the same label is in flight to the same receiver at the same time. If this one
+ * outlasts the step, the earlier one must still be visible when the step ends. In Raft, this applies only to rejections
+ * in free play.
  */
 function echoes(
   scene: StageInstant,
@@ -185,7 +186,7 @@ export const isFutile = ({ frame }: StageInstant, { flight }: Journey): boolean 
   flight.dropReason === 'cut' ||
   (flight.packet.type !== 'ClientResponse' && frame.servers[flight.packet.to - 1]?.status === 'crashed');
 
-/** Whether a message adds nothing new: a heartbeat, a duplicate request, or an unremarkable response to either. */
+/** Whether a message adds nothing new, such as a heartbeat, a duplicate request, or an unremarkable acknowledgment. */
 export function isRoutine(scene: StageInstant, journey: Journey): boolean {
   const { kit, frame } = scene;
   const { flight, origin } = journey;

@@ -1,7 +1,7 @@
 /**
  * Finds the state changes that get a short label during an animation. A decisive change, such as an election win or a
- * commit, can also get a pause. A lesser change to a log is labeled only if no more important log change is, so that an
- * animation still ends by showing what just happened.
+ * commit, can also get a pause. If no decisive log change is labeled, a lesser one can be, so that the animation still
+ * shows what just happened.
  */
 import type { LogIndex, ServerId } from '../../../engine/cluster-model';
 import { type AnyTransition, MILLISECOND, type Microseconds } from '../../../engine/sim';
@@ -63,7 +63,7 @@ const NEEDS: Readonly<Record<ChangeKind, readonly StagePart[]>> = {
   timesOut: ['roles'],
 };
 
-/** The state changes between two times that are visible in this view, oldest first. */
+/** The state changes between two times that this view labels, oldest first. */
 export function labeledChangesBetween(
   trace: Trace,
   after: Microseconds,
