@@ -80,7 +80,7 @@ function groupPicture(moment: StageMoment, animation: StageAnimation | null, opt
 const FADE = 0.22;
 
 /**
- * Unrelated clusters never morph into each other. The old one fades out, a notice appears, and the new one fades in.
+ * Unrelated clusters never morph into each other. The old one fades out, any notice appears, and the new one fades in.
  */
 function changeOfCluster(before: StagePicture, after: StagePicture, lead: number, text: string): readonly Mark[] {
   const fade = text === '' ? 0.5 : FADE;
@@ -125,7 +125,7 @@ function pictureOf(moment: StageMoment, progress: SceneProgress, options: StageO
   const { layout, viewBox, columns, cuts, history, frame } = scene;
   const change = history.networkChange;
   const changed = change === undefined ? 1 : scene.effect(change.at);
-  // A new partition line fades in while the servers move to their new positions.
+  // A partition line fades in or out while the servers move to their new positions.
   const marks =
     change === undefined || changed === 1
       ? withVeil(scene, marksOf(scene))
@@ -133,7 +133,7 @@ function pictureOf(moment: StageMoment, progress: SceneProgress, options: StageO
   return { marks: stacked(marks), layout, viewBox, columns, cuts, sides: partitionGroups(frame.network) };
 }
 
-/** The opacity of the messages in flight while the picture is about one that has arrived. */
+/** The opacity of the messages in flight while the server whose code is shown (`running`) is outlined. */
 const OTHER_MESSAGES = 0.35;
 
 function marksOf(scene: StageScene): Mark[] {
@@ -216,7 +216,10 @@ function withoutSlotsUnder(marks: readonly Mark[], bodies: readonly Mark[]): rea
   });
 }
 
-/** Fades out labels while a message or an overwritten entry overlaps them, since partly covered text is unreadable. */
+/**
+ * Fades out a label while something overlaps it, such as a message or an overwritten entry, since partly covered text
+ * is unreadable.
+ */
 function givingWay(standing: readonly Mark[], all: readonly Mark[]): readonly Mark[] {
   const covers = all.flatMap((mark) => {
     const box = mark.layer === LAYER.messages ? boxOfMark(mark) : null;
@@ -229,7 +232,7 @@ function givingWay(standing: readonly Mark[], all: readonly Mark[]): readonly Ma
   return standing.map((mark) => {
     const own = mark.type === 'text' ? boxOfMark(mark) : null;
     if (own === null) return mark;
-    // An event's label hides other labels, and only a message can hide it.
+    // A decisive event's label hides other labels, and only a message can hide it.
     const isOnTop = mark.layer === LAYER.messages;
     const over = covers.filter(({ isMessage }) => !isOnTop || (isMessage && mark.key.startsWith('change ')));
     const covered = Math.max(0, ...over.map(({ box, opacity }) => opacity * clamp(overlapDepth(own, box) / 3)));
@@ -254,8 +257,8 @@ function withoutCoveredWords(messages: readonly Mark[], names: readonly Box[], s
       (boxes.some((box, k) => k > i && box !== null && overlapDepth(own, box) > COVERED) ||
         (mark.flight !== undefined && names.some((name) => overlapDepth(own, name) > 2)));
     if (!isCovered) return mark;
-    // A covered vote response keeps its size, because it's so small that shrinking would look like flicker. In a step,
-    // whose messages are placed to stay readable, it also keeps its label.
+    // A covered vote response keeps its size, because it's so small that shrinking would look like flicker. It also
+    // keeps its label, except in a narrated run, whose messages aren't placed to stay readable.
     if (mark.type === 'pill' && mark.ballot === 'vote' && mark.look !== 'ask')
       return scene.view.isNarrated ? { ...mark, lines: [] } : mark;
     if (mark.type === 'pill') return { ...mark, lines: [], width: 2 * sign, height: 2 * sign };

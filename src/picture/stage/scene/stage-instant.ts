@@ -223,7 +223,7 @@ export class StageInstant {
     return null;
   }
 
-  /** The number of columns that a log fills. It's fractional while an entry is being added. */
+  /** The number of columns that a log fills. It's fractional while entries are being added or deleted. */
   lengthOf({ id, log, stored }: ServerView): number {
     const pending = (count: number, at: Microseconds) => count * (1 - this.effect(at));
     let length = this.columnAt(log, log.index);

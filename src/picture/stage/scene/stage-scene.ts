@@ -38,7 +38,7 @@ export class StageScene extends StageInstant {
   readonly viewBox: Box;
   /** The position of the line of text below the picture. */
   readonly note: LabelPlace | null;
-  /** The state changes to label during the step's animation, including those that haven't happened yet. */
+  /** The state changes to label. During a step's animation, this includes those that haven't happened yet. */
   readonly changes: readonly LabeledChange[];
   /** The servers and clients that are drawn. */
   readonly servers: readonly ServerView[];

@@ -66,8 +66,8 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
 }
 
 /**
- * Whether to put the "You" label left of the server. It goes there if the caption isn't below the server, or if it
- * would run together with an event label, as in "says no You".
+ * Whether to put the "You" label left of the server. In the row layout, it goes there if the caption isn't below the
+ * server, or if it would run together with an event label, as in "says no You".
  */
 const isYouAtLeft = (scene: StageScene, id: ServerId): boolean =>
   scene.layout.arrangement === 'rows' &&
@@ -99,7 +99,10 @@ const moved = (place: LabelPlace, dx: number, dy: number): LabelPlace => ({
   y: place.y + dy,
 });
 
-/** Labels for a server's role (or its state in another protocol) and for its vote or other special status. */
+/**
+ * Labels for a server's role (or its state in another protocol), its vote or other special status, and any note or
+ * "You" label.
+ */
 function standingStatements(scene: StageScene, server: ServerView, hasChange: boolean): Statement[] {
   const { texts, view, kit, frame, layout } = scene;
   const { id, role, status, votedFor, leader, term } = server;

@@ -1,6 +1,6 @@
 /**
- * Labels what a server is waiting for: its timer, a lease that's running out, or a slow disk with messages queued
- * behind it.
+ * Labels what a server is waiting for, such as a lease that's running out or a slow disk with messages queued behind
+ * it.
  */
 import type { Operation } from '../../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket, MILLISECOND, type Microseconds } from '../../../engine/sim';
@@ -38,7 +38,7 @@ export const countsDown = (scene: StageInstant): boolean =>
 
 const hasGauges = ({ view, kit }: StageInstant) => !view.isQuestion && kit.hasRoles && view.keyPrefix === undefined;
 
-/** The longest texts that gauges can have in this run. */
+/** Sample gauge texts for this run, which the layout reserves room for. */
 export function gaugeSamples(scene: StageInstant): string[] {
   const { verdicts } = scene.texts;
   const { run } = scene.trace;

@@ -141,7 +141,10 @@ function headingMarks(scene: StageScene, { left, start, width }: Column): Mark[]
   ];
 }
 
-/** Finds the first two servers whose state machines are drawn and that applied different entries at the same index. */
+/**
+ * Finds the first two servers whose state machines are drawn and that applied different entries at the same index. Only
+ * the last few indexes that both have applied are compared.
+ */
 export function misappliedIn(scene: StageScene): ViolationLocation | null {
   if (scene.layout.machines === undefined || !scene.shows('values') || scene.view.isQuestion || !scene.kit.hasRoles)
     return null;

@@ -33,7 +33,7 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
   const { id, role, status, term } = server;
   const state = stageServerStateOf(server, currentLeader(frame.servers), frame);
   const { x, y, r = layout.r, isMoving } = layout.seats[id - 1];
-  // In other protocols, a pre-candidate is a server that can't do anything until others respond.
+  // In other protocols, a pre-candidate is a server that must wait for others, such as one in doubt or recovering.
   const isOutsider = scene.kit.hasRoles
     ? state.membership === 'learner' || state.membership === 'spare'
     : role === 'precandidate';
