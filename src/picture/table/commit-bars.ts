@@ -25,7 +25,7 @@ export function commitBarsOf(scene: StageScene, server: ServerView): CommitBarMa
   const { id, log, status, stored } = server;
   const { layout, frame, columns, view, subject } = scene;
   const isUnknown = scene.isVeiled && id !== view.you;
-  // A crashed server has lost its commitIndex.
+  // A crashed Raft server has lost its commitIndex.
   if (!showsCommitBars(scene) || isUnknown || (status === 'crashed' && stored === null)) return [];
   if (log.index === 0 && !subject.commitIndex) return [];
   const drop = dropOfBar(scene);

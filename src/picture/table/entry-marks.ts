@@ -38,7 +38,7 @@ export function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry
   return wasCommitted ? 1 : Math.max(...scene.frame.servers.map(knows));
 }
 
-/** Draws an entry in a server's log, without its text. */
+/** Draws an entry with its term's color and its commit status, but without its text. */
 export function entryMark(
   scene: StageScene,
   holder: ServerView,
@@ -89,7 +89,7 @@ export function commandIn(wordings: readonly string[], { width, height }: Size, 
     : { label: fitText(wordings[0], room, MIN_FONT), font: MIN_FONT };
 }
 
-/** The text for an entry drawn outside its row: its command, or its term if there's no command to show. */
+/** The text for a moving or deleted entry: its command, or its term if there's no command to show. */
 export function labelOfEntry(scene: StageScene, holder: ServerView, entry: Entry, size: Size) {
   const { sizes, logs } = scene.layout;
   const isBare = !logs?.hasCommands || scene.labelOf(entry) === '';

@@ -12,7 +12,7 @@ import { remember } from '../stage/scene/remember';
 import type { StageInstant } from '../stage/scene/stage-instant';
 import { columnSpans, type Span } from './column-spans';
 
-/** The maximum width of a command, in ems. Longer ones are truncated with an ellipsis. */
+/** The maximum width that a column reserves for a command, in ems. */
 const MAX_COMMAND = 11;
 /** In a log longer than this, older entries are about a pixel wide, so only a fixed number of them are sampled. */
 const MAX_UNSAMPLED = 80;

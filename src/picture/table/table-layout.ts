@@ -36,7 +36,7 @@ export const widthOfColumn = ({ command }: LayoutNeeds, sizes: Sizes, usual: num
 
 const widthOfNames = ({ word }: Sizes) => word * 2.6;
 
-/** The width that the log table can use in the ring layout. */
+/** The width that the log table needs in the ring layout, or Infinity if the logs' length isn't known in advance. */
 export const widthOfTable = (needs: LayoutNeeds, sizes: Sizes): number =>
   widthOfNames(sizes) +
   ((needs.entries ?? Infinity) + 1) * widthOfColumn(needs, sizes, sizes.column * 1.25) +
