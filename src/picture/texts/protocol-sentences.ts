@@ -47,7 +47,8 @@ function changesReceiver({ kind, flight, before, after }: Step): boolean {
 }
 
 /**
- * The sentence for a step's most significant rule, its action, or its message. Null for routine steps.
+ * The sentence for a step's most significant rule, its action, what happened to a client's request, or its message.
+ * Null for routine steps.
  *
  * @param isNamed whether the client keeps retrying the same server instead of looking for another
  */
@@ -213,7 +214,7 @@ interface Command {
   readonly operation: Operation;
 }
 
-/** The message fields that can carry a stored value, or the number that it's proposed under. */
+/** The fields that the sentences read from any protocol's messages and server states. */
 interface Carrier {
   /** The payload of a user protocol's message. */
   readonly content?: JsonLikeFields;

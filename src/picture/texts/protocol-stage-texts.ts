@@ -3,7 +3,7 @@ import type { ProtocolId } from '../../engine/protocols/protocol-registry';
 import type { ProtocolStageTexts, ProtocolTextOverrides, Texts } from '../../i18n';
 import { EMPTY_SERVER_DETAIL_LABELS } from './server-labels';
 
-/** @param describeMessage describes a message, or returns an empty string until its texts have loaded */
+/** @param describeMessage describes a message. By default, messages have no description. */
 export function protocolStageTexts(
   texts: Texts,
   words: ProtocolStageTexts,

@@ -13,7 +13,7 @@ export function specialStandingText(
   return membership === 'leaving' || membership === 'removed' ? texts.standing[membership] : null;
 }
 
-/** Says how many servers in each configuration agree. */
+/** Describes a server's tally in each configuration, which counts votes or, for a leader, replicas. */
 function tally({ ballots, role, half }: StageServerState, texts: StageTexts): string | null {
   // Leave out a leader's tally, except in a joint configuration.
   if (ballots === null || (role === 'leader' && half === null)) return null;

@@ -6,7 +6,6 @@ import { type ViolationProofEvent, violationProofLayout } from './violation-proo
 import './TimelineViolationProof.css';
 
 interface NamedPart extends ViolationProofEvent {
-  /** A description of this part. */
   readonly text: string;
 }
 

@@ -55,7 +55,7 @@ export const OPERATION_ROW_HEIGHT_PX = 26;
 const LANE_PAD = 6;
 /** The minimum width of a bar, so that it can be clicked. */
 const MIN_BAR_WIDTH_PX = 10;
-/** The length of the open end of a bar whose outcome is unknown. */
+/** The length of the open end of a bar whose operation is pending or has an unknown outcome. */
 const OPEN_END_PX = 22;
 /** The gap between two bars in a row. */
 const GAP = 1;

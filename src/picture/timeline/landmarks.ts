@@ -34,7 +34,10 @@ export function placeLandmarks({ run, marks }: Trace, axis: TimeAxis, known: num
 
 const MAX_AT_EDGE = 4;
 
-/** The two directions of one link are cut or repaired within this many microseconds. */
+/**
+ * Consecutive markers of the same kind count as one if they're less than this many microseconds apart, such as the cuts
+ * of a link's two directions.
+ */
 const AT_ONCE = 100;
 
 /**

@@ -20,7 +20,7 @@ export function context2dOf(sheet: AnyCanvas): Context2D | null {
   return contexts.get(sheet) ?? null;
 }
 
-/** Resizes a canvas to `width` by `height`, times `ratio` device pixels, and clears it. */
+/** Resizes a canvas to `width` by `height` CSS pixels, with `ratio` device pixels for each, and clears it. */
 export function resizeCanvas(sheet: AnyCanvas, width: number, height: number, ratio: number): void {
   const [w, h] = [Math.round(width * ratio), Math.round(height * ratio)];
   if (sheet.width === w && sheet.height === h) context2dOf(sheet)?.clearRect(0, 0, w, h);

@@ -22,7 +22,7 @@ const MINUTE = 60 * SECOND;
 /** The approximate distance between two labels, in pixels. */
 const TICK_GAP = 84;
 
-/** Steps in seconds for labels with minutes. d3 provides the finer ones. */
+/** The larger steps between ticks, in seconds, which line up with minutes and hours. d3 provides the finer ones. */
 const CLOCK_STEPS = [5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 43_200, 86_400];
 
 /** Ticks at round times, in a unit that suits the times and their spacing. */
