@@ -87,7 +87,7 @@ function ChallengeRow({ id, study, assignedVariant }: ChallengeRowProps) {
 
 const NUMBERS = Array.from({ length: MAX_CHALLENGE_VARIANTS }, (_, i) => i + 1);
 
-/** Lets teachers assign variants. A number in the link gives each student the same questions about different runs. */
+/** Lets instructors assign variants. Each variant number asks the same questions about different runs. */
 function ClassBox({ assignedVariant }: { readonly assignedVariant: number | null }) {
   const texts = useTexts(CHALLENGE_LIST_TEXTS).forClass;
   const id = useId();

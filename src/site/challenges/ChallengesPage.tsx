@@ -71,7 +71,7 @@ type ChallengesContent =
   | {
       readonly List: ComponentType<ChallengeListProps>;
       readonly Live: ComponentType<InlineChallengeProps>;
-      /** The first unanswered challenge, which is shown at the top of the list. */
+      /** The challenge shown at the top of the list, which is the first unanswered one if any are left. */
       readonly first: InlineChallengeProps;
     }
   | {

@@ -1,6 +1,4 @@
-/**
- * A chapter's shortcuts other than Back and Next. The S key presents the chapter, and the ? key lists all shortcuts.
- */
+/** The shortcuts that don't move between steps. The S key presents the story, and the ? key lists all shortcuts. */
 import { useState } from 'react';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { usePageShortcuts } from '../shell/usePageShortcuts';

@@ -16,7 +16,7 @@ const KEYS = {
   help: ['?'],
 } as const;
 
-/** What the keys do in a chapter. */
+/** Lists the keyboard shortcuts for reading a story. */
 export function ShortcutList({ onClose }: ShortcutListProps) {
   const { keys } = useTexts(LECTURE_EDITOR_TEXTS);
   const { app, keyName } = useTexts();

@@ -86,7 +86,7 @@ function Steps(props: StoryReaderProps & { readonly reading: Reading }) {
 interface PlayedStoryProps extends StoryReaderProps {
   readonly reading: Reading;
   readonly player: StepPlayer;
-  /** The index of the step that the URL names, or -1 if there's no such step. */
+  /** The index of the step that the URL names. It's 0 if the URL names none, and -1 if the step is unknown. */
   readonly wanted: number;
   readonly word: string;
   readonly onWord: (word: string) => void;

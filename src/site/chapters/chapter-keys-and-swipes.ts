@@ -1,4 +1,4 @@
-/** Keyboard shortcuts and swipes of a chapter. */
+/** The keyboard shortcuts and swipes that move between a story's steps. */
 import { useLayoutEffect } from 'react';
 import { chapterActionForKey, type StoryKeys } from '../../steps/reader-keys';
 

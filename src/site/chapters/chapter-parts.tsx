@@ -109,7 +109,7 @@ export function ChapterTask({ step }: { readonly step: Step }) {
   );
 }
 
-/** Cites the section of the paper that a step is based on. */
+/** Cites the source that a step is based on, such as a section of the Raft paper. */
 export function StepSource({ source }: Required<Pick<Step, 'source'>>) {
   const texts = useTexts().pages.story;
   return (

@@ -28,7 +28,7 @@ export const ExerciseMenu = lazyComponent(
   async (language) => (await Promise.all([import('./ExerciseMenu'), loadTitles(language)]))[0].ExerciseMenu,
 );
 
-/** Whether a part ends by showing its rule's code. That needs a closing screen, which the first tour doesn't have. */
+/** Whether a part ends by showing its rule's code. That needs a summary `line`, which the first tour's parts lack. */
 export const endsWithCode = ({ key, line }: CoursePart): boolean => line !== undefined && key in RULE_LINES;
 
 /** Preloads a part's ending a few steps ahead, so that it appears at once. Any failure is reported when it renders. */

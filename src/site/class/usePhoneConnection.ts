@@ -1,6 +1,6 @@
 /**
- * A phone's connection to the class. It receives what the instructor shows, and it resends an answer until the server
- * confirms it.
+ * A phone's connection to the class. It receives what the instructor shows and, while the vote is open, resends an
+ * answer until the server confirms it.
  */
 import { useEffect, useRef, useState } from 'react';
 import {
