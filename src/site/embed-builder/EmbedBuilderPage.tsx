@@ -14,7 +14,7 @@ function textOfRun(encoded: string): string | null {
   return (run.ok && run.value.text) || null;
 }
 
-/** `#embed` and `#embed&figure&run=…` make a figure. Any other `#embed&…` link opens the iframe builder. */
+/** `#embed` and links with a `figure` field open the figure builder. Any other link opens the iframe builder. */
 export function EmbedBuilderPage({ link }: { readonly link: string | null }) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
   const fields = new URLSearchParams(link?.slice(1));

@@ -107,7 +107,7 @@ export const EMBED_SIZE_LIMITS: Readonly<Record<'width' | 'height', readonly [mi
   height: [160, 2000],
 };
 
-/** Parses a size. Returns null unless it's a number within the limits. */
+/** Parses a size. Returns null unless it's a whole number within the limits. */
 export function parseEmbedSize(text: string, [min, max]: readonly [number, number]): number | null {
   const value = /^\d{1,5}$/.test(text.trim()) ? Number(text) : Number.NaN;
   return value >= min && value <= max ? value : null;
@@ -361,7 +361,7 @@ export function draftFromPastedLink(draft: EmbedDraft, link: string): EmbedDraft
   return named.content === 'link' || draft.link !== link ? draft : named;
 }
 
-/** A draft for a link to the page. Load the protocol that it names first. */
+/** Switches the draft to the content that a link names. Load the link's scenario or protocol first. */
 export function draftFromPageLink(draft: EmbedDraft, link: string): EmbedDraft {
   const fields = new URLSearchParams(linkFragmentOf(link) ?? '');
   const [challenge, story, scenario] = ['challenge', 'story', 'scenario'].map((name) => fields.get(name));

@@ -129,7 +129,7 @@ function tellsLine({ steps, written, position }: StepPlayer<PreviewStep>, line: 
 interface StepsProps extends Pick<ExamplePictureProps, 'preview' | 'onTable' | 'onLines' | 'onSkip' | 'fault'> {
   readonly player: StepPlayer<PreviewStep>;
   readonly detour: Detour | null;
-  /** Called when the reader goes back from the first step. */
+  /** Ends the detour, or else undoes the last edit. Going back from the first step also calls it. */
   readonly onLeave: (() => void) | null;
   readonly onDetour: (detour: ScenarioPreview) => void;
 }
