@@ -1,6 +1,6 @@
 import { LESSON_LABELS, type Lesson, type LessonLabel, linesOf } from '../../engine/scenario-text';
 
-/** Adds a `language` line and any missing `label` lines to a lesson's text, ready to be translated. */
+/** Adds any missing `language` and `label` lines to a lesson's text, ready to be translated. */
 export function withLabelLines(
   { text, language, labels }: Lesson,
   usual: Readonly<Record<LessonLabel, string>>,

@@ -1,4 +1,4 @@
-/** Turns the editor's picture into a whiteboard. At the end of the scenario, each move appends a line to the text. */
+/** Turns the editor's picture into a whiteboard. At the end of the scenario, each move is appended to the text. */
 import { useEffect, useMemo, useState } from 'react';
 import { playOnStage, subjectOfMoves, useWhiteboard } from '../../activities/board/useWhiteboard';
 import type { PreviewStep } from '../../activities/example/preview';

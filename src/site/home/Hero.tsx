@@ -146,7 +146,6 @@ function nextOf(saying: HomeNarrationEvent, frame: Frame): SuggestedAction | nul
   if (saying.type === 'kept' && isWhole && !isPartitioned(frame)) return { type: 'crash', server: saying.leader };
   if (saying.up * 2 <= saying.all) return { type: 'restart', server: ids(true)[0] };
   const isOpen = saying.type === 'down' || (['elected', 'kept'].includes(saying.type) && !isWhole);
-  // The caption appears before its event, while the new leader is still a candidate.
   const leads = (id: number) =>
     servers[id - 1].role === 'leader' || (saying.type === 'elected' && saying.server === id);
   const follower = ids(false).find((id) => !leads(id));
@@ -161,7 +160,7 @@ interface ClusterProps {
   readonly stays: RefObject<boolean>;
   readonly isShared: boolean;
   readonly onAct: (action: Action) => void;
-  /** Shown beside the button that crashes a server. */
+  /** Shown beside the button that crashes or restarts a server. */
   readonly children: ReactNode;
 }
 

@@ -16,7 +16,7 @@ export const HOME_PAGE_RUN_START_TIME: Microseconds = 700 * MILLISECOND;
 const SEED = 146;
 const TOLD_AT = [300, 360, 420];
 
-/** The action that writes a word. Each has its own key, so that none replaces another. */
+/** The action that writes a word. A later word with the same key replaces it. */
 export function storeWordAction(word: string, key: number | string): Action {
   return { type: 'clientRequest', client: 1, operation: { type: 'put', key: String(key), value: word }, to: null };
 }

@@ -11,7 +11,7 @@ import { createNarrationPacer, narrationIndexAt } from './narration-pacer';
 /** The playback speed while nothing is narrated, as a ratio of virtual to real time. */
 const IDLE_RATE = 1 / 30;
 
-/** An election begins within this time after a crash, in virtual microseconds. */
+/** How far ahead to narrate, in virtual microseconds. It covers the election timeout after the leader crashes. */
 const ELECTION_HORIZON = 700_000;
 
 /** The encoded run that each store has opened, or null for the reader's own cluster. */
@@ -33,7 +33,7 @@ export function openHomePageRun(store: AppStore, words: readonly string[], sent:
   return isRead;
 }
 
-/** Translates the cluster's words after a change of language, unless the visitor has added any. */
+/** Translates the cluster's words after a change of language, unless the run came from a link or has added words. */
 export function translateHomePageRun(store: AppStore, words: readonly string[]): void {
   const { run } = store.getState().session;
   const known = run.actions.flatMap(({ action }) => wordWrittenByAction(action) ?? []);

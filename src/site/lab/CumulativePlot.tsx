@@ -10,7 +10,7 @@ import type { TrialPlotPoint } from './plot-cursor';
 import { measuredValueText, seriesColor, seriesName, trialPointText } from './plot-labels';
 import type { PlotProps } from './plot-types';
 
-/** The end of the time axis, in milliseconds. Slower trials are not drawn. */
+/** The longest time that the axis can show, in milliseconds. */
 const LIMIT = 100_000;
 
 const boxOf = (width: number, height: number): PlotBox => ({

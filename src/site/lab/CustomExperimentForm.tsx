@@ -134,7 +134,7 @@ function withBase(experiment: Experiment, base: TrialSetupId): Experiment {
   return parameter !== undefined && parameters.includes(parameter) ? next : withSweep(next, parameters[0]);
 }
 
-/** Sweeps a parameter. It starts with all of its named values, or else with a few values around its default. */
+/** Sweeps a parameter. It starts with all of its values if there are only a few, or else with some near its default. */
 function withSweep(experiment: Experiment, parameter: ExperimentParameterId): Experiment {
   const { [parameter]: _, ...settings } = experiment.settings;
   const { min, max, usual, unit, whole } = experimentParameterOf(parameter);
