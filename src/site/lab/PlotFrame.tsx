@@ -130,7 +130,7 @@ interface CursorMarkProps {
   readonly lines: readonly string[];
 }
 
-/** The selected point with its description. */
+/** Marks the selected or annotated point and shows its description. */
 function CursorMark({ spot, box, lines }: CursorMarkProps) {
   const { x, y, isRight } = placePlotTooltip(spot, lines, box);
   return (

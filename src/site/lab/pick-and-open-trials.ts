@@ -12,7 +12,7 @@ export function openTrialInSandbox(experiment: Experiment, { line }: SeriesResul
 export const medianTrialOutcome = ({ outcomes, summary }: SeriesResult): TrialOutcome | null =>
   outcomes.find(({ value }) => value === summary.median) ?? outcomes[0] ?? null;
 
-/** The trial with the highest value, or one that never finished. Null if no trial has run. */
+/** The first trial that never finished, or else the one with the highest value. Null if no trial has run. */
 export function worstTrialOutcome({ outcomes }: SeriesResult): TrialOutcome | null {
   const lasted = ({ value }: TrialOutcome) => value ?? Number.POSITIVE_INFINITY;
   return outcomes.reduce<TrialOutcome | null>(

@@ -32,7 +32,7 @@ export function parameterUnitText(texts: LabTexts, id: ExperimentParameterId): s
   return unit in texts.units ? texts.units[unit as keyof LabTexts['units']] : '';
 }
 
-/** The label of a series: its variant and, with a swept parameter, its value. */
+/** The label of a series, which names its variant, its value of the swept parameter, or both. */
 export function seriesName(texts: LabTexts, experiment: Experiment, line: ExperimentSeries): string {
   const { sweep, variants } = experiment;
   const name = variantName(texts, experiment, line.variant);

@@ -33,7 +33,7 @@ import { OpenPanel } from '../overlays/OpenPanel';
 import { PresenterView } from './PresenterView';
 import { slideRemoval } from './slide-removal';
 
-// Starts to load the chapter right away if the page was reloaded during a lecture.
+// If the URL names a chapter, start loading it before the page renders.
 const { source } = parseLectureAddress(window.location.hash) ?? { source: null };
 if (source?.type === 'chapter')
   findChapter(source.id)
@@ -261,7 +261,10 @@ interface LeaveLinkProps {
   readonly onUndo?: () => void;
 }
 
-/** To avoid distracting the audience, this shows only on pointer movement or focus. Phones always show it. */
+/**
+ * The link that leaves the lecture, and the buttons beside it. To avoid distracting the audience, they're hidden while
+ * the pointer is idle, except on phones.
+ */
 function LeaveLink({ address, onEdit, onUndo }: LeaveLinkProps) {
   const words = useTexts(LECTURE_TEXTS);
   const { plan, controls } = useLectureSession();
