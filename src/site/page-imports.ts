@@ -99,7 +99,7 @@ export const PAGE_IMPORTS = {
     [SUMMARY_TEXTS, LISTING_TEXTS, GLOSSARY_TEXTS, CHAPTER_LIST_TEXTS],
   ),
   embed: page(async () => {
-    // The builder opens with a scenario selected, so it needs the scenarios at once.
+    // The iframe builder opens with a scenario selected, so it needs the scenarios at once.
     const [{ EmbedBuilderPage }] = await Promise.all([import('./embed-builder/EmbedBuilderPage'), loadAllScenarios()]);
     return EmbedBuilderPage;
   }, [EMBED_BUILDER_TEXTS, FIGURE_TEXTS, SCENARIO_TEXTS, CHAPTER_LIST_TEXTS, PROTOCOL_TEXTS]),

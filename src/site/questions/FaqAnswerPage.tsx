@@ -15,7 +15,7 @@ import { usePageShortcuts } from '../shell/usePageShortcuts';
 import type { AnswerPageProps } from './answer-props';
 import { FaqAnswer } from './FaqAnswer';
 
-/** An FAQ answer illustrated by a Raft run, which the reader can play. */
+/** An FAQ answer illustrated by a run that the reader can play. */
 export function FaqAnswerPage({ found, safeWay, ...answered }: AnswerPageProps) {
   const store = useAppStore();
   const moments = safeWay === undefined ? [found] : [found, safeWay];

@@ -1,4 +1,4 @@
-/** Loads the step that illustrates an FAQ answer. It comes from a tour, a chapter, or a scenario's key moment. */
+/** Loads the step that illustrates an FAQ answer, from a built-in lesson, a chapter, or a scenario's key moment. */
 
 import { stepOfLocated } from '../../activities/chapter/chapter-steps';
 import { captionValuesAt, chapterTextsId, clusterAtStep, findChapter } from '../../content/chapters';

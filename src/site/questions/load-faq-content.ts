@@ -31,7 +31,7 @@ export const FAQ_PAGE_CACHE = createLazyCache((language, id = '') => loadFaqCont
 /** The key of a question in `FAQ_PAGE_CACHE`; empty for one that does not exist. */
 export const faqPageKey = (id: string | null): string => findFaqQuestion(id ?? '')?.id ?? '';
 
-/** Rejects if anything cannot be fetched. */
+/** Rejects if anything but the glossary can't be fetched. */
 async function loadFaqContent(language: Language, id: string): Promise<LoadedFaq> {
   const question = findFaqQuestion(id);
   const topics = FAQ_TOPICS.filter(({ questions }) => question === null || questions.includes(question));
