@@ -1,4 +1,4 @@
-/** The page's UI state: playhead, selection, panels, and settings. */
+/** The page's state: the run, playback, the view, and the settings. */
 
 import type { LogReport } from '../diagnose/logs';
 import type { RecordingParseError } from '../diagnose/recordings';
@@ -201,17 +201,17 @@ export type NoticeContent =
   | { readonly type: 'branchKept'; readonly branch: number; readonly name: string }
   | { readonly type: 'branchMade'; readonly branch: number; readonly name: string }
   | { readonly type: 'branchOpened' | 'branchDeleted'; readonly branch: BranchName }
-  /** An action was undone. `kept` is the name of the branch that preserves it, or null. */
+  /** A change was undone. `kept` is the name of the branch that preserves the undone action, or null. */
   | { readonly type: 'undone'; readonly at: Microseconds; readonly kept: string | null }
   | { readonly type: 'nothingToUndo' }
   | { readonly type: 'queued'; readonly count: number }
   /** Explains how to partition the network or cut a link by dragging. */
   | { readonly type: 'howToCut' }
-  /** No key moment was found in that direction. A forward search covers ten simulated seconds. */
+  /** The search for a key moment in that direction found none before it gave up. */
   | { readonly type: 'noMoment'; readonly direction: TimeDirection }
   /** Stepping by server events requires a selected server. */
   | { readonly type: 'noServer' }
-  /** There's no event to step to in the next ten virtual seconds. */
+  /** The search for the next event to step to found none before it gave up. */
   | { readonly type: 'noStep' }
   /** Playback paused at a breakpoint. */
   | { readonly type: 'stopped'; readonly stop: BreakpointHit }

@@ -162,7 +162,7 @@ const COMMANDS = {
   setSaving: (core: StoreInternals, saving: number | null) => patchAppState(core, 'view', { saving }),
   /** Sets the progress of reading a recording. Pass null when it's done or canceled. */
   setReading: (core: StoreInternals, reading: ViewState['reading']) => patchAppState(core, 'view', { reading }),
-  /** Opens the report on log files. Null closes it. */
+  /** Sets the report on log files, including whether it's open. Null discards it. */
   showReport: (core: StoreInternals, report: ViewState['report']) => patchAppState(core, 'view', { report }),
   /** Copies the previous page's settings without saving them, which would overwrite changes made in other tabs. */
   adoptSettings: (core: StoreInternals, settings: UserSettings) => patchAppState(core, 'settings', settings),

@@ -41,7 +41,8 @@ export function storeText(key: string, text: string | null, area: StorageArea = 
 /**
  * The JSON under one key, which other tabs and other versions of the site may also write.
  *
- * @param read picks out the valid parts. It gets null if nothing is stored, and undefined if the data is unreadable.
+ * @param read picks out the valid parts. It gets null if nothing is stored, and undefined if the data is unreadable or
+ * has a different version.
  * @param version omitted if the format has no `version` field
  */
 export function storedJson<Value>(key: string, read: (saved: unknown) => Value, version?: number) {

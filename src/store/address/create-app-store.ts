@@ -25,7 +25,7 @@ function openAddress(core: StoreInternals): void {
   const { hash } = core.environment.location;
   if (hash !== '' && hash === core.address) return;
   const state = core.state.getState();
-  // Keep the Algorithm pane open when the reader opens a scenario.
+  // If the Algorithm pane is open, keep it open unless the URL asks for another side view.
   const kept = state.view.sideView === 'algorithm' ? 'algorithm' : null;
   patchAppState(core, 'view', { sideView: sideViewOf(hash) ?? kept });
   if (hash === ALGORITHM_ADDRESS && state.session.revision > 0 && canShowAlgorithm(state)) {

@@ -10,7 +10,7 @@ export function rememberLastRun(url: string): void {
   const hash = /#.*/.exec(url)?.[0] ?? '';
   const page = parseRoute(hash)?.page;
   if (page === undefined || !WITH_CLUSTER.includes(page)) return;
-  // If the URL has no run, as with a recording, forget the last one.
+  // If the URL doesn't name a run, forget the last one.
   last = /[#&](run|scenario|seed|protocol|story|challenge|server|write)=/.test(hash) ? hash : null;
 }
 

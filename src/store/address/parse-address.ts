@@ -1,6 +1,6 @@
 /**
- * Parses the URL hash, which holds a run and a time: `#run=<text>&t=<milliseconds>`, plus `&scenario=<id>` if the run
- * comes from a scenario. Parsing never throws.
+ * Parses the URL hash, which names a run, a scenario, or a new cluster. A run is `#run=<text>&t=<milliseconds>`, plus
+ * `&scenario=<id>` if it comes from a scenario. Parsing never throws.
  */
 
 import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';

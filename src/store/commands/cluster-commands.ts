@@ -6,7 +6,7 @@ import { isImportedRecording } from '../../engine/trace/trace-operations';
 import type { PanelId } from '../app-state';
 import { availableInEmbeds, type UiCommand, type UiCommandContext, type UiCommandGroup } from './ui-command';
 
-/** Most commands run a single action, with or without a target. They work in embeds, too, if the author allows it. */
+/** A command that runs a single action, with or without a target. It works in embeds, too, if the author allows it. */
 interface ActionEntry<Id extends string> {
   readonly id: Id;
   readonly keys?: readonly string[];
@@ -36,7 +36,7 @@ export function defineActionCommand<Id extends string>(
   };
 }
 
-/** Defines a command that opens a panel, usually to choose the options for an action. */
+/** Defines a command that opens a panel. `acts` lists the actions that the panel is for, if any. */
 export function definePanelCommand<Id extends string>(
   group: UiCommandGroup,
   id: Id,
