@@ -1,4 +1,4 @@
-/** Creates the clusters that the page starts with. */
+/** Creates the run for a new cluster. */
 
 import { emptyRun } from '../engine/protocols/default-config';
 import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';

@@ -64,8 +64,8 @@ function drainQueue(store: AppStore): void {
 }
 
 /**
- * Sends a request now. If an earlier request is still looking for a leader, that one is sent first, so that it can't
- * overwrite this one later.
+ * Sends a request now. If it goes to a leader while an earlier request is still looking for one, the earlier request is
+ * sent first, so that it can't overwrite this one later.
  */
 function send(store: AppStore, { client, operation, chosen }: QueuedRequest): boolean {
   const { session, playback } = store.getState();
@@ -94,14 +94,17 @@ function send(store: AppStore, { client, operation, chosen }: QueuedRequest): bo
 export const plainRead = (store: AppStore, key: string): Operation =>
   store.frame().options.off.includes('readLocal') ? { type: 'read', key, mode: 'readIndex' } : { type: 'get', key };
 
-/** Reads the key of the last request. With `isLocal`, the server answers from its own copy of the data. */
+/**
+ * Reads the key of the selected client's last request, or else x. With `isLocal`, the server answers from its own copy
+ * of the data.
+ */
 export function readByHand(store: AppStore, chosen: ServerId | null, isLocal = false): void {
   const last = store.frame().clients[store.getState().view.client - 1];
   const { key = 'x' } = ((last?.pending.at(-1) ?? last?.recent.at(-1))?.operation ?? {}) as Partial<Operation>;
   sendByHand(store, isLocal ? { type: 'read', key, mode: 'stale' } : plainRead(store, key), chosen);
 }
 
-/** The values that the reader has written so far, including those in the queue. */
+/** The values in the run's initial logs and those written by hand, including writes that are still queued. */
 export const valuesByHand = ({ session, view }: AppState): string[] => [
   ...valuesWrittenIn(session.trace.run),
   ...view.queued.flatMap(({ operation }) => (operation.type === 'put' ? operation.value : [])),

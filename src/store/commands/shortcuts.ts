@@ -37,7 +37,7 @@ const BY_KEY = new Map(UI_COMMAND_REGISTRY.flatMap((entry) => entry.keys.map((ke
 /**
  * Returns the command for a key press, along with the key's name in the registry, or null if it isn't a shortcut.
  *
- * @param shortcuts whether single-key shortcuts are on. Ctrl combinations and Esc always work.
+ * @param shortcuts whether single-key shortcuts are on. Ctrl combinations and Esc work either way.
  */
 export function uiCommandForKey(
   press: KeyPress,
@@ -81,7 +81,7 @@ interface ElementLike {
 
 const NOT_TYPED_IN = ['button', 'checkbox', 'color', 'file', 'image', 'radio', 'range', 'reset', 'submit'];
 
-/** Whether the element accepts text. */
+/** Whether the element handles typing, as text fields and dropdowns do. */
 function takesText(target: unknown): boolean {
   if (typeof target !== 'object' || target === null) return false;
   const { tagName, type, isContentEditable } = target as ElementLike;
@@ -103,8 +103,8 @@ const MOVED_BY_ARROWS = [
 ];
 
 /**
- * Whether the focused element handles the key itself. Text fields take every key, buttons take Space, and sliders take
- * the arrow keys.
+ * Whether the focused element handles the key itself. For example, text fields take every key, buttons take Space, and
+ * sliders take the arrow keys.
  */
 function takesKeys(target: unknown, key: string): boolean {
   if (takesText(target)) return true;

@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react';
 import { browserAnimationFrames } from '..';
 
-/** The keys to buffer. The browser handles all others as usual. */
+/** The keys to buffer. Tab is buffered too, but only behind another key. */
 const RECORDED = /^(?:.|Enter|Escape|Backspace|Arrow\w+|Page\w+|Home|End)$/u;
 
 export const isSearchShortcut = ({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): boolean =>
@@ -63,7 +63,7 @@ async function replay(): Promise<void> {
 
 const TEXT_FIELD = 'textarea, input:not([type=checkbox]):not([type=radio]):not([type=range])';
 
-/** Whether a key only adds a letter to the field that has the focus. */
+/** Whether a key only adds a character to the field that has the focus. */
 const isTyped = (event?: KeyboardEvent): boolean =>
   event?.key.length === 1 && !isSearchShortcut(event) && document.activeElement?.matches(TEXT_FIELD) === true;
 

@@ -34,14 +34,16 @@ export async function loadAllScenarios(): Promise<void> {
   find = (await import('../../content/scenario-registry')).resolveScenarioByName;
 }
 
-/** Loads the scenarios if the text names one. If it's a Raft scenario, only Raft's scenarios are loaded. */
+/** Loads the scenarios if the text names a scenario or a protocol. A link to a Raft scenario needs only Raft's. */
 async function loadNamedScenarios(text: string): Promise<void> {
   if (!/[#&](scenario|protocol)=/.test(text)) return;
   if (NON_RAFT_ADDRESS_PATTERN.test(text)) await loadAllScenarios();
   else usual = (await import('../../content/scenarios/linkable-scenarios')).LINKABLE_RAFT_SCENARIOS;
 }
 
-/** Matches the URLs for protocols other than Raft, whose encoded runs begin with `BA` or `BQ`. */
+/**
+ * Matches URLs that may need a protocol other than Raft. The encoded runs of those protocols begin with `BA` or `BQ`.
+ */
 export const NON_RAFT_ADDRESS_PATTERN = /protocol=|scenario=[\w-]+(?:\/|%2F)|run=B[AQ]/i;
 
 /** Loads the protocol that a text names. */

@@ -26,8 +26,8 @@ export interface HtmlRootAttributes {
 const INTERACTIVE = 'a, button, input, select, textarea, label, [role=button]';
 
 /**
- * Records the last unhandled click on the prerendered HTML, and any text typed after it. The clicked element shows
- * feedback immediately.
+ * Records the last unhandled click on the prerendered HTML and, if it was on a field, any text typed after it. The
+ * clicked element shows feedback immediately.
  *
  * @returns a function that replays the click and the text on the real page
  */

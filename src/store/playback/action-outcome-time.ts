@@ -23,9 +23,9 @@ export const actionOutcomeDeadline = (trace: Trace, time: Microseconds): Microse
 /**
  * The time when the outcome of the action taken at `time` becomes visible, or Infinity if it has none.
  *
- * If a client is waiting, the outcome is its response, or a failed retry by the client or its server. Otherwise, it's a
- * majority following a new leader, or a former leader catching up. If neither happens soon, it's a leader stepping
- * down, or another server retrying in vain or getting the replies that it was waiting for.
+ * If a client is waiting, the outcome is the end of its request. Otherwise, it's a majority following a new leader, or
+ * a former leader catching up. If that doesn't happen soon, the outcome is some other visible effect, such as a leader
+ * stepping down, or a client or server retrying in vain.
  */
 export function actionOutcomeTime(trace: Trace, time: Microseconds): Microseconds {
   const asked = transitionAt(trace, time)?.events.find((event) => event.type === 'invoke');

@@ -3,8 +3,9 @@ import type { Trace } from '../../engine/trace/trace-types';
 import { actionOutcomeTime } from './action-outcome-time';
 
 /**
- * The time when the last action's outcome becomes visible or, if there are no actions, when the first leader is
- * elected. It's the best guess at where to open a saved file, since its contents don't include the play head's time.
+ * The best guess at where to open a saved file, since its contents don't include the play head's time. It's the time of
+ * the last action's outcome, or of the action itself if it has none. With no actions, it's typically just after the
+ * first election.
  */
 export function lastActionOutcomeTime(trace: Trace): Microseconds {
   const last = trace.run.actions.at(-1)?.at;
