@@ -19,7 +19,7 @@ export interface RaftGroupState {
   readonly members: readonly Pick<ServerView, 'id' | 'role' | 'status' | 'term'>[];
 }
 
-/** Shows another Raft group at the same time. Ignores an unknown group number. */
+/** Switches to another Raft group without moving the play head. Ignores an unknown group number. */
 export function showRaftGroup(core: StoreInternals, group: number): void {
   const { session } = core.state.getState();
   if (group === session.group || group < 1 || group > (session.run.config.groups ?? 1)) return;

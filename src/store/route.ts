@@ -74,14 +74,14 @@ export type Route =
   | { readonly page: 'lecture'; readonly address: string }
   /** `variant` is the variant that the link assigns to a class or student, or null. */
   | { readonly page: 'challenges'; readonly variant: number | null }
-  /** `link` is the URL hash of the run to embed. */
+  /** `link` is the URL hash of what to embed, or null if the URL doesn't say. */
   | { readonly page: 'embed'; readonly link: string | null }
   | ({ readonly page: 'challenge' } & ChallengeLink)
   | ({ readonly page: 'puzzle' } & PuzzleLink)
   | ({ readonly page: 'practise' } & PracticeLink)
   /** The free-response question for a course part, given as `TOUR/STEP`. See `PuzzleLink` for `from`. */
   | { readonly page: 'explain'; readonly part: string; readonly from: string | undefined }
-  /** "Raft on one page". `place` is the line or glossary to scroll to, or empty for the top. */
+  /** "Raft on one page". `place` is the line or section to scroll to, or empty for the top. */
   | { readonly page: 'summary'; readonly place: string }
   /** The list of the levels of "Be a server". */
   | { readonly page: 'levels' }
@@ -105,7 +105,10 @@ export type Route =
    * phones. `groups` is for a class that acts out a cluster.
    */
   | { readonly page: 'class'; readonly code: string; readonly desk: string | null; readonly groups: boolean }
-  /** `id` is the function to write, or null for the list. `code` is source code packed into the link. */
+  /**
+   * `id` is the function to write, `own` for a whole protocol, or null for the list. `code` is source code packed into
+   * the link.
+   */
   | { readonly page: 'write'; readonly id: string | null; readonly code: string | null }
   | ({ readonly page: 'example' } & ExampleLink)
   /** The sandbox. `back` is the place that it was opened from, or null. */

@@ -1,4 +1,4 @@
-/** Operations on the current run: actions, undo, branches, links, and new clusters. */
+/** Operations on the current run, such as acting, undoing, switching branches, and opening another run. */
 
 import type { FoundMistake } from '../diagnose/causes';
 import { withRulesDisabled } from '../engine/protocols/default-config';
@@ -411,7 +411,7 @@ export function switchBranch(core: StoreInternals, id: number): void {
 function timeToAct({ playhead, state }: StoreInternals, { actions, bookmarks = [], config }: AnyRun): Microseconds {
   const { trace, time } = playhead;
   let free = time === 0 || transitionAt(trace, time)?.at === time ? time + 1 : time;
-  // Skip any times at which other Raft groups have an action, so that this action doesn't replace it.
+  // Skip any times at which other Raft groups have an action, so that this action doesn't replace theirs.
   if (trace.run.actions.length < actions.length) while (actions.some(({ at }) => at === free)) free++;
   // The state at a bookmark must stay as it was when the bookmark was set.
   while (bookmarks.some(({ at }) => at === free)) free++;
@@ -428,7 +428,9 @@ function isFutureWorthSaving({ actions, bookmarks = [] }: AnyRun, horizon: Micro
   return horizon - time > MIN_KEPT_FUTURE || [...actions, ...bookmarks].some(({ at }) => at >= time);
 }
 
-/** Saves the current run as the newest branch, and names the continuing run if it has no name. */
+/**
+ * Returns the session with the current run added as the newest branch. The continuing run gets a name if it has none.
+ */
 export function sessionWithRunAsBranch(core: StoreInternals): RunSession {
   const { session } = core.state.getState();
   const branches = [...session.branches, branchOf(core, null)].slice(-BRANCHES_MAX);

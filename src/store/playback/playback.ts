@@ -107,8 +107,8 @@ function playRequestToClimax({ state, playhead, playRequest }: StoreInternals): 
 }
 
 /**
- * Plays to a given time and stops there, or jumps there if motion is reduced. The request ends when playback arrives,
- * another request is made, or another run is opened. Returns a function that cancels it.
+ * Plays to a given time and stops there, or jumps there if motion is reduced. With `waits`, it only registers the
+ * request. Returns a function that cancels the request. Making another request or calling `openRun` also cancels it.
  */
 export function playTo(core: StoreInternals, playRequest: PlayRequest): () => void {
   if (playRequest.rate !== undefined) {
@@ -183,7 +183,7 @@ export function pause(core: StoreInternals): void {
   syncAfterSeek(core);
 }
 
-/** Pauses at the reader's request. Unlike after `pause`, playback stays paused even after the reader's next action. */
+/** Like `pause`, but playback stays paused even after the reader's next action. */
 export function hold(core: StoreInternals): void {
   pause(core);
   core.isHeld = true;
@@ -270,7 +270,7 @@ export function seekToAdjacentKeyMoment(core: StoreInternals, direction: TimeDir
 /** @param rate virtual time per real time, limited to the range of `PLAYBACK_RATES` */
 export function setPlaybackRate(core: StoreInternals, rate: number): void {
   core.hasRateOfPlayRequest = false;
-  // An explicitly chosen speed replaces the play request's pace.
+  // An explicitly chosen speed replaces the play request's pace, unless the request plays backward.
   if (core.playRequest !== null && !core.playRequest.backwards) core.playRequest.pace = undefined;
   patchAppState(core, 'playback', {
     rate: clamp(rate, PLAYBACK_RATES[0], PLAYBACK_RATES[PLAYBACK_RATES.length - 1]),
@@ -291,7 +291,7 @@ export function stepPlaybackRate(core: StoreInternals, direction: TimeDirection)
   setPlaybackRate(core, next ?? rate);
 }
 
-/** Whether the settings or the system ask for reduced motion. */
+/** Whether motion is reduced. The `auto` setting follows the system's preference. */
 export function isMotionReduced({ state, environment }: StoreInternals): boolean {
   const { motion } = state.getState().settings;
   return motion === 'reduce' || (motion === 'auto' && environment.prefersReducedMotion());

@@ -5,7 +5,7 @@ import type { AppStore } from '../app-store';
 /** How much virtual time to simulate per seek. For a longer seek, the store would continue in animation frames. */
 const STRIDE: Microseconds = 4_000_000;
 
-/** Seeks to any time synchronously, without waiting for animation frames. */
+/** Seeks synchronously, even to a distant time, without waiting for animation frames. */
 export function seekSynchronously(store: AppStore, time: Microseconds): void {
   for (;;) {
     const { horizon } = store.getState().session.trace;
