@@ -196,8 +196,8 @@ export function showNotice(core: StoreInternals, content: NoticeContent): void {
 }
 
 /**
- * Call this after the user moves the play head. It updates the state and the URL immediately and draws on the next
- * frame.
+ * Call this after something interrupts steady playback, such as a seek, a pause, or a change of run. It updates the
+ * state and the URL immediately and draws on the next frame.
  */
 export function syncAfterSeek(core: StoreInternals): void {
   core.hasJumped = true;

@@ -18,7 +18,7 @@ import { titleOfPart } from './part-title';
 
 type Titles = Readonly<Record<string, string>>;
 
-/** For each kind of page that a URL can point to, a function that loads its title. */
+/** The functions that load a page's title, by kind of page. */
 const TITLES: Readonly<Record<string, (language: Language, id: string) => Promise<string | undefined>>> = {
   story: async (language, id) => (await CHAPTER_LIST_TEXTS.load(language))[id]?.title,
   question: async (language, id) => {

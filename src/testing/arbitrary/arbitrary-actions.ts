@@ -21,7 +21,7 @@ import { decisionAnswerArbitrary, optionsArbitrary, termsArbitrary } from './arb
 /** How long arbitrary runs keep having actions, in microseconds. */
 export const ARBITRARY_RUN_ACTIVE_DURATION: Microseconds = ms(2500);
 
-// One more than the largest cluster starts with, so that some actions name a missing server.
+// The largest cluster starts with five servers, so some actions name a missing server.
 const server = fc.integer({ min: 1, max: 6 });
 const link = { from: server, to: server };
 const flight = fc.integer({ min: 1, max: 600 });

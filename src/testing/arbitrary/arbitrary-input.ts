@@ -31,12 +31,12 @@ export const optionsArbitrary: fc.Arbitrary<RaftOptions> = fc.record({
   priorities: fc.constantFrom([], [], [1, 1, 2, 0, 3]),
 });
 
-/** Options with some rules switched off. */
+/** Options with any subset of the rules switched off. */
 export const faultyOptionsArbitrary: fc.Arbitrary<RaftOptions> = fc
   .tuple(optionsArbitrary, fc.subarray([...RULE_SWITCHES]))
   .map(([options, off]) => ({ ...options, off }));
 
-/** S1 in term 4, in any role and with any log. */
+/** S1 in term 4, as a follower, candidate, or leader with an arbitrary log. */
 export const serverArbitrary = (
   options: fc.Arbitrary<RaftOptions> = fc.constant(defaultRaftOptions()),
 ): fc.Arbitrary<RaftServer> =>
@@ -78,7 +78,7 @@ const appendEntriesArbitrary: fc.Arbitrary<Message> = term.chain((sent) =>
     }),
 );
 
-/** Messages that some cluster could send, though not necessarily this one in its current state. */
+/** Well-formed messages, which don't necessarily fit the server's current state. */
 const soundMessageArbitrary: fc.Arbitrary<Message> = fc.oneof(
   appendEntriesArbitrary,
   fc.record({

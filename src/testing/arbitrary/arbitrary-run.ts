@@ -128,7 +128,7 @@ function groups(servers: number): fc.Arbitrary<ServerId[][]> {
   });
 }
 
-/** One generator for each action type. The return type ensures that none is missing. */
+/** One generator for each action type except `inGroup`. The return type ensures that none is missing. */
 function plainByType(servers: number): {
   [T in UngroupedAction['type']]: fc.Arbitrary<Extract<UngroupedAction, { type: T }>>;
 } {

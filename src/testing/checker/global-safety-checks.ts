@@ -1,4 +1,7 @@
-/** Checks the five properties of Figure 3, which span all servers and the whole trace. */
+/**
+ * Checks the properties of Figure 3 that span all servers and the whole trace. Leader Append-Only concerns a single
+ * server, so it's in state-change-checks.ts.
+ */
 import type { ViolationReporter } from './trace-line-fields';
 import { logBeginsWith, type TracedLog, type TracedLogTree, tracedEntryAt } from './traced-log-tree';
 
