@@ -2,7 +2,7 @@
 import { type JsonLine, stringField, type ViolationReporter } from './trace-line-fields';
 import type { TracedServer } from './traced-server';
 
-/** The responses that have no `re` field in the trace format. */
+/** The responses that may leave out the `re` field, which holds the request's ID. */
 const WITHOUT_RE = ['PreVoteResponse', 'InstallSnapshotResponse'];
 
 /** The request that a response answers. It must be the one that's being handled, and can only be answered once. */

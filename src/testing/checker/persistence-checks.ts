@@ -59,7 +59,7 @@ export function applyCrashLine(server: TracedServer): void {
   server.input = null;
 }
 
-/** A restart restores exactly what was on disk. Entries covered by the snapshot are applied. */
+/** A restart must restore exactly what was on disk. Entries covered by the snapshot count as applied. */
 export function applyRestartLine(server: TracedServer, line: JsonLine, around: TraceCheckContext): void {
   const { id, alive } = server;
   const { report, history, time } = around;
