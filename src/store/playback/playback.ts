@@ -107,8 +107,8 @@ function playRequestToClimax({ state, playhead, playRequest }: StoreInternals): 
 }
 
 /**
- * Plays to a given time and stops there, or jumps there if motion is reduced. With `waits`, it only registers the
- * request. Returns a function that cancels the request. Making another request or calling `openRun` also cancels it.
+ * Plays to a given time and stops there, or jumps there if motion is reduced. With `waits`, it doesn't start
+ * playback. Returns a function that cancels the request. Making another request or calling `openRun` also cancels it.
  */
 export function playTo(core: StoreInternals, playRequest: PlayRequest): () => void {
   if (playRequest.rate !== undefined) {
