@@ -41,7 +41,7 @@ export function SandboxHeader({ back }: { readonly back: SandboxOrigin | null })
   );
 }
 
-/** Warns that rules are switched off, and names them; links to the rules. */
+/** A button that warns that rules are off and opens the rules panel. Its tooltip names the rules. */
 function RulesOff() {
   const store = useAppStore();
   const texts = useTexts().app.header;

@@ -8,7 +8,9 @@ export interface ChapterSandboxSettings {
   readonly step?: Step;
 }
 
-/** The settings for a cluster from the home page or a tour, whose entries show only the value written, not the key. */
+/**
+ * The settings for a cluster from the home page or a lesson, whose entries show only the value written, not the key.
+ */
 export const IN_WORDS: ChapterSandboxSettings = {
   view: { arrangement: 'ring', without: ['keys'], expectsClient: true },
 };

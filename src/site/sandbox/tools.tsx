@@ -58,7 +58,7 @@ export function ToolsProvider({ startsClosed, usualArrangement, children }: Tool
     const open: readonly Tool[] = sideView === null ? drawers : [...drawers, sideView];
     const toggle = (tool: Tool) => {
       setLatest(tool);
-      // A panel would cover the new tool. Only a wide page has room for a panel next to the diagram.
+      // A panel would cover a new tool, except the timeline. A wide page also has room for a panel next to the diagram.
       const isCovered = !open.includes(tool) && (tool === 'diagram' ? !isWide : tool !== 'timeline');
       if (isCovered) store.showPanel(null);
       if (tool === 'diagram' || tool === 'algorithm') return store.showSideView(tool === sideView ? null : tool);

@@ -14,7 +14,10 @@ interface DropZoneProps {
   readonly isSandbox: boolean;
 }
 
-/** Accepts dropped files and links, and pasted scenarios, anywhere on the page. Shows a hint during the drag. */
+/**
+ * Accepts dropped files and pasted scenarios anywhere on the page, and dropped links in the sandbox. Shows a hint
+ * during the drag.
+ */
 export function DropZone({ isSandbox }: DropZoneProps) {
   const texts = useTexts().app;
   return useDropping(isSandbox) ? <div className="drop-zone">{texts.drop}</div> : null;

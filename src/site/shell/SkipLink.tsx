@@ -1,6 +1,6 @@
 import { useTexts } from '../../i18n';
 
-/** A skip link to the main content or the heading. It leaves the URL unchanged, because the hash names a run. */
+/** A skip link to the main content or the heading. It leaves the URL unchanged, because the hash selects the page. */
 export function SkipLink({ target }: { readonly target: string }) {
   const { skip } = useTexts().app;
   return (

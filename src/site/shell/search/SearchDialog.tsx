@@ -16,7 +16,7 @@ export interface SearchDialogProps {
   readonly onLeave: () => void;
 }
 
-/** Offered before anything is typed. */
+/** The questions that are offered before anything is typed, except in the sandbox. */
 const OFTEN_ASKED = [
   'two-leaders',
   'figure-8',
