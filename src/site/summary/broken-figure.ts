@@ -1,4 +1,4 @@
-/** The shortest run that breaks without a rule, as a figure. */
+/** Turns a rule's counterexample, which is a short run that breaks without the rule, into a figure. */
 
 import { RULE_COUNTEREXAMPLES } from '../../content/scenarios/shortest';
 import type { SummarySwitch } from '../../content/summary/summary-lines';

@@ -115,7 +115,7 @@ function Handout(props: HandoutProps) {
   }, [isKnown, source]);
   const stills = useMemo(() => steps.map((step) => stillOfSlide(step, steps)), [steps]);
   const voice = steps[0]?.voice;
-  // An exercise's solution starts a new page. A story keeps flowing, unless its answers are meant to be hidden.
+  // An exercise's solution starts a new page. The step after a prediction (`asks`) does so only if solutions are off.
   const firsts = steps.flatMap((_, i) =>
     i === 0 || (steps[i - 1].isQuestion && (solutions ? !steps[i - 1].asks : steps[i - 1].asks)) ? i : [],
   );

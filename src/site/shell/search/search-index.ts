@@ -136,7 +136,7 @@ export function createSearchIndex(
       // little about what the paragraph covers.
       const isPhrase = topic.includes(' ');
       const worth = new Map<string, number>();
-      // Don't treat a known word as a typo or a prefix. For example, “leave” must not match “lease”.
+      // Don't treat a known word as a mistyped or unfinished name. For example, “leave” isn't a typo for “lease”.
       const isWord = index.search(query, { combineWith: 'AND' }).length > 0;
       const completions = isWord && isLatin(wanted) ? [] : completionsOf(query);
       const boosts = {
