@@ -108,13 +108,13 @@ interface StepQuestionProps {
    * Whether the caption already asks the question, in which case it's repeated only once the reader leaves that step.
    */
   readonly isAsked?: boolean;
-  /** Renders what follows the question, such as the Next button. `isOpen` is true until the reader answers. */
+  /** Renders what follows the question, such as the Next button. `isOpen` is true while the reader can choose. */
   readonly children?: (isOpen: boolean) => ReactNode;
 }
 
 /**
- * Shows a question's options below the caption and advances when the reader picks one. On the following step, it marks
- * the correct answer. Next skips the question.
+ * Shows a question's options below the caption. Picking one usually advances to the following step, where the correct
+ * answer is marked. Next skips the question.
  */
 export function StepQuestion({ player, onAnswered, isAsked = false, children }: StepQuestionProps) {
   const question = useQuestion(player, isAsked, onAnswered);

@@ -23,7 +23,7 @@ const ChapterOutlets = lazyComponent(async () => (await import('./ChapterOutlets
 const Syllabus = lazyComponent(async () => (await import('./Syllabus')).Syllabus);
 const PartList = lazyComponent(async () => (await import('./PartList')).PartList);
 
-/** Each preview shows a part of the first tour, and links to that part's first slide. */
+/** Each preview shows a part of the first tour and links to that part in the 45-minute lecture. */
 const PREVIEWS = [
   ['tour/raft', 'tour-followers'],
   ['tour/ready', 'tour-ready'],

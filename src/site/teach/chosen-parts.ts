@@ -34,8 +34,8 @@ export function lectureOfParts(
 }
 
 /**
- * Consecutive parts of a tour are embedded as a range of it. Other selections become a lesson of their own; if that is
- * too long, the editor says so.
+ * Consecutive parts of a tour are embedded as a range of it. Other selections become a lesson of their own, which opens
+ * in the scenario editor instead if it doesn't compile (for example, because it's too long).
  */
 export function embedAddressOfParts(name: string, parts: readonly TourPart[]): string {
   const [{ tour, id }] = parts;

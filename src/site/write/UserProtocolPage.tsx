@@ -229,7 +229,7 @@ function OwnConsole() {
   return <UserCodeConsole label={texts.console} lines={lines} />;
 }
 
-/** Opens the run on stage in the sandbox. */
+/** Opens the current run in the sandbox. */
 function SandboxButton({ source }: { readonly source: string }) {
   const store = useAppStore();
   const texts = useTexts(USER_PROTOCOL_TEXTS);
