@@ -36,7 +36,10 @@ export function firstSpan({ spans }: Trace, { id, term }: ServerView, role: Serv
   return at > 0 ? own[at] : undefined;
 }
 
-/** The newest leader, if a message has just made it step down. `by` sent that message. */
+/**
+ * The newest leader, if its latest change of state was to step down because of a higher term. `by` sent the message
+ * that caused this.
+ */
 function lastDeposed(trace: Trace, frame: Frame) {
   const [reign] = lastReigns(trace, frame);
   const next = reign && trace.spans[reign.server - 1].findLast(({ from }) => from <= frame.time);
@@ -150,7 +153,10 @@ function refusalOfStaleLog(trace: Trace, frame: Frame, stale: ServerView, since:
   )?.at;
 }
 
-/** The election in the newest term, if one of its candidates reaches a majority and there's no leader that new. */
+/**
+ * The election in the newest term among the servers that can reach a majority. Null if there's none, or if a working
+ * leader's term is at least that high.
+ */
 export function election(trace: Trace, frame: Frame): Situation | null {
   if (!frame.servers.some(({ role }) => role.endsWith('candidate'))) return null;
   const able = frame.servers.filter((one) => reachesMajority(frame, one));

@@ -28,8 +28,8 @@ const serversIn = ({ servers }: Frame): string =>
 const OF_ACTIONS: readonly string[] = ['stopped', 'back', 'cutOff', 'healed'];
 
 /**
- * The situations whose sentences can be held, because they describe the past or depend only on roles, terms, and the
- * network.
+ * The situations whose sentences can be held while the servers' roles, terms, and configurations stay the same. They
+ * describe the past or depend only on those and the network.
  */
 const LASTING: readonly string[] = [
   'event',

@@ -12,7 +12,7 @@ export interface NarratedSituation extends SituationText {
   readonly remedy?: Action;
 }
 
-/** Shortens a write to its quoted value, for a picture that shows values without their key. */
+/** Shortens a write to `x` to its quoted value, for a picture that shows values without their key. */
 export const asWord = (write: string): string => write.replace(/^x←(.*)/s, '“$1”');
 
 export function withWord(situation: Situation): Situation {

@@ -30,7 +30,7 @@ export function readResult(trace: Trace, frame: Frame, since: Microseconds): Sit
   return { type: 'read', ...answer, how: isConfirmed ? 'confirmed' : fired('readByLease') ? 'lease' : 'unchecked' };
 }
 
-/** The rules by which a server answers a read without writing to its log. */
+/** The rules by which a server answers a read without writing to its log, apart from `followerRead`. */
 export const ANSWERING_RULES = ['serveRead', 'readByLease', 'readStale'] as const;
 
 export function readUnderWay(trace: Trace, frame: Frame, since: Microseconds): Situation | null {

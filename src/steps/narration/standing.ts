@@ -7,7 +7,7 @@ import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
 import { firstSpan, lastReigns } from './elections';
 
-/** Describes who can commit, when the answer isn't just the one leader. */
+/** Describes a cluster that has no working majority, several leaders, or a leader that's cut off. Otherwise null. */
 export function withoutOneLeader(trace: Trace, frame: Frame): Situation | null {
   const { servers } = frame;
   const leaders = leadersOf(frame);
@@ -33,7 +33,7 @@ export function withoutOneLeader(trace: Trace, frame: Frame): Situation | null {
   return newest && isUp(newest) && !reachesMajority(frame, newest) ? { type: 'leaderCutOff', leader: newest.id } : null;
 }
 
-/** Describes a cluster in which nothing special is going on. */
+/** The fallback description, which says whether there's a working leader and which followers it can't reach. */
 export function routine(trace: Trace, frame: Frame): Situation {
   const leader = ableLeaderOf(frame);
   if (leader === undefined) {

@@ -155,7 +155,7 @@ export const holdersOf = ({ servers }: Frame, { index, term }: Entry): ServerVie
 
 /**
  * Detects the situation in the paper's Figure 8, where a leader was elected without an entry that a majority stored. It
- * lasts until the entry is gone from the logs.
+ * lasts until just after the entry is gone from the servers that the leader can reach.
  */
 export function overwriting(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
   const leader = ableLeaderOf(frame);
@@ -247,7 +247,7 @@ function sendAgain(
 /** How many entries are searched for a request that its client has sent again. */
 const LOOK_BACK = 200;
 
-/** The index of a request's entry from a later term than `lost`, or 0 if the log has none. */
+/** The index of a request's entry from a later term than `lost`, or 0 if none is found. */
 function indexOfRequest(log: Entry, client: number, serial: number, lost: Entry): number {
   let entry = entryAtIndex(log, Math.min(log.index, lost.index + LOOK_BACK));
   for (; entry !== null && entry.term > lost.term; entry = entry.previous) {
