@@ -31,12 +31,12 @@ const REAL_MS_PER_VIRTUAL_MS: Readonly<Record<Activity, number>> = { election: 9
 const MAX_QUIET_MS = 850;
 /** Like `MAX_QUIET_MS`, but for a step that's about the timers running in the meantime. */
 const MAX_TIMERS_MS = 2200;
-/** The minimum duration of a step, and the maximum for its parts outside elections. */
+/** The minimum duration of a step, and the maximum for its parts outside elections, in real milliseconds. */
 const STEP_MIN = 600;
 const STEP_MAX = 4000;
-/** A step shorter than this only sends messages, so there's no motion to stretch. */
+/** A step shorter than this counts as one instant, such as sending messages, so there's no motion to stretch. */
 export const AN_INSTANT: Microseconds = 3 * MILLISECOND;
-/** The shortest and longest playback of an election, from the first request to the new leader, in real milliseconds. */
+/** The shortest playback of a successful election, and the longest of any election, in real milliseconds. */
 const ELECTION_MIN = 2400;
 const ELECTION_MAX = 2800;
 /** If a step has several failed elections, together they play for at most this many real milliseconds. */

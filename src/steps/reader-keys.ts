@@ -21,7 +21,7 @@ type Press = Pick<
   'key' | 'target' | 'defaultPrevented' | 'altKey' | 'ctrlKey' | 'metaKey' | 'isComposing' | 'repeat'
 >;
 
-/** The action for a key press, or null if it is not a shortcut. */
+/** The action for a key press, or null if it isn't a shortcut or the focused element handles it. */
 export function chapterActionForKey(press: Press): keyof StoryKeys | null {
   const { key, target, altKey, ctrlKey, metaKey } = press;
   if (press.defaultPrevented || altKey || ctrlKey || metaKey || press.isComposing || press.repeat) return null;

@@ -1,6 +1,6 @@
 /**
  * The animation from one step to another, as a function of real time. It has three phases. In the lead, the picture
- * turns to the new subject. The motion plays the run, and holds (pauses) it at each labeled change. In the settle, the
+ * turns to the new subject. The motion plays the run and holds (pauses) it at a few key changes. In the settle, the
  * last effects finish.
  */
 import type { Microseconds } from '../engine/sim';
@@ -31,8 +31,8 @@ const TO_NEW_CLUSTER = { leadMs: 1300, settleMs: 200 };
 const BACKWARD = { leadMs: 200, settleMs: 200 };
 const REWIND_MS = 500;
 /**
- * How long to pause on each labeled change. Deleting or applying an entry and changing roles take longer, because a
- * mark has to move.
+ * How long to pause on a labeled change. Deleting or applying an entry and moving in the state diagram take longer,
+ * because a mark has to move.
  */
 const HOLD_MS = { usual: 500, long: 900, role: 1400 };
 /** The last part of a hold, when the change is complete and the picture is still. */
@@ -133,7 +133,7 @@ function holdsOf(step: Step, start: Microseconds): PacingSegment[] {
 const hasFigure = (...steps: Step[]) => steps.some(({ figure }) => figure != null);
 
 /**
- * Plays forward to a step, or cuts to it if there's nothing in between.
+ * Plays forward to a step, or cuts to it if there's nothing to play.
  *
  * @param start the play head's time, or null if a different run is on the stage
  */
@@ -143,7 +143,7 @@ export function planAnimation<S extends Step>(from: S, to: S, start = startOf(fr
   return animationOf(from, to, start, segments, timingOf(from, to), holdsOf(to, start));
 }
 
-/** Quickly plays backward to a step, or cuts to it if there's nothing in between. */
+/** Quickly plays backward to a step, or cuts to it if the run can't be rewound to it. */
 export function planRewind<S extends Step>(from: S, to: S, start = startOf(from, to)): StepAnimation<S> {
   // A veiled picture shows what a server knew at one moment, so it can't be rewound.
   if (start === null || start <= to.time || hasFigure(from, to) || to.picture?.isVeiled)

@@ -73,8 +73,8 @@ export interface StepPlayerOptions {
 }
 
 /**
- * Handles a press of Next. During an animation, it only finishes that animation, so that no question goes by unseen.
- * After a wrong choice that leaves only one option, it plays that correct one.
+ * Handles a press of Next. While the run is playing toward a step, it only finishes that animation, so that no question
+ * goes by unseen. After a wrong choice that leaves only one option, it plays that correct one.
  *
  * @param isEnd whether the reader leaves the steps here, even though more follow
  */

@@ -11,7 +11,7 @@ import type { StageTexts } from '../picture/stage/stage-types';
 import type { SceneRoom, StageAnimation, StageMoment, StageView } from '../picture/stage/stage-view';
 import { type Step, type StepMotion, type StepPicture, showsStage } from './step';
 
-/** The length of the longest log up to a given time. */
+/** The length of the longest log up to a given time, but at least 1. */
 export function longestLogUntil(run: AnyRun, until: Microseconds): number {
   const kit = protocolKitOf(run);
   const lengthsIn = (cluster: ReturnType<typeof kit.start>) =>
@@ -142,7 +142,7 @@ export function viewOfStep(step: Step, steps: readonly Step[]): StageView {
 
 const traces = new WeakMap<AnyRun, Map<number, Trace>>();
 
-/** A separate trace for drawing a step whose run isn't currently playing. */
+/** A cached trace of a step's run, which is separate from the trace that's being played. */
 export function traceOfStep(step: Step): Trace {
   const groups = traces.get(step.run) ?? new Map<number, Trace>();
   const trace = groups.get(step.group ?? 1) ?? createTrace(groupOf(step));

@@ -179,7 +179,7 @@ export interface StepPosition {
   readonly turn?: TurnState;
 }
 
-/** The step whose sentence is shown: during an animation, the one that it leads to. */
+/** The index of the step that the run is playing toward, or else of the current step. */
 export const narratedStepIndex = ({ index, goal }: StepPosition): number => goal ?? index;
 
 /** The progress of an animation between two steps, apart from the simulated time. */

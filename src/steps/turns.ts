@@ -36,7 +36,10 @@ export function stepsInTurn<S extends Step>(steps: readonly S[], turn: TurnState
 export const narratedStep = <S extends Step>(steps: readonly S[], { index, goal }: StepPosition): S =>
   steps[goal === null || (goal > index && steps[index].question && steps[goal].picture?.isHarm) ? index : goal];
 
-/** Every step that the turn at an index can show, with its position and the state of the turn in which it appears. */
+/**
+ * The extra steps that the turn at an index can show, which are its detours and its second case. Each comes with its
+ * position and the state of the turn in which it appears.
+ */
 export function stepsBehindTurn(steps: readonly Step[], index: number) {
   const second = steps[index].question?.turn?.secondCase;
   const detoursOf = ({ question }: Step, turn: TurnState) =>
