@@ -54,7 +54,7 @@ const leadsEveryone = ({ leader }: { readonly leader: number }, past: RunPast): 
   'its messages reach them': followersOf(past, leader).every((id) => answers(past.now, leader, id)),
 });
 
-/** Whether a server was out of touch with a leader, in a higher term, until one of the reader's actions. */
+/** Whether one of the reader's actions reconnected a server to a leader while the server's term was the higher one. */
 const cameBackAhead = ({ steps, worlds }: RunPast, id: number, leader: number) =>
   steps.some(({ action }, i) => {
     const [own, led] = [id, leader].map((one) => worlds[i].servers[one - 1]);

@@ -17,7 +17,7 @@ import { seededRandomBetween } from '../../engine/utils';
 import { actionRefusalReason } from '../../store/action-refusal';
 import { TEST_SEED } from '../seeded-sample';
 
-/** The length of each run. The reader stops acting about 600 ms before the end. */
+/** The length of each run. The reader does nothing in about the last 600 ms. */
 export const READER_RUN_LENGTH = 3600 * MS;
 
 const FAULTS = [

@@ -70,7 +70,7 @@ export async function motionFaultsOfChapter(
 }
 
 /**
- * Draws a chapter's steps.
+ * Draws a chapter's steps, except those that show a figure.
  *
  * @param about overrides for each step's `about`
  * @param only the ID of a single step to draw instead of all of them

@@ -24,7 +24,7 @@ function partsOf(mark: Mark): readonly (string | false | undefined)[] {
       return [`"${mark.text}"`, mark.look === 'fault' && 'red', hue];
     case 'box':
     case 'path':
-      // A message's path and a row's background add no information.
+      // A message's path and a background box add no information.
       return mark.look === 'way' || mark.look === 'ground'
         ? []
         : [mark.type === 'box' ? mark.key.split(' of ')[0] : mark.look];
