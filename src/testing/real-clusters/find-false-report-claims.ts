@@ -63,7 +63,7 @@ class Past {
     this.truth = truth;
   }
 
-  /** The member's name. A report may refer to it by its name, ID, address, or file. */
+  /** A member's name, given its name, ID, or address. */
   member(server: string | null): string {
     const { ids, addresses = {} } = this.truth;
     return [...Object.entries(ids), ...Object.entries(addresses)].find(([, id]) => id === server)?.[0] ?? server ?? '';

@@ -1,4 +1,4 @@
-/** What really happened to a recorded cluster. Times are milliseconds from 1970. */
+/** What really happened to a recorded cluster. Times are milliseconds since 1970. */
 
 export type RealClusterOperation =
   | 'start'

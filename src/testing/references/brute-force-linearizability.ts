@@ -6,7 +6,7 @@ import type { ClientHistoryEvent } from '../../engine/invariants/client-history-
 export interface BruteForceOperation {
   readonly operation: Operation;
   readonly invoked: number;
-  /** Infinity if it may take effect at any time, or never. */
+  /** Infinity if the operation may take effect at any time after it's invoked, or never. */
   readonly returned: number;
   /** The expected answer, or undefined to accept any. */
   readonly answer: string | null | undefined;

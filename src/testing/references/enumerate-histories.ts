@@ -1,6 +1,6 @@
 /** Enumerates the logs that Raft can produce, term by term, as a reference for the searches in engine/log-questions. */
 
-/** A log is a string of digits, one term each. Servers are sorted, since they are interchangeable. */
+/** One log per server. A log is a string of digits, each of which is the term of one entry. */
 export type Logs = readonly string[];
 
 const keyOf = (logs: Logs) => logs.toSorted().join('/');

@@ -1,4 +1,4 @@
-/** The client operations of a run up to a time, each with the point at which it took effect. */
+/** The client operations of a run up to a time, with their linearization points. Throws if they aren't linearizable. */
 
 import { type ClientHistoryEvent, checkLinearizability } from '../../engine/invariants/client-history-checker';
 import type { LinearizedOperation } from '../../engine/invariants/key-linearizability-checker';

@@ -7,7 +7,7 @@ import type { MessageView, ServerView } from '../../engine/trace/frame-types';
 import { clusterAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 
-/** Messages handled on arrival, by id and time. The format does not cover waiting or lost ones. */
+/** The messages that were handled on arrival, by ID and time. Messages that waited or were lost aren't compared. */
 export function messageArrivalKeys(trace: Trace, until: number): ReadonlySet<string> {
   const arrivals = new Set<string>();
   for (const { kind, at, flight } of transitionsBetween(trace, 0, until)) {

@@ -247,7 +247,7 @@ function setOptions(options: Partial<RaftOptions>): Action {
 }
 const off = (...rules: RuleSwitch[]): Partial<RaftOptions> => ({ off: rules });
 
-/** Runs with disabled rules, crashed clients, and requests that have no effect. */
+/** Runs with disabled rules, changed settings, crashed clients, and requests that have no effect. */
 const others: readonly ExtensionTestRun[] = [
   {
     name: 'broken',

@@ -230,7 +230,7 @@ export function allSentMessages(effects: readonly ServerEffect[]): Message[] {
   return effects.flatMap((effect) => (effect.type === 'send' ? [effect.message] : []));
 }
 
-/** The effects as text, in order: `persist`, `send RequestVote`, `set election`, `clear heartbeat`, `apply 3`. */
+/** The effects as text, in order, such as `persist`, `send RequestVote`, `set election`, or `apply 3`. */
 export function effectLabelsOf({ effects }: ServerStepResult): string[] {
   return effects.map((effect) => {
     switch (effect.type) {

@@ -23,7 +23,7 @@ export function clusterFacts(run: Run, time: Microseconds) {
     words: logs.map((log) => log.map(wordOf).join(' ') || '-').join(' / '),
     commits: hosts.map(({ server }) => server.commitIndex).join(' '),
     values: hosts.map(({ store }) => store.values.get('x') ?? '-').join(' '),
-    /** The answers that each client received, with `?` for a pending request. */
+    /** Each client's recent answers, with `?` for a pending request. */
     answers: clients
       .map(({ recent, pending }) =>
         [...recent.map(({ value }) => value ?? 'done'), ...pending.map(() => '?')].join(' '),

@@ -112,7 +112,7 @@ export function roleLetters({ hosts }: SimulatedCluster): string {
     .join('');
 }
 
-/** Serializes any value, including log entries but not their history. Equal values give equal strings. */
+/** Serializes state so that tests can compare it. A log entry is written without the entries before it. */
 export function stringifyState(value: unknown): string {
   return JSON.stringify(value, (key, each: unknown) => {
     if (key === 'previous' || key === 'jump') return undefined;
@@ -121,7 +121,6 @@ export function stringifyState(value: unknown): string {
   });
 }
 
-/** The run of a scenario. */
 export function runOfScenario(id: string): Run {
   const scenario = findScenario(id);
   if (scenario === null) throw new Error(`There is no scenario ${id}.`);

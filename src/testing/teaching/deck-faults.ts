@@ -1,4 +1,4 @@
-/** Finds the problems that would make PowerPoint offer to repair a file. */
+/** Finds some of the problems that would make PowerPoint offer to repair a file. */
 import { posix } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 
