@@ -19,7 +19,7 @@ import { TimelineLoopRange } from './breakpoints/TimelineLoopRange';
 interface TimelinePaneProps {
   /** Whether to show only the scrubber, without the timeline. */
   readonly low?: boolean;
-  /** Extra content to show after the playback controls. */
+  /** Extra content to show after the playback controls, except in the narrow layout. */
   readonly children?: ReactNode;
 }
 

@@ -24,7 +24,7 @@ export const PARTITIONED = matching(stage.partition([[1]]).replace('S1', ANY_TEX
 
 const TALKS = ['send', 'stand', 'ask'] as const;
 
-/** The two buttons that make one server talk to another on a puzzle's board. */
+/** Patterns for the labels of the two buttons that make one server contact another on a puzzle's board. */
 export const talkButtons = (from: number, to: number) => [
   startingWith(...TALKS.map((kind) => board.choose(kind, from))),
   startingWith(...TALKS.map((kind) => board.talk(kind, from, to, ANY))),

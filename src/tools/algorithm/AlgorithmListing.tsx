@@ -15,7 +15,7 @@ import type { LineSelection } from './useSelectedLine';
  */
 const MAIN_HANDLERS = ['electionTimeout', 'requestVote', 'appendEntries'];
 
-/** These blocks run for most events, so running alone isn't a reason to open them (see `isEventful`). */
+/** These blocks run for most events, so they don't open just because they ran (see `isEventful`). */
 const COMMON_BLOCKS = ['anyMessage', 'afterEvent'];
 
 interface AlgorithmListingProps {
@@ -26,7 +26,7 @@ interface AlgorithmListingProps {
   readonly selection: LineSelection;
 }
 
-/** The pseudocode, with the handlers that aren't running folded. */
+/** The pseudocode, with handlers that fold. While playback is paused, the handler that just ran is open. */
 export function AlgorithmListing({ listing, step, isPlaying, selection }: AlgorithmListingProps) {
   const texts = useTexts(LISTING_TEXTS);
   const words = useTexts(ALGORITHM_TEXTS);

@@ -15,7 +15,10 @@ interface IdleOfferProps {
 
 const leaderOf = (frame: Frame) => ableLeaderOf(frame)?.id ?? null;
 
-/** Shown when only heartbeats lie ahead. It offers actions that make the servers run other code. */
+/**
+ * Shown when only routine steps, such as heartbeats, lie ahead. If there's a leader, it offers actions that make the
+ * servers run other code.
+ */
 export function IdleOffer({ server, onActed }: IdleOfferProps) {
   const store = useAppStore();
   const words = useTexts(ALGORITHM_TEXTS);

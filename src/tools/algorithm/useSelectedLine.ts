@@ -21,7 +21,7 @@ type State = Pick<LineSelection, 'id' | 'isArmed' | 'result'>;
 
 const at = (id: string | null): State => ({ id, isArmed: false, result: null });
 
-/** @param staysOpen keeps the details open when a search ends, instead of making room for the line's reason */
+/** @param staysOpen keeps the details open when a search reaches the line, instead of making room for its reason */
 export function useSelectedLine(staysOpen: boolean): LineSelection {
   const store = useAppStore();
   const trace = useAppState(({ session }) => session.trace);
