@@ -10,7 +10,7 @@ import './time.css';
 export const hasBreakpointsOrLoop = ({ playback }: AppState): boolean =>
   playback.loop !== null || playback.breakpoints.some(({ type }) => type !== 'violation');
 
-/** The active breakpoints and loop. */
+/** Shows the loop and the active breakpoints, except the one for violations. */
 export function BreakpointBar() {
   const store = useAppStore();
   const isOn = useAppState(hasBreakpointsOrLoop);

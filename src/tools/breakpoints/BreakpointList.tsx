@@ -77,7 +77,7 @@ const RANGE = { min: 0, max: MAX_BREAKPOINT_VALUE, factor: 1 };
 
 const highestOf = ({ servers }: Frame): number => Math.max(...servers.map(({ term }) => term));
 
-/** Stops when the first term above the given number begins. */
+/** A checkbox and a number field for the breakpoint that stops at the first term above that number. */
 function TermRule({ breakpoints }: RulesProps) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;

@@ -1,6 +1,6 @@
 /**
- * Runs the space-time diagram outside React: navigation, painting and selection. The main thread builds the display
- * list, since it needs the event table anyway for hit testing, and a worker draws it.
+ * Runs the space-time diagram outside React: navigation, painting, and selection. The main thread builds the display
+ * list, since it needs the event table anyway for hit testing, and a worker normally draws it.
  */
 import type { EventTable } from '../../engine/trace/event-table';
 import { lowerBound } from '../../engine/trace/event-table-columns';
@@ -39,7 +39,7 @@ import {
 /** How long the view must be still before the components around it update, in real milliseconds. */
 const SETTLE_MS = 90;
 const PLAYING_REST = 300;
-/** The shortest gap between two repaints during playback, in real milliseconds. */
+/** The shortest gap before the play head's movement alone causes another repaint, in real milliseconds. */
 const REPAINT_INTERVAL_MS = 36;
 /** When the play head passes this fraction of the plot, the view scrolls so that it is at `NEAR`. */
 const SCROLL_AT = 0.9;
