@@ -54,7 +54,7 @@ export function ExportOptions({ address }: ExportOptionsProps) {
   );
 }
 
-/** Returns a function that makes a title, such as "Figure 8, seed 8, at 600 ms". */
+/** Returns a function that makes a title from the run's name and a time, such as "Seed 8, at 600 ms". */
 function useTitle(): (time: number) => string {
   const { app, protocolOverrides } = useTexts();
   const { header } = app;

@@ -49,8 +49,7 @@ export async function renderGif(job: Required<VideoJob>): Promise<Blob | null> {
 }
 
 /**
- * Chooses among the frames at which the picture changes. It keeps those that then stay for a while, and as many others
- * as fit.
+ * Chooses up to `MAX_FRAMES` of the frames at which the picture changes, preferring those that then stay for a while.
  */
 export function framesToKeep(changes: readonly number[], count: number): number[] {
   const rests = (n: number, i: number) => i === 0 || (changes[i + 1] ?? count) - n > 1;

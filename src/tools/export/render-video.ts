@@ -28,7 +28,7 @@ export interface VideoJob {
   progress(part: number): boolean;
 }
 
-/** Whether the browser can encode a video. Otherwise the export is an archive of frames. */
+/** Whether the browser has a video encoder. Without one, the export is an archive of frames. */
 export const canEncodeVideo = (): boolean => typeof VideoEncoder !== 'undefined';
 
 /** Renders the video, or returns null if it's canceled. */

@@ -4,16 +4,19 @@ import { virtualTimeAtAutoSpeed } from '../../engine/trace/auto-speed';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { PlaybackState } from '../../store';
 
-/** The duration of one frame, in real milliseconds. */
+/** The default duration of one frame, in real milliseconds. */
 export const VIDEO_FRAME_MS = 80;
 /** At most twelve seconds of video. */
 export const MAX_VIDEO_FRAMES = 150;
-/** The number of frames if there's no loop, which is eight seconds of video. */
+/** The most frames for a video of what follows the play head, which is eight seconds of video. */
 const FRAMES_USUAL = 100;
 
 type Pace = Pick<PlaybackState, 'auto' | 'rate'>;
 
-/** The frame times for one pass through the loop, or for what follows the play head, at the page's playback speed. */
+/**
+ * The frame times for one pass through the loop, or for what follows the play head, at the page's playback speed. A
+ * video that would be too long is cut short.
+ */
 export function videoFrameTimes(
   trace: Trace,
   time: Microseconds,

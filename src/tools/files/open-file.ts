@@ -41,7 +41,7 @@ export async function openFiles(store: AppStore, given: readonly File[]): Promis
   if (link !== null) return store.importRun(link, file.name);
   if (another === undefined && (await openScenarioFile(file))) return true;
   const logs = files.filter((_, i) => mayBeLog(heads[i]));
-  // A folder may hold other files, too.
+  // Read only the likely logs, because a dropped folder may hold other files too.
   const isReport = logs.length > 1 || another === undefined ? await openReport(store, logs) : null;
   if (isReport !== null) return isReport;
   const isOpen = await openFile(store, file, heads[0]);
@@ -97,7 +97,7 @@ async function textOf(file: Blob): Promise<string> {
 function mayBeLog(head: string): boolean {
   if (head.startsWith('PK') || head.startsWith('\u001f')) return true;
   const isRun = /^\s*\{\s*"version"|^\s*\S*#\w+=|^\s*run=/.test(head) || jsonDamageOf(head) !== null;
-  // An export may be one long line.
+  // A log usually has several lines, but an exported one may be a single long line.
   return !looksLikeRecording(head) && !isRun && /\S[^\r\n]*[\r\n]\s*\S|^\s*\[|^\s*\S[\s\S]{999}/.test(head);
 }
 
