@@ -49,7 +49,7 @@ interface NumberFieldProps {
   readonly first?: boolean;
 }
 
-/** A number with a unit, and an error message below. */
+/** A field for a number, with an optional unit and an error message below. */
 export function NumberField({ label, unit, text, placeholder, fault, onChange, first }: NumberFieldProps) {
   const id = useId();
   return (

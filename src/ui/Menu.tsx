@@ -32,14 +32,14 @@ export interface MenuProps {
   readonly items: readonly MenuItem[];
   /** The bounds of the element that the menu belongs to, in window pixels. */
   readonly anchor: Rect;
-  /** Whether the menu leaves the focus where it is and closes on any key, so that shortcuts keep working. */
+  /** Whether the menu leaves the focus where it is and closes on any key outside it, so that shortcuts keep working. */
   readonly isPassive?: boolean;
   readonly onClose: () => void;
 }
 
 /**
  * A menu that's open while it's mounted. The arrow keys, Home, End, and letters move the focus, Enter selects, and Esc
- * or Tab closes it.
+ * or Tab closes it. In a submenu, Esc goes back instead.
  */
 export function Menu({ label, titled = false, items, anchor, isPassive = false, onClose }: MenuProps) {
   const ref = useRef<HTMLDivElement>(null);

@@ -47,8 +47,7 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
         store.newCluster(
           servers,
           seed.trim() === '' ? null : Number(seed),
-          // With a seed or several clients, the clients send requests by themselves, so that the reader can watch them
-          // work.
+          // With a seed or several clients, don't keep the clients quiet, so that the reader can watch them work.
           {
             ...setupOf(setup, servers, store.frame().options as RaftOptions),
             isQuiet: seed.trim() === '' && setup.clients <= 1,

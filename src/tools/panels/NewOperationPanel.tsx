@@ -88,7 +88,7 @@ function DraftFields({ draft, operation, onChange }: DraftFieldsProps) {
   );
 }
 
-/** The read modes, with how each stays consistent and its name in Consul. */
+/** The read modes, each with its guarantee and, if it has one, its counterpart in Consul. */
 function ReadModes({
   read,
   onChange,

@@ -1,4 +1,4 @@
-/** The membership as the panel shows it. */
+/** The cluster's membership, for the members and partition panels. */
 import { EMPTY_CONFIGURATION, type ServerId } from '../../engine/cluster-model';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 

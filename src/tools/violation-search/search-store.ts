@@ -1,7 +1,4 @@
-/**
- * Searches for runs with a violation, one search at a time, using workers that stop when it ends. Reports its state as
- * data.
- */
+/** Searches for runs with a violation, one search at a time, using workers that stop when it ends. */
 import { createStore } from 'zustand/vanilla';
 import { counterexampleLength, type GuidedSearchInput, searchMovesPerRound, type ViolatingRun } from '../../lab';
 import { createBrowserWorkerPool, JobCanceledError, type RunningJob, type WorkerPool } from '../../workers';
