@@ -9,8 +9,6 @@ export function downloadBlob(blob: Blob, name: string): void {
   setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }
 
-/**
- * Like `downloadBlob`, but for a name that the reader typed. It replaces the characters that file names can't contain.
- */
+/** Like `downloadBlob`, but turns any title into a safe file name and adds the extension `ending`. */
 export const downloadBlobWithSafeName = (blob: Blob, name: string, ending: string): void =>
   downloadBlob(blob, `${name.replaceAll(/[\s\\/:*?"<>|.]+/g, '-').replaceAll(/^-|-$/g, '') || 'lecture'}.${ending}`);

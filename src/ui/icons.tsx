@@ -1,4 +1,4 @@
-/** 16-pixel icons in the color of the surrounding text. */
+/** Icons drawn on a 16 by 16 grid, in the color of the surrounding text. */
 import type { ReactNode } from 'react';
 
 const PATHS = {

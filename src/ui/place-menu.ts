@@ -39,7 +39,8 @@ export function positionBesideAnchor(anchor: Rect, box: HTMLElement): void {
 }
 
 /**
- * The maximum height of a menu. If most of the screen is below its button, it scrolls instead of covering the button.
+ * The maximum height of a menu. If at least three quarters of the screen is below its button, the menu scrolls instead
+ * of covering the button.
  */
 export function maxMenuHeight(anchor: Rect, screen: PixelSize): number {
   const below = screen.height - MARGIN - (anchor.top + anchor.height + GAP);

@@ -46,7 +46,7 @@ const RUN_LENGTH = 5 * SECOND;
 /** Fuzzing continues after the first finding, because a later one may be shorter. Only the shortest is shrunk. */
 const MAX_FINDINGS = 12;
 
-/** The number of actions before the violation. */
+/** The number of actions up to the violation. */
 const lengthUntil = ({ run, violation }: ViolatingRun): number =>
   run.actions.filter(({ at }) => at <= violation.at).length;
 

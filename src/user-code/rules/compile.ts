@@ -68,7 +68,7 @@ function guardsOf(node: SyntaxNode, source: string): readonly [before: string, a
   return isMade || isSpread ? ['$made(', `,${line()})`] : ['', ''];
 }
 
-/** The source with a guard at every loop, function and allocation. Line numbers do not change. */
+/** The source with guards at its loops, functions, and allocations. Line numbers don't change. */
 function insertGuards(source: string): string {
   let text = '';
   let done = 0;
@@ -117,7 +117,7 @@ function deterministicGlobals(call: () => UserCodeCallContext) {
 
 const RANDOM_STREAM = 79;
 
-/** Wall-clock time between two liveness reports of the worker. */
+/** The minimum real time between two of the worker's pings to its watchdog. */
 const LIVENESS_INTERVAL_MS = 200;
 // Start at -Infinity so that the first call reports immediately, even though a new worker's clock starts at 0.
 let lastHeartbeat = Number.NEGATIVE_INFINITY;

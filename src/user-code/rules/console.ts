@@ -3,7 +3,7 @@
 const MAX_LINE_CHARS = 300;
 const MAX_DEPTH = 4;
 
-/** Formats a value as it would be written in JavaScript. */
+/** Formats a value like a JavaScript literal, shortening it if it's long or deeply nested. */
 export function formatConsoleValue(value: unknown): string {
   const text = literal(value, 0);
   return text.length > MAX_LINE_CHARS ? `${text.slice(0, MAX_LINE_CHARS)}…` : text;
