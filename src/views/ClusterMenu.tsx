@@ -13,7 +13,7 @@ export interface ClusterMenuProps {
   readonly onDraw?: () => void;
 }
 
-/** A menu of the other actions that apply to the whole cluster. */
+/** The menu at the end of the row of buttons, with more actions on the whole cluster. */
 export function ClusterMenu({ isRowShort, onDraw }: ClusterMenuProps) {
   const store = useAppStore();
   const texts = useTexts();

@@ -14,7 +14,7 @@ interface DisabledRulesNoteProps {
   readonly step?: Pick<Step, 'voice' | 'hidesRules'>;
 }
 
-/** Says which rules are off in a run; null if none is. */
+/** Warns that a run starts with rules turned off, and names them unless the step hides their names. */
 export function DisabledRulesNote({ className, step = {} }: DisabledRulesNoteProps) {
   const off = useAppState(({ session }) => session.run.config.options.off);
   const isRaft = useAppState(({ session }) => session.trace.kit.hasRoles);

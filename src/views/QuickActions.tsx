@@ -65,8 +65,8 @@ export function QuickActions({ onDraw }: Pick<ClusterMenuProps, 'onDraw'>) {
 }
 
 /**
- * Crash targets the selected server, or else the leader or a candidate. Restart targets the selected server if it's
- * down, or else the last one to crash.
+ * Crash targets the selected server, or else the leader, a candidate, or any running server. Restart targets the
+ * selected server if it's down, or else the last one to crash.
  */
 function CrashAndRestart() {
   const store = useAppStore();

@@ -10,7 +10,7 @@ import { loadNarrator } from './explain/load-narrator';
 
 /** Steps within this many milliseconds, as with a held key, are announced as one. */
 const DEBOUNCE_MS = 200;
-/** How many of the most recent operations to search for ones that the user sent. */
+/** How many of the user's latest operations to watch for results. */
 const OPERATIONS = 8;
 /** The outcomes of an operation that a screen reader announces. */
 const ANNOUNCED_OUTCOMES = ['ok', 'fail', 'read', 'unknown', 'unread', 'stuck', 'down', 'awaits'];
@@ -38,7 +38,7 @@ function useAnnouncement(): readonly [ReactNode, (text: string) => void] {
   return [<span key={count}>{text}</span>, announce];
 }
 
-/** The announcement of what's happening at the play head, after a jump or while paused. */
+/** The announcement that playback has started or, while it's paused, of what's happening at the play head. */
 function useStepWords(): ReactNode {
   const store = useAppStore();
   const { tables, language } = useTexts();

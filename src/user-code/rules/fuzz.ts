@@ -33,7 +33,7 @@ export interface FunctionFuzzInput extends UserFunctionSource {
   readonly seed: number;
   /** The maximum number of random clusters to try. Fuzzing stops early once it has enough findings. */
   readonly runs: number;
-  /** Rounds of the guided search, for functions that differ from Raft. */
+  /** The maximum number of guided search rounds for a function that differs from Raft. */
   readonly corners?: number;
 }
 
@@ -106,7 +106,7 @@ function* search(
     if (late !== null) return late;
   }
   const judge = (run: Run, until: Microseconds) => judgeWritten(run, until, hunt).broken;
-  // Random runs rarely reach corner cases, so the guided search looks for one where the deviation does harm.
+  // Random runs rarely reach corner cases, so the guided search looks for one where the deviation causes a violation.
   for (let round = 0; round < corners && !findings.some(isSmall); round++) {
     const corners = { seed: GUIDED_SEARCH_SEED, off: [], like: SEARCH_RULES[hunt.id], round };
     const steps = exploreSearchSpace(

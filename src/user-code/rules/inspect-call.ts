@@ -174,7 +174,7 @@ function nearestField(owner: string | null, name: string, fields: ReadonlyMap<st
   return null;
 }
 
-/** A log longer than this is shown as ranges of terms, as in `[1…24] = 1, [25] = 2`. */
+/** A `me.log` array longer than this is shown as ranges of terms, as in `[1…24] = 1, [25] = 2`. */
 const LISTED_ENTRIES = 12;
 
 function formatLog(terms: readonly number[]): string {

@@ -1,4 +1,4 @@
-/** The server functions that a reader can write. Each makes one of Raft's decisions from plain values. */
+/** The server functions that a reader can write. Each makes one or more of Raft's decisions from plain values. */
 import { type LogIndex, membersOf, type ServerId } from '../../engine/cluster-model';
 import type { DecisionAnswerOf, DecisionId, DecisionMessage, RaftServer } from '../../engine/raft';
 import { RAFT_DECISION_FUNCTIONS } from '../../engine/raft/decision-functions';

@@ -88,7 +88,7 @@ function pendingRow(frame: Frame, { id }: ClientView, pending: ClientView['pendi
   };
 }
 
-/** `server` received the request; `carrier` is a leader that can commit the entry at `index`. */
+/** `server` is the request's target, and `carrier` is a leader that can commit the entry at `index`. */
 function pendingOutcome(
   server: ServerView | undefined,
   carrier: ServerView | undefined,
@@ -100,7 +100,7 @@ function pendingOutcome(
     if (index <= Math.max(server.commitIndex, carrier?.commitIndex ?? 0)) return 'unheard';
     if (carrier !== undefined) {
       const stored = highestValueOnQuorum(carrier.configuration, carrier.matchIndex ?? []);
-      // If a majority stores the entry and it's still uncommitted, it must be from an older term (§5.4.2).
+      // If the leader knows that a majority stores the entry but hasn't committed it, it's from an older term (§5.4.2).
       return index <= stored ? 'older' : 'waiting';
     }
     // This leader can't commit the entry unless it regains a majority.

@@ -18,7 +18,7 @@ export interface OperationDraft {
   readonly read: ReadModeChoice;
 }
 
-/** The operation, or null while a required field is missing or too long. */
+/** The operation, or null while a required field is empty or any field is too long. */
 export function draftToOperation({ kind, key: text, value, expected, read }: OperationDraft): Operation | null {
   const key = text.trim();
   const isValid = key !== '' && [key, value, expected].every(({ length }) => length <= RUN_LIMITS.text);

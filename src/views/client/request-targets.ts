@@ -18,7 +18,10 @@ interface Words {
   readonly toLeader: (id: ServerId) => string;
 }
 
-/** Names the server that the client will try next. The client's idea of the leader may be stale after an election. */
+/**
+ * Says which server the client will try next, if that's known. The client's idea of the leader may be stale after an
+ * election.
+ */
 export function expectedReceiverText(frame: Frame, client: number, words: Words): string {
   const leader = defaultRequestReceiver(frame, client);
   if (leader !== null) return words.toLeader(leader);

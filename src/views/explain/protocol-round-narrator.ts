@@ -40,7 +40,7 @@ function createNarrator(texts: ProtocolTexts): Narrator {
       const here = transitionAt(trace, time);
       if (here?.kind.endsWith('Timeout') && isNotableTransition(texts, here)) return here;
       const latest = latestRoundEventAt(trace, time);
-      // The round's event is the end of a disk write; the step that caused the write explains more.
+      // The round's event may be the end of a disk write, in which case the step that caused the write explains more.
       return latest && (causalChain(trace, latest.seq).find((step) => isNotableTransition(texts, step)) ?? latest);
     },
     news: roundStartAt,
