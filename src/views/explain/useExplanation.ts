@@ -55,7 +55,7 @@ function explanationOf(
     if (seen?.frame === frame && (isFresh || !seen.waits)) return seen.explanation;
     const { session, playback } = store.getState();
     const { trace } = session;
-    // A server that's down has no new events, so use the cluster's latest event instead.
+    // A crashed or paused server has no new events, so use the cluster's latest event instead.
     const isDown = server !== null && frame.servers[server - 1]?.status !== 'up';
     const found = passing
       ? narrator.news(trace, frame.time)

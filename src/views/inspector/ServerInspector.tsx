@@ -23,7 +23,7 @@ import { RaftServerStateFields } from '../raft/RaftServerStateFields';
 import { InspectorField } from './InspectorField';
 import { type InspectorServerState, inspectorServerStateOf, isSameInspectorServerState } from './server-state';
 
-/** Shows what a server is doing, and all of its state. */
+/** Shows what a server is doing, its state, and buttons for these commands. */
 export function ServerInspector({
   id,
   commands,

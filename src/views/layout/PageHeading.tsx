@@ -5,7 +5,7 @@ const HasNavigatedContext = createContext(false);
 /** Whether the user has switched pages. Browsers announce the first page themselves. */
 export const HasNavigatedProvider = HasNavigatedContext.Provider;
 
-/** The heading of a page. It takes the focus after a switch, because the link that had it is gone. */
+/** The heading of a page. After the user switches pages, it takes the focus if the link that had it is gone. */
 export function PageHeading({ className = 'title', ...props }: ComponentProps<'h1'>) {
   const ref = useRef<HTMLHeadingElement>(null);
   // Read the flag only on mount, because later URL changes within this page shouldn't move the focus.

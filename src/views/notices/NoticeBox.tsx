@@ -6,7 +6,7 @@ interface NoticeBoxProps {
   readonly ref?: RefObject<HTMLDivElement | null>;
 }
 
-/** The card of a notice, which fades in and out. */
+/** The card of a notice. It fades in and, inside `AnimatePresence`, out again. */
 export function NoticeBox({ children, ref }: NoticeBoxProps) {
   const ownRef = useRef<HTMLDivElement>(null);
   usePanelMotion(ref ?? ownRef);

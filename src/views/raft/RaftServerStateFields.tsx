@@ -44,7 +44,7 @@ function StateMachine({ state }: RaftServerStateFieldsProps) {
   );
 }
 
-/** Membership, snapshot, and the leader's tasks besides replication. */
+/** State beyond Figure 2, such as membership, the snapshot, and the leader's tasks besides replication. */
 function Membership({ state }: RaftServerStateFieldsProps) {
   const texts = useTexts();
   const words = useTexts(INSPECTOR_TEXTS).app.server;
