@@ -1,4 +1,4 @@
-/** Entry point of the web worker. */
+/** Entry point of the general-purpose web worker. */
 import { createWorkerHandler } from './message-handler';
 import { WORKER_TASKS } from './task-registry';
 

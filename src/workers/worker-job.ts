@@ -27,7 +27,7 @@ export class WorkerJob {
   private readonly attempts: number[] = [];
   /** The indexes of the parts that are waiting to start, in order. */
   private readonly waiting: number[];
-  /** The index of each part in progress, by its `share` number. */
+  /** The index of each part that has been started, by its `share` number. */
   private readonly places = new Map<number, number>();
   /** How many parts are needed. It drops when `enough` accepts an output. */
   private needed: number;
@@ -85,7 +85,7 @@ export class WorkerJob {
     this.endIfDone();
   }
 
-  /** Puts a part back in the queue. Returns how many times it has been started. */
+  /** Puts a part back in the queue if it's still needed. Returns how many times it has been started. */
   requeue(share: number): number {
     const place = this.placeOf(share);
     if (!this.isDone(share)) this.waiting.unshift(place);

@@ -10,7 +10,7 @@ import { WorkerJob, type WorkerJobOptions } from './worker-job';
 /** How long a worker computes before it checks for messages, so that pause and cancel take effect quickly. */
 const SLICE_MS = 60;
 
-/** The maximum number of attempts per part. A part that has crashed three workers would crash a fourth too. */
+/** The default limit on attempts per part. A part that has crashed three workers would crash a fourth too. */
 const ATTEMPTS = 3;
 
 export interface RunningJob<O> {

@@ -27,7 +27,7 @@ const UP = 247;
 /** The most tones to play at once. A listener couldn't tell any more apart. */
 const MAX_TONES = 4;
 
-/** The state for turning sound on at this frame. Earlier events count as played, so they stay silent. */
+/** The state in which everything up to this frame counts as played, so that earlier events stay silent. */
 export function initialToneState({ eventHighlights, servers }: Frame): SoundCursor {
   return {
     seq: Math.max(0, ...eventHighlights.map(({ seq }) => seq)),

@@ -46,7 +46,9 @@ export function useMessageNarration(): Pick<NarratedEvent, 'question' | 'why'> |
   return useMemo(() => sent && narrator.message(trace, sent), [trace, narrator, sent]);
 }
 
-/** Explains the latest event in one sentence, with the steps that led to it. */
+/**
+ * Explains the selected message or the latest event. Unless `brief` is set, it lists the steps that led to the event.
+ */
 export function ExplanationPane({ brief = false, after }: ExplanationPaneProps) {
   const texts = useTexts();
   const words = useTexts(EXPLANATION_TEXTS).pane;

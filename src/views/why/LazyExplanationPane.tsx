@@ -11,7 +11,8 @@ import { leaderAtStart } from './leader-at-start';
 const Box: LazyPlaceholder<ExplanationPaneProps> = ({ brief = false, children }) => {
   const texts = useTexts();
   const trace = useAppState(({ session }) => session.trace);
-  // Before the first event, the text is fixed and the explanations need not be loaded.
+  // Before the first event of a run that starts without a leader, the text is fixed, so it can be shown while the
+  // explanations load.
   const isQuiet = useFrameSelector(
     useCallback(({ time }: Frame) => leaderAtStart(trace) === 0 && transitionAt(trace, time) === null, [trace]),
   );

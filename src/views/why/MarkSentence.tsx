@@ -7,7 +7,7 @@ import { useAppState, useFrameSelector } from '../../store';
 import { useNarrator } from '../explain/load-narrator';
 import { factsOfMark } from '../raft/mark-facts';
 
-/** The sentence that explains a mark, or null if the mark is gone. */
+/** The sentence that explains a mark, or null if the mark is gone or has nothing to explain. */
 export function useMarkSentence(mark: PointedMark | null, without?: readonly StagePart[]): string | null {
   const { marks, pane } = useTexts(EXPLANATION_TEXTS);
   const narrator = useNarrator();

@@ -19,7 +19,10 @@ export function RecordingFindingPane({ at }: { readonly at: number }) {
   );
 }
 
-/** Links to the same mistake in a real library or a simulated cluster, or to the proof of a safety violation. */
+/**
+ * Links to the same mistake in a real library, to a scenario that illustrates it, or to the proof of a safety
+ * violation.
+ */
 export function RecordingFindingLinks({ example, bug }: Pick<RecordingFinding, 'example' | 'bug'>) {
   const store = useAppStore();
   const { safety } = useTexts(NOTICE_TEXTS);

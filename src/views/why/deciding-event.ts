@@ -23,11 +23,14 @@ const RULES: { readonly [Type in NarratedSituation['situation']['type']]?: reado
   staleRead: ['serveRead', 'followerRead', 'commitByCounting'],
 };
 
-/** The event that brought a situation about, with only the rule that the sentence is about. Null if there's none. */
+/**
+ * The event that brought a situation about, or null if there's none. If it fired one of the situation's `RULES`, only
+ * that rule is kept.
+ */
 export function decidingEvent(trace: RaftTrace, { situation, decidedAt }: NarratedSituation): Transition | null {
   if (situation.type === 'event') return decidedAt === undefined ? null : situation.transition;
   const found = decidedAt === undefined ? null : transitionAt(trace, decidedAt);
-  // A message leaves only after its sender's disk write, so go back to the event that caused the write.
+  // A message may wait for its sender's disk write, so go back to the event that caused the write.
   const event = found?.kind === 'diskWrite' ? transitionByNumber(trace, found.cause) : found;
   const rule = RULES[situation.type]?.find((one) => event?.rules.includes(one));
   return event && rule ? { ...event, rules: [rule] } : event;

@@ -1,4 +1,4 @@
-/** Maps findings to scenarios that show how they can happen. */
+/** Maps findings to scenarios that illustrate them. */
 import type { ImplementationMistake } from '../../diagnose/causes';
 import type { ReportFinding } from '../../diagnose/logs';
 

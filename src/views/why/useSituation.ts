@@ -8,7 +8,7 @@ import { useNarrator } from '../explain/load-narrator';
 import { narrateSituation } from './narrate-situation';
 
 /**
- * Describes what's going on. Returns null for recordings and other protocols, which are narrated event by event.
+ * Describes the cluster's situation. Returns null for recordings and for protocols that are narrated in rounds.
  *
  * @param inWords whether the sentence omits the key from writes, to match the stage
  */
