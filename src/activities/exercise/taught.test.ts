@@ -47,7 +47,10 @@ function wordsDrawnIn(steps: readonly Step[]): string[] {
     );
 }
 
-/** All the text that the first few variants of a challenge show, including the text in their pictures. */
+/**
+ * The question, choices, and explanation of a challenge's first three practice variants, and the text in their
+ * pictures.
+ */
 async function wordsOfChallenge(id: string): Promise<string> {
   const entry = findChallenge(id);
   if (entry === null) throw new Error(`there is no challenge ${id}`);

@@ -16,7 +16,7 @@ giveEachTestADevice();
 
 const rulesIn = (round: readonly CourseExercise[]) => round.map(({ key }) => ruleOfExercise(key)?.id);
 
-/** Reads the whole course and answers its questions correctly, except for those in `missed`. */
+/** Reads the whole course and answers the tours' questions, skipping asides. Only the answers to `missed` are wrong. */
 function readAll(missed: readonly string[] = []) {
   readParts(...COURSE.map(({ key }) => key));
   for (const { kind, key, id, isAside } of COURSE_EXERCISES)

@@ -1,7 +1,4 @@
-/**
- * Checks variants of every challenge (solvable, fair, safe, with texts in all languages), and that every task needs an
- * action.
- */
+/** Checks variants of every challenge: they must be solvable, fair, and safe, and have texts in all languages. */
 import { describe, expect, test } from 'vitest';
 import { RAFT_RULES } from '../../engine/raft';
 import { simulateRun } from '../../engine/trace/trace-operations';

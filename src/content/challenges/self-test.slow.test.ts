@@ -1,6 +1,6 @@
 /**
- * Checks that a student who knows the tours can answer every test correctly from just the paused picture and the
- * question.
+ * Checks that a student who knows the tours can answer the self-test questions in `STUDENTS` from just the paused
+ * picture and the question.
  */
 import { expect, test } from 'vitest';
 import type { Run } from '../../engine/sim';

@@ -29,7 +29,7 @@ const HARMS: Readonly<Record<string, string>> = {
   'bug-early-change': 'leaderCompleteness',
 };
 
-/** Whether the last entry repeats an earlier command, undoing the write between them. */
+/** Whether the last client command in S1's log repeats an earlier one, undoing the write between them. */
 function isAppliedTwice(run: Run, time: number): boolean {
   const at = runStateAt(run, time);
   const { log } = at.server(1);

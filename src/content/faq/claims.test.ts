@@ -25,7 +25,7 @@ const open = (at: ClusterAtStep, id: number) => at.server(id).commitIndex + 1;
 
 /** What the answer to each question says about its run. */
 const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
-  // A majority has stored the change, in one order.
+  // A majority stores the entry, and S1 has committed it.
   'what-is-raft': (at) => at.holders(1, 1).length >= at.majority && at.server(1).commitIndex === 1,
   // One server that votes twice is enough for two leaders in a term.
   malice: (at) => at.leaders.length === 2 && termOf(at, 1) === termOf(at, 2),

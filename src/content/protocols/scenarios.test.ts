@@ -47,7 +47,7 @@ describe.each(ids)('%s', (id) => {
   });
 });
 
-// The tests below check what each scenario's sentences claim about its key moment.
+// The tests below check what happens in particular scenarios.
 test('a coordinator that crashes in time leaves everybody waiting', () => {
   const { run, climax } = nonRaftScenarioById('two-phase-commit', 'coordinator-gone');
   for (const time of [climax, climax + 60_000_000]) {
