@@ -2,9 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
-/**
- * The `Math` functions that give the same result in every browser. A shared link must replay identically everywhere.
- */
+/** `Math` functions that give the same result in every browser. A shared link must replay identically everywhere. */
 const EXACT = ['abs', 'ceil', 'clz32', 'floor', 'imul', 'max', 'min', 'round', 'sign', 'trunc'];
 
 function inexactIn(code: string): string[] {

@@ -1,4 +1,4 @@
-/** Checks that the tours' questions catch readers who believe a wrong rule or are only guessing. */
+/** Checks that the questions in the later tours catch readers who believe a wrong rule or are only guessing. */
 import { greatestIndex, leastIndex, max, range } from 'd3';
 import { describe, expect, test } from 'vitest';
 import type { DecisionAnswer } from '../../engine/raft';

@@ -51,7 +51,7 @@ function withTimersOf(look: Look, other: Look): Look {
   return { ...look, servers };
 }
 
-/** One scenario of each kind. */
+/** A varied sample of the scenarios. */
 const SHOWN = [
   'leader-crash',
   'split-vote',

@@ -212,7 +212,7 @@ const refuses = ({ outcome }: PlayedMove, ...reasons: string[]) =>
 const waits = ({ outcome }: PlayedMove) => ('waits' in outcome ? outcome.waits?.type : undefined);
 const commitsWhatIsConfirmed: Banner = (played) => waits(played) !== 'oldTerm';
 
-/** The claim in each puzzle's banner, as a condition that every move must satisfy. */
+/** The claims in the puzzles' banners, each as a condition that every move must satisfy. */
 const BANNERS: Readonly<Record<string, Banner>> = {
   'two-votes': (played) => !refuses(played, 'voted'),
   'anybody-leads': (played) => !refuses(played, 'lastTerm', 'length'),

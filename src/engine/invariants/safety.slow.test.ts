@@ -15,7 +15,7 @@ const LENGTH = 20 * SECOND;
 const chaosWithout = (seed: number, rule: RuleSwitch, servers = 5): Run =>
   chaosRun(seed, servers, LENGTH, { ...defaultRaftOptions(), off: [rule] });
 
-/** The first of many runs that violates the property, or null. */
+/** The first of 40 chaos runs without the rule that violates the property, or null. */
 function findBreach(property: PropertyId, rule: RuleSwitch, servers = 5): Run | null {
   for (let seed = 0; seed < 40; seed++) {
     const run = chaosWithout(seed, rule, servers);

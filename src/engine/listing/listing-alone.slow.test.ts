@@ -70,7 +70,7 @@ function runAlone(listing: readonly AnyLine[], seed: number, size: number): stri
     else {
       const at = below(network.length);
       const message = network[at];
-      // A message that isn't removed stays in the network and is delivered again.
+      // A message that stays in the network can be delivered again.
       if (below(10) > 0) network.splice(at, 1);
       if (below(10) > 1) handle(message.to, message, below(20) === 0);
     }

@@ -36,7 +36,8 @@ describe.each(NON_RAFT_PROTOCOL_IDS.filter((id) => id !== 'copying'))('%s', (id)
   });
 });
 
-// Without each of these rules, some run violates a property. The search starts at a seed that is known to find one.
+// Without each of these rules, some run violates a property. Naive replication does so with no rule turned off. The
+// search starts at a seed that is known to find a violation.
 describe.each([
   ['two-phase-commit', 'persistFirst', 'agreement', 360],
   ['two-phase-commit', 'waitInDoubt', 'agreement', 1],
