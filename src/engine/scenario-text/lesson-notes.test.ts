@@ -5,7 +5,7 @@ import { notesOfLesson } from '.';
 
 const TABLE = 'S1: 1 |, leader / S2: 1 / S3: 1\n';
 
-/** S1 does not commit at the first reply, but the second makes up for it. */
+/** The wrong answer is harmless: S1 doesn't commit at the first reply, but it does at the second. */
 const TURN = `scene
 S1: 1 |, leader / S2: 1 / S3: 1
 write x←2 at S1, until S1 hears

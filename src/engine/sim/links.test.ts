@@ -17,7 +17,7 @@ const calm = (actions: TimedTestActions, until: number, words: TestRunOptions = 
 const expire = (server: number): Action => ({ type: 'expireTimer', server });
 const heal: Action = { type: 'heal' };
 
-/** The servers that received the vote requests that S1 sent at 1 ms. */
+/** The servers that received a vote request from S1. */
 const asked = (played: ReturnType<typeof simulateTestRun>) =>
   deliveryTransitions(played, 'RequestVote', 1).map(({ server }) => server);
 

@@ -228,7 +228,6 @@ describe('a pause', () => {
   });
 
   test('handles a heartbeat that arrived before the timeout first, and so remains a follower', () => {
-    // The heartbeat arrived before the timer expired, so it is handled first.
     const actions: TimedTestActions = [
       [25, pause(2)],
       [40, expire(2)],

@@ -33,7 +33,7 @@ const STEPS: Record<string, TakeStep> = {
 function walk(trace: Trace, from: Microseconds, direction: -1 | 1, step: TakeStep, most: number): Microseconds[] {
   const seen: Microseconds[] = [];
   for (let next = step(trace, from, direction); next !== null && seen.length < most; ) {
-    // The playhead moves there.
+    // Extend the trace, as moving the playhead there would.
     extendTrace(trace, next.at);
     seen.push(next.at);
     next = step(trace, next.at, direction);

@@ -115,7 +115,7 @@ describe.each(NON_RAFT_PROTOCOL_IDS)('%s', (id) => {
         for (const packet of answers as ClientResponse[]) {
           const isDone = packet.answer.type === 'done' && packet.answer.ok;
           expect(flightAppearance(kit, packet, new Set()).positive).toBe(isDone);
-          // In Paxos, another value can be chosen instead.
+          // In Paxos, a request can also fail because another value was chosen, which is still a decision.
           const isNothingChosen = packet.answer.type === 'done' && packet.answer.value === null;
           if (!isDone && isNothingChosen) expect(keyMomentOf(kit, step)).not.toBe('decision');
         }
@@ -129,7 +129,7 @@ describe.each(NON_RAFT_PROTOCOL_IDS)('%s', (id) => {
       extendTrace(trace, 4 * SECOND);
       const narrator = await loadNarrator(trace, 'en');
       for (const { seq, at } of trace.marks) {
-        // A decision counts once it is on disk.
+        // A decision counts once it's on disk, but the headline is the step that caused the write.
         const step = causalChain(trace, seq).find(({ kind }) => kind !== 'diskWrite');
         expect(narrator.headline(trace, at)?.seq, `at ${at}`).toBe(step?.seq);
       }

@@ -272,7 +272,7 @@ describe('a fork', () => {
 });
 
 describe('thinning', () => {
-  // A keyframe after each transition gives more than the maximum.
+  // With a keyframe after each transition, this run has so many keyframes that they're thinned.
   const run = testRun({ clients: { count: 3, interval: ms(5) }, servers: 3 });
   const until = ms(4000);
   const all = transitionsOf(run, until);

@@ -163,7 +163,6 @@ function forgetfulRun(seed: number, servers: number, off: readonly string[] = []
   return { ...run, actions: [...run.actions, ...crashes].sort((a, b) => a.at - b.at) };
 }
 
-// Ten parts of a hundred runs each.
 test.each([0, 1, 2, 3, 4, 5, 6, 7, 8, 9])('a hundred runs show nothing that may not happen, part %i', (part) => {
   const total = { operations: 0, views: 0, recoveries: 0 };
   for (let seed = part * 100 + 1; seed <= part * 100 + 100; seed++) {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { scenarioErrorTexts as english } from '../../../i18n/en/scenario-text/scenario-errors';
 import { compileScenario, isScenarioText, parseScenario, printTable, withTable } from '..';
 
-/** Formats the parsed table on one line, followed by the types of its notes. Returns the error if parsing fails. */
+/** Formats the parsed table on one line, followed by its notes. Returns the error if parsing fails. */
 function reading(text: string): string {
   const parsed = parseScenario(text);
   if (!parsed.ok) return english.error(parsed.error);

@@ -287,7 +287,7 @@ test('without a rule that writes depend on, an answer to a client is not called 
 });
 
 test('a client that a server has sent on was not told to ask only the next one', () => {
-  // The client asks S2, which redirects it to S1.
+  // For y←0, the client asks S2, which redirects it to S1.
   expect(
     new Set(factsIn('two-leaders', 'clientRetries').map(topicTextsOf(loadAllTextsSync('en'), 'clientRetries').why)),
   ).toMatchInlineSnapshot(`
