@@ -1,4 +1,4 @@
-/** Checks each distinct screen with axe, for color contrast, and for keyboard access, both wide and at 400% zoom. */
+/** Checks the main screens with axe and for color contrast, and checks keyboard access at 400% zoom. */
 import type { Page } from '@playwright/test';
 import { ANY, describeServer, en, exactly, matching, startingWith } from '../src/testing/wording';
 import { type AxeScope, accessibilityViolations } from './axe.ts';

@@ -1,12 +1,10 @@
-/**
- * The chapters' captions, for browser tests. This file is bundled, because only the bundler can find every language.
- */
+/** The chapters' captions, for browser tests. Load this file through Vite, which discovers the available languages. */
 
 import { CHAPTERS, chapterTextsId } from '../src/content/chapters';
 import { fillCaptionPlaceholders, LANGUAGES, loadChapterCaptions } from '../src/i18n';
 import { loadAllTextsSync } from '../src/i18n/all-texts-eager';
 
-// Load everything up front, because the bundler can't load anything once this file has run.
+// Load everything up front, because Vite can't load anything more once this file has run.
 const ALL = new Map(
   await Promise.all(
     LANGUAGES.flatMap((language) =>

@@ -1,7 +1,10 @@
 /** Finds low-contrast text from its computed colors, which takes only a few milliseconds for all themes. */
 import type { Page } from '@playwright/test';
 
-/** Text that fails WCAG 1.4.3 in the light, dark, or projector theme. Leaves the page's theme as it was. */
+/**
+ * Text that fails WCAG 1.4.3 in the light, dark, or projector theme. A page that's already in a projector theme is
+ * checked only in that one. Leaves the page's theme as it was.
+ */
 export function findLowContrastText(page: Page, within = 'body'): Promise<string[]> {
   return page.evaluate(findPaleText, within);
 }

@@ -36,7 +36,7 @@ test('a challenge is predicted, decided and reported to the host, right and wron
   const [first, wins] = situation.parts;
   await open(page, { challenge: 'first-candidate', seed: 2 });
   await expect(answersIn(embed).last()).toBeInViewport({ ratio: 1 });
-  // The reader needs the four running servers' timers to answer, even at the embed builder's default height.
+  // The reader needs the four running servers' timers to answer, even in a short frame.
   for (const height of [375, 302]) {
     await page.locator('iframe').evaluate((frame, height) => Object.assign(frame, { height }), height);
     await expect(embed.locator('.stage-text', { hasText: /^\d+ ms/ })).toHaveCount(4);
@@ -161,7 +161,7 @@ test('the host is told about unreadable input, failed requests and exceptions', 
   await expect(embed.getByRole('img', { name: /S4 .*leader in term 1/ })).toBeVisible();
   await expect.poll(async () => (await errors()).length).toBe(1);
   await page.unrouteAll();
-  // An unexpected exception.
+  // The host is told about an exception from the embed's own code, but not about one from an injected script.
   await open(page, { scenario: 'split-vote', views: ['cluster', 'inspector'] }, 640, 640);
   await expect(embed.getByRole('button', { name: /^S1, / })).toBeVisible();
   await embed.locator('body').evaluate(() => {

@@ -617,7 +617,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await expect(page.getByRole('button', { name: matching(en.embedBuilder.fit(ANY)) })).toHaveCount(0);
   await page.getByRole('radio', { name: en.embedBuilder.kinds.element }).check({ force: true });
   await expect(code).toContainText('src="data:image/svg+xml,');
-  // Print and feeds show a picture.
+  // The snippet includes a picture for printing and for feed readers.
   const poster = code.evaluate(async ({ textContent }) => {
     const pasted = document.createElement('template');
     pasted.innerHTML = textContent ?? '';
@@ -652,7 +652,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await expect(code).toContainText('#run=');
   await page.getByLabel(startingWith(en.embedBuilder.link)).fill('nonsense');
   await expect(page.getByText(en.embedBuilder.linkFault)).toBeVisible();
-  // Each of the other kinds of content has its own list to choose from.
+  // Stories and challenges each have their own list to choose from.
   const what = page.getByLabel(en.embedBuilder.content, { exact: true });
   await what.selectOption(en.embedBuilder.contents.story);
   await page.getByLabel(en.embedBuilder.story, { exact: true }).selectOption('paxos');
@@ -679,7 +679,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await expect(preview.locator('[data-server]')).toHaveCount(7);
 
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  // At the size that a page about Raft would give it, a new cluster offers every action.
+  // In an 800 × 640 window, the views fit without scrolling, and the reader can act on a new cluster.
   await page.setViewportSize({ width: 800, height: 640 });
   await page.goto(`${baseURL}embed.html?seed=1&t=1000&views=cluster,log,inspector`);
   const views = page.locator('.fold');
