@@ -70,7 +70,7 @@ test('on a first visit the servers remember a word after their leader crashes, a
   const won = matching(en.home.say.elected(facts({ votes: 3, all: 5, word: 'apples', knows: true })));
   await expect(says).toHaveText(won);
 
-  // The introduction also continues if the reader writes another word first.
+  // The reader writes another word before crashing more servers.
   await page.getByRole('button', { name: en.home.tell, exact: true }).click();
   await expect(says).toContainText(matching(en.home.say.kept(facts({ word: ANY_TEXT, isFirst: false }))));
   // A caption appears before its event, so wait for the commit before pressing anything else.

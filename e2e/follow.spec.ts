@@ -39,7 +39,7 @@ function ask(frame: Frame, command: object, patience = 2000): Promise<unknown> {
         };
         window.addEventListener('message', onMessage);
         to?.postMessage({ raftarium: 1, id, ...(command as object) }, '*');
-        // A frame that is still loading ignores messages, so callers repeat them.
+        // A frame that's still loading ignores messages, so give up after a while. `stateOf` then asks again.
         setTimeout(() => done({}), patience);
       }),
     [address, command, patience] as const,
@@ -352,7 +352,7 @@ test('an audience follows without leading, a preview stands still, and a sandbox
   const all = embedsOf(page);
   for (const frame of all) await expect(frame.getByRole('button', { name: /^S1, / })).toBeVisible();
   const [lead, audience, preview] = all;
-  // Each embed starts its own cluster, but embeds with the same `sync` value end up sharing one.
+  // Each embed starts its own cluster, but the instructor's embed and the audience's end up sharing one.
   await ask(lead, { type: 'seek', t: 500 });
   await expectSame(lead, audience);
   // The audience's changes stay local until the instructor continues.
@@ -396,7 +396,7 @@ test('an audience follows without leading, a preview stands still, and a sandbox
   await expect(preview.getByRole('button', { name: en.embed.play })).toBeHidden();
   expect(warnings.filter((text) => text.includes('nothing is followed'))).toHaveLength(1);
 
-  // In lecture view all copies appear together, with the same overlay.
+  // The lecture view opens in the audience's copy too, with the same overlay, but not in the preview.
   const stepOf = (frame: Frame) => slideOf(frame).locator('.slide__step strong');
   await lead.locator('#root .stage-svg').hover();
   await lead.getByRole('button', { name: en.embed.lecture }).click();

@@ -315,7 +315,7 @@ interface Work {
   readonly timers: number;
 }
 
-/** Runs in the page before anything else: counts requested frames and timers. */
+/** Runs in the page before anything else: counts frames, timers, and long tasks. */
 function countWork(): void {
   let frames = 0;
   let lastFrame = 0;

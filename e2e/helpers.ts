@@ -59,7 +59,7 @@ export async function toggleTool(page: Page, name: string): Promise<void> {
     : chooseFromMenu(page, en.app.header.menu, en.app.tools.label, name));
 }
 
-/** Opens a menu, and chooses an item of it, or of its submenus. */
+/** Opens a menu and chooses an item from it or from its submenus. */
 export async function chooseFromMenu(page: Page, menu: string | RegExp, ...path: (string | RegExp)[]): Promise<void> {
   await page.getByRole('button', { name: menu, exact: true }).click();
   const items = page.getByRole('menu').locator('[role^="menuitem"]:not(.menu__back)');

@@ -36,7 +36,10 @@ export function axeSource(): string {
   return readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 }
 
-/** The built page under a sub-path, with a strict policy, and without the headers that modules need in sandboxes. */
+/**
+ * Serves the built page under a sub-path, with a strict Content Security Policy, and without the CORS headers that
+ * module scripts need in sandboxed frames.
+ */
 export function serveBuild(): Promise<ServedSite> {
   return listen('raftarium/', async (path) => ({
     body: await readFile(join('dist', path === '' ? 'index.html' : path)),
