@@ -48,7 +48,7 @@ test('a server is added, catches up without a vote, and votes', async ({ page })
   );
   await expect(members.getByText(en.dialogs.members.now)).toHaveCount(4);
   await expect(members.getByText(en.dialogs.members.majority([1, 2, 3, 4], 3)).first()).toBeVisible();
-  // The link contains everything.
+  // Opening the URL again restores the membership change.
   const address = page.url();
   await openPage(page, address.slice(address.indexOf('#')));
   await expect(serverLocator(page, 4)).toHaveAccessibleName(serverLabel(4, 'follower'));

@@ -1,4 +1,4 @@
-/** Every page opens without an error. */
+/** Each page listed in `all-pages.ts` opens without an error. */
 import { PAGES } from './all-pages.ts';
 import { expect, goTo, test } from './helpers.ts';
 

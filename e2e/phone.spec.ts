@@ -202,7 +202,7 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
     'the way out and the cluster',
   );
 
-  // The button for the next step stays visible when the browser's toolbars take up part of the screen.
+  // The home page's Crash button stays visible when the browser's toolbars take up part of the screen.
   await page.setViewportSize({ width: 360, height: 612 });
   await page.goto('./#home');
   await page.getByRole('button', { name: en.home.tell, exact: true }).tap();

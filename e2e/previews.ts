@@ -35,7 +35,7 @@ interface Subject {
   readonly titles: readonly string[];
 }
 
-/** @param argv names of pictures; all if empty */
+/** @param argv the names of the pictures to draw (all if there are none), and `--built` to skip the build */
 export async function main(argv: string[]): Promise<number> {
   const finding = await findBrowser(thisMachine());
   if (!finding.ok) {
