@@ -31,7 +31,7 @@ test('an outdated browser gets an explanation in its language', async ({ page, b
     await expect(page.getByRole('alert')).toHaveText(matching(en.app.error.old));
     await expect(page.locator('#root')).toHaveCount(0);
   }
-  // If only a single feature is missing, the page starts, and shows the same message when it fails.
+  // If the startup check doesn't cover the missing feature, the page starts and shows the same message after an error.
   const partly = await browser.newPage({ baseURL });
   await partly.addInitScript(() => {
     CSS.supports = () => false;

@@ -1,4 +1,4 @@
-/** Most of the world reads the site through its browser's translator. */
+/** The site must keep working under a browser's translator, which readers of other languages rely on. */
 import type { Page } from '@playwright/test';
 import { en, matching } from '../src/testing/wording';
 import { PAGES } from './all-pages.ts';

@@ -8,8 +8,8 @@ const gzipped = (file: string) => gzipSync(readFileSync(`dist/${file}`)).length;
 const kilobytes = (sizes: readonly number[]) => Math.round(sizes.reduce((sum, size) => sum + size, 0) / 1000);
 
 /**
- * For each page, the maximum gzipped size in kB and the maximum number of the HTML, script, and style files that it
- * loads before it goes idle. Workers don't count.
+ * For each page, limits on the HTML, script, and style files that it loads before it goes idle: their total gzipped
+ * size in kB, and their number. Workers don't count.
  */
 const LIMITS = {
   '#home': [360, 18],

@@ -47,7 +47,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
       expect(isDamaged(on.at(-1)!)).toBe(false);
       expect(narratedStep(steps, { index: harm - 1, goal: harm })).toBe(steps[harm]);
 
-      // The disabled line must be skipped either in the step just before the stop or in the one just after it.
+      // The disabled line must be skipped within one step of `stop`, the step that highlights it.
       const at = off.indexOf(stop);
       const around = listingStepsBetween(createTrace(runOf(stop)), off[at - 2]?.time ?? 0, off[at + 1].time);
       expect(around.some((step) => needsRule(step, rule))).toBe(true);

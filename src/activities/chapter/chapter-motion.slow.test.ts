@@ -9,7 +9,7 @@ import {
 } from '../../testing/pictures/chapter-films';
 
 describe.each(STAGED_CHAPTER_IDS)('every step of %s can be followed', (id) => {
-  // The quick tests play the core chapters on a laptop.
+  // In the full suite, chapter-motion.test.ts plays the core chapters on a laptop.
   test.runIf(!CORE_CHAPTER_IDS.includes(id))('on a laptop', async () => {
     expect(await motionFaultsOfChapter(id, LAPTOP_STAGE, planAnimation)).toEqual([]);
   });

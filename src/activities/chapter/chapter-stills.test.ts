@@ -39,7 +39,7 @@ async function messagesAt(chapter: string, step: string, about = {}): Promise<st
   return messages.map(([, marks]) => wordsOf(marks).join(', ')).sort();
 }
 
-/** In a ring, only one of a broadcast's four messages is labeled. */
+/** The texts of a broadcast in which only one of the four messages is labeled. */
 const toFour = (words: string) => ['', '', '', words];
 
 test('in rows, an entry travels to each follower over its column, after the check', async () => {

@@ -1,4 +1,4 @@
-/** A server keeps its place and its size on the screen from the first step of a scene to the last. */
+/** Within a scene, the camera moves only when the arrangement of the servers changes. */
 import { cross, pairs } from 'd3';
 import { expect, test } from 'vitest';
 import { TOURS } from '../../content/tours/catalog';
