@@ -162,7 +162,7 @@ test('the height follows what the preview needs, until the author types one', ()
   expect(embedDraftHeight(DEFAULT_EMBED_DRAFT, room)).toBe(483);
   expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, least: 540 }, room)).toBe(540);
   expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, height: '320' }, room)).toBe(320);
-  // A challenge gets extra height, since its answers need more in a column that is narrower than the preview.
+  // A challenge is taller by default, because its answers need more height in a column narrower than the preview.
   expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, content: 'challenge' }, room)).toBe(560);
   for (const { id } of TOURS)
     expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, content: 'story', story: id }, room)).toBe(580);

@@ -8,7 +8,7 @@ import type { Playhead } from './playhead';
 const config = defaultRunConfig(5);
 const calm = createRaftRun(3, { ...config, clients: { ...config.clients, interval: 10 * MILLISECOND } });
 
-/** A busy run on a display with 60 frames a second. */
+/** Plays a run, by default a busy one, on a display with 60 frames a second. */
 function playing(run = calm) {
   const trace: Trace = createTrace(run);
   const playhead = { trace, time: SECOND } as { -readonly [K in keyof Playhead]: Playhead[K] };

@@ -4,7 +4,7 @@ import { TOURS } from '../../../content/tours/catalog';
 import { GLOSSARY_TEXTS } from '../../../i18n/faq-text-loaders';
 import { markGlossaryTerms } from './find-terms';
 
-/** In these steps, bold text is only for emphasis and doesn't introduce a term. */
+/** These steps have bold text that isn't a glossary term, such as a word that's only emphasized. */
 const STRESSED = ['users', 'random', 'never', 'commits', 'kept', 'first-without', 'voter', 'both'];
 
 test.each(['en', 'zh-CN'])('in %s, each term that a tour sets in bold opens its line', async (language) => {

@@ -31,7 +31,7 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['日志更长为什么选不上', 'chapter:election-restriction'],
   ['view change', 'chapter:viewstamped-replication'],
   ['op-number', 'chapter:viewstamped-replication'],
-  // Alternative spellings.
+  // Alternative spellings and typos.
   ['commit index', 'term:commit-index'],
   ['comitindex', 'term:commit-index'],
   ['noop', 'term:no-op'],
