@@ -1,4 +1,4 @@
-/** Two tabs write in turn to everything that we store, and neither may erase the other's work. */
+/** Two tabs write in turn to the same storage, and neither may erase the other's work. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { act } from 'react';

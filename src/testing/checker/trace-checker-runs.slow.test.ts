@@ -123,8 +123,8 @@ function brokenLines(rule: RuleSwitch, off: readonly RuleSwitch[]) {
 }
 
 /**
- * S1 aborts a transfer because TimeoutNow is late. It then arrives, and S2 is elected by voters that still follow S1. A
- * write on S2 is followed by a read on S1, which is cut off by then (D§3.10, D§6.4.1).
+ * S1 aborts a transfer because TimeoutNow is late. The message then arrives, and S2 is elected by voters that still
+ * follow S1. A write on S2 is followed by a read on S1, which is cut off by then (D§3.10, D§6.4.1).
  */
 function lateTransfer(off: readonly RuleSwitch[] = []): Run {
   const base = defaultRunConfig(5);

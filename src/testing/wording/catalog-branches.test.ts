@@ -1,6 +1,6 @@
 /**
- * Other tests get their expected text by calling the catalogs, so they can't notice a function that says the opposite of
- * what it should. These golden files show what each function says for which arguments.
+ * Other tests get their expected text by calling the catalogs, so they can't notice a function that says the opposite
+ * of what it should. A golden file shows what each function with more than one wording says for which arguments.
  */
 import { resolve } from 'node:path';
 import { API, type Checker, type Signature, type Type } from 'typescript/sync';

@@ -68,7 +68,7 @@ test('switching a line keeps an action that came after the step', () => {
   expect(store.frame().options.off).toEqual([]);
 });
 
-/** A store at the start of the run that our own links open. */
+/** A store at the start of the run that the site's links to the Algorithm pane open. */
 function atStart() {
   const { store } = createFakeEnvironment({ hash: ALGORITHM_START_ADDRESS });
   const trace = () => store.getState().session.trace;

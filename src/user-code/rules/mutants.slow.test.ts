@@ -1,4 +1,4 @@
-/** The fuzzer's clusters are varied enough that no small change to a correct function goes undetected. */
+/** The fuzzer's clusters are varied enough to catch the small changes that make a correct function wrong. */
 import { parser } from '@lezer/javascript';
 import { describe, expect, test } from 'vitest';
 import { REFERENCE_USER_FUNCTIONS } from '../../testing/references/reference-user-functions';
@@ -21,7 +21,7 @@ const FIELDS = [
 const othersOf = (groups: readonly (readonly string[])[], text: string) =>
   groups.flatMap((group) => (group.includes(text) ? group.filter((other) => other !== text) : []));
 
-/** Each text that differs from the source in one comparison, constant, condition or field. */
+/** Copies of the source with one small change each, such as a different operator, constant, or field. */
 function mutantsOf(source: string): readonly string[] {
   const mutants = new Set<string>();
   parser.parse(source).iterate({
@@ -87,7 +87,7 @@ const requestsIn = (term: number) =>
     ),
   );
 
-/** Every small call that Raft can make, listed without the simulator. These show which mutants differ from Raft. */
+/** Small calls that Raft can make, listed without the simulator. These show which mutants differ from Raft. */
 const CALLS: Readonly<Record<UserFunctionId, () => readonly (readonly object[])[]>> = {
   grantVote: () =>
     STATES.flatMap((me) =>
