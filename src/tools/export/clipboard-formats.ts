@@ -7,7 +7,7 @@ export type ClipboardFormat = (typeof CLIPBOARD_FORMATS)[number];
 
 export interface ClipboardContent {
   readonly address: string;
-  /** A title, such as "Figure 8, seed 8, at 600 ms". */
+  /** A title, such as "Seed 8, at 600 ms". */
   readonly title: string;
   /** A sentence that explains the latest notable event, or an empty string if there's none. */
   readonly sentence: string;
