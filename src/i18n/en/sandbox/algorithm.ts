@@ -23,7 +23,7 @@ export interface StepFacts {
   /** The vote before the step: a server's name, "itself", or null. */
   readonly oldVote: string | null;
   readonly hasGranted: boolean;
-  /** Whether all rules are on. With a rule off, the server may have forgotten a vote. */
+  /** Whether the run has followed Raft's rules so far, with no disk wiped. If not, a vote may have been forgotten. */
   readonly isByRules: boolean;
   readonly leader: string | null;
   /** The server's last entry before the step, and the candidate's last entry. */
