@@ -65,8 +65,9 @@ export interface StoreInternals {
    * How many more real milliseconds playback waits before advancing, such as to give the reader time to read a caption.
    */
   startDelayMs: number;
-  /** When the URL hash was last written, in real milliseconds, and what was written. */
+  /** When the URL hash was last checked for changes, in real milliseconds. */
   addressedAt: number;
+  /** The last hash that the store tried to write. */
   address: string;
 }
 

@@ -306,7 +306,7 @@ describe('a clock', () => {
       .map(({ at }) => at);
 
   test('at half speed doubles the waits it measures', () => {
-    // Raft's safety does not depend on clocks; they only change when timers expire (§5.6).
+    // A clock's speed affects how soon its timers expire. Raft's safety doesn't depend on timing (§5.6).
     const [first, second] = heartbeats([[0.5, clock(1, 500_000)]]);
 
     expect(second - first).toBe(ms(100));

@@ -15,7 +15,7 @@ export interface RunDivergence {
 
 const SLICE: Microseconds = SECOND / 4;
 
-/** Searches for the first difference in steps, because runs can be of any length. */
+/** Finds where two runs first differ. Runs can be very long, so the search can stop and resume. */
 export class RunDivergenceSearch {
   /** Null until a difference is found. */
   found: RunDivergence | null = null;

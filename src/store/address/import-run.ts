@@ -16,7 +16,7 @@ import { parseAddress } from './parse-address';
 
 interface ImportedRun {
   readonly run: AnyRun;
-  /** Null if the link or file doesn't specify a time. */
+  /** The time to open the run at. If the link or file has none, it's 0 for a named scenario and null otherwise. */
   readonly time: Microseconds | null;
   readonly scenario: string | null;
   /** The scenario's key moment to play up to, or null to open the run paused at `time`. */

@@ -80,7 +80,8 @@ export function checkPreVote(server: TracedServer, message: JsonLine, { report }
 }
 
 /**
- * A pre-vote is granted under the conditions of a vote: an up-to-date log, a new term, and no leader heard recently.
+ * A server may grant a pre-vote only if the candidate's log is up to date, the proposed term is newer than its own, and
+ * it hasn't heard from a leader recently.
  */
 export function checkPreVoteResponse(server: TracedServer, message: JsonLine, around: TraceCheckContext): void {
   const { id, state, input } = server;

@@ -16,7 +16,7 @@ const BRANCH = new RegExp(
   'g',
 );
 
-/** The number of checks for Raft that each of these files may contain. */
+/** The exact number of times that each of these files checks whether the protocol is Raft. */
 const EXCEPTIONS = {
   // Links, scenario names and slide footers leave out the default protocol. Most are made before a kit is loaded.
   'content/load-scenario.ts': 1,

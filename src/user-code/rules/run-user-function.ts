@@ -37,7 +37,10 @@ export interface UserFunctionSimulation {
   /** The same run, with each answer that differs from Raft's as an action. */
   readonly run: Run;
   readonly differences: readonly DeviationFromRaft[];
-  /** The first call for each rule that Raft decided by. Together, they reach most of a function's lines. */
+  /**
+   * One sample call to the user's function for each rule that Raft itself would have applied. Together, they cover most
+   * of the function's lines.
+   */
   readonly samples: ReadonlyMap<RuleId, RecordedUserFunctionCall>;
   /** How many decisions the function made, not counting those that it left to Raft. */
   readonly decisions: number;

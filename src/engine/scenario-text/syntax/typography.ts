@@ -1,4 +1,4 @@
-/** Turns what keyboards and word processors type into the ASCII marks of the grammar. */
+/** Converts punctuation from other keyboards and word processors to the ASCII characters that the grammar expects. */
 import { INVISIBLE, LIST_MARK } from './line-kinds';
 import { QUOTED, quote } from './words';
 

@@ -1,4 +1,3 @@
-/** Exercise sheets to print. */
 export const worksheetTexts = {
   pageTitle: 'Exercise sheet · Raftarium',
   title: 'Exercise sheet',
