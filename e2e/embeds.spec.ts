@@ -707,3 +707,12 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await expect(page.getByRole('button', { name: inState('candidate') })).toHaveCount(2);
   expect(faults).toEqual([]);
 });
+
+test('the slider of an excerpt ends at the excerpt’s last step', async ({ page }) => {
+  await page.goto('./embed.html#story=earlier-terms&controls=min&from=cue:a&to=cue:b&t=cue:b');
+  const slider = page.getByRole('slider', { name: en.embed.track });
+  const timeLeft = () =>
+    slider.evaluate(({ ariaValueMax, ariaValueNow }) => Number(ariaValueMax) - Number(ariaValueNow));
+  await expect(slider).toHaveAttribute('aria-valuenow', /^[1-9]/);
+  await expect.poll(timeLeft).toBe(0);
+});
