@@ -220,6 +220,23 @@ function takeOut(core: StoreInternals, recorded: AnyRun['actions'][number]): voi
   syncAfterSeek(core);
 }
 
+/** Pauses and switches to a session without branches. The previous run's loop and selection don't carry over. */
+function startSession(
+  core: StoreInternals,
+  session: Pick<RunSession, 'run' | 'trace' | 'scenario'>,
+  past: UndoRecord[],
+  goal: Microseconds | null = null,
+): void {
+  core.past = past;
+  core.opened = {};
+  core.playRequest = null;
+  core.others.clear();
+  pause(core);
+  replaceSession(core, { ...session, group: 1, branches: [], current: null }, 0, goal);
+  patchAppState(core, 'playback', { loop: null, climax: null });
+  patchAppState(core, 'view', { selection: null, notice: null, client: 1, comparedTo: null });
+}
+
 /** Opens another run, paused at the given time. The previous run is lost unless it's in `past`. */
 export function openRun(
   core: StoreInternals,
@@ -228,21 +245,9 @@ export function openRun(
   scenario: string | null = null,
   past: UndoRecord[] = [],
 ): void {
-  core.past = past;
-  core.opened = {};
   core.branches = 0;
   core.isHeld = false;
-  core.playRequest = null;
-  core.others.clear();
-  pause(core);
-  replaceSession(
-    core,
-    { run, group: 1, trace: createTrace(runOfRaftGroup(run, 1)), branches: [], current: null, scenario },
-    0,
-    time,
-  );
-  patchAppState(core, 'playback', { loop: null, climax: null });
-  patchAppState(core, 'view', { selection: null, notice: null, client: 1, comparedTo: null });
+  startSession(core, { run, trace: createTrace(runOfRaftGroup(run, 1)), scenario }, past, time);
   syncAfterSeek(core);
 }
 
@@ -270,14 +275,7 @@ export function openRecording(
   time = 0,
 ): void {
   mistakesIn.set(trace.source, mistakes);
-  core.past = undoStackWithCurrent(core);
-  core.opened = {};
-  core.playRequest = null;
-  core.others.clear();
-  pause(core);
-  replaceSession(core, { run: trace.run, group: 1, trace, branches: [], current: null, scenario: null }, 0);
-  patchAppState(core, 'playback', { loop: null, climax: null });
-  patchAppState(core, 'view', { selection: null, notice: null, client: 1, comparedTo: null });
+  startSession(core, { run: trace.run, trace, scenario: null }, undoStackWithCurrent(core));
   const violation = violationBetween(trace, 0, trace.source.end);
   movePlayheadTo(core.playhead, mistakes[0]?.at ?? violation?.at ?? time);
   showNotice(
