@@ -81,6 +81,8 @@ export interface TransitionFacts {
   readonly client: number;
   /** An operation of a client, such as x←7. */
   readonly command: string;
+  /** Whether the operation that a client starts or finishes is an increment, such as x++. */
+  readonly isIncrement: boolean;
   /** The key of a read. For a read through the log, it's set only in the client's own transitions. */
   readonly key: string;
   readonly message: Packet['type'];
@@ -190,6 +192,7 @@ export const EMPTY_TRANSITION_FACTS: TransitionFacts = {
   ownTerm: 0,
   client: 0,
   command: '',
+  isIncrement: false,
   key: '',
   message: 'AppendEntries',
   heartbeat: false,

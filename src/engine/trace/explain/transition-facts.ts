@@ -193,6 +193,7 @@ function clientFacts(transition: Transition, cluster: SimulatedCluster): Partial
     if (event.type === 'invoke' || event.type === 'return') {
       const { operation } = event;
       some.command = describeOperation(operation);
+      some.isIncrement = operation.type === 'inc';
       if (operation.type === 'get' || operation.type === 'read') some.key = operation.key;
     }
     if (event.type !== 'send' || event.flight.packet.type !== 'ClientRequest') continue;

@@ -371,7 +371,7 @@ export const simulatorEventExplanations = {
   clientRefused: words(
     (f) => `Why does ${f.command} have no effect?`,
     (f) =>
-      f.command.endsWith('++') && !f.command.includes('→')
+      f.isIncrement
         ? `${f.command} adds 1 to the key’s value. That value isn’t a number that it can increment, so nothing changed.`
         : `${f.command} applies only if the key has the expected value. ${f.other === 0 ? 'The cluster' : you(f)} found a different value, so nothing changed.`,
     (f) => `${f.command} had no effect`,

@@ -354,7 +354,7 @@ export const simulatorEventExplanations: typeof en = {
   clientRefused: words(
     (f) => `为什么 ${f.command} 没有改动任何值？`,
     (f) =>
-      f.command.endsWith('++') && !f.command.includes('→')
+      f.isIncrement
         ? `${f.command} 要把键的值加 1，但现在的值不是能加 1 的整数，所以什么都没改。`
         : `只有旧值与 ${f.command} 写明的一致，它才生效。${f.other === 0 ? '集群中' : `${you(f)} 上`}的旧值不同，所以什么都没改。`,
     (f) => `${f.command} 没有改动任何值`,
