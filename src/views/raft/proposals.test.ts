@@ -109,12 +109,23 @@ test('so it does wherever it is offered in a messy run', () => {
   }
 });
 
+const WRITE = { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: '9' } } as const;
+
+test('a write that a follower turned away doesn’t hold up the proposals', () => {
+  const trace = ledTrace([700, { ...WRITE, to: 2, once: true }]);
+  expect(frameAt(trace, SECOND).clients[0].pending).toHaveLength(1);
+  expect(isReadyForProposals(frameAt(trace, SECOND))).toBe(true);
+  for (const id of IDS) expectKept(id, trace, SECOND);
+});
+
 test.each<[string, ActionAt[]]>([
   ['there is no leader', HARD_CASES.nobodyToCutOff],
   ['a follower is down', [[200, { type: 'crash', server: 2 }]]],
   ['there are two leaders', [[200, { type: 'partition', groups: [[1]] }]]],
   ['a link is cut', [[200, { type: 'cut', from: 2, to: 3 }]]],
   ['a server isn’t a member', [[200, { type: 'addServer' }]]],
+  ['a write is on its way to the leader', [[999, { ...WRITE, to: 1, once: true }]]],
+  ['a write is being redirected', [[975, { ...WRITE, to: 2 }]]],
 ])('nothing is proposed while %s', (_, actions) => {
   expect(isReadyForProposals(frameAt(ledTrace(...actions), SECOND))).toBe(false);
 });

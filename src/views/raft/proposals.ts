@@ -203,10 +203,10 @@ export const PROPOSALS: Readonly<Record<ProposalId, Proposal>> = {
 
 /**
  * Whether the cluster is ready for the experiments, which are written for ordinary Raft with at least three voters that
- * all follow one leader.
+ * all follow one leader, and for a log that only the experiment adds to.
  */
 export function isReadyForProposals(frame: Frame): boolean {
-  const { servers, network, timing, options, clients } = frame;
+  const { time, servers, network, timing, options, clients } = frame;
   const leader = ableLeaderOf(frame);
   const { electionMin, electionMax, heartbeat } = timing;
   const isQuick = ({ loss, latency: { max } }: LinkQuality) =>
@@ -218,12 +218,15 @@ export function isReadyForProposals(frame: Frame): boolean {
     one.membership === 'voter' &&
     one.clockRate === 1_000_000 &&
     servers.every(({ id }) => talksTo(frame, one.id, id));
+  // A request that isn't retried stays pending long after it has arrived, and by then it can't add an entry.
+  const isSpent = ({ once, invokedAt }: Frame['clients'][number]['pending'][number]) =>
+    once && time - invokedAt > electionMin;
   return (
     servers.length > 2 &&
     servers.every(isHealthy) &&
     leader?.configuration.voters.length === servers.length &&
     clients[0]?.crashed === false &&
-    clients.every(({ interval }) => interval === 0) &&
+    clients.every(({ interval, pending }) => interval === 0 && pending.every(isSpent)) &&
     !network.holds.includes(true) &&
     [network.quality, ...Object.values(network.links)].every(isQuick) &&
     6 * electionMax <= PATIENCE &&
