@@ -10,7 +10,7 @@ import {
 import { mostNotableTransitionAt } from '../../engine/trace/explain/transition-topics';
 import { transitionThatSent } from '../../engine/trace/find-transitions';
 import { transitionByNumber } from '../../engine/trace/trace-operations';
-import type { RaftTrace } from '../../engine/trace/trace-types';
+import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import { type ExplanationTexts, type RaftMessageTextParams, serverName, topicTextsOf } from '../../i18n';
 import type { Narrator } from '../explain/narrator-types';
 
@@ -46,10 +46,18 @@ export function raftRuleNarrator(why: ExplanationTexts): Narrator {
 function createNarrator(why: ExplanationTexts): Narrator {
   const textOf = ({ topic, facts }: Pick<TransitionExplanation, 'topic' | 'facts'>) =>
     topicTextsOf(why, topic).step(facts);
+  // The headline asks for the same step on every frame, and finding its facts replays part of the run.
+  const lastSteps = new WeakMap<Trace, { readonly seq: number; readonly text: string }>();
   return {
     headline: (trace, time, server) => mostNotableTransitionAt(trace as RaftTrace, time, server),
     news: (trace, time) => latestNotableEventAt(trace as RaftTrace, time),
-    step: (trace, transition) => textOf(explanationStepOf(trace as RaftTrace, transition as never)),
+    step: (trace, transition) => {
+      const last = lastSteps.get(trace);
+      if (last?.seq === transition.seq) return last.text;
+      const text = textOf(explanationStepOf(trace as RaftTrace, transition as never));
+      lastSteps.set(trace, { seq: transition.seq, text });
+      return text;
+    },
     message: (trace, { message, sentAt, lostIn }) => {
       const sent = message as Message;
       const reason = lostIn === null ? transitionThatSent(trace, message, sentAt) : transitionByNumber(trace, lostIn);

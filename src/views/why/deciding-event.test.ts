@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { SCENARIOS } from '../../content/scenarios';
 import { MILLISECOND as MS, type Run, type Transition } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
-import { createTrace } from '../../engine/trace/trace-operations';
+import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
 import { reasonTexts } from '../../i18n/en/explanations/reasons';
 import { reasonText, type Situation } from '../../i18n/situation-text-params';
@@ -139,6 +139,12 @@ test('a read under a lease is explained by the lease, not by replies from a majo
   const told = narrationAt(trace, 219 * MS);
   expect([told.says, reasonOf(told)]).toEqual(['The client reads from S1.', null]);
   expect(narrator.explain(trace, decidingEvent(trace, told)!).rule).toBe('readByLease');
+});
+
+test('a follower’s read names its client, although the reply waits for a disk write', () => {
+  const trace = createTrace(readerRun('reads', 445587136));
+  extendTrace(trace, READER_RUN_LENGTH + 500 * MS);
+  expect(narrationAt(trace, 3095 * MS).says).toBe('S5 answered client 1’s read itself.');
 });
 
 test('an answer about another event is caught', () => {

@@ -1,12 +1,6 @@
 /** Explains a transition as facts: its topic, the section of the paper, and the steps that led to it. */
 import { RAFT_RULES, type RuleId } from '../../raft';
-import {
-  cloneRaftCluster,
-  type Microseconds,
-  type SimulatedCluster,
-  type Transition,
-  type TransitionNumber,
-} from '../../sim';
+import type { Microseconds, Transition, TransitionNumber } from '../../sim';
 import { clusterAt } from '../trace-operations';
 import type { RaftTrace } from '../trace-types';
 import { factsFromEarlierTransitions, transitionsLeadingTo } from './cause-chains';
@@ -37,77 +31,40 @@ interface ExplanationStep {
 
 const STEPS_MAX = 10;
 
-/** Topics whose texts contain numbers from the cluster at that time. */
-const TOPICS_WITH_COUNTS: ReadonlySet<ExplanationTopic> = new Set([
-  'winElection',
-  'refusePreVote',
-  'commitByCounting',
-  'holdBackOldTerm',
-  'sendEntries',
-  'sendSnapshot',
-  'stepBack',
-  'jumpBack',
-  'beginTransfer',
-  'sendTimeoutNow',
-  'holdForTransfer',
-  'yieldToPriority',
-  'nextRound',
-  'refuseSecondChange',
-]);
-
 /** @param topic defaults to the transition's main topic, such as the most important rule that fired */
 export function explainTransition(
   trace: RaftTrace,
   transition: Transition,
   topic = explanationTopicOf(transition),
 ): TransitionExplanation {
-  // Copy the cluster, because the result of `clusterAt` is valid only until the next call, and the steps below call it.
-  const cluster = cloneRaftCluster(clusterAt(trace, transition.at));
-  const seen = transitionFacts(transition, topic, cluster, trace.run);
-  const facts = { ...seen, ...factsFromEarlierTransitions(trace, transition, topic, cluster) };
-  const led = transitionsLeadingTo(trace, transition, topic, facts).filter(
-    (cause) => cause.transition.seq !== transition.seq || cause.topic !== topic,
-  );
-  const before = led.flatMap((cause) => stepsOf(cause, trace, cluster));
-  const last: ExplanationStep = { seq: transition.seq, at: transition.at, topic, facts };
-  const isTimer = transition.kind === 'electionTimeout';
-  const steps = [...before, ...(isTimer ? [{ ...last, topic: 'electionTimer' as const }] : []), last];
+  const last = explanationStepOf(trace, transition, topic);
+  const earlier = transitionsLeadingTo(trace, transition, topic, last.facts)
+    .filter((cause) => cause.transition.seq !== transition.seq || cause.topic !== topic)
+    .flatMap(withTimeout);
+  const timeout = transition.kind === 'electionTimeout' ? [{ transition, topic: 'electionTimer' as const }] : [];
+  const before = [...earlier, ...timeout].slice(1 - STEPS_MAX);
   return {
-    seq: transition.seq,
-    at: transition.at,
-    topic,
-    facts,
+    ...last,
     section: topic in RAFT_RULES ? RAFT_RULES[topic as RuleId].section : null,
     rules: transition.rules,
-    steps: steps.slice(-STEPS_MAX),
+    steps: [...before.map((cause) => explanationStepOf(trace, cause.transition, cause.topic)), last],
   };
 }
 
-/** A single transition as a step. */
-export function explanationStepOf(trace: RaftTrace, transition: Transition): ExplanationStep {
-  const topic = explanationTopicOf(transition);
-  const cluster = TOPICS_WITH_COUNTS.has(topic) ? clusterAt(trace, transition.at) : trace.head;
-  return {
-    seq: transition.seq,
-    at: transition.at,
-    topic,
-    facts: transitionFacts(transition, topic, cluster, trace.run),
-  };
-}
-
-/** A transition as steps. A timeout and the election it starts are separate steps. */
-function stepsOf(
-  { transition, topic }: TransitionCause,
+/** A single transition as a step. Its facts come from the cluster at that time, however far the trace has run since. */
+export function explanationStepOf(
   trace: RaftTrace,
-  cluster: SimulatedCluster,
-): ExplanationStep[] {
-  const { seq, at, kind } = transition;
-  const then = TOPICS_WITH_COUNTS.has(topic) ? clusterAt(trace, at) : cluster;
-  const step = (about: ExplanationTopic): ExplanationStep => ({
-    seq,
-    at,
-    topic: about,
-    facts: transitionFacts(transition, about, then, trace.run),
-  });
-  return kind === 'electionTimeout' && topic !== 'electionTimer' ? [step('electionTimer'), step(topic)] : [step(topic)];
+  transition: Transition,
+  topic = explanationTopicOf(transition),
+): ExplanationStep {
+  const { seq, at } = transition;
+  const cluster = clusterAt(trace, at);
+  const seen = transitionFacts(transition, topic, cluster, trace.run);
+  return { seq, at, topic, facts: { ...seen, ...factsFromEarlierTransitions(trace, transition, topic, cluster) } };
+}
+
+/** A timeout and the election that it starts are separate steps. */
+function withTimeout(cause: TransitionCause): TransitionCause[] {
+  const isTimeout = cause.transition.kind === 'electionTimeout' && cause.topic !== 'electionTimer';
+  return isTimeout ? [{ ...cause, topic: 'electionTimer' }, cause] : [cause];
 }

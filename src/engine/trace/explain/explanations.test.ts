@@ -457,15 +457,44 @@ test('a single step reads the same as in its explanation, however old it is', ()
   expect(told('holdBackOldTerm').map((transition) => explanationStepOf(trace, transition).facts.index)).toContain(2);
 });
 
+test('later events don’t change what a step says', () => {
+  const forgetful = { ...testRun({}).config.options, off: ['noPersistVote' as const] };
+  const trace = createTrace(
+    testRun({
+      servers: 3,
+      options: forgetful,
+      actions: [
+        [1, { type: 'expireTimer', server: 1 }],
+        [100, { type: 'addServer' }],
+        [110, { type: 'crash', server: 2 }],
+        [120, { type: 'addServer' }],
+        [130, { type: 'setOptions', options: { ...forgetful, off: [] } }],
+      ],
+    }),
+  );
+  const said = transitionsBetween(trace, ms(99), ms(200))
+    .filter(({ action }) => action !== null && action.type !== 'setOptions')
+    .map((transition) => explanationStepOf(trace, transition))
+    .map(({ topic, facts }) => topicTextsOf(loadAllTextsSync('en'), topic).step(facts));
+  expect(said).toEqual(['S4 was added', 'S2 crashed and lost its vote', 'S5 was added']);
+});
+
+test('a single step names the server that its explanation names', () => {
+  const { trace, all } = find('handing over in vain');
+  const step = explanationStepOf(trace, all.find(({ rules }) => rules.includes('abandonTransfer')) ?? expect.fail());
+  expect(topicTextsOf(loadAllTextsSync('en'), step.topic).step(step.facts)).toBe('S1 abandoned the transfer to S3');
+});
+
 test('every event is described with the state of its own time', () => {
   const why = loadAllTextsSync('en');
   const wrong = new Map<ExplanationTopic, string>();
   for (const { run, until } of SCENARIOS) {
-    const trace = createTrace(run);
+    // The live trace never runs past the transition that it describes, so it can't mix in anything later.
+    const [trace, live] = [createTrace(run), createTrace(run)];
     for (const transition of transitionsBetween(trace, 0, until)) {
       const topic = explanationTopicOf(transition);
       const { step } = topicTextsOf(why, topic);
-      const then = step(transitionFacts(transition, topic, clusterAt(trace, transition.at), run));
+      const then = step(explanationStepOf(live, transition).facts);
       const told = step(explanationStepOf(trace, transition).facts);
       if (told !== then) wrong.set(topic, `${told}, instead of: ${then}`);
     }
