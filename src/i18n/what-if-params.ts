@@ -30,8 +30,11 @@ interface Params<E> {
   noLeader: object;
 
   survives: { entry: E; earlier: E | null };
-  /** `isDoomed` means that no server that still has the entry can win an election. */
-  unsafe: { entry: E; isDoomed: boolean };
+  /**
+   * `isDoomed` means that no server that still has the entry can win an election. Either a disk has been wiped
+   * (`isWiped`) or a rule is off.
+   */
+  unsafe: { entry: E; isDoomed: boolean; isWiped: boolean };
   undecided: { entry: E };
   discarded: { entry: E };
 }

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { compileTour } from '../../content/tours/compile-tour';
+import { frameAt } from '../../engine/trace/frame-at';
+import { createTrace } from '../../engine/trace/trace-operations';
 import { consequencesOf } from './consequences';
 
 test.each([
@@ -25,4 +27,15 @@ test.each([
     server: 1,
     isCutOff,
   });
+});
+
+test.each([
+  ['only a minority', 'crash S3\n', { type: 'unsafe', isWiped: true }],
+  ['a majority', '', { type: 'survives' }],
+])('a disk wipe leaves a committed write on %s', (_, before, fate) => {
+  const [{ run }] = compileTour(`servers 3\n> Go.\nelect S1\n${before}write x=1\ncrash S1 S2\nwipe S2`).scenes;
+  const wipe = run.actions.findLast(({ action }) => action.type === 'wipe')!;
+  const write = frameAt(createTrace(run), wipe.at).servers[0].log;
+  const told = consequencesOf(run, wipe, { time: wipe.at, write }).flatMap(({ says }) => says);
+  expect(told.at(-1)).toMatchObject(fate);
 });
