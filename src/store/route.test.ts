@@ -35,6 +35,10 @@ describe('an address', () => {
     expect(parseRoute('#quiz=near-tie.3,healing.1')).toEqual({ page: 'quiz', items: 'near-tie.3,healing.1' });
   });
 
+  it.each(['practice', 'practise'])('that says %s keeps its list of exercises', (word) => {
+    expect(parseRoute(`#${word}=a,b`)).toEqual({ page: 'practise', exercises: ['a', 'b'] });
+  });
+
   it('of a handout is that of a lecture, with or without its notes', () => {
     const lecture = '#lecture=own&run=AUQ';
     expect(parseRoute(handoutAddress(lecture))).toEqual({ page: 'handout', lecture, notes: false, slides: false });

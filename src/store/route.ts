@@ -145,7 +145,7 @@ export function parseRoute(hash: string): Route | null {
     return { page: 'puzzle', puzzle, run, moves, from };
   }
   if (fields.has('practise') || fields.has('practice') || fields.get('quiz') === 'mistakes')
-    return { page: 'practise', exercises: fields.get('practise')?.match(/[^,]+/g) ?? [] };
+    return { page: 'practise', exercises: (fields.get('practise') ?? fields.get('practice'))?.match(/[^,]+/g) ?? [] };
   const part = fields.get('explain');
   if (part !== null) return { page: 'explain', part, from };
   const place = fields.get('summary');
