@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { LivenessRule } from '../../engine/raft';
 import { measureRuleCost, runGeneratorToEnd } from '../../lab';
 import { createMainThreadWorkerPort, createWorkerPool, type WorkerPort } from '../../workers';
@@ -52,4 +52,18 @@ test('reports why it failed, and retries', async () => {
   isBroken = false;
   measurer.start(RULE);
   expect(await until(measurer, RULE, 'done')).toMatchObject({ phase: 'done' });
+});
+
+test('a failure stops the workers, and leaves no other measurement waiting for them', async () => {
+  const pool = await localPool();
+  const close = vi.spyOn(pool, 'close');
+  vi.spyOn(pool, 'start').mockImplementationOnce(() => {
+    throw new Error('no workers here');
+  });
+  const measurer = createRuleCostStore(async () => pool);
+  measurer.start(RULE);
+  measurer.start('noPreVote');
+  await until(measurer, RULE, 'failed');
+  await vi.waitFor(() => expect(close).toHaveBeenCalledOnce());
+  expect(measurer.state('noPreVote')).toEqual({ phase: 'idle' });
 });

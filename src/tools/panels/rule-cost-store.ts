@@ -28,6 +28,14 @@ export function createRuleCostStore(loadPool: () => Promise<WorkerPool>): RuleCo
   const report = (rule: LivenessRule, state: RuleCostState): void => store.setState({ [rule]: state });
   const stateOf = (rule: LivenessRule): RuleCostState => store.getState()[rule] ?? IDLE;
 
+  const close = (): void => {
+    const closing = pool;
+    pool = null;
+    closing?.then((workers) => workers.close()).catch(() => undefined);
+    const measuring = Object.entries(store.getState()).filter(([, { phase }]) => phase === 'measuring');
+    store.setState(Object.fromEntries(measuring.map(([rule]) => [rule, IDLE])));
+  };
+
   const measure = async (rule: LivenessRule): Promise<void> => {
     pool ??= loadPool();
     const own = pool;
@@ -43,7 +51,7 @@ export function createRuleCostStore(loadPool: () => Promise<WorkerPool>): RuleCo
     } catch (error) {
       if (!isOurs()) return;
       report(rule, { phase: 'failed', reason: error instanceof Error ? error.message : String(error) });
-      pool = null;
+      close();
     }
   };
 
@@ -56,13 +64,7 @@ export function createRuleCostStore(loadPool: () => Promise<WorkerPool>): RuleCo
       report(rule, { phase: 'measuring', done: 0, of: 0 });
       void measure(rule);
     },
-    close() {
-      const own = pool;
-      pool = null;
-      own?.then((workers) => workers.close()).catch(() => undefined);
-      const measuring = Object.entries(store.getState()).filter(([, { phase }]) => phase === 'measuring');
-      store.setState(Object.fromEntries(measuring.map(([rule]) => [rule, IDLE])));
-    },
+    close,
   };
 }
 
