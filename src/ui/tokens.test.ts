@@ -138,7 +138,7 @@ function below(tokens: Tokens, pairs: readonly Pair[], least: number): string[] 
 }
 
 function fail(name: string): never {
-  throw new Error(`there is no colour ${name}`);
+  throw new Error(`there is no color ${name}`);
 }
 
 describe.each(THEMES)('in the %s theme', (theme) => {

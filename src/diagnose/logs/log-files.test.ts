@@ -97,7 +97,7 @@ describe('the same leaders are found', () => {
     ['in files that overlap', [all.slice(0, 20), all.slice(10)]],
     ['after the zeros of an emptied file', [[`\0\0\0${all[0]}`, ...all.slice(1)]]],
     [
-      'in records of bytes, with colours',
+      'in records of bytes, with colors',
       [NIGHT.map((said) => JSON.stringify({ MESSAGE: [...new TextEncoder().encode(`\u001b[1m${zap(said)}`)] }))],
     ],
     ['in a column of a table', [all.map((line) => `"x","${line.replaceAll('"', '""')}"`)]],
