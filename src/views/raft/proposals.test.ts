@@ -8,7 +8,7 @@ import {
   withRecordedAction,
 } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
-import { createTrace, forkTrace } from '../../engine/trace/trace-operations';
+import { createTrace, forkTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { ProposalId } from '../../i18n/situation-text-params';
 import { isBacked, isWin, requestsIn, runs, sentIn, serverOf } from '../../testing/narration/facts';
@@ -107,6 +107,19 @@ test('so it does wherever it is offered in a messy run', () => {
       if (time !== undefined) expectKept(IDS[(i + seed) % IDS.length], trace, time);
     }
   }
+});
+
+test('the offer doesn’t flicker between heartbeats', () => {
+  const trace = ledTrace();
+  const times = Array.from({ length: 1000 }, (_, i) => SECOND + i * MS);
+  expect(times.filter((time) => !isReadyForProposals(frameAt(trace, time)))).toEqual([]);
+});
+
+test('nothing is proposed while a follower is about to time out, although its link has been repaired', () => {
+  const cut: ActionAt = [200, { type: 'isolate', server: 2 }];
+  const timeout = transitionsBetween(ledTrace(cut), 200 * MS, SECOND).find(({ kind }) => kind === 'electionTimeout')!;
+  const repair = Math.floor(timeout.at / MS) - 1;
+  expect(isReadyForProposals(frameAt(ledTrace(cut, [repair, { type: 'heal' }]), repair * MS))).toBe(false);
 });
 
 const WRITE = { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: '9' } } as const;

@@ -206,16 +206,25 @@ export const PROPOSALS: Readonly<Record<ProposalId, Proposal>> = {
  * all follow one leader, and for a log that only the experiment adds to.
  */
 export function isReadyForProposals(frame: Frame): boolean {
-  const { time, servers, network, timing, options, clients } = frame;
+  const { time, servers, messages, network, timing, options, clients } = frame;
   const leader = ableLeaderOf(frame);
   const { electionMin, electionMax, heartbeat } = timing;
+  const qualities = [network.quality, ...Object.values(network.links)];
   const isQuick = ({ loss, latency: { max } }: LinkQuality) =>
     loss === 0 && 4 * max <= Math.min(electionMin, electionMax - electionMin) && heartbeat + max < electionMin;
+  // Just after a repair, a follower that has missed heartbeats may time out before the next one arrives.
+  const nextHeartbeat = (leader?.timer?.remaining ?? 0) + Math.max(...qualities.map(({ latency }) => latency.max));
+  const keepsFollowing = ({ id, role, timer }: ServerView) =>
+    role === 'leader' ||
+    timer === null ||
+    timer.remaining > nextHeartbeat ||
+    messages.some(({ from, to, arrivesAt }) => from === leader?.id && to === id && arrivesAt < time + timer.remaining);
   const isHealthy = (one: ServerView) =>
     isUp(one) &&
     one.term === leader?.term &&
     one.commitIndex === leader.log.index &&
     one.membership === 'voter' &&
+    keepsFollowing(one) &&
     one.clockRate === 1_000_000 &&
     servers.every(({ id }) => talksTo(frame, one.id, id));
   // A request that isn't retried stays pending long after it has arrived, and by then it can't add an entry.
@@ -228,7 +237,7 @@ export function isReadyForProposals(frame: Frame): boolean {
     clients[0]?.crashed === false &&
     clients.every(({ interval, pending }) => interval === 0 && pending.every(isSpent)) &&
     !network.holds.includes(true) &&
-    [network.quality, ...Object.values(network.links)].every(isQuick) &&
+    qualities.every(isQuick) &&
     6 * electionMax <= PATIENCE &&
     !(options.off.length || options.priorities?.length || options.snapshotEvery) &&
     !(options.preVote || options.stickyLeader || options.checkQuorum)
