@@ -79,7 +79,11 @@ function isSubject(told: Situation, event: Transition, rule: string): boolean {
           one.entry.command.type === 'client' &&
           formatOperation(one.entry.command.operation) === `${told.key}?`,
       );
-      return server === told.server && (isInLog ? rule === 'commitByCounting' : /^read|Read$|Unchecked$/.test(rule));
+      const isLogRead = told.type === 'read' ? told.how === 'log' : isInLog;
+      return (
+        server === told.server &&
+        (isLogRead ? isInLog && rule === 'commitByCounting' : /^read|Read$|Unchecked$/.test(rule))
+      );
     }
     default:
       return false;
@@ -145,6 +149,13 @@ test('a follower’s read names its client, although the reply waits for a disk 
   const trace = createTrace(readerRun('reads', 445587136));
   extendTrace(trace, READER_RUN_LENGTH + 500 * MS);
   expect(narrationAt(trace, 3095 * MS).says).toBe('S5 answered client 1’s read itself.');
+});
+
+test('a read in the log is explained by its commit, although the same reply confirms another read', () => {
+  const trace = createTrace(readerRun('reads', 200302));
+  const told = narrationAt(trace, 750 * MS);
+  expect(told.says).toBe('S3 answered that x is empty. The read went through the log, like a write.');
+  expect(narrator.explain(trace, decidingEvent(trace, told)!).rule).toBe('commitByCounting');
 });
 
 test('an answer about another event is caught', () => {

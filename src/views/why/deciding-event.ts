@@ -19,7 +19,7 @@ const RULES: { readonly [Type in NarratedSituation['situation']['type']]?: reado
   deposed: ['leaderStepsDown'],
   disrupted: ['leaderStepsDown'],
   reading: ANSWERING_RULES,
-  read: ['serveRead', 'followerRead', 'commitByCounting'],
+  read: ['serveRead', 'followerRead'],
   staleRead: ['serveRead', 'followerRead', 'commitByCounting'],
 };
 
@@ -32,6 +32,8 @@ export function decidingEvent(trace: RaftTrace, { situation, decidedAt }: Narrat
   const found = decidedAt === undefined ? null : transitionAt(trace, decidedAt);
   // A message may wait for its sender's disk write, so go back to the event that caused the write.
   const event = found?.kind === 'diskWrite' ? transitionByNumber(trace, found.cause) : found;
-  const rule = RULES[situation.type]?.find((one) => event?.rules.includes(one));
+  // The reply that commits a read in the log may also confirm another read that bypasses it.
+  const isInLog = situation.type === 'read' && situation.how === 'log';
+  const rule = RULES[isInLog ? 'committed' : situation.type]?.find((one) => event?.rules.includes(one));
   return event && rule ? { ...event, rules: [rule] } : event;
 }
