@@ -115,11 +115,15 @@ test('the offer doesn’t flicker between heartbeats', () => {
   expect(times.filter((time) => !isReadyForProposals(frameAt(trace, time)))).toEqual([]);
 });
 
-test('nothing is proposed while a follower is about to time out, although its link has been repaired', () => {
-  const cut: ActionAt = [200, { type: 'isolate', server: 2 }];
-  const timeout = transitionsBetween(ledTrace(cut), 200 * MS, SECOND).find(({ kind }) => kind === 'electionTimeout')!;
-  const repair = Math.floor(timeout.at / MS) - 1;
-  expect(isReadyForProposals(frameAt(ledTrace(cut, [repair, { type: 'heal' }]), repair * MS))).toBe(false);
+test('after a repair, nothing is proposed if the follower is still going to time out', () => {
+  const isFollowedByTimeout = new Set<boolean>();
+  for (let repair = 280; repair < 380; repair++) {
+    const trace = ledTrace([200, { type: 'isolate', server: 2 }], [repair, { type: 'heal' }]);
+    const timesOut = transitionsBetween(trace, repair * MS, SECOND).some(({ kind }) => kind === 'electionTimeout');
+    isFollowedByTimeout.add(timesOut);
+    if (timesOut) expect(isReadyForProposals(frameAt(trace, repair * MS)), `repaired at ${repair} ms`).toBe(false);
+  }
+  expect(isFollowedByTimeout).toEqual(new Set([false, true]));
 });
 
 const WRITE = { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: '9' } } as const;
@@ -138,6 +142,13 @@ test.each<[string, ActionAt[]]>([
   ['a link is cut', [[200, { type: 'cut', from: 2, to: 3 }]]],
   ['a server isn’t a member', [[200, { type: 'addServer' }]]],
   ['a write is on its way to the leader', [[999, { ...WRITE, to: 1, once: true }]]],
+  [
+    'a write that was turned away is being resent',
+    [
+      [700, { ...WRITE, to: 2, once: true }],
+      [999, { type: 'retryRequest', client: 1, to: 1 }],
+    ],
+  ],
   ['a write is being redirected', [[975, { ...WRITE, to: 2 }]]],
 ])('nothing is proposed while %s', (_, actions) => {
   expect(isReadyForProposals(frameAt(ledTrace(...actions), SECOND))).toBe(false);

@@ -201,43 +201,46 @@ export const PROPOSALS: Readonly<Record<ProposalId, Proposal>> = {
   },
 };
 
+const qualitiesOf = ({ network }: Frame): LinkQuality[] => [network.quality, ...Object.values(network.links)];
+
+/** Whether a follower will hear from the leader before it times out. Just after a repair, it may not. */
+function hearsLeaderInTime(frame: Frame, { id, timer }: ServerView, leader: ServerView): boolean {
+  const latency = Math.max(...qualitiesOf(frame).map((quality) => quality.latency.max));
+  const arrivals = frame.messages
+    .filter(({ from, to, dropReason }) => from === leader.id && to === id && dropReason === null)
+    .map(({ arrivesAt }) => arrivesAt - frame.time);
+  return timer === null || timer.remaining > Math.min((leader.timer?.remaining ?? 0) + latency, ...arrivals);
+}
+
 /**
  * Whether the cluster is ready for the experiments, which are written for ordinary Raft with at least three voters that
  * all follow one leader, and for a log that only the experiment adds to.
  */
 export function isReadyForProposals(frame: Frame): boolean {
-  const { time, servers, messages, network, timing, options, clients } = frame;
+  const { time, servers, network, timing, options, clients } = frame;
   const leader = ableLeaderOf(frame);
   const { electionMin, electionMax, heartbeat } = timing;
-  const qualities = [network.quality, ...Object.values(network.links)];
   const isQuick = ({ loss, latency: { max } }: LinkQuality) =>
     loss === 0 && 4 * max <= Math.min(electionMin, electionMax - electionMin) && heartbeat + max < electionMin;
-  // Just after a repair, a follower that has missed heartbeats may time out before the next one arrives.
-  const nextHeartbeat = (leader?.timer?.remaining ?? 0) + Math.max(...qualities.map(({ latency }) => latency.max));
-  const keepsFollowing = ({ id, role, timer }: ServerView) =>
-    role === 'leader' ||
-    timer === null ||
-    timer.remaining > nextHeartbeat ||
-    messages.some(({ from, to, arrivesAt }) => from === leader?.id && to === id && arrivesAt < time + timer.remaining);
   const isHealthy = (one: ServerView) =>
     isUp(one) &&
     one.term === leader?.term &&
     one.commitIndex === leader.log.index &&
     one.membership === 'voter' &&
-    keepsFollowing(one) &&
+    (one === leader || hearsLeaderInTime(frame, one, leader)) &&
     one.clockRate === 1_000_000 &&
     servers.every(({ id }) => talksTo(frame, one.id, id));
-  // A request that isn't retried stays pending long after it has arrived, and by then it can't add an entry.
-  const isSpent = ({ once, invokedAt }: Frame['clients'][number]['pending'][number]) =>
-    once && time - invokedAt > electionMin;
+  // A request that a follower turned away stays pending for seconds, although it won't reach the log unless it's resent.
+  const isTurnedAway = ({ once, attempts, invokedAt }: Frame['clients'][number]['pending'][number]) =>
+    once && attempts === 1 && time - invokedAt > electionMin;
   return (
     servers.length > 2 &&
     servers.every(isHealthy) &&
     leader?.configuration.voters.length === servers.length &&
     clients[0]?.crashed === false &&
-    clients.every(({ interval, pending }) => interval === 0 && pending.every(isSpent)) &&
+    clients.every(({ interval, pending }) => interval === 0 && pending.every(isTurnedAway)) &&
     !network.holds.includes(true) &&
-    qualities.every(isQuick) &&
+    qualitiesOf(frame).every(isQuick) &&
     6 * electionMax <= PATIENCE &&
     !(options.off.length || options.priorities?.length || options.snapshotEvery) &&
     !(options.preVote || options.stickyLeader || options.checkQuorum)
