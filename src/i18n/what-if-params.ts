@@ -31,10 +31,10 @@ interface Params<E> {
 
   survives: { entry: E; earlier: E | null };
   /**
-   * `isDoomed` means that no server that still has the entry can win an election. Either a disk has been wiped
-   * (`isWiped`) or a rule is off.
+   * `isDoomed` means that no server that still has the entry can win an election. At least one of `isRuleOff` and
+   * `isWiped` is true.
    */
-  unsafe: { entry: E; isDoomed: boolean; isWiped: boolean };
+  unsafe: { entry: E; isDoomed: boolean; isRuleOff: boolean; isWiped: boolean };
   undecided: { entry: E };
   discarded: { entry: E };
 }

@@ -114,7 +114,7 @@ describe.each(LANGUAGES)('in %s', async (language) => {
     const isDoomed = threats.length === electable.length;
     if (threats.length > 0)
       return threats.flatMap(({ id: server }) => [
-        says.unsafe({ entry, isDoomed, isWiped: false }),
+        says.unsafe({ entry, isDoomed, isRuleOff: true, isWiped: false }),
         says.lostCommit({ server, entry }),
       ]);
     const added = words.filter((one) => committed.includes(one));

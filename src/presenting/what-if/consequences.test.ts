@@ -30,12 +30,12 @@ test.each([
 });
 
 test.each([
-  ['only a minority', 'crash S3\n', { type: 'unsafe', isWiped: true }],
+  ['only a minority', 'crash S3\n', { type: 'unsafe', isRuleOff: false, isWiped: true }],
   ['a majority', '', { type: 'survives' }],
 ])('a disk wipe leaves a committed write on %s', (_, before, fate) => {
   const [{ run }] = compileTour(`servers 3\n> Go.\nelect S1\n${before}write x=1\ncrash S1 S2\nwipe S2`).scenes;
   const wipe = run.actions.findLast(({ action }) => action.type === 'wipe')!;
   const write = frameAt(createTrace(run), wipe.at).servers[0].log;
-  const told = consequencesOf(run, wipe, { time: wipe.at, write }).flatMap(({ says }) => says);
-  expect(told.at(-1)).toMatchObject(fate);
+  const captions = consequencesOf(run, wipe, { time: wipe.at, write }).flatMap(({ says }) => says);
+  expect(captions.at(-1)).toMatchObject(fate);
 });

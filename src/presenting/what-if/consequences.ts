@@ -197,18 +197,20 @@ function endingOf(trace: RaftTrace, slide: ChangedSlide, end: Frame): Moment['sa
 function fateOf(trace: RaftTrace, frame: Frame, entry: Entry): Consequence<Entry> {
   const isIn = (log: Entry) => entry.index <= log.index && isSameEntry(entry, entryAtIndex(log, entry.index));
   if (!frame.servers.some(({ log }) => isIn(log))) return { type: 'discarded', entry };
-  const isWiped = frame.wiped.length > 0;
-  const isGuaranteed = frame.options.off.length === 0 && !isWiped;
+  const isRuleOff = frame.options.off.length > 0;
   if (!committedEntries(trace, frame).some(isIn)) {
     const leader = ableLeaderOf(frame);
-    return leader && isGuaranteed && !isIn(leader.log)
+    return leader && !isRuleOff && !isIn(leader.log)
       ? { type: 'leftover', server: leader.id, entry }
       : { type: 'undecided', entry };
   }
   const canWin = (one: ServerView) => isMember(one.configuration, one.id) && hasMajority(frame, one, wouldVoteFor(one));
-  const isUnsafe = !isGuaranteed && frame.servers.some((one) => !isIn(one.log) && canWin(one));
+  const isWiped = frame.wiped.length > 0;
+  const isUnsafe = (isRuleOff || isWiped) && frame.servers.some((one) => !isIn(one.log) && canWin(one));
   const isDoomed = !frame.servers.some((one) => isIn(one.log) && (canWin(one) || ableLeaderOf(frame)?.id === one.id));
-  return isUnsafe ? { type: 'unsafe', entry, isDoomed, isWiped } : { type: 'survives', entry, earlier: null };
+  return isUnsafe
+    ? { type: 'unsafe', entry, isDoomed, isRuleOff, isWiped }
+    : { type: 'survives', entry, earlier: null };
 }
 
 function outcomeOf(trace: RaftTrace, frame: Frame): Consequence<Entry> {

@@ -58,8 +58,10 @@ const says: ConsequenceTexts = {
     earlier === null
       ? `The write of ${entry} is committed, and it survived.`
       : `The write of ${earlier} survived, and ${entry} is committed too.`,
-  unsafe: ({ entry, isDoomed, isWiped }) =>
-    `The write of ${entry} was committed, but with ${isWiped ? 'a disk wiped' : 'a rule turned off'}, ${isDoomed ? 'it’s lost. No server that has it can win an election' : 'the next leader may not have it'}.`,
+  unsafe: ({ entry, isDoomed, isRuleOff, isWiped }) => {
+    const wipe = isRuleOff ? 'a rule turned off and a disk wiped' : 'a disk wiped';
+    return `The write of ${entry} was committed, but with ${isWiped ? wipe : 'a rule turned off'}, ${isDoomed ? 'the write is lost. No server that has it can win an election' : 'the next leader may not have it'}.`;
+  },
   undecided: ({ entry }) => `The write of ${entry} hasn’t committed, so its client can’t count on it.`,
   discarded: ({ entry }) => `The write of ${entry} is gone from every log.`,
 };

@@ -50,8 +50,10 @@ export const whatIfTexts: typeof english = {
 
     survives: ({ entry, earlier }) =>
       earlier === null ? `写入的${entry}已经提交，没有丢。` : `写入的${earlier}保住了，${entry}也已提交。`,
-    unsafe: ({ entry, isDoomed, isWiped }) =>
-      `写入的${entry}已经提交，可有${isWiped ? '节点的磁盘被清空了' : '一条规则关掉了'}，${isDoomed ? '它还是丢了：存着它的节点都无法当选' : '下一任领导者未必有它'}。`,
+    unsafe: ({ entry, isDoomed, isRuleOff, isWiped }) => {
+      const wipe = isRuleOff ? '一条规则关掉了，又有节点的磁盘被清空' : '节点的磁盘被清空了';
+      return `写入的${entry}已经提交，但有${isWiped ? wipe : '一条规则关掉了'}，${isDoomed ? '它还是丢了：存着它的节点都无法当选' : '下一任领导者未必有它'}。`;
+    },
     undecided: ({ entry }) => `写入的${entry}尚未提交，客户端不能当它已经成功。`,
     discarded: ({ entry }) => `写入的${entry}已不在任何日志里。`,
   },
