@@ -1,6 +1,7 @@
 /** Narrates each event of a run with the rule behind it. */
 import type { LogIndex } from '../../engine/cluster-model';
 import { type Message, responseSuccessOrNull } from '../../engine/raft';
+import type { TransitionNumber } from '../../engine/sim';
 import { isCommitOfAutomaticRequests, latestNotableEventAt } from '../../engine/trace/automatic-request-narration';
 import {
   explainTransition,
@@ -46,16 +47,15 @@ export function raftRuleNarrator(why: ExplanationTexts): Narrator {
 function createNarrator(why: ExplanationTexts): Narrator {
   const textOf = ({ topic, facts }: Pick<TransitionExplanation, 'topic' | 'facts'>) =>
     topicTextsOf(why, topic).step(facts);
-  // The headline asks for the same step on every frame, and finding its facts replays part of the run.
-  const lastSteps = new WeakMap<Trace, { readonly seq: number; readonly text: string }>();
+  // The headline and the event list ask for the same steps on every frame, and each step replays part of the run.
+  const stepTexts = new WeakMap<Trace, Map<TransitionNumber, string>>();
   return {
     headline: (trace, time, server) => mostNotableTransitionAt(trace as RaftTrace, time, server),
     news: (trace, time) => latestNotableEventAt(trace as RaftTrace, time),
     step: (trace, transition) => {
-      const last = lastSteps.get(trace);
-      if (last?.seq === transition.seq) return last.text;
-      const text = textOf(explanationStepOf(trace as RaftTrace, transition as never));
-      lastSteps.set(trace, { seq: transition.seq, text });
+      const known = stepTexts.get(trace) ?? new Map<TransitionNumber, string>();
+      const text = known.get(transition.seq) ?? textOf(explanationStepOf(trace as RaftTrace, transition as never));
+      stepTexts.set(trace, known.set(transition.seq, text));
       return text;
     },
     message: (trace, { message, sentAt, lostIn }) => {
