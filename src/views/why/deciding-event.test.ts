@@ -153,9 +153,9 @@ test('a follower’s read names its client, although the reply waits for a disk 
 
 test('a read in the log is explained by its commit, although the same reply confirms another read', () => {
   const trace = createTrace(readerRun('reads', 200302));
-  const told = narrationAt(trace, 750 * MS);
-  expect(told.says).toBe('S3 answered that x is empty. The read went through the log, like a write.');
-  expect(narrator.explain(trace, decidingEvent(trace, told)!).rule).toBe('commitByCounting');
+  const headline = narrationAt(trace, 750 * MS);
+  expect(headline.says).toBe('S3 answered that x is empty. The read went through the log, like a write.');
+  expect(narrator.explain(trace, decidingEvent(trace, headline)!).rule).toBe('commitByCounting');
 });
 
 test('an answer about another event is caught', () => {

@@ -32,8 +32,9 @@ export function decidingEvent(trace: RaftTrace, { situation, decidedAt }: Narrat
   const found = decidedAt === undefined ? null : transitionAt(trace, decidedAt);
   // A message may wait for its sender's disk write, so go back to the event that caused the write.
   const event = found?.kind === 'diskWrite' ? transitionByNumber(trace, found.cause) : found;
-  // The reply that commits a read in the log may also confirm another read that bypasses it.
+  // One reply can both commit a read in the log and confirm a read that bypasses the log.
   const isInLog = situation.type === 'read' && situation.how === 'log';
-  const rule = RULES[isInLog ? 'committed' : situation.type]?.find((one) => event?.rules.includes(one));
+  const rules: readonly RuleId[] | undefined = isInLog ? ['commitByCounting'] : RULES[situation.type];
+  const rule = rules?.find((one) => event?.rules.includes(one));
   return event && rule ? { ...event, rules: [rule] } : event;
 }

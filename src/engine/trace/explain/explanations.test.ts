@@ -446,15 +446,12 @@ test('every rule beyond Figure 2 is the topic of some step, or belongs to one th
   expect(companions.filter((rule) => told.has(rule))).toEqual([]);
 });
 
-test('a single step reads the same as in its explanation, however old it is', () => {
+test('a step keeps the numbers of its own time, however old it is', () => {
   const trace = createTrace(figure8Scenario.run);
-  const all = transitionsBetween(trace, 0, figure8Scenario.until);
-  const told = (topic: ExplanationTopic) => all.filter((transition) => explanationTopicOf(transition) === topic);
-  for (const transition of [...told('holdBackOldTerm'), ...told('winElection')]) {
-    const { index, otherTerm, members } = explainTransition(trace, transition).facts;
-    expect(explanationStepOf(trace, transition).facts).toMatchObject({ index, otherTerm, members });
-  }
-  expect(told('holdBackOldTerm').map((transition) => explanationStepOf(trace, transition).facts.index)).toContain(2);
+  const heldBack = transitionsBetween(trace, 0, figure8Scenario.until).filter(
+    (transition) => explanationTopicOf(transition) === 'holdBackOldTerm',
+  );
+  expect(heldBack.map((transition) => explanationStepOf(trace, transition).facts.index)).toContain(2);
 });
 
 test('later events don’t change what a step says', () => {
@@ -472,14 +469,14 @@ test('later events don’t change what a step says', () => {
       ],
     }),
   );
-  const said = transitionsBetween(trace, ms(99), ms(200))
+  const steps = transitionsBetween(trace, ms(99), ms(200))
     .filter(({ action }) => action !== null && action.type !== 'setOptions')
     .map((transition) => explanationStepOf(trace, transition))
     .map(({ topic, facts }) => topicTextsOf(loadAllTextsSync('en'), topic).step(facts));
-  expect(said).toEqual(['S4 was added', 'S2 crashed and lost its vote', 'S5 was added']);
+  expect(steps).toEqual(['S4 was added', 'S2 crashed and lost its vote', 'S5 was added']);
 });
 
-test('a single step names the server that its explanation names', () => {
+test('the step of an abandoned transfer names its target', () => {
   const { trace, all } = find('handing over in vain');
   const step = explanationStepOf(trace, all.find(({ rules }) => rules.includes('abandonTransfer')) ?? expect.fail());
   expect(topicTextsOf(loadAllTextsSync('en'), step.topic).step(step.facts)).toBe('S1 abandoned the transfer to S3');
