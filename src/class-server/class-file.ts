@@ -117,7 +117,7 @@ function listLines(numbers: readonly number[]): string {
 function parseLines(content: string): Line[] {
   return content.split('\n').flatMap((line, i) =>
     line
-      // The damage may have removed a line break.
+      // In a damaged file, a line break may be missing.
       .split(/(?=\{"type":")/)
       // Trimming also removes a byte order mark.
       .map((text) => text.trim())

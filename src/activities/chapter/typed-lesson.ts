@@ -5,13 +5,13 @@ import type { AnyRun } from '../../engine/sim';
 import { storyOfLesson } from '../../steps/lesson-story';
 import type { Story } from '../../steps/step';
 
-/** Whether the run comes from a scenario that defines a puzzle, and hasn't been changed since. */
+/** Whether the run comes from a scenario that defines a puzzle, and still matches it. */
 export function isPuzzleRun(run: AnyRun): boolean {
   const parsed = parseLesson(run.text ?? '');
   return parsed.ok && hasPuzzle(parsed.value) && lessonOfRun(run) !== null;
 }
 
-/** Returns null if the run has no source text, or if the run has been changed since it was compiled. */
+/** Returns null if the run has no source text, or no longer matches that text. */
 export function storyOfRun(run: AnyRun): Story | null {
   const lesson = lessonOfRun(run);
   return lesson && storyOfLesson(lesson);

@@ -80,7 +80,10 @@ function* effectsIn(transition: Transition, nameOf: (id: ServerId) => string): G
   for (const [id, deed] of clientDeedsIn(transition)) yield [id, { type: 'deed', deed }];
 }
 
-/** Reports each changed link once, from the point of view of the server with more changed links. */
+/**
+ * Reports the changed links, starting with the server that has the most. A server is skipped if all of its changes have
+ * already been reported.
+ */
 function* linkEffects(before: Cuts, after: Cuts, nameOf: (id: ServerId) => string): Generator<[ServerId, Effect]> {
   const all = [...after.keys()];
   const changeOf = (i: number, j: number): LinkChange | null => {

@@ -85,6 +85,7 @@ function labelAtSide(place: number, ring: Ring, around: Surroundings, sizes: Siz
 function obstacleOfLabel(place: number, growth: number, ring: Ring, around: Surroundings, sizes: Sizes) {
   const count = ring.seating.length;
   const side = Math.sign(directionOf(place, count).x);
+  // Seats run clockwise, so the next one is lower on the right and higher on the left.
   const next = place + growth * side;
   const nextOffset = directionOf(next, count).x * side;
   if (count > 2 && nextOffset >= SIDEWAYS) return { limit: pointOnRing(ring, next).y, isServer: true };

@@ -72,7 +72,7 @@ export function groupColumns(
   return { ...picture, layout, marks: marks.sort((a, b) => a.layer - b.layer), viewBox: { x: 0, y: 0, ...size } };
 }
 
-/** Leaves out the parts of a view that don't fit in a column, or that only belong to the active group. */
+/** Adapts a view to a column, mostly by leaving out what doesn't fit or only belongs to the active group. */
 function viewInColumn({ subject, without = [], ...view }: StageView, { group, isActive, width }: Column): StageView {
   return {
     ...view,
@@ -80,6 +80,7 @@ function viewInColumn({ subject, without = [], ...view }: StageView, { group, is
     keyPrefix: keyPrefixOf(group),
     notice: undefined,
     playedFrom: isActive ? view.playedFrom : undefined,
+    // No server is singled out, and in the other groups' columns, no event is recent enough to be the subject.
     subject: subject && (isActive ? { ...subject, servers: [] } : { since: Infinity }),
     without: [
       ...without,

@@ -60,7 +60,10 @@ export function compileScenario(text: string): ScenarioResult<CompiledScenario> 
   return lesson.ok ? { ok: true, value: lesson.value.scenes[0] } : lesson;
 }
 
-/** The lesson that a run was compiled from. Null if the run has no source text or has been changed since. */
+/**
+ * The lesson that a run was compiled from. Null if the run has no source text, has bookmarks, or no longer matches any
+ * scene. The match checks the times and types of the actions, but not settings such as disabled rules.
+ */
 export function lessonOfRun(run: AnyRun): Lesson | null {
   const { text, bookmarks } = run;
   if (text === undefined || bookmarks !== undefined) return null;

@@ -16,6 +16,7 @@ export class LineEnds {
     this.servers = servers;
   }
 
+  /** The messages that left practically at this instant, and have traveled at most a quarter of their way. */
   justSent(): Flight[] {
     const { cluster, now } = this.recorder;
     return cluster.flights.filter(
@@ -73,7 +74,11 @@ export class LineEnds {
     }
   }
 
-  /** Returns a test for whether new messages are in flight, and every server whose timer has run out has acted. */
+  /**
+   * Returns a test for whether new messages are in flight, and every server whose timer has run out has acted.
+   *
+   * @param mustDeliverOlder whether to also wait until no earlier message is in flight
+   */
   private newMessagesTest(mustDeliverOlder: boolean): () => boolean {
     const { flightCount } = this.recorder.cluster;
     const isNew = ({ key }: Flight) => key > flightCount;

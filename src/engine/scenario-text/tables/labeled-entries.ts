@@ -10,6 +10,7 @@ const SEPARATOR = '(?: ?[-:,;|/@] ?| )';
 const INDEX_FIRST = new RegExp(`^${INDEX}${SEPARATOR}${TERM}(?:${SEPARATOR}(${COMMAND}))?$`, 'i');
 /** Matches an entry whose term comes before its index. It skips `T1:2`, which already means an entry from term 1. */
 const TERM_FIRST = new RegExp(`^(?!t\\d+: ?\\d)${TERM}${SEPARATOR}${INDEX}(?:${SEPARATOR}(${COMMAND}))?$`, 'i');
+/** Matches `2:cmd:T1`. The command can't be a number or a term, and a final `t=1` isn't read as the term. */
 const TERM_LAST = new RegExp(`^${INDEX}${SEPARATOR}(?!\\d+\\W|t\\d)(${COMMAND})${SEPARATOR}(?!t ?=)${TERM}$`, 'i');
 
 /** Anything short in a pair of brackets, which `entryOf` then tries to read. */
@@ -23,7 +24,8 @@ const AFTER_BARE_INDEX = [
 const BARE = String.raw`(?<![\p{L}\d_=←])\d+(?:${AFTER_BARE_INDEX})(?![^\s,|\])/;])`;
 /**
  * Matches anything that may be a labeled entry. It also matches quoted text, so that it's skipped, and the separators
- * between servers that share a line.
+ * between servers that share a line. Only a pair's opening bracket is consumed, so that its contents are still scanned
+ * if the pair turns out not to be one entry.
  */
 const CANDIDATE = new RegExp(`${QUOTED}|${BARE}|(?=${BRACKETED})[^]|[/;]`, 'giu');
 
@@ -55,6 +57,7 @@ function entryOf(content: string): Pick<Entry, 'index' | 'cell'> | null {
 
 /** In `Server 1:T1 T2`, the match `1:T1` starts inside the server's name, so it isn't an entry. */
 function startsInName(before: string, after: string): boolean {
+  // A name ends at a colon, tab, bracket, or bar, or at a space or comma after `S1`, `(leader)`, or `A`.
   const hasNameEnded = /[:\t[]|\S ?\||(?:\d|\)|^ ?\p{L})[ ,]+$/u.test(before);
   const isLabeledEntryNext = /^[\s,]+\d+[:@/(-]/.test(after);
   return !hasNameEnded && !isLabeledEntryNext;
@@ -122,6 +125,7 @@ export function withoutIndexLabels(
   const bad = badEntryIn(logs, first);
 
   // If the numbers don't work as indexes, as in `1:T1 1:T2`, read them as terms with commands named T1 and T2.
+  // The same goes for logs that each have a single entry, such as `2:T1`, if nothing says that they start past index 1.
   const isLoneEntryPastStart = first !== (firstIndex ?? 1) && logs.every(({ entries }) => entries.length === 1);
   if ((bad || isLoneEntryPastStart) && logs.every(({ entries }) => entries.every(couldBeTermAndCommand)))
     return { lines, notes: [{ type: 'termAndCommand', ...note }], first: null };
