@@ -102,6 +102,23 @@ test('a saved run opens again unchanged; undo restores the previous one', async 
   expect(await pageState(page)).toBe(before);
 });
 
+test('no section of the share panel arrives after its file buttons and moves them', async ({ page }) => {
+  await openAt(page, quietRun(3, 5, 200), 900);
+  const firstSight = await page.evaluateHandle((label) => {
+    const text = new Promise<string>((resolve) => {
+      new MutationObserver(() => {
+        const shown = document.querySelector('.panel-body')?.textContent ?? '';
+        if (shown.includes(label)) resolve(shown);
+      }).observe(document.body, { childList: true, subtree: true });
+    });
+    return { text };
+  }, en.commands.saveRun.label);
+  await runPaletteCommand(page, en.commands.share.label);
+  await expect(page.getByRole('button', { name: 'SVG' })).toBeVisible();
+  await expect(page.getByPlaceholder('raftarium.example.org')).toBeVisible();
+  expect(await firstSight.evaluate(({ text }) => text)).toBe(await page.locator('.panel-body').textContent());
+});
+
 test('the exported trace equals that of the command line, and passes the checker', async ({ page }) => {
   const run = quietRun(3, 5, 100);
   await openAt(page, run, 2000);

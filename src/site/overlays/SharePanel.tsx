@@ -1,13 +1,11 @@
 import { useEffect, useState } from 'react';
 import { hasSpeakerNotes } from '../../engine/share/for-audience';
 import { DIALOG_TEXTS, languageSuffix, RECORDING_TEXTS, useTexts } from '../../i18n';
-import { CurrentStateQrCode } from '../../presenting/qr/CurrentStateQrCode';
-import { type UiCommandId, uiCommandById, useAppState, useAppStore } from '../../store';
-import { uiCommandContextOf, useIsViewingRecording } from '../../store/commands/command-hooks';
-import { LoadBoundary } from '../../store/loading/LoadBoundary';
+import { useAppState, useAppStore } from '../../store';
+import { useIsViewingRecording } from '../../store/commands/command-hooks';
 import { lazyComponent } from '../../store/loading/lazy-component';
-import type { ExportOptionsProps } from '../../tools/export/ExportOptions';
 import { Button, Icon } from '../../ui';
+import type { OtherWaysToShareProps } from './OtherWaysToShare';
 
 /** The single-file build has no embed page. */
 const IS_SINGLE_FILE = import.meta.env.MODE === 'single';
@@ -17,12 +15,11 @@ function NoLink() {
   return <p>{useTexts(RECORDING_TEXTS).noLink}</p>;
 }
 
-/** The link to this run at the current time, and downloads of the run and its trace. */
+/** The link to this run at the current time, followed by the other ways to share it. */
 export function SharePanel() {
   const store = useAppStore();
-  const { actions, app } = useTexts();
+  const { app } = useTexts();
   const texts = useTexts(DIALOG_TEXTS).app;
-  const run = (id: UiCommandId) => uiCommandById(id).run(uiCommandContextOf(store));
   const [copiedText, setCopiedText] = useState<string | null>(null);
   const [link, setLink] = useState(() => store.address());
   const { run: shared, branches } = useAppState((state) => state.session);
@@ -74,33 +71,14 @@ export function SharePanel() {
         </span>
       </div>
       <PreviewLink />
-      {link === null ? null : <Copies address={address} />}
-      <h3>{texts.share.qr}</h3>
-      <p>{texts.share.qrIntro}</p>
-      <LoadBoundary fallback={() => <div className="qr-place" />}>
-        <CurrentStateQrCode tooLong={texts.share.qrTooLong} />
-      </LoadBoundary>
-      <h3>{texts.share.files}</h3>
-      <p>{texts.share.filesIntro}</p>
-      {oneBranch}
-      <div className="wrap">
-        <Button icon={<Icon name="save" />} onClick={() => run('saveRun')}>
-          {actions.saveRun.label}
-        </Button>
-        <Button icon={<Icon name="save" />} onClick={() => run('saveTrace')}>
-          {actions.saveTrace.label}
-        </Button>
-        <Button icon={<Icon name="open" />} onClick={() => run('open')}>
-          {actions.open.label}
-        </Button>
-      </div>
+      <LazyOtherWays address={link === null ? null : address} fileNote={oneBranch} />
     </div>
   );
 }
 
-/** The options for copying the state and exporting pictures and videos, which load with the panel. */
-const Copies = lazyComponent<ExportOptionsProps>(
-  async () => (await import('../../tools/export/ExportOptions')).ExportOptions,
+/** Loaded as a whole, because a section that arrived later would move the buttons below it as the reader clicks. */
+const LazyOtherWays = lazyComponent<OtherWaysToShareProps>(
+  async () => (await import('./OtherWaysToShare')).OtherWaysToShare,
 );
 
 /** Preview pages exist only on the hosted site. */

@@ -39,7 +39,7 @@ import { svgToPng } from './svg-file';
 import { useExportJob } from './useExportJob';
 import { MAX_VIDEO_FRAMES, VIDEO_FRAME_MS, videoFrameTimes, videoFrameTimesUpTo } from './video-frame-times';
 
-export interface ExportOptionsProps {
+interface ExportOptionsProps {
   /** The full link to this run at this time. */
   readonly address: string;
 }
