@@ -4,6 +4,7 @@ import { type ReactNode, useState } from 'react';
 import { LECTURE_LIMITS, type LectureStep } from '../engine/share/lecture-file';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../i18n';
 import { useAppState, useAppStore } from '../store';
+import { currentHash } from '../store/address/url-writer';
 import { useIsViewingRecording } from '../store/commands/command-hooks';
 import { parseRoute } from '../store/route';
 import { Button, Dialog, FieldGroup, SelectField, useStoreSelector } from '../ui';
@@ -41,7 +42,7 @@ export function AddChapterStepToLecture({ chapter, onClose }: AddToLectureProps 
 
 /** Reads the current step from the URL, which is always up to date. */
 function stepOfPage(): string | null {
-  const route = parseRoute(window.location.hash);
+  const route = parseRoute(currentHash());
   return route?.page === 'story' ? route.stepId : null;
 }
 

@@ -63,7 +63,7 @@ export interface LectureEnvironment {
   /** Milliseconds since 1970. */
   readonly clock: () => number;
   readonly token: () => string;
-  readonly replaceState: (state: unknown, address: string) => void;
+  readonly replaceState: (state: Record<string, unknown>, address: string) => void;
   /** The history state from before a reload. */
   readonly savedState: unknown;
   readonly openWindow: (address: string, name: string) => void;
@@ -72,7 +72,7 @@ export interface LectureEnvironment {
   /** Called when there is no further step in that direction. */
   readonly onEnd?: (direction: -1 | 1) => void;
   /** Opens another chapter in this window, passing along the history state. */
-  readonly openChapter?: (address: string, state: unknown) => void;
+  readonly openChapter?: (address: string, state: Record<string, unknown>) => void;
   /** Adds a listener for leaving or reloading the page, and returns a function that removes it. */
   readonly onLeave: (listener: () => void) => () => void;
 }

@@ -1,12 +1,4 @@
-import {
-  type ComponentProps,
-  type ComponentType,
-  type ReactNode,
-  useCallback,
-  useEffect,
-  useMemo,
-  useState,
-} from 'react';
+import { type ComponentProps, type ComponentType, type ReactNode, useEffect, useMemo, useState } from 'react';
 import { CurrentProtocolTextsProvider } from '../activities/user-protocol/CurrentProtocolTextsProvider';
 import {
   type Language,
@@ -19,6 +11,7 @@ import {
 } from '../i18n';
 import { StoreProvider } from '../store';
 import { rememberLastRun } from '../store/address/last-viewed-run';
+import { currentHash } from '../store/address/url-writer';
 import { bufferKeyPresses, KeyPressBuffer } from '../store/loading/KeyPressBuffer';
 import { type LazyComponent, lazyComponent, PageLoadingFallback } from '../store/loading/lazy-component';
 import { preloadForAddress } from '../store/loading/preload-for-address';
@@ -30,7 +23,7 @@ import { HasNavigatedProvider } from '../views/layout/PageHeading';
 import { SandboxProvider } from '../views/useSandboxContext';
 import { SummaryPlaceContext } from '../views/why/PaperCitation';
 import { loadPageContent, PAGE_IMPORTS, prefetchAddress } from './page-imports';
-import { createPageStores, type PageStores } from './page-stores';
+import { createPageStores, type PageStores, storeIdOf } from './page-stores';
 import { DropZone } from './shell/DropZone';
 import { ErrorBoundary } from './shell/ErrorBoundary';
 import { listenToPrinting } from './shell/print-listener';
@@ -75,7 +68,7 @@ export async function preloadApp(): Promise<AppProps> {
   let isReadable = await preloadForAddress(hash);
   const stores = createPageStores();
   const route = isReadable ? (parseRoute(hash) ?? NOT_FOUND) : HOME;
-  const store = stores.storeOf(route);
+  const store = stores.enter(route);
   const language = negotiateLanguage(store.getState().settings.language, preferredLanguages());
   if (hash.startsWith('#play&file=')) {
     import('./shell/open-files-from-cli').then(
@@ -99,16 +92,14 @@ async function loadPage(route: Route, hash: string, language: Language): Promise
 }
 
 const HOME: Route = { page: 'home', run: null };
-const SANDBOX: Route = { page: 'play', back: null };
 
 /** Renders the page that the URL names, with that page's store. */
 export function App({ stores, texts, isReadable }: AppProps) {
   const [found, rereadRoute] = useRoute(texts.language, isReadable);
   // Fall back to the home page, whose store doesn't overwrite the URL.
   const route = found ?? HOME;
-  const store = useMemo(() => stores.storeOf(route), [stores, route]);
+  const store = useMemo(() => stores.enter(route), [stores, route]);
   const [first] = useState(route);
-  const sandbox = useCallback(() => stores.storeOf(SANDBOX), [stores]);
   useEffect(() => stores.settle(route), [stores, route]);
   useScrollRestoration(route);
   useEffect(listenToPrinting, []);
@@ -116,7 +107,7 @@ export function App({ stores, texts, isReadable }: AppProps) {
   return (
     <StoreProvider value={store}>
       <HasNavigatedProvider value={route !== first}>
-        <SandboxProvider value={sandbox}>
+        <SandboxProvider value={stores.sandbox}>
           <PreloadSandboxContext value={PAGES.play.load}>
             <Page initial={texts} route={route} isMissing={found === null} onResume={rereadRoute} />
           </PreloadSandboxContext>
@@ -168,7 +159,7 @@ function useRoute(language: Language, isReadable: boolean): [Route | null, () =>
     return () => window.removeEventListener('hashchange', onHashChange);
   }, [language]);
   // Pages update their step in the URL without firing `hashchange`, so the stored route can be stale.
-  return [route, () => setRoute(route && (parseRoute(window.location.hash) ?? route))];
+  return [route, () => setRoute(route && (parseRoute(currentHash()) ?? route))];
 }
 
 interface PageProps {
@@ -200,7 +191,11 @@ function Page({ initial, route, isMissing, onResume }: PageProps) {
           {HAS_SERVICE_WORKER && !isStudent ? <NewVersionPrompt isPageUnknown={route === NOT_FOUND} /> : null}
           <CurrentProtocolTextsProvider>
             <SummaryPlaceContext value={summaryPlaceFor(route)}>
-              {isMissing ? <PageLoadingFallback failed retry={reload} /> : <PageOf route={route} />}
+              {isMissing ? (
+                <PageLoadingFallback failed retry={reload} />
+              ) : (
+                <PageOf key={storeIdOf(route)} route={route} />
+              )}
             </SummaryPlaceContext>
           </CurrentProtocolTextsProvider>
           <DropZone isSandbox={route.page === 'play'} />

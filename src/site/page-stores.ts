@@ -1,45 +1,60 @@
-/**
- * The pages' stores, which some pages share. They live as long as the tab, so the sandbox keeps its run when the user
- * switches pages.
- */
-import type { ProtocolKit } from '../engine/trace/protocol-kit';
 import { setServerNames } from '../i18n/server-display-names';
-import { type AppStore, browserEnvironment, createAppStore, type StoreEnvironment, type UserSettings } from '../store';
+import { type AppStore, browserEnvironment, createAppStore, type StoreEnvironment } from '../store';
+import { currentHash, replaceUrl } from '../store/address/url-writer';
+import { browserStorage } from '../store/browser-storage';
 import { loadedLinkCodec, loadedScenario, preloadForAddress } from '../store/loading/preload-for-address';
-import { parseRoute, type Route, withoutSandboxOrigin, withSandboxOrigin } from '../store/route';
-
-/** The sandbox gets a separate store for each place that it's opened from, so undo never crosses between them. */
-type StoreId = 'home' | 'story' | 'challenge' | 'lecture' | 'example' | `play${string}`;
+import { parseRoute, type Route, SANDBOX_ADDRESS, withoutSandboxOrigin, withSandboxOrigin } from '../store/route';
+import { createSettingsStore } from '../store/settings-store';
 
 export interface PageStores {
-  /** The store of a page, created on first visit with the settings of the previous store. */
-  storeOf(route: Route): AppStore;
-  /** Pauses every store except the route's. If the URL is a bare `#play`, replaces it with a link to the open run. */
+  /** Makes a page's store the visible one and returns it. Call this before rendering the page. */
+  enter(route: Route): AppStore;
+  /** Stops the other pages' stores. Call this after rendering the page. */
   settle(route: Route): void;
+  /** The store of `#play`, for pages that hand a run or a file to the sandbox. */
+  sandbox(): AppStore;
 }
 
 export function createPageStores(): PageStores {
-  const stores = new Map<StoreId, AppStore>();
-  let settings: UserSettings | null = null;
+  const stores = new Map<string, AppStore>();
+  const storage = browserStorage('localStorage');
+  const settings = createSettingsStore(storage);
+  let visible = '';
   let wasHomePlaying = false;
   let markMounted: () => void;
   /** Trace observers and the link serializer load after the first render, which does not need them. */
   const mounted = new Promise<void>((resolve) => {
     markMounted = resolve;
   });
+  // Most readers of the home page or a story never create a link, so those pages load the codec on first input.
+  const input = firstInput();
+
+  function storeOf(id: string): AppStore {
+    const known = stores.get(id);
+    if (known !== undefined) return known;
+    const environment: StoreEnvironment = {
+      ...browserEnvironment(),
+      storage,
+      settings,
+      isOnStage: () => visible === id,
+      findScenario: loadedScenario,
+      links: loadedLinkCodec(),
+      loadMonitor: (kit) => mounted.then(() => kit.loadMonitor()),
+    };
+    const loadLinks = () => (NEED_LINKS.includes(id) ? mounted : input).then(environment.loadLinks);
+    const store = createAppStore({ ...environment, ...(isSandbox(id) ? sandboxUrl(id) : { loadLinks }) });
+    // The home page and the sandbox start with automatic speed. Other pages set the speed themselves.
+    if (outlivesPage(id)) store.setAuto(true);
+    stores.set(id, store);
+    return store;
+  }
+
   return {
-    storeOf: (route) => {
-      const id = storeIdOf(route);
-      const known = stores.get(id);
-      if (known !== undefined) return known;
-      const store = createAppStore(environmentOf(id, mounted));
-      if (settings !== null) store.adoptSettings(settings);
-      store.subscribe((state) => {
-        settings = state.settings;
-      });
-      // The home page and the sandbox start with automatic speed. Other pages set the speed themselves.
-      if (id === 'home' || route.page === 'play') store.setAuto(true);
-      stores.set(id, store);
+    sandbox: () => storeOf('play'),
+    enter: (route) => {
+      visible = storeIdOf(route);
+      const store = storeOf(visible);
+      setServerNames(store.getState().session.trace);
       return store;
     },
     settle: (route) => {
@@ -47,35 +62,29 @@ export function createPageStores(): PageStores {
       const id = storeIdOf(route);
       const home = stores.get('home');
       if (id !== 'home') wasHomePlaying ||= home?.getState().playback.playing ?? false;
-      for (const [other, store] of stores) if (other !== id) store.pause();
-      const store = stores.get(id);
+      for (const [other, store] of stores) {
+        if (other === id) continue;
+        store.pause();
+        if (outlivesPage(other)) continue;
+        store.dispose();
+        stores.delete(other);
+      }
       if (id === 'home' && wasHomePlaying) home?.play();
       if (id === 'home') wasHomePlaying = false;
-      if (store === undefined) return;
-      setServerNames(store.getState().session.trace);
-      if (settings !== null && settings !== store.getState().settings) store.adoptSettings(settings);
-      const address = store.address();
-      if (window.location.hash === '#play' && address !== null)
-        window.history.replaceState(window.history.state, '', address);
     },
   };
 }
 
-function storeIdOf(route: Route): StoreId {
-  if (route.page === 'play') return `play${withSandboxOrigin('', route.back)}`;
-  if (route.page === 'challenges' || route.page === 'challenge' || route.page === 'server') return 'challenge';
-  if (route.page === 'lecture' || route.page === 'example') return route.page;
-  return route.page === 'home' ? 'home' : 'story';
+/** The sandbox gets a separate store for each place that it's opened from, so undo never crosses between them. */
+export function storeIdOf(route: Route): string {
+  if (route.page === 'play') return withSandboxOrigin('play', route.back);
+  if (route.page === 'write') return `write=${route.id}`;
+  return route.page === 'questions' && route.question !== null ? 'question' : route.page;
 }
 
-function environmentOf(id: StoreId, mounted: Promise<void>): StoreEnvironment {
-  const browser = browserEnvironment(loadedScenario, loadedLinkCodec());
-  const base = { ...browser, loadMonitor: (kit: ProtocolKit) => mounted.then(() => browser.loadMonitor(kit)) };
-  if (id.startsWith('play')) return withAddress(base, id);
-  // Most readers of the home page or a story never create a link, so load the codec on first input.
-  const isNeeded = id === 'home' || id === 'story' ? firstInput() : mounted;
-  return withoutAddress({ ...base, loadLinks: () => isNeeded.then(browser.loadLinks) });
-}
+const isSandbox = (id: string) => id.startsWith('play');
+const outlivesPage = (id: string) => id === 'home' || isSandbox(id);
+const NEED_LINKS = ['challenge', 'server', 'lecture', 'example'];
 
 const firstInput = () =>
   new Promise<unknown>((resolve) => {
@@ -83,22 +92,8 @@ const firstInput = () =>
       window.addEventListener(type, resolve, { capture: true, once: true });
   });
 
-/** The URL hash of an untouched, paused cluster. */
-const PAUSED_CLUSTER_HASH = '#seed=0&t=0.001';
-
-/** An environment that ignores the URL, for pages that open a run of their own. */
-function withoutAddress(base: StoreEnvironment): StoreEnvironment {
-  return {
-    ...base,
-    // A placeholder until the page opens its run.
-    location: { hash: PAUSED_CLUSTER_HASH },
-    history: { replaceState: () => undefined },
-    onHashChange: () => () => undefined,
-  };
-}
-
-/** An environment that reads and writes the URL while its page is open. */
-function withAddress(base: StoreEnvironment, id: StoreId): StoreEnvironment {
+/** Lets a sandbox's store read and write the URL while its page is open. */
+function sandboxUrl(id: string): Pick<StoreEnvironment, 'hash' | 'replaceHash' | 'onHashChange'> {
   let written = '';
   /** The URL hash that's being opened. The run that's still playing must not overwrite it. */
   let opening: string | null = null;
@@ -108,35 +103,31 @@ function withAddress(base: StoreEnvironment, id: StoreId): StoreEnvironment {
     return open?.page === 'play' && storeIdOf(open) === id ? open : null;
   };
   return {
-    ...base,
-    location: {
-      get hash() {
-        return withoutSandboxOrigin(window.location.hash);
-      },
+    hash: () => {
+      const hash = currentHash();
+      // Neither another page's URL nor the one that this store left behind names a run to open.
+      return routeHere(hash) === null || hash === written ? SANDBOX_ADDRESS : withoutSandboxOrigin(hash);
     },
-    history: {
-      replaceState: (_, unused, url) => {
-        const open = routeHere(window.location.hash);
-        if (opening !== null || open === null) return;
-        written = withSandboxOrigin(url, open.back);
-        window.history.replaceState(window.history.state, unused, written);
-      },
+    replaceHash: (hash) => {
+      const open = routeHere(window.location.hash);
+      if (opening !== null || open === null) return;
+      written = withSandboxOrigin(hash, open.back);
+      replaceUrl(written);
     },
     onHashChange: (listener) => {
       const onChange = ({ newURL }: HashChangeEvent) => {
         const { hash } = new URL(newURL);
         opening = null;
-        // Returning to a run that is already open must not reopen it.
-        if (routeHere(hash) === null || hash === '#play' || hash === written) return;
+        if (routeHere(hash) === null) return;
         // If the old run overwrote the URL before this event arrived, restore the new hash.
-        if (window.location.hash === written) window.history.replaceState(window.history.state, '', hash);
+        if (currentHash() === written) replaceUrl(hash);
         opening = hash;
         void preloadForAddress(hash).then((isReadable) => {
           // If something that the URL needs failed to load, leave the URL unchanged so that the reader can try again.
           if (!isReadable) return;
           if (opening === hash) opening = null;
           // The user may have left in the meantime.
-          if (window.location.hash === hash) listener();
+          if (currentHash() === hash) listener();
         });
       };
       window.addEventListener('hashchange', onChange);

@@ -638,7 +638,7 @@ test('an action during playback changes the run at once, and the URL in a later 
   const waiting: (() => void)[] = [];
   const urls: unknown[] = [];
   environment.afterFrame = (callback) => waiting.push(callback);
-  environment.history.replaceState = (_state, _title, url) => urls.push(url);
+  environment.replaceHash = (url) => urls.push(url);
   store.act({ type: 'crash', server: 2 });
   expect([store.settledFrame().servers[1].status, urls]).toEqual(['crashed', []]);
   for (const callback of waiting) callback();

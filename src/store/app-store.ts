@@ -21,7 +21,6 @@ import { raftGroupStates, raftGroupTraces, showRaftGroup } from './raft-groups';
 import { restoreBreakpoints, setBreakpoints } from './saved-breakpoints';
 import * as session from './session-actions';
 import { setBookmarks } from './set-bookmarks';
-import { saveSettings } from './settings-storage';
 import { stepOfRound, stepOfServer } from './step-actions';
 import {
   attachSafetyMonitor,
@@ -164,12 +163,8 @@ const COMMANDS = {
   setReading: (core: StoreInternals, reading: ViewState['reading']) => patchAppState(core, 'view', { reading }),
   /** Sets the report on log files, including whether it's open. Null discards it. */
   showReport: (core: StoreInternals, report: ViewState['report']) => patchAppState(core, 'view', { report }),
-  /** Copies the previous page's settings without saving them, which would overwrite changes made in other tabs. */
-  adoptSettings: (core: StoreInternals, settings: UserSettings) => patchAppState(core, 'settings', settings),
-  setSettings: (core: StoreInternals, settings: Partial<UserSettings>) => {
-    patchAppState(core, 'settings', settings);
-    saveSettings(settings, core.environment.storage);
-  },
+  setSettings: ({ environment }: StoreInternals, changed: Partial<UserSettings>) =>
+    environment.settings.change(changed),
 };
 
 type Bound<Functions> = {
@@ -209,6 +204,7 @@ export function createAppStoreWithEnvironment(
   const core = createStoreInternals(environment, run, (elapsed) => playback.onAnimationFrame(core, elapsed));
   const { state, publisher, clock } = core;
   const endings = [
+    environment.settings.subscribe((settings) => state.setState({ settings })),
     environment.onHashChange(() => openAddress(core)),
     environment.onMotionPreference(() => clock.request()),
     clock.dispose,

@@ -1,15 +1,13 @@
 import { browserAnimationFrames } from '../steps/animation-clock';
-import { browserStorage } from './browser-storage';
 import type { StoreEnvironment } from './environment-types';
 import type { LinkCodec } from './link-codec-type';
+import { createSettingsStore } from './settings-store';
 
-/** The store's environment in a real browser. */
-export function browserEnvironment(
-  findScenario: StoreEnvironment['findScenario'] = () => null,
-  links: LinkCodec | null = null,
-  // The first access to storage takes a few milliseconds, so callers that don't need it can pass null.
-  storage: StoreEnvironment['storage'] = browserStorage('localStorage'),
-): StoreEnvironment {
+/** The URL hash of an untouched, paused cluster, which is a placeholder until the page opens its run. */
+const PAUSED_CLUSTER_HASH = '#seed=0&t=0.001';
+
+/** The environment of a store in a real browser that saves nothing and ignores the URL. */
+export function browserEnvironment(): StoreEnvironment {
   const motion = window.matchMedia('(prefers-reduced-motion: reduce)');
   // Cache the preference, because it's read on every frame and a media query would recalculate styles each time.
   let isReduced = motion.matches;
@@ -19,23 +17,23 @@ export function browserEnvironment(
   return {
     ...browserAnimationFrames(),
     afterFrame: (callback) => setTimeout(callback),
-    storage,
-    location: window.location,
-    history: window.history,
-    onHashChange: (listener) => listen(window, 'hashchange', listener),
-    onMotionPreference: (listener) => listen(motion, 'change', listener),
+    storage: null,
+    settings: createSettingsStore(null),
+    isOnStage: () => true,
+    hash: () => PAUSED_CLUSTER_HASH,
+    replaceHash: () => undefined,
+    onHashChange: () => () => undefined,
+    onMotionPreference: (listener) => {
+      motion.addEventListener('change', listener);
+      return () => motion.removeEventListener('change', listener);
+    },
     prefersReducedMotion: () => isReduced,
     randomSeed: () => crypto.getRandomValues(new Uint32Array(1))[0],
-    findScenario,
-    links,
+    findScenario: () => null,
+    links: null,
     loadLinks: importLinkCodec,
     loadMonitor: (kit) => kit.loadMonitor(),
   };
-}
-
-function listen(target: EventTarget, type: string, listener: () => void): () => void {
-  target.addEventListener(type, listener);
-  return () => target.removeEventListener(type, listener);
 }
 
 /** Loads the link codec. Rejects when the download fails. */

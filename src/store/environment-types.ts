@@ -5,6 +5,7 @@ import type { ProtocolKit } from '../engine/trace/protocol-kit';
 import type { TraceObserverFactory } from '../engine/trace/trace-observer';
 import type { ClockEnvironment } from '../steps/animation-clock';
 import type { LinkCodec } from './link-codec-type';
+import type { SettingsStore } from './settings-store';
 
 /** A scenario's run, ready to be opened. */
 export interface ResolvedScenario {
@@ -22,9 +23,12 @@ export interface StoreEnvironment extends ClockEnvironment {
   afterFrame(callback: () => void): void;
   /** Null where storage is blocked. Methods may throw. */
   readonly storage: Pick<Storage, 'getItem' | 'setItem'> | null;
-  readonly location: { readonly hash: string };
-  /** `replaceState` may throw: browsers limit its rate, and sandboxes forbid it. */
-  readonly history: { replaceState(data: unknown, unused: string, url: string): void };
+  readonly settings: SettingsStore;
+  /** Whether this store's page is the one that's shown. Only that store may set the server names, which are global. */
+  isOnStage(): boolean;
+  /** The URL hash that names the run to open. */
+  hash(): string;
+  replaceHash(hash: string): void;
   /** Each of these adds a listener and returns a function that removes it. */
   onHashChange(listener: () => void): () => void;
   onMotionPreference(listener: () => void): () => void;

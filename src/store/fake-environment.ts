@@ -3,6 +3,7 @@ import { createRaftRun } from '../engine/sim';
 import { createAppStore } from './address/create-app-store';
 import { linkCodec } from './address/link-codec';
 import type { StoreEnvironment } from './environment-types';
+import { createSettingsStore } from './settings-store';
 
 const FAKE_SCENARIO = { run: createRaftRun(9), climax: 150_000 };
 
@@ -53,16 +54,12 @@ export function createFakeEnvironment({
     afterFrame: (callback) => callback(),
     now: () => page.now,
     storage,
-    location: {
-      get hash() {
-        return page.hash;
-      },
-    },
-    history: {
-      replaceState: (_data, _unused, url) => {
-        page.written.push(url);
-        page.hash = url;
-      },
+    settings: createSettingsStore(storage),
+    isOnStage: () => true,
+    hash: () => page.hash,
+    replaceHash: (next) => {
+      page.written.push(next);
+      page.hash = next;
     },
     isHidden: () => page.hidden,
     onVisibility: add(visibility),

@@ -242,6 +242,7 @@ export function challengeAddress({ challenge, variant, from }: ChallengeLink): s
 
 /** The URL hash of the "Test yourself" quiz, whose questions depend on what the reader has already answered. */
 export const SELF_TEST_ADDRESS = '#quiz=core';
+export const SANDBOX_ADDRESS = '#play';
 export const ALGORITHM_ADDRESS = '#algorithm';
 /** The Algorithm pane beside a cluster of three, paused just before its first timeout. */
 export const ALGORITHM_START_ADDRESS = '#run=AQBAAP-4&t=200&view=algorithm';
@@ -323,22 +324,4 @@ export const protocolAddress = (id: string): string => (id === DEFAULT_PROTOCOL 
 export function scenarioAddress(id: string): string {
   const [protocol, name] = id.split('/');
   return name === undefined ? `#scenario=${id}` : `#protocol=${protocol}&scenario=${name}`;
-}
-
-/** The page, chapter, puzzle, or challenge in a URL hash. For an anchor within the page, it's an empty string. */
-const placeOf = (hash: string): string => {
-  const route = parseRoute(hash);
-  if (route?.page === 'story') return `story ${route.chapter}`;
-  if (route?.page === 'puzzle') return `puzzle ${route.puzzle}`;
-  return route?.page === 'challenge' ? `challenge ${route.challenge}` : (route?.page ?? '');
-};
-
-/** Updates the URL to match what the page shows, unless the reader has just navigated to another page. */
-export function replaceAddressUnlessNavigated(address: string): void {
-  if (!['', placeOf(address)].includes(placeOf(window.location.hash))) return;
-  try {
-    window.history.replaceState(window.history.state, '', address);
-  } catch {
-    // If the browser rejects the update, the URL is stale but the page still works.
-  }
 }

@@ -23,7 +23,6 @@ import type { StoreEnvironment } from './environment-types';
 import type { LinkCodec } from './link-codec-type';
 import { createFramePublisher, type FramePublisher } from './playback/frame-publisher';
 import { movePlayheadTo, type Playhead } from './playback/playhead';
-import { loadSettings } from './settings-storage';
 
 /** The time between URL updates during playback, in real milliseconds. Each update repaints the browser's toolbar. */
 const ADDRESS_INTERVAL = { usual: 1000, slow: 5000 };
@@ -132,7 +131,7 @@ export function createStoreInternals(
         comparedTo: null,
         comparedFirst: false,
       },
-      settings: loadSettings(environment.storage),
+      settings: environment.settings.getState(),
     })),
     playhead,
     publisher: createFramePublisher(playhead),
@@ -184,7 +183,7 @@ export async function loadLinkCodec(core: StoreInternals): Promise<LinkCodec> {
   return links;
 }
 
-export function patchAppState<Part extends keyof AppState>(
+export function patchAppState<Part extends Exclude<keyof AppState, 'settings'>>(
   core: StoreInternals,
   part: Part,
   fields: Partial<AppState[Part]>,
@@ -229,7 +228,6 @@ export function runAddressAt({ state, environment }: StoreInternals, time: Micro
   return serializeAddress(run, time, links, { sideView: view.sideView, line, scenario: isWhole ? scenario : null });
 }
 
-/** Updates the URL. If the browser refuses, the URL is stale but the page still works. */
 export function syncAddressBar(core: StoreInternals): void {
   const { playhead, environment, links } = core;
   // A recording has no link, so the URL keeps pointing to the previous run.
@@ -238,11 +236,7 @@ export function syncAddressBar(core: StoreInternals): void {
   const address = runAddressAt(core, playhead.goal ?? playhead.time, links);
   if (address === core.address) return;
   core.address = address;
-  try {
-    environment.history.replaceState(null, '', address);
-  } catch {
-    // The browser blocks URL updates that are too frequent or in a sandboxed frame. The next change tries again.
-  }
+  environment.replaceHash(address);
 }
 
 export function isAddressUpdateDue({ environment, addressedAt, publisher }: StoreInternals): boolean {
@@ -262,7 +256,7 @@ export function replaceSession(
   goal: Microseconds | null = null,
 ): void {
   const { playhead, state } = core;
-  setServerNames(next.trace);
+  if (core.environment.isOnStage()) setServerNames(next.trace);
   playhead.trace = next.trace;
   attachSafetyMonitor(core);
   playhead.time = time;

@@ -154,10 +154,10 @@ const CASES: Readonly<Record<string, () => void>> = {
   },
   'settings-storage.ts'() {
     const pages = createPageStores();
-    const first = pages.storeOf(parseRoute('#example')!);
+    const first = pages.enter(parseRoute('#example')!);
     openStore().setSettings({ theme: 'dark' });
     first.setSettings({ sound: true });
-    pages.storeOf(parseRoute('#learn')!);
+    pages.enter(parseRoute('#learn')!);
     expect(loadSettings()).toMatchObject({ theme: 'dark', sound: true });
   },
   'saved-breakpoints.ts'() {

@@ -7,6 +7,7 @@ import { CHALLENGE_LIST_TEXTS, type ChallengeListTexts, type ChallengeTexts, use
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
 import { traceOfStep } from '../../steps/step-stage';
 import { useLatestViolation } from '../../store';
+import { navigate } from '../../store/address/url-writer';
 import { withSandboxOrigin } from '../../store/route';
 import type { MenuItem } from '../../ui';
 import { LiveStage } from '../../views/LiveStage';
@@ -211,7 +212,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
     };
   }
 
-  const { open = (address) => window.location.assign(address) } = options;
+  const { open = navigate } = options;
   const change = {
     label: texts.common.labeled(contents.changeOne, wording.fill(challengeFollowUpText(words, situation))),
     go: () => open(withSandboxOrigin(runAddress(situation.change), { challenge: posed.id, variant })),

@@ -4,6 +4,7 @@ import '../reader/reader.css';
 import './exercise.css';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
+import { navigate } from '../../store/address/url-writer';
 import { Button, Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
 import { DisabledRulesNote } from '../../views/DisabledRulesNote';
 
@@ -37,7 +38,7 @@ export const menuItem = ({ label, go }: ExerciseAction) => ({ type: 'item', id: 
 
 export const linkTo = (label: string, address: string): ExerciseAction => ({
   label,
-  go: () => window.location.assign(address),
+  go: () => navigate(address),
 });
 
 export function ExerciseScene({ exercise }: { readonly exercise: ExerciseView }) {

@@ -1,6 +1,7 @@
 import type { MouseEvent } from 'react';
 import { findPart, partWithStep } from '../../content/course';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
+import { navigate } from '../../store/address/url-writer';
 import { placeAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';
 
@@ -13,7 +14,7 @@ export interface WayOnLink {
 
 /** Replaces the exercise in the browser's history, so that Back stays in the course. */
 function leavingTo(label: string, address: string): WayOnLink {
-  const go = () => window.location.replace(address);
+  const go = () => navigate(address, { replace: true });
   const onClick = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();

@@ -3,6 +3,7 @@ import { useEffect } from 'react';
 import { decompressUserCode } from '../../engine/share/compress-text';
 import { NOTICE_TEXTS, USER_PROTOCOL_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useAppStore } from '../../store';
+import { navigate } from '../../store/address/url-writer';
 import { Button, Dialog, PanelBody, useStoreSelector } from '../../ui';
 import { protocolErrorSentence } from '../../user-code/protocols';
 import { createUserCodeWorker } from '../code-editor/user-code-worker';
@@ -36,7 +37,7 @@ export function UserProtocolRunner() {
   // The editor page shows the consent prompt and errors beside the code, so it needs no dialog.
   if (window.location.hash.startsWith('#write') || (runs && fault === null)) return null;
   const read = () => {
-    window.location.hash = `#write=own&code=${code}`;
+    navigate(`#write=own&code=${code}`);
   };
   return (
     <Dialog title={texts.brings} closeLabel={dismiss} onClose={read}>

@@ -32,7 +32,8 @@ import {
 import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, useTexts } from '../../i18n';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
-import { challengeAddress, replaceAddressUnlessNavigated } from '../../store/route';
+import { replaceUrl } from '../../store/address/url-writer';
+import { challengeAddress } from '../../store/route';
 import { hasReadChapters } from '../../store/stored-keys';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks';
@@ -110,10 +111,7 @@ function PlayedPage(props: ChallengePageProps & Played) {
     onResult: (prediction) => saveAnswer(props, prediction),
   });
   usePageTitle(pages.titles.story(title));
-  useEffect(
-    () => replaceAddressUnlessNavigated(challengeAddress({ challenge: id, variant, from })),
-    [id, variant, from],
-  );
+  useEffect(() => replaceUrl(challengeAddress({ challenge: id, variant, from })), [id, variant, from]);
   const label = contents.number(CHALLENGE_IDS.indexOf(id) + 1, CHALLENGE_IDS.length);
   const isWide = usePageLayout().form === 'wide';
   const offersPath = isWide && from === undefined && player.state().phase === 'revealed' && hasReadChapters();

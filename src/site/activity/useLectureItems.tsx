@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { menuItem } from '../../activities/exercise/ExerciseFrame';
 import { useTexts } from '../../i18n';
 import { LazyAddChallengeToLecture } from '../../presenting/lazy-lecture-components';
+import { navigate } from '../../store/address/url-writer';
 import { hasLecture } from '../../store/stored-keys';
 import type { MenuItem } from '../../ui';
 import { usePageShortcuts } from '../shell/usePageShortcuts';
@@ -13,7 +14,7 @@ export interface ChallengeVariant {
 
 async function presentChallenge(place: ChallengeVariant): Promise<void> {
   const { encodeLecture } = await import('../../engine/share/lecture-file');
-  window.location.hash = `#lecture=named&steps=${encodeLecture({ name: '', steps: [{ type: 'challenge', ...place }] })}`;
+  navigate(`#lecture=named&steps=${encodeLecture({ name: '', steps: [{ type: 'challenge', ...place }] })}`);
 }
 
 /** Registers the S key, which presents the question as a lecture. */

@@ -11,6 +11,7 @@ import {
   MAX_CHALLENGE_VARIANTS,
 } from '../../content/challenges';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
+import { navigate } from '../../store/address/url-writer';
 import { challengeAddress, challengeListAddress } from '../../store/route';
 import { Button, Icon } from '../../ui';
 import { CopyLink } from '../../views/CopyLink';
@@ -104,7 +105,7 @@ function ClassBox({ assignedVariant }: { readonly assignedVariant: number | null
           className="input"
           value={assignedVariant ?? ''}
           onChange={({ target }) => {
-            window.location.hash = challengeListAddress(target.value === '' ? null : Number(target.value));
+            navigate(challengeListAddress(target.value === '' ? null : Number(target.value)));
           }}
         >
           <option value="">{texts.any}</option>
@@ -120,7 +121,7 @@ function ClassBox({ assignedVariant }: { readonly assignedVariant: number | null
             copied={texts.copied}
             address={() => link}
             onRefused={() => {
-              window.location.hash = link;
+              navigate(link);
             }}
           />
         )}

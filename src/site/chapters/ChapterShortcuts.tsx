@@ -1,5 +1,6 @@
 /** The shortcuts that don't move between steps. The S key presents the story, and the ? key lists all shortcuts. */
 import { useState } from 'react';
+import { navigate } from '../../store/address/url-writer';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { usePageShortcuts } from '../shell/usePageShortcuts';
 import type { ShortcutListProps } from './ShortcutList';
@@ -12,7 +13,7 @@ export function ChapterShortcuts({ lecture }: { readonly lecture: string }) {
   usePageShortcuts({
     help: () => setListed(true),
     lecture: () => {
-      window.location.hash = lecture;
+      navigate(lecture);
     },
   });
   return isListed ? <KeyList onClose={() => setListed(false)} /> : null;

@@ -18,13 +18,9 @@ import { createStepPlayer, pressNext, type StepPlayer } from '../../steps/step-p
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
+import { navigate, replaceUrl } from '../../store/address/url-writer';
 import { storePlayback } from '../../store/playback/store-playback';
-import {
-  type ChapterLink,
-  chapterAddress,
-  chapterLectureAddress,
-  replaceAddressUnlessNavigated,
-} from '../../store/route';
+import { type ChapterLink, chapterAddress, chapterLectureAddress } from '../../store/route';
 import { storedWord, storeWord } from '../../store/stored-keys';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks';
@@ -111,7 +107,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   const address = wayOn?.address;
   const leave = useCallback(() => {
     if (address === undefined) player.goTo(0);
-    else window.location.assign(address);
+    else navigate(address);
   }, [address, player]);
   const end = { label: wayOn?.label ?? (step.voice?.isForeign ? '↺' : texts.startAgain), go: leave };
   const takeOver = useTakeOver(story, player);
@@ -226,7 +222,7 @@ function usePositionInAddress({ steps }: Story, link: ChapterLink, player: StepP
       if (isTour(chapter)) saveTourStep(chapter, cue);
       saveReadingStep(chapter, { cue, step: steps.findIndex(({ id }) => id === cue) + 1 });
     }
-    replaceAddressUnlessNavigated(chapterAddress({ chapter, run, stepId, from }));
+    replaceUrl(chapterAddress({ chapter, run, stepId, from }));
   }, [chapter, run, from, steps, player, position.index]);
   return position;
 }

@@ -23,10 +23,10 @@ import {
   useLecturerState,
 } from '../../presenting/sync/lecturer-client';
 import { sandboxAddressAtInstant } from '../../store/address/continue-in-sandbox';
+import { replaceUrl } from '../../store/address/url-writer';
 import { LoadBoundary, LoadErrorFallback } from '../../store/loading/LoadBoundary';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { loadedLinkCodec } from '../../store/loading/preload-for-address';
-import { replaceAddressUnlessNavigated } from '../../store/route';
 import { Button } from '../../ui';
 import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -204,7 +204,7 @@ function Desk({ code, desk }: DeskProps) {
   useEffect(() => {
     const presents = new URLSearchParams(window.location.hash).has('present');
     saveLecturerKey(desk);
-    replaceAddressUnlessNavigated(lecturerPageAddress(code, desk));
+    replaceUrl(lecturerPageAddress(code, desk));
     if (!presents) return;
     import('./present-lecture-file')
       .then(({ presentLectureFile }) => presentLectureFile(desk))

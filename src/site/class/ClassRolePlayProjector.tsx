@@ -19,7 +19,7 @@ import {
   useLecturerState,
 } from '../../presenting/sync/lecturer-client';
 import { type AppStore, useAppStore } from '../../store';
-import { replaceAddressUnlessNavigated } from '../../store/route';
+import { replaceUrl } from '../../store/address/url-writer';
 import { Button } from '../../ui';
 import { useLatest } from '../../ui/useLatest';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -43,7 +43,7 @@ export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayP
   const players = useLatest((found?.groups ?? []).flatMap((size, i) => (size > 0 ? [i + 1] : [])));
   useEffect(() => {
     saveLecturerKey(desk);
-    replaceAddressUnlessNavigated(lecturerPageAddress(code, desk, true));
+    replaceUrl(lecturerPageAddress(code, desk, true));
     document.title = `${words.groups.title} · Raftarium`;
   }, [code, desk, words]);
   /** The state of the class when the page opened, to resume after a reload. */

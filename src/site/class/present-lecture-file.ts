@@ -2,6 +2,7 @@ import { encodeLecture, lectureFromJson } from '../../engine/share/lecture-file'
 import { NO_LECTURE_OVERLAYS } from '../../presenting/overlay-state';
 import { saveLectureFromLink } from '../../presenting/saved-lectures';
 import { loadLectureFile } from '../../presenting/sync/lecturer-client';
+import { navigate, updateHistoryState } from '../../store/address/url-writer';
 
 /** Presents the lecture that `raftarium class` was started with, and adds it to those on this device. */
 export async function presentLectureFile(key: string): Promise<void> {
@@ -9,7 +10,7 @@ export async function presentLectureFile(key: string): Promise<void> {
   if (!lecture.ok) throw new Error(lecture.fault.code);
   const steps = encodeLecture(lecture.value);
   saveLectureFromLink(steps);
-  window.location.replace(`#lecture=named&steps=${steps}`);
+  navigate(`#lecture=named&steps=${steps}`, { replace: true });
   // Start by showing the QR code, so that the class can join.
-  window.history.replaceState({ lecture: { show: { ...NO_LECTURE_OVERLAYS, qr: true } } }, '');
+  updateHistoryState({ lecture: { show: { ...NO_LECTURE_OVERLAYS, qr: true } } });
 }

@@ -8,6 +8,7 @@ import {
   LazyClassDialog,
   LazyDownloadDialog,
 } from '../../presenting/lazy-lecture-components';
+import { navigate } from '../../store/address/url-writer';
 import { hasLecture } from '../../store/stored-keys';
 import { Button, Icon, MenuButton, type MenuItem } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
@@ -37,7 +38,7 @@ export function ExampleActions({ text, whole, onText }: ExampleActionsProps) {
   const go =
     (addressOf: (run: string) => string, isForAudience = false) =>
     () => {
-      if (whole !== null) window.location.hash = addressOf(runFieldOf(whole, isForAudience));
+      if (whole !== null) navigate(addressOf(runFieldOf(whole, isForAudience)));
     };
   const lectureOf = (run: string) => `#lecture=own&${run}`;
   usePageShortcuts({ lecture: go(lectureOf) });

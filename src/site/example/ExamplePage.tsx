@@ -9,6 +9,7 @@ import { latestText, savedTexts, withTitles } from '../../activities/example/sav
 import { usePreview } from '../../activities/example/usePreview';
 import { hasPuzzle, linesOf, withTable } from '../../engine/scenario-text';
 import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
+import { navigate } from '../../store/address/url-writer';
 import type { ExampleLink } from '../../store/route';
 import { Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
 import { useSettled } from '../../ui/useSettled';
@@ -82,7 +83,7 @@ function Example({ example }: { readonly example: ExampleText }) {
     type: 'item',
     id: 'all',
     label: words.manage,
-    onSelect: () => window.location.assign('#teach'),
+    onSelect: () => navigate('#teach'),
   };
   const starts = (): MenuItem[] =>
     Object.entries(examples).map(([id, start]) => ({

@@ -29,8 +29,8 @@ import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
 import { traceOfStep } from '../../steps/step-stage';
 import { sequelOf } from '../../steps/turns';
 import { useAppStore } from '../../store';
+import { navigate } from '../../store/address/url-writer';
 import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
-import { preloadForAddress } from '../../store/loading/preload-for-address';
 import { storePlayback } from '../../store/playback/store-playback';
 import { Button, Icon } from '../../ui';
 import { useLatest } from '../../ui/useLatest';
@@ -333,14 +333,12 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
 /** Hands the cluster to the sandbox, where timers run. */
 function useTakeOver({ run, time }: PreviewStep): () => void {
   const sandboxOf = useSandboxContext();
-  return async () => {
-    // The sandbox parses the URL when it first opens, so load the code for that now.
-    await preloadForAddress(window.location.hash);
+  return () => {
     const sandbox = sandboxOf();
     sandbox.replaceRun(run, time);
     sandbox.dismissNotice();
     if (!sandbox.isMotionReduced()) sandbox.play();
-    window.location.hash = '#play';
+    navigate('#play');
   };
 }
 

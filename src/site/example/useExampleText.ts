@@ -7,7 +7,8 @@ import type { Lesson } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { withoutNoteLines } from '../../engine/share/note-lines';
-import { type ExampleLink, exampleAddress, replaceAddressUnlessNavigated } from '../../store/route';
+import { historyState, replaceUrl, updateHistoryState } from '../../store/address/url-writer';
+import { type ExampleLink, exampleAddress } from '../../store/route';
 
 /** The delay before updating the URL, because browsers won't allow an update on every keystroke. */
 const ADDRESS_DELAY_MS = 150;
@@ -38,16 +39,9 @@ function textIn({ text, run }: ExampleLink): string | null {
 }
 
 /** The saved text that the history entry points to. After a quick reload, it may be newer than the URL. */
-const textOfHistoryEntry = () => savedTexts().find(({ key }) => key === window.history.state?.text)?.text;
+const textOfHistoryEntry = () => savedTexts().find(({ key }) => key === historyState().text)?.text;
 
-function nameInHistoryEntry(saved: SavedText | null): void {
-  try {
-    if (window.history.state?.text !== saved?.key)
-      window.history.replaceState({ ...window.history.state, text: saved?.key }, '');
-  } catch {
-    // The browser refused to update the history entry, but the URL still tracks the text.
-  }
-}
+const nameInHistoryEntry = (saved: SavedText | null) => updateHistoryState({ text: saved?.key });
 
 /** Whether an edit replaces nearly everything, as after "select all". That starts a new text. */
 function replacesAll(before: string, after: string): boolean {
@@ -106,7 +100,7 @@ export function addressOfExample(text: string, whole: Lesson | null, isForAudien
 export function useExampleAddress(text: string | null, whole: Lesson | null): void {
   useEffect(() => {
     if (text === null) return;
-    const timer = setTimeout(() => replaceAddressUnlessNavigated(addressOfExample(text, whole)), ADDRESS_DELAY_MS);
+    const timer = setTimeout(() => replaceUrl(addressOfExample(text, whole)), ADDRESS_DELAY_MS);
     return () => clearTimeout(timer);
   }, [text, whole]);
 }

@@ -9,6 +9,7 @@ import type { StageSelectionTarget } from '../../picture/stage/stage-types';
 import type { StageView } from '../../picture/stage/stage-view';
 import { type AppStore, unusedNumber, useAppState, useAppStore, useFrameSelector, valuesWrittenIn } from '../../store';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
+import { navigate } from '../../store/address/url-writer';
 import { TOUR_ADDRESS } from '../../store/route';
 import { hasProgress, storeWord } from '../../store/stored-keys';
 import { Button, Icon, IconButton } from '../../ui';
@@ -109,7 +110,7 @@ function WaysOn() {
     // The link opens the cluster as it is now, including what the user did.
     const taken = { run: withOneKey(store.getState().session.run as Run), time: store.time() };
     continueInSandbox(taken, { home: true }).catch(() => {
-      window.location.hash = '#play';
+      navigate('#play');
     });
   };
   return (
@@ -269,7 +270,7 @@ function ShareButton() {
       await navigator.clipboard.writeText(`${location.href.split('#')[0]}${link}`);
       setSent(run);
     } catch {
-      window.location.hash = link;
+      navigate(link);
     }
   };
   const isSent = sent === run;

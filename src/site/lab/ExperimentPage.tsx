@@ -1,8 +1,8 @@
 import { useCallback, useDeferredValue, useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { LAB_TEXTS, useTexts } from '../../i18n';
 import { type Experiment, seriesResultsOf } from '../../lab';
+import { replaceUrl } from '../../store/address/url-writer';
 import { lazyComponent } from '../../store/loading/lazy-component';
-import { replaceAddressUnlessNavigated } from '../../store/route';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { BackToListLink } from '../shell/BackToListLink';
 import { ExperimentConclusion, ExperimentFindings } from './ExperimentFindings';
@@ -84,7 +84,7 @@ function useExperiment(preset: Experiment, address: string) {
   useEffect(() => setExperiment(read.ok ? read.value : preset), [read, preset]);
   const change = useCallback((next: Experiment) => {
     setExperiment(next);
-    replaceAddressUnlessNavigated(labAddress(next));
+    replaceUrl(labAddress(next));
   }, []);
   return { experiment, fault: read.ok ? null : read.error, change };
 }

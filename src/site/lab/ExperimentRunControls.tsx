@@ -1,5 +1,6 @@
 import { type FocusEvent, useLayoutEffect, useRef, useState } from 'react';
 import { LAB_TEXTS, type LabTexts, type Texts, useTexts } from '../../i18n';
+import { currentUrl } from '../../store/address/url-writer';
 import { Button, Icon, MenuButton, type MenuItem } from '../../ui';
 import type { ExperimentRunner, ExperimentRunnerState } from './experiment-runner';
 import { downloadPlots, downloadResultsCsv } from './export-results';
@@ -132,7 +133,7 @@ function CopyLink() {
       setTimeout(() => setCopied(false), 2000);
     };
     // A sandboxed frame may deny clipboard access, but the link is also in the address bar.
-    navigator.clipboard?.writeText(window.location.href).then(said, () => undefined);
+    navigator.clipboard?.writeText(currentUrl()).then(said, () => undefined);
   };
   return (
     <Button variant="plain" icon={<Icon name="share" />} onClick={copy}>

@@ -2,10 +2,11 @@
 
 import { runAddress } from '../../activities/challenge/run-address';
 import { type Experiment, runOfTrial, type SeriesResult, type TrialOutcome } from '../../lab';
+import { navigate } from '../../store/address/url-writer';
 
 /** Opens a trial's run in the sandbox, at its most interesting moment. */
 export function openTrialInSandbox(experiment: Experiment, { line }: SeriesResult, { trial, at }: TrialOutcome): void {
-  window.location.hash = runAddress({ run: runOfTrial(experiment, line, trial), time: at });
+  navigate(runAddress({ run: runOfTrial(experiment, line, trial), time: at }));
 }
 
 /** The trial with the median value, or else the first trial. Null if no trial has run. */

@@ -28,6 +28,7 @@ import {
   presentedLecture,
   rememberPresented,
 } from '../../presenting/saved-lectures';
+import { navigate } from '../../store/address/url-writer';
 import { Button, Dialog, PanelBody, TextField } from '../../ui';
 import { type SavedSlide, type SlideEdit, type SlideProblem, saveSlide } from './save-slide';
 import { slideRemoval } from './slide-removal';
@@ -58,13 +59,13 @@ async function loadEditable({ source, plan }: LectureSession, { id }: SlideStep,
   };
 }
 
-const openEditor = (id: string) => window.location.assign(`#teach=${id}`);
+const openEditor = (id: string) => navigate(`#teach=${id}`);
 
 function present({ id, lecture, at }: Pick<SavedSlide, 'id' | 'lecture' | 'at'>): void {
   slideRemoval.setState(null, true);
   rememberPresented(encodeLecture(lecture), id);
   if (lecture.steps.length === 0) openEditor(id);
-  else window.location.assign(lectureAddress(lecture, Math.min(at, lecture.steps.length - 1)));
+  else navigate(lectureAddress(lecture, Math.min(at, lecture.steps.length - 1)));
 }
 
 function undoRemoval({ id, origin, before }: SavedSlide): void {

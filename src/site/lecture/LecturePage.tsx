@@ -23,6 +23,7 @@ import type { LecturePlan, SlideStep } from '../../presenting/plan/lecture-plan'
 import { loadLecturePlan } from '../../presenting/plan/load-plan';
 import { useLecturerState } from '../../presenting/sync/lecturer-client';
 import { type AppStore, importLinkCodec, SINGLE_CLUSTER_ONLY_COMMAND_IDS, useAppState, useAppStore } from '../../store';
+import { currentHash, historyState, navigate, replaceUrl, updateHistoryState } from '../../store/address/url-writer';
 import { KeyPressBuffer } from '../../store/loading/KeyPressBuffer';
 import { LoadBoundary } from '../../store/loading/LoadBoundary';
 import { lazyComponent } from '../../store/loading/lazy-component';
@@ -128,7 +129,7 @@ interface LoadedLecture {
 /** Loads the lecture. This runs again when the language changes, so it reads the current position from the URL. */
 async function open(first: string, store: AppStore, texts: Texts): Promise<LoadedLecture | LoadError> {
   const [links] = await Promise.all([importLinkCodec(), loadSlideTexts(texts.language)]);
-  const address = parseLectureAddress(isLecture(window.location.hash) ? window.location.hash : await named(first));
+  const address = parseLectureAddress(isLecture(currentHash()) ? currentHash() : await named(first));
   if (address === null) return { type: 'fault', fault: 'notFound' };
   const found = await loadLecturePlan(address, texts, links);
   if (found === null) return { type: 'fault', fault: address.source.type === 'chapter' ? 'notFound' : 'damaged' };
@@ -150,19 +151,11 @@ const isLecture = (hash: string) => parseLectureAddress(hash) !== null;
 function lectureEnvironment(): LectureEnvironment {
   return {
     ...BROWSER_SERVICES,
-    savedState: window.history.state,
-    replaceState: (state, address) => {
-      try {
-        window.history.replaceState(state, '', address);
-      } catch {
-        // The browser blocks URL updates that are too frequent or in a sandboxed frame. The next change tries again.
-      }
-    },
+    savedState: historyState(),
+    replaceState: (state, address) => replaceUrl(address, state),
     openChapter: (address, state) => {
-      const oldURL = window.location.href;
-      window.history.pushState(state, '', address);
-      // The History API does not fire `hashchange`.
-      window.dispatchEvent(new HashChangeEvent('hashchange', { oldURL, newURL: window.location.href }));
+      navigate(address);
+      updateHistoryState(state);
     },
     openWindow: (address, name) => {
       window.open(`${window.location.href.split('#')[0]}${address}`, name, 'popup,width=1200,height=760');

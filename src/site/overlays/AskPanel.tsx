@@ -9,6 +9,7 @@ import type { StepSubject } from '../../engine/trace/step-subject';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../../i18n';
 import { Stage } from '../../picture/stage/Stage';
 import { useAppState, useAppStore } from '../../store';
+import { navigate } from '../../store/address/url-writer';
 import { exampleAddress } from '../../store/route';
 import { Button, Icon } from '../../ui';
 
@@ -51,7 +52,7 @@ function PausedCluster({ time }: { readonly time: number }) {
           table={table}
           search={search}
           onPoint={setPointed}
-          onPlay={(text) => window.location.assign(exampleAddress(text))}
+          onPlay={(text) => navigate(exampleAddress(text))}
         />
       )}
       <p className="quiet">

@@ -4,6 +4,7 @@ import { useNextStep } from '../../activities/progress/useNextStep';
 import { useWayOn } from '../../activities/progress/useWayOn';
 import { findPart } from '../../content/course';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
+import { navigate } from '../../store/address/url-writer';
 import { titleOfPart } from '../../store/texts/part-title';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { PracticeFrame } from '../activity/PracticeFrame';
@@ -30,7 +31,7 @@ export function ExplainPage({ part: key, from }: ExplainPageProps) {
           <a href="#learn">{pages.story.contents}</a>
         </main>
       ) : (
-        <WrittenQuestion part={part} end={wayOn?.end ?? { label, go: () => window.location.assign(address) }}>
+        <WrittenQuestion part={part} end={wayOn?.end ?? { label, go: () => navigate(address) }}>
           <a className="button button--plain" href={wayOn?.skip.address ?? '#learn'} onClick={wayOn?.skip.onClick}>
             {texts.later}
           </a>

@@ -7,13 +7,8 @@ import { loadProgress, useProgress } from '../../activities/progress/progress';
 import type { AttemptResult } from '../../activities/progress/schedule';
 import { useNextStep } from '../../activities/progress/useNextStep';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
-import {
-  type PracticeLink,
-  practiceAddress,
-  replaceAddressUnlessNavigated,
-  SELF_TEST_ADDRESS,
-  stepAddress,
-} from '../../store/route';
+import { replaceUrl } from '../../store/address/url-writer';
+import { type PracticeLink, practiceAddress, SELF_TEST_ADDRESS, stepAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';
 import { Button } from '../../ui';
 import { HasNavigatedProvider, PageHeading } from '../../views/layout/PageHeading';
@@ -99,7 +94,7 @@ function RoundEnd({ round: { queue, results, isNamed } }: { readonly round: Roun
   const isTodays = !isNamed && queue.length > 0;
   useEffect(() => {
     if (isTodays) saveFinishedRound();
-    replaceAddressUnlessNavigated(practiceAddress());
+    replaceUrl(practiceAddress());
   }, [isTodays]);
   const isDone = queue.length > 0 || hasPracticedToday(progress);
   return (

@@ -9,6 +9,7 @@ import { positionOf, textOfGame } from '../../engine/board';
 import { encodeRun } from '../../engine/share/run-link';
 import { BOARD_TEXTS, PROGRESS_TEXTS, PUZZLE_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
+import { currentUrl } from '../../store/address/url-writer';
 import { exampleAddress, type PuzzleLink, puzzleAddress } from '../../store/route';
 import { Icon, MenuButton, type MenuItem } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
@@ -48,7 +49,7 @@ export function PuzzleHeader({ link, state: { puzzle, game }, title, skip, onSta
   });
   const saveMoves = () => {
     const moves = game.map(({ outcome }, i) => `${i + 1}. ${texts.outcome(outcome)}`);
-    const text = [title, puzzle.task.sentence.text, '', ...moves, '', window.location.href, ''].join('\n');
+    const text = [title, puzzle.task.sentence.text, '', ...moves, '', currentUrl(), ''].join('\n');
     downloadBlobWithSafeName(new Blob([text], { type: 'text/plain' }), title, 'txt');
   };
   const others = (): MenuItem[] => [

@@ -12,7 +12,8 @@ import { nextPuzzleOf, PUZZLES } from '../../content/puzzles';
 import { formatMoves, movesOf, type Puzzle, parseMoves, puzzleOfText, winOf } from '../../engine/board';
 import { decodeRun } from '../../engine/share/run-link';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
-import { type PuzzleLink, puzzleAddress, replaceAddressUnlessNavigated, stepAddress } from '../../store/route';
+import { navigate, replaceUrl } from '../../store/address/url-writer';
+import { type PuzzleLink, puzzleAddress, stepAddress } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -80,7 +81,7 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
   useEffect(() => {
     const moves = formatMoves(movesOf(game));
     onMoves(moves);
-    replaceAddressUnlessNavigated(puzzleAddress({ ...link, moves }));
+    replaceUrl(puzzleAddress({ ...link, moves }));
   }, [game, link, onMoves]);
   // Only count the player's own wins on built-in puzzles, not a game that was loaded from a link.
   const ownId = isFromLink || link.run !== undefined ? null : link.puzzle;
@@ -90,9 +91,7 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
   }, [win, ownId, game]);
   const wayOn = useWayOn(link.from);
   const next = link.run === undefined ? nextPuzzleOf(solvedPuzzles(), link.puzzle) : undefined;
-  const end =
-    wayOn?.end ??
-    (next && { label: texts.nextPuzzle, go: () => window.location.assign(puzzleAddress({ puzzle: next })) });
+  const end = wayOn?.end ?? (next && { label: texts.nextPuzzle, go: () => navigate(puzzleAddress({ puzzle: next })) });
   return (
     <PageLayoutProvider value={layout}>
       <div className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour`}>

@@ -17,6 +17,7 @@ import {
   useTexts,
   WORKSHEET_TEXTS,
 } from '../../i18n';
+import { navigate } from '../../store/address/url-writer';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { SELF_TEST_ADDRESS } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
@@ -59,7 +60,7 @@ export function QuizPage(props: QuizPageProps) {
 /** Puts the questions in the URL, so that a reload or Back returns to the same ones. */
 function OwnQuiz({ items }: { readonly items: readonly WorksheetItem[] }) {
   const address = worksheetQuizAddress(items);
-  useEffect(() => window.location.replace(address), [address]);
+  useEffect(() => navigate(address, { replace: true }), [address]);
   return null;
 }
 

@@ -2,6 +2,7 @@ import './drop-zone.css';
 import { useEffect, useState } from 'react';
 import { useTexts } from '../../i18n';
 import { useAppStore } from '../../store';
+import { navigate } from '../../store/address/url-writer';
 import { captureDropData, type DroppedData, takeBufferedDrop } from '../../tools/files/buffer-early-drops';
 import { droppedFiles, openFiles, openPastedText, openScenario } from '../../tools/files/open-file';
 import { useSandboxContext } from '../../views/useSandboxContext';
@@ -34,7 +35,7 @@ function useDropping(isSandbox: boolean): boolean {
       types.includes('Files') || (isSandbox && types.includes('text/uri-list'));
     const target = () => {
       const store = isSandbox ? own : sandbox();
-      if (!isSandbox) window.location.hash = '#play';
+      if (!isSandbox) navigate('#play');
       return store;
     };
     const open = (dropped: DroppedData) => {

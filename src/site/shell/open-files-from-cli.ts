@@ -1,6 +1,7 @@
 /** Opens the files that `raftarium open` offers. */
 
 import type { AppStore } from '../../store';
+import { replaceUrl } from '../../store/address/url-writer';
 import { openFiles } from '../../tools/files/open-file';
 
 /** Matches only a folder on the page's own host, because files from other hosts must never be read. */
@@ -13,7 +14,7 @@ export async function openFilesFromCli(store: AppStore, hash: string): Promise<v
   const files = await fetchAll(folder).catch(() => null);
   if (files === null) store.notify({ type: 'notOpened', name: null, part: null, error: null });
   // Put the hash back, so that reloading opens the files again.
-  else if (await openFiles(store, files)) window.history.replaceState(window.history.state, '', hash);
+  else if (await openFiles(store, files)) replaceUrl(hash);
 }
 
 async function fetchAll(folder: string): Promise<File[]> {

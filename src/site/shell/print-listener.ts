@@ -1,4 +1,5 @@
 import './print-listener.css';
+import { navigate } from '../../store/address/url-writer';
 import { printVersionAddress } from '../../store/route';
 
 /** The size that fits within the margins of both A4 and Letter paper, in pixels. */
@@ -11,7 +12,7 @@ function onKeyDown(event: KeyboardEvent): void {
   const printed = isPrint ? printVersionAddress(window.location.hash) : null;
   if (printed === null) return;
   event.preventDefault();
-  window.location.hash = printed;
+  navigate(printed);
 }
 
 /** CSS that scales the window to fit one sheet. Its pictures were measured on screen and would otherwise be cut off. */

@@ -1,13 +1,14 @@
 /** The site's header as menu items, for pages and phones that have no room for it. */
 import { languageInfo, nextLanguage, useTexts } from '../../i18n';
 import { type UserSettings, useAppStore } from '../../store';
+import { navigate } from '../../store/address/url-writer';
 import type { MenuItem } from '../../ui';
 import { availablePages } from '../../views/layout/site-sections';
 
 const THEMES: readonly UserSettings['theme'][] = ['auto', 'light', 'dark', 'projector'];
 
 export const linkItem = (id: string, label: string, address: string) =>
-  ({ type: 'item', id, label, onSelect: () => window.location.assign(address) }) as const;
+  ({ type: 'item', id, label, onSelect: () => navigate(address) }) as const;
 
 export function usePageItems(): () => MenuItem[] {
   const { pages } = useTexts();

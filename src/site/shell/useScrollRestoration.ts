@@ -1,5 +1,6 @@
 /** Restores the scroll position when going back. The browser can't, because all pages share one document. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
+import { historyState, updateHistoryState } from '../../store/address/url-writer';
 import { storedJson } from '../../store/browser-storage';
 import type { Route } from '../../store/route';
 
@@ -62,17 +63,11 @@ const positions = new Map(stored.load('sessionStorage') as [string, number][]);
 
 const savePositions = () => void stored.update(() => [...positions].slice(-50), 'sessionStorage');
 
-/** The id of the current history entry. `replaceState` calls elsewhere must preserve it. */
+/** The id of the current history entry. */
 export function currentHistoryEntry(): string {
-  const state = window.history.state as { readonly entry?: unknown } | null;
-  if (typeof state?.entry === 'string') return state.entry;
-  const entry = `${Date.now()}-${Math.random()}`;
-  try {
-    window.history.replaceState({ ...state, entry }, '');
-  } catch {
-    // The browser refused to update the history entry, so the page will open at its top.
-  }
-  return entry;
+  const { entry = `${Date.now()}-${Math.random()}` } = historyState();
+  updateHistoryState({ entry });
+  return String(entry);
 }
 
 /** Scrolls once the page is tall enough, unless the user acts first. Returns a function that cancels. */

@@ -5,7 +5,8 @@ import { GLOSSARY_TERMS } from '../../content/faq/glossary';
 import { findSummaryLine, type KnownLine, SUMMARY_PARTS } from '../../content/summary/summary-lines';
 import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
-import { replaceAddressUnlessNavigated, SELF_TEST_ADDRESS, summaryAddress } from '../../store/route';
+import { replaceUrl } from '../../store/address/url-writer';
+import { SELF_TEST_ADDRESS, summaryAddress } from '../../store/route';
 import { listedAddressOf } from '../../store/texts/listed-chapters';
 import { Button } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
@@ -48,7 +49,7 @@ function Summary({ link }: SummaryPageProps) {
   const choose = (line: KnownLine) => {
     const next = isNarrow && line === chosen ? undefined : line;
     setChosen(next);
-    replaceAddressUnlessNavigated(summaryAddress(next?.id));
+    replaceUrl(summaryAddress(next?.id));
   };
   // On phones, the figure opens below its line and shifts the layout, so keep the line in view.
   useEffect(() => {

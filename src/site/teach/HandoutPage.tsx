@@ -32,6 +32,7 @@ import { endsWithListing, listingSlidesOf } from '../../presenting/slides/listin
 import { SlidePicture } from '../../presenting/slides/SlidePicture';
 import { importLinkCodec } from '../../store';
 import { publicPageUrl } from '../../store/address/public-url';
+import { navigate } from '../../store/address/url-writer';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { Listing } from '../../tools/algorithm/Listing';
 import { ListingExcerpt } from '../../tools/algorithm/ListingExcerpt';
@@ -111,7 +112,7 @@ function Handout(props: HandoutProps) {
   // A user-written protocol must run before it can be drawn, so redirect to the sandbox, which asks for permission.
   const isKnown = steps.every(({ run, time }) => (protocolKitOf(run).knownUntil?.(run) ?? time) >= time);
   useEffect(() => {
-    if (!isKnown && source?.type === 'own') window.location.replace(`#run=${source.run}`);
+    if (!isKnown && source?.type === 'own') navigate(`#run=${source.run}`, { replace: true });
   }, [isKnown, source]);
   const stills = useMemo(() => steps.map((step) => stillOfSlide(step, steps)), [steps]);
   const voice = steps[0]?.voice;
@@ -235,5 +236,5 @@ function classOf(step: SlideStep, before: SlideStep | undefined, isSmall: boolea
 /** Sets an option in the URL without adding a history entry, so that Back still leaves this page. */
 function setField(field: string, isSet: boolean): void {
   const bare = window.location.hash.replace(`&${field}`, '');
-  window.location.replace(isSet ? `${bare}&${field}` : bare);
+  navigate(isSet ? `${bare}&${field}` : bare, { replace: true });
 }

@@ -10,11 +10,12 @@ import { Button, Icon, MenuButton, type MenuItem, useStoreSelector } from '../..
 import { LastChanged, LectureSize } from './LectureFacts';
 import { type LectureFileActions, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
+import { navigate } from '../../store/address/url-writer';
 
 const TextRow = lazyComponent(async () => (await import('./TextRow')).TextRow);
 
 const openEditor = (id: string) => {
-  window.location.hash = `teach=${id}`;
+  navigate(`#teach=${id}`);
 };
 
 /** Lists the lectures and lessons saved on this device, with controls for creating a new one. */
@@ -42,7 +43,7 @@ export function LectureList() {
     // Lecture files contain a name. Treat an unnamed scenario as a lesson, and open it in the scenario editor.
     if (found.name === null && first?.type === 'scenario') {
       saveText(first.text, null);
-      window.location.assign(exampleAddress(first.text));
+      navigate(exampleAddress(first.text));
     } else openEditor(shelf.add({ name: found.name || nameOfFile(chosen.name), steps: found.steps }));
   };
   return (

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { LECTURE_EDITOR_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { LazyClassDialog, LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
+import { navigate } from '../../store/address/url-writer';
 import { Button, Icon, MenuButton, type MenuItem } from '../../ui';
 import { availablePages } from '../../views/layout/site-sections';
 
@@ -48,7 +49,7 @@ export function LectureOutlets(props: LectureOutletsProps) {
   const go = (to: (address: string, embedAddress?: () => string) => string) => () => {
     const opened = open();
     if (opened === null) onInvalid?.();
-    else window.location.assign(to(opened.address, opened.embedAddress));
+    else navigate(to(opened.address, opened.embedAddress));
   };
   const show = (kind: 'class' | 'download') => () => (open() === null ? onInvalid?.() : setDialog(kind));
   const close = () => setDialog(null);
@@ -73,9 +74,7 @@ export function LectureOutlets(props: LectureOutletsProps) {
           {isCopy ? texts.presentCopy : texts.present}
         </Button>
         {edit && (
-          <Button onClick={() => window.location.assign(`#teach=${edit()}`)}>
-            {isCopy ? texts.editOwnCopy : texts.editCopy}
-          </Button>
+          <Button onClick={() => navigate(`#teach=${edit()}`)}>{isCopy ? texts.editOwnCopy : texts.editCopy}</Button>
         )}
         <Button onClick={show('download')}>{texts.download}</Button>
         <MenuButton hideArrow className="button button--plain button--icon" label={editor.more(name)} items={items}>

@@ -2,6 +2,7 @@ import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileScenario } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
+import { navigate } from '../../store/address/url-writer';
 import { exampleAddress } from '../../store/route';
 import type { MenuItem } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
@@ -28,7 +29,7 @@ export function TextRow({
     };
   };
   // A text with an error opens in the editor, which explains the error.
-  const showError = () => window.location.assign(exampleAddress(text));
+  const showError = () => navigate(exampleAddress(text));
   const save = () => downloadBlobWithSafeName(new Blob([text], { type: 'text/plain' }), title, 'raft');
   const more: MenuItem[] = [
     { type: 'item', id: 'save', label: texts.save, onSelect: save },

@@ -14,6 +14,7 @@ import {
 import { CHALLENGE_LIST_TEXTS, type Language, useLocalizedResource, useTexts, WORKSHEET_TEXTS } from '../../i18n';
 import { PublicUrlPrompt } from '../../presenting/qr/CurrentStateQrCode';
 import { publicPageUrl } from '../../store/address/public-url';
+import { navigate } from '../../store/address/url-writer';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { retryDownload } from '../../store/loading/retry-download';
 import { Button, Checkbox } from '../../ui';
@@ -57,7 +58,7 @@ export function WorksheetPage({ lecture, ...props }: SheetPageProps & { readonly
       onChoose={(choice) => {
         setChoice(choice);
         // Replace the history entry, so that Back goes to the previous page.
-        window.location.replace(`${addressOf(choice)}${lecture?.replace('#', '&') ?? ''}`);
+        navigate(`${addressOf(choice)}${lecture?.replace('#', '&') ?? ''}`, { replace: true });
       }}
     />
   );

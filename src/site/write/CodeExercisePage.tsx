@@ -4,12 +4,12 @@ import { sourceIn, userFunctionAddress } from '../../activities/code-editor/user
 import { menuItem } from '../../activities/exercise/ExerciseFrame';
 import { USER_FUNCTION_TEXTS, useTexts } from '../../i18n';
 import type { StageView } from '../../picture/stage/stage-view';
+import { navigate } from '../../store/address/url-writer';
 import { downloadBlob } from '../../ui/download';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES, type UserFunctionExercise } from '../../user-code/rules';
 import { UserFunctionDecidesContext } from '../../views/explain/load-narrator';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
-
 import { EditorAndClusterLayout } from '../activity/EditorAndClusterLayout';
 import { ExerciseHeader } from '../activity/ExercisePage';
 import { saveVerdict, useCodeDraft } from './code-drafts';
@@ -99,5 +99,5 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
 /** The clipboard API needs HTTPS, so fall back to putting the link in the address bar. */
 function copyAddress(address: string, onCopied: () => void): void {
   const url = new URL(address, window.location.href).href;
-  (navigator.clipboard?.writeText(url) ?? Promise.reject()).then(onCopied, () => window.location.assign(url));
+  (navigator.clipboard?.writeText(url) ?? Promise.reject()).then(onCopied, () => navigate(url));
 }

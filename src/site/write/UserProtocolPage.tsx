@@ -15,6 +15,7 @@ import type { AnyRun, Microseconds } from '../../engine/sim';
 import { PROTOCOL_TEXTS, USER_PROTOCOL_TEXTS, useTexts } from '../../i18n';
 import { actionSentence } from '../../picture/texts/protocol-sentences';
 import { useAppState, useAppStore } from '../../store';
+import { navigate } from '../../store/address/url-writer';
 import { Button, SelectField, useStoreSelector } from '../../ui';
 import { downloadBlob } from '../../ui/download';
 import {
@@ -235,7 +236,7 @@ function SandboxButton({ source }: { readonly source: string }) {
   const texts = useTexts(USER_PROTOCOL_TEXTS);
   const go = async () => {
     allowUserCode(source);
-    window.location.hash = await store.link();
+    navigate(await store.link());
   };
   return <Button onClick={() => void go()}>{texts.sandbox}</Button>;
 }
@@ -255,7 +256,7 @@ function Files({ source, onOpen }: FilesProps) {
     const copying = navigator.clipboard?.writeText(address) ?? Promise.reject();
     copying.then(
       () => setShared(true),
-      () => window.location.assign(address),
+      () => navigate(address),
     );
   };
   const ids = Object.keys(texts.names) as ExampleProtocolId[];

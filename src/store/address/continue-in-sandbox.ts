@@ -2,6 +2,7 @@ import type { RunInstant } from '../../content/challenges/challenge-builders';
 import { importLinkCodec, type LinkCodec } from '..';
 import { type SandboxOrigin, withSandboxOrigin } from '../route';
 import { serializeAddress } from './serialize-address';
+import { navigate } from './url-writer';
 
 /**
  * The URL hash that opens a run in the sandbox at the given time. Scripted actions after that time are left out,
@@ -18,5 +19,5 @@ export function sandboxAddressAtInstant(
 
 /** Opens the sandbox with a run that the reader takes over. */
 export async function continueInSandbox(taken: RunInstant, back: SandboxOrigin | null): Promise<void> {
-  window.location.hash = sandboxAddressAtInstant(taken, back, await importLinkCodec());
+  navigate(sandboxAddressAtInstant(taken, back, await importLinkCodec()));
 }

@@ -8,7 +8,7 @@ import type { ResolvedScenario, StoreEnvironment } from '../environment-types';
 import { pause, pauseAtScenarioClimax, playIntoClimax } from '../playback/playback';
 import { movePlayheadTo } from '../playback/playhead';
 import { showRaftGroup } from '../raft-groups';
-import { ALGORITHM_ADDRESS } from '../route';
+import { ALGORITHM_ADDRESS, SANDBOX_ADDRESS } from '../route';
 import { openNewCluster, replaceRun } from '../session-actions';
 import { patchAppState, type StoreInternals, showNotice, syncAddressBar, syncAfterSeek } from '../store-internals';
 import { parseAddress, protocolForNewCluster, sideViewOf } from './parse-address';
@@ -22,19 +22,23 @@ const MISSING_LINK_CODEC = { decodeRun: () => errorResult('What reads links is n
 
 /** Opens the run, scenario, or cluster in the URL hash. If there's none that can be opened, opens a new cluster. */
 function openAddress(core: StoreInternals): void {
-  const { hash } = core.environment.location;
+  const hash = core.environment.hash();
   if (hash !== '' && hash === core.address) return;
+  core.address = '';
   const state = core.state.getState();
-  // If the Algorithm pane is open, keep it open unless the URL asks for another side view.
-  const kept = state.view.sideView === 'algorithm' ? 'algorithm' : null;
-  patchAppState(core, 'view', { sideView: sideViewOf(hash) ?? kept });
-  if (hash === ALGORITHM_ADDRESS && state.session.revision > 0 && canShowAlgorithm(state)) {
+  const isPaneAsked = hash === ALGORITHM_ADDRESS && canShowAlgorithm(state);
+  if (state.session.revision > 0 && (hash === SANDBOX_ADDRESS || isPaneAsked)) {
     // The reader's run stays open, and its link replaces the URL.
-    core.address = hash;
-    pause(core);
+    if (isPaneAsked) {
+      patchAppState(core, 'view', { sideView: 'algorithm' });
+      pause(core);
+    }
     syncAddressBar(core);
     return;
   }
+  // If the Algorithm pane is open, keep it open unless the URL asks for another side view.
+  const kept = state.view.sideView === 'algorithm' ? 'algorithm' : null;
+  patchAppState(core, 'view', { sideView: sideViewOf(hash) ?? kept });
   const address = parseAddress(hash, core.links ?? MISSING_LINK_CODEC);
   switch (address.type) {
     case 'none':

@@ -1,4 +1,5 @@
 import type { AppStore } from '..';
+import { navigate } from './url-writer';
 
 /**
  * Opens the run as a lecture or a printable handout, starting at the play head. A user who is at or past the last
@@ -12,7 +13,7 @@ export function openAsLectureOrHandout(page: 'lecture' | 'handout', store: AppSt
   store.link().then(
     (link) => {
       const whole = hasReachedAllBookmarks ? link.replace(/&t=[^&]*/, '') : link;
-      window.location.hash = `${page}=own&${whole.slice(1)}${scenario === null ? '' : `&of=${scenario}`}`;
+      navigate(`#${page}=own&${whole.slice(1)}${scenario === null ? '' : `&of=${scenario}`}`);
     },
     () => undefined,
   );

@@ -3,6 +3,7 @@ import { detectEncoding, FILE_SNIFF_LENGTH, looksLikeRecording, stripCodeFences 
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { jsonDamageOf } from '../../engine/share/text-damage';
 import type { AppStore } from '../../store';
+import { navigate } from '../../store/address/url-writer';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
 import { exampleAddress } from '../../store/route';
 import { loadLogReport } from '../log-report/load-report';
@@ -65,7 +66,7 @@ async function openScenarioFile(file: File): Promise<boolean> {
 export async function openScenario(text: string, isKnown = false): Promise<boolean> {
   if (text.length > SCENARIO_FILE_MOST || (!isKnown && /^\s*\{|^\S*$/.test(text))) return false;
   const isScenario = isKnown || (await import('../../engine/scenario-text').catch(() => null))?.beginsAsScenario(text);
-  if (isScenario) window.location.hash = exampleAddress(text);
+  if (isScenario) navigate(exampleAddress(text));
   return isScenario === true;
 }
 

@@ -10,6 +10,7 @@ import {
   useAppState,
   useAppStore,
 } from '../../store';
+import { navigate } from '../../store/address/url-writer';
 import { protocolAddress } from '../../store/route';
 import { Button, SegmentedControl, SelectField, TextField } from '../../ui';
 import { READ_MODE_CHOICES, type ReadModeChoice } from '../../views/client/operation-draft';
@@ -61,7 +62,7 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
         value={protocol}
         choices={Object.entries(header.protocols).map(([value, label]) => ({ value, label }))}
         onChange={(id) => {
-          window.location.hash = protocolAddress(id);
+          navigate(protocolAddress(id));
         }}
       />
       <div className="field">

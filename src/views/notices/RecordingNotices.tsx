@@ -1,6 +1,7 @@
 /** Notices about recordings and logs. Their texts are long, so they load only when one is shown. */
 import { RECORDING_TEXTS, useTexts } from '../../i18n';
 import { type Notice, useAppStore } from '../../store';
+import { navigate } from '../../store/address/url-writer';
 import { Button } from '../../ui';
 import { ProgressCard } from './ProgressCard';
 
@@ -17,7 +18,7 @@ export function RecordingNoticeText({ notice }: { readonly notice: RecordingNoti
   const protocol = notice.what.type === 'program' ? notice.what.program.protocol : null;
   const open = (name: string) => {
     store.dismissNotice();
-    window.location.hash = `protocol=${name.toLowerCase()}`;
+    navigate(`#protocol=${name.toLowerCase()}`);
   };
   return (
     <>

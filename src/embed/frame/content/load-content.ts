@@ -128,11 +128,9 @@ async function find(what: EmbedContentOptions, language: Language): Promise<Embe
 
 /** Creates a store that runs only while the embed is visible, saves nothing, and never changes the URL. */
 export function createEmbedStore(visibility: EmbedVisibility, options: EmbedOptions, content: EmbedContent): AppStore {
-  const base = browserEnvironment(undefined, null, null);
+  const base = browserEnvironment();
   const environment: StoreEnvironment = {
     ...base,
-    history: { replaceState: () => undefined },
-    onHashChange: () => () => undefined,
     findScenario: (id) => (id === content.scenario && content.run !== null ? { run: content.run, climax: null } : null),
     isHidden: () => !visibility.isVisible(),
     onVisibility: visibility.onChange,

@@ -2,6 +2,7 @@ import './search.css';
 import { useEffect, useRef } from 'react';
 import { useTexts } from '../../../i18n';
 import { useAppState, useAppStore } from '../../../store';
+import { currentHash, replaceUrl } from '../../../store/address/url-writer';
 import { isSearchShortcut } from '../../../store/loading/KeyPressBuffer';
 import { lazyComponent } from '../../../store/loading/lazy-component';
 import { OverlayFallback } from '../../../store/loading/OverlayFallback';
@@ -33,7 +34,7 @@ export function Search({ page }: { readonly page: PageId }) {
   useEffect(() => {
     if (location.search !== '?search') return;
     cameFromStaticPage.current = document.referrer.startsWith(`${location.origin}/`);
-    history.replaceState(history.state, '', location.pathname + location.hash);
+    replaceUrl(location.pathname + currentHash());
     store.showPanel('palette');
   }, [store]);
   useEffect(() => {

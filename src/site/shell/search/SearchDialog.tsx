@@ -2,6 +2,7 @@ import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { createLazyCache, LANGUAGES, useLocalizedResource, useTexts } from '../../../i18n';
 import { SEARCH_TEXTS } from '../../../i18n/search-text-loader';
 import { type UiCommandContext, type UiCommandId, uiCommandById, uiCommandLabel, useAppStore } from '../../../store';
+import { navigate } from '../../../store/address/url-writer';
 import { uiCommandContextOf } from '../../../store/commands/command-hooks';
 import type { PageId } from '../../../store/route';
 import { Dialog, Icon, IconButton } from '../../../ui';
@@ -63,11 +64,11 @@ export function SearchDialog({ page, onClose, onLeave }: SearchDialogProps) {
     if (chosen === undefined || !isEnabled(chosen)) return;
     onLeave();
     if (chosen.address !== null) {
-      window.location.assign(chosen.address);
+      navigate(chosen.address);
       return;
     }
     const store = isSandbox ? own : sandbox();
-    if (!isSandbox) window.location.hash = '#play';
+    if (!isSandbox) navigate('#play');
     uiCommandById(chosen.id as UiCommandId).run(uiCommandContextOf(store));
   };
   const onKeyDown = (event: KeyboardEvent) => {

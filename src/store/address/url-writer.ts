@@ -1,0 +1,86 @@
+/** The only code that changes the page's URL or its history state. */
+import { parseRoute } from '../route';
+
+/**
+ * WebKit throws after 100 updates in ten seconds. A burst is written at once and the rest at this interval, which
+ * leaves room for the updates that can't wait, such as the last one before leaving a page.
+ */
+const BURST = 40;
+const INTERVAL_MS = 250;
+
+type HistoryState = Readonly<Record<string, unknown>>;
+
+interface Update {
+  readonly url: string;
+  readonly state: HistoryState;
+}
+
+/** The update that's waiting for its turn, and the URL that it will replace. */
+let waiting: (Update & { readonly replaces: string }) | null = null;
+let timer: ReturnType<typeof setTimeout> | undefined;
+/** The time at which a whole burst is allowed again. */
+let restedAt = 0;
+
+const waitingUpdate = () => (waiting?.replaces === window.location.href ? waiting : null);
+
+/** The page's URL, including an update that hasn't reached the address bar yet. */
+export const currentUrl = (): string => waitingUpdate()?.url ?? window.location.href;
+export const currentHash = (): string => new URL(currentUrl()).hash;
+export const historyState = (): HistoryState => waitingUpdate()?.state ?? window.history.state ?? {};
+
+/**
+ * Updates the URL to match what the page shows, unless the reader has just navigated to another page.
+ *
+ * @param fields added to the history state, which several features share
+ */
+export function replaceUrl(address: string, fields: HistoryState = {}): void {
+  const { href: url, hash } = new URL(address, currentUrl());
+  if (!['', placeOf(hash)].includes(placeOf(window.location.hash))) return;
+  const before = historyState();
+  if (url === currentUrl() && Object.keys(fields).every((name) => fields[name] === before[name])) return;
+  waiting = { url, state: { ...before, ...fields }, replaces: window.location.href };
+  const delay = restedAt - (BURST - 1) * INTERVAL_MS - performance.now();
+  if (delay > 0) flushAfter(delay);
+  else flush();
+}
+
+export const updateHistoryState = (fields: HistoryState): void => replaceUrl(currentUrl(), fields);
+
+/** Goes to another page. With `replace`, Back skips the current one. */
+export function navigate(address: string, { replace = false } = {}): void {
+  flush();
+  if (replace) window.location.replace(address);
+  else window.location.assign(address);
+}
+
+/** The page, chapter, puzzle, or challenge in a URL hash. For an anchor within the page, it's an empty string. */
+function placeOf(hash: string): string {
+  const route = parseRoute(hash);
+  if (route?.page === 'story') return `story ${route.chapter}`;
+  if (route?.page === 'puzzle') return `puzzle ${route.puzzle}`;
+  return route?.page === 'challenge' ? `challenge ${route.challenge}` : (route?.page ?? '');
+}
+
+function flush(): void {
+  const update = waitingUpdate();
+  try {
+    if (update !== null) {
+      window.history.replaceState(update.state, '', update.url);
+      restedAt = Math.max(restedAt, performance.now()) + INTERVAL_MS;
+    }
+    waiting = null;
+  } catch {
+    // Older versions of Safari have a lower limit.
+    flushAfter(4 * INTERVAL_MS);
+  }
+}
+
+function flushAfter(delay: number): void {
+  clearTimeout(timer);
+  timer = setTimeout(flush, delay);
+  window.addEventListener('click', flushBeforeLink, true);
+}
+
+function flushBeforeLink({ target }: Event): void {
+  if (target instanceof Element && target.closest('a[href]') !== null) flush();
+}
