@@ -3,6 +3,7 @@ import type { ScenarioFigureTexts } from '../i18n/figure-texts';
 import { SentenceText } from '../steps/SentenceText';
 import type { Step } from '../steps/step';
 import { stepsBehindTurn } from '../steps/turns';
+import { onSingleClick } from '../ui/single-click';
 
 interface FigureCaptionProps {
   /** All steps, so that room can be reserved for the longest caption. */
@@ -66,7 +67,7 @@ function StepWords({
               type="button"
               part="button"
               aria-pressed={chosen === i}
-              onClick={() => (onChoose ?? setChosen)(i)}
+              onClick={onSingleClick(() => (onChoose ?? setChosen)(i))}
             >
               <span className="figure__mark" aria-hidden="true">
                 {isJudged && option.correct

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { CLASS_POLL_TEXTS, type ClassPollTexts, useTexts } from '../i18n';
 import { isTurnAt } from '../steps/turns';
 import { LoadBoundary } from '../store/loading/LoadBoundary';
-import { Button, Icon } from '../ui';
+import { Button, Icon, onSingleClick } from '../ui';
 import { classPollStateOf } from './class-poll-state';
 import { useLectureSession, useLectureState, useNarratedSlideStep } from './lecture-hooks';
 import { projectionOf } from './phone-mirroring';
@@ -103,13 +103,13 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
       {isOpen ? (
         <>
           <output>{words.answered(answered, desk?.phones ?? 0)}</output>
-          <Button onClick={() => close(false)}>{words.show}</Button>
+          <Button onClick={onSingleClick(() => close(false))}>{words.show}</Button>
           {desk === null ? null : <span className="class-poll__address">{displayUrl(desk.address)}</span>}
         </>
       ) : (
         <>
           {!isReachable ? null : (
-            <Button variant={rounds.length === 0 ? 'primary' : 'outline'} onClick={ask}>
+            <Button variant={rounds.length === 0 ? 'primary' : 'outline'} onClick={onSingleClick(ask)}>
               {isByPhone ? words.again : words.ask}
             </Button>
           )}
@@ -132,7 +132,12 @@ function PlayOptionButtons({ poll, words }: Pick<BarsProps, 'poll' | 'words'>) {
   const { place, improvised } = useLectureState();
   if (improvised || !isTurnAt(session.plan.steps, place.index)) return null;
   return poll.parts[0].choices.map((choice, i) => (
-    <Button key={choice} variant="plain" aria-label={words.play(choice)} onClick={() => session.choose(i)}>
+    <Button
+      key={choice}
+      variant="plain"
+      aria-label={words.play(choice)}
+      onClick={onSingleClick(() => session.choose(i))}
+    >
       <Icon name="play" size={16} />
       {choice[0]}
     </Button>

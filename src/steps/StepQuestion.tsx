@@ -3,7 +3,7 @@ import './step-question.css';
 import { type ReactNode, type Ref, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import type { QuestionOption, Sentence } from '../engine/scenario-text';
 import { STEP_QUESTION_TEXTS, useTexts } from '../i18n';
-import { Button, Icon, UnstyledButton } from '../ui';
+import { Button, Icon, onSingleClick, UnstyledButton } from '../ui';
 import { SentenceText } from './SentenceText';
 import { rightChoicesOf, type Step, type Voice } from './step';
 import type { StepPlayer } from './step-player';
@@ -72,7 +72,7 @@ export function QuestionOptions(props: QuestionOptionsProps) {
               className={`button${right.includes(i) ? ' is-right' : isWrong ? ' is-wrong' : ''}`}
               aria-pressed={marked.includes(i)}
               disabled={onChoose === null}
-              onClick={() => press(i)}
+              onClick={onSingleClick(() => press(i))}
             >
               {right.includes(i) || isWrong ? <Icon name={isWrong ? 'close' : 'check'} /> : null}
               <span>
@@ -85,7 +85,11 @@ export function QuestionOptions(props: QuestionOptionsProps) {
         })}
       </div>
       {isMultiple && onChoose !== null ? (
-        <Button variant="plain" disabled={draft === null || draft.length === 0} onClick={() => confirm(marked)}>
+        <Button
+          variant="plain"
+          disabled={draft === null || draft.length === 0}
+          onClick={onSingleClick(() => confirm(marked))}
+        >
           {words.confirm}
         </Button>
       ) : null}

@@ -2,6 +2,7 @@ import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef,
 import { elementScale } from './css-zoom-rect-patch';
 import { Icon } from './icons';
 import { maxMenuHeight, positionBesideAnchor, type Rect } from './place-menu';
+import { dropSecondClick } from './single-click';
 import { useClosedFromOutside } from './useClosedFromOutside';
 import { useFocusInside } from './useFocusInside';
 
@@ -161,6 +162,7 @@ function Item({ item, onClose }: { readonly item: Extract<MenuItem, { type: 'ite
   const { label, icon, keyName, disabled = false, checked, isToggle, onSelect } = item;
   const choose = () => {
     if (disabled) return;
+    dropSecondClick();
     onClose();
     onSelect();
   };

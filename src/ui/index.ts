@@ -11,6 +11,7 @@ export { ScrollRightButton } from './ScrollRightButton';
 export { SegmentedControl } from './SegmentedControl';
 export { PanelBody, SideSheet } from './SideSheet';
 export { scrollIntoViewRef } from './scroll-into-view-ref';
+export { onSingleClick } from './single-click';
 export { useFocusableScroll } from './useFocusableScroll';
 export { usePanelMotion } from './usePanelMotion';
 export { useSize } from './useSize';

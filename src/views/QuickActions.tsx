@@ -7,11 +7,10 @@ import { leaderOrCandidate } from '../engine/trace/reach';
 import { useTexts } from '../i18n';
 import { useAppState, useAppStore, useFrameSelector } from '../store';
 import { useUiCommand } from '../store/commands/command-hooks';
-import { Button, Icon } from '../ui';
+import { Button, Icon, onSingleClick } from '../ui';
 import { ClusterMenu, type ClusterMenuProps } from './ClusterMenu';
 import { useExampleWrite } from './client/example-write';
 import { OperationInput } from './client/OperationInput';
-import { onSingleClick } from './single-click';
 
 /** Every button keeps its place and its width, so a button that has nothing to do is disabled instead of removed. */
 export function QuickActions({ onDraw }: Pick<ClusterMenuProps, 'onDraw'>) {

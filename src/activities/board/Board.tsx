@@ -4,7 +4,7 @@ import { actionsIn, MAX_MOVES, positionOf } from '../../engine/board';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
 import { withServerNames } from '../../i18n/server-display-names';
 import { SentenceText } from '../../steps/SentenceText';
-import { Button } from '../../ui';
+import { Button, onSingleClick } from '../../ui';
 import { LiveStage } from '../../views/LiveStage';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { focusNext } from '../reader/ReaderControls';
@@ -136,7 +136,7 @@ function PlayedBoard({ onGiveUp, ...props }: BoardProps & { readonly onGiveUp: (
       sentence={sentence}
     >
       {aside !== '' && <p className={hint === null ? undefined : 'board__hint'}>{aside}</p>}
-      {backTo !== null && <Button onClick={() => back(backTo)}>{texts.backTo(backTo)}</Button>}
+      {backTo !== null && <Button onClick={onSingleClick(() => back(backTo))}>{texts.backTo(backTo)}</Button>}
       {isOpen && <ServerActions actions={actionsIn(puzzle, game)} hosts={hosts} gesture={gesture} />}
       {isWon && pick === null && (
         <p>
@@ -160,14 +160,18 @@ function PlayedBoard({ onGiveUp, ...props }: BoardProps & { readonly onGiveUp: (
             {texts.undo}
           </Button>
           {isOpen && (
-            <Button variant="plain" onClick={() => dispatch({ type: 'hint' })}>
+            <Button variant="plain" onClick={onSingleClick(() => dispatch({ type: 'hint' }))}>
               {hint?.type === 'words' || hint?.type === 'distance' ? texts.nextHint : texts.hint}
             </Button>
           )}
           {puzzle.isUnwinnable && isOpen ? (
-            <Button onClick={onGiveUp}>{texts.unwinnable.giveUp}</Button>
+            <Button onClick={onSingleClick(onGiveUp)}>{texts.unwinnable.giveUp}</Button>
           ) : (
-            <Button variant={isOpen ? 'plain' : 'primary'} disabled={game.length === 0} onClick={() => back(0)}>
+            <Button
+              variant={isOpen ? 'plain' : 'primary'}
+              disabled={game.length === 0}
+              onClick={onSingleClick(() => back(0))}
+            >
               {texts.startOver}
             </Button>
           )}
@@ -185,14 +189,14 @@ function PlayedBoard({ onGiveUp, ...props }: BoardProps & { readonly onGiveUp: (
       {isWon && pick !== 'asked' && (
         <>
           {fewest !== null && fewest < game.length && (
-            <Button variant="plain" onClick={() => back(0)}>
+            <Button variant="plain" onClick={onSingleClick(() => back(0))}>
               {texts.tryAgain}
             </Button>
           )}
           <Button
             variant="primary"
             className="controls__next"
-            onClick={isDone ? last.go : () => dispatch({ type: 'pick', pick: 'asked' })}
+            onClick={onSingleClick(isDone ? last.go : () => dispatch({ type: 'pick', pick: 'asked' }))}
           >
             {isDone ? last.label : texts.byTheRules}
           </Button>

@@ -1,6 +1,7 @@
 /** Lists a game's moves as sentences. After a win, the player picks the move that the disabled rule would change. */
 import { useEffect, useRef } from 'react';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
+import { onSingleClick } from '../../ui';
 
 interface MoveListProps {
   readonly moves: readonly string[];
@@ -24,7 +25,7 @@ export function MoveList({ moves, current, onPick }: MoveListProps) {
         // biome-ignore lint/suspicious/noArrayIndexKey: a move is known by its number.
         <li key={i} aria-current={!isPicking && i + 1 === current ? 'step' : undefined}>
           {onPick ? (
-            <button type="button" className="button" onClick={() => onPick(i + 1)}>
+            <button type="button" className="button" onClick={onSingleClick(() => onPick(i + 1))}>
               <span className="unseen">{i + 1}. </span>
               {words}
             </button>

@@ -7,7 +7,7 @@ import {
   isSameAnswer,
 } from '../../content/challenges/challenge-builders';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
-import { Button } from '../../ui';
+import { Button, onSingleClick } from '../../ui';
 import { Marked, OpenQuestion } from '../exercise/ExerciseFrame';
 import { AnswerChoiceContent } from './AnswerChoiceContent';
 import type { ChallengeTextFormatter } from './challenge-text-formatter';
@@ -26,7 +26,7 @@ export function OpenPart({ part, onAnswer, ...words }: PartProps & { onAnswer(ch
   const toggle = (place: number) =>
     setTicked(integersBetween(0, part.choices.length - 1).filter((one) => ticked.includes(one) !== (one === place)));
   const confirm = (
-    <Button variant={ticked.length > 0 ? 'primary' : 'plain'} onClick={() => onAnswer(ticked)}>
+    <Button variant={ticked.length > 0 ? 'primary' : 'plain'} onClick={onSingleClick(() => onAnswer(ticked))}>
       {ticked.length > 0 ? contents.check : contents.noneOfThem}
     </Button>
   );
@@ -37,7 +37,7 @@ export function OpenPart({ part, onAnswer, ...words }: PartProps & { onAnswer(ch
         <Button
           key={words.wording.choice(choice)}
           aria-pressed={isSingle ? undefined : ticked.includes(place)}
-          onClick={() => (isSingle ? onAnswer([place]) : toggle(place))}
+          onClick={onSingleClick(() => (isSingle ? onAnswer([place]) : toggle(place)))}
         >
           <AnswerChoiceContent choice={choice} {...words} />
         </Button>

@@ -3,7 +3,7 @@ import type { RunSegment } from '../../content/challenges/challenge-builders';
 import { entriesBetween } from '../../engine/raft/log';
 import type { Frame } from '../../engine/trace/frame-types';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
-import { Button, Icon, IconButton } from '../../ui';
+import { Button, Icon, IconButton, onSingleClick } from '../../ui';
 import { Marked } from '../exercise/ExerciseFrame';
 import { AnswerChoiceContent } from './AnswerChoiceContent';
 import type { ChallengeTextFormatter } from './challenge-text-formatter';
@@ -62,7 +62,7 @@ export function LogsToJudge({ part, facts, frame, wording, judged, onJudge, onWa
                       key={String(isYes)}
                       aria-pressed={judged[place] === isYes}
                       disabled={onJudge === null}
-                      onClick={() => onJudge?.({ ...judged, [place]: isYes })}
+                      onClick={onSingleClick(() => onJudge?.({ ...judged, [place]: isYes }))}
                     >
                       {isYes ? contents.choices.yes : contents.choices.no}
                     </Button>

@@ -9,7 +9,7 @@ import { traceOfStep } from '../../steps/step-stage';
 import { useLatestViolation } from '../../store';
 import { navigate } from '../../store/address/url-writer';
 import { withSandboxOrigin } from '../../store/route';
-import type { MenuItem } from '../../ui';
+import { type MenuItem, onSingleClick } from '../../ui';
 import { LiveStage } from '../../views/LiveStage';
 import { RaftGroupChooser } from '../../views/raft/RaftGroupChooser';
 import { useRaftGroups } from '../../views/raft/useRaftGroups';
@@ -168,7 +168,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
             player={steps}
             view={({ id }) => ({ ...picture.viewOf(id), isHarm: isRevealed && isBroken })}
             selection={null}
-            onSelect={part?.form === 'one' && part.choices[0].type === 'server' ? pick : undefined}
+            onSelect={part?.form === 'one' && part.choices[0].type === 'server' ? onSingleClick(pick) : undefined}
           />
           {!isRevealed && <ChallengeDescription situation={situation} frame={frame} wordOf={picture.wordOf} />}
           <ScreenReaderText announces={phase === 'running'} />

@@ -5,7 +5,7 @@ import './exercise.css';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
-import { Button, Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
+import { Button, Icon, IconButton, MenuButton, type MenuItem, onSingleClick } from '../../ui';
 import { DisabledRulesNote } from '../../views/DisabledRulesNote';
 
 export interface ExerciseAction {
@@ -92,20 +92,20 @@ export function ExerciseControls({
           <IconButton icon={<Icon name="previous" size={18} />} label={story.back} tip="above-start" onClick={onBack} />
         )}
       </div>
-      {/* Ignore the second click of a double click, which would answer the next question before it's been read. */}
-      <div
-        ref={main}
-        className="controls__main"
-        onClickCapture={(event) => event.detail > 1 && event.stopPropagation()}
-      >
+      <div ref={main} className="controls__main">
         {answers}
         {other && (
-          <Button variant="plain" className="controls__next" onClick={other.go}>
+          <Button variant="plain" className="controls__next" onClick={onSingleClick(other.go)}>
             {other.label}
           </Button>
         )}
         {next && (
-          <Button variant="primary" className="controls__next" disabled={next.isDisabled} onClick={next.go}>
+          <Button
+            variant="primary"
+            className="controls__next"
+            disabled={next.isDisabled}
+            onClick={onSingleClick(next.go)}
+          >
             {next.label}
           </Button>
         )}

@@ -10,7 +10,7 @@ import {
 } from '../../content/levels/judge-decisions';
 import { RAFT_RULES } from '../../engine/raft';
 import { EXPLANATION_TEXTS, LEVEL_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
-import { Button, Icon } from '../../ui';
+import { Button, Icon, onSingleClick } from '../../ui';
 import { PaperCitation } from '../../views/why/PaperCitation';
 import { decisionAnswerText, decisionPromptContent, decisionReasonText, judgedDecisionText } from './decision-texts';
 
@@ -73,7 +73,7 @@ export function LevelDecisionPrompt({ due, given, onDecide }: AskProps) {
           <Button
             key={String(choice)}
             aria-pressed={given === undefined ? undefined : given === place}
-            onClick={() => onDecide(choice)}
+            onClick={onSingleClick(() => onDecide(choice))}
           >
             {decisionAnswerText(due, choice, words)}
           </Button>

@@ -3,7 +3,7 @@ import { useState, useSyncExternalStore } from 'react';
 import { ruleBehindDecision } from '../../content/levels/judge-decisions';
 import type { BeAServerLevel } from '../../content/levels/level-types';
 import { CHALLENGE_LIST_TEXTS, LEVEL_TEXTS, useTexts } from '../../i18n';
-import { Button } from '../../ui';
+import { Button, onSingleClick } from '../../ui';
 import { LiveStage } from '../../views/LiveStage';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { ChallengeRule, WhyButton } from '../challenge/ChallengeRule';
@@ -67,7 +67,7 @@ export function useLevel(level: BeAServerLevel, player: LevelPlayer, end: Exerci
       answers: (
         <OpenQuestion key={due.at} label={asked.question} isInCaption>
           {due.choices.map((choice) => (
-            <Button key={String(choice)} onClick={() => player.decide(choice)}>
+            <Button key={String(choice)} onClick={onSingleClick(() => player.decide(choice))}>
               {decisionAnswerText(due, choice, words)}
             </Button>
           ))}

@@ -4,6 +4,7 @@ import { PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
 import { placeAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';
+import { onSingleClick } from '../../ui';
 
 export interface WayOnLink {
   readonly label: string;
@@ -20,7 +21,7 @@ function leavingTo(label: string, address: string): WayOnLink {
     event.preventDefault();
     go();
   };
-  return { label, address, go, onClick };
+  return { label, address, go, onClick: onSingleClick(onClick) };
 }
 
 /** The links for finishing or skipping an exercise; null unless `from` says where the reader continues. */

@@ -8,7 +8,7 @@ import { StepQuestion } from '../../steps/StepQuestion';
 import { narratedStepIndex } from '../../steps/step';
 import { pressNext, type StepPlayer } from '../../steps/step-player';
 import { onlyOptionLeft, sequelOf } from '../../steps/turns';
-import { Button, Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
+import { Button, Icon, IconButton, MenuButton, type MenuItem, onSingleClick } from '../../ui';
 
 interface ReaderControlsProps {
   readonly player: StepPlayer;
@@ -47,6 +47,7 @@ export function ReaderControls({ player, autoplay, end, isEnd = false, hasShortc
     ? { takeBack: hasChoice ? `↶ ${labels.back}` : labels.next, second: labels.next, recap: labels.next }
     : { takeBack: hasChoice ? texts.takeBack : texts.showAnswer, second: texts.secondCase, recap: labels.next };
   const skip = voice?.isForeign ? labels.next : texts.skip;
+  const goOn = () => pressNext(player, isEnd) || end.go();
   return (
     <div className="reader__bar" lang={voice?.language}>
       <fieldset className="controls" aria-label={story.controls}>
@@ -72,7 +73,9 @@ export function ReaderControls({ player, autoplay, end, isEnd = false, hasShortc
               <Button
                 variant={isOpen ? 'plain' : 'primary'}
                 className="controls__next"
-                onClick={() => pressNext(player, isEnd) || end.go()}
+                onClick={
+                  isOpen || (position.goal === null && (isLast || sequel === 'takeBack')) ? onSingleClick(goOn) : goOn
+                }
               >
                 {isLast ? end.label : isOpen ? skip : sequel ? inTurn[sequel] : (next ?? labels.next)}
               </Button>

@@ -13,7 +13,7 @@ import {
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
 import { challengeAddress, challengeListAddress } from '../../store/route';
-import { Button, Icon } from '../../ui';
+import { Button, Icon, onSingleClick } from '../../ui';
 import { CopyLink } from '../../views/CopyLink';
 import { PageHeading } from '../../views/layout/PageHeading';
 
@@ -165,12 +165,12 @@ function ProgressBox() {
         {asks ? (
           <>
             <span role="status">{texts.sure}</span>
-            <Button onClick={clear}>{texts.yes}</Button>
-            <Button onClick={() => setAsks(false)}>{texts.no}</Button>
+            <Button onClick={onSingleClick(clear)}>{texts.yes}</Button>
+            <Button onClick={onSingleClick(() => setAsks(false))}>{texts.no}</Button>
           </>
         ) : (
           <>
-            {!isEmpty && <Button onClick={() => setAsks(true)}>{texts.clear}</Button>}
+            {!isEmpty && <Button onClick={onSingleClick(() => setAsks(true))}>{texts.clear}</Button>}
             <ProgressFileButtons />
           </>
         )}

@@ -20,7 +20,7 @@ import {
 } from '../../presenting/sync/lecturer-client';
 import { type AppStore, useAppStore } from '../../store';
 import { replaceUrl } from '../../store/address/url-writer';
-import { Button } from '../../ui';
+import { Button, onSingleClick } from '../../ui';
 import { useLatest } from '../../ui/useLatest';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { EditorAndClusterLayout } from '../activity/EditorAndClusterLayout';
@@ -155,7 +155,7 @@ function Turn({ rolePlay, store }: TurnProps) {
       ) : (
         <div className="class-poll__acts wrap">
           <output>{words.answered(answered, size)}</output>
-          <Button onClick={() => rolePlay.decide(answered > 0 ? chosen : right)}>
+          <Button onClick={onSingleClick(() => rolePlay.decide(answered > 0 ? chosen : right))}>
             {answered > 0 ? words.groups.decide : words.groups.skip}
           </Button>
         </div>

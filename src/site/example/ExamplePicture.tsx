@@ -32,7 +32,7 @@ import { useAppStore } from '../../store';
 import { navigate } from '../../store/address/url-writer';
 import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
 import { storePlayback } from '../../store/playback/store-playback';
-import { Button, Icon } from '../../ui';
+import { Button, Icon, onSingleClick } from '../../ui';
 import { useLatest } from '../../ui/useLatest';
 import { LiveStage } from '../../views/LiveStage';
 import { CurrentViolationBadge } from '../../views/safety/CurrentViolationBadge';
@@ -280,7 +280,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
           line !== null &&
           line === player.written[narratedIndex].line &&
           countUpTo(steps.length) > 1 && (
-            <Button variant="plain" title={words.skip.hint} onClick={() => onSkip(line)}>
+            <Button variant="plain" title={words.skip.hint} onClick={onSingleClick(() => onSkip(line))}>
               {words.skip.label}
             </Button>
           )}

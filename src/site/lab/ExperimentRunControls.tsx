@@ -1,7 +1,7 @@
 import { type FocusEvent, useLayoutEffect, useRef, useState } from 'react';
 import { LAB_TEXTS, type LabTexts, type Texts, useTexts } from '../../i18n';
 import { currentUrl } from '../../store/address/url-writer';
-import { Button, Icon, MenuButton, type MenuItem } from '../../ui';
+import { Button, Icon, MenuButton, type MenuItem, onSingleClick } from '../../ui';
 import type { ExperimentRunner, ExperimentRunnerState } from './experiment-runner';
 import { downloadPlots, downloadResultsCsv } from './export-results';
 
@@ -49,7 +49,7 @@ export function ExperimentRunControls({ runner, state, disabled }: RunBarProps) 
         ) : null}
         {status === 'running' || status === 'paused' ? <Button onClick={runner.cancel}>{texts.cancel}</Button> : null}
         {status !== 'running' && status !== 'paused' && done > 0 ? (
-          <Button onClick={runner.clear}>{texts.startAnew}</Button>
+          <Button onClick={onSingleClick(runner.clear)}>{texts.startAnew}</Button>
         ) : null}
         <ExportButton state={state} />
         <CopyLink />

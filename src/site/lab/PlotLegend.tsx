@@ -1,7 +1,7 @@
 import { useId, useState } from 'react';
 import { LAB_TEXTS, useTexts } from '../../i18n';
 import { type Experiment, type SeriesResult, timeoutRangeVariant, validateExperiment } from '../../lab';
-import { Button, Icon } from '../../ui';
+import { Button, Icon, onSingleClick } from '../../ui';
 import { experimentPreset } from './lab-address';
 import { seriesColor, variantName, variantsInChart } from './plot-labels';
 
@@ -40,9 +40,9 @@ export function PlotLegend({ experiment, results, panel, busy, onChange }: Legen
                   className="button button--plain legend-list__remove"
                   aria-label={texts.removeRange(name)}
                   disabled={busy}
-                  onClick={() =>
-                    onChange({ ...experiment, variants: experiment.variants.filter((one) => one !== variant) })
-                  }
+                  onClick={onSingleClick(() =>
+                    onChange({ ...experiment, variants: experiment.variants.filter((one) => one !== variant) }),
+                  )}
                 >
                   <Icon name="close" size={12} />
                 </button>

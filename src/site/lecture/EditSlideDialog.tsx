@@ -29,7 +29,7 @@ import {
   rememberPresented,
 } from '../../presenting/saved-lectures';
 import { navigate } from '../../store/address/url-writer';
-import { Button, Dialog, PanelBody, TextField } from '../../ui';
+import { Button, Dialog, onSingleClick, PanelBody, TextField } from '../../ui';
 import { type SavedSlide, type SlideEdit, type SlideProblem, saveSlide } from './save-slide';
 import { slideRemoval } from './slide-removal';
 
@@ -193,7 +193,7 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
                 <Button variant="primary" onClick={save}>
                   {texts.save}
                 </Button>
-                {isolated.lecture.steps.length > 1 && <Button onClick={remove}>{texts.remove}</Button>}
+                {isolated.lecture.steps.length > 1 && <Button onClick={onSingleClick(remove)}>{texts.remove}</Button>}
               </>
             )}
             {original && <Button onClick={() => editWhole(original)}>{texts.whole}</Button>}

@@ -10,7 +10,7 @@ import { PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { replaceUrl } from '../../store/address/url-writer';
 import { type PracticeLink, practiceAddress, SELF_TEST_ADDRESS, stepAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';
-import { Button } from '../../ui';
+import { Button, onSingleClick } from '../../ui';
 import { HasNavigatedProvider, PageHeading } from '../../views/layout/PageHeading';
 import { Buttons, PracticeFrame } from '../activity/PracticeFrame';
 import { PracticedExercise } from './PracticedExercise';
@@ -60,7 +60,7 @@ function PracticeRound({ exercises }: PracticeLink) {
       action={
         isOpen &&
         exercise.kind !== 'turn' && (
-          <Button variant="plain" onClick={skip}>
+          <Button variant="plain" onClick={onSingleClick(skip)}>
             {texts.notToday}
           </Button>
         )

@@ -7,7 +7,7 @@ import { Stage } from '../../picture/stage/Stage';
 import type { Step } from '../../steps/step';
 import { stillOfStep } from '../../steps/step-stage';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
-import { Button, Checkbox } from '../../ui';
+import { Button, Checkbox, onSingleClick } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { Buttons } from '../activity/PracticeFrame';
 import { useWrittenAnswer } from './useWrittenAnswer';
@@ -72,13 +72,13 @@ function Answer({ part, steps, isFromMemory = false, end, children }: WithSteps)
       <Buttons>
         {isMarking ? (
           <>
-            <Button variant="plain" onClick={() => setMarking(false)}>
+            <Button variant="plain" onClick={onSingleClick(() => setMarking(false))}>
               {texts.rewrite}
             </Button>
             <Button
               variant="primary"
               className="controls__next"
-              onClick={() => end.go((ticked?.length ?? 0) / marking.length)}
+              onClick={onSingleClick(() => end.go((ticked?.length ?? 0) / marking.length))}
             >
               {end.label}
             </Button>
@@ -86,7 +86,12 @@ function Answer({ part, steps, isFromMemory = false, end, children }: WithSteps)
         ) : (
           <>
             {children}
-            <Button variant="primary" className="controls__next" disabled={text.trim() === ''} onClick={compare}>
+            <Button
+              variant="primary"
+              className="controls__next"
+              disabled={text.trim() === ''}
+              onClick={onSingleClick(compare)}
+            >
               {texts.compare}
             </Button>
           </>

@@ -34,7 +34,7 @@ import { getSavedLectureStore, lectureAddress } from '../../presenting/saved-lec
 import { importLinkCodec } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { exampleAddress } from '../../store/route';
-import { Button, Icon, IconButton, TextField, useStoreSelector } from '../../ui';
+import { Button, Icon, IconButton, onSingleClick, TextField, useStoreSelector } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { BackToListLink } from '../shell/BackToListLink';
 import { AddLectureSteps } from './AddLectureSteps';
@@ -63,11 +63,16 @@ export function LectureEditor({ id }: { readonly id: string }) {
   );
 }
 
+/** Reverts one edit, or returns undefined if that's no longer possible. */
+type Undo = (latest: Lecture) => Lecture | undefined;
+
 function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lecture }) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const { app, language } = useTexts();
   const tools = useLectureFileActions();
-  const [undo, setUndo] = useState<{ readonly apply: (latest: Lecture) => Lecture | undefined } | null>(null);
+  const [undos, setUndos] = useState<readonly Undo[]>([]);
+  const addUndo = (undo: Undo) => setUndos((earlier) => [...earlier, undo]);
+  const undoIndex = undos.findLastIndex((undo) => undo(lecture) !== undefined);
   const [open, setOpen] = useState(-1);
   /** The index at which to insert new steps, or null to append them. */
   const [place, setPlace] = useState<number | null>(null);
@@ -79,7 +84,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
   const changeWithUndo = (edit: (lecture: Lecture) => Lecture) =>
     change((before) => {
       const after = edit(before);
-      setUndo({ apply: (latest) => (isSame(latest, after) ? before : undefined) });
+      addUndo((latest) => (isSame(latest, after) ? before : undefined));
       return after;
     });
   const sourceOf = useSources();
@@ -141,12 +146,12 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
       {lecture.steps.length === 0 ? null : <ToTakeAway lecture={lecture} tools={tools} />}
       <div className="lectures__said" role="status">
         {tools.statusMessage}
-        {undo?.apply(lecture) && (
+        {undoIndex >= 0 && (
           <Button
             icon={<Icon name="undo" />}
             onClick={() => {
-              change((latest) => undo.apply(latest) ?? latest);
-              setUndo(null);
+              change((latest) => undos[undoIndex](latest) ?? latest);
+              setUndos(undos.slice(0, undoIndex));
               tools.say('');
             }}
           >
@@ -186,7 +191,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
               onMove={(by, isPointed) => move(i, by, isPointed)}
               onMinutes={(minutes) => change((one) => withEditedLectureStep(one, i, { minutes }))}
               onRemove={() => {
-                setUndo({ apply: (latest) => restoreLectureStep(lecture, i, latest)?.lecture });
+                addUndo((latest) => restoreLectureStep(lecture, i, latest)?.lecture);
                 tools.say(texts.stepRemoved);
                 change((one) => withoutLectureStep(one, i));
                 setOpen(-1);
@@ -197,7 +202,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
               <>
                 <MoveTo place={i} count={lecture.steps.length} onMove={(to) => moveTo(i, to)}>
                   {step.type === 'part' ? (
-                    <Button onClick={() => split(i, step).catch(() => tools.say(app.missing.text))}>
+                    <Button onClick={onSingleClick(() => split(i, step).catch(() => tools.say(app.missing.text)))}>
                       {texts.split}
                     </Button>
                   ) : step.type === 'chapter' && isTour(step.chapter) ? (
@@ -224,7 +229,6 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
         place={place}
         onPlace={setPlace}
         onAdd={(steps) => {
-          setUndo(null);
           change((one) => ({ ...one, steps: one.steps.toSpliced(place ?? one.steps.length, 0, ...steps) }));
           if (place !== null) setPlace(place + steps.length);
           // Open a new text or scenario step right away, since the instructor still has to write it.
@@ -518,7 +522,12 @@ function StepRow({
         tip="end"
       />
       <IconButton label={texts.editStep(number)} icon={<Icon name="pen" />} onClick={onOpen} tip="end" />
-      <IconButton label={texts.removeStep(number)} icon={<Icon name="close" />} onClick={onRemove} tip="end" />
+      <IconButton
+        label={texts.removeStep(number)}
+        icon={<Icon name="close" />}
+        onClick={onSingleClick(onRemove)}
+        tip="end"
+      />
     </div>
   );
 }

@@ -6,7 +6,7 @@ import { BOOKMARK_TEXTS, useTexts } from '../../i18n';
 import { uiCommandById, useAppState, useAppStore, useFrameSelector } from '../../store';
 import { openAsLectureOrHandout } from '../../store/address/open-as-lecture';
 import { uiCommandContextOf } from '../../store/commands/command-hooks';
-import { Button, Icon, IconButton, TextField } from '../../ui';
+import { Button, Icon, IconButton, onSingleClick, TextField } from '../../ui';
 import {
   areBookmarksSorted,
   bookmarkIndexAt,
@@ -181,7 +181,7 @@ function Row({ bookmark, place, count, isCurrent, isOpen, onGo, onOpen, onMove, 
         onClick={onOpen}
         tip="end"
       />
-      <IconButton label={words.remove(name)} icon={<Icon name="close" />} onClick={onRemove} tip="end" />
+      <IconButton label={words.remove(name)} icon={<Icon name="close" />} onClick={onSingleClick(onRemove)} tip="end" />
     </div>
   );
 }

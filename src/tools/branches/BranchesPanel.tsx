@@ -7,7 +7,7 @@ import { type ForkPoint, findForkPoints } from '../../engine/trace/compare-runs'
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { DIALOG_TEXTS, formatInstant, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, SCENARIO_TEXTS, useTexts } from '../../i18n';
 import { type RunBranch, useAppState, useAppStore } from '../../store';
-import { Button, FieldGroup, Icon, IconButton, SelectField } from '../../ui';
+import { Button, FieldGroup, Icon, IconButton, onSingleClick, SelectField } from '../../ui';
 import { useBranchName } from './useBranchName';
 
 /** Shows the tree of branches, and lets the reader switch to, compare, rename, or delete one. */
@@ -96,7 +96,7 @@ function BranchItem({ branch, parts, onClose }: BranchItemProps) {
           tip="end"
           label={texts.deleteOf(name)}
           icon={<Icon name="close" />}
-          onClick={() => store.deleteBranch(branch.id)}
+          onClick={onSingleClick(() => store.deleteBranch(branch.id))}
         />
       </span>
     </li>

@@ -3,7 +3,7 @@ import { breakpointAppliesTo } from '../../engine/trace/breakpoints';
 import { NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
 import { type AppState, useAppState, useAppStore } from '../../store';
 import { LoadBoundary } from '../../store/loading/LoadBoundary';
-import { Icon, IconButton } from '../../ui';
+import { Icon, IconButton, onSingleClick } from '../../ui';
 import './time.css';
 
 /** Whether playback has a loop, or any breakpoint other than the one for violations. */
@@ -58,7 +58,7 @@ function Chip({ text, clear, onClear }: ChipProps) {
       <button type="button" title={`${text}. ${change}`} onClick={() => store.showPanel('stops')}>
         {text}
       </button>
-      <IconButton tip="above" label={clear} icon={<Icon name="close" />} onClick={onClear} />
+      <IconButton tip="above" label={clear} icon={<Icon name="close" />} onClick={onSingleClick(onClear)} />
     </span>
   );
 }

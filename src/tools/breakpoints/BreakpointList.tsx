@@ -9,7 +9,7 @@ import {
 import type { Frame } from '../../engine/trace/frame-types';
 import { DIALOG_TEXTS, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
-import { Button, Checkbox, Icon, IconButton, NumberField } from '../../ui';
+import { Button, Checkbox, Icon, IconButton, NumberField, onSingleClick } from '../../ui';
 import { parseNumberInput } from '../panels/number-input';
 import { BreakpointBuilder } from './BreakpointBuilder';
 
@@ -58,7 +58,7 @@ export function BreakpointList() {
                 tip="end"
                 label={texts.remove(words.rule(rule, names))}
                 icon={<Icon name="close" />}
-                onClick={() => without(rule)}
+                onClick={onSingleClick(() => without(rule))}
               />
             </li>
           ))}

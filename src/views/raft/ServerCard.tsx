@@ -8,9 +8,8 @@ import { ServerBadge } from '../../picture/marks/badges';
 import { type UiCommandId, useAppState, useAppStore, useFrameSelector } from '../../store';
 import { uiCommandContextOf, useUiCommand } from '../../store/commands/command-hooks';
 import { commandMenuItems } from '../../store/commands/command-menu-items';
-import { Button, Icon, MenuButton } from '../../ui';
+import { Button, Icon, MenuButton, onSingleClick } from '../../ui';
 import { useExampleWrite } from '../client/example-write';
-import { onSingleClick } from '../single-click';
 
 const MAIN: readonly UiCommandId[] = ['crash', 'expireTimer', 'isolate'];
 const REST: readonly UiCommandId[] = ['freeze', 'readHere', 'membership', 'compact', 'wipe', 'inspector'];

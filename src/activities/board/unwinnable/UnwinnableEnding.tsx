@@ -7,7 +7,7 @@ import { PUZZLES, type PuzzleId } from '../../../content/puzzles';
 import { type Puzzle, parseMoves } from '../../../engine/board';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../../i18n';
 import { SentenceText } from '../../../steps/SentenceText';
-import { Button } from '../../../ui';
+import { Button, onSingleClick } from '../../../ui';
 import { focusNext } from '../../reader/ReaderControls';
 import { BoardControls } from '../BoardScene';
 import { GameReplay } from '../GameReplay';
@@ -47,7 +47,7 @@ export function UnwinnableEnding({
       : {
           scene: <WinAgainstRaft key={id} id={id} moves={wins[id]} place={index + 1} count={solved.length} />,
           others: index + 1 < solved.length && (
-            <Button variant="plain" onClick={() => setIndex(solved.length)}>
+            <Button variant="plain" onClick={onSingleClick(() => setIndex(solved.length))}>
               {texts.skip}
             </Button>
           ),
@@ -57,7 +57,7 @@ export function UnwinnableEnding({
     scene,
     <BoardControls end={children}>
       {others}
-      <Button variant="primary" className="controls__next" onClick={main.go}>
+      <Button variant="primary" className="controls__next" onClick={onSingleClick(main.go)}>
         {main.label}
       </Button>
     </BoardControls>,
