@@ -4,11 +4,20 @@
  */
 
 import { defaultEmbedSize } from '../../engine/share/embed-size';
-import { embedUrlWith } from '../../engine/share/embed-url';
 import { customElementTexts as english } from '../../i18n/en/embed/element';
 import { customElementTexts as chinese } from '../../i18n/zh/embed/element';
 import { suggestParameterName } from '../frame/content/misspelt-parameters';
-import { EMBED_COMMANDS, EMBED_PARAMETER_NAMES, EmbedClient, embedCommandPayload } from '../protocol/embed-client';
+import {
+  EMBED_COMMANDS,
+  EMBED_PARAMETER_NAMES,
+  EmbedClient,
+  type EmbedClientMessage,
+  type EmbedParameters,
+  embedCommandPayload,
+  embedSource,
+  FRAME_PERMISSIONS,
+  LIVE_PARAMETERS,
+} from '../protocol/embed-client';
 import { isOnDarkBackground } from './detect-dark-background';
 
 const STYLE = [
@@ -30,7 +39,7 @@ const STYLE = [
   '.poster,.ready .poster{position:static;display:block;height:auto;visibility:visible}}',
 ].join('');
 
-/** A URL in the folder that contains `embed.html`, used unless the element has a `base` attribute. */
+/** The folder that contains `embed.html`, used unless the element has a `base` attribute. */
 let home = '';
 
 /** `HTMLElement` doesn't exist during server-side rendering. */
@@ -40,7 +49,7 @@ class RaftariumEmbed extends Element {
   static observedAttributes = [...EMBED_PARAMETER_NAMES, 'base', 'width', 'height'];
 
   readonly #box = document.createElement('div');
-  #remote: EmbedClient | null = null;
+  readonly #client = new EmbedClient((event) => this.#dispatch(event));
   #end = new AbortController();
   #sheet = new CSSStyleSheet();
 
@@ -49,7 +58,7 @@ class RaftariumEmbed extends Element {
     const { signal } = this.#end;
     if (this.shadowRoot === null) this.#build(this.attachShadow({ mode: 'open' }));
     this.#size();
-    window.addEventListener('message', (event) => this.#hear(event), { signal });
+    this.#follow();
     window.matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.#follow(), { signal });
     const watch = new MutationObserver(() => this.#follow());
     for (const element of [document.documentElement, document.body]) watch.observe(element, { attributes: true });
@@ -69,11 +78,9 @@ class RaftariumEmbed extends Element {
     if (name === 'width' || name === 'height' || name === 'challenge') this.#size();
     if (name === 'story' && this.getAttribute('height') !== 'auto') this.#size();
     if (name === 'width' || name === 'height') return;
-    if (this.#remote === null || before === value) return;
-    else if (name === 'theme') this.#follow();
-    else if (name === 'views' || name === 'lang') {
-      this.command(name === 'views' ? 'setViews' : 'setLang', { [name]: value ?? 'auto' }).catch(() => undefined);
-    } else {
+    if (this.#client.frame === null || before === value) return;
+    if (name in LIVE_PARAMETERS) this.#follow();
+    else {
       this.destroy();
       this.open();
     }
@@ -81,34 +88,33 @@ class RaftariumEmbed extends Element {
 
   /** Loads the frame now. */
   open(): void {
-    if (this.#remote !== null) return;
+    if (this.#client.frame !== null) return;
     const frame = document.createElement('iframe');
     frame.title = this.getAttribute('title') ?? 'Raftarium';
-    frame.allow = 'fullscreen; clipboard-write; screen-wake-lock';
-    frame.src = this.#address();
-    this.#remote = new EmbedClient(frame, frame.src, (page) => this.#reportSilence(page));
+    frame.allow = FRAME_PERMISSIONS;
+    const parameters = this.#parameters();
+    frame.src = embedSource((this.getAttribute('base') ?? home) || '.', parameters);
+    this.#client.update(parameters);
+    this.#client.attach(frame, (page) => this.#reportSilence(page));
     this.#box.append(frame);
   }
 
   /** Removes the frame and shows the poster again. */
   destroy(): void {
-    this.#remote?.frame.remove();
-    this.#remote?.end();
-    this.#remote = null;
+    this.#client.frame?.remove();
+    this.#client.detach();
     this.#box.querySelector('p')?.remove();
     this.#box.className = '';
   }
 
   /** Sends a command, loading the frame if necessary. Resolves with the reply. */
   command(type: string, fields: object = {}): Promise<unknown> {
-    this.open();
-    return (this.#remote as EmbedClient).command(type, fields);
+    // A frame would never load in an element that has been removed.
+    if (!this.#end.signal.aborted) this.open();
+    return this.#client.command(type, fields);
   }
 
-  #hear({ source, data }: MessageEvent): void {
-    const remote = this.#remote;
-    if (remote === null || data?.raftarium !== 1 || source !== remote.frame.contentWindow) return;
-    if (remote.handleMessage(data) === null) return;
+  #dispatch(data: EmbedClientMessage): void {
     const { type } = data;
     if (type === 'ready') this.#box.className = 'ready';
     if (type === 'resize' && this.getAttribute('height') === 'auto') {
@@ -122,9 +128,6 @@ class RaftariumEmbed extends Element {
     const note = document.createElement('p');
     note.textContent = (language.startsWith('zh') ? chinese : english).noAnswer(page);
     this.#box.append(note);
-    const error = english.noAnswer(page);
-    console.error(error);
-    this.dispatchEvent(new CustomEvent('error', { detail: { raftarium: 1, type: 'error', error } }));
   }
 
   #build(root: ShadowRoot): void {
@@ -159,7 +162,6 @@ class RaftariumEmbed extends Element {
     sign.textContent = '▶';
     button.append(sign);
     button.onclick = () => {
-      this.open();
       this.command('play').catch(() => undefined);
       button.remove();
     };
@@ -179,19 +181,11 @@ class RaftariumEmbed extends Element {
     signal.addEventListener('abort', () => observer.disconnect());
   }
 
-  #address(): string {
+  #parameters(): EmbedParameters {
     // Misspelled attributes are passed along so that the embed can warn about them.
     const misspelt = this.getAttributeNames().filter(suggestParameterName);
-    const fields = [...EMBED_PARAMETER_NAMES, ...misspelt].flatMap((name) => {
-      const value = name === 'theme' ? this.#theme() : this.getAttribute(name);
-      return value === null ? [] : [[name, value] as const];
-    });
-    return new URL(embedUrlWith(fields), this.#base()).href;
-  }
-
-  #base(): string {
-    const base = this.getAttribute('base');
-    return base === null ? home : new URL(base, document.baseURI).href;
+    const fields = [...EMBED_PARAMETER_NAMES, ...misspelt].map((name) => [name, this.getAttribute(name) ?? undefined]);
+    return { ...Object.fromEntries(fields), theme: this.#theme() };
   }
 
   /** The chosen theme. `auto` follows the host page. */
@@ -202,7 +196,7 @@ class RaftariumEmbed extends Element {
   }
 
   #follow(): void {
-    if (this.#remote !== null) this.command('setTheme', { theme: this.#theme() }).catch(() => undefined);
+    if (this.#client.frame !== null) this.#client.update(this.#parameters());
   }
 }
 
@@ -216,6 +210,6 @@ for (const type of EMBED_COMMANDS) {
 
 /** @param base any URL in the folder that contains `embed.html` */
 export function defineEmbedElement(base: string): void {
-  home = base;
+  home = base.replace(/[^/?#]*([?#].*)?$/, '');
   if (customElements.get('raftarium-embed') === undefined) customElements.define('raftarium-embed', RaftariumEmbed);
 }

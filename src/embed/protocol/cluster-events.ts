@@ -2,6 +2,7 @@
 import type { RuleId } from '../../engine/raft';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import type { AnyAction, AnyTransition } from '../../engine/sim';
+import { earliestDivergenceTime } from '../../engine/sim/divergence-time';
 import {
   appendedIndexRange,
   becameLeader,
@@ -83,18 +84,23 @@ export function emitClusterEvents(embed: EmbedModel): void {
   if (reporting.has(embed)) return;
   reporting.add(embed);
   const { store } = embed;
-  const now = () => ({ time: store.time(), revision: store.getState().session.revision });
-  let before = now();
-  store.subscribeTransition(() => {
-    const seen = before;
-    before = now();
-    const { time, revision } = before;
-    if (time < seen.time || time - seen.time > JUMP) return;
-    const { trace } = store.getState().session;
-    for (const transition of transitionsBetween(trace, revision === seen.revision ? seen.time : time - 1, time)) {
+  const now = () => ({ time: store.time(), trace: store.getState().session.trace });
+  let reported = now();
+  const report = () => {
+    if (store.goal() !== null) return;
+    const seen = reported;
+    reported = now();
+    const { time, trace } = reported;
+    // An action keeps the past that has been reported, but another run has a past of its own.
+    const forkedAt = earliestDivergenceTime(seen.trace.run, trace.run);
+    const from = forkedAt < time ? time - 1 : Math.min(seen.time, forkedAt - 1);
+    if (from === time || time < seen.time || time - seen.time > JUMP) return;
+    for (const transition of transitionsBetween(trace, from, time)) {
       const { at, server, after } = transition;
       const fields = { t: Number(formatLinkTime(at)), server, term: after?.currentTerm ?? null };
       for (const kind of clusterEventKinds(transition)) embed.emit(`raft:${kind}`, fields);
     }
-  });
+  };
+  store.subscribeTime(report);
+  store.subscribe(report);
 }

@@ -1,4 +1,5 @@
 'use client';
+/** `raftarium/react`: embed and figure as React components, for React 18 and 19, also with server rendering. */
 import {
   type CSSProperties,
   type ForwardRefExoticComponent,
@@ -12,9 +13,6 @@ import {
 } from 'react';
 import type { EmbedOptions } from '../../engine/share/embed-options';
 import { defaultEmbedSize } from '../../engine/share/embed-size';
-/** `raftarium/react`: embed and figure as React components, for React 18 and 19, also with server rendering. */
-import { embedUrlWith } from '../../engine/share/embed-url';
-import { customElementTexts as english } from '../../i18n/en/embed/element';
 import {
   DEFAULT_EMBED_BASE,
   EMBED_COMMANDS,
@@ -23,6 +21,9 @@ import {
   type EmbedClientMessage,
   type EmbedCommands,
   embedCommandPayload,
+  embedSource,
+  FRAME_PERMISSIONS,
+  LIVE_PARAMETERS,
 } from '../protocol/embed-client';
 
 export { Figure, type FigureProps } from './Figure';
@@ -105,10 +106,6 @@ export interface RaftariumProps extends RaftariumParameters, RaftariumEvents {
 /** The commands of the embed. They wait until it is ready. */
 export type RaftariumHandle = EmbedCommands;
 
-/** These parameters update in place. Changing any other parameter reloads the iframe. */
-const LIVE = { theme: 'setTheme', lang: 'setLang', views: 'setViews' } as const;
-const FIXED = EMBED_PARAMETER_NAMES.filter((name) => !Object.hasOwn(LIVE, name));
-
 export const Raftarium: ForwardRefExoticComponent<RaftariumProps & RefAttributes<RaftariumHandle>> = forwardRef<
   RaftariumHandle,
   RaftariumProps
@@ -116,81 +113,47 @@ export const Raftarium: ForwardRefExoticComponent<RaftariumProps & RefAttributes
   const usual = defaultEmbedSize(props);
   const { base = DEFAULT_EMBED_BASE, title = 'Raftarium', className, style, loading = 'lazy' } = props;
   const { width = usual.width, height = usual.height } = props;
-  const fixed = addressOf(base, props, FIXED);
-  const [shown, setShown] = useState(() => ({ fixed, address: withLive(base, props) }));
+  const parameters = Object.fromEntries(EMBED_PARAMETER_NAMES.map((name) => [name, textOf(props[name])]));
+  const wanted = { key: embedSource(base, { ...parameters, ...LIVE_PARAMETERS }), src: embedSource(base, parameters) };
+  const [{ key, src }, setShown] = useState(wanted);
   // Setting state during render makes React render again before anything is painted.
-  if (shown.fixed !== fixed) setShown({ fixed, address: withLive(base, props) });
-  const { address } = shown;
+  if (key !== wanted.key) setShown(wanted);
 
   const frame = useRef<HTMLIFrameElement>(null);
-  const remote = useRef<EmbedClient | null>(null);
   const latest = useRef(props);
-  const live = JSON.stringify([props.theme, props.lang, props.views]);
-
-  useEffect(() => {
-    latest.current = props;
-  });
-
+  const [client] = useState(() => new EmbedClient((event) => callEventHandler(latest.current, event)));
   useEffect(() => {
     const element = frame.current;
-    if (element === null) return;
-    const here = new EmbedClient(element, new URL(address, document.baseURI).href, (page) => {
-      if (remote.current !== here) return;
-      const error = english.noAnswer(page);
-      console.error(error);
-      callEventHandler(latest.current, { raftarium: 1, type: 'error', error });
-    });
-    remote.current = here;
-    const listen = ({ source, data }: MessageEvent) => {
-      if (source === null || source !== element.contentWindow || data?.raftarium !== 1) return;
-      // On a server-rendered page, the embed may have sent `ready` before this listener existed. So a reply to our
-      // greeting also counts as `ready`.
-      const isGreeting = data.type === 'reply' && data.id === GREETING;
-      const event = here.handleMessage(isGreeting && !here.ready ? { raftarium: 1, type: 'ready' } : data);
-      if (event !== null) callEventHandler(latest.current, event);
+    latest.current = props;
+    client.update(parameters);
+    if (element !== null) client.attach(element);
+    // Pending commands have to survive another render, and Strict Mode's extra cleanup.
+    return () => {
+      if (!element?.isConnected) client.detach();
     };
-    window.addEventListener('message', listen);
-    element.contentWindow?.postMessage({ raftarium: 1, id: GREETING, type: 'getState' }, '*');
-    return () => window.removeEventListener('message', listen);
-  }, [address]);
+  });
 
   const more = [props.onTime && 'time', props.onLink && 'link', props.onRaft && 'raft:*'].filter(Boolean).join();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new frame has to be asked again.
   useEffect(() => {
-    if (more !== '') remote.current?.command('on', { events: more.split(',') }).catch(() => undefined);
-  }, [more, address]);
-
-  const previous = useRef({ live, address });
-  useEffect(() => {
-    const before = previous.current;
-    previous.current = { live, address };
-    if (before.live === live || before.address !== address) return;
-    for (const [name, command] of Object.entries(LIVE)) {
-      const value = textOf(latest.current[name as keyof typeof LIVE]) ?? DEFAULTS[name];
-      remote.current?.command(command, { [name]: value }).catch(() => undefined);
-    }
-  }, [live, address]);
+    if (more !== '') client.command('on', { events: more.split(',') }).catch(() => undefined);
+  }, [client, more]);
 
   const handle = useMemo(() => {
-    const send = (type: string, argument: unknown) =>
-      remote.current?.command(type, embedCommandPayload(type, argument)) ??
-      Promise.reject(new Error('The embed is not on the page.'));
-    return Object.fromEntries(
-      EMBED_COMMANDS.map((type) => [type, (argument: unknown) => send(type, argument)]),
-    ) as unknown as RaftariumHandle;
-  }, []);
+    const method = (type: string) => (argument: unknown) => client.command(type, embedCommandPayload(type, argument));
+    return Object.fromEntries(EMBED_COMMANDS.map((type) => [type, method(type)])) as unknown as RaftariumHandle;
+  }, [client]);
   useImperativeHandle(ref, () => handle, [handle]);
 
   return (
     <iframe
-      key={address}
+      key={key}
       ref={frame}
-      src={address}
+      src={src}
       title={title}
       width={width}
       height={height}
       loading={loading}
-      allow="fullscreen; clipboard-write; screen-wake-lock"
+      allow={FRAME_PERMISSIONS}
       className={className}
       style={{
         width,
@@ -205,20 +168,6 @@ export const Raftarium: ForwardRefExoticComponent<RaftariumProps & RefAttributes
     />
   );
 });
-
-const GREETING = 'greeting';
-
-const DEFAULTS: Readonly<Record<string, string>> = { theme: 'auto', lang: 'auto', views: 'cluster,log' };
-
-const withLive = (base: string, props: RaftariumProps) => addressOf(base, props, EMBED_PARAMETER_NAMES);
-
-function addressOf(base: string, props: RaftariumProps, names: readonly (keyof RaftariumParameters)[]): string {
-  const fields = names.flatMap((name) => {
-    const text = textOf(props[name]);
-    return text === undefined ? [] : [[name, text] as const];
-  });
-  return base.replace(/\/*$/, '/') + embedUrlWith(fields);
-}
 
 function textOf(value: unknown): string | undefined {
   if (value === undefined || value === null) return undefined;

@@ -1,9 +1,11 @@
 import { expect, test, vi } from 'vitest';
 import { BUILT_IN_PROTOCOL_IDS } from '../../../engine/protocols/protocol-registry';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../../engine/share/embed-options';
+import { openHostMessageQueue } from '../../protocol/host-message-queue';
 import { fetchEmbedContent } from '../content/load-content';
 import { createEmbedModel } from '../embed-model';
 import { handleHostMessage, runEmbedCommand } from './command-handler';
+import { openHostPageBridge } from './host-page-bridge';
 
 const visibility = { isVisible: () => true, isMostlyVisible: () => true, onChange: () => () => undefined };
 const host = { listenTo: () => undefined, destroy: () => undefined };
@@ -65,4 +67,50 @@ test('returning to the slide of a finished excerpt doesn’t restart it', async 
   showSlide();
   expect(play).toHaveBeenCalledOnce();
   embed.store.dispose();
+});
+
+/** Sends all the commands at once, and returns the replies and events. */
+async function sendTogether(commands: readonly object[]) {
+  const embed = createEmbedModel(visibility, EMBED_DEFAULTS, await fetchEmbedContent(EMBED_DEFAULTS));
+  const inbox = openHostMessageQueue();
+  const bridge = openHostPageBridge({ embed, root: document.createElement('div'), destroy: vi.fn() }, inbox);
+  embed.setEmitter(bridge.emit);
+  const received: Record<string, unknown>[] = [];
+  await new Promise<void>((done) => {
+    const postMessage = (message: Record<string, unknown>) => {
+      received.push(message);
+      if (received.filter(({ type }) => type === 'reply').length === commands.length) done();
+    };
+    const sender = { source: { postMessage } as unknown as Window, origin: location.origin };
+    for (const [id, command] of commands.entries())
+      inbox.answer(new MessageEvent('message', { ...sender, data: { raftarium: 1, id, ...command } }));
+  });
+  bridge.end();
+  embed.store.dispose();
+  return received;
+}
+
+test('commands wait for a pending load, and continue if it fails', async () => {
+  const replies = await sendTogether([
+    { type: 'load', scenario: 'split-vote' },
+    { type: 'load', scenario: 'nope' },
+    { type: 'seek', t: 300 },
+    { type: 'getState' },
+  ]);
+  expect(replies.map(({ ok }) => ok)).toEqual([true, false, true, true]);
+  expect(replies[3].value).toMatchObject({ scenario: 'split-vote', t: 300 });
+});
+
+test('each action is reported once, even if nothing is drawn in between', async () => {
+  const crash = (server: number) => ({ type: 'act', action: { type: 'crash', server } });
+  const received = await sendTogether([
+    { type: 'on', events: ['raft:crash'] },
+    { type: 'seek', t: 400 },
+    { type: 'play' },
+    crash(1),
+    crash(2),
+    { type: 'seek', t: 100 },
+    crash(3),
+  ]);
+  expect(received.filter(({ type }) => type === 'raft:crash').map(({ server }) => server)).toEqual([1, 2, 3]);
 });

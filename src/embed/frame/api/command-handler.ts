@@ -24,13 +24,16 @@ import type { EmbedModel } from '../embed-state-types';
 import { fullPageUrl, lessonAddressOf } from '../full-page-url';
 import { describeClusterForScreenReader } from './describe-cluster';
 
-/** Runs the command in a message, if it has one and the sender is allowed to give it. Replies if it has an ID. */
-export function handleHostMessage(
+/**
+ * Runs the command in a message, if it has one and the sender is allowed to give it. Replies if it has an ID. Resolves
+ * when the next command can start, which is before a long seek ends, so that another seek can replace it.
+ */
+export async function handleHostMessage(
   embed: EmbedModel,
   { data, origin }: MessageEvent,
   host: HostPageConnection,
   send: (fields: object) => void,
-): void {
+): Promise<void> {
   const heard = parseHostMessage(data);
   if (heard === null) return;
   // Returning to the slide of a finished chapter shows its end instead of restarting it.
@@ -46,10 +49,14 @@ export function handleHostMessage(
     reply({ ok: false, error });
     return;
   }
-  runEmbedCommand(embed, command.value, host).then(
-    (value) => reply({ ok: true, value: value ?? null }),
-    (fault: unknown) => reply({ ok: false, error: fault instanceof Error ? fault.message : String(fault) }),
-  );
+  const done = runEmbedCommand(embed, command.value, host);
+  done
+    .then(async (value) => {
+      if (SEEKING_COMMANDS.includes(command.value.type)) await arrival(embed.store);
+      reply({ ok: true, value: value ?? null });
+    })
+    .catch((fault: unknown) => reply({ ok: false, error: fault instanceof Error ? fault.message : String(fault) }));
+  await done.catch(() => undefined);
 }
 
 function isAtLastStep(embed: EmbedModel): boolean {
@@ -88,13 +95,6 @@ export async function runEmbedCommand(
   if (store.goal() !== null && ABOUT_NOW.includes(command.type)) await arrival(store);
   const refused = embed.state().exercisePlayer === null ? null : refusalOf(embed, command);
   if (refused !== null) throw new Error(refused);
-  const value = await carryOut(embed, command, host);
-  if (SEEKING_COMMANDS.includes(command.type)) await arrival(store);
-  return value;
-}
-
-async function carryOut(embed: EmbedModel, command: EmbedCommand, host: HostPageConnection): Promise<unknown> {
-  const { store } = embed;
   switch (command.type) {
     case 'play':
       return embed.play();

@@ -54,16 +54,25 @@ export function openHostPageBridge({ embed, root, destroy }: BridgeParts, inbox:
       else if (listeners.length < LISTENERS_MOST) listeners.push({ to, origin: where, events: new Set(events) });
     },
   });
-  // The command handler loads on demand, because most hosts never send a command.
+  let lastCommand = Promise.resolve();
+  let isOver = false;
   const onMessage = (event: MessageEvent) => {
     const from = event.source as Window | null;
     if (from === null || from === window) return;
     const where = event.origin === 'null' ? '*' : event.origin;
     const send = (fields: object) => from.postMessage({ raftarium: 1, type: 'reply', ...fields }, where);
-    import('./command-handler').then(
-      ({ handleHostMessage: answer }) => answer(embed, event, hostOf(from, where), send),
-      embed.fail,
-    );
+    const refuse = (error: string) => {
+      if (event.data?.raftarium === 1 && event.data.id !== undefined) send({ id: event.data.id, ok: false, error });
+    };
+    const run = async () => {
+      // The command handler loads on demand, because most hosts never send a command.
+      const handler = await import('./command-handler').catch(embed.fail);
+      if (handler && !isOver) await handler.handleHostMessage(embed, event, hostOf(from, where), send);
+      else refuse(isOver ? 'The embed was removed.' : 'The embed couldn’t download the code that runs commands.');
+    };
+    // Commands run in order, but a stalled download must not keep the host from shutting the embed down.
+    if (event.data?.type === 'destroy') run().catch(embed.fail);
+    else lastCommand = lastCommand.then(run).catch(embed.fail);
   };
 
   const ends = [watchStore(embed, emit), announceHeight(root, post)];
@@ -73,6 +82,7 @@ export function openHostPageBridge({ embed, root, destroy }: BridgeParts, inbox:
     emit,
     post,
     end: () => {
+      isOver = true;
       for (const end of ends) end();
       listeners.length = 0;
     },

@@ -1,5 +1,5 @@
 import type { customElementTexts as en } from '../../en/embed/element';
 
 export const customElementTexts: typeof en = {
-  noAnswer: (address) => `${address} 上没有 Raftarium 响应。“base”应指向 embed.html 所在的文件夹，并以斜杠结尾。`,
+  noAnswer: (address) => `${address} 上没有 Raftarium 响应。“base”应指向 embed.html 所在的文件夹。`,
 };
