@@ -111,7 +111,9 @@ function sandboxUrl(id: string): Pick<StoreEnvironment, 'hash' | 'replaceHash' |
     replaceHash: (hash) => {
       const open = routeHere(window.location.hash);
       if (opening !== null || open === null) return;
-      written = withSandboxOrigin(hash, open.back);
+      // Without `g`, a reload would show the group that the reader arrived with.
+      const isGroupNeeded = open.back !== null && 'group' in open.back && !hash.includes('&g=');
+      written = withSandboxOrigin(isGroupNeeded ? `${hash}&g=1` : hash, open.back);
       replaceUrl(written);
     },
     onHashChange: (listener) => {

@@ -19,18 +19,43 @@ export interface AppState {
   readonly settings: UserSettings;
 }
 
-export interface RunSession {
+/** A run and what the reader has chosen in it. Undo and branches replace all of it at once. */
+export interface OpenRun {
   /** The whole run, including all of its Raft groups. */
   readonly run: AnyRun;
+  readonly scenario: string | null;
   /** The number of the Raft group that's shown, starting at 1. */
   readonly group: number;
-  /** The trace of that group. It grows in place, and `revision` changes when it's replaced. */
+  /** The number of the client that sends the reader's operations, starting at 1. */
+  readonly client: number;
+  readonly waiting: readonly WaitingAction[];
+}
+
+export const newlyOpened = (run: AnyRun, scenario: string | null = null): OpenRun => ({
+  run,
+  scenario,
+  group: 1,
+  client: 1,
+  waiting: [],
+});
+
+/** A client operation or a new server's join that has to wait for a leader. */
+export interface WaitingAction {
+  /** When the reader asked for it. */
+  readonly at: Microseconds;
+  readonly group: number;
+  readonly operation?: Operation;
+  isReady(): boolean;
+  perform(): void;
+}
+
+export interface RunSession extends OpenRun {
+  /** The trace of the group that's shown. It grows in place, and `revision` changes when it's replaced. */
   readonly trace: Trace;
   /** The other branches. The one that was added or left most recently comes last. */
   readonly branches: readonly RunBranch[];
   /** The name of the current branch, or null until the run first gets another branch. */
   readonly current: BranchName | null;
-  readonly scenario: string | null;
   /** Increases whenever run and trace are replaced. */
   readonly revision: number;
   readonly undoable: boolean;
@@ -46,8 +71,7 @@ export interface BranchName {
   readonly title: string | null;
 }
 
-export interface RunBranch extends BranchName {
-  readonly run: AnyRun;
+export interface RunBranch extends BranchName, OpenRun {
   /**
    * The position of the play head when the branch was saved or left, or 0 for a run that was only added for comparison.
    */
@@ -80,7 +104,7 @@ export interface ScenarioClimaxState {
   readonly until: Microseconds;
   /** Whether this moment is the outcome of the reader's action, which doesn't have to be the suggested one. */
   readonly hasTriedSuggestion: boolean;
-  /** Whether to show the suggested task. False if the reader acted at a time when it wasn't showing. */
+  /** Whether to show the suggested task. False at a bookmark, or if the reader acted while it wasn't showing. */
   readonly isAsked: boolean;
 }
 
@@ -107,10 +131,6 @@ export interface ViewState {
   readonly selection: StageSelection | null;
   readonly panel: PanelId | null;
   readonly notice: Notice | null;
-  /** The number of the selected client, starting at 1. */
-  readonly client: number;
-  /** The reader's requests that wait behind an earlier one until there's a leader. */
-  readonly queued: readonly QueuedRequest[];
   /** The progress of an export from 0 to 1, or null if none is running. */
   readonly saving: number | null;
   /** The recording that's being read and its progress from 0 to 1, or null if there's none. */
@@ -131,13 +151,6 @@ export interface ViewState {
   readonly comparedTo: number | null;
   /** Whether the two panes are swapped, which keeps each branch in place after the user switches between them. */
   readonly comparedFirst: boolean;
-}
-
-export interface QueuedRequest {
-  readonly client: number;
-  readonly operation: Operation;
-  /** The server to send the request to, or null for the leader. */
-  readonly chosen: ServerId | null;
 }
 
 /** The large views beside the stage. Only one is open at a time, and links include it. */
@@ -203,7 +216,7 @@ export type NoticeContent =
   | { readonly type: 'branchOpened' | 'branchDeleted'; readonly branch: BranchName }
   /** A change was undone. `kept` is the name of the branch that preserves the undone action, or null. */
   | { readonly type: 'undone'; readonly at: Microseconds; readonly kept: string | null }
-  | { readonly type: 'nothingToUndo' }
+  | { readonly type: 'nothingToUndo' | 'nothingToDrop' }
   | { readonly type: 'queued'; readonly count: number }
   /** Explains how to partition the network or cut a link by dragging. */
   | { readonly type: 'howToCut' }

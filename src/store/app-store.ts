@@ -1,4 +1,4 @@
-import type { AnyRun, Microseconds } from '../engine/sim';
+import { type AnyRun, type Bookmark, type Microseconds, withBookmarks } from '../engine/sim';
 import type { Frame } from '../engine/trace/frame-types';
 import { clusterAt, isImportedRecording } from '../engine/trace/trace-operations';
 import { safetyStatusAt, violationToExplainAt } from '../steps/safety-status';
@@ -20,7 +20,6 @@ import * as playback from './playback/playback';
 import { raftGroupStates, raftGroupTraces, showRaftGroup } from './raft-groups';
 import { restoreBreakpoints, setBreakpoints } from './saved-breakpoints';
 import * as session from './session-actions';
-import { setBookmarks } from './set-bookmarks';
 import { stepOfRound, stepOfServer } from './step-actions';
 import {
   attachSafetyMonitor,
@@ -32,6 +31,7 @@ import {
   showNotice,
   syncAddressBar,
 } from './store-internals';
+import { addWaitingAction, performWaitingAction } from './waiting-actions';
 
 /** These panels refer to the current moment in the run, so opening one pauses playback. */
 const ABOUT_THE_INSTANT: readonly PanelId[] = ['why', 'ask', 'addToLecture', 'share'];
@@ -95,7 +95,9 @@ const COMMANDS = {
 
   act: session.performAction,
   undo: session.undo,
-  setBookmarks,
+  actWhenReady: addWaitingAction,
+  setBookmarks: (core: StoreInternals, bookmarks: readonly Bookmark[], continued = false) =>
+    session.changeSession(core, { run: withBookmarks(core.state.getState().session.run, bookmarks) }, continued),
   /** Opens another run, paused at the given time. The previous run is lost. */
   openRun: (core: StoreInternals, run: AnyRun, time: Microseconds, scenario?: string | null) =>
     session.openRun(core, run, time, scenario),
@@ -139,9 +141,7 @@ const COMMANDS = {
     if (panel !== null && ABOUT_THE_INSTANT.includes(panel)) playback.pause(core);
     patchAppState(core, 'view', { panel });
   },
-  /** Selects the client that sends the reader's operations. */
-  chooseClient: (core: StoreInternals, client: number) => patchAppState(core, 'view', { client }),
-  setQueued: (core: StoreInternals, queued: ViewState['queued']) => patchAppState(core, 'view', { queued }),
+  chooseClient: (core: StoreInternals, client: number) => patchAppState(core, 'session', { client }),
   showSideView: (core: StoreInternals, sideView: ViewState['sideView']) => {
     // Nobody can read code at the speed at which it runs.
     if (sideView === 'algorithm') playback.pause(core);
@@ -207,6 +207,7 @@ export function createAppStoreWithEnvironment(
     environment.settings.subscribe((settings) => state.setState({ settings })),
     environment.onHashChange(() => openAddress(core)),
     environment.onMotionPreference(() => clock.request()),
+    publisher.subscribeTransition(() => queueMicrotask(() => performWaitingAction(core))),
     clock.dispose,
   ];
   attachSafetyMonitor(core);

@@ -1,22 +1,17 @@
 /** Saving, naming and deleting branches. Each change can be undone. */
 import type { AnyRun } from '../engine/sim';
-import type { RunBranch, SavedBranches } from './app-state';
-import { nextBranchName, sessionWithRunAsBranch, undoStackWithCurrent } from './session-actions';
+import { newlyOpened, type RunBranch, type SavedBranches } from './app-state';
+import { changeSession, nextBranchName, sessionWithRunAsBranch } from './session-actions';
 import { patchAppState, type StoreInternals, showNotice, syncAddressBar } from './store-internals';
 
 /** The longest title, in characters. */
 const TITLE_MAX = 60;
 
-function change(core: StoreInternals, changed: Partial<SavedBranches>): void {
-  core.past = undoStackWithCurrent(core);
-  patchAppState(core, 'session', { ...changed, undoable: true });
-}
-
 /** Saves the current run as a branch and continues. */
 export function saveAsBranch(core: StoreInternals): void {
   const saved = sessionWithRunAsBranch(core);
   const { id, name } = saved.branches[saved.branches.length - 1];
-  change(core, saved);
+  changeSession(core, saved);
   showNotice(core, { type: 'branchMade', branch: id, name });
 }
 
@@ -28,11 +23,17 @@ export function restoreBranches(core: StoreInternals, { branches, current }: Sav
 }
 
 /** Adds another run as a branch and shows it beside the current one. */
-export function compareWithRun(core: StoreInternals, run: AnyRun, title: string): void {
+export function compareWithRun(core: StoreInternals, run: AnyRun, title: string, scenario: string | null = null): void {
   const { session } = core.state.getState();
   const current = session.current ?? nextBranchName(core);
-  const branch: RunBranch = { ...nextBranchName(core), title: title.slice(0, TITLE_MAX), run, leftAt: 0, seen: 0 };
-  change(core, { branches: [...session.branches, branch], current });
+  const branch: RunBranch = {
+    ...nextBranchName(core),
+    title: title.slice(0, TITLE_MAX),
+    ...newlyOpened(run, scenario),
+    leftAt: 0,
+    seen: 0,
+  };
+  changeSession(core, { branches: [...session.branches, branch], current });
   compareWithBranch(core, branch.id);
 }
 
@@ -47,14 +48,14 @@ export function renameBranch(core: StoreInternals, id: number, title: string | n
   const { branches } = core.state.getState().session;
   const next = title?.replaceAll(/\s+/g, ' ').trim().slice(0, TITLE_MAX) || null;
   if (branches.find((branch) => branch.id === id)?.title === next) return;
-  change(core, { branches: branches.map((branch) => (branch.id === id ? { ...branch, title: next } : branch)) });
+  changeSession(core, { branches: branches.map((branch) => (branch.id === id ? { ...branch, title: next } : branch)) });
 }
 
 export function deleteBranch(core: StoreInternals, id: number): void {
   const { session, view } = core.state.getState();
   const gone = session.branches.find((branch) => branch.id === id);
   if (gone === undefined) return;
-  change(core, { branches: session.branches.filter((branch) => branch !== gone) });
+  changeSession(core, { branches: session.branches.filter((branch) => branch !== gone) });
   if (view.comparedTo === id) patchAppState(core, 'view', { comparedTo: null });
   showNotice(core, { type: 'branchDeleted', branch: gone });
 }

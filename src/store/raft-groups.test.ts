@@ -16,7 +16,7 @@ test('every group can be shown at the same instant of the same run', () => {
   expect(store.frame().servers.map(({ role }) => role)).toEqual(first.members.map(({ role }) => role));
   store.showGroup(2);
   expect(store.time()).toBe(500_000);
-  expect(address()).toBe(before);
+  expect(address()).toBe(`${before}&g=2`);
   expect(store.frame().servers.map(({ role }) => role)).toEqual(second.members.map(({ role }) => role));
   store.showGroup(9);
   expect(store.getState().session.group).toBe(2);

@@ -23,12 +23,12 @@ export interface RaftGroupState {
 export function showRaftGroup(core: StoreInternals, group: number): void {
   const { session } = core.state.getState();
   if (group === session.group || group < 1 || group > (session.run.config.groups ?? 1)) return;
-  const { trace: left, time } = core.playhead;
+  const { trace: left, time, goal } = core.playhead;
   const trace = traceOf(core, group);
   core.others.set(session.group, { whole: session.run, trace: left });
   core.others.delete(group);
   clusterAt(trace, time);
-  replaceSession(core, { ...session, group, trace }, time);
+  replaceSession(core, { ...session, group, trace }, time, goal);
   syncAfterSeek(core);
 }
 

@@ -28,10 +28,27 @@ import type { Trace } from '../engine/trace/trace-types';
 import { errorResult, okResult, type Result } from '../engine/utils';
 import { violationBetween } from '../steps/safety-status';
 import { actionRefusalReason } from './action-refusal';
-import type { BranchName, RunBranch, RunSession, SavedBranches, ScenarioClimaxState } from './app-state';
+import {
+  type BranchName,
+  newlyOpened,
+  type OpenRun,
+  type RunBranch,
+  type RunSession,
+  type SavedBranches,
+  type ScenarioClimaxState,
+} from './app-state';
 import { createNewClusterRun, type NewClusterOptions } from './new-cluster-run';
 import { actionOutcomeDeadline, actionOutcomeTime } from './playback/action-outcome-time';
-import { isClimaxTaskPending, isMotionReduced, pause, play, seek, setAutoSpeed } from './playback/playback';
+import {
+  isClimaxTaskPending,
+  isMotionReduced,
+  pause,
+  pauseAtScenarioClimax,
+  play,
+  scenarioClimaxTime,
+  seek,
+  setAutoSpeed,
+} from './playback/playback';
 import { MAX_PLAYHEAD_TIME, movePlayheadTo } from './playback/playhead';
 import {
   patchAppState,
@@ -96,7 +113,8 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
   const trace = forkTrace(playhead.trace, runOfRaftGroup(run, session.group));
   extendTrace(trace, time);
   if (!continued) core.past = undoStackWithCurrent(core);
-  replaceSession(core, { ...kept, run, trace }, time);
+  const waiting = session.waiting.filter(({ at }) => at <= playhead.time);
+  replaceSession(core, { ...kept, run, trace, waiting }, time);
   if (core.hasRateOfPlayRequest) setAutoSpeed(core, true);
   // This action replaces the future that contained the climax.
   if (climax !== null && time < climax.from) patchAppState(core, 'playback', { climax: null });
@@ -163,24 +181,29 @@ export function undo(core: StoreInternals): void {
 }
 
 function restore(core: StoreInternals, last: UndoRecord): void {
-  const saved = savedBefore(core, last);
+  const { kept, ...saved } = savedBefore(core, last);
+  const { session, view } = core.state.getState();
+  // Undoing a switch of sides keeps the comparison open.
+  if (session.current?.id !== last.session.current?.id && view.comparedTo === last.session.current?.id)
+    patchAppState(core, 'view', { comparedTo: session.current?.id ?? null, comparedFirst: !view.comparedFirst });
+  else if (last.session.run.config !== session.run.config) resetView(core);
   core.past.pop();
   core.opened = last.opened;
   // Playback that the action started stops when it is undone.
   if (core.state.getState().playback.climax?.hasTriedSuggestion) pause(core);
-  replaceSession(core, { ...last, ...saved }, last.time);
+  replaceSession(core, { ...last.session, ...saved }, last.time);
   patchAppState(core, 'playback', { climax: last.climax });
-  showNotice(core, { type: 'undone', at: last.time, kept: saved.kept });
+  showNotice(core, { type: 'undone', at: last.time, kept });
   syncAfterSeek(core);
 }
 
 /** The branches after an undo. The undone future becomes a branch if the reader saw any of it. */
 function savedBefore(core: StoreInternals, last: UndoRecord): SavedBranches & { readonly kept: string | null } {
   const { session } = core.state.getState();
-  const { branches, current } = last;
-  const isAction = session.run.actions !== last.run.actions && core.opened === last.opened;
+  const { run: before, branches, current } = last.session;
+  const isAction = session.run.actions !== before.actions && core.opened === last.opened;
   if (!isAction) return { branches, current, kept: null };
-  const restored = session.branches.find(({ run }) => run === last.run);
+  const restored = session.branches.find(({ run }) => run === before);
   const others = session.branches.filter((branch) => branch !== restored);
   const { horizon } = core.playhead.trace;
   const undone = session.run.actions.at(-1);
@@ -215,12 +238,18 @@ function takeOut(core: StoreInternals, recorded: AnyRun['actions'][number]): voi
   const trace = forkTrace(core.playhead.trace, runOfRaftGroup(run, session.group));
   const time = Math.min(core.playhead.time, recorded.at - 1);
   extendTrace(trace, time);
-  replaceSession(core, { ...kept, run, trace }, time);
+  replaceSession(core, { ...kept, run, trace, waiting: [] }, time);
   showNotice(core, { type: 'undone', at: time, kept: kept === session ? null : (kept.branches.at(-1)?.name ?? null) });
   syncAfterSeek(core);
 }
 
-/** Pauses and switches to a session without branches. The previous run's loop and selection don't carry over. */
+/** Clears whatever referred to the previous cluster. */
+function resetView(core: StoreInternals): void {
+  patchAppState(core, 'playback', { loop: null, climax: null });
+  patchAppState(core, 'view', { selection: null, notice: null, comparedTo: null });
+}
+
+/** Pauses and switches to a session without branches. */
 function startSession(
   core: StoreInternals,
   session: Pick<RunSession, 'run' | 'trace' | 'scenario'>,
@@ -232,9 +261,8 @@ function startSession(
   core.playRequest = null;
   core.others.clear();
   pause(core);
-  replaceSession(core, { ...session, group: 1, branches: [], current: null }, 0, goal);
-  patchAppState(core, 'playback', { loop: null, climax: null });
-  patchAppState(core, 'view', { selection: null, notice: null, client: 1, comparedTo: null });
+  replaceSession(core, { ...newlyOpened(session.run), ...session, branches: [], current: null }, 0, goal);
+  resetView(core);
 }
 
 /** Opens another run, paused at the given time. The previous run is lost unless it's in `past`. */
@@ -290,7 +318,7 @@ export function openRecording(
 /** Closes the recording and returns to the previous run. */
 export function leaveRecording(core: StoreInternals): void {
   pause(core);
-  while (core.past.length > 1 && isImportedRecording(core.past[core.past.length - 1].trace)) core.past.pop();
+  while (core.past.length > 1 && isImportedRecording(core.past[core.past.length - 1].session.trace)) core.past.pop();
   undo(core);
 }
 
@@ -384,20 +412,16 @@ export function switchBranch(core: StoreInternals, id: number): void {
   // If the two branches were side by side, keep them in the same panes and at the same time.
   const { comparedTo, comparedFirst } = core.state.getState().view;
   const isCompared = comparedTo === id;
-  replaceSession(
-    core,
-    {
-      ...session,
-      run: branch.run,
-      trace: forkTrace(core.playhead.trace, runOfRaftGroup(branch.run, session.group)),
-      branches,
-      current: nameOf(branch),
-    },
-    0,
-    isCompared ? left.leftAt : branch.leftAt,
-  );
-  if (isCompared) patchAppState(core, 'view', { comparedTo: left.id, comparedFirst: !comparedFirst });
-  showNotice(core, { type: 'branchOpened', branch });
+  const group = isCompared ? Math.min(session.group, branch.run.config.groups ?? 1) : branch.group;
+  const trace = forkTrace(core.playhead.trace, runOfRaftGroup(branch.run, group));
+  const { leftAt } = isCompared ? left : branch;
+  replaceSession(core, { ...openRunOf(branch), group, trace, branches, current: nameOf(branch) }, 0, leftAt);
+  const climax = scenarioClimaxTime(core);
+  if (climax === null) patchAppState(core, 'playback', { climax });
+  else pauseAtScenarioClimax(core, climax);
+  // A comparison needs no notice, because it labels the side that the reader controls.
+  if (isCompared) patchAppState(core, 'view', { comparedTo: left.id, comparedFirst: !comparedFirst, notice: null });
+  else showNotice(core, { type: 'branchOpened', branch });
   syncAfterSeek(core);
 }
 
@@ -440,11 +464,19 @@ function branchOf(core: StoreInternals, name: BranchName | null): RunBranch {
   const { time, trace } = core.playhead;
   return {
     ...(name ?? nextBranchName(core)),
-    run: core.state.getState().session.run,
+    ...openRunOf(core.state.getState().session),
     leftAt: time,
     seen: trace.horizon,
   };
 }
+
+const openRunOf = ({ run, scenario, group, client, waiting }: OpenRun): OpenRun => ({
+  run,
+  scenario,
+  group,
+  client,
+  waiting,
+});
 
 const nameOf = ({ id, name, title }: BranchName): BranchName => ({ id, name, title });
 
@@ -464,9 +496,18 @@ function letters(n: number): string {
 /** The undo stack with the current session on top. Sessions share keyframes, so this is cheap. */
 export function undoStackWithCurrent(core: StoreInternals): UndoRecord[] {
   const { session, playback } = core.state.getState();
-  const { run, branches, current, scenario, group } = session;
-  const { trace, time } = core.playhead;
-  clearTraceCache(trace);
-  const now = { opened: core.opened, run, trace, time, branches, current, scenario, group, climax: playback.climax };
+  clearTraceCache(session.trace);
+  const now = { opened: core.opened, session, time: core.playhead.time, climax: playback.climax };
   return [...core.past, now].slice(-UNDO_MAX);
+}
+
+/**
+ * Makes a change that can be undone but doesn't affect the trace.
+ *
+ * @param continued whether this is part of the previous change, as in typing, so that `undo` reverts both together
+ */
+export function changeSession(core: StoreInternals, changed: Partial<RunSession>, continued = false): void {
+  if (!continued || core.past.length === 0) core.past = undoStackWithCurrent(core);
+  patchAppState(core, 'session', { ...changed, undoable: true });
+  syncAddressBar(core);
 }

@@ -12,10 +12,9 @@ import type { PlayRequest } from '../steps/play-request';
 import { serializeAddress } from './address/serialize-address';
 import {
   type AppState,
-  type BranchName,
   DEFAULT_BREAKPOINTS,
   type NoticeContent,
-  type RunBranch,
+  newlyOpened,
   type RunSession,
   type ScenarioClimaxState,
 } from './app-state';
@@ -73,13 +72,8 @@ export interface StoreInternals {
 /** A session that `undo` can restore. */
 export interface UndoRecord {
   readonly opened: object;
-  readonly run: AnyRun;
-  readonly trace: Trace;
+  readonly session: RunSession;
   readonly time: Microseconds;
-  readonly branches: readonly RunBranch[];
-  readonly current: BranchName | null;
-  readonly scenario: string | null;
-  readonly group: number;
   readonly climax: ScenarioClimaxState | null;
 }
 
@@ -94,17 +88,7 @@ export function createStoreInternals(
   return {
     environment,
     state: createStore<AppState>(() => ({
-      session: {
-        run,
-        group: 1,
-        trace,
-        branches: [],
-        current: null,
-        scenario: null,
-        revision: 0,
-        undoable: false,
-        watched: 0,
-      },
+      session: { ...newlyOpened(run), trace, branches: [], current: null, revision: 0, undoable: false, watched: 0 },
       playback: {
         time: 0,
         playing: false,
@@ -119,8 +103,6 @@ export function createStoreInternals(
         selection: null,
         panel: null,
         notice: null,
-        client: 1,
-        queued: [],
         saving: null,
         reading: null,
         report: null,
@@ -219,13 +201,18 @@ export function syncStateWithPlayhead(core: StoreInternals): void {
 /** The URL hash for the current run at the given time. */
 export function runAddressAt({ state, environment }: StoreInternals, time: Microseconds, links: LinkCodec): string {
   const { session, view, playback } = state.getState();
-  const { run, scenario } = session;
+  const { run, scenario, group } = session;
   // Name the scenario in the URL only if it's unmodified. Raft scenarios played by a chapter (no `climax`) aren't
   // named.
   const isNamed = scenario !== null && (run.protocol !== undefined || playback.climax !== null);
   const isWhole = isNamed && environment.findScenario(scenario)?.run === run;
   const line = view.sideView === 'algorithm' && view.line?.at === time ? view.line.id : null;
-  return serializeAddress(run, time, links, { sideView: view.sideView, line, scenario: isWhole ? scenario : null });
+  return serializeAddress(run, time, links, {
+    group,
+    sideView: view.sideView,
+    line,
+    scenario: isWhole ? scenario : null,
+  });
 }
 
 export function syncAddressBar(core: StoreInternals): void {
@@ -266,5 +253,6 @@ export function replaceSession(
   // A scenario's own actions cannot be undone.
   const isOwn = next.scenario === null && !isImportedRecording(next.trace);
   const undoable = core.past.length > 0 || (isOwn && next.run.actions.length > 0);
-  patchAppState(core, 'session', { ...next, revision: state.getState().session.revision + 1, undoable });
+  const { revision, watched } = state.getState().session;
+  patchAppState(core, 'session', { ...next, revision: revision + 1, watched, undoable });
 }

@@ -216,6 +216,12 @@ test('only the helper writes to storage, and JSON goes through its version check
   ]);
 });
 
+test('only the URL writer changes the site’s URL', () => {
+  const changesUrl = /history\.(?:replace|push)State\(|location\.(?:assign\(|replace\(|(?:hash|href) = )/;
+  // `embed-files.ts` has the source of a separate page that redirects.
+  expect(filesWith((source) => changesUrl.test(source))).toEqual(['embed-files.ts', 'url-writer.ts']);
+});
+
 test('every file that writes to storage shared between tabs has a case', () => {
   // Each tab has its own sessionStorage.
   const isShared = (source: string) => !source.includes("'sessionStorage'") || source.includes("'localStorage'");

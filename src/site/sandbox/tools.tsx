@@ -4,6 +4,7 @@ import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import { useTexts } from '../../i18n';
 import type { Arrangement } from '../../picture/stage/stage-view';
 import { canShowAlgorithm, DRAWERS, type Drawer, type SideView, useAppState, useAppStore } from '../../store';
+import { historyState, updateHistoryState } from '../../store/address/url-writer';
 import { type MenuItem, usePanelMotion } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 
@@ -48,7 +49,8 @@ export function ToolsProvider({ startsClosed, usualArrangement, children }: Tool
   );
   const [hasOpened, setOpened] = useState(false);
   const [latest, setLatest] = useState<Tool | null>(null);
-  const [chosen, arrange] = useState<Arrangement | null>(null);
+  const [chosen, arrange] = useState(historyState().arrangement as Arrangement | undefined);
+  useEffect(() => updateHistoryState({ arrangement: chosen }), [chosen]);
   const hasRoles = useHasRoles();
   const isWide = usePageLayout().form === 'wide';
   const wanted = chosen ?? usualArrangement;

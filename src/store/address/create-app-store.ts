@@ -87,7 +87,7 @@ function regainBranches(core: StoreInternals): void {
   const { links, past, state } = core;
   const isOpen = (run: AnyRun) =>
     links !== null && links.encodeRun(run) === links.encodeRun(state.getState().session.run);
-  const left = past.findLast(({ branches, run }) => branches.length > 0 && isOpen(run));
+  const left = past.findLast(({ session }) => session.branches.length > 0 && isOpen(session.run))?.session;
   if (left !== undefined) patchAppState(core, 'session', { branches: left.branches, current: left.current });
 }
 

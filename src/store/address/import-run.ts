@@ -10,6 +10,7 @@ import type { InvalidLinkPart } from '../app-state';
 import { createNewClusterRun } from '../new-cluster-run';
 import { lastActionOutcomeTime } from '../playback/last-action-outcome-time';
 import { playIntoClimax, seek } from '../playback/playback';
+import { showRaftGroup } from '../raft-groups';
 import { openRun, undoStackWithCurrent } from '../session-actions';
 import { type StoreInternals, showNotice } from '../store-internals';
 import { parseAddress } from './parse-address';
@@ -44,6 +45,7 @@ export async function importRun(core: StoreInternals, text: string | null, name:
   }
   const time = found.time ?? timeInName(name);
   openRun(core, found.run, time ?? 0, found.scenario, undoStackWithCurrent(core));
+  showRaftGroup(core, Number(/&g=(\d)/.exec(linkFragmentOf(text ?? '') ?? '')?.[1] ?? 1));
   if (time === null) seekLastOutcome(core, found.run);
   if (found.climax != null) playIntoClimax(core, found.climax);
   showNotice(core, { type: 'opened', name });

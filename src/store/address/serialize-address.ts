@@ -5,6 +5,7 @@ import type { SideView } from '../app-state';
 import type { LinkCodec } from '../link-codec-type';
 
 interface AddressOptions {
+  readonly group?: number;
   readonly sideView?: SideView | null;
   /** The ID of the line to highlight in the Algorithm pane. */
   readonly line?: string | null;
@@ -16,7 +17,7 @@ export function serializeAddress(
   run: AnyRun,
   time: Microseconds,
   { encodeRun }: Pick<LinkCodec, 'encodeRun'>,
-  { sideView = null, line = null, scenario = null }: AddressOptions = {},
+  { group = 1, sideView = null, line = null, scenario = null }: AddressOptions = {},
 ): string {
   const view = sideView === null ? '' : `&view=${sideView}${line === null ? '' : `&line=${line}`}`;
   if (run.protocol !== undefined && scenario !== null) {
@@ -25,5 +26,6 @@ export function serializeAddress(
   }
   const name = scenario === null ? '' : `&scenario=${scenario}`;
   const protocol = run.protocol === undefined ? '' : `protocol=${run.protocol}&`;
-  return `#${protocol}run=${encodeRun(run)}&t=${formatLinkTime(time)}${name}${view}`;
+  const shown = group > 1 ? `&g=${group}` : '';
+  return `#${protocol}run=${encodeRun(run)}&t=${formatLinkTime(time)}${name}${shown}${view}`;
 }

@@ -73,7 +73,7 @@ export const playbackUiCommands = [
 /** The next write of the selected client: x, y and z in turn, each with a new value. */
 export function nextWrite({ store }: Pick<UiCommandContext, 'store'>): Operation {
   const state = store.getState();
-  const sent = (store.frame().clients[state.view.client - 1]?.serial ?? 0) + state.view.queued.length;
+  const sent = (store.frame().clients[state.session.client - 1]?.serial ?? 0) + state.session.waiting.length;
   return { type: 'put', key: 'xyz'[sent % 3], value: unusedNumber(valuesByHand(state), sent + 1) };
 }
 
@@ -86,7 +86,7 @@ const write: UiCommand<'write'> = {
   run: (context) => sendByHand(context.store, nextWrite(context)),
 };
 
-const clientOf = ({ store }: UiCommandContext) => store.frame().clients[store.getState().view.client - 1] ?? null;
+const clientOf = ({ store }: UiCommandContext) => store.frame().clients[store.getState().session.client - 1] ?? null;
 
 /** Defines a read command. With `readHere`, the selected server answers from its own copy of the data. */
 const read = <Id extends 'read' | 'readHere'>(id: Id): UiCommand<Id> => ({

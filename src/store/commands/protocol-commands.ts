@@ -39,23 +39,16 @@ function changeMembership(context: UiCommandContext): Action | null {
 function addMember(context: UiCommandContext): void {
   const { store } = context;
   if (!store.act({ type: 'addServer' }).ok) return;
-  const actions = () => store.getState().session.run.actions;
-  const added = actions().at(-1);
-  const newcomer: UiCommandContext = { ...context, target: { type: 'server', id: store.cluster().hosts.length } };
-  let isWaiting = true;
-  const tryToJoin = () => {
-    const last = actions().at(-1);
-    // Wait while the play head is in the past, where acting would replace what the reader has done since.
-    if (!isWaiting || (last?.at ?? 0) > store.time()) return;
-    const join = changeMembership(newcomer);
-    const isWanted = actions().some((one) => one === added) && !isIn(leaderOf(context), commandTargetServer(newcomer));
-    if (isWanted && (join === null || store.refusal(join) !== null)) return;
-    isWaiting = false;
-    stop();
-    if (isWanted && join !== null) store.act(join, last === added);
+  const id = store.cluster().hosts.length;
+  const join = () => changeMembership({ ...context, target: { type: 'server', id } });
+  // The reader may add the server in some other way while this waits.
+  const hasJoined = () => isIn(leaderOf(context), id);
+  const isReady = (action = join()) => hasJoined() || (action !== null && store.refusal(action) === null);
+  const perform = (action = join()) => {
+    if (action !== null && !hasJoined()) store.act(action, true);
   };
-  const stop = store.subscribeTransition(() => queueMicrotask(tryToJoin));
-  tryToJoin();
+  if (isReady()) perform();
+  else store.actWhenReady({ isReady, perform }, true);
 }
 
 function transferLeadership(context: UiCommandContext): Action | null {

@@ -25,7 +25,10 @@ test.each(range(1, 11))('writes reach a new leader in order, however they were s
   uiCommandById('write').run(uiCommandContextOf(store));
   sendByHand(store, put('c'));
   expect(store.getState().view.notice).toMatchObject({ type: 'queued', count: 4 });
-  const sent = ['a', ...store.getState().view.queued.map(({ operation }) => 'value' in operation && operation.value)];
+  const sent = [
+    'a',
+    ...store.getState().session.waiting.map(({ operation }) => operation?.type === 'put' && operation.value),
+  ];
   expect(new Set(sent).size).toBe(5);
   store.play();
   for (let i = 0; i < 600; i++) await Promise.resolve(page.pass(50));
@@ -36,15 +39,7 @@ test.each(range(1, 11))('writes reach a new leader in order, however they were s
   // A follower redirects the write that was sent to it, so a later one may pass it.
   expect(written.filter((value) => value !== 'b')).toEqual(sent.filter((value) => value !== 'b'));
   expect(written.indexOf('b')).toBeGreaterThan(1);
-  expect(store.getState().view.queued).toEqual([]);
-});
-
-test('undoing the request at the head of the queue drops those behind it', () => {
-  const { store } = leaderless(1);
-  for (const value of ['a', 'b']) sendByHand(store, put(value));
-  expect(store.getState().view.queued).toHaveLength(1);
-  store.undo();
-  expect(store.getState().view.queued).toEqual([]);
+  expect(store.getState().session.waiting).toEqual([]);
 });
 
 test('a read of a server’s local copy doesn’t wait for a leader', () => {

@@ -4,9 +4,10 @@ import { allMessagesInFlight } from '../../engine/sim';
 import { logIndexOfOperation } from '../../engine/trace/operation-index';
 import { protocolSupportsAction } from '../../engine/trace/supported-actions';
 import { requestByHand, valuesWrittenIn } from '../../steps/requests-by-hand';
-import type { AppState, QueuedRequest } from '../app-state';
+import type { AppState } from '../app-state';
 import type { AppStore } from '../app-store';
 import { hasRunningLeader } from '../store-internals';
+import { waitingRequests } from '../waiting-actions';
 
 /**
  * Sends a request to the chosen server, or to the leader by default. Each pending request retries on its own timer, so
@@ -14,14 +15,18 @@ import { hasRunningLeader } from '../store-internals';
  * a leader are queued and then sent one at a time.
  */
 export function sendByHand(store: AppStore, operation: Operation, chosen: ServerId | null = null): boolean {
-  const { queued, client } = store.getState().view;
+  const { client } = store.getState().session;
+  const queued = waitingRequests(store.getState()).filter(({ at }) => at <= store.time());
   const request = { client, operation, chosen };
   // A stale read needs no leader.
   const isLocal = operation.type === 'read' && operation.mode === 'stale';
   if (isLocal || (queued.length === 0 && !isBlocked(store, client))) return send(store, request);
-  store.setQueued([...queued, request]);
+  store.actWhenReady({
+    operation,
+    isReady: () => !isBlocked(store, client) && requestsInFlight(store).length === 0,
+    perform: () => send(store, request, true),
+  });
   store.notify({ type: 'queued', count: queued.length + 1 });
-  if (queued.length === 0) drainQueue(store);
   return true;
 }
 
@@ -37,37 +42,17 @@ function isBlocked(store: AppStore, client: number): boolean {
 const requestsInFlight = (store: AppStore) =>
   allMessagesInFlight(store.cluster()).filter(({ packet }) => packet.type === 'ClientRequest');
 
-function drainQueue(store: AppStore): void {
-  const actions = () => store.getState().session.run.actions;
-  const lastRequest = () => actions().findLast(({ action }) => action.type === 'clientRequest');
-  let ahead = lastRequest();
-  const update = (queued: readonly QueuedRequest[]) => {
-    store.setQueued(queued);
-    if (queued.length === 0) for (const stop of stops) stop();
-  };
-  const sendNext = () => {
-    const [next, ...rest] = store.getState().view.queued;
-    // Wait while the play head is in the past, where acting would replace what the reader has done since.
-    const isPast = (actions().at(-1)?.at ?? 0) > store.time();
-    if (next === undefined || isPast || isBlocked(store, next.client) || requestsInFlight(store).length > 0) return;
-    update(rest);
-    send(store, next);
-    ahead = lastRequest();
-  };
-  const stops = [
-    store.subscribeTransition(() => queueMicrotask(sendNext)),
-    // Clear the queue if an undo or a new cluster removes the request that it's waiting behind.
-    store.subscribe(({ session }, before) => {
-      if (session.run !== before.session.run && !actions().some((one) => one === ahead)) update([]);
-    }),
-  ];
+interface Request {
+  readonly client: number;
+  readonly operation: Operation;
+  readonly chosen: ServerId | null;
 }
 
 /**
  * Sends a request now. If it goes to a leader while an earlier request is still looking for one, the earlier request is
  * sent first, so that it can't overwrite this one later.
  */
-function send(store: AppStore, { client, operation, chosen }: QueuedRequest): boolean {
+function send(store: AppStore, { client, operation, chosen }: Request, continued = false): boolean {
   const { session, playback } = store.getState();
   const request = requestByHand(session.trace, store.frame(), client, operation, chosen);
   const { pending = [], interval } = store.frame().clients[client - 1] ?? {};
@@ -75,12 +60,12 @@ function send(store: AppStore, { client, operation, chosen }: QueuedRequest): bo
   const to = request.type === 'clientRequest' && request.once ? request.to : null;
   const isBehind = to !== null && interval === 0 && waiting !== undefined && !waiting.once;
   if (!isBehind || logIndexOfOperation(store.frame().servers[to - 1].log, client, waiting.serial) > 0)
-    return store.act(request).ok;
+    return store.act(request, continued).ok;
   const newest = () => requestsInFlight(store).reduce((a, b) => (b.key > a.key ? b : a));
   const resumes = !playback.playing && !store.isHeld();
   if (resumes) store.hold();
-  const first = store.act({ type: 'retryRequest', client, to }).ok ? newest() : null;
-  const isSent = store.act(request, first !== null).ok;
+  const first = store.act({ type: 'retryRequest', client, to }, continued).ok ? newest() : null;
+  const isSent = store.act(request, continued || first !== null).ok;
   if (isSent && first !== null && newest().arrivesAt <= first.arrivesAt)
     store.act({ type: 'deliver', message: first.key }, true);
   if (resumes) store.play();
@@ -99,13 +84,13 @@ export const plainRead = (store: AppStore, key: string): Operation =>
  * of the data.
  */
 export function readByHand(store: AppStore, chosen: ServerId | null, isLocal = false): void {
-  const last = store.frame().clients[store.getState().view.client - 1];
+  const last = store.frame().clients[store.getState().session.client - 1];
   const { key = 'x' } = ((last?.pending.at(-1) ?? last?.recent.at(-1))?.operation ?? {}) as Partial<Operation>;
   sendByHand(store, isLocal ? { type: 'read', key, mode: 'stale' } : plainRead(store, key), chosen);
 }
 
 /** The values in the run's initial logs and those written by hand, including writes that are still queued. */
-export const valuesByHand = ({ session, view }: AppState): string[] => [
+export const valuesByHand = ({ session }: AppState): string[] => [
   ...valuesWrittenIn(session.trace.run),
-  ...view.queued.flatMap(({ operation }) => (operation.type === 'put' ? operation.value : [])),
+  ...session.waiting.flatMap(({ operation }) => (operation?.type === 'put' ? operation.value : [])),
 ];

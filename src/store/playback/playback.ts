@@ -1,6 +1,6 @@
 /** Playing, pausing, seeking and stepping. */
 
-import { MILLISECOND, type Microseconds } from '../../engine/sim';
+import { earliestDivergenceTime, MILLISECOND, type Microseconds } from '../../engine/sim';
 import { virtualTimeAtAutoSpeed } from '../../engine/trace/auto-speed';
 import { firstBreakpointHit } from '../../engine/trace/breakpoints';
 import { keyMomentAfter, keyMomentBefore } from '../../engine/trace/find-transitions';
@@ -150,6 +150,7 @@ export function stopIfArrived(core: StoreInternals): void {
 const OF_INSTANT: readonly NoticeContent['type'][] = [
   'offerPlay',
   'stopped',
+  'nothingToDrop',
   'noEvent',
   'noMoment',
   'noStep',
@@ -202,13 +203,21 @@ export function seek(core: StoreInternals, time: Microseconds): void {
   syncAfterSeek(core);
 }
 
+/** The time of the scenario's own key moment, or null if there's none or the reader has changed the run before it. */
+export function scenarioClimaxTime({ state, environment }: StoreInternals): Microseconds | null {
+  const { scenario, run } = state.getState().session;
+  const found = scenario === null ? null : environment.findScenario(scenario);
+  return found?.climax != null && earliestDivergenceTime(found.run, run) > found.climax ? found.climax : null;
+}
+
 /** Sets the climax, which is the run's key moment. Playback stops there. Returns the time to start playing from. */
 export function pauseAtScenarioClimax(core: StoreInternals, at: Microseconds, start?: Microseconds): Microseconds {
   const from = start ?? Math.max(0, at - LEAD);
   // The scenario's next action would do what the reader is asked to try, so the suggestion ends there.
   const next = core.playhead.trace.run.actions.find((action) => action.at > at);
   const until = next?.at ?? Number.POSITIVE_INFINITY;
-  patchAppState(core, 'playback', { climax: { from, at, until, hasTriedSuggestion: false, isAsked: true } });
+  const isAsked = at === scenarioClimaxTime(core);
+  patchAppState(core, 'playback', { climax: { from, at, until, hasTriedSuggestion: false, isAsked } });
   return from;
 }
 

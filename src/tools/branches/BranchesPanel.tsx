@@ -1,14 +1,14 @@
 import './branches.css';
 import { useState } from 'react';
 import { listedScenariosOf, resolveScenarioByName } from '../../content/scenario-registry';
-import { withRulesDisabled } from '../../engine/protocols/default-config';
-import type { AnyRun, Microseconds } from '../../engine/sim';
+import type { Microseconds } from '../../engine/sim';
 import { type ForkPoint, findForkPoints } from '../../engine/trace/compare-runs';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { DIALOG_TEXTS, formatInstant, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, SCENARIO_TEXTS, useTexts } from '../../i18n';
-import { type RunBranch, useAppState, useAppStore } from '../../store';
+import { type RunBranch, useAppState, useAppStore, useFrameSelector } from '../../store';
 import { Button, FieldGroup, Icon, IconButton, onSingleClick, SelectField } from '../../ui';
 import { useBranchName } from './useBranchName';
+import { withRule } from './with-rule';
 
 /** Shows the tree of branches, and lets the reader switch to, compare, rename, or delete one. */
 export function BranchesPanel({ onClose }: { readonly onClose: () => void }) {
@@ -184,38 +184,34 @@ function BranchTree({ rows }: { readonly rows: readonly TreeRow[] }) {
   );
 }
 
-/** The same run with one rule switched on or off from the start. */
-function withOther(run: AnyRun, rule: string, rules: readonly string[]): AnyRun {
-  const { off } = run.config.options;
-  return withRulesDisabled(
-    run,
-    rules.filter((one) => off.includes(one) !== (one === rule)),
-  );
-}
-
 /** A form for comparing with another run, which is either a scenario or the same actions with one rule toggled. */
 function OtherRun({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
   const { switches } = useTexts(DIALOG_TEXTS);
   const names: Readonly<Record<string, string>> = useTexts(SCENARIO_TEXTS);
-  const run = useAppState((state) => state.session.run);
-  const { id: protocol, switches: rules } = useAppState((state) => state.session.trace.kit);
+  const session = useAppState((state) => state.session);
+  const off = useFrameSelector((frame) => frame.options.off);
+  const { id: protocol, switches: rules } = session.trace.kit;
   const scenarios = listedScenariosOf(protocol).map(({ id }) => ({ value: id, label: names[id] }));
   const [kind, setKind] = useState<'rule' | 'scenario'>('rule');
-  const [rule, setRule] = useState(rules.find((one) => run.config.options.off.includes(one)) ?? rules[0]);
+  const [rule, setRule] = useState(rules.find((one) => off.includes(one)) ?? rules[0]);
   const [scenario, setScenario] = useState(scenarios[0]?.value);
   // Some protocols, such as a user's own, have no rules to toggle.
   if (rules.length === 0) return null;
-  const isOff = run.config.options.off.includes(rule);
+  const isOff = off.includes(rule);
   const show = () => {
     if (kind === 'rule') {
       const { name } = switches[rule];
-      store.compareWithRun(withOther(run, rule, rules), isOff ? texts.with(name) : texts.without(name));
+      store.compareWithRun(
+        withRule(session.run, rule, isOff),
+        isOff ? texts.with(name) : texts.without(name),
+        session.scenario,
+      );
     } else {
       const found = resolveScenarioByName(scenario);
       const name = scenarios.find(({ value }) => value === scenario)?.label ?? '';
-      if (found !== null) store.compareWithRun(found.run, name);
+      if (found !== null) store.compareWithRun(found.run, name, scenario);
     }
     onClose();
   };

@@ -44,7 +44,10 @@ function comparedBranchOf(
   const known = comparisonCache.get(store);
   if (known?.branch.run === branch.run && known.group === group && known.partialTrace === partialTrace)
     return { ...known, branch };
-  const trace = forkTrace(store.getState().session.trace, runOfRaftGroup(branch.run, group));
+  const trace = forkTrace(
+    store.getState().session.trace,
+    runOfRaftGroup(branch.run, Math.min(group, branch.run.config.groups ?? 1)),
+  );
   if (trace.companion === null && trace.createCompanion !== null) attachTraceObserver(trace, trace.createCompanion);
   const next = { branch, trace, source: frameSourceAtPlayhead(store, trace), group, partialTrace };
   comparisonCache.set(store, next);

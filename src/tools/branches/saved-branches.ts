@@ -4,7 +4,7 @@ import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { isRecord } from '../../engine/utils';
-import type { AppStore, BranchName, RunBranch, SavedBranches } from '../../store';
+import { type AppStore, type BranchName, newlyOpened, type RunBranch, type SavedBranches } from '../../store';
 import { type StorageArea, storedJson } from '../../store/browser-storage';
 
 const stored = storedJson('raftarium.branches', (saved) => saved, 1);
@@ -40,7 +40,11 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
 
 /** @param run the current run, encoded as in a link */
 export function serializeBranches(run: string, { branches, current }: SavedBranches): object {
-  return { run, current, branches: branches.map((branch) => ({ ...branch, run: encodeAnyRun(branch.run) })) };
+  return {
+    run,
+    current,
+    branches: branches.map(({ waiting, group, client, ...branch }) => ({ ...branch, run: encodeAnyRun(branch.run) })),
+  };
 }
 
 /** The valid branches saved with this run, or null. */
@@ -54,8 +58,11 @@ function readBranch(value: unknown): RunBranch | null {
   const name = readName(value);
   if (name === null || !isRecord(value) || typeof value.run !== 'string') return null;
   const { leftAt, seen } = value;
+  const scenario = typeof value.scenario === 'string' ? value.scenario : null;
   const run = decodeAnyRun(value.run);
-  return run.ok && isInstant(leftAt) && isInstant(seen) ? { ...name, run: run.value, leftAt, seen } : null;
+  return run.ok && isInstant(leftAt) && isInstant(seen)
+    ? { ...name, ...newlyOpened(run.value, scenario), leftAt, seen }
+    : null;
 }
 
 function readName(value: unknown): BranchName | null {

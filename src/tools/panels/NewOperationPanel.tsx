@@ -116,7 +116,7 @@ function ReadModes({
 function ClientChoice() {
   const store = useAppStore();
   const words = useTexts(DIALOG_TEXTS).compose;
-  const client = useAppState(({ view }) => view.client);
+  const client = useAppState(({ session }) => session.client);
   const count = useFrameSelector(useCallback((frame: Frame) => frame.clients.length, []));
   if (count < 2) return null;
   return (

@@ -34,7 +34,7 @@ export function expectedReceiverText(frame: Frame, client: number, words: Words)
 
 export function useRequestTargets() {
   const texts = useTexts(CLIENT_TEXTS);
-  const client = useAppState(({ view }) => view.client);
+  const client = useAppState(({ session }) => session.client);
   const free = useFrameSelector(
     useCallback((frame: Frame) => expectedReceiverText(frame, client, texts), [client, texts]),
   );

@@ -36,8 +36,8 @@ export function ActionButtons() {
     if (!store.isHeld()) model.play();
   };
   const write = (target: ServerId | null) => {
-    const { session, view } = store.getState();
-    act(requestByHand(session.trace, store.frame(), view.client, nextWrite({ store }), target));
+    const { session } = store.getState();
+    act(requestByHand(session.trace, store.frame(), session.client, nextWrite({ store }), target));
   };
   // After a crash, the same button restarts that server.
   const server = selected ?? (crashed.includes(lastCrashed) ? lastCrashed : (leader ?? leaderOrCandidate(frame)));

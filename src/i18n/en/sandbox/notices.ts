@@ -118,6 +118,7 @@ export const noticeTexts = {
   noStep: (): string => 'Nothing like that happens in the next ten simulated seconds.',
   undone: ({ at, kept }: { readonly at: number; readonly kept: string | null }): string =>
     `Undone. You’re back at ${formatInstant(at)}.${kept === null ? '' : ` Everything after that is saved as branch ${kept}.`}`,
+  nothingToDrop: () => 'There’s no message to drop, because none can get through right now.',
   nothingToUndo: (): string => 'There is nothing to undo.',
   queued: ({ count }: { readonly count: number }): string =>
     `${count === 1 ? 'This request waits' : `${count} requests wait`} behind your earlier one until there’s a leader.`,
