@@ -5,7 +5,7 @@ import type { InlineConfig, Plugin, Rolldown } from 'vite';
 import type { PrerenderedEmbeds } from '../store/loading/prerendered.ts';
 import { BROWSER_TARGETS, PREACT_ALIAS, SITE_URL_DEFINE, treeshakeOptions } from './build-options.ts';
 import { bundleScript, viteBuildInMemory } from './bundle-script.ts';
-import { EMBED_CHUNKS } from './chunk-groups.ts';
+import { checkChunkGroups, EMBED_CHUNKS } from './chunk-groups.ts';
 import { compiledToursPlugin } from './compiled-tours-plugin.ts';
 import { embedPageWithCsp } from './content-security-policy.ts';
 import { licenses } from './licenses.ts';
@@ -39,7 +39,7 @@ export async function buildEmbedScript(name: string): Promise<string> {
 
 /** The chunks are CommonJS, which `src/embed/frame/loader/module-loader.ts` runs. */
 const CHUNKS: InlineConfig = {
-  plugins: [compiledToursPlugin()],
+  plugins: [checkChunkGroups(EMBED_CHUNKS), compiledToursPlugin()],
   resolve: { alias: PREACT_ALIAS },
   // Workers load from the site's origin, so they can be ES modules.
   worker: { format: 'es' },
