@@ -16,6 +16,7 @@ export { figureTexts as figure } from '../../i18n/zh/embed/figure';
 export { situationSentences } from '../../i18n/zh/explanations/situations';
 export { glossaryTexts as glossary } from '../../i18n/zh/faq/glossary';
 export { languageMetadata } from '../../i18n/zh/language-metadata';
+export { nonRaftStageTexts as protocolStage } from '../../i18n/zh/protocols/protocol-stage';
 export { noticeTexts as notices } from '../../i18n/zh/sandbox/notices';
 export { toolPanelTexts as panels } from '../../i18n/zh/sandbox/panels';
 export { playbackToolTexts as playback } from '../../i18n/zh/sandbox/playback-tools';
