@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../../content/scenarios';
 import { MILLISECOND as MS, type Run, SECOND } from '../../engine/sim';
 import type { Situation } from '../../i18n/situation-text-params';
+import { expectGolden } from '../../testing/golden';
 import { falseClauses, KINDS_OF_SENTENCES } from '../../testing/narration/claims';
 import { HARD_CASES, RARE_RUNS } from '../../testing/narration/hard-cases';
 import { historyOf } from '../../testing/narration/history';
@@ -28,16 +29,32 @@ const CHOSEN = `two-leaders figure-8 add-first lease-read stale-read check-quoru
   /\s+/,
 );
 
-test('every kind of sentence is checked, and is true, in the scenarios and the hand-written runs', () => {
-  const scenarios = SCENARIOS.filter(({ id, run }) => run.config.groups === 1 && (IS_FULL_TEST || CHOSEN.includes(id)));
-  const verdicts = [
-    ...scenarios.flatMap(({ run, until }) => judge(run, Math.min(until, 2 * SECOND))),
-    ...[...Object.values(HARD_CASES), ...RARE_RUNS].flatMap((actions) =>
-      judge(ledTrace(...actions).run as Run, 900 * MS),
-    ),
+describe('in the scenarios and the handwritten runs', () => {
+  const judgeScenarios = (isChosen: boolean) =>
+    SCENARIOS.filter(({ id, run }) => run.config.groups === 1 && CHOSEN.includes(id) === isChosen).map(
+      ({ id, run, until }) => ({ name: id, verdicts: judge(run, Math.min(until, 2 * SECOND)) }),
+    );
+  const runs = [
+    ...judgeScenarios(true),
+    ...Object.entries({ ...HARD_CASES, ...RARE_RUNS }).map(([name, actions]) => ({
+      name,
+      verdicts: judge(ledTrace(...actions).run as Run, 900 * MS),
+    })),
   ];
-  expect(falseOnes(verdicts)).toEqual([]);
-  expect(KINDS_OF_SENTENCES.filter((kind) => verdicts.every((one) => one.kind !== kind))).toEqual([]);
+
+  test('every kind of sentence is checked, and is true', () => {
+    const verdicts = [...runs, ...(IS_FULL_TEST ? judgeScenarios(false) : [])].flatMap((run) => run.verdicts);
+    expect(falseOnes(verdicts)).toEqual([]);
+    expect(KINDS_OF_SENTENCES.filter((kind) => verdicts.every((one) => one.kind !== kind))).toEqual([]);
+  });
+
+  test('the narrator chooses these sentences', () => {
+    const lines = runs.flatMap(({ name, verdicts }) => [
+      `== ${name}`,
+      ...verdicts.map(({ time, kind, says }) => `${Math.round(time / MS)} ${kind}: ${says}`),
+    ]);
+    expectGolden('words/narration', lines.join('\n'));
+  });
 });
 
 type Case = keyof typeof HARD_CASES;

@@ -122,20 +122,20 @@ const keepOnly = (at: number, ...voters: number[]): ActionAt => [
 ];
 
 /** Runs for the sentences that neither the cases above nor the built-in scenarios reach. */
-export const RARE_RUNS: readonly ActionAt[][] = [
-  [setNetwork(DEAD)],
-  [setNetwork({ loss: 800_000 })],
-  [setTiming({ heartbeat: 3_000_000 })],
-  [setTiming({ electionMax: 151_000 }), crash(400, 1)],
-  cutTo(1, 2, 3),
-  [crash(150, 4), crash(151, 5), ...cutTo(1, 2), [210, { type: 'cut', from: 2, to: 3 }]],
-  [[200, { type: 'partition', groups: [[1, 2], [3]] }]],
-  [keepOnly(200, 1, 2, 3, 4)],
-  [5, 4, 3, 2].flatMap((id, i) => [
+export const RARE_RUNS: Record<string, ActionAt[]> = {
+  totalLoss: [setNetwork(DEAD)],
+  heavyLoss: [setNetwork({ loss: 800_000 })],
+  rareHeartbeats: [setTiming({ heartbeat: 3_000_000 })],
+  similarTimeouts: [setTiming({ electionMax: 151_000 }), crash(400, 1)],
+  twoMuteFollowers: cutTo(1, 2, 3),
+  oneWayLinks: [crash(150, 4), crash(151, 5), ...cutTo(1, 2), [210, { type: 'cut', from: 2, to: 3 }]],
+  threeSides: [[200, { type: 'partition', groups: [[1, 2], [3]] }]],
+  oneLeaves: [keepOnly(200, 1, 2, 3, 4)],
+  allButOneLeave: [5, 4, 3, 2].flatMap((id, i) => [
     keepOnly(100 + 100 * i, ...[1, 2, 3, 4].slice(0, id - 1)),
     crash(170 + 100 * i, id),
   ]),
-  [write(100, '1', 1, true), [300, { type: 'wipe', server: 3 }]],
-  [[25, { type: 'drop', message: 1 }]],
-  [link(130, 2, 1, DEAD), timeOut(140, 2), crash(162, 2)],
-];
+  wipedFollower: [write(100, '1', 1, true), [300, { type: 'wipe', server: 3 }]],
+  droppedMessage: [[25, { type: 'drop', message: 1 }]],
+  candidateCrashes: [link(130, 2, 1, DEAD), timeOut(140, 2), crash(162, 2)],
+};
