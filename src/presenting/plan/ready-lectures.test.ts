@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { COMPILED_TOURS, loadTour } from '../../activities/chapter/load-lesson';
 import { loadStory } from '../../activities/chapter/load-story';
 import { slidesOfSection, tourSectionsOf } from '../../content/ready-lectures';
@@ -7,7 +7,7 @@ import { candidatesOf } from '../../engine/log-questions';
 import { LECTURE_LIMITS } from '../../engine/share/lecture-file';
 import { frameAt } from '../../engine/trace/frame-at';
 import { leadersOf } from '../../engine/trace/reach';
-import { LANGUAGES, LISTING_TEXTS, loadTexts, NOTICE_TEXTS, READY_LECTURE_TEXTS } from '../../i18n';
+import { createLazyCache, LANGUAGES, LISTING_TEXTS, loadTexts, NOTICE_TEXTS, READY_LECTURE_TEXTS } from '../../i18n';
 import { partsOf } from '../../steps/parts';
 import { traceOfStep, viewOfStep } from '../../steps/step-stage';
 import { violationAt } from '../../steps/violation-at';
@@ -21,15 +21,17 @@ import { loadCustomLecturePlan } from './custom-lecture-plan';
 import { type SlideStep, textSlideOf, withoutRepeatedNotes, withSpeechInCaption } from './lecture-plan';
 import { loadLecturePlan } from './load-plan';
 import { isolateSlide, isolateStorySlide, lectureOfStory } from './slide-edits';
-import { loadStoryPlan } from './story-plan';
+import * as storyPlan from './story-plan';
 import { estimatedMinutes, plannedMinutesUntil } from './timing';
 
 const links = await importLinkCodec();
 
-async function slidesOf(id: string, language = 'en') {
+const SLIDES = createLazyCache(async (id, language) => {
   const place = { source: { type: 'chapter', id }, stepId: null, time: null, until: null } as const;
   return (await loadLecturePlan(place, await loadTexts(language), links))!.plan.steps;
-}
+});
+
+const slidesOf = (id: string, language = 'en') => SLIDES.load(id, language);
 
 const captionsOf = (slides: readonly SlideStep[]) => slides.map(({ sentence }) => sentence.text);
 
@@ -241,7 +243,11 @@ test.each([...editionsOf('45-minutes'), 'second-lecture'])(
   async (id) => {
     const context = { texts: await loadTexts('en'), links };
     const slides = await slidesOf(id);
-    const copy = lectureOfStory(id, (await loadStoryPlan(id, 'en'))!);
+    const plan = (await storyPlan.loadStoryPlan(id, 'en'))!;
+    // Each edit below would otherwise rebuild this same plan several times.
+    const loader = vi.spyOn(storyPlan, 'loadStoryPlan').mockResolvedValue(plan);
+    onTestFinished(() => loader.mockRestore());
+    const copy = lectureOfStory(id, plan);
     const copied = (await loadCustomLecturePlan(copy, context)).steps;
     for (const [i, slide] of slides.entries()) {
       const { lecture, at } = (await isolateStorySlide(copy, slide.id, 'en'))!;
@@ -258,7 +264,7 @@ test('a rule slide shows its code, also in a copy, but not in the first tour', a
     slides.flatMap(({ ruleCode = [] }) => ruleCode.map(({ link }) => link.address.split('&line=')[1]));
   const lit = ['becomeLeader', 'consistencyCheck', 'deleteConflict', 'upToDate', 'commitOwnTerm'];
   const edition = defaultEditionOf('45-minutes');
-  const copy = lectureOfStory(edition, (await loadStoryPlan(edition, 'en', null))!);
+  const copy = lectureOfStory(edition, (await storyPlan.loadStoryPlan(edition, 'en', null))!);
   expect(codeIn(await slidesOf(edition))).toEqual(lit);
   expect(codeIn((await loadCustomLecturePlan(copy, { texts: await loadTexts('en'), links })).steps)).toEqual(lit);
   expect(codeIn(await slidesOf('tour-2'))).toEqual(['apply', ...lit.slice(1), 'save']);

@@ -1,7 +1,7 @@
 /** Links and saved copies refer to the ready-made lectures by edition and slide, so these must keep their meaning. */
 import { describe, expect, test } from 'vitest';
 import { defaultEditionOf, readyLectureOf } from '../../content/tours/catalog';
-import { loadTexts } from '../../i18n';
+import { createLazyCache, loadTexts } from '../../i18n';
 import { importLinkCodec } from '../../store';
 import releasedSlides from '../../testing/released/lecture-slides.txt?raw';
 import storedLectures from '../../testing/released/stored-lectures.txt?raw';
@@ -13,10 +13,10 @@ import { loadLecturePlan } from './load-plan';
 
 const context = { texts: await loadTexts('en'), links: await importLinkCodec() };
 
-async function slidesOf(id: string) {
+const { load: slidesOf } = createLazyCache(async (id) => {
   const place = { source: { type: 'chapter', id }, stepId: null, time: null, until: null } as const;
   return (await loadLecturePlan(place, context.texts, context.links))!.plan.steps;
-}
+});
 
 const contentOf = ({ heading, sentence, time, origin }: SlideStep) => [heading, sentence.text, time, origin?.stepId];
 
