@@ -2,12 +2,15 @@
 import { describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../../content/scenarios';
 import { MILLISECOND as MS, type Run, SECOND } from '../../engine/sim';
+import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
+import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Situation } from '../../i18n/situation-text-params';
 import { expectGolden } from '../../testing/golden';
 import { falseClauses, KINDS_OF_SENTENCES } from '../../testing/narration/claims';
+import { EVENT_CLAIMS } from '../../testing/narration/event-claims';
 import { HARD_CASES, RARE_RUNS } from '../../testing/narration/hard-cases';
 import { historyOf } from '../../testing/narration/history';
-import { judge, narrationAt, type Verdict } from '../../testing/narration/read-along';
+import { judge, narrationAt, narrator, type Verdict } from '../../testing/narration/read-along';
 import { READER_RUN_LENGTH, readerRun, seedsOfTest, THEME_NAMES } from '../../testing/narration/reader-runs';
 import { ledTrace } from '../../testing/runs/led-trace';
 import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
@@ -55,6 +58,28 @@ describe('in the scenarios and the handwritten runs', () => {
     ]);
     expectGolden('words/narration', lines.join('\n'));
   });
+});
+
+test('every claim about an event is checked, and is true', () => {
+  const unchecked = new Set(Object.keys(EVENT_CLAIMS));
+  const slowTransfer = ledTrace(
+    [45, { type: 'pause', server: 2 }],
+    [100, { type: 'transfer', server: 1, to: 2 }],
+    [110, { type: 'resume', server: 2 }],
+  ).run as Run;
+  for (const { run, until } of [
+    ...SCENARIOS.filter(({ run }) => run.config.groups === 1),
+    { run: slowTransfer, until: SECOND },
+  ]) {
+    const trace = createTrace(run);
+    for (const event of transitionsBetween(trace, 0, Math.min(until, 2 * SECOND))) {
+      if (!unchecked.delete(explanationTopicOf(event))) continue;
+      const says = narrator.step(trace, event);
+      const past = historyOf(run, event.at)(event.at);
+      expect(falseClauses({ situation: { type: 'event', transition: event }, says }, past), says).toEqual([]);
+    }
+  }
+  expect([...unchecked]).toEqual([]);
 });
 
 type Case = keyof typeof HARD_CASES;

@@ -64,18 +64,43 @@ type Say = (...values: readonly unknown[]) => unknown;
 
 const CATALOGS = import.meta.glob<Catalog>('../../i18n/{en,zh}/**/*.ts');
 
+/** The narrator's claims check its facts but not its words, so these are printed even if they have only one wording. */
+const NARRATION = /^(?:explanationTexts\.(?:situations|troubles)|reasonTexts|lectureTexts\.whatIf)\./;
+
 /**
- * The text that a catalog function returns for sample arguments. Null if the arguments make no sense together, which
- * their types can't always rule out.
+ * Arguments that a function's type allows but its callers never pass. Each pattern matches the function's name followed
+ * by the sampled fields. With any other arguments, a hole in the text fails the test.
  */
-function textOf(say: Say, { values }: Sample): string | null {
-  try {
-    const said = say(...values);
-    const text = typeof said === 'string' ? said.replaceAll('\n', '\\n') : JSON.stringify(said);
-    return /^ |\bnull\b |undefined|NaN|Infinity|\bS(?:0|-1|500000)\b|\[object/.test(text) ? null : text;
-  } catch {
-    return null;
-  }
+const NEVER_PASSED = [
+  /\.(?:messageLabels|states)\.\w+ .*numbers=empty/,
+  /\.timeline\.mark .*term=null/,
+  /^logReportTexts\.finding .*(?:notice=announced other=null|type=ended .*next=null|type=broken .*text=null .*term=null)/,
+  /\.details\.lostWrite writes=empty/,
+  /\.faults\.(?:deleteConflict .*conflict=undefined|oneVote .*oldVote=null)/,
+  /\.partition\.majority .*shares=empty/,
+  /^scenarioErrorTexts\.note .*hint=undefined/,
+  // Its first item is a server's number, but the sampler passes text.
+  /\.messageLabels\.preVote /,
+  // These lists always have a second item.
+  /\.states\.counting (?!.*numbers\[1])/,
+  /\.leaderCompleteness(?:\.broken)? (?!.*servers\[1])/,
+  /^answerTexts\.possibility .*twoBeginnings (?!(?=.*indexes\[1]).*servers\[1])/,
+];
+
+/** The text that a catalog function returns for sample arguments. Null if the arguments make no sense. */
+function textOf(name: string, say: Say, { values, fields }: Sample): string | null {
+  const said = say(...values);
+  const text = typeof said === 'string' ? said.replaceAll('\n', '\\n') : JSON.stringify(said);
+  if (!/\bnull\b |undefined|NaN|Infinity|\[object/.test(text))
+    return /^ |\bS(?:0|-1|500000)\b/.test(text) ? null : text;
+  const call = [name, ...describeFields(fields), ...fields.map(({ path }) => path)].join(' ');
+  expect
+    .soft(
+      NEVER_PASSED.some((pattern) => pattern.test(call)),
+      `“${text}” has a hole in it: ${call}`,
+    )
+    .toBe(true);
+  return null;
 }
 
 const isEmpty = (value: unknown) => value === '' || (Array.isArray(value) && value.length === 0);
@@ -96,7 +121,12 @@ function* withLast<Item>(queue: Item[], last: Item): Generator<Item> {
  * Changes one field at a time, and follows each change that makes the function read a new field or say new words. Each
  * branch lists only the fields that differ from the branch that it came from.
  */
-function branchesOf(say: Say, translated: Say | undefined, sample: (choices: Choices) => Sample): string[][] {
+function branchesOf(
+  name: string,
+  say: Say,
+  translated: Say | undefined,
+  sample: (choices: Choices) => Sample,
+): string[][] {
   const seen = new Set<string>();
   const addsAny = (all: readonly string[]) => seen.size < all.reduce((set, one) => set.add(one), seen).size;
   const branches: string[][] = [];
@@ -108,7 +138,7 @@ function branchesOf(say: Say, translated: Say | undefined, sample: (choices: Cho
   const queue: { choices: Choices; changed?: string; before?: readonly string[] }[] = [{ choices: {} }];
   for (const { choices, changed, before } of withLast(queue, { choices: EMPTY_LISTS })) {
     const drawn = sample(choices);
-    const texts = [textOf(say, drawn), translated ? textOf(translated, drawn) : null];
+    const texts = [textOf(name, say, drawn), translated ? textOf(name, translated, drawn) : null];
     const words = texts[0]?.replace(/[-−]?\d[\d,.]*/g, '0').match(/[\p{L}\d’]+|[^\s,]/gu) ?? [];
     const pairs = [...words, ''].map((word, i) => `${words[i - 1]} ${word}`);
     const hasNewWords = addsAny(words);
@@ -167,9 +197,11 @@ test('every catalog function with more than one wording reads like this', async 
         checker.getTypeOfSymbol(checker.getSymbolOfSourceFile(pathOf(file))!),
         keys,
       );
-      const branches = branchesOf(say, chinese.get(`${keys}`), (choices) => sampler(signature, choices));
-      expect(branches, `no arguments work for ${keys.join('.')}`).not.toEqual([]);
-      if (branches.length > 1) lines.push(`== ${keys.join('.')}`, ...branches.map((branch) => branch.join('\n  ')));
+      const name = keys.join('.');
+      const branches = branchesOf(name, say, chinese.get(`${keys}`), (choices) => sampler(signature, choices));
+      expect(branches, `no arguments work for ${name}`).not.toEqual([]);
+      if (branches.length > 1 || NARRATION.test(name))
+        lines.push(`== ${name}`, ...branches.map((branch) => branch.join('\n  ')));
     }
   }
   expectGolden('words/catalog-branches', lines.join('\n'));
