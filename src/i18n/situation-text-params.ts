@@ -141,6 +141,8 @@ export type Situation = {
   readonly decidedAt?: Microseconds | undefined;
 };
 
+export type SituationOf<Type extends Situation['type']> = Extract<Situation, { type: Type }>;
+
 export interface SituationText {
   /** The caption. It only describes what's visible, so it stays true with a rule off. */
   readonly says: string;

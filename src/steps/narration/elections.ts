@@ -8,7 +8,7 @@ import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, hasMajority, isUp, reachesMajority, talksTo } from '../../engine/trace/reach';
 import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
-import type { Situation } from '../../i18n/situation-text-params';
+import type { Situation, SituationOf } from '../../i18n/situation-text-params';
 import { frameBeforeSpan } from './per-action';
 
 /** A timeout that's short but not rare. In a very wide range, hardly any server draws the minimum. */
@@ -53,7 +53,7 @@ function lastDeposed(trace: Trace, frame: Frame) {
 }
 
 /** A server that keeps deposing leaders, or tries to. */
-export const troublemaker = (trace: Trace, frame: Frame): Situation | null =>
+export const troublemaker = (trace: Trace, frame: Frame): SituationOf<'removed' | 'deaf'> | null =>
   removedServer(trace, frame) ?? deafServer(frame);
 
 const turnOn = ({ options }: Frame, option: 'preVote' | 'stickyLeader'): Action => ({
@@ -66,7 +66,7 @@ const protectsLeader = ({ options }: Frame): boolean => Boolean(options.preVote 
 const isHeard = ({ servers, network }: Frame, { id }: ServerView): boolean =>
   servers.some((other) => other.id !== id && isUp(other) && !isLinkCut(network, id, other.id));
 
-function removedServer(trace: Trace, frame: Frame): Situation | null {
+function removedServer(trace: Trace, frame: Frame): SituationOf<'removed'> | null {
   const change = actionsOfType(trace.run, 'changeMembers').findLast(({ at }) => at <= frame.time);
   if (change === undefined || protectsLeader(frame)) return null;
   const newest = frame.servers.reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
@@ -87,7 +87,7 @@ function removedServer(trace: Trace, frame: Frame): Situation | null {
   return { type: 'removed', server: removed.id, deposed, remedy: turnOn(frame, 'stickyLeader') };
 }
 
-function deafServer(frame: Frame): Situation | null {
+function deafServer(frame: Frame): SituationOf<'deaf'> | null {
   const up = frame.servers.filter(isUp);
   const deaf = up.find(
     (one) =>

@@ -24,14 +24,16 @@ export interface HeldSentence {
 const serversIn = ({ servers }: Frame): string =>
   servers.map(({ role, term, configurationIndex }) => [role, term, configurationIndex]).join();
 
+type Kind = NarratedSituation['situation']['type'];
+
 /** The situations whose sentences only another action can make false. */
-const OF_ACTIONS: readonly string[] = ['stopped', 'back', 'cutOff', 'healed'];
+const OF_ACTIONS: readonly Kind[] = ['stopped', 'back', 'cutOff', 'healed'];
 
 /**
  * The situations whose sentences can be held while the servers' roles, terms, and configurations stay the same. They
  * describe the past or depend only on those and the network.
  */
-const LASTING: readonly string[] = [
+const LASTING: readonly Kind[] = [
   'event',
   'leaderless',
   'preVote',

@@ -5,6 +5,7 @@ import type { Frame } from '../../engine/trace/frame-types';
 import type { ServerRolePeriod, Trace } from '../../engine/trace/trace-types';
 
 export type ActionOfRun = Trace['run']['actions'][number];
+export type ActionKind = ActionOfRun['action']['type'];
 
 const SET_UP: Microseconds = 1000;
 
@@ -36,7 +37,7 @@ export function frameBeforeSpan(trace: Trace, span: ServerRolePeriod): Frame {
  *
  * @param except a type of action to skip
  */
-export function readersLastAction({ run }: Trace, time: Microseconds, except?: ActionOfRun['action']['type']) {
+export function readersLastAction({ run }: Trace, time: Microseconds, except?: ActionKind) {
   const setUpAt = Math.max(SET_UP, run.config.timerStops?.at(-1)?.to ?? 0);
   return run.actions.findLast(
     ({ at, action: { type } }) => at <= time && type !== except && (at > setUpAt || !type.startsWith('set')),

@@ -9,10 +9,10 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { ableLeaderOf, isUp, leadersOf, talksTo } from '../../engine/trace/reach';
 import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
-import type { Situation } from '../../i18n/situation-text-params';
+import type { Situation, SituationOf } from '../../i18n/situation-text-params';
 import { situationOfAction } from './actions';
 import { disruption, election, newCrown, troublemaker } from './elections';
-import { type ActionOfRun, followsRules, frameBefore, readersLastAction } from './per-action';
+import { type ActionKind, type ActionOfRun, followsRules, frameBefore, readersLastAction } from './per-action';
 import { readResult, readUnderWay } from './reads';
 import { onlyBrokenLink, routine, withoutOneLeader } from './standing';
 import { commitOf, holds, lateWrite, lostCommitAt, lostWrite, openRequest, overwriting, writeUnderWay } from './writes';
@@ -41,8 +41,9 @@ const LONG_AFTERMATH = 64;
 export const newsSince = ({ keyframes: [start] }: Trace, { time, timing }: Frame, heartbeats = NEWS): Microseconds =>
   time - heartbeats * Math.min(timing.heartbeat, start.timing.heartbeat, timing.electionMin);
 
-const RETURNS: readonly string[] = ['restart', 'resume', 'rejoin', 'repair', 'heal', 'release'];
-const FAULTS: readonly string[] = [...RETURNS, 'crash', 'pause', 'partition', 'isolate', 'cut'];
+const REQUESTS: readonly ActionKind[] = ['clientRequest', 'retryRequest'];
+const RETURNS: readonly ActionKind[] = ['restart', 'resume', 'rejoin', 'repair', 'heal', 'release'];
+const FAULTS: readonly ActionKind[] = [...RETURNS, 'crash', 'pause', 'partition', 'isolate', 'cut'];
 
 /** The failure or repair that the reader has just caused, if any. */
 function freshFault(trace: Trace, frame: Frame): ActionOfRun | undefined {
@@ -59,82 +60,121 @@ export function justDone(trace: Trace, frame: Frame): Situation | RecentEvent | 
 }
 
 /**
- * The most important thing to say. Roughly in order, that's a failure or repair by the reader, a violation, a request's
- * result, whatever is in progress, an older outcome of the last action, and the steady state.
+ * The most important thing to say.
  *
  * @param jumps whether the reader jumps through the run instead of watching it play
  */
 export const situationAt = (trace: Trace, frame: Frame, jumps = false): Situation | RecentEvent =>
-  justDone(trace, frame) ?? situationWith(recentEvent, trace, frame, jumps);
+  justDone(trace, frame) ?? firstMatch(contextOf(recentEvent, trace, frame, jumps));
 
 /** Like `situationAt`, but for a page that doesn't load the texts for individual events. */
 export const situationWithoutEventsAt = (trace: Trace, frame: Frame, jumps = false): Situation =>
-  situationWith<never>(() => null, trace, frame, jumps);
+  firstMatch<never>(contextOf<never>(() => null, trace, frame, jumps));
 
-function situationWith<Event extends RecentEvent>(
+/** The facts that more than one rule needs. */
+function contextOf<Event extends RecentEvent>(
   findEvent: (...args: Parameters<typeof recentEvent>) => Event | null,
   trace: Trace,
   frame: Frame,
   jumps: boolean,
-): Situation | Event {
+) {
   const action = readersLastAction(trace, frame.time);
-  const ago = (heartbeats: number) => newsSince(trace, frame, heartbeats);
-  const afterAction = (time: Microseconds) => Math.max(time, (action?.at ?? 0) - 1);
-  const since = ago(NEWS);
-  const isNews = action !== undefined && action.at >= since;
-  const done = isNews ? situationOfAction(trace, frame, action) : null;
-  if (done !== null && freshFault(trace, frame)) return done;
-  const isSafe = followsRules(trace, frame);
-  const state = withoutOneLeader(trace, frame);
-  const isStalled = state?.type === 'tooFewUp' || state?.type === 'noMajority';
-  const event = findEvent(trace, frame, afterAction(since), action);
-  const harmed = isSafe ? null : harm(trace, frame);
-  const isOldHarm = harmed?.type === 'lostCommit' && action && harm(trace, frameBefore(trace, action)) !== null;
-  const outcome = (from: Microseconds) =>
-    (isSafe ? (overwriting(trace, frame, from) ?? lostWrite(trace, frame, from) ?? lateWrite(frame, from)) : null) ??
-    readResult(trace, frame, from);
-  const aftermath = (heartbeats: number) =>
-    outcome(afterAction(ago(heartbeats))) ?? (action && newMembers(trace, frame, action, ago(heartbeats)));
-  const voting = election(trace, frame);
-  const trouble = frame.options.off.length === 0 && event === null ? troublemaker(trace, frame) : null;
-  const isTroubling = trouble !== null && 'server' in trouble && frame.servers[trouble.server - 1].role === 'candidate';
-  // Elections started by a server that keeps deposing leaders are the trouble itself, so don't narrate them as ordinary
-  // ones.
-  const isAlone = isTroubling && (voting === null || candidatesOf(voting).join() === String(trouble.server));
-  const crown = state?.type === 'twoLeaders' ? null : newCrown(trace, frame, Math.max(since, action?.at ?? 0));
-  const isAsking = isNews && ['clientRequest', 'retryRequest'].includes(action.action.type);
-  const tellsRequest = isAsking || (voting === null && crown === null);
-  const beforeReturn = action && RETURNS.includes(action.action.type) ? frameBefore(trace, action) : null;
-  // An action that no situation describes, such as a changed setting, keeps its priority only until a server's role
-  // changes.
-  const isUnmoved = event?.transition.action && !hasNewRoles(trace, event.transition.at, frame.time);
-  const usual = routine(trace, frame);
-  const isLeaderDown = usual.type === 'leaderless' && usual.fallen !== null;
-  return (
-    (isOldHarm ? null : harmed) ??
-    (voting === null ? outcome(afterAction(since)) : null) ??
-    (done?.type === 'lostMessage' ? done : null) ??
-    (tellsRequest ? (writeUnderWay(trace, frame, since) ?? readUnderWay(trace, frame, since)) : null) ??
-    (isUnmoved ? (aftermath(AFTERMATH) ?? event) : null) ??
-    (isStalled ? state : null) ??
-    (isAlone ? trouble : null) ??
-    (beforeReturn && disruption(trace, frame, beforeReturn)) ??
-    voting ??
-    crown ??
-    aftermath(AFTERMATH) ??
-    snapshotSent(frame) ??
-    event ??
-    harmed ??
-    trouble ??
-    state ??
-    matchTooHigh(frame) ??
-    (beforeReturn && catchUp(trace, frame, beforeReturn, since)) ??
-    (done?.type === 'cutOff' || done?.type === 'stopped' ? null : done) ??
-    (isLeaderDown && !isAsking ? null : openRequest(trace, frame)) ??
-    onlyBrokenLink(frame) ??
-    (jumps ? aftermath(LONG_AFTERMATH) : null) ??
-    usual
-  );
+  const since = newsSince(trace, frame);
+  const isRecent = action !== undefined && action.at >= since;
+  const standing = withoutOneLeader(trace, frame);
+  const event = findEvent(trace, frame, notBefore(action, since), action);
+  return {
+    trace,
+    frame,
+    jumps,
+    action,
+    since,
+    standing,
+    event,
+    ofAction: isRecent ? situationOfAction(trace, frame, action) : null,
+    hasJustAsked: isRecent && REQUESTS.includes(action.action.type),
+    beforeReturn: action && RETURNS.includes(action.action.type) ? frameBefore(trace, action) : null,
+    violation: followsRules(trace, frame) ? null : violationIn(trace, frame),
+    voting: election(trace, frame),
+    leaderChange: standing?.type === 'twoLeaders' ? null : newCrown(trace, frame, Math.max(since, action?.at ?? 0)),
+    disruptor: frame.options.off.length === 0 && event === null ? troublemaker(trace, frame) : null,
+  };
+}
+
+type Context<Event extends RecentEvent = RecentEvent> = ReturnType<typeof contextOf<Event>>;
+type Rule = <Event extends RecentEvent>(context: Context<Event>) => Situation | Event | null;
+
+/** The narrator's rules, in priority order. If none applies, it describes the steady state. */
+const RULES: Readonly<Record<string, Rule>> = {
+  freshFault: ({ trace, frame, ofAction }) => (freshFault(trace, frame) ? ofAction : null),
+  newViolation: ({ trace, action, violation }) =>
+    violation?.type === 'lostCommit' && action && violationIn(trace, frameBefore(trace, action)) ? null : violation,
+  newOutcome: (context) => (context.voting ? null : requestOutcome(context, NEWS)),
+  droppedMessage: ({ ofAction }) => ofKind(ofAction, 'lostMessage'),
+  requestInProgress({ trace, frame, since, hasJustAsked, voting, leaderChange }) {
+    if (!hasJustAsked && (voting || leaderChange)) return null;
+    return writeUnderWay(trace, frame, since) ?? readUnderWay(trace, frame, since);
+  },
+  // An action that no situation describes, such as a changed setting, keeps its priority only until a role changes.
+  otherAction(context) {
+    const { trace, frame, event } = context;
+    if (!event?.transition.action || hasNewRoles(trace, event.transition.at, frame.time)) return null;
+    return aftermath(context, AFTERMATH) ?? event;
+  },
+  stalledCluster: ({ standing }) => ofKind(standing, 'tooFewUp', 'noMajority'),
+  // Elections started by a server that keeps deposing leaders are the trouble itself, not ordinary elections.
+  disruptorRunsAlone({ frame, disruptor, voting }) {
+    if (disruptor === null || frame.servers[disruptor.server - 1].role !== 'candidate') return null;
+    return voting === null || candidatesOf(voting).join() === String(disruptor.server) ? disruptor : null;
+  },
+  returnWithHigherTerm: ({ trace, frame, beforeReturn }) => beforeReturn && disruption(trace, frame, beforeReturn),
+  election: ({ voting }) => voting,
+  leaderChange: ({ leaderChange }) => leaderChange,
+  earlierOutcome: (context) => aftermath(context, AFTERMATH),
+  snapshotInFlight: ({ frame }) => snapshotSent(frame),
+  otherEvent: ({ event }) => event,
+  earlierViolation: ({ violation }) => violation,
+  disruptor: ({ disruptor }) => disruptor,
+  withoutOneLeader: ({ standing }) => standing,
+  wipedFollower: ({ frame }) => matchTooHigh(frame),
+  catchUp: ({ trace, frame, beforeReturn, since }) => beforeReturn && catchUp(trace, frame, beforeReturn, since),
+  // The steady state says more about a server that's stopped or cut off.
+  recentAction: ({ ofAction }) => (ofKind(ofAction, 'cutOff', 'stopped') ? null : ofAction),
+  waitingClient({ trace, frame, hasJustAsked }) {
+    const waiting = openRequest(trace, frame);
+    return waiting && (hasJustAsked || !ofKind(routine(trace, frame), 'leaderless')?.fallen) ? waiting : null;
+  },
+  brokenLink: ({ frame }) => onlyBrokenLink(frame),
+  skippedOutcome: (context) => (context.jumps ? aftermath(context, LONG_AFTERMATH) : null),
+};
+
+function firstMatch<Event extends RecentEvent>(context: Context<Event>): Situation | Event {
+  for (const rule of Object.values(RULES)) {
+    const situation = rule(context);
+    if (situation !== null) return situation;
+  }
+  return routine(context.trace, context.frame);
+}
+
+const ofKind = <Kind extends Situation['type']>(situation: Situation | null, ...kinds: Kind[]) =>
+  kinds.some((kind) => kind === situation?.type) ? (situation as SituationOf<Kind>) : null;
+
+const notBefore = (action: ActionOfRun | undefined, time: Microseconds) => Math.max(time, (action?.at ?? 0) - 1);
+
+/** What became of a write or a read within this many heartbeat intervals, and since the last action. */
+function requestOutcome({ trace, frame, action }: Context, heartbeats: number): Situation | null {
+  const since = notBefore(action, newsSince(trace, frame, heartbeats));
+  const ofWrite = followsRules(trace, frame)
+    ? (overwriting(trace, frame, since) ?? lostWrite(trace, frame, since) ?? lateWrite(frame, since))
+    : null;
+  return ofWrite ?? readResult(trace, frame, since);
+}
+
+/** Like `requestOutcome`, but it also covers membership changes. */
+function aftermath(context: Context, heartbeats: number): Situation | null {
+  const { trace, frame, action } = context;
+  const since = newsSince(trace, frame, heartbeats);
+  return requestOutcome(context, heartbeats) ?? (action ? newMembers(trace, frame, action, since) : null);
 }
 
 const hasNewRoles = ({ spans }: Trace, after: Microseconds, until: Microseconds): boolean =>
@@ -200,7 +240,7 @@ function recentEvent(trace: Trace, { time }: Frame, since: Microseconds, action?
 }
 
 /** Detects two leaders in one term, or a lost committed entry. Neither can happen while `followsRules` is true. */
-function harm(trace: Trace, frame: Frame): Situation | null {
+function violationIn(trace: Trace, frame: Frame): Situation | null {
   const [newest, ...others] = leadersOf(frame);
   const rivals = others.filter(({ term }) => term === newest.term).map(({ id }) => id);
   if (rivals.length > 0) return { type: 'sharedTerm', servers: [newest.id, ...rivals].sort(), term: newest.term };

@@ -12,7 +12,7 @@ import type { Situation } from '../../i18n/situation-text-params';
 import { committedEntries, isContradicted } from '../../picture/logs/committed-entries';
 import { entryAtIndex, lastMatchingIndex } from '../../picture/logs/log-lookup';
 import { requestByHand } from '../requests-by-hand';
-import { followsRules, frameBeforeSpan, perAction } from './per-action';
+import { type ActionKind, followsRules, frameBeforeSpan, perAction } from './per-action';
 
 export const holds = (log: Log, { index, term }: Pick<Entry, 'index' | 'term'>): boolean =>
   index <= log.index && (entryAtIndex(log, index)?.term ?? term) === term;
@@ -37,7 +37,7 @@ export function lostCommitAt(trace: Trace, frame: Frame): { readonly entry: Entr
 }
 
 /** A request still counts as the last action if only these actions follow it. */
-const HELPING: readonly string[] = ['retryRequest', 'deliver'];
+const HELPING: readonly ActionKind[] = ['retryRequest', 'deliver'];
 
 const invocationOf = perAction((trace, { at }) => transitionAt(trace, at)?.events.find((one) => one.type === 'invoke'));
 
