@@ -119,7 +119,8 @@ function readLecture([path, ...others]: readonly string[]): Result<string | unde
   if (lecture.ok) return lecture.value.steps.length > 0 ? text : errorResult(`${path} has no steps`);
   const { code, detail } = lecture.fault;
   if (code === 'newer') return errorResult(`${path} was made by a newer version of Raftarium`);
-  if (code === 'comment' || code === 'colorCodes') return errorResult(`${path}: ${runLinkErrorMessage(code)}`);
+  if (code === 'comment' || code === 'colorCodes' || code === 'tooDeep')
+    return errorResult(`${path}: ${runLinkErrorMessage(code)}`);
   if (code === 'invalid') return errorResult(`${path} cannot be read: ${detail}`);
   return errorResult(`${path} is not a lecture file; you can save one from the Teach page`);
 }

@@ -122,10 +122,27 @@ function hex(value: number): string {
   return (value >>> 0).toString(16).padStart(8, '0');
 }
 
-/** Parses JSON, or returns undefined if the text isn't valid. */
+/** JSON can be nested this deep. Code that walks much deeper values would overflow the stack. */
+export const MAX_JSON_DEPTH = 100;
+
+export function isJsonTooDeep(text: string): boolean {
+  let depth = 0;
+  let isInString = false;
+  for (let i = 0; i < text.length; i++) {
+    const char = text[i];
+    if (char === '\\') i++;
+    else if (char === '"') isInString = !isInString;
+    else if (isInString) continue;
+    else if (char === ']' || char === '}') depth--;
+    else if ((char === '[' || char === '{') && ++depth > MAX_JSON_DEPTH) return true;
+  }
+  return false;
+}
+
+/** Parses JSON, or returns undefined if the text isn't valid or is nested too deeply. */
 export function parseJson(text: string): unknown {
   try {
-    return JSON.parse(text);
+    return isJsonTooDeep(text) ? undefined : JSON.parse(text);
   } catch {
     return undefined;
   }

@@ -5,7 +5,7 @@
 
 import { SAFETY_PROPERTY_IDS } from '../../engine/invariants/property-ids';
 import type { RecordingCaveat } from '../../engine/trace/trace-types';
-import { isRecord, parseJson } from '../../engine/utils';
+import { isJsonTooDeep, isRecord, parseJson } from '../../engine/utils';
 import { parseRecordingHeader, type RecordingHeader } from './header-parser';
 import type { JsonObject } from './json-field-reader';
 import { RecordingLineParser } from './line-parser';
@@ -136,7 +136,8 @@ class TraceDecoder extends RecordingParserContext implements RecordingDecoder {
     const line = (reader.line === 1 ? text.replace(/^\uFEFF/, '') : text).trim();
     if (line === '') return;
     const value = parseJson(line);
-    if (!isRecord(value)) reader.refuse(null, { type: this.header === null ? 'header' : 'json' }, line);
+    if (value === undefined && isJsonTooDeep(line)) reader.refuse(null, { type: 'shallow' }, line);
+    else if (!isRecord(value)) reader.refuse(null, { type: this.header === null ? 'header' : 'json' }, line);
     else if (this.header === null) this.begin(value);
     else {
       this.steps.line = reader.line;

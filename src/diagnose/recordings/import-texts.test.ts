@@ -6,9 +6,21 @@ import { type ExpectedFieldValue, formatRecordingParseError, type RecordingParse
 
 const EXPECTED: readonly ExpectedFieldValue[] = [
   { type: 'integer', low: 0, high: 9 },
-  ...(['number', 'text', 'boolean', 'list', 'object', 'json', 'header', 'version', 'newId', 'something'] as const).map(
-    (type) => ({ type }),
-  ),
+  ...(
+    [
+      'number',
+      'text',
+      'boolean',
+      'list',
+      'object',
+      'json',
+      'shallow',
+      'header',
+      'version',
+      'newId',
+      'something',
+    ] as const
+  ).map((type) => ({ type })),
   { type: 'oneOf', values: ['put', 'get'] },
   { type: 'node', values: ['a', 'b'] },
   { type: 'names', low: 1, high: 9 },

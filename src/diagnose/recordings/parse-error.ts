@@ -1,3 +1,4 @@
+import { MAX_JSON_DEPTH } from '../../engine/utils';
 /** Describes an error in a file by its line, its field, and the expected and actual values. */
 
 export interface RecordingParseError {
@@ -12,7 +13,7 @@ export interface RecordingParseError {
 
 export type ExpectedFieldValue =
   | { readonly type: 'integer'; readonly low: number; readonly high: number }
-  | { readonly type: 'number' | 'text' | 'boolean' | 'list' | 'object' | 'json' }
+  | { readonly type: 'number' | 'text' | 'boolean' | 'list' | 'object' | 'json' | 'shallow' }
   | { readonly type: 'oneOf'; readonly values: readonly string[] }
   /** The name of a server that the header lists or that an earlier line added. */
   | { readonly type: 'node'; readonly values: readonly string[] }
@@ -76,6 +77,8 @@ function expectedText(expected: Exclude<ExpectedFieldValue, { type: 'smaller' }>
       return `the node of the line, ${expected.node}`;
     case 'shorter':
       return `at most ${expected.most} characters`;
+    case 'shallow':
+      return `JSON that is nested at most ${MAX_JSON_DEPTH} levels deep`;
     case 'json':
       return 'one JSON object';
     case 'something':

@@ -10,7 +10,7 @@ import { compressText, decompressText } from './compress-text';
 import { forAudience } from './for-audience';
 import { parseRunLinkError } from './link-errors';
 import { RUN_LIMITS } from './run-limits';
-import { jsonDamageOf } from './text-damage';
+import { jsonErrorOf } from './text-damage';
 import { crc16, fromBase64Url, toBase64Url } from './text-encoding';
 import {
   fieldPath,
@@ -109,7 +109,7 @@ export const LECTURE_LIMITS = {
 
 /** What's wrong with a file or link. For `invalid`, `detail` names the field. */
 export interface LectureFileError {
-  readonly code: 'notJson' | 'comment' | 'colorCodes' | 'notALecture' | 'newer' | 'damaged' | 'tooLong' | 'invalid';
+  readonly code: ReturnType<typeof jsonErrorOf> | 'notALecture' | 'newer' | 'damaged' | 'tooLong' | 'invalid';
   readonly detail: string;
 }
 
@@ -135,7 +135,7 @@ export function lectureFromJson(json: string): LectureReading {
   if (json.length > RUN_LIMITS.json) return fault('tooLong');
   // Trimming also removes a byte order mark.
   const value = parseJson(json.trim());
-  if (value === undefined) return fault(jsonDamageOf(json) ?? 'notJson');
+  if (value === undefined) return fault(jsonErrorOf(json));
   if (!isObject(value) || value.format !== LECTURE_FORMAT) return fault('notALecture');
   if (typeof value.version === 'number' && value.version > VERSION) return fault('newer');
   const problem = file(value, ROOT_FIELD_NAME);

@@ -1,4 +1,5 @@
 /** The errors of links and files, as English sentences and as codes for translation. */
+import { MAX_JSON_DEPTH } from '../utils';
 
 const SENTENCES = {
   tooLong: 'This is too long to be a run.',
@@ -6,6 +7,7 @@ const SENTENCES = {
   damaged: 'This link is damaged: a part of it is missing or was changed.',
   newer: 'This run was made by a newer version of Raftarium.',
   notJson: 'This is not JSON.',
+  tooDeep: `This JSON is nested more than ${MAX_JSON_DEPTH} levels deep.`,
   comment: 'This file has a comment, which JSON does not allow. Remove it.',
   colorCodes: 'This file contains terminal color codes. Save it again with colors turned off.',
   neither: 'This is neither a run in JSON nor a link to one.',

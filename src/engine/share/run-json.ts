@@ -5,7 +5,7 @@ import { errorResult, parseJson, type Result } from '../utils';
 import { runLinkErrorMessage } from './link-errors';
 import { LINK_V1_BASE_CONFIG } from './link-format-v1';
 import { RUN_LIMITS } from './run-limits';
-import { jsonDamageOf } from './text-damage';
+import { jsonErrorOf } from './text-damage';
 import { validateRunWithBookmarks } from './validate-bookmarks';
 import { isObject, oneOfValidator } from './validator-combinators';
 
@@ -41,7 +41,7 @@ export function runFromJson(text: string): Result<Run> {
   if (text.length > RUN_LIMITS.json) return errorResult(runLinkErrorMessage('tooLong'));
   // Trimming also removes a byte order mark.
   const value = parseJson(text.trim());
-  if (value === undefined) return errorResult(runLinkErrorMessage(jsonDamageOf(text) ?? 'notJson'));
+  if (value === undefined) return errorResult(runLinkErrorMessage(jsonErrorOf(text)));
   if (!isObject(value) || value.version === undefined) return validateRunWithBookmarks(complete(value));
   const problem = oneOfValidator(Object.values(VERSIONS))(value.version, 'version');
   if (problem === null) return validateRunWithBookmarks(complete({ ...value, version: 1 }));

@@ -1,4 +1,5 @@
 /** What terminals and hand edits do to a file, so that an error can name the cause. */
+import { isJsonTooDeep } from '../utils';
 
 /** Matches terminal color codes, including the ways that syslog and `cat -v` spell the escape character. */
 export const COLOR_CODES = /(?:[^\P{Cc}\s]|#033|\^\[)\[[\d;]*[A-Za-z]/gu;
@@ -17,3 +18,6 @@ export function jsonDamageOf(text: string): 'colorCodes' | 'comment' | null {
   if (bare === head || !/^\s*\{\s*"(?:version|format|seed|config|actions)"/.test(bare)) return null;
   return plain === head ? 'comment' : 'colorCodes';
 }
+
+/** Why `parseJson` rejected a text. */
+export const jsonErrorOf = (text: string) => jsonDamageOf(text) ?? (isJsonTooDeep(text) ? 'tooDeep' : 'notJson');

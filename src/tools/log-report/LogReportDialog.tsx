@@ -141,7 +141,8 @@ function Row({ finding, began, opened, group, words }: RowProps) {
   return (
     <li>
       <p className={finding.type === 'warning' && finding.severity !== 'fatal' ? 'report__warning' : undefined}>
-        {time === '' ? null : <time>{time}</time>} {words.finding(finding)}
+        {time === '' ? null : <time>{time}</time>}{' '}
+        {words.finding(finding.type === 'warning' ? { ...finding, text: finding.message } : finding)}
       </p>
       <div className="report__ways">
         <Button aria-expanded={lines.length > 0} onClick={look}>

@@ -30,7 +30,7 @@ const withQuotes = (text: string): string => text.replace(/(?<=\.rs:\d+\] )\[(\w
 function inBrackets(text: string): string {
   const at = text.indexOf(', raft_id: ');
   if (at < 0) return text;
-  const bracketed = [...text.slice(at).matchAll(/, ([a-z_ ]+): (\[[^\]]*\]|Configuration \{.*\}|[^,"]*)/g)].map(
+  const bracketed = [...text.slice(at).matchAll(/, ([a-z_ ]+): (\[[^\]]*\]|Configuration \{.*\}|[^,"']*)/g)].map(
     ([, name, value]) => `[${name.includes(' ') ? `"${name}"` : name}=${value.startsWith('[') ? `"${value}"` : value}]`,
   );
   const [id, ...fields] = bracketed;
@@ -109,7 +109,8 @@ export const tikvLogFormat: ServerLogFormat = {
     const old = /\[region (\d+)\] (\d+) /.exec(text);
     const group = old?.[1] ?? parseLogField(text, 'region_id');
     const me = old?.[2] ?? parseLogField(text, 'raft_id');
-    if (me === null || (group === null && !text.includes('raft::raft'))) return null;
+    // A panic isn't logged under the library's name.
+    if (me === null || (group === null && !/raft::raft|commit \d+ is out of range/.test(text))) return null;
     return { group, me, text: old === null ? text.replace(/\["|raft::raft[\]:] /, `$&${me} `) : text };
   },
 };

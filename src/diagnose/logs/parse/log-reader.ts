@@ -1,4 +1,6 @@
 /** Reads logs in chunks and keeps only the facts about Raft, so files can be larger than the available memory. */
+
+import { isJsonTooDeep } from '../../../engine/utils';
 import { createMultiRunRecordingReader, type MultiRunRecordingReader, type RecordedRuns } from '../../recordings';
 import { SERVER_LOG_FORMATS } from '../formats';
 import { isNotice, type LinePatternMeaning, parseLogLine } from '../formats/log-format';
@@ -35,6 +37,8 @@ const SIGNS = [
 ]
   .map(quoted)
   .join('|');
+/** Since Rust 1.73, a panic's first line ends after its location. */
+const RUST_PANIC_HEADING = /\bpanicked at \S+:\d+:\s*$/;
 const HAS_SIGN = new RegExp(SIGNS);
 
 /** Warnings logged near these facts are kept. */
@@ -60,7 +64,7 @@ export interface ParsedLogFile {
   latest: { readonly line: number; readonly at: number } | null;
   readonly warnings: WarningCollector;
   sample: string;
-  /** Why the file couldn't be read, or null if it could. */
+  /** Why all or part of the file couldn't be read, or null if it could. */
   unread: UnreadableFileReason | null;
   /** The runs in raft-trace/1 that the file holds. */
   recorded: RecordedRuns | null;
@@ -77,6 +81,8 @@ export class LogFileReader implements UnpackedTextSink {
   private edges: readonly { readonly raw: string; readonly line: number }[] = [];
   /** The time of the last line that had a timestamp. It's used for panics, which don't have one. */
   private lastAt: number | null = null;
+  /** The first line of a Rust panic, until the next line supplies its message. */
+  private panic: (UnwrappedLogLine & { readonly line: number }) | null = null;
   /** Reads the rest of the file once a recording begins. */
   private runs: MultiRunRecordingReader | null = null;
 
@@ -115,6 +121,7 @@ export class LogFileReader implements UnpackedTextSink {
     const { rest } = this;
     this.rest = '';
     if (file !== undefined && rest !== '') this.read(`${rest}\n`, file);
+    if (file !== undefined) this.finishPanic(file);
     if (file !== undefined && this.runs !== null) file.recorded = this.runs.end();
     this.runs = null;
     if (file !== undefined && file.raftLines > 0) for (const { raw, line } of this.edges) this.date(raw, file, line);
@@ -135,13 +142,15 @@ export class LogFileReader implements UnpackedTextSink {
     if (file.lines < HEADER_SEARCH_LINES)
       for (const one of text.split('\n', HEADER_SEARCH_LINES)) this.containers.head(one);
     signs.lastIndex = 0;
-    for (let found = signs.exec(text); found !== null; found = signs.exec(text)) {
-      const begin = text.lastIndexOf('\n', found.index) + 1;
+    const find = () =>
+      this.panic !== null && signs.lastIndex < text.length ? signs.lastIndex : signs.exec(text)?.index;
+    for (let found = find(); found !== undefined; found = find()) {
+      const begin = found === 0 ? 0 : text.lastIndexOf('\n', found - 1) + 1;
       for (let next = text.indexOf('\n', line); next >= 0 && next < begin; next = text.indexOf('\n', line)) {
         line = next + 1;
         file.lines++;
       }
-      const end = text.indexOf('\n', found.index);
+      const end = text.indexOf('\n', found);
       const raw = text.slice(begin, end);
       if (raw.includes(RECORDING)) {
         this.runs = createMultiRunRecordingReader(file.lines);
@@ -177,19 +186,42 @@ export class LogFileReader implements UnpackedTextSink {
   private line(raw: string, file: ParsedLogFile, number: number): void {
     for (const record of splitJoinedRecords(raw)) {
       if (SERVER_LOG_FORMATS.some((format) => format.ignores?.(record))) continue;
+      if (isJsonTooDeep(record)) {
+        file.unread = 'tooDeep';
+        continue;
+      }
       const hasSign = HAS_SIGN.test(record);
       for (const one of this.containers.read(record)) {
+        if (one.from === this.panic?.from) this.finishPanic(file, one.message ?? one.text);
         const at = one.stamp === null ? null : this.calendar.timeOf(one.stamp);
         this.lastAt = at ?? this.lastAt;
         if (at !== null && (hasSign || one.stamp?.lacks !== 'date')) noteTime(file, number, at);
         const says = hasSign ? this.sentence(one, at, file, number) : null;
         const severity = logSeverityOf(one.text);
+        if (RUST_PANIC_HEADING.test(one.message ?? one.text)) {
+          this.finishPanic(file);
+          this.panic = { ...one, line: number };
+          continue;
+        }
         // Keep errors even if they were recognized, because their details may name the cause and their writer may never
         // be identified.
         if (severity !== null && (says === null || isNotice(says) || severity !== 'warning'))
-          file.warnings.add(severity, one.json || one.text, number, severity === 'fatal' ? this.lastAt : at);
+          file.warnings.add(
+            severity,
+            one.json || one.text,
+            number,
+            severity === 'fatal' ? this.lastAt : at,
+            one.message,
+          );
       }
     }
+  }
+
+  private finishPanic({ warnings }: ParsedLogFile, reason = ''): void {
+    if (this.panic === null) return;
+    const { text, message = text, line } = this.panic;
+    warnings.add('fatal', `${message.trim()} ${reason}`, line, this.lastAt);
+    this.panic = null;
   }
 
   /** Collects the facts in a line. Returns the meaning of the pattern that matched, or null if none did. */

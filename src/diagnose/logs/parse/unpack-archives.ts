@@ -14,7 +14,7 @@ export interface UnpackedTextSink {
   skip(name: string, why: UnreadableFileReason): void;
 }
 
-export type UnreadableFileReason = 'packed' | 'binary' | 'broken';
+export type UnreadableFileReason = 'packed' | 'binary' | 'broken' | 'tooDeep';
 
 /** The part of `TextDecoder` that's needed here, which both browsers and Node provide. */
 interface ArchiveDecoder {

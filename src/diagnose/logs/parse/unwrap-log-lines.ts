@@ -11,6 +11,8 @@ export interface UnwrappedLogLine {
   readonly text: string;
   /** The original JSON, if `text` was built from its fields. It can be empty, as when the JSON held several records. */
   readonly json?: string;
+  /** The message and the error of a JSON object, without its other fields. */
+  readonly message?: string;
   readonly stamp: LogTimestamp | null;
   /** The source of the line, such as a container, pod, host, or file, if known. */
   readonly from: string | null;
@@ -185,7 +187,9 @@ export class LogLineUnwrapper {
         if (name.toLowerCase() !== key && name.toLowerCase() !== time)
           text += ` ${name}=${typeof field === 'string' && /^\S+$/.test(field) ? field : JSON.stringify(field)}`;
       }
-      return { json: '', ...line, text, stamp };
+      const error = fields.get('error') ?? fields.get('err');
+      const message = typeof error === 'string' ? `${line.text}: ${error}` : line.text;
+      return { json: '', message, ...line, text, stamp };
     });
   }
 }

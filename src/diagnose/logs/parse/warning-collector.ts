@@ -17,6 +17,8 @@ export interface LoggedWarning {
   readonly severity: LogSeverity;
   /** The first of the lines. */
   readonly text: string;
+  /** The readable part of `text`, which may be JSON. */
+  readonly message: string;
   readonly key: string;
   readonly line: number;
   readonly at: number | null;
@@ -27,6 +29,7 @@ export interface LoggedWarning {
 export interface ReportedWarning extends LogFilePosition {
   readonly severity: LogSeverity;
   readonly text: string;
+  readonly message: string;
   readonly times: number;
   readonly proof: EvidenceLines;
 }
@@ -37,12 +40,15 @@ export const SEVERITY_PATTERN = String.raw`WARN|ERR|FATAL|PANIC|CRIT|[Ww]arn|[Ee
 const LEVELS = 'trace|debug|info(?:rmation)?|notice|warn(?:ing)?|err(?:or)?|crit(?:ical)?|fatal|d?panic';
 /** The first pattern that matches gives the level. */
 const LEVEL_PATTERNS: readonly RegExp[] = [
-  /^(panic|fatal)(?: error)?: /,
+  /^(?:\[?\d[\d/:.,+TZ -]{5,40}\]?\s)?(panic|fatal)(?: error)?: /,
+  /\bthread '[^']*' (?:\(\d+\) )?(panic)ked at /,
   new RegExp(String.raw`\blevel"?[=:] ?"?(${LEVELS})\b`, 'i'),
   /(?:^| )([DINWEC]) \| /,
   /(?:^|\s)([IWEF])\d{4}(?:\d\d)? \d\d:/,
   new RegExp(String.raw`[[<\t](${LEVELS}) ?[\]>\t]`, 'i'),
   /(?:^|\s)(TRACE|DEBUG?|INFO|WARN(?:ING)?|ERROR?|CRIT|FATAL|PANIC?)[\s:]/,
+  // A Go panic after a prefix that isn't recognized.
+  /\s(panic|fatal(?= error))(?: error)?: /,
 ];
 const SEVERITIES: Readonly<Record<string, LogSeverity>> = {
   w: 'warning',
@@ -53,7 +59,7 @@ const SEVERITIES: Readonly<Record<string, LogSeverity>> = {
 };
 
 /** Some loggers have no level above error, so only the message says that an error is fatal. */
-const SAYS_FATAL = /(?<!non-|non |not a )\bfatal (?:fault|error|exception)/i;
+const SAYS_FATAL = /(?<!non-|non |not a )\bfatal (?:fault|error|exception)|\bpanic(?: occurred|ked at)\b/i;
 
 export function logSeverityOf(text: string): LogSeverity | null {
   for (const pattern of LEVEL_PATTERNS) {
@@ -85,8 +91,8 @@ export class WarningCollector {
   private readonly bursts = new Map<string, LoggedWarning>();
   private changeAt: number | null = null;
 
-  add(severity: LogSeverity, whole: string, line: number, at: number | null): void {
-    const text = whole.length > MAX_TEXT_CHARS ? `${whole.slice(0, MAX_TEXT_CHARS).trim()}…` : whole.trim();
+  add(severity: LogSeverity, whole: string, line: number, at: number | null, message = whole): void {
+    const text = shortened(whole);
     // The key that merges repeats ignores numbers, except IP addresses, which tell servers apart.
     const key = text
       .replace(/(\d+\.\d+\.\d+\.\d+)|[\d.]+/g, (_, address) => address ?? '#')
@@ -96,8 +102,16 @@ export class WarningCollector {
       Object.assign(burst, { lastLine: line, times: burst.times + 1 });
       return;
     }
-    // Copies the text: a substring would keep the whole chunk of the file in memory.
-    const warning = { severity, text: [...text].join(''), key, line, at, lastLine: line, times: 1 };
+    const warning = {
+      severity,
+      text: copyOf(text),
+      message: copyOf(shortened(message)),
+      key,
+      line,
+      at,
+      lastLine: line,
+      times: 1,
+    };
     if (this.bursts.size > MAX_RECENT) this.bursts.clear();
     this.bursts.set(key, warning);
     // Keep the first lines too, because they're the latest ones if the log is sorted newest first.
@@ -119,6 +133,12 @@ export class WarningCollector {
     return [...this.kept, ...this.recent];
   }
 }
+
+const shortened = (text: string) =>
+  text.length > MAX_TEXT_CHARS ? `${text.slice(0, MAX_TEXT_CHARS).trim()}…` : text.trim();
+
+/** A substring would keep the whole chunk of the file in memory. */
+const copyOf = (text: string) => [...text].join('');
 
 const isWithin = (a: number | null, b: number | null, most: number): boolean =>
   a === null || b === null || Math.abs(a - b) <= most;
@@ -164,10 +184,10 @@ export function warningsNearLeaderChanges(
   return [...groupBy(near, ({ key }) => key).values()]
     .map((all): ReportedWarning => {
       const [first] = all.sort((a, b) => rank(a) - rank(b) || a.file - b.file || a.line - b.line);
-      const { severity, text, file, line, at } = first;
+      const { severity, text, message, file, line, at } = first;
       const lines = limitEvidenceLines(all).flatMap((one) => [one, { file: one.file, line: one.lastLine }]);
       const count = all.reduce((sum, one) => sum + one.times, 0);
-      return { severity, text, times: count, file, line, at, proof: toEvidenceLines(first, ...lines) };
+      return { severity, text, message, times: count, file, line, at, proof: toEvidenceLines(first, ...lines) };
     })
     .sort((a, b) => rank(a) - rank(b))
     .slice(0, MAX_SHOWN);

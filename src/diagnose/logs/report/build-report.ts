@@ -211,8 +211,11 @@ function warningsOf(
   ]);
   const read = files.flatMap(({ warnings, latest, raftLines }, file) => {
     const section = raftLines > 0 ? evidence.sections.find((one) => one.file === file) : undefined;
-    if (section === undefined) return [];
-    return [{ file, warnings: warnings.all, end: latest, timeOf: (at: number) => order.timeOf(section, at) }];
+    if (section !== undefined)
+      return [{ file, warnings: warnings.all, end: latest, timeOf: (at: number) => order.timeOf(section, at) }];
+    // Standard error, where panics go, is often saved to a file of its own.
+    const fatal = warnings.all.filter(({ severity }) => severity === 'fatal');
+    return groups.length === 0 ? [] : [{ file, warnings: fatal, end: latest, timeOf: (at: number) => at }];
   });
   return warningsNearLeaderChanges(read, changes).map((one) => ({ type: 'warning', group: null, ...one }));
 }

@@ -3,7 +3,7 @@ import { decodeRecording, type RecordingParseError } from '../../recordings';
 import type { ParsedLogFile } from '../parse/log-reader';
 
 export type UnsupportedFileKind =
-  | { readonly type: 'quiet' | 'ownWords' | 'noRaft' | 'packed' | 'binary' | 'broken' | 'empty' }
+  | { readonly type: 'quiet' | 'ownWords' | 'noRaft' | 'packed' | 'binary' | 'broken' | 'tooDeep' | 'empty' }
   /** A log from a supported program that contains no elections. */
   | { readonly type: 'noElection'; readonly program: string }
   | { readonly type: 'program'; readonly program: OtherProgram }
@@ -98,6 +98,7 @@ const ORDER: readonly UnsupportedFileKind['type'][] = [
   'quiet',
   'ownWords',
   'noRaft',
+  'tooDeep',
   'broken',
   'packed',
   'binary',

@@ -1,4 +1,6 @@
 /** Texts for importing recordings from other Raft implementations, including the errors. */
+
+import { MAX_JSON_DEPTH } from '../../../engine/utils';
 import { commonPhrases } from '../core/common-phrases';
 import { logReportTexts, type UnreadableFileCause } from './log-report';
 import { mistakeSentence } from './mistakes';
@@ -16,7 +18,7 @@ interface ProblemFacts {
 export type ExpectedValueTextParams =
   | { readonly type: 'integer'; readonly low: number; readonly high: number }
   | { readonly type: 'number' | 'text' | 'boolean' | 'list' | 'object' | 'json' | 'header' | 'version' | 'newId' }
-  | { readonly type: 'something' }
+  | { readonly type: 'something' | 'shallow' }
   | { readonly type: 'oneOf' | 'node'; readonly values: readonly string[] }
   | { readonly type: 'names'; readonly low: number; readonly high: number }
   | { readonly type: 'asMany'; readonly as: string; readonly count: number }
@@ -38,6 +40,7 @@ const EXPECTED = {
   boolean: 'true or false',
   list: 'a list',
   object: 'an object',
+  shallow: `JSON that is nested at most ${MAX_JSON_DEPTH} levels deep`,
   json: 'one JSON object',
   header: 'the header, {"v":"raft-trace/1","kind":"header",…}',
   version: '"raft-trace/1"',

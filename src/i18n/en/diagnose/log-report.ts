@@ -10,6 +10,7 @@ import type {
   UnsupportedFileKind,
   VoteRefusalReason,
 } from '../../../diagnose/logs';
+import { MAX_JSON_DEPTH } from '../../../engine/utils';
 import { formatMeasuredDuration, formatNumber, ROUNDING_FUNCTION_BY_BOUND_KIND } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 import { propertyNames } from '../core/property-names';
@@ -303,6 +304,8 @@ function refusal(file: string, f: UnreadableFileCause): string {
       return `${name} mentions leaders or elections, but its format isn’t supported. Raftarium can read ${READABLE}. Your own program can write a recording with a few lines of code (see docs/guides/trace.md).`;
     case 'noRaft':
       return `No Raft log lines were recognized in ${name}. Raftarium can read ${READABLE}.`;
+    case 'tooDeep':
+      return `${name} has JSON that’s nested more than ${MAX_JSON_DEPTH} levels deep, so those lines were skipped.`;
     case 'packed':
       return `${name} uses an unsupported compression format. Extract it first, or use gzip, zip, or tar.`;
     case 'binary':

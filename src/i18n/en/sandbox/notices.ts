@@ -1,3 +1,4 @@
+import { MAX_JSON_DEPTH } from '../../../engine/utils';
 import { formatInstant } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 
@@ -93,6 +94,7 @@ const RUN_FAULTS = {
   newer: (_detail: string): string => 'it was made by a newer version of Raftarium',
   notJson: (_detail: string): string => 'it isn’t valid JSON',
   comment: (_detail: string): string => 'it has a comment, which JSON doesn’t allow',
+  tooDeep: (_detail: string): string => `its JSON is nested more than ${MAX_JSON_DEPTH} levels deep`,
   colorCodes: (_detail: string): string => 'it contains terminal color codes, so save it again with colors turned off',
   neither: (_detail: string): string => 'it isn’t a saved run, a link, or a recording with one JSON object per line',
   noRun: (_detail: string): string => 'it doesn’t contain a run',

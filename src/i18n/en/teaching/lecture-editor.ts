@@ -1,4 +1,6 @@
 /** Saved lectures: the list, the editor, and adding steps from other pages. */
+
+import { MAX_JSON_DEPTH } from '../../../engine/utils';
 import { formatInstant } from '../../format-numbers';
 
 const minutes = (count: number) => `${count} min`;
@@ -42,6 +44,7 @@ export const lectureEditorTexts = {
   faults: {
     notJson: 'This file isn’t valid JSON, so it can’t be opened as a lecture or a run.',
     comment: 'This file has a comment, which JSON doesn’t allow. Remove it and try again.',
+    tooDeep: `This file’s JSON is nested more than ${MAX_JSON_DEPTH} levels deep, so it can’t be a lecture or a run.`,
     colorCodes: 'This file contains terminal color codes. Save it again with colors turned off.',
     notALecture: 'This file isn’t a Raftarium lecture or run.',
     newer: 'This lecture was made by a newer version of Raftarium.',

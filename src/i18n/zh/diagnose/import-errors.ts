@@ -1,3 +1,4 @@
+import { MAX_JSON_DEPTH } from '../../../engine/utils';
 import type {
   ExpectedValueTextParams,
   recordingImportTexts as english,
@@ -15,6 +16,7 @@ const EXPECTED = {
   boolean: 'true 或 false',
   list: '列表',
   object: '对象',
+  shallow: `嵌套不超过 ${MAX_JSON_DEPTH} 层的 JSON`,
   json: '一个 JSON 对象',
   header: '文件头 {"v":"raft-trace/1","kind":"header",…}',
   version: '"raft-trace/1"',

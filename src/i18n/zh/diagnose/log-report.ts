@@ -1,4 +1,5 @@
 import type { BoundedDuration, ReportCaveat, ReportFinding, VoteRefusalReason } from '../../../diagnose/logs';
+import { MAX_JSON_DEPTH } from '../../../engine/utils';
 import type { logReportTexts as english, UnreadableFileCause } from '../../en/diagnose/log-report';
 import { formatMeasuredDuration, formatNumber, ROUNDING_FUNCTION_BY_BOUND_KIND } from '../../format-numbers';
 import { propertyNames } from '../core/property-names';
@@ -251,6 +252,8 @@ function refusal(file: string, f: UnreadableFileCause): string {
       return `${name} 提到了领导者或选举，但措辞无法识别。${READABLE}。自己的程序只需几行代码就能写出这种记录，见 docs/guides/trace.md。`;
     case 'noRaft':
       return `${name} 里没有识别出与 Raft 有关的行。${READABLE}。`;
+    case 'tooDeep':
+      return `${name} 中有嵌套超过 ${MAX_JSON_DEPTH} 层的 JSON，已跳过这些行。`;
     case 'packed':
       return `无法解压 ${name}，请先自行解压。gzip、zip 和 tar 可以直接读取。`;
     case 'binary':

@@ -1,3 +1,4 @@
+import { MAX_JSON_DEPTH } from '../../../engine/utils';
 import type {
   branchTexts as enBranches,
   noticeTexts as enNotices,
@@ -76,6 +77,7 @@ const RUN_FAULTS = {
   newer: () => '它来自更高版本的 Raftarium',
   notJson: () => '它不是 JSON 格式',
   comment: () => '其中有注释，而 JSON 不允许注释',
+  tooDeep: () => `其中的 JSON 嵌套超过了 ${MAX_JSON_DEPTH} 层`,
   colorCodes: () => '其中含有终端的颜色代码，请关闭彩色输出后重新保存',
   neither: () => '它既不是保存的运行记录或链接，也不是每行一个 JSON 对象的记录',
   noRun: () => '其中没有运行记录',

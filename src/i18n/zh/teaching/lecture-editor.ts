@@ -1,3 +1,4 @@
+import { MAX_JSON_DEPTH } from '../../../engine/utils';
 import type { lectureEditorTexts as english } from '../../en/teaching/lecture-editor';
 import { formatInstant } from '../core/format-times';
 
@@ -40,6 +41,7 @@ export const lectureEditorTexts: typeof english = {
   faults: {
     notJson: '这个文件不是 JSON，所以既不是课，也不是 Raftarium 的运行记录。',
     comment: '这个文件里有注释，而 JSON 不允许注释。请删掉后再试。',
+    tooDeep: `这个文件的 JSON 嵌套超过了 ${MAX_JSON_DEPTH} 层，无法打开。`,
     colorCodes: '这个文件含有终端的颜色代码。请关闭彩色输出后重新保存。',
     notALecture: '这个文件不是 Raftarium 的课，也不是运行记录。',
     newer: '这堂课是用更高版本的 Raftarium 做的。',

@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest';
+import { lectureFromJson } from '../../engine/share/lecture-file';
+import { runFromJson } from '../../engine/share/run-json';
+import { decodeRecording } from '../recordings';
+import { buildLogReport, LogFileReader, reportCaveats } from '.';
+
+const ELECTION = '[2027-03-09T22:00:01.000Z INFO  raft::raft] became leader at term 3, raft_id: 11, term: 3';
+const CALM = Array(40).fill('[2027-03-09T23:00:00.000Z INFO  actix_web] GET /healthz 200');
+
+/** Puts the lines far from the election and from both ends of the log, where only fatal errors are shown. */
+function reportWith(...lines: string[]) {
+  const reader = new LogFileReader();
+  reader.open('server.log');
+  for (const line of [ELECTION, ...CALM.map((one) => one.replace('23:00', '22:10')), ...lines, ...CALM])
+    reader.feed(`${line}\n`);
+  reader.close();
+  return buildLogReport(reader);
+}
+const messagesOf = (...lines: string[]) =>
+  reportWith(...lines).findings.flatMap((one) => (one.type === 'warning' ? one.message : []));
+const TIME = '2027-03-09T22:30:00.000Z';
+const inDocker = (log: string) => JSON.stringify({ log: `${log}\n`, stream: 'stderr', time: TIME });
+
+test.each([
+  [`${TIME} panic: bad page`],
+  ['2027/03/09 22:30:00 fatal error: bad page'],
+  [`Mar  9 22:30:00 panic: bad page`],
+  ["thread 'main' panicked at 'bad page', src/wal.rs:7:9"],
+  ["thread 'main' panicked at src/wal.rs:7:9:", 'bad page'],
+  [`${TIME} thread 'main' (41) panicked at src/wal.rs:7:9:\r\n${TIME} bad page\r`],
+  ["db-1  | thread 'main' panicked at src/wal.rs:7:9:", 'db-2  | ready', 'db-1  | bad page'],
+  [inDocker("thread 'main' panicked at src/wal.rs:7:9:"), inDocker('bad page')],
+  [`[${TIME} ERROR qdrant::startup] Panic occurred in file src/wal.rs at line 7: bad page`],
+])('a panic is shown with its reason: %s', (...lines) => {
+  expect(messagesOf(...lines)).toEqual([expect.stringContaining('bad page')]);
+});
+
+test('a panic is shown from a file that has nothing else', () => {
+  const reader = new LogFileReader();
+  for (const [name, text] of [
+    ['server.out', ELECTION],
+    ['server.err', 'panic: bad page'],
+  ]) {
+    reader.open(name);
+    reader.feed(text);
+  }
+  reader.close();
+  expect(buildLogReport(reader).findings).toMatchObject([{ file: 1, message: 'panic: bad page' }]);
+});
+
+test('a line that only mentions panics is not one', () => {
+  expect(messagesOf(`[${TIME} INFO  qdrant] abort on panic: false`)).toEqual([]);
+});
+
+test('the message of a JSON record leaves out its other fields', () => {
+  const record = { level: 'fatal', ts: TIME, caller: 'wal.go:7', msg: 'cannot sync', error: 'disk full' };
+  expect(messagesOf(JSON.stringify(record))).toEqual(['cannot sync: disk full']);
+});
+
+const WIPED = 'to_commit 50 is out of range [last_index 0], raft_id: 11';
+test.each([
+  `[${TIME} ERROR qdrant::startup] Panic occurred in file src/raft_log.rs at line 2: ${WIPED}`,
+  `thread 'consensus' panicked at '${WIPED}', src/raft_log.rs:2:9`,
+  `thread 'consensus' panicked at src/raft_log.rs:2:9:\n${WIPED}`,
+])('a wiped disk is diagnosed from its panic: %s', (line) => {
+  expect(reportWith(line).findings).toContainEqual(expect.objectContaining({ type: 'lostData', server: '11' }));
+});
+
+test('JSON that is nested too deeply is refused by name in logs, runs, lectures, and recordings', () => {
+  const json = `{"version":1,"level":"warn","msg":"x","seed":${'['.repeat(9000)}${']'.repeat(9000)}}`;
+  expect(reportCaveats(reportWith(json))).toContainEqual({
+    type: 'unread',
+    file: 'server.log',
+    why: { type: 'tooDeep' },
+  });
+  expect(runFromJson(json)).toEqual({ ok: false, error: 'This JSON is nested more than 100 levels deep.' });
+  expect(lectureFromJson(json)).toMatchObject({ fault: { code: 'tooDeep' } });
+  expect(decodeRecording(json)).toMatchObject({ problem: { expected: { type: 'shallow' } } });
+});
