@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { compressUserCode } from '../engine/share/compress-text';
+import { BufferedStdout } from './buffered-stdout';
 import { main } from './show';
 
 afterEach(() => vi.restoreAllMocks());
@@ -13,6 +14,7 @@ async function show(link: string): Promise<readonly [number, string]> {
   const say = (text: unknown) => said.push(String(text)) > 0;
   vi.spyOn(process.stdout, 'write').mockImplementation(say);
   vi.spyOn(process.stderr, 'write').mockImplementation(say);
+  vi.spyOn(BufferedStdout.prototype, 'line').mockImplementation(say);
   return [await main([link]), said.join('')];
 }
 
@@ -29,4 +31,12 @@ test('so does a file with such a link', async () => {
   const file = join(folder, 'link.txt');
   writeFileSync(file, `https://example.org/#write=own&code=${compressUserCode(source)}\r\n`);
   expect(await show(file)).toEqual([0, source]);
+});
+
+test('a link to a built-in scenario gives its run', async () => {
+  expect(await show('https://example.org/#scenario=figure-8')).toEqual([0, expect.stringContaining('"crash"')]);
+  expect(await show('https://example.org/#scenario=figure-88')).toEqual([
+    2,
+    expect.stringContaining('unknown scenario'),
+  ]);
 });

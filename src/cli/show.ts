@@ -2,13 +2,11 @@
 
 import { loadAllProtocols } from '../engine/protocols/kit-registry';
 import { serializeAnyRun } from '../engine/protocols/serialize-any-run';
-import { runFromAnyText } from '../engine/scenario-text';
 import { decompressUserCode } from '../engine/share/compress-text';
 import { linkFragmentOf } from '../engine/share/parse-run-text';
-import { scenarioErrorTexts } from '../i18n/en/scenario-text/scenario-errors';
 import { parseCommandLine, printHelpIfAsked, printUsageError } from './arguments';
 import { BufferedStdout } from './buffered-stdout';
-import { readLinkOrFile } from './trace';
+import { readLinkOrFile, runInText } from './trace';
 
 const HELP = `
 Prints the run in a link as JSON. You can load the result in the page, with trace --run, or through the package.
@@ -32,7 +30,7 @@ export async function main(argv: string[]): Promise<number> {
   const fields = new URLSearchParams(linkFragmentOf(text) ?? '');
   const packed = fields.has('run') ? null : fields.get('code');
   if (packed !== null) return showCode(packed, name);
-  const found = runFromAnyText(text, scenarioErrorTexts.error);
+  const found = runInText(text);
   if (!found.ok) return printUsageError('show', `${name}: ${found.error}`);
   const output = new BufferedStdout();
   output.line(JSON.stringify(JSON.parse(serializeAnyRun(found.value.run)), null, 2));

@@ -94,9 +94,7 @@ export function runFromArguments(argv: readonly string[]): Result<ChosenRun> {
   const link = new URLSearchParams(linkFragmentOf(String(flags.run ?? '')) ?? '');
   const protocol = String(link.get('protocol') ?? flags.protocol ?? 'raft');
   if (protocol === 'own') return errorResult(USER_CODE_ERROR);
-  if (!PROTOCOLS.includes(protocol)) {
-    return errorResult(`unknown protocol "${protocol}"; ${didYouMean(protocol, PROTOCOLS)}`);
-  }
+  if (!PROTOCOLS.includes(protocol)) return unknownProtocol(protocol);
   const length = readIntegerFlag(flags, 'for', 1, 864_000_000, DEFAULT_LENGTH_MS);
   if (!length.ok) return length;
   const until = length.value * MILLISECOND;
@@ -178,9 +176,21 @@ function chooseGiven(given: string, protocol: CliFlags[string]): Result<ChosenRu
 function readRunFromLinkOrFile(given: string, linkName: string): Result<ParsedRunText> {
   const input = readLinkOrFile(given, linkName);
   if (!input.ok) return input;
-  const found = runFromAnyText(input.value.text, scenarioErrorTexts.error);
+  const found = runInText(input.value.text);
   return found.ok ? found : errorResult(`${input.value.name}: ${found.error}`);
 }
+
+/** Like `runFromAnyText`, but also accepts a link to a built-in scenario. */
+export function runInText(text: string): Result<ParsedRunText> {
+  const link = new URLSearchParams(linkFragmentOf(text) ?? '');
+  const [protocol, id] = [link.get('protocol') ?? 'raft', link.get('scenario')];
+  if (id === null || link.has('run')) return runFromAnyText(text, scenarioErrorTexts.error);
+  if (!PROTOCOLS.includes(protocol)) return unknownProtocol(protocol);
+  const found = chooseScenario(protocol, id, Number(link.get('t')) * MILLISECOND);
+  return found.ok ? okResult({ run: found.value.run, time: found.value.until }) : found;
+}
+
+const unknownProtocol = (id: string) => errorResult(`unknown protocol "${id}"; ${didYouMean(id, PROTOCOLS)}`);
 
 /** The link itself or the file's contents, and how error messages should refer to it. */
 export function readLinkOrFile(given: string, linkName: string): Result<{ text: string; name: string }> {
