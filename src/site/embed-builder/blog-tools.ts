@@ -10,7 +10,7 @@ export interface BlogTool {
   /** Returns the code that loads `figure.js` from a post, given its folder's URL. Absent if `setting` loads it. */
   readonly loader?: (base: string) => string;
   /** The post's syntax, if plain HTML won't work. MDX needs JSX, and templates would interpret a scenario's braces. */
-  readonly syntax?: 'mdx' | 'template' | 'vue';
+  readonly syntax?: 'mdx' | 'shortcode' | 'template' | 'vue';
 }
 
 const scriptTag = (base: string) => `<script src="${base}figure.js" defer></script>`;
@@ -24,9 +24,11 @@ const TOOLS = {
   },
   Hugo: {
     folder: 'static/',
-    setting: { file: 'hugo.toml', line: 'markup.goldmark.renderer.unsafe = true' },
-    base: '/',
-    loader: scriptTag,
+    setting: {
+      file: 'layouts/shortcodes/raft.html',
+      line: '<script src="{{ relURL "figure.js" }}" defer></script><pre class="raft" {{ with .Get "lang" }}lang="{{ . }}"{{ end }} style="height: {{ .Get "height" }}px; overflow: auto">{{ .Inner }}</pre>',
+    },
+    syntax: 'shortcode',
   },
   MkDocs: { folder: 'docs/', setting: { file: 'mkdocs.yml', line: 'extra_javascript: [figure.js]' } },
   Docusaurus: { folder: 'src/', loader: () => "import '@site/src/figure.js';", syntax: 'mdx' },
@@ -40,8 +42,11 @@ const TOOLS = {
   Astro: { folder: 'public/', base: '/', loader: scriptTag },
   Eleventy: {
     folder: 'js/',
-    setting: { file: 'eleventy.config.js', line: "eleventyConfig.addPassthroughCopy('js/figure.js');" },
-    base: '/js/',
+    setting: {
+      file: 'eleventy.config.js',
+      line: "eleventyConfig.addPassthroughCopy({ 'js/figure.js': 'figure.js' });",
+    },
+    base: '/',
     loader: scriptTag,
     syntax: 'template',
   },

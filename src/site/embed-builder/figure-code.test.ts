@@ -32,7 +32,7 @@ test('no text breaks out of its code', () => {
 
 test('braces in a scenario are hidden from template languages', () => {
   const parts = { text: '> {{ x }} {% y %}', base: '', language: 'en', sandbox: false, height: 300 };
-  for (const kind of ['Jekyll', 'Eleventy', 'Hexo'] as const)
+  for (const kind of ['Jekyll', 'Hugo', 'Eleventy', 'Hexo'] as const)
     expect(figureCode(kind, parts)).toContain('\n> &#123;&#123; x }} &#123;% y %}\n');
   expect(figureCode('VitePress', parts)).toContain('<pre class="raft" v-pre ');
   expect(figureCode('Docusaurus', parts)).toContain('>{`\n> {{ x }} {% y %}\n`}</pre>');

@@ -63,7 +63,8 @@ function blockOf(text: string, { syntax }: BlogTool, lang: string, height: numbe
   if (syntax === 'mdx')
     return `<pre className="raft"${lang} style={{ height: ${height}, overflow: 'auto' }}>${templateLiteralOf(text)}</pre>`;
   const escaped = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
-  const content = syntax === 'template' ? escaped.replaceAll('{', '&#123;') : escaped;
+  const content = syntax === 'template' || syntax === 'shortcode' ? escaped.replaceAll('{', '&#123;') : escaped;
+  if (syntax === 'shortcode') return `{{< raft${lang} height="${height}" >}}\n${content}\n{{< /raft >}}`;
   return `<pre class="raft"${lang}${syntax === 'vue' ? ' v-pre' : ''} style="height: ${height}px; overflow: auto">
 ${content}
 </pre>`;

@@ -18,16 +18,17 @@ export const embedBuilderTexts = {
     configure: (file: string) => `Add this line to ${file}`,
     paste: 'Paste this into the post',
     toolHints: {
-      Hugo: 'Put it at the very top. Without it, Hugo removes HTML from your posts.',
+      Hugo: 'Create the file and its folders. It defines a shortcode, so your configuration doesn’t have to change.',
       MkDocs: 'If you already have an extra_javascript list, add figure.js to that list instead.',
       Docusaurus: 'Leave a blank line above and below it.',
       VitePress: 'A post can have only one <script setup>, so for a second figure, paste just the <pre>.',
       Astro: 'This is for a .md file. It also works in Starlight.',
-      Eleventy: 'Put it inside the function that the file exports, so that Eleventy publishes figure.js.',
+      Eleventy:
+        'Put it inside the function that the file exports, so that Eleventy publishes figure.js. If you use its HTML base plugin, keep the URL as it is, because the plugin adds your path.',
       Hexo: 'It replaces the empty skip_render line, and tells Hexo to publish the file unchanged.',
     },
-    /** What readers see if the script is missing. It has to fit on one line of a phone. */
-    notice: 'This Raft demo needs figure.js.',
+    /** What readers see in a post's summary, or if the script is missing. It has to fit on one line of a phone. */
+    notice: 'A Raft cluster, animated by figure.js.',
     aboutLive:
       'Readers can partition the network to get two leaders, and then write to both. The code starts S1 as the leader and gives S4 a short timeout, so that the second election is quick.',
     options: 'Options',

@@ -18,15 +18,16 @@ export const embedBuilderTexts: typeof english = {
     configure: (file) => `在 ${file} 里加上这一行`,
     paste: '把代码粘贴到文章里',
     toolHints: {
-      Hugo: '请加在文件最开头。没有这一行，Hugo 会删掉文章里的 HTML。',
+      Hugo: '请新建这个文件和它所在的文件夹。它定义了一个 shortcode，所以不用修改站点配置。',
       MkDocs: '如果已经有 extra_javascript 列表，把 figure.js 加进去即可。',
       Docusaurus: '代码前后各留一个空行。',
       VitePress: '一篇文章只能有一个 <script setup>，所以再加插图时，只粘贴 <pre> 部分。',
       Astro: '适用于 .md 文件，Starlight 也可以用。',
-      Eleventy: '请加在这个文件导出的函数里，Eleventy 才会发布 figure.js。',
+      Eleventy:
+        '请加在这个文件导出的函数里，Eleventy 才会发布 figure.js。如果启用了 HTML base 插件，它会自动加上子路径，地址就不用改了。',
       Hexo: '用它替换原来空着的 skip_render 一行，Hexo 就会原样发布这个文件。',
     },
-    notice: '这个 Raft 演示需要 figure.js。',
+    notice: 'Raft 集群动画，由 figure.js 绘制。',
     aboutLive:
       '读者可以制造网络分区，得到两个领导者，再分别向它们写入。代码让 S1 先当选，并缩短 S4 的超时，这样第二次选举很快就有结果。',
     options: '选项',
