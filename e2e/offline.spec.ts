@@ -310,6 +310,22 @@ test.describe('with the service worker', () => {
       expect(host.requests.length).toBeLessThan(20);
     });
 
+  test('Teach refills a cache that another site emptied, or says that it can’t', async ({ page, site: { host } }) => {
+    const { offline } = en.teach;
+    await page.goto(`${host.url}#teach`);
+    await expect(page.getByText(offline.ready)).toBeVisible();
+    await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
+    host.failures.set('own-code.html', 503);
+    await page.reload();
+    await expect(page.getByText(offline.failed)).toBeVisible();
+    host.failures.clear();
+    await page.getByRole('button', { name: offline.retry }).click();
+    await expect(page.getByText(offline.ready)).toBeVisible();
+    host.reachable = false;
+    await page.reload();
+    await expect(page.getByText(offline.ready)).toBeVisible();
+  });
+
   test('a first visit spaces out its downloads until the Teach page is opened', async ({ page, site }) => {
     await writeServiceWorker(site.folder, { delayMs: 0, intervalMs: 1000 });
     const saved = () =>

@@ -57,6 +57,7 @@ const FIRST_VISIT_PACE = { delayMs: 10_000, intervalMs: 125 };
  */
 export async function writeServiceWorker(folder: string, pace = FIRST_VISIT_PACE): Promise<void> {
   const all = filesToKeep(folder).map((path): PrecacheEntry => {
+    if (/(?:^|\/)_/.test(path)) throw new Error(`GitHub Pages wouldn't publish ${path}, because of its underscore.`);
     const file = join(folder, path);
     return [path, path.endsWith('.html') ? stampPage(file) : fileDigestOf(readFileSync(file))];
   });

@@ -54,6 +54,15 @@ worker.addEventListener('activate', (event) => event.waitUntil(takeOver()));
 worker.addEventListener('message', (event) => {
   if (event.data === 'take over') event.waitUntil(worker.skipWaiting());
   if (event.data === 'hurry') hurry();
+  if (event.data === 'refill')
+    event.waitUntil(
+      refill()
+        .then(
+          () => true,
+          () => false,
+        )
+        .then((isWhole) => event.ports[0].postMessage(isWhole)),
+    );
   // A page sends this when it has loaded. The previous page in its window is closed by then.
   if (event.data === 'here') event.waitUntil(tidy());
 });
@@ -67,8 +76,7 @@ async function install(): Promise<void> {
     // An update runs at full speed, since the reader is on a stale version until it finishes.
     if (worker.registration.active !== null) hurry();
     await waitForTurn();
-    const rest = FILES.values();
-    await Promise.all(Array.from({ length: CONCURRENT_FETCHES }, () => keepEach(cache, rest)));
+    await keepAll(cache, FILES);
     await remember({ older, pages: [] });
   } catch (error) {
     // Only delete the cache if the host has a different build and the cache wasn't already complete, as it is after a
@@ -76,6 +84,22 @@ async function install(): Promise<void> {
     if (error instanceof NotOfBuild && !isWhole) await caches.delete(NAME);
     throw error;
   }
+}
+
+/** Downloads the files that are missing, since any other site on this origin can empty the cache. */
+async function refill(): Promise<void> {
+  hurry();
+  const cache = await caches.open(NAME);
+  const cached = new Set((await cache.keys()).map(({ url }) => url));
+  await keepAll(
+    cache,
+    FILES.filter(([path]) => !cached.has(addressOf(path))),
+  );
+}
+
+async function keepAll(cache: Cache, files: typeof FILES): Promise<void> {
+  const rest = files.values();
+  await Promise.all(Array.from({ length: CONCURRENT_FETCHES }, () => keepEach(cache, rest)));
 }
 
 class NotOfBuild extends Error {}

@@ -20,13 +20,23 @@ export function OfflineStatus() {
   );
 }
 
-/** Caches the site and reports the result. A service worker only finishes installing once it has cached every file. */
+/** Caches the site, or whatever is missing from an earlier visit, and reports the result. */
 async function saveSite(): Promise<Status> {
   const registration = await registerServiceWorker();
-  if (registration?.active || registration?.waiting) return 'ready';
-  const worker = registration?.installing;
+  if (registration === null) return 'failed';
+  // The host only has the files of its latest build.
+  if (registration.active && !registration.installing) await registration.update().catch(() => undefined);
+  const { installing } = registration;
+  if (installing) {
+    installing.postMessage('hurry');
+    await new Promise((done) => installing.addEventListener('statechange', done, { once: true }));
+    if (installing.state !== 'redundant') return 'ready';
+  }
+  const worker = registration.waiting ?? registration.active;
   if (!worker) return 'failed';
-  worker.postMessage('hurry');
-  await new Promise((done) => worker.addEventListener('statechange', done, { once: true }));
-  return worker.state === 'redundant' ? 'failed' : 'ready';
+  const { port1, port2 } = new MessageChannel();
+  worker.postMessage('refill', [port2]);
+  return new Promise((done) => {
+    port1.onmessage = ({ data: isWhole }) => done(isWhole ? 'ready' : 'failed');
+  });
 }
