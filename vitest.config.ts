@@ -8,11 +8,11 @@ const DOM = '**/*.dom.test.{ts,tsx}';
 /** The embed tests, which run on Preact. The package's React component is excluded because it uses real React. */
 const EMBED = 'src/embed/**/!(react|*.slow).test.{ts,tsx}';
 
-// The `full` mode picks a new seed and runs every case instead of a sample. The `golden` mode rewrites the golden files
+// The `full` mode runs every case instead of a sample. The `golden` mode rewrites the golden files
 // and inline snapshots.
 export default defineConfig(({ mode }) => {
-  if (process.env.RAFTARIUM_SEED === undefined) {
-    process.env.RAFTARIUM_SEED = String(mode === 'full' ? randomInt(2, 1e9) : 1);
+  if (process.env.RAFTARIUM_SEED === 'random') {
+    process.env.RAFTARIUM_SEED = String(randomInt(2, 1e9));
     console.log(`RAFTARIUM_SEED=${process.env.RAFTARIUM_SEED}`);
   }
   // Projects do not inherit the mode.

@@ -5,6 +5,7 @@ import { en, matching, startingWith } from '../src/testing/wording';
 import { listingAsText } from '../src/tools/algorithm/listing-rows';
 import { accessibilityViolations } from './axe';
 import { expect, goTo, linkTo, openAt, presetSettings, quietRun, serversInState, test } from './helpers';
+import { clipboardText } from './helpers.ts';
 
 const line = (page: Page, id: string) => page.locator(`[data-line="${id}"]`);
 const expand = (page: Page, id: string) => line(page, id).getByRole('button').first().click();
@@ -143,5 +144,5 @@ test('the pseudocode can be copied as text', { tag: '@slow' }, async ({ page, co
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('./#summary=pseudocode');
   await page.getByRole('button', { name: en.listing.copy }).click();
-  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(listingAsText(en.listing));
+  await expect.poll(() => clipboardText(page)).toBe(listingAsText(en.listing));
 });

@@ -14,6 +14,7 @@ import {
 } from '../src/testing/wording';
 import { chunkNamed, delayRequests } from './chunks.ts';
 import {
+  clipboardText,
   displayedTime,
   emulateReducedMotion,
   expect,
@@ -97,7 +98,7 @@ test('on a first visit the servers remember a word after their leader crashes, a
 
   await live.getByRole('button', { name: en.home.send }).click();
   await expect(live.getByRole('button', { name: en.app.header.copied })).toBeVisible();
-  const link = await page.evaluate('navigator.clipboard.readText()');
+  const link = await clipboardText(page);
   await page.getByRole('button', { name: en.home.sandbox }).click();
   await expect(page.getByRole('region', { name: en.app.regions.why })).toBeVisible();
   await page.keyboard.press('Control+z');

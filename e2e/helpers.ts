@@ -257,3 +257,7 @@ export async function runPaletteCommand(page: Page, name: string): Promise<void>
 export async function emulateReducedMotion(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 }
+
+/** The clipboard's text, without the carriage returns that Windows adds. */
+export const clipboardText = async (page: Page): Promise<string> =>
+  (await page.evaluate(() => navigator.clipboard.readText())).replaceAll('\r\n', '\n');

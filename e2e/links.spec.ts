@@ -3,6 +3,7 @@ import { encodeRun } from '../src/engine/share/run-link';
 import { ANY_TEXT, en, inState, matching, serverLabel, startingWith } from '../src/testing/wording';
 import { chunkNamed, delayRequests } from './chunks.ts';
 import {
+  clipboardText,
   displayedTime,
   expect,
   goTo,
@@ -41,7 +42,7 @@ test('the address contains run and instant: a reload resumes exactly, and the co
 
   await page.getByRole('button', { name: en.app.header.copy }).click();
   await expect(page.getByRole('button', { name: en.app.header.copied })).toBeVisible();
-  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  const copied = await clipboardText(page);
   expect(copied).toBe(page.url());
   await page.goto('about:blank');
   await page.goto(copied);

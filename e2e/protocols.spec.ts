@@ -6,6 +6,7 @@ import { ANY, ANY_TEXT, describeServer, en, facts, inOrder, matching, startingWi
 import { accessibilityViolations } from './axe';
 import { chunkNamed } from './chunks.ts';
 import { emulateReducedMotion, expect, openPage, presetSettings, runPaletteCommand, test } from './helpers';
+import { clipboardText } from './helpers.ts';
 
 test.use({ drawers: ['timeline'] });
 
@@ -30,7 +31,7 @@ test('two-phase commit waits for its coordinator, and a link keeps what was done
 
   await page.getByRole('button', { name: en.app.header.copy }).click();
   await expect(page.getByRole('button', { name: en.app.header.copied })).toBeVisible();
-  const link = await page.evaluate(() => navigator.clipboard.readText());
+  const link = await clipboardText(page);
   await page.goto('about:blank');
   await page.goto(link);
   await expect(page.getByRole('cell', { name: `x=5, ${en.screenReader.logs.states.aborted}` })).toHaveCount(5);
@@ -78,9 +79,7 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
   await page.getByLabel(en.lecture.qrAsk).fill('raft.example.org');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: en.teach.copied })).toBeVisible();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toContain(
-    '(https://raft.example.org/#story=tour-2&cue=repair)',
-  );
+  expect(await clipboardText(page)).toContain('(https://raft.example.org/#story=tour-2&cue=repair)');
   await page.getByRole('button', { name: en.teach.downloadOf(en.chapters['earlier-terms'].title) }).click();
   await expect(page.getByRole('button', { name: en.download.formats.gif })).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);

@@ -11,9 +11,9 @@ const { clusterAction: actions, embedBuilder: builder, home } = en;
 
 const test = base.extend<{ startedUrl: string }>({
   startedUrl: async ({ page }, use) => {
-    // In its own process group, so that Vite stops together with npm.
-    const server = spawn('npm', ['start', '--', '--port', '0'], {
-      detached: true,
+    // This runs the script without npm, because Windows can't start npm directly or stop its children with it.
+    const [program, ...options] = JSON.parse(readFileSync('package.json', 'utf8')).scripts.start.split(' ');
+    const server = spawn(process.execPath, [`node_modules/${program}/bin/${program}.js`, ...options, '--port', '0'], {
       env: { ...process.env, NO_COLOR: '1' },
     });
     const url = await new Promise<string>((resolve, reject) => {
@@ -29,7 +29,7 @@ const test = base.extend<{ startedUrl: string }>({
     const errors: Error[] = [];
     page.on('pageerror', (error) => errors.push(error));
     await use(url);
-    process.kill(-Number(server.pid));
+    server.kill();
     expect(errors).toEqual([]);
   },
 });

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
 import { ANY, ANY_TEXT, en, exactly, facts, matching, serverLabel, startingWith } from '../src/testing/wording';
 import {
+  clipboardText,
   displayedTime,
   expect,
   openAt,
@@ -173,7 +174,7 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
   await panel.getByLabel(en.playback.share.kind).selectOption({ label: en.playback.share.kinds.iframe });
   await panel.getByRole('button', { name: en.playback.share.copy, exact: true }).click();
   await expect(panel.getByRole('button', { name: en.playback.share.copied, exact: true })).toBeVisible();
-  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  const copied = await clipboardText(page);
   const caption = matching(en.playback.share.at('', '700 ms'));
   const title = /^<iframe src="http[^"]*\/embed\.html#t=700&amp;run=[\w-]+" title="([^"]+)"/.exec(copied)?.[1];
   expect(title, copied).toMatch(exactly(en.playback.share.at(ANY_TEXT, '700 ms')));

@@ -41,14 +41,16 @@ jobs:
           name: dist
           path: raftarium
       - run: zip --recurse-paths --quiet raftarium-site.zip raftarium
-      # The release already exists if it was drafted on GitHub's website, or if this job is being rerun.
+      # An immutable release accepts files only while it's a draft. One already exists if it was drafted on GitHub's
+      # website, or if this job is being rerun.
       - run: |
           case "$GITHUB_REF_NAME" in *-*) prerelease=true ;; *) prerelease=false ;; esac
           gh release view "$GITHUB_REF_NAME" > /dev/null 2>&1 ||
-            gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes --prerelease="$prerelease"
+            gh release create "$GITHUB_REF_NAME" --draft --verify-tag --generate-notes --prerelease="$prerelease"
       - run: >-
           gh release upload "$GITHUB_REF_NAME" --clobber
           raftarium/figure.js raftarium/raftarium.html raftarium/licences.txt raftarium-site.zip
+      - run: gh release edit "$GITHUB_REF_NAME" --draft=false
 
   publish:
     needs: test

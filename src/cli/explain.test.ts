@@ -32,5 +32,6 @@ test('a path through a file is refused in one sentence', () => {
   const { status, stderr } = spawnSync(process.execPath, ['src/cli/run.mjs', 'explain', 'package.json/x'], {
     encoding: 'utf8',
   });
-  expect([status, stderr]).toEqual([2, 'explain: cannot read package.json/x: not a directory\n']);
+  const cause = process.platform === 'win32' ? 'no such file or directory' : 'not a directory';
+  expect([status, stderr]).toEqual([2, `explain: cannot read package.json/x: ${cause}\n`]);
 }, 60_000);

@@ -1,9 +1,6 @@
 import fc from 'fast-check';
 
-/**
- * The seed of property tests and samples. Unless `RAFTARIUM_SEED` is set, `npm test` uses 1 and `npm run test:full`
- * picks a new one.
- */
+/** The seed of property tests and samples. */
 export const TEST_SEED = Number(process.env.RAFTARIUM_SEED ?? 1);
 
 /** A random sample of a list that's slow to test, in the original order. The same seed gives the same sample. */

@@ -31,6 +31,13 @@ test('no two modules differ only in case', () => {
   expect(twins(FILES)).toEqual([]);
 });
 
+test('no test starts npm directly, signals a process group, or reads the raw clipboard', () => {
+  const unportable = /\bspawn(?:Sync)?\('np[mx]'|process\.kill\(-|clipboard\.readText/;
+  // WebKitGTK runs only on Linux, and `clipboardText` handles the line endings of Windows.
+  const allowed = ['e2e/browser-engines.ts', 'e2e/helpers.ts'];
+  expect(FILES.filter((path) => unportable.test(readFileSync(path, 'utf8'))).sort()).toEqual(allowed);
+});
+
 test('no program is started through a shell', () => {
   const imported = (names: string) => `import { ${names} } from 'node:child_process';`;
   const wrong = [imported('execSync'), `${imported('spawn')} spawn('cmd')`, `${imported('spawn')} { shell: true }`];
