@@ -70,7 +70,8 @@ export function storedJson<Value>(key: string, read: (saved: unknown) => Value, 
 /** Calls the listener when another tab may have changed this key in localStorage. Returns a function that stops it. */
 export function onStorageChange(key: string, listener: () => void): () => void {
   const onStorage = (event: StorageEvent) => {
-    if (event.key === key) listener();
+    // The key is null when the whole storage is cleared.
+    if (event.key === key || event.key === null) listener();
   };
   window.addEventListener('storage', onStorage);
   // A page gets no storage events while it's in the back/forward cache.

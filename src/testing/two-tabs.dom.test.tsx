@@ -4,14 +4,11 @@ import { basename, join } from 'node:path';
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
-import { saveWonGame, wonGames } from '../activities/board/won-games';
-import { createChallengeProgressStore } from '../activities/challenge/progress-store';
 import { latestText, removeText, restoreText, savedTexts, saveText } from '../activities/example/saved-texts';
-import { loadPractice, saveAttempt } from '../activities/progress/practice-record';
-import { loadReadingProgress, saveReadingStep } from '../activities/progress/reading-progress';
-import { saveSolvedPuzzle, solvedPuzzles } from '../activities/progress/solved-puzzles';
+import { getPractice, saveAttempt } from '../activities/progress/practice-record';
+import { closeProgress, progressRecord } from '../activities/progress/progress-store';
 import { useProtocolDraft } from '../activities/user-protocol/draft-and-consent';
-import { progressWithAnswer } from '../content/challenges/challenge-progress';
+import { challengeProgressOf, progressWithAnswer } from '../content/challenges/challenge-progress';
 import { EXPERIMENTS } from '../lab';
 import { createSavedLectureStore } from '../presenting/saved-lectures';
 import { usePhoneStorage } from '../site/class/usePhoneStorage';
@@ -26,7 +23,10 @@ import { USER_FUNCTION_IDS } from '../user-code/rules';
 import { enableReactAct } from './react-act';
 
 enableReactAct();
-afterEach(() => localStorage.clear());
+afterEach(() => {
+  localStorage.clear();
+  closeProgress();
+});
 
 type Write = (word: string) => unknown;
 
@@ -75,19 +75,8 @@ function fullAtFirst() {
 
 /** Keyed by the name of the source file that writes to storage. */
 const CASES: Readonly<Record<string, () => void>> = {
-  'won-games.ts'() {
-    inTurn(() => (word) => saveWonGame(word, word));
-    expectAll(Object.values(wonGames(['a', 'b', 'c'])));
-  },
-  'solved-puzzles.ts'() {
-    inTurn(() => (word) => saveSolvedPuzzle(word, 5));
-    expectAll(Object.keys(solvedPuzzles()));
-  },
-  'reading-progress.ts'() {
-    inTurn(() => (word) => saveReadingStep(word, { cue: 'second', step: 2 }));
-    expectAll(Object.keys(loadReadingProgress().places));
-  },
   'practice-record.ts'() {
+    closeProgress();
     inTurn(() => (word) => saveAttempt(word, 'wrong'));
     for (const part of ['reading', 'from-memory'])
       inTurn(
@@ -95,20 +84,21 @@ const CASES: Readonly<Record<string, () => void>> = {
           const { text, save } = useWrittenAnswer(part, part === 'from-memory');
           return (word) => {
             save({ text: text + word, ticked: null });
-            expect(loadPractice().explanations[part].text).toContain('a');
+            expect(getPractice().explanations[part].text).toContain('a');
           };
         }),
       );
-    expectAll(Object.keys(loadPractice().attempts));
-    expect(loadPractice().explanations).toMatchObject({ reading: { text: 'abc' }, 'from-memory': { text: 'ac' } });
+    closeProgress();
+    expectAll(Object.keys(getPractice().attempts));
+    expect(getPractice().explanations).toMatchObject({ reading: { text: 'abc' }, 'from-memory': { text: 'ac' } });
   },
   'progress-store.ts'() {
-    const storage = fullAtFirst();
+    const openRecord = () => progressRecord('raftarium.challenges', challengeProgressOf, 1);
     inTurn(() => {
-      const { change } = createChallengeProgressStore(storage);
+      const { change } = openRecord();
       return (word) => change((progress) => progressWithAnswer(progress, word, true, 'fair'));
     });
-    expectAll(Object.keys(createChallengeProgressStore(storage).getState().answers));
+    expectAll(Object.keys(openRecord().get().answers));
   },
   'saved-lectures.ts'() {
     const storage = fullAtFirst();

@@ -4,6 +4,7 @@ import { PUZZLES } from '../../content/puzzles';
 import { PROGRESS_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
 import { puzzleAddress } from '../../store/route';
 import { Icon } from '../../ui';
+import { useProgressValue } from './progress-store';
 import { solvedPuzzles } from './solved-puzzles';
 
 /** Takes a puzzle's title from its first line, so that lists don't have to load the parser. */
@@ -12,7 +13,7 @@ export const puzzleTitleOf = (text: string): string => text.slice('# '.length, t
 export function PuzzleRow() {
   const texts = useTexts(PUZZLE_TEXTS);
   const { done } = useTexts(PROGRESS_TEXTS);
-  const solved = solvedPuzzles();
+  const solved = useProgressValue(solvedPuzzles);
   return (
     <ol className="puzzle-row">
       {PUZZLES.map(({ id }, i) => (

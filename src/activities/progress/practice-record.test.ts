@@ -2,27 +2,27 @@ import { expect, test } from 'vitest';
 import { progressWithAnswer } from '../../content/challenges';
 import { TOUR_OUTLINE } from '../../content/tour-outline';
 import { changeDevice, giveEachTestADevice, goToDay, readParts, stored } from '../../testing/teaching/reader-device';
-import { getChallengeProgressStore } from '../challenge/progress-store';
-import { loadPractice, saveAttempt, saveExplanation } from './practice-record';
+import { changeChallengeProgress } from './challenge-record';
+import { getPractice, saveAttempt, saveExplanation } from './practice-record';
 import { dueRules } from './practice-round';
-import { loadProgress } from './progress';
+import { getProgress } from './progress';
 import { openProgressFile, progressFileText } from './progress-file';
 import { saveSolvedPuzzle } from './solved-puzzles';
 
 giveEachTestADevice();
 
-const due = () => dueRules(loadProgress()).map(({ id }) => id);
+const due = () => dueRules(getProgress()).map(({ id }) => id);
 
 test('progress from before the practice record carries over, with its mistakes first', () => {
   const places = { tour: { cue: 'end', step: 60 }, 'tour-2': { cue: 'prev-log', step: 15 } };
   stored.set('raftarium.reading', JSON.stringify({ last: 'tour-2', places }));
   stored.set('raftarium.missed-turns', '["tour-2/turn-vote", 7]');
-  getChallengeProgressStore().change((before) => progressWithAnswer(before, 'stale-read.1', false, 'fair'));
+  changeChallengeProgress((before) => progressWithAnswer(before, 'stale-read.1', false, 'fair'));
   const parts = [...TOUR_OUTLINE.filter(({ tour }) => tour === 'tour').map(({ key }) => key), 'tour-2/entries'];
   const all = ['last-term', 'read', 'one-vote', 'majority', 'timeouts', 'log-behind', 'newer-term'];
   expect(due()).toEqual(all);
   readParts('tour-3/swap');
-  expect(Object.keys(loadPractice().read).sort()).toEqual([...parts, 'tour-3/swap'].sort());
+  expect(Object.keys(getPractice().read).sort()).toEqual([...parts, 'tour-3/swap'].sort());
   expect(due()).toEqual(all);
 });
 
@@ -46,7 +46,7 @@ test('a record that knows only exercises gives each rule their misses and their 
 test('damaged entries are left out, and the record of a newer version is not overwritten', () => {
   const damaged = { read: { 'tour/raft': 5, 'tour/five': 'x' }, attempts: { a: { count: 1 } }, explanations: [null] };
   stored.set('raftarium.practice', JSON.stringify({ version: 1, ...damaged }));
-  expect(loadPractice()).toEqual({ read: { 'tour/raft': 5 }, attempts: {}, explanations: {} });
+  expect(getPractice()).toEqual({ read: { 'tour/raft': 5 }, attempts: {}, explanations: {} });
   stored.set('raftarium.practice', '{"version":2}');
   expect(saveExplanation('tour/raft', { text: 'Mine', ticked: null })).toBe(false);
   expect(stored.get('raftarium.practice')).toBe('{"version":2}');
@@ -57,11 +57,11 @@ test('a file takes all progress to another device, and loses nothing of what is 
   saveAttempt('turn/tour-2/turn-vote', 'wrong');
   saveSolvedPuzzle('longest', 6);
   saveExplanation('tour-2/longest', { text: 'On the laptop', ticked: [1] });
-  getChallengeProgressStore().change((before) => progressWithAnswer(before, 'long-log.1', true, 'fair'));
-  const [file, before] = [progressFileText(), loadProgress()];
+  changeChallengeProgress((before) => progressWithAnswer(before, 'long-log.1', true, 'fair'));
+  const [file, before] = [progressFileText(), getProgress()];
   changeDevice();
   expect(openProgressFile(file)).toBe('opened');
-  expect(loadProgress()).toEqual(before);
+  expect(getProgress()).toEqual(before);
 
   changeDevice();
   goToDay(2);
@@ -70,7 +70,7 @@ test('a file takes all progress to another device, and loses nothing of what is 
   openProgressFile(file);
   openProgressFile(file);
   expect(due()).not.toContain('last-term');
-  expect(loadPractice().explanations['tour-2/longest']).toMatchObject({ text: 'On the phone\n\nOn the laptop' });
+  expect(getPractice().explanations['tour-2/longest']).toMatchObject({ text: 'On the phone\n\nOn the laptop' });
 });
 
 test('a file with only challenges opens, and any other file is refused', () => {

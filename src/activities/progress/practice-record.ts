@@ -1,11 +1,18 @@
-/** What the reader has read, tried and explained, with the dates. Kept in localStorage if available. Never throws. */
-import { COURSE } from '../../content/course';
+/** What the reader has read, tried and explained, with the dates. */
+import { partWithStep } from '../../content/course';
 import { exerciseKeysOf, type PracticeRule, ruleOfExercise } from '../../content/practice-rules';
 import { TOUR_OUTLINE } from '../../content/tour-outline';
 import { isRecord, validEntries } from '../../engine/utils';
 import { storedJson } from '../../store/browser-storage';
 import { PRACTICE_KEY } from '../../store/stored-keys';
-import { isLastChapterStep, loadReadingProgress, type ReadingProgress } from './reading-progress';
+import { progressRecord } from './progress-store';
+import {
+  getSavedReadingProgress,
+  isLastChapterStep,
+  moveReadingPlace,
+  type ReadingPosition,
+  type ReadingProgress,
+} from './reading-progress';
 import { type AttemptResult, type Attempts, RESULTS, withAttempt } from './schedule';
 
 /** A legacy key that holds a list of `TOUR/STEP`. It's read for the migration and never written. */
@@ -31,10 +38,9 @@ export interface PracticeRecord {
   readonly practisedAt?: number;
 }
 
-/** `changePractice` returns whether the change was saved. */
-export const { load: loadPractice, update: changePractice } = storedJson(
+export const { get: getPractice, change: changePractice } = progressRecord(
   PRACTICE_KEY,
-  (saved) => (isRecord(saved) ? practiceOf(saved) : migrated(loadReadingProgress())),
+  (saved) => (isRecord(saved) ? practiceOf(saved) : migrated(getSavedReadingProgress())),
   PRACTICE_VERSION,
 );
 
@@ -64,7 +70,8 @@ export function saveAttempt(exercise: string, result: AttemptResult): void {
 }
 
 export function saveFinishedRound(): void {
-  changePractice((record) => ({ ...record, practisedAt: Date.now() }));
+  const practisedAt = Date.now();
+  changePractice((record) => ({ ...record, practisedAt }));
 }
 
 /** Deletes the attempts at every exercise of one kind. */
@@ -76,21 +83,22 @@ export function forgetAttempts(kind: string): void {
 }
 
 /**
- * Marks a course part as read when the reader reaches its last required step. Call this before saving the reading
- * position, because `migrated` uses that position.
+ * Saves the reader's place in a tour, and marks a part as read at its last required step. Rereading a part doesn't move
+ * the place.
  */
-export function saveTourStep(tour: string, stepId: string): void {
-  const part = COURSE.find(
-    (one) => one.tour === tour && one.steps.findLast((id) => !one.asides.includes(id)) === stepId,
-  );
-  changePractice((record) => (part ? { ...record, read: { [part.key]: Date.now(), ...record.read } } : record));
+export function saveTourStep(tour: string, place: ReadingPosition): void {
+  const [part, now] = [partWithStep(tour, place.cue), Date.now()];
+  if (part === undefined || part.key in getPractice().read) return;
+  const isRead = part.steps.findLast((id) => !part.asides.includes(id)) === place.cue;
+  // Save this record first, even if it's unchanged, or `migrated` would count every part before the place as read.
+  changePractice((record) => (isRead ? { ...record, read: { [part.key]: now, ...record.read } } : record));
+  moveReadingPlace(tour, place);
 }
 
-export const saveExplanation = (part: string, explanation: Omit<Explanation, 'at'>): boolean =>
-  changePractice((record) => ({
-    ...record,
-    explanations: { ...record.explanations, [part]: { ...explanation, at: Date.now() } },
-  }));
+export function saveExplanation(part: string, explanation: Omit<Explanation, 'at'>): boolean {
+  const dated = { ...explanation, at: Date.now() };
+  return changePractice((record) => ({ ...record, explanations: { ...record.explanations, [part]: dated } }));
+}
 
 /** Builds a record from progress saved before practice existed. That progress has no dates, so all of it is due. */
 function migrated({ places }: ReadingProgress): PracticeRecord {

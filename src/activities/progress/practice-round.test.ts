@@ -7,9 +7,9 @@ import { IS_FULL_TEST } from '../../testing/seeded-sample';
 import { giveEachTestADevice, goToDay, readParts } from '../../testing/teaching/reader-device';
 import { loadTurnCase } from '../practice/load-case';
 import { COURSE_EXERCISES, type CourseExercise } from './exercises';
-import { loadPractice, saveAttempt, saveFinishedRound } from './practice-record';
+import { getPractice, saveAttempt, saveFinishedRound } from './practice-record';
 import { drawExercise, dueRules, isPracticeFirst, todaysRound } from './practice-round';
-import { loadProgress } from './progress';
+import { getProgress } from './progress';
 import { saveSolvedPuzzle } from './solved-puzzles';
 
 giveEachTestADevice();
@@ -26,7 +26,7 @@ function readAll(missed: readonly string[] = []) {
 /** Completes the given day's round with every answer correct. */
 function practise(day: number) {
   goToDay(day);
-  const round = todaysRound(loadProgress());
+  const round = todaysRound(getProgress());
   for (const { key } of round) saveAttempt(key, 'right');
   saveFinishedRound();
   return round;
@@ -45,15 +45,15 @@ test('fifteen rules have all turns, core challenges and puzzles among them, each
 
 test('a rule is due on the day after a part that teaches it was read', () => {
   readParts('tour-2/repair');
-  expect(todaysRound(loadProgress())).toEqual([]);
+  expect(todaysRound(getProgress())).toEqual([]);
   goToDay(2);
-  expect(rulesIn(todaysRound(loadProgress()))).toEqual(['conflict']);
+  expect(rulesIn(todaysRound(getProgress()))).toEqual(['conflict']);
 });
 
 test('a missed Figure 8 question comes first until it’s answered correctly on two later days', () => {
   readAll(['tour-2/turn-count']);
   goToDay(2);
-  expect(dueRules(loadProgress())).toHaveLength(15);
+  expect(dueRules(getProgress())).toHaveLength(15);
   const [second, fourth, eighth] = [2, 4, 8].map(practise);
   expect([second, fourth, eighth].map((round) => rulesIn(round)[0] === 'own-term')).toEqual([true, true, false]);
   for (const [{ id }] of [second, fourth]) expect(id).toMatch(/^tour-2\/turn-count/);
@@ -65,7 +65,7 @@ test('the previous case of a rule doesn’t predict the next one', () => {
   for (const rule of PRACTICE_RULES.filter((one) => caseKeysOf(one).length === 2)) {
     const drawn = range(2, 102).map((day) => {
       goToDay(day);
-      const key = drawExercise(rule, loadProgress())?.key ?? '';
+      const key = drawExercise(rule, getProgress())?.key ?? '';
       saveAttempt(key, 'wrong');
       return key;
     });
@@ -76,12 +76,12 @@ test('the previous case of a rule doesn’t predict the next one', () => {
 
 test('practice comes before reading from the day after a mistake until the round is done', () => {
   readAll(['tour-2/turn-count-2']);
-  expect(todaysRound(loadProgress())).toHaveLength(1);
-  expect(isPracticeFirst(loadProgress())).toBe(false);
+  expect(todaysRound(getProgress())).toHaveLength(1);
+  expect(isPracticeFirst(getProgress())).toBe(false);
   goToDay(2);
-  expect(isPracticeFirst(loadProgress())).toBe(true);
+  expect(isPracticeFirst(getProgress())).toBe(true);
   practise(2);
-  expect(isPracticeFirst(loadProgress())).toBe(false);
+  expect(isPracticeFirst(getProgress())).toBe(false);
 });
 
 test('a round takes five minutes, and there is one a day', () => {
@@ -89,9 +89,9 @@ test('a round takes five minutes, and there is one a day', () => {
   const seconds = { turn: 30, challenge: 60, puzzle: 120, written: 120 };
   for (const day of range(2, 30)) {
     expect(practise(day).reduce((sum, { kind }) => sum + seconds[kind], 0)).toBeLessThanOrEqual(300);
-    expect(todaysRound(loadProgress())).toEqual([]);
+    expect(todaysRound(getProgress())).toEqual([]);
   }
-  const met = Object.keys(loadPractice().attempts);
+  const met = Object.keys(getPractice().attempts);
   for (const kind of ['written', 'puzzle', 'challenge']) expect(met.join()).toContain(`${kind}/`);
   expect(COURSE_EXERCISES.filter(({ key, isAside }) => isAside && met.includes(key))).toEqual([]);
 });
@@ -104,11 +104,11 @@ test('a solved puzzle never comes back, unless the hints gave away its moves', (
   saveAttempt('puzzle/two-votes', 'skipped');
   goToDay(3);
   saveAttempt('written/tour/raft', 'right');
-  expect(drawExercise(oneVote, loadProgress())?.key).toBe('puzzle/two-votes');
+  expect(drawExercise(oneVote, getProgress())?.key).toBe('puzzle/two-votes');
   goToDay(2);
   saveSolvedPuzzle('two-votes', 2);
   saveAttempt('puzzle/two-votes', 'right');
-  expect(drawExercise(oneVote, loadProgress())?.key).toBe('written/tour/raft');
+  expect(drawExercise(oneVote, getProgress())?.key).toBe('written/tour/raft');
 });
 
 test.runIf(IS_FULL_TEST)(
@@ -119,7 +119,7 @@ test.runIf(IS_FULL_TEST)(
     const caught = { repeating: new Set(), flipping: new Set() };
     for (const day of range(2, 40)) {
       goToDay(day);
-      for (const exercise of todaysRound(loadProgress())) {
+      for (const exercise of todaysRound(getProgress())) {
         const rule = ruleOfExercise(exercise.key)?.id;
         if (exercise.kind === 'turn') {
           const [{ sentence, question }] = await loadTurnCase('en', exercise, 1);

@@ -1,19 +1,21 @@
 /** Exports and imports the reader's progress as a file, to back it up or move it to another device. */
 import { CHALLENGE_PROGRESS_FORMAT_VERSION, challengeProgressOf } from '../../content/challenges/challenge-progress';
 import { isRecord, parseJson } from '../../engine/utils';
-import { getChallengeProgressStore } from '../challenge/progress-store';
-import { changePractice, loadPractice, PRACTICE_VERSION, type PracticeRecord, practiceOf } from './practice-record';
-import { loadReadingProgress, readingProgressOf, saveReadingStep } from './reading-progress';
-import { saveSolvedPuzzle, solvedPuzzles, solvedPuzzlesOf } from './solved-puzzles';
+import { changeChallengeProgress, getChallengeProgress } from './challenge-record';
+import { changePractice, getPractice, PRACTICE_VERSION, type PracticeRecord, practiceOf } from './practice-record';
+import { isProgressSaved } from './progress-store';
+import { getReadingProgress, readingProgressOf, saveReadingStep } from './reading-progress';
+import { saveSolvedPuzzle, saveWonGame, solvedPuzzles, solvedPuzzlesOf, wonGames, wonGamesOf } from './solved-puzzles';
 
 /** Challenge progress stays at the top level, as in older files. Other progress goes in additional fields. */
 export const progressFileText = (): string =>
   JSON.stringify({
     version: CHALLENGE_PROGRESS_FORMAT_VERSION,
-    ...getChallengeProgressStore().getState(),
-    reading: loadReadingProgress(),
+    ...getChallengeProgress(),
+    reading: getReadingProgress(),
     puzzles: solvedPuzzles(),
-    practice: { version: PRACTICE_VERSION, ...loadPractice() },
+    games: wonGames(),
+    practice: { version: PRACTICE_VERSION, ...getPractice() },
   });
 
 export type OpeningResult = 'opened' | 'notProgress' | 'newer' | 'notSaved';
@@ -24,19 +26,20 @@ export function openProgressFile(text: string): OpeningResult {
   if (!isRecord(file) || typeof file.version !== 'number' || !isRecord(file.answers)) return 'notProgress';
   const practice = isRecord(file.practice) ? file.practice : {};
   if (file.version > CHALLENGE_PROGRESS_FORMAT_VERSION || Number(practice.version) > PRACTICE_VERSION) return 'newer';
-  if (!changePractice((own) => merged(own, practiceOf(practice)))) return 'notSaved';
+  changePractice((own) => merged(own, practiceOf(practice)));
   const { places, last } = readingProgressOf(file.reading);
-  const here = loadReadingProgress().places;
+  const here = getReadingProgress().places;
   // Save the most recently read story last, because each save marks its story as the latest.
   for (const [id, place] of Object.entries(places).sort(([a], [b]) => Number(a === last) - Number(b === last)))
     if (place.step > (here[id]?.step ?? 0)) saveReadingStep(id, place);
   for (const [id, moves] of Object.entries(solvedPuzzlesOf(file.puzzles))) saveSolvedPuzzle(id, moves);
+  for (const [id, moves] of Object.entries(wonGamesOf(file.games))) if (!wonGames()[id]) saveWonGame(id, moves);
   const { answers, tasks } = challengeProgressOf(file);
-  getChallengeProgressStore().change((own) => ({
+  changeChallengeProgress((own) => ({
     answers: { ...answers, ...own.answers },
     tasks: { ...tasks, ...own.tasks },
   }));
-  return 'opened';
+  return isProgressSaved() ? 'opened' : 'notSaved';
 }
 
 /** Merges two records, calling `choose` for the keys that both have. */

@@ -1,7 +1,8 @@
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
-import { getChallengeProgressStore, useChallengeProgress } from '../challenge/progress-store';
-import { loadPractice, type PracticeRecord } from './practice-record';
-import { loadReadingProgress, type ReadingProgress } from './reading-progress';
+import { getChallengeProgress, useChallengeProgress } from './challenge-record';
+import { getPractice, type PracticeRecord } from './practice-record';
+import { useProgressValue } from './progress-store';
+import { getReadingProgress, type ReadingProgress } from './reading-progress';
 import { solvedPuzzles } from './solved-puzzles';
 
 /** The reader's progress, as saved on this device. */
@@ -12,12 +13,16 @@ export interface Progress {
   readonly practice: PracticeRecord;
 }
 
-export const loadProgress = (answers = getChallengeProgressStore().getState().answers): Progress => ({
-  answers,
-  reading: loadReadingProgress(),
+export const getProgress = (): Progress => ({
+  answers: getChallengeProgress().answers,
+  reading: getReadingProgress(),
   puzzles: solvedPuzzles(),
-  practice: loadPractice(),
+  practice: getPractice(),
 });
 
-/** Reads the progress from storage on every render. */
-export const useProgress = (): Progress => loadProgress(useChallengeProgress().answers);
+export const useProgress = (): Progress => ({
+  answers: useChallengeProgress().answers,
+  reading: useProgressValue(getReadingProgress),
+  puzzles: useProgressValue(solvedPuzzles),
+  practice: useProgressValue(getPractice),
+});

@@ -1,23 +1,31 @@
 import { expect, test } from 'vitest';
-import { isLastChapterStep, loadReadingProgress, saveReadingStep } from './reading-progress';
+import { changeDevice, giveEachTestADevice, readParts, stored } from '../../testing/teaching/reader-device';
+import { nextStepOf } from './next-step';
+import { saveTourStep } from './practice-record';
+import { getProgress } from './progress';
+import { getReadingProgress, isLastChapterStep, saveReadingStep } from './reading-progress';
 
-/** A fake storage that holds this text. */
-function storageOf(text: string | null) {
-  let kept = text;
-  return {
-    getItem: () => kept,
-    setItem: (_: string, next: string) => {
-      kept = next;
-    },
-  } as unknown as Storage;
+giveEachTestADevice();
+
+function openWith(text: string) {
+  changeDevice();
+  stored.set('raftarium.reading', text);
+  return getReadingProgress();
 }
 
+test('an unread part moves the place even in a tour that was left at its end, and a read part doesn’t', () => {
+  saveTourStep('tour', { cue: 'end', step: 60 });
+  readParts('tour/server');
+  saveTourStep('tour', { cue: 'log', step: 20 });
+  readParts('tour/server');
+  expect(nextStepOf(getProgress()).address).toBe('#story=tour&cue=log');
+});
+
 test('remembers the step in each chapter, and the chapter read last', () => {
-  const storage = storageOf(null);
-  saveReadingStep('majorities', { cue: 'cut', step: 8 }, storage);
-  saveReadingStep('reads', { cue: 'lease', step: 3 }, storage);
-  saveReadingStep('members', { cue: 'begin', step: 1 }, storage);
-  expect(loadReadingProgress(storage)).toEqual({
+  saveReadingStep('majorities', { cue: 'cut', step: 8 });
+  saveReadingStep('reads', { cue: 'lease', step: 3 });
+  saveReadingStep('members', { cue: 'begin', step: 1 });
+  expect(getReadingProgress()).toEqual({
     last: 'reads',
     places: { majorities: { cue: 'cut', step: 8 }, reads: { cue: 'lease', step: 3 } },
   });
@@ -32,17 +40,16 @@ test('a chapter that was read stays read, whichever version of it that was', () 
     paxos: { cue: 'slots', step: 14 },
     'election-timeouts': { cue: 'end', step: 8 },
   };
-  const storage = storageOf(JSON.stringify({ last: 'paxos', places: ends }));
-  saveReadingStep('replicated-state', { cue: 'dead', step: 3 }, storage);
-  saveReadingStep('paxos', { cue: 'ask', step: 2 }, storage);
-  expect(loadReadingProgress(storage)).toEqual({ last: 'paxos', places: ends });
+  openWith(JSON.stringify({ last: 'paxos', places: ends }));
+  saveReadingStep('replicated-state', { cue: 'dead', step: 3 });
+  saveReadingStep('paxos', { cue: 'ask', step: 2 });
+  expect(getReadingProgress()).toEqual({ last: 'paxos', places: ends });
   for (const [id, place] of Object.entries(ends)) expect(isLastChapterStep(id, place)).toBe(true);
   expect(isLastChapterStep('paxos', { cue: 'ask', step: 13 })).toBe(false);
 });
 
 test('starts anew where nothing readable is stored', () => {
   const nothing = { last: null, places: {} };
-  for (const text of [null, '{', '7', '{"last":1,"places":{}}'])
-    expect(loadReadingProgress(storageOf(text))).toEqual(nothing);
-  expect(loadReadingProgress(storageOf('{"last":"reads","places":{"reads":{"step":"8"}}}')).places).toEqual({});
+  for (const text of ['null', '{', '7', '{"last":1,"places":{}}']) expect(openWith(text)).toEqual(nothing);
+  expect(openWith('{"last":"reads","places":{"reads":{"step":"8"}}}').places).toEqual({});
 });

@@ -1,8 +1,8 @@
-/** Where the reader stopped in each chapter, kept in localStorage if available. Never throws. */
+/** Where the reader stopped in each chapter. */
 import { STEP_COUNTS } from '../../content/step-counts';
 import { isRecord, validEntries } from '../../engine/utils';
-import { type StorageArea, storedJson } from '../../store/browser-storage';
 import { READING_KEY } from '../../store/stored-keys';
+import { progressRecord } from './progress-store';
 
 export interface ReadingPosition {
   /** The step's ID. The field is called `cue` because saved progress uses that name. */
@@ -19,9 +19,9 @@ export interface ReadingProgress {
 
 const NOTHING: ReadingProgress = { last: null, places: {} };
 
-const stored = storedJson(READING_KEY, readingProgressOf);
+const record = progressRecord(READING_KEY, readingProgressOf);
 
-export const loadReadingProgress = stored.load;
+export const { get: getReadingProgress, getSaved: getSavedReadingProgress } = record;
 
 /** Builds the reading progress from saved data, dropping anything invalid. */
 export function readingProgressOf(saved: unknown): ReadingProgress {
@@ -59,9 +59,11 @@ export function isLastChapterStep(chapter: string, place: ReadingPosition | unde
 }
 
 /** Saves the current step. The first step is not worth resuming from, and a finished chapter stays finished. */
-export function saveReadingStep(chapter: string, place: ReadingPosition, storage?: StorageArea): void {
-  stored.update(({ places }) => {
-    if (place.step < 2 || isLastChapterStep(chapter, places[chapter])) return undefined;
-    return { last: chapter, places: { ...places, [chapter]: place } };
-  }, storage);
+export function saveReadingStep(chapter: string, place: ReadingPosition): void {
+  if (place.step > 1 && !isLastChapterStep(chapter, getReadingProgress().places[chapter]))
+    moveReadingPlace(chapter, place);
+}
+
+export function moveReadingPlace(chapter: string, place: ReadingPosition): void {
+  record.change(({ places }) => ({ last: chapter, places: { ...places, [chapter]: place } }));
 }

@@ -3,7 +3,6 @@ import { type ReactNode, useEffect, useMemo } from 'react';
 import { CHALLENGE_IDS } from '../../activities/challenge/challenge-ids';
 import { type ChallengePlayer, createChallengePlayer } from '../../activities/challenge/challenge-player';
 import type { PosedChallenge } from '../../activities/challenge/challenge-steps';
-import { getChallengeProgressStore, useChallengeProgress } from '../../activities/challenge/progress-store';
 import {
   type ChallengeAnswers,
   type ChallengePoll,
@@ -19,6 +18,11 @@ import {
   type ExerciseView,
   linkTo,
 } from '../../activities/exercise/ExerciseFrame';
+import {
+  changeChallengeProgress,
+  getChallengeProgress,
+  useChallengeProgress,
+} from '../../activities/progress/challenge-record';
 import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
 import { saveAttempt } from '../../activities/progress/practice-record';
 import { useWayOn } from '../../activities/progress/useWayOn';
@@ -63,11 +67,10 @@ function usePlayed({ challenge, variant }: ChallengeProps): Played | null {
 }
 
 function saveAnswer({ challenge, variant }: ChallengeProps, { isRight, confidence }: Prediction): void {
-  const store = getChallengeProgressStore();
   const name = `${challenge.id}.${variant}`;
   // Only the first answer to a variant counts for practice, because after that the reader has seen the solution.
-  if (!(name in store.getState().answers)) saveAttempt(`challenge/${challenge.id}`, isRight ? 'right' : 'wrong');
-  store.change((progress) => progressWithAnswer(progress, name, isRight, confidence));
+  if (!(name in getChallengeProgress().answers)) saveAttempt(`challenge/${challenge.id}`, isRight ? 'right' : 'wrong');
+  changeChallengeProgress((progress) => progressWithAnswer(progress, name, isRight, confidence));
 }
 
 /** A challenge's title, and the default buttons to show after its result. */

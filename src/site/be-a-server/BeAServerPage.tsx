@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
-import { getChallengeProgressStore } from '../../activities/challenge/progress-store';
 import { runAddress } from '../../activities/challenge/run-address';
 import { linkTo, menuItem } from '../../activities/exercise/ExerciseFrame';
 import { createLevelPlayer, type LevelPlayer } from '../../activities/level/level-player';
 import { useLevel } from '../../activities/level/useLevel';
+import { changeChallengeProgress, getChallengeProgress } from '../../activities/progress/challenge-record';
 import { progressWithCompletedTask } from '../../content/challenges';
 import { levelChallengeId } from '../../content/levels/catalog';
 import type { BeAServerLevel } from '../../content/levels/level-types';
@@ -25,9 +25,7 @@ interface ServerPageProps {
 /** "Be a server": the reader decides for S3, and the simulator plays the others. */
 export function BeAServerPage({ id }: ServerPageProps) {
   const layout = useMeasuredPageLayout();
-  const [open] = useState(() =>
-    LEVELS.find((level) => !passedLevels(getChallengeProgressStore().getState()).has(level.id)),
-  );
+  const [open] = useState(() => LEVELS.find((level) => !passedLevels(getChallengeProgress()).has(level.id)));
   const level = findLevel(id ?? '') ?? (id === null ? open : undefined) ?? LEVELS[0];
   return (
     <PageLayoutProvider value={layout}>
@@ -62,7 +60,7 @@ function LevelPage({ level, isLost, player }: LevelProps & { readonly player: Le
   // When the reader passes a level, save it along with a link to their run.
   useEffect(() => {
     if (link !== null && consequence === null)
-      getChallengeProgressStore().change((progress) => progressWithCompletedTask(progress, challenge, link));
+      changeChallengeProgress((progress) => progressWithCompletedTask(progress, challenge, link));
   }, [link, consequence, challenge]);
   const open = link === null ? [] : [menuItem(linkTo(words.open, withSandboxOrigin(link, { level: level.id })))];
   return (

@@ -1,6 +1,6 @@
 import '../../activities/chapter/chapter.css';
 import '../../activities/challenge/list.css';
-import { useChallengeProgress } from '../../activities/challenge/progress-store';
+import { useChallengeProgress } from '../../activities/progress/challenge-record';
 import { LEVEL_IDS } from '../../content/levels/level-ids';
 import { passedLevels } from '../../content/levels/passed-levels';
 import { LEVEL_TEXTS, useTexts } from '../../i18n';

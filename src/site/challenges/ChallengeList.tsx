@@ -1,12 +1,14 @@
 import '../../activities/challenge/list.css';
 import { type ReactNode, useId, useState } from 'react';
-import { getChallengeProgressStore, useChallengeProgress } from '../../activities/challenge/progress-store';
+import { changeChallengeProgress, useChallengeProgress } from '../../activities/progress/challenge-record';
 import { ProgressFileButtons } from '../../activities/progress/ProgressFileButtons';
 import { forgetAttempts } from '../../activities/progress/practice-record';
+import { isProgressSaved, useProgressValue } from '../../activities/progress/progress-store';
 import {
   CHALLENGE_TOPICS,
   CHALLENGES,
   challengeScoreOf,
+  EMPTY_CHALLENGE_PROGRESS,
   firstUnansweredVariant,
   MAX_CHALLENGE_VARIANTS,
 } from '../../content/challenges';
@@ -137,13 +139,14 @@ function ClassBox({ assignedVariant }: { readonly assignedVariant: number | null
 function ProgressBox() {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const progress = useChallengeProgress();
+  const isSaved = useProgressValue(isProgressSaved);
   const [asks, setAsks] = useState(false);
   const { answered, right, certain, certainRight } = challengeScoreOf(progress);
   const isEmpty = answered === 0 && Object.keys(progress.tasks).length === 0;
   const texts = contents.progress;
   const clear = () => {
     forgetAttempts('challenge');
-    getChallengeProgressStore().clear();
+    changeChallengeProgress(() => EMPTY_CHALLENGE_PROGRESS);
     setAsks(false);
   };
   return (
@@ -151,7 +154,7 @@ function ProgressBox() {
       <p>
         {answered === 0 ? contents.fresh : contents.total(right, answered)}
         {certain === 0 ? '' : ` · ${contents.certain(certainRight, certain)}`} ·{' '}
-        <span className="quiet">{getChallengeProgressStore().isSaved() ? texts.kept : texts.notKept}</span>
+        <span className="quiet">{isSaved ? texts.kept : texts.notKept}</span>
       </p>
       {Object.entries(progress.tasks).map(([id, link]) => (
         <p key={id}>

@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react';
 import { CHALLENGE_IDS } from '../../activities/challenge/challenge-ids';
 import { loadChallenge } from '../../activities/challenge/load-challenge';
-import { getChallengeProgressStore } from '../../activities/challenge/progress-store';
+import { getChallengeProgress } from '../../activities/progress/challenge-record';
 import {
   CHALLENGES,
   type Challenge,
@@ -83,7 +83,7 @@ type ChallengesContent =
 async function loadContent(language: Language, id: string): Promise<ChallengesContent> {
   const entry = findChallenge(id);
   if (entry === null) {
-    const { answers } = getChallengeProgressStore().getState();
+    const { answers } = getChallengeProgress();
     const open =
       CHALLENGES.find(({ id }) => challengeScoreOf({ answers, tasks: {} }, id).answered === 0) ?? CHALLENGES[0];
     const [{ ChallengeList: List }, { InlineChallenge: Live }, found] = await Promise.all([

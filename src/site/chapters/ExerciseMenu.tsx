@@ -1,4 +1,4 @@
-import { useChallengeProgress } from '../../activities/challenge/progress-store';
+import { useChallengeProgress } from '../../activities/progress/challenge-record';
 import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
 import { exerciseAddress } from '../../activities/progress/way-on';
 import { findPart } from '../../content/course';

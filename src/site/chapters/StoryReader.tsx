@@ -2,15 +2,15 @@
 import { use, useCallback, useEffect, useLayoutEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { LAZY_COMPARISONS } from '../../activities/chapter/lazy-pictures';
 import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
-import { saveAttempt, saveTourStep } from '../../activities/progress/practice-record';
-import { isLastChapterStep, loadReadingProgress, saveReadingStep } from '../../activities/progress/reading-progress';
+import { saveAttempt } from '../../activities/progress/practice-record';
+import { getReadingProgress, isLastChapterStep } from '../../activities/progress/reading-progress';
 import { useFirstChoice } from '../../activities/progress/useFirstChoice';
 import { LessonScene } from '../../activities/reader/LessonScene';
 import { ReaderControls, useAutoplay } from '../../activities/reader/ReaderControls';
 import { runToTakeOver } from '../../activities/reader/take-over';
 import { findChapter, type SideBySideRun } from '../../content/chapters';
 import { partEndingAt } from '../../content/course';
-import { isFailureStory, isReadyLecture, isTour } from '../../content/tours/catalog';
+import { isTour } from '../../content/tours/catalog';
 import { type ChapterListTexts, type Language, TOUR_TEXTS, useTexts } from '../../i18n';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
 import { narratedStepIndex, type Step, type Story, stepsWithWord, stepToTakeOver } from '../../steps/step';
@@ -42,6 +42,7 @@ import {
 import { type Reading, readingOf, stepsToRead } from './reading';
 import { StoryHeader } from './StoryHeader';
 import { wayAfterChapter, wayAfterLesson, wayBackTo, waysAfterPart } from './story-end';
+import { useSavedPlace } from './useSavedPlace';
 
 interface StoryReaderProps {
   readonly story: Story;
@@ -93,7 +94,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   const texts = useTexts(TOUR_TEXTS);
   const layout = usePageLayout();
   const autoplay = useAutoplay(player);
-  const index = narratedStepIndex(usePositionInAddress(story, link, player, wanted));
+  const index = narratedStepIndex(usePositionInAddress(link, player, wanted));
   const step = player.steps[index];
   const here = { ...link, stepId: story.id === null ? step.id : (step.standsAt ?? step.id), from: undefined };
   const words = { language, pages, texts, contents };
@@ -123,6 +124,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   );
   const swipes = useCallback((element: HTMLElement) => listenToSwipes(element, keys), [keys]);
   useChapterKeys(keys);
+  useSavedPlace(story, link, player);
   usePreloadedEnding(
     player.steps.slice(index, index + 4).flatMap(({ id }) => partEndingAt(`${story.id}/${id}`) ?? [])[0],
   );
@@ -131,7 +133,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   const isChapter = story.lesson === undefined;
   // A wrong answer to a challenge links to a step of a story. If that story is already finished, the step offers a link
   // back to where the reader left off.
-  const [wasFinished] = useState(() => isLastChapterStep(link.chapter, loadReadingProgress().places[link.chapter]));
+  const [wasFinished] = useState(() => isLastChapterStep(link.chapter, getReadingProgress().places[link.chapter]));
   const isLast = index + 1 === player.steps.length;
   const isLookedUp = wasFinished && index === wanted && !step.part && !isLast && !isEnd && !step.question;
   const [chapter, stepId = null] = chapterOfPart(player.steps, index)?.split('/') ?? [];
@@ -207,7 +209,7 @@ function challengesAfter({ id }: Story, reading: Reading): readonly string[] {
   return (ids ?? []).map((challenge) => `challenge/${challenge}`);
 }
 
-function usePositionInAddress({ steps }: Story, link: ChapterLink, player: StepPlayer, wanted: number) {
+function usePositionInAddress(link: ChapterLink, player: StepPlayer, wanted: number) {
   const { chapter, run, from } = link;
   const position = useSyncExternalStore(player.subscribe, player.position);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a link may lead to the same step once more.
@@ -215,15 +217,9 @@ function usePositionInAddress({ steps }: Story, link: ChapterLink, player: StepP
     if (wanted >= 0 && wanted !== player.position().index) player.goTo(wanted);
   }, [link, wanted, player]);
   useEffect(() => {
-    const { id: stepId, standsAt: cue = stepId } = player.steps[position.index];
-    // Don't save progress for custom lessons, prepared lectures, or failure stories, or if the reader followed a link
-    // here only to look something up.
-    if (run === undefined && from === undefined && !isReadyLecture(chapter) && !isFailureStory(chapter)) {
-      if (isTour(chapter)) saveTourStep(chapter, cue);
-      saveReadingStep(chapter, { cue, step: steps.findIndex(({ id }) => id === cue) + 1 });
-    }
+    const stepId = player.steps[position.index].id;
     replaceUrl(chapterAddress({ chapter, run, stepId, from }));
-  }, [chapter, run, from, steps, player, position.index]);
+  }, [chapter, run, from, player, position.index]);
   return position;
 }
 

@@ -1,6 +1,7 @@
 /** The Play section: the sandbox, the algorithm, the editor, and the puzzles. */
 import './games.css';
 import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
+import { useProgressValue } from '../../activities/progress/progress-store';
 import { puzzleStatusOf } from '../../activities/progress/solved-puzzles';
 import { PUZZLES, type PuzzleId } from '../../content/puzzles';
 import { createLazyCache, PROGRESS_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
@@ -69,7 +70,7 @@ const premiseOf = (text: string) => /^> ([^*\n]*)/m.exec(text)?.[1].trim();
 function PuzzleCard({ id, number }: { readonly id: PuzzleId; readonly number: number }) {
   const text = useTexts(PUZZLE_TEXTS)[id];
   const { statuses } = useTexts(PROGRESS_TEXTS).games;
-  const status = puzzleStatusOf(id);
+  const status = useProgressValue(() => puzzleStatusOf(id));
   return (
     <PictureCard
       href={puzzleAddress({ puzzle: id })}

@@ -4,6 +4,7 @@ import { MainLinks } from '../../activities/progress/MainLinks';
 import { nextStepOf } from '../../activities/progress/next-step';
 import { ProgressFileButtons } from '../../activities/progress/ProgressFileButtons';
 import { type Progress, useProgress } from '../../activities/progress/progress';
+import { isProgressSaved, useProgressValue } from '../../activities/progress/progress-store';
 import { isLastChapterStep } from '../../activities/progress/reading-progress';
 import { type CoursePart, partsOfTour, readingMinutesOf } from '../../content/course';
 import { isTour, TOURS } from '../../content/tours/catalog';
@@ -20,6 +21,7 @@ export function ContentsPage() {
   const { pages } = useTexts();
   const words = useTexts(PROGRESS_TEXTS);
   const progress = useProgress();
+  const isSaved = useProgressValue(isProgressSaved);
   return (
     <PageShell page="learn" className="contents-page">
       <main className="page-body contents">
@@ -27,6 +29,7 @@ export function ContentsPage() {
           <div className="intro">
             <PageHeading>{words.course.title}</PageHeading>
             <p>{nextStepOf(progress).type === 'finished' ? words.ending.title : words.course.about}</p>
+            {!isSaved && <p role="status">{words.file.cannotSave}</p>}
             <div className="wrap">
               <a className="button button--outline" href={SELF_TEST_ADDRESS}>
                 {words.course.test}
@@ -56,7 +59,7 @@ export function ContentsPage() {
         <footer className="stack quiet">
           <BegunChapters progress={progress} />
           <p className="wrap">
-            {words.file.about} <ProgressFileButtons />
+            {isSaved && words.file.about} <ProgressFileButtons />
           </p>
         </footer>
       </main>

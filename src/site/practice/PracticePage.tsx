@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { type CourseExercise, findExercise } from '../../activities/progress/exercises';
 import { saveAttempt, saveFinishedRound } from '../../activities/progress/practice-record';
 import { daysToNextRound, hasPracticedToday, todaysRound } from '../../activities/progress/practice-round';
-import { loadProgress, useProgress } from '../../activities/progress/progress';
+import { getProgress, useProgress } from '../../activities/progress/progress';
 import type { AttemptResult } from '../../activities/progress/schedule';
 import { useNextStep } from '../../activities/progress/useNextStep';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
@@ -41,7 +41,7 @@ function PracticeRound({ exercises }: PracticeLink) {
   const [round, setRound] = useState((): Round => {
     const named = [...new Set(exercises)].flatMap((key) => findExercise(key) ?? []);
     const isNamed = named.length > 0;
-    return { queue: isNamed ? named : todaysRound(loadProgress()), results: [], place: 0, isNamed };
+    return { queue: isNamed ? named : todaysRound(getProgress()), results: [], place: 0, isNamed };
   });
   const { queue, results, place } = round;
   const exercise = queue.at(place);

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import { type Explanation, loadPractice, saveExplanation } from '../../activities/progress/practice-record';
+import { type Explanation, getPractice, saveExplanation } from '../../activities/progress/practice-record';
 import { PRACTICE_KEY } from '../../store/stored-keys';
 import { useSavedDraft } from '../../store/useSavedDraft';
 
@@ -9,7 +9,7 @@ const BLANK: Omit<Explanation, 'at'> = { text: '', ticked: null };
 export function useWrittenAnswer(part: string, isFromMemory: boolean) {
   const [isKept, setKept] = useState(true);
   const ownText = useRef('');
-  const saved = () => loadPractice().explanations[part] ?? BLANK;
+  const saved = () => getPractice().explanations[part] ?? BLANK;
   const [answer, save] = useSavedDraft({
     key: PRACTICE_KEY,
     load: () => (isFromMemory ? BLANK : saved()),

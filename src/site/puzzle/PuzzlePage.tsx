@@ -3,9 +3,8 @@ import { useEffect, useMemo, useReducer, useState } from 'react';
 import { Board } from '../../activities/board/Board';
 import { builtInPuzzle } from '../../activities/board/load-puzzle';
 import { openPuzzle, puzzleReducer } from '../../activities/board/puzzle-state';
-import { saveWonGame, wonGames } from '../../activities/board/won-games';
 import { PuzzleRow } from '../../activities/progress/PuzzleRow';
-import { solvedPuzzles } from '../../activities/progress/solved-puzzles';
+import { saveWonGame, solutions, solvedPuzzles } from '../../activities/progress/solved-puzzles';
 import { usePuzzleResult } from '../../activities/progress/usePuzzleResult';
 import { useWayOn } from '../../activities/progress/useWayOn';
 import { nextPuzzleOf, PUZZLES } from '../../content/puzzles';
@@ -108,7 +107,7 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
           isFirst={link.puzzle === PUZZLES[0].id}
           notice={isFromLink && first.isCutShort ? texts.cutShort(game.length + 1) : undefined}
           lessonAddress={puzzle.chapter === null ? undefined : stepAddress(puzzle.chapter)}
-          wins={puzzle.isUnwinnable ? wonGames(Object.keys(solvedPuzzles())) : undefined}
+          wins={puzzle.isUnwinnable ? solutions() : undefined}
           end={end}
           layOut={(scene, controls) => (
             <>

@@ -1,4 +1,4 @@
-import { useChallengeProgress } from '../../activities/challenge/progress-store';
+import { useChallengeProgress } from '../../activities/progress/challenge-record';
 import { NextStepLink } from '../../activities/progress/NextStepLink';
 import { findChallenge, MAX_CHALLENGE_VARIANTS } from '../../content/challenges';
 import { answerTo } from '../../content/challenges/self-test';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { getChallengeProgressStore } from '../../activities/challenge/progress-store';
+import { changeChallengeProgress } from '../../activities/progress/challenge-record';
 import {
   loadSandboxTasks,
   progressWithCompletedTask,
@@ -87,7 +87,7 @@ function useTaskState(task: SandboxGoalTask, watcher: SandboxGoalTracker): Sandb
   useEffect(() => {
     if (!isDone) return;
     const note = (link: string) =>
-      getChallengeProgressStore().change((progress) => progressWithCompletedTask(progress, task.id, link));
+      changeChallengeProgress((progress) => progressWithCompletedTask(progress, task.id, link));
     // If the link can't be created, the solution isn't saved, but the task still shows as done.
     store.link().then(note, () => undefined);
   }, [isDone, store, task]);

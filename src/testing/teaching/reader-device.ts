@@ -1,8 +1,7 @@
 /** A reader's device with its storage and its calendar, for tests without a DOM. */
 import { afterEach, beforeEach, vi } from 'vitest';
-import { getChallengeProgressStore } from '../../activities/challenge/progress-store';
 import { saveTourStep } from '../../activities/progress/practice-record';
-import { saveReadingStep } from '../../activities/progress/reading-progress';
+import { closeProgress } from '../../activities/progress/progress-store';
 import { COURSE } from '../../content/course';
 
 export const stored = new Map<string, string>();
@@ -11,23 +10,32 @@ export const goToDay = (day: number) => vi.setSystemTime(new Date(2027, 0, 10 + 
 
 export function changeDevice() {
   stored.clear();
-  getChallengeProgressStore().clear();
+  closeProgress();
+}
+
+export function saveInAnotherTab(key: string, value: object) {
+  stored.set(key, JSON.stringify(value));
+  window.dispatchEvent(Object.assign(new Event('storage'), { key }));
 }
 
 /** Gives each test in the file a new device, on day 1. */
 export function giveEachTestADevice() {
   beforeEach(() => {
-    vi.stubGlobal('window', {
-      localStorage: {
-        getItem: (key: string) => stored.get(key) ?? null,
-        setItem: (key: string, text: string) => stored.set(key, text),
-        removeItem: (key: string) => stored.delete(key),
-      },
-    });
+    vi.stubGlobal(
+      'window',
+      Object.assign(new EventTarget(), {
+        localStorage: {
+          getItem: (key: string) => stored.get(key) ?? null,
+          setItem: (key: string, text: string) => stored.set(key, text),
+          removeItem: (key: string) => stored.delete(key),
+        },
+      }),
+    );
     goToDay(1);
     changeDevice();
   });
   afterEach(() => {
+    closeProgress();
     vi.unstubAllGlobals();
     vi.useRealTimers();
   });
@@ -37,8 +45,7 @@ export function giveEachTestADevice() {
 export function readParts(...keys: readonly string[]) {
   for (const { tour, steps, asides } of COURSE.filter(({ key }) => keys.includes(key))) {
     for (const [i, cue] of steps.filter((id) => !asides.includes(id)).entries()) {
-      saveTourStep(tour, cue);
-      saveReadingStep(tour, { cue, step: i + 1 });
+      saveTourStep(tour, { cue, step: i + 1 });
     }
   }
 }

@@ -155,6 +155,8 @@ export const progressTexts = {
   },
   file: {
     about: 'Your progress is stored only in this browser, which may delete it if you’re away for a week or more.',
+    cannotSave:
+      'This browser can’t store your progress. To keep it, use “Save to a file” at the bottom of this page before you leave.',
     save: 'Save to a file',
     open: 'Open a file',
     opened: 'The progress in this file has been merged with yours.',

@@ -125,6 +125,7 @@ export const progressTexts: typeof en = {
   },
   file: {
     about: '进度只保存在当前浏览器中，一周以上不访问就可能被清除。',
+    cannotSave: '这个浏览器无法保存学习进度。如果想保留，离开前请使用本页底部的“存为文件”。',
     save: '存为文件',
     open: '打开文件',
     opened: '文件里的进度已经合并进来。',
