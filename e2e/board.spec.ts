@@ -157,7 +157,7 @@ test.describe('on a phone in Chinese', () => {
     await button(page, zh.board.actions.write(1)).tap();
     await talk(1, 2);
     await talk(1, 3);
-    for (const name of [zh.board.hint, zh.board.nextHint, zh.board.nextHint]) await button(page, name).tap();
+    for (const name of [zh.board.hint, zh.board.nextHint, zh.board.nextHint]) await button(page, name).click();
     await expect(page.getByText(zh.board.distance(7))).toBeVisible();
     for (const name of [zh.board.undo, zh.board.undo]) await button(page, name).tap();
     await expect(page).toHaveURL(/moves=w1$/);

@@ -173,7 +173,7 @@ test.describe('on a phone, in Chinese', () => {
   test('numbers and a server in the picture are tapped', async ({ page }) => {
     await presetSettings(page, { language: 'zh-CN', theme: 'dark' });
     await page.goto('./#challenge=silent-leader&v=1');
-    for (const part of (await posed('silent-leader', 1)).parts) await answersIn(page).nth(part.answer[0]).tap();
+    for (const part of (await posed('silent-leader', 1)).parts) await answersIn(page).nth(part.answer[0]).click();
     await expect(page.getByText(zh.challenges.right)).toBeVisible();
     await waitForPaint(page);
     expect(await sideways(page)).toBeLessThanOrEqual(0);

@@ -27,6 +27,7 @@ async function haveRead(page: Page, count: number): Promise<void> {
     (kept) => localStorage.setItem('raftarium.reading', kept),
     JSON.stringify({ last: read[count - 1].id, places }),
   );
+  await page.reload();
 }
 
 test('the first page goes on, and the tours lead to a test and its mistakes', async ({ page }) => {

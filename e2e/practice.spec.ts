@@ -36,7 +36,7 @@ const longerLogWins: Belief = (candidate, own) => candidate.index >= own.index;
 const laterTermWins: Belief = (candidate, own) =>
   candidate.term === own.term ? candidate.index >= own.index : candidate.term > own.term;
 
-/** Reads both logs from the picture's description and votes by `belief`. Taps "Show answer" after a wrong vote. */
+/** Reads both logs from the picture's description and votes by `belief`. Picks "Show answer" after a wrong vote. */
 async function vote(page: Page, belief: Belief): Promise<{ request: string; isRight: boolean }> {
   await expect(button(page, YES)).toBeInViewport({ ratio: 1 });
   const you = matching(en.decisionCard.veil.note(1).replace('S1', ANY_TEXT)).exec(
@@ -56,10 +56,11 @@ async function vote(page: Page, belief: Belief): Promise<{ request: string; isRi
     ([, own]) => own,
   );
   const grants = belief({ index, term }, { index: terms.length, term: Number(terms.at(-1)) });
-  await button(page, grants ? YES : NO).tap();
+  // Taps this fast would count as double taps.
+  await button(page, grants ? YES : NO).click();
   await expect(button(page, en.tour.showAnswer).or(page.getByText(en.stepQuestion.right))).toBeVisible();
   const isRight = await page.getByText(en.stepQuestion.right).isVisible();
-  if (!isRight) await button(page, en.tour.showAnswer).tap();
+  if (!isRight) await button(page, en.tour.showAnswer).click();
   return { request, isRight };
 }
 
@@ -80,10 +81,10 @@ async function practise(page: Page, belief: Belief) {
     ).toBeVisible();
     if (await end.isVisible()) return votes;
     if (await button(page, en.progress.practice.notToday).isVisible()) {
-      await button(page, en.progress.practice.notToday).tap();
+      await button(page, en.progress.practice.notToday).click();
     } else {
       votes.push(await vote(page, belief));
-      await button(page, en.pages.story.next).tap();
+      await button(page, en.pages.story.next).click();
     }
   }
 }
@@ -98,7 +99,7 @@ test('a misconception is caught and retested with new cases until the student ge
   for (const step of steps.slice(0, -1)) {
     await expect(page).toHaveURL(new RegExp(`cue=${step}$`));
     if (turns.includes(step)) first.push(await vote(page, longerLogWins));
-    else await page.locator('.controls__next').tap();
+    else await page.locator('.controls__next').click();
   }
   await expect(page).toHaveURL(new RegExp(`cue=${steps.at(-1)}$`));
   expect(missesIn(first)).toBeGreaterThan(0);
@@ -126,7 +127,9 @@ test('a misconception is caught and retested with new cases until the student ge
 });
 
 test('a student writes an explanation, grades it, and moves it to another device', async ({ page }) => {
-  await page.goto('./#story=tour&cue=end');
+  await page.goto(`./#story=tour&cue=${TOUR_OUTLINE.find(({ key }) => key === 'tour/kept')?.steps.at(-2)}`);
+  await page.locator('#root .controls__next').tap();
+  await expect(page).toHaveURL(/cue=end$/);
   await chooseFromMenu(page, en.tour.exercises, en.tour.explainIt, titleOf('tour/server'));
   const field = page.getByRole('textbox', { name: lineOf('tour/server', 'exercise') });
   await field.fill('A <b>crashed</b> server misses writes.');

@@ -5,7 +5,8 @@ import type { QuestionOption, Sentence } from '../engine/scenario-text';
 import { STEP_QUESTION_TEXTS, useTexts } from '../i18n';
 import { Button, Icon, onSingleClick, UnstyledButton } from '../ui';
 import { SentenceText } from './SentenceText';
-import { rightChoicesOf, type Step, type Voice } from './step';
+import { isIndexList, useSitting, useSittingValue } from './sitting';
+import { rightChoicesOf, type Voice } from './step';
 import type { StepPlayer } from './step-player';
 import { isTurnAt } from './turns';
 
@@ -151,17 +152,17 @@ function useQuestion(
   onAnswered?: () => void,
 ): (QuestionOptionsProps & { id: string }) | null {
   const { index, goal, turn } = useSyncExternalStore(player.subscribe, player.position, player.position);
-  const [choices, setChoices] = useState<ReadonlyMap<Step, readonly number[]>>(new Map());
   const { steps } = player;
   const asked = steps[index].question ? index : index - 1;
   const step = steps[asked];
+  const [predicted = [], setPredicted] = useSittingValue(useSitting(player), `choice/${step?.id}`, isIndexList);
   if (!step?.question || (goal !== null && goal > asked + 1)) return null;
   const { sentence = step.sentence, options } = step.question;
   const isTurn = isTurnAt(steps, asked);
   const { tried = [], detour = null } = turn?.index === asked ? turn : {};
   const isLeft = (goal ?? index) !== asked;
   const played = tried.slice(-1).filter((option) => isLeft && (option === detour || options[option]?.correct));
-  const chosen = isTurn ? played : (choices.get(step) ?? []);
+  const chosen = isTurn ? played : predicted;
   const isAside = sentence !== step.sentence;
   if (isAside && isLeft && (chosen.length === 0 || (goal ?? index) < asked)) return null;
   const following = steps[asked + 1];
@@ -172,7 +173,7 @@ function useQuestion(
     (option) => !options[option]?.correct && (option !== detour || goal === null || !isLeft),
   );
   const choose = (choice: readonly number[]) => {
-    setChoices(new Map(choices).set(step, choice));
+    if (!isTurn) setPredicted(choice);
     if (isTurn) player.choose(choice[0]);
     else if (runDecides) player.next();
     onAnswered?.();

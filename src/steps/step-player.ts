@@ -64,6 +64,8 @@ export interface StepPlayer<S extends Step = Step> {
 export interface StepPlayerOptions {
   /** The step to show immediately, which defaults to the first. Null leaves the play head where it is. */
   readonly first?: number | null;
+  /** The state of the interactive question at that step. */
+  readonly turn?: TurnState;
   /**
    * Whether the current step follows the play head, however it's moved. Next and Back then start from the play head.
    */
@@ -93,15 +95,19 @@ export function pressNext(player: StepPlayer, isEnd = false): boolean {
 export function createStepPlayer<S extends Step>(
   playback: StepPlayback,
   firstTold: readonly S[],
-  { first = 0, tracksPlayhead = false, drivesPlayback = () => true }: StepPlayerOptions = {},
+  { first = 0, turn: firstTurn, tracksPlayhead = false, drivesPlayback = () => true }: StepPlayerOptions = {},
 ): StepPlayer<S> {
   let written = firstTold;
-  let turn: TurnState | undefined;
-  let steps = written;
+  let turn = firstTurn;
+  let steps = stepsInTurn(written, turn);
   const onPosition = new Set<(isOwn: boolean) => void>();
   const onProgress = new Set<() => void>();
   if (first !== null) playback.show(steps[first]);
-  let position: StepPosition = { index: first ?? stepIndexAt(steps, 0, playback.time()), goal: null };
+  let position: StepPosition = {
+    index: first ?? stepIndexAt(steps, 0, playback.time()),
+    goal: null,
+    ...(turn && { turn }),
+  };
   let progress: StepProgress<S> = { time: playback.time(), motion: null };
   let animation: StepAnimation<S> | null = null;
   /** Real milliseconds since the animation began. */

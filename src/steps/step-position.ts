@@ -7,7 +7,7 @@ const PHASES: readonly TurnState['phase'][] = ['first', 'second', 'recap'];
 const isIndex = (value: unknown): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= STEPS_MOST;
 
-function parseTurn(value: unknown): TurnState | undefined {
+export function parseTurn(value: unknown): TurnState | undefined {
   if (!isRecord(value)) return undefined;
   const { index, tried, isMissed, detour } = value;
   const phase = PHASES.find((one) => one === value.phase);

@@ -1,5 +1,3 @@
-/** Shows a challenge's answers, as buttons while a question is open and as a line of text once it's answered. */
-import { useState } from 'react';
 import {
   type ChallengeQuestionPart,
   type ChosenAnswerIndexes,
@@ -7,6 +5,7 @@ import {
   isSameAnswer,
 } from '../../content/challenges/challenge-builders';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
+import { isIndexList, useSitting, useSittingValue } from '../../steps/sitting';
 import { Button, onSingleClick } from '../../ui';
 import { Marked, OpenQuestion } from '../exercise/ExerciseFrame';
 import { AnswerChoiceContent } from './AnswerChoiceContent';
@@ -21,7 +20,7 @@ interface PartProps {
 /** The buttons for an unanswered question. One click answers it, unless more than one choice can be right. */
 export function OpenPart({ part, onAnswer, ...words }: PartProps & { onAnswer(chosen: ChosenAnswerIndexes): void }) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
-  const [ticked, setTicked] = useState<ChosenAnswerIndexes>([]);
+  const [ticked = [], setTicked] = useSittingValue(useSitting(), `checked/${part.id}`, isIndexList);
   const isSingle = part.form === 'one';
   const toggle = (place: number) =>
     setTicked(integersBetween(0, part.choices.length - 1).filter((one) => ticked.includes(one) !== (one === place)));

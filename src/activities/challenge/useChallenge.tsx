@@ -1,10 +1,12 @@
 /** Runs a challenge as an exercise. It asks each part in turn, plays the run, and then explains the result. */
-import { type ReactNode, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { ANSWER_CONFIDENCES, type AnswerConfidence, type ChosenAnswerIndexes } from '../../content/challenges';
 import { isSameAnswer, type RunSegment } from '../../content/challenges/challenge-builders';
 import { frameAt } from '../../engine/trace/frame-at';
+import { isRecord } from '../../engine/utils';
 import { CHALLENGE_LIST_TEXTS, type ChallengeListTexts, type ChallengeTexts, useTexts } from '../../i18n';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
+import { isIndexList, useSitting, useSittingValue } from '../../steps/sitting';
 import { traceOfStep } from '../../steps/step-stage';
 import { useLatestViolation } from '../../store';
 import { navigate } from '../../store/address/url-writer';
@@ -65,10 +67,16 @@ interface ChallengeOptions {
   readonly another?: ExerciseAction | undefined;
   /** Navigates to a link within the site. */
   readonly open?: (address: string) => void;
+  /** Called at the click that completes the answer. */
   readonly onPredict?: ((prediction: Prediction) => void) | undefined;
   /** Called once, when the outcome of a prediction is known. */
-  readonly onResult: (prediction: Prediction) => void;
+  readonly onResult?: (prediction: Prediction) => void;
 }
+
+const isJudgments = (value: unknown): value is Judgments =>
+  isRecord(value) && Object.values(value).every((one) => typeof one === 'boolean');
+
+const isConfidence = (value: unknown): value is AnswerConfidence => ANSWER_CONFIDENCES.some((one) => one === value);
 
 export function useChallenge({ posed, variant, words, player, poll, ...options }: ChallengeOptions): ExerciseView {
   const { situation } = posed;
@@ -78,9 +86,14 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
   const isBroken = useLatestViolation() !== null;
   const groups = useRaftGroups();
   const { phase, steps } = useSyncExternalStore(player.subscribe, player.state);
-  const [answers, setAnswers] = useState<ChallengeAnswers>([]);
-  const [judged, setJudged] = useState<Judgments>({});
-  const [confidence, setConfidence] = useState<AnswerConfidence>('fair');
+  const sitting = useSitting();
+  const fitsParts = (value: unknown): value is ChallengeAnswers =>
+    Array.isArray(value) &&
+    value.length <= parts.length &&
+    value.every((chosen, i) => isIndexList(chosen) && chosen.every((place) => place < parts[i].choices.length));
+  const [answers = [], setAnswers] = useSittingValue(sitting, 'answers', fitsParts);
+  const [judged = {}, setJudged] = useSittingValue(sitting, 'judged', isJudgments);
+  const [confidence = 'fair', setConfidence] = useSittingValue(sitting, 'confidence', isConfidence);
   const [isRuleOpen, setRuleOpen] = useState(false);
   const [isExample, setExample] = useState(false);
   const wording = useMemo(
@@ -117,11 +130,18 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
     setAnswers(answers.slice(0, kept));
     if (phase !== 'predict') player.ask();
   };
-  const isReported = useRef(false);
+  const [wasAnswered] = useState(isAnswered);
+  // A resumed sitting opens at its result.
+  useLayoutEffect(() => {
+    if (!wasAnswered) return;
+    player.watch();
+    player.skip();
+  }, [wasAnswered, player]);
+  const isReported = useRef(wasAnswered);
   useEffect(() => {
     if (!isRevealed || !isAnswered || isReported.current) return;
     isReported.current = true;
-    options.onResult(predictionOf(answers));
+    options.onResult?.(predictionOf(answers));
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: only when the lecturer or another tab has changed the poll.
   useEffect(() => {

@@ -11,6 +11,7 @@ import {
 import type { BeAServerLevel } from '../../content/levels/level-types';
 import { consequenceOfMistake, type MistakeConsequence } from '../../content/levels/mistake-consequences';
 import type { Run } from '../../engine/sim';
+import type { Sitting } from '../../steps/sitting';
 import type { AppStore } from '../../store';
 import { createExercisePlayer, type ExercisePhase, type ExercisePlayer } from '../exercise/exercise-player';
 import { clusterStep, decisionStep } from './level-steps';
@@ -33,12 +34,27 @@ export interface LevelPlayer extends ExercisePlayer<LevelState> {
   takeBack(): void;
 }
 
-export function createLevelPlayer(store: AppStore, level: BeAServerLevel): LevelPlayer {
+/** Replays saved choices, up to the first that the level doesn't offer. */
+function answersOf(level: BeAServerLevel, choices: unknown): LevelAnswers {
+  let answers: LevelAnswers = [];
+  for (const choice of Array.isArray(choices) ? choices : []) {
+    const due = nextPendingLevelDecision(level, answers);
+    if (!due?.choices.some((offered) => offered === choice)) break;
+    answers = withLevelAnswer(answers, due, choice);
+  }
+  return answers;
+}
+
+export function createLevelPlayer(store: AppStore, level: BeAServerLevel, sitting?: Sitting): LevelPlayer {
   const { player, play } = createExercisePlayer<LevelState>(store);
   /** Plays from the last of these answers to the next decision, the consequence of a mistake, or the end. */
   const playOn = (answers: LevelAnswers) => {
     const run = levelRunWithAnswers(level, answers);
     const made = judgedLevelDecisions(level, answers);
+    sitting?.set(
+      'choices',
+      made.map(({ answer }) => answer),
+    );
     const last = made.at(-1);
     const consequence = last?.isRight === false ? consequenceOfMistake(level, answers) : null;
     const due = consequence === null ? nextPendingLevelDecision(level, answers) : null;
@@ -51,7 +67,9 @@ export function createLevelPlayer(store: AppStore, level: BeAServerLevel): Level
       { ...state, phase: due ? 'predict' : 'revealed' },
     );
   };
-  playOn([]);
+  const resumed = answersOf(level, sitting?.get('choices'));
+  playOn(resumed);
+  if (resumed.length > 0) player.skip();
   return {
     ...player,
     decide: (answer) => {

@@ -3,6 +3,7 @@ import { partWithStep } from '../../content/course';
 import { exerciseKeysOf, type PracticeRule, ruleOfExercise } from '../../content/practice-rules';
 import { TOUR_OUTLINE } from '../../content/tour-outline';
 import { isRecord, validEntries } from '../../engine/utils';
+import { isCount, isIndexList } from '../../steps/sitting';
 import { storedJson } from '../../store/browser-storage';
 import { PRACTICE_KEY } from '../../store/stored-keys';
 import { progressRecord } from './progress-store';
@@ -114,8 +115,6 @@ function migrated({ places }: ReadingProgress): PracticeRecord {
   };
 }
 
-const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 0;
-
 const isAttempts = (value: unknown): value is Attempts =>
   isRecord(value) &&
   [value.count, value.at, value.rights, value.due === null ? 0 : value.due, value.missedAt ?? 0].every(isCount) &&
@@ -125,7 +124,7 @@ const isExplanation = (value: unknown): value is Explanation =>
   isRecord(value) &&
   typeof value.text === 'string' &&
   isCount(value.at) &&
-  (value.ticked === null || (Array.isArray(value.ticked) && value.ticked.every(isCount)));
+  (value.ticked === null || isIndexList(value.ticked));
 
 /** Builds a practice record from saved data, dropping anything invalid. */
 export const practiceOf = (saved: Readonly<Record<string, unknown>>): PracticeRecord => ({

@@ -2,12 +2,14 @@ import { PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { titleOfPart } from '../../store/texts/part-title';
 import { nextStepOf } from './next-step';
 import { useProgress } from './progress';
+import { quizInProgress } from './quiz-score';
 
 /** The label and URL of the button that takes the reader to their next step in the course. */
 export function useNextStep(): { readonly label: string; readonly address: string } {
   const { language, pages } = useTexts();
   const words = useTexts(PROGRESS_TEXTS).next;
-  const next = nextStepOf(useProgress());
+  const progress = useProgress();
+  const next = quizInProgress(progress.answers) ?? nextStepOf(progress);
   const labelOf = () => {
     switch (next.type) {
       case 'begin':

@@ -46,6 +46,15 @@ export function firstUnansweredVariant(id: string, answers: SavedAnswers): numbe
   return variant;
 }
 
+/** The next unanswered variant after this one, wrapping around. If all have been answered, it's the very next one. */
+export function nextUnansweredVariant(id: string, variant: number, answers: SavedAnswers): number {
+  const others = Array.from(
+    { length: MAX_CHALLENGE_VARIANTS - 1 },
+    (_, i) => ((variant + i) % MAX_CHALLENGE_VARIANTS) + 1,
+  );
+  return others.find((other) => answers[`${id}.${other}`] === undefined) ?? others[0];
+}
+
 /**
  * The newest saved answer to any variant of a challenge. Answering an older variant again doesn't make it the newest.
  */

@@ -1,5 +1,5 @@
 /** The "Test yourself" quiz. It's derived from the saved answers, so it stores nothing itself. */
-import type { SavedAnswers } from './challenge-progress';
+import { nextUnansweredVariant, type SavedAnswers } from './challenge-progress';
 import { formerSelfTest, QUESTIONS_WITHOUT_REMEDIES } from './former-self-test';
 import { MAX_CHALLENGE_VARIANTS, SELF_TESTS } from './variant-numbers';
 import type { WorksheetItem } from './worksheet-items';
@@ -78,3 +78,13 @@ export function finishedSelfTests(answers: SavedAnswers): number {
 /** The test in progress, or else the next one. Once all tests are finished, it's the last one. */
 export const currentSelfTest = (answers: SavedAnswers): readonly WorksheetItem[] =>
   selfTest(Math.min(finishedSelfTests(answers), SELF_TESTS - 1), answers);
+
+/** The questions for another try at a quiz. After a self-test, that's the next test, which the course can resume. */
+export function retryOf(items: readonly WorksheetItem[], answers: SavedAnswers): readonly WorksheetItem[] {
+  const finished = Array.from({ length: finishedSelfTests(answers) }, (_, number) => selfTest(number, answers));
+  const isSelfTest = finished.some((test) =>
+    test.every(({ id, variant }, i) => items[i]?.id === id && items[i].variant === variant),
+  );
+  if (isSelfTest && finished.length < SELF_TESTS) return currentSelfTest(answers);
+  return items.map(({ id, variant }) => ({ id, variant: nextUnansweredVariant(id, variant, answers) }));
+}

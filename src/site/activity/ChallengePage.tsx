@@ -25,15 +25,13 @@ import {
 } from '../../activities/progress/challenge-record';
 import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
 import { saveAttempt } from '../../activities/progress/practice-record';
+import { finishSitting } from '../../activities/progress/saved-sittings';
 import { useWayOn } from '../../activities/progress/useWayOn';
 import { exerciseAddress } from '../../activities/progress/way-on';
-import {
-  type Challenge,
-  challengeInstanceOf,
-  MAX_CHALLENGE_VARIANTS,
-  progressWithAnswer,
-} from '../../content/challenges';
+import { type Challenge, challengeInstanceOf, progressWithAnswer } from '../../content/challenges';
+import { nextUnansweredVariant } from '../../content/challenges/challenge-progress';
 import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, useTexts } from '../../i18n';
+import { useSitting } from '../../steps/sitting';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
 import { replaceUrl } from '../../store/address/url-writer';
@@ -77,7 +75,7 @@ function saveAnswer({ challenge, variant }: ChallengeProps, { isRight, confidenc
 function useSurroundings({ challenge: { id }, variant }: ChallengeProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const following = CHALLENGE_IDS.at(CHALLENGE_IDS.indexOf(id) + 1);
-  const other = (variant % MAX_CHALLENGE_VARIANTS) + 1;
+  const other = nextUnansweredVariant(id, variant, useChallengeProgress().answers);
   return {
     title: contents.titles[id as keyof typeof contents.titles],
     another: linkTo(contents.another, challengeAddress({ challenge: id, variant: other })),
@@ -105,13 +103,17 @@ function PlayedPage(props: ChallengePageProps & Played) {
   const { pages } = useTexts();
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { title, end, another } = useSurroundings(props);
+  const sitting = useSitting();
   const wayOn = useWayOn(from);
   const { answers } = useChallengeProgress();
   const exercise = useChallenge({
     ...props,
     end: wayOn?.end ?? end,
     another: from ? linkTo(another.label, exerciseAddress(`challenge/${id}`, from, answers)) : another,
-    onResult: (prediction) => saveAnswer(props, prediction),
+    onPredict: (prediction) => {
+      saveAnswer(props, prediction);
+      finishSitting(sitting);
+    },
   });
   usePageTitle(pages.titles.story(title));
   useEffect(() => replaceUrl(challengeAddress({ challenge: id, variant, from })), [id, variant, from]);
@@ -137,7 +139,7 @@ export interface InlineChallengeProps extends ChallengeProps {
    * The button shown after the result. Defaults to the buttons on the challenge's own page, or to none in a class poll.
    */
   readonly end?: ExerciseAction;
-  /** Called once, when the outcome is known. */
+  /** Called at the click that completes the answer. */
   readonly onAnswered?: (isRight: boolean) => void;
   /** Shows the whole explanation with the result, along with a link to the step that teaches it. */
   readonly review?: ChallengeReview;
@@ -158,10 +160,10 @@ function PlayedBlock({ end, asked, onAnswered, layOut, ...props }: InlineChallen
     ...props,
     ...(end || asked ? { end } : usual),
     poll: asked,
-    onPredict: ({ answers }) => asked?.onAnswer(answers),
-    onResult: (prediction) => {
+    onPredict: (prediction) => {
       // Answers to a class poll don't count toward the reader's own progress.
       if (asked === undefined) saveAnswer(props, prediction);
+      else asked.onAnswer(prediction.answers);
       onAnswered?.(prediction.isRight);
     },
   });

@@ -4,18 +4,21 @@ import { linkTo, menuItem } from '../../activities/exercise/ExerciseFrame';
 import { createLevelPlayer, type LevelPlayer } from '../../activities/level/level-player';
 import { useLevel } from '../../activities/level/useLevel';
 import { changeChallengeProgress, getChallengeProgress } from '../../activities/progress/challenge-record';
+import { finishSitting } from '../../activities/progress/saved-sittings';
 import { progressWithCompletedTask } from '../../content/challenges';
 import { levelChallengeId } from '../../content/levels/catalog';
 import type { BeAServerLevel } from '../../content/levels/level-types';
 import { findLevel, LEVELS } from '../../content/levels/levels';
 import { passedLevels } from '../../content/levels/passed-levels';
 import { LEVEL_TEXTS, useTexts } from '../../i18n';
+import type { Sitting } from '../../steps/sitting';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
 import { levelAddress, withSandboxOrigin } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { ExercisePage } from '../activity/ExercisePage';
+import { usePageSitting } from '../activity/page-sitting';
 
 interface ServerPageProps {
   /** The level's ID, or null for the first level that the reader hasn't passed. */
@@ -42,11 +45,17 @@ interface LevelProps {
 
 function PlayedLevel(props: LevelProps) {
   const store = useAppStore();
-  const player = usePlayer(() => createLevelPlayer(store, props.level));
-  return player && <LevelPage {...props} player={player} />;
+  const sitting = usePageSitting(`level/${props.level.id}`);
+  const player = usePlayer(() => createLevelPlayer(store, props.level, sitting));
+  return player && <LevelPage {...props} player={player} sitting={sitting} />;
 }
 
-function LevelPage({ level, isLost, player }: LevelProps & { readonly player: LevelPlayer }) {
+function LevelPage({
+  level,
+  isLost,
+  player,
+  sitting,
+}: LevelProps & { readonly player: LevelPlayer; readonly sitting: Sitting }) {
   const words = useTexts(LEVEL_TEXTS);
   const title = words.titles[level.id];
   usePageTitle(`${title} · ${words.title}`);
@@ -54,15 +63,19 @@ function LevelPage({ level, isLost, player }: LevelProps & { readonly player: Le
   const next = LEVELS.at(number);
   const end = next === undefined ? linkTo(words.all, '#levels') : linkTo(words.next, levelAddress(next.id));
   const exercise = useLevel(level, player, end);
-  const { phase, consequence, run } = player.state();
-  const link = phase === 'revealed' ? runAddress({ run, time: level.from }) : null;
+  const { phase, due, consequence, run } = player.state();
+  const link = due === null ? runAddress({ run, time: level.from }) : null;
   const challenge = levelChallengeId(level.id);
-  // When the reader passes a level, save it along with a link to their run.
+  // The level is passed at the last decision, even if the reader doesn't watch the rest of the run.
   useEffect(() => {
-    if (link !== null && consequence === null)
-      changeChallengeProgress((progress) => progressWithCompletedTask(progress, challenge, link));
-  }, [link, consequence, challenge]);
-  const open = link === null ? [] : [menuItem(linkTo(words.open, withSandboxOrigin(link, { level: level.id })))];
+    if (link === null || consequence !== null) return;
+    changeChallengeProgress((progress) => progressWithCompletedTask(progress, challenge, link));
+    finishSitting(sitting);
+  }, [link, consequence, challenge, sitting]);
+  const open =
+    link === null || phase !== 'revealed'
+      ? []
+      : [menuItem(linkTo(words.open, withSandboxOrigin(link, { level: level.id })))];
   return (
     <ExercisePage
       page="server"

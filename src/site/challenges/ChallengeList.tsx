@@ -4,6 +4,8 @@ import { changeChallengeProgress, useChallengeProgress } from '../../activities/
 import { ProgressFileButtons } from '../../activities/progress/ProgressFileButtons';
 import { forgetAttempts } from '../../activities/progress/practice-record';
 import { isProgressSaved, useProgressValue } from '../../activities/progress/progress-store';
+import { QUIZ_PREFIX } from '../../activities/progress/quiz-score';
+import { forgetSittings } from '../../activities/progress/saved-sittings';
 import {
   CHALLENGE_TOPICS,
   CHALLENGES,
@@ -146,6 +148,7 @@ function ProgressBox() {
   const texts = contents.progress;
   const clear = () => {
     forgetAttempts('challenge');
+    forgetSittings(QUIZ_PREFIX);
     changeChallengeProgress(() => EMPTY_CHALLENGE_PROGRESS);
     setAsks(false);
   };

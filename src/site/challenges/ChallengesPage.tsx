@@ -1,7 +1,8 @@
-import type { ComponentType } from 'react';
+import { type ComponentType, useState } from 'react';
 import { CHALLENGE_IDS } from '../../activities/challenge/challenge-ids';
 import { loadChallenge } from '../../activities/challenge/load-challenge';
 import { getChallengeProgress } from '../../activities/progress/challenge-record';
+import { finishSitting } from '../../activities/progress/saved-sittings';
 import {
   CHALLENGES,
   type Challenge,
@@ -10,13 +11,16 @@ import {
   firstUnansweredVariant,
   MAX_CHALLENGE_VARIANTS,
 } from '../../content/challenges';
+import { parseWorksheet, serializeWorksheet, type WorksheetItem } from '../../content/challenges/worksheet-items';
 import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, type Language, useLocalizedResource, useTexts } from '../../i18n';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
+import { SittingContext, useSitting } from '../../steps/sitting';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import type { ChallengeLink } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import type { ChallengePageProps, InlineChallengeProps } from '../activity/ChallengePage';
+import { SittingPart, usePageSitting } from '../activity/page-sitting';
 import { PageShell } from '../shell/PageShell';
 import type { ChallengeListProps } from './ChallengeList';
 import '../../activities/chapter/chapter.css';
@@ -30,22 +34,43 @@ interface ChallengesPageProps {
 
 /** Shows one challenge or the list of all challenges. */
 export function ChallengesPage({ place, assignedVariant = null }: ChallengesPageProps) {
+  const name = place ? `challenge/${place.challenge}.${variantOf(place)}` : `challenges/${assignedVariant}`;
+  const sitting = usePageSitting(name, place);
+  return (
+    <SittingContext key={place?.challenge} value={sitting}>
+      <Challenges visit={sitting.visit} place={place} assignedVariant={assignedVariant} />
+    </SittingContext>
+  );
+}
+
+const variantOf = ({ variant }: ChallengeLink) =>
+  Number.isNaN(variant) ? 1 : Math.min(variant, MAX_CHALLENGE_VARIANTS);
+
+/** The challenge at the top of the list, which is the first unanswered one if any are left. */
+function featuredChallenge(): WorksheetItem {
+  const progress = getChallengeProgress();
+  const { id } = CHALLENGES.find(({ id }) => challengeScoreOf(progress, id).answered === 0) ?? CHALLENGES[0];
+  return { id, variant: firstUnansweredVariant(id, progress.answers) };
+}
+
+function Challenges({ place, assignedVariant, visit }: Required<ChallengesPageProps> & { readonly visit: string }) {
   const layout = useMeasuredPageLayout();
-  const id = place !== null && CHALLENGE_IDS.includes(place.challenge) ? place.challenge : '';
-  const { data: loaded, failed, retry } = useLocalizedResource(loadContent, id);
+  const sitting = useSitting();
+  const [featured] = useState(() => parseWorksheet(String(sitting.get('featured'))).at(0) ?? featuredChallenge());
+  const keepFeatured = () => {
+    sitting.set('featured', serializeWorksheet([featured]));
+    finishSitting(sitting);
+  };
+  const id = place !== null && CHALLENGE_IDS.includes(place.challenge) ? place.challenge : null;
+  const { data: loaded, failed, retry } = useLocalizedResource(id === null ? loadList : loadPage, id ?? featured.id);
   const { challenges } = useTexts().pages.titles;
   usePageTitle(loaded !== undefined && 'List' in loaded ? challenges : null);
-  const variant = place === null || Number.isNaN(place.variant) ? 1 : Math.min(place.variant, MAX_CHALLENGE_VARIANTS);
+  const variant = place === null ? 1 : variantOf(place);
   const shown = { variant, from: place?.from, lost: place !== null && Number.isNaN(place.variant) };
   if (loaded !== undefined && 'Page' in loaded) {
     return (
       <PageLayoutProvider value={layout}>
-        <loaded.Page
-          {...shown}
-          key={`${loaded.challenge.id}.${variant}`}
-          challenge={loaded.challenge}
-          words={loaded.words}
-        />
+        <loaded.Page {...shown} key={`${variant} ${visit}`} challenge={loaded.challenge} words={loaded.words} />
       </PageLayoutProvider>
     );
   }
@@ -58,7 +83,9 @@ export function ChallengesPage({ place, assignedVariant = null }: ChallengesPage
           assignedVariant={assignedVariant}
           fault={place !== null}
           first={
-            <loaded.Live key={assignedVariant} {...loaded.first} variant={assignedVariant ?? loaded.first.variant} />
+            <SittingPart key={`${assignedVariant} ${visit}`} name={serializeWorksheet([featured])}>
+              <loaded.Live {...loaded.first} variant={assignedVariant ?? featured.variant} onAnswered={keepFeatured} />
+            </SittingPart>
           }
         />
       )}
@@ -71,8 +98,7 @@ type ChallengesContent =
   | {
       readonly List: ComponentType<ChallengeListProps>;
       readonly Live: ComponentType<InlineChallengeProps>;
-      /** The challenge shown at the top of the list, which is the first unanswered one if any are left. */
-      readonly first: InlineChallengeProps;
+      readonly first: Pick<InlineChallengeProps, 'challenge' | 'words'>;
     }
   | {
       readonly Page: ComponentType<ChallengePageProps>;
@@ -80,21 +106,18 @@ type ChallengesContent =
       readonly words: ChallengeTexts;
     };
 
-async function loadContent(language: Language, id: string): Promise<ChallengesContent> {
-  const entry = findChallenge(id);
-  if (entry === null) {
-    const { answers } = getChallengeProgress();
-    const open =
-      CHALLENGES.find(({ id }) => challengeScoreOf({ answers, tasks: {} }, id).answered === 0) ?? CHALLENGES[0];
-    const [{ ChallengeList: List }, { InlineChallenge: Live }, found] = await Promise.all([
-      import('./ChallengeList'),
-      import('../activity/ChallengePage'),
-      loadChallenge(open, language),
-      CHALLENGE_LIST_TEXTS.load(language),
-    ]);
-    const first = { ...found, variant: firstUnansweredVariant(open.id, answers) };
-    return { List, Live, first };
-  }
+async function loadList(language: Language, featured: string): Promise<ChallengesContent> {
+  const [{ ChallengeList: List }, { InlineChallenge: Live }, first] = await Promise.all([
+    import('./ChallengeList'),
+    import('../activity/ChallengePage'),
+    loadChallenge(findChallenge(featured) ?? CHALLENGES[0], language),
+    CHALLENGE_LIST_TEXTS.load(language),
+  ]);
+  return { List, Live, first };
+}
+
+async function loadPage(language: Language, id: string): Promise<ChallengesContent> {
+  const entry = findChallenge(id) ?? CHALLENGES[0];
   const [{ ChallengePage: Page }, found] = await Promise.all([
     import('../activity/ChallengePage'),
     loadChallenge(entry, language),

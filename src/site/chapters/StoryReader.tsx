@@ -4,15 +4,17 @@ import { LAZY_COMPARISONS } from '../../activities/chapter/lazy-pictures';
 import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
 import { saveAttempt } from '../../activities/progress/practice-record';
 import { getReadingProgress, isLastChapterStep } from '../../activities/progress/reading-progress';
-import { useFirstChoice } from '../../activities/progress/useFirstChoice';
 import { LessonScene } from '../../activities/reader/LessonScene';
 import { ReaderControls, useAutoplay } from '../../activities/reader/ReaderControls';
+import { resumedTurn, useSavedTurn } from '../../activities/reader/saved-turn';
 import { runToTakeOver } from '../../activities/reader/take-over';
 import { findChapter, type SideBySideRun } from '../../content/chapters';
 import { partEndingAt } from '../../content/course';
 import { isTour } from '../../content/tours/catalog';
+import { hashText } from '../../engine/utils';
 import { type ChapterListTexts, type Language, TOUR_TEXTS, useTexts } from '../../i18n';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
+import { SittingContext, useSitting } from '../../steps/sitting';
 import { narratedStepIndex, type Step, type Story, stepsWithWord, stepToTakeOver } from '../../steps/step';
 import { createStepPlayer, pressNext, type StepPlayer } from '../../steps/step-player';
 import { usePlayer } from '../../steps/usePlayer';
@@ -26,6 +28,7 @@ import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
+import { usePageSitting } from '../activity/page-sitting';
 import { PreloadSandboxContext } from '../shell/sandbox-preload';
 import { ChapterShortcuts } from './ChapterShortcuts';
 import { listenToSwipes, useChapterKeys } from './chapter-keys-and-swipes';
@@ -71,13 +74,22 @@ function Steps(props: StoryReaderProps & { readonly reading: Reading }) {
     [reading, story, word, openings],
   );
   const wanted = link.stepId === null ? 0 : steps.findIndex(({ id }) => id === link.stepId);
-  const player = usePlayer(() => createStepPlayer(storePlayback(store), steps, { first: Math.max(0, wanted) }));
+  const sitting = usePageSitting(`story/${story.id ?? hashText(link.run ?? '')}`, link);
+  const player = usePlayer(() =>
+    createStepPlayer(storePlayback(store), steps, resumedTurn(sitting, steps, Math.max(0, wanted))),
+  );
   useLayoutEffect(() => player?.retell(steps), [player, steps]);
   const onWord = (typed: string) => {
     setWord(typed);
     storeWord(typed);
   };
-  return player && <PlayedStory {...props} player={player} wanted={wanted} word={word} onWord={onWord} />;
+  return (
+    player && (
+      <SittingContext value={sitting}>
+        <PlayedStory {...props} player={player} wanted={wanted} word={word} onWord={onWord} />
+      </SittingContext>
+    )
+  );
 }
 
 interface PlayedStoryProps extends StoryReaderProps {
@@ -128,7 +140,11 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   usePreloadedEnding(
     player.steps.slice(index, index + 4).flatMap(({ id }) => partEndingAt(`${story.id}/${id}`) ?? [])[0],
   );
-  useFirstChoice(player, (stepId, result) => isTour(story.id) && saveAttempt(`turn/${story.id}/${stepId}`, result));
+  useSavedTurn(
+    useSitting(),
+    player,
+    (stepId, result) => isTour(story.id) && saveAttempt(`turn/${story.id}/${stepId}`, result),
+  );
   usePageTitle(pages.titles.story(story.title));
   const isChapter = story.lesson === undefined;
   // A wrong answer to a challenge links to a step of a story. If that story is already finished, the step offers a link
@@ -212,10 +228,10 @@ function challengesAfter({ id }: Story, reading: Reading): readonly string[] {
 function usePositionInAddress(link: ChapterLink, player: StepPlayer, wanted: number) {
   const { chapter, run, from } = link;
   const position = useSyncExternalStore(player.subscribe, player.position);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a link may lead to the same step once more.
+  const [firstLink] = useState(link);
   useEffect(() => {
-    if (wanted >= 0 && wanted !== player.position().index) player.goTo(wanted);
-  }, [link, wanted, player]);
+    if (link !== firstLink && wanted >= 0 && wanted !== player.position().index) player.goTo(wanted);
+  }, [link, firstLink, wanted, player]);
   useEffect(() => {
     const stepId = player.steps[position.index].id;
     replaceUrl(chapterAddress({ chapter, run, stepId, from }));

@@ -1,22 +1,27 @@
 /** A five-minute practice round on the rules that are due, with one exercise per screen. */
-import { useEffect, useState } from 'react';
-import { type CourseExercise, findExercise } from '../../activities/progress/exercises';
+import { useState } from 'react';
+import { findExercise } from '../../activities/progress/exercises';
 import { saveAttempt, saveFinishedRound } from '../../activities/progress/practice-record';
 import { daysToNextRound, hasPracticedToday, todaysRound } from '../../activities/progress/practice-round';
 import { getProgress, useProgress } from '../../activities/progress/progress';
+import { finishSitting } from '../../activities/progress/saved-sittings';
 import type { AttemptResult } from '../../activities/progress/schedule';
 import { useNextStep } from '../../activities/progress/useNextStep';
+import { isRecord } from '../../engine/utils';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
-import { replaceUrl } from '../../store/address/url-writer';
+import { isCount, SittingContext, useSitting, useSittingValue } from '../../steps/sitting';
 import { type PracticeLink, practiceAddress, SELF_TEST_ADDRESS, stepAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';
 import { Button, onSingleClick } from '../../ui';
 import { HasNavigatedProvider, PageHeading } from '../../views/layout/PageHeading';
 import { Buttons, PracticeFrame } from '../activity/PracticeFrame';
+import { SittingPart, usePageSitting } from '../activity/page-sitting';
 import { PracticedExercise } from './PracticedExercise';
+import { WrittenQuestion } from './WrittenQuestion';
 
 interface Round {
-  readonly queue: readonly CourseExercise[];
+  /** The exercises' keys. */
+  readonly queue: readonly string[];
   /** The results so far, in queue order. */
   readonly results: readonly AttemptResult[];
   readonly place: number;
@@ -24,34 +29,49 @@ interface Round {
   readonly isNamed: boolean;
 }
 
-/** Only the first result of an exercise counts. */
-const withResult = (round: Round, result: AttemptResult): Round =>
-  round.place < round.results.length ? round : { ...round, results: [...round.results, result] };
+const isRound = (value: unknown): value is Round =>
+  isRecord(value) &&
+  isCount(value.place) &&
+  Array.isArray(value.results) &&
+  Array.isArray(value.queue) &&
+  value.queue.every(findExercise);
 
-/** Each link starts a new round. If it names no valid exercise, the round covers the rules that are due. */
+/** If the link names no valid exercise, the round covers the rules that are due. */
+function startRound(exercises: readonly string[]): Round {
+  const named = [...new Set(exercises)].filter(findExercise);
+  const isNamed = named.length > 0;
+  return { queue: isNamed ? named : todaysRound(getProgress()).map(({ key }) => key), results: [], place: 0, isNamed };
+}
+
 export function PracticePage({ link }: { readonly link: PracticeLink }) {
-  const [opened, setOpened] = useState({ link, count: 0 });
-  if (opened.link !== link) setOpened({ link, count: opened.count + 1 });
-  return <PracticeRound key={opened.count} exercises={link.exercises} />;
+  const sitting = usePageSitting(practiceAddress(link.exercises), link);
+  return (
+    <SittingContext key={`${link.exercises} ${sitting.visit}`} value={sitting}>
+      <PracticeRound exercises={link.exercises} />
+    </SittingContext>
+  );
 }
 
 function PracticeRound({ exercises }: PracticeLink) {
   const texts = useTexts(PROGRESS_TEXTS).practice;
   const { next } = useTexts().pages.story;
-  const [round, setRound] = useState((): Round => {
-    const named = [...new Set(exercises)].flatMap((key) => findExercise(key) ?? []);
-    const isNamed = named.length > 0;
-    return { queue: isNamed ? named : todaysRound(getProgress()), results: [], place: 0, isNamed };
-  });
+  const sitting = useSitting();
+  // The round isn't saved until its first result, so it includes whatever becomes due before then.
+  const [first] = useState(() => startRound(exercises));
+  const [round = first, setRound] = useSittingValue(sitting, 'round', isRound);
   const { queue, results, place } = round;
-  const exercise = queue.at(place);
+  const exercise = findExercise(queue[place]);
   const isOpen = exercise !== undefined && place === results.length;
-  const onResult = (result: AttemptResult) => setRound((before) => withResult(before, result));
-  const goOn = () => setRound((before) => ({ ...withResult(before, 'skipped'), place: before.place + 1 }));
-  const skip = () => {
-    if (isOpen) saveAttempt(exercise.key, 'skipped');
-    goOn();
+  /** Only the first result of an exercise counts. */
+  const withResult = (result: AttemptResult) => (isOpen ? { ...round, results: [...results, result] } : round);
+  const goOn = (result: AttemptResult) => {
+    if (isOpen) saveAttempt(exercise.key, result);
+    setRound({ ...withResult(result), place: place + 1 });
+    if (place + 1 < queue.length) return;
+    if (!round.isNamed) saveFinishedRound();
+    finishSitting(sitting);
   };
+  const skip = () => goOn('skipped');
   return (
     <PracticeFrame
       page="practise"
@@ -70,13 +90,21 @@ function PracticeRound({ exercises }: PracticeLink) {
         {exercise === undefined ? (
           <RoundEnd round={round} />
         ) : (
-          <PracticedExercise
-            key={place}
-            exercise={exercise}
-            onResult={onResult}
-            // One click both grades a written question and advances, so `skip` would wrongly record it as skipped.
-            end={{ label: next, go: exercise.kind === 'written' ? goOn : skip }}
-          />
+          <SittingPart name={exercise.key}>
+            {exercise.kind === 'written' ? (
+              <WrittenQuestion
+                part={exercise.part}
+                isFromMemory
+                end={{ label: next, go: (share) => goOn(share > 0.5 ? 'right' : 'wrong') }}
+              />
+            ) : (
+              <PracticedExercise
+                exercise={exercise}
+                onResult={(result) => setRound(withResult(result))}
+                end={{ label: next, go: skip }}
+              />
+            )}
+          </SittingPart>
         )}
       </HasNavigatedProvider>
     </PracticeFrame>
@@ -84,18 +112,15 @@ function PracticeRound({ exercises }: PracticeLink) {
 }
 
 /** Tells the reader when to come back and which parts to reread for the missed exercises. */
-function RoundEnd({ round: { queue, results, isNamed } }: { readonly round: Round }) {
+function RoundEnd({ round: { queue, results } }: { readonly round: Round }) {
   const { language } = useTexts();
   const texts = useTexts(PROGRESS_TEXTS).practice;
   const progress = useProgress();
   const nextStep = useNextStep();
   const days = daysToNextRound(progress);
-  const missed = [...new Set(queue.filter((_, i) => results[i] === 'wrong').map(({ part }) => part))];
-  const isTodays = !isNamed && queue.length > 0;
-  useEffect(() => {
-    if (isTodays) saveFinishedRound();
-    replaceUrl(practiceAddress());
-  }, [isTodays]);
+  const missed = [
+    ...new Set(queue.filter((_, i) => results[i] === 'wrong').flatMap((key) => findExercise(key)?.part ?? [])),
+  ];
   const isDone = queue.length > 0 || hasPracticedToday(progress);
   return (
     <>

@@ -1,17 +1,17 @@
 /** Shows a variant of an exercise that the reader hasn't just seen. */
-import { type ReactNode, useCallback, useReducer, useState } from 'react';
+import { type ReactNode, useCallback } from 'react';
 import { Board } from '../../activities/board/Board';
-import { openPuzzle, puzzleReducer } from '../../activities/board/puzzle-state';
+import { useSavedGame } from '../../activities/board/saved-game';
 import { loadChallenge } from '../../activities/challenge/load-challenge';
 import { loadPuzzleCase, loadTurnCase } from '../../activities/practice/load-case';
 import type { CourseExercise } from '../../activities/progress/exercises';
+import { gradePuzzle } from '../../activities/progress/grade-puzzle';
 import { saveAttempt } from '../../activities/progress/practice-record';
 import { useProgress } from '../../activities/progress/progress';
 import type { AttemptResult } from '../../activities/progress/schedule';
-import { useFirstChoice } from '../../activities/progress/useFirstChoice';
-import { usePuzzleResult } from '../../activities/progress/usePuzzleResult';
 import { LessonScene } from '../../activities/reader/LessonScene';
 import { ReaderControls, useAutoplay } from '../../activities/reader/ReaderControls';
+import { resumedTurn, useSavedTurn } from '../../activities/reader/saved-turn';
 import { findChallenge } from '../../content/challenges';
 import { variantToPractice } from '../../content/challenges/self-test';
 import type { Puzzle } from '../../engine/board';
@@ -23,6 +23,7 @@ import {
   useLocalizedResource,
   useTexts,
 } from '../../i18n';
+import { isCount, useSitting } from '../../steps/sitting';
 import type { Step } from '../../steps/step';
 import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
 import { usePlayer } from '../../steps/usePlayer';
@@ -31,7 +32,7 @@ import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { storePlayback } from '../../store/playback/store-playback';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
-import { WrittenQuestion } from './WrittenQuestion';
+import { usePinnedValue } from '../activity/page-sitting';
 
 interface ExerciseProps {
   readonly exercise: CourseExercise;
@@ -56,23 +57,10 @@ async function loadCase(language: Language, exercise: CourseExercise, number: nu
   return { language, InlineChallenge, challenge };
 }
 
-/** The variant is chosen on mount, so callers must change the `key` to get a new one. */
 export function PracticedExercise(props: ExerciseProps) {
   const { exercise, onResult, end } = props;
-  if (exercise.kind !== 'written') return <PracticedCase {...props} />;
-  const onMarked = (share: number) => {
-    const result = share > 0.5 ? 'right' : 'wrong';
-    saveAttempt(exercise.key, result);
-    onResult(result);
-    end.go();
-  };
-  return <WrittenQuestion part={exercise.part} isFromMemory end={{ label: end.label, go: onMarked }} />;
-}
-
-function PracticedCase(props: ExerciseProps) {
-  const { exercise, onResult, end } = props;
   const { answers, practice } = useProgress();
-  const [number] = useState(
+  const [number] = usePinnedValue(useSitting(), 'variant', isCount, () =>
     exercise.kind === 'challenge'
       ? variantToPractice(exercise.id, answers)
       : (practice.attempts[exercise.key]?.count ?? 0) + 1,
@@ -103,13 +91,14 @@ const Main = ({ children }: { readonly children: ReactNode }) => (
 
 function Turn({ steps, ...props }: ExerciseProps & { readonly steps: readonly Step[] }) {
   const store = useAppStore();
-  const player = usePlayer(() => createStepPlayer(storePlayback(store), steps));
+  const sitting = useSitting();
+  const player = usePlayer(() => createStepPlayer(storePlayback(store), steps, resumedTurn(sitting, steps)));
   return player && <PlayedTurn {...props} player={player} />;
 }
 
 function PlayedTurn({ exercise, onResult, end, player }: ExerciseProps & { readonly player: StepPlayer }) {
   const autoplay = useAutoplay(player);
-  useFirstChoice(player, (_, result) => {
+  useSavedTurn(useSitting(), player, (_, result) => {
     saveAttempt(exercise.key, result);
     onResult(result);
   });
@@ -127,8 +116,10 @@ function PlayedTurn({ exercise, onResult, end, player }: ExerciseProps & { reado
 }
 
 function PracticedPuzzle({ exercise, onResult, end, puzzle }: ExerciseProps & { readonly puzzle: Puzzle }) {
-  const [state, dispatch] = useReducer(puzzleReducer, puzzle, (first) => openPuzzle(first, []));
-  usePuzzleResult(exercise.id, state, onResult);
+  const sitting = useSitting();
+  const [state, dispatch] = useSavedGame(sitting, puzzle, undefined, ({ game }) =>
+    onResult(gradePuzzle(sitting, exercise.id, game.length)),
+  );
   return (
     <Board
       state={state}

@@ -1,23 +1,30 @@
-import { useRef, useState } from 'react';
 import { type Explanation, getPractice, saveExplanation } from '../../activities/progress/practice-record';
-import { PRACTICE_KEY } from '../../store/stored-keys';
-import { useSavedDraft } from '../../store/useSavedDraft';
+import { isProgressSaved, useProgressValue } from '../../activities/progress/progress-store';
+import { isRecord } from '../../engine/utils';
+import { isIndexList, useSitting, useSittingValue } from '../../steps/sitting';
 
-const BLANK: Omit<Explanation, 'at'> = { text: '', ticked: null };
+type WrittenAnswer = Omit<Explanation, 'at'>;
 
-/** @param isFromMemory starts blank, and never overwrites an answer that was written earlier or in another tab */
+const BLANK: WrittenAnswer = { text: '', ticked: null };
+
+const isWrittenAnswer = (value: unknown): value is WrittenAnswer =>
+  isRecord(value) && typeof value.text === 'string' && (value.ticked === null || isIndexList(value.ticked));
+
+/**
+ * @param isFromMemory starts blank and keeps the answer in the sitting. It's also saved as progress, unless that would
+ * overwrite an answer that was written earlier or in another tab.
+ */
 export function useWrittenAnswer(part: string, isFromMemory: boolean) {
-  const [isKept, setKept] = useState(true);
-  const ownText = useRef('');
-  const saved = () => getPractice().explanations[part] ?? BLANK;
-  const [answer, save] = useSavedDraft({
-    key: PRACTICE_KEY,
-    load: () => (isFromMemory ? BLANK : saved()),
-    save: (next) => {
-      if (isFromMemory && saved().text !== ownText.current) return;
-      setKept(saveExplanation(part, next));
-      ownText.current = saved().text;
-    },
-  });
-  return { ...answer, save, isKept };
+  const sitting = useSitting();
+  const saved = useProgressValue(getPractice).explanations[part] ?? BLANK;
+  const [draft = BLANK, setDraft] = useSittingValue(sitting, 'written', isWrittenAnswer);
+  const save = (next: WrittenAnswer) => {
+    if (isFromMemory) {
+      setDraft(next);
+      if (saved.text !== (sitting.get('savedText') ?? '')) return;
+      sitting.set('savedText', next.text);
+    }
+    saveExplanation(part, next);
+  };
+  return { ...(isFromMemory ? draft : saved), save, isKept: useProgressValue(isProgressSaved) };
 }

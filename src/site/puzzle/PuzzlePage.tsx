@@ -1,21 +1,25 @@
 /** A puzzle's page. The URL holds the moves, so any game can be shared as a link. */
-import { useEffect, useMemo, useReducer, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { Board } from '../../activities/board/Board';
 import { builtInPuzzle } from '../../activities/board/load-puzzle';
-import { openPuzzle, puzzleReducer } from '../../activities/board/puzzle-state';
+import { useSavedGame } from '../../activities/board/saved-game';
+import { gradePuzzle } from '../../activities/progress/grade-puzzle';
 import { PuzzleRow } from '../../activities/progress/PuzzleRow';
+import { finishSitting } from '../../activities/progress/saved-sittings';
 import { saveWonGame, solutions, solvedPuzzles } from '../../activities/progress/solved-puzzles';
-import { usePuzzleResult } from '../../activities/progress/usePuzzleResult';
 import { useWayOn } from '../../activities/progress/useWayOn';
 import { nextPuzzleOf, PUZZLES } from '../../content/puzzles';
-import { formatMoves, movesOf, type Puzzle, parseMoves, puzzleOfText, winOf } from '../../engine/board';
+import { formatMoves, movesOf, type Puzzle, parseMoves, puzzleOfText } from '../../engine/board';
 import { decodeRun } from '../../engine/share/run-link';
+import { hashText } from '../../engine/utils';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
+import type { Sitting } from '../../steps/sitting';
 import { navigate, replaceUrl } from '../../store/address/url-writer';
 import { type PuzzleLink, puzzleAddress, stepAddress } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
+import { usePageSitting } from '../activity/page-sitting';
 import { PageShell } from '../shell/PageShell';
 import { PuzzleHeader } from './PuzzleHeader';
 
@@ -30,11 +34,13 @@ export function PuzzlePage({ link }: { readonly link: PuzzleLink }) {
   // Switching languages keeps the current game, but opening a different link starts a new one.
   const [played, setPlayed] = useState({ link, opened: 0, moves: link.moves ?? '' });
   if (played.link !== link) setPlayed({ link, opened: played.opened + 1, moves: link.moves ?? '' });
+  const sitting = usePageSitting(`puzzle/${link.run === undefined ? link.puzzle : hashText(link.run)}`, link);
   if (puzzle === null) return <NoPuzzle />;
   return (
     <PlayedPuzzle
       key={`${played.opened} ${language}`}
       link={link}
+      sitting={sitting}
       puzzle={puzzle}
       firstMoves={played.moves}
       onMoves={(moves) => setPlayed((before) => (before.moves === moves ? before : { ...before, moves }))}
@@ -59,22 +65,23 @@ function NoPuzzle() {
 interface PlayedPuzzleProps {
   readonly link: PuzzleLink;
   readonly puzzle: Puzzle;
+  readonly sitting: Sitting;
   /** The initial moves, in URL format. Later changes to this prop are ignored. */
   readonly firstMoves: string;
   readonly onMoves: (moves: string) => void;
 }
 
-function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) {
+function PlayedPuzzle({ link, puzzle, sitting, firstMoves, onMoves }: PlayedPuzzleProps) {
   const texts = useTexts(BOARD_TEXTS);
   const layout = useMeasuredPageLayout();
-  const [first] = useState(() => {
-    const moves = parseMoves(firstMoves);
-    const state = openPuzzle(puzzle, moves);
-    return { state, isCutShort: state.game.length < moves.length && winOf(puzzle, state.game) === null };
+  const [state, dispatch] = useSavedGame(sitting, puzzle, firstMoves, (won) => {
+    finishSitting(sitting);
+    if (link.run !== undefined) return;
+    gradePuzzle(sitting, link.puzzle, won.game.length);
+    saveWonGame(link.puzzle, formatMoves(movesOf(won.game)));
   });
-  const [state, dispatch] = useReducer(puzzleReducer, first.state);
   const { game, win } = state;
-  const isFromLink = game === first.state.game;
+  const [first] = useState(() => ({ game, isCutShort: win === null && game.length < parseMoves(firstMoves).length }));
   const title = puzzle.lesson.title ?? texts.title;
   usePageTitle(`${title} · Raftarium`);
   useEffect(() => {
@@ -82,12 +89,6 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
     onMoves(moves);
     replaceUrl(puzzleAddress({ ...link, moves }));
   }, [game, link, onMoves]);
-  // Only count the player's own wins on built-in puzzles, not a game that was loaded from a link.
-  const ownId = isFromLink || link.run !== undefined ? null : link.puzzle;
-  usePuzzleResult(ownId, state);
-  useEffect(() => {
-    if (win !== null && ownId !== null) saveWonGame(ownId, formatMoves(movesOf(game)));
-  }, [win, ownId, game]);
   const wayOn = useWayOn(link.from);
   const next = link.run === undefined ? nextPuzzleOf(solvedPuzzles(), link.puzzle) : undefined;
   const end = wayOn?.end ?? (next && { label: texts.nextPuzzle, go: () => navigate(puzzleAddress({ puzzle: next })) });
@@ -105,7 +106,7 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
           state={state}
           dispatch={dispatch}
           isFirst={link.puzzle === PUZZLES[0].id}
-          notice={isFromLink && first.isCutShort ? texts.cutShort(game.length + 1) : undefined}
+          notice={game === first.game && first.isCutShort ? texts.cutShort(game.length + 1) : undefined}
           lessonAddress={puzzle.chapter === null ? undefined : stepAddress(puzzle.chapter)}
           wins={puzzle.isUnwinnable ? solutions() : undefined}
           end={end}

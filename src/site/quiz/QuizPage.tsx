@@ -2,12 +2,14 @@ import '../../activities/chapter/chapter.css';
 import '../../activities/challenge/challenges.css';
 import '../../activities/challenge/list.css';
 import './quiz.css';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { loadChallenge } from '../../activities/challenge/load-challenge';
 import { ExerciseControls, ExerciseScene, linkTo } from '../../activities/exercise/ExerciseFrame';
 import { useChallengeProgress } from '../../activities/progress/challenge-record';
+import { answersInQuiz, firstUnanswered, isQuizScore, startScore } from '../../activities/progress/quiz-score';
 import { findChallenge } from '../../content/challenges';
-import { answerTo, currentSelfTest, variantToPractice } from '../../content/challenges/self-test';
+import type { SavedAnswers } from '../../content/challenges/challenge-progress';
+import { currentSelfTest, variantToPractice } from '../../content/challenges/self-test';
 import { parseWorksheet, type WorksheetItem, worksheetQuizAddress } from '../../content/challenges/worksheet-items';
 import {
   CHALLENGE_LIST_TEXTS,
@@ -17,6 +19,7 @@ import {
   useTexts,
   WORKSHEET_TEXTS,
 } from '../../i18n';
+import { isCount, SittingContext, useSitting, useSittingValue } from '../../steps/sitting';
 import { navigate } from '../../store/address/url-writer';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { SELF_TEST_ADDRESS } from '../../store/route';
@@ -24,6 +27,7 @@ import { usePageTitle } from '../../views/layout/document-hooks';
 import { HasNavigatedProvider, PageHeading } from '../../views/layout/PageHeading';
 import { InlineChallenge, type InlineChallengeProps } from '../activity/ChallengePage';
 import { PracticeFrame } from '../activity/PracticeFrame';
+import { SittingPart, usePageSitting, usePinnedValue } from '../activity/page-sitting';
 import { PageShell } from '../shell/PageShell';
 import { CourseEnd } from './CourseEnd';
 import { LessonLink } from './LessonLink';
@@ -96,21 +100,34 @@ interface QuizProps extends Pick<QuizPageProps, 'review'> {
 
 function Quiz({ questions, review }: QuizProps) {
   const texts = useTexts(WORKSHEET_TEXTS).quiz;
-  const { answers } = useChallengeProgress();
-  const count = questions.length;
-  // After a reload, the quiz resumes at the first unanswered question.
-  const [place, setPlace] = useState(() => {
-    const open = questions.findIndex((item) => answerTo(item, answers) === undefined);
-    return open < 0 ? count : open;
-  });
-  if (place === count) return <AnsweredQuiz questions={questions} review={review} />;
-  const end = { label: place + 1 < count ? texts.next : texts.end, go: () => setPlace(place + 1) };
-  return <Question {...questions[place]} heading={texts.step(place + 1, count)} end={end} />;
+  const saved = useChallengeProgress().answers;
+  const sitting = usePageSitting(worksheetQuizAddress(questions));
+  const [score, setScore] = usePinnedValue(sitting, 'score', isQuizScore, () => startScore(questions, saved));
+  const answers = answersInQuiz(questions, score, saved);
+  // Back and a reload return to the same question, while a link resumes at the first unanswered one.
+  const [place, setPlace] = usePinnedValue(sitting, `place/${sitting.visit}`, isCount, () =>
+    firstUnanswered(questions, answers),
+  );
+  const [question, count] = [questions.at(place), questions.length];
+  return (
+    <SittingContext value={sitting}>
+      {question === undefined ? (
+        <AnsweredQuiz questions={questions} review={review} answers={answers} />
+      ) : (
+        <Question
+          {...question}
+          heading={texts.step(place + 1, count)}
+          end={{ label: place + 1 < count ? texts.next : texts.end, go: () => setPlace(place + 1) }}
+          onAnswered={(isRight) => setScore({ ...score, results: { ...score.results, [question.id]: isRight } })}
+        />
+      )}
+    </SittingContext>
+  );
 }
 
-function AnsweredQuiz({ questions, review }: QuizProps) {
+function AnsweredQuiz({ questions, review, answers }: QuizProps & { readonly answers: SavedAnswers }) {
   const texts = useTexts(PROGRESS_TEXTS).result;
-  const { missed, next, isCourseFinished } = useReview(questions);
+  const { missed, next, isCourseFinished } = useReview(questions, answers);
   const place = missed.findIndex(({ id }) => id === review);
   const address = worksheetQuizAddress(questions);
   const toResults = (
@@ -122,19 +139,20 @@ function AnsweredQuiz({ questions, review }: QuizProps) {
   if (place < 0) {
     return (
       <PageShell page="quiz">
-        <QuizResult questions={questions} />
+        <QuizResult questions={questions} answers={answers} />
       </PageShell>
     );
   }
   return (
-    <ReviewedQuestion
-      key={review}
-      {...missed[place]}
-      heading={texts.reviewing(place + 1, missed.length)}
-      action={toResults}
-      review={{ lessonLink: <LessonLink challenge={missed[place].id} /> }}
-      end={next ? linkTo(next.isEnd ? texts.finish : texts.nextMistake, next.address) : linkTo(texts.back, address)}
-    />
+    <SittingPart name={`review/${review}`}>
+      <ReviewedQuestion
+        {...missed[place]}
+        heading={texts.reviewing(place + 1, missed.length)}
+        action={toResults}
+        review={{ lessonLink: <LessonLink challenge={missed[place].id} /> }}
+        end={next ? linkTo(next.isEnd ? texts.finish : texts.nextMistake, next.address) : linkTo(texts.back, address)}
+      />
+    </SittingPart>
   );
 }
 
@@ -144,28 +162,29 @@ type QuestionProps = QuizQuestion & { readonly heading: string; readonly action?
 function ReviewedQuestion(missed: QuestionProps) {
   const { newCase } = useTexts(PROGRESS_TEXTS).result;
   const { answers } = useChallengeProgress();
-  const [variant, setVariant] = useState<number | null>(null);
-  if (variant !== null) return <Question {...missed} variant={variant} />;
+  const [variant, setVariant] = useSittingValue(useSitting(), 'variant', isCount);
+  if (variant !== undefined) return <Question {...missed} variant={variant} />;
   return <Question {...missed} end={{ label: newCase, go: () => setVariant(variantToPractice(missed.id, answers)) }} />;
 }
 
 function Question({ heading, action, ...question }: QuestionProps) {
   const { title } = useTexts(WORKSHEET_TEXTS).quiz;
   return (
-    <InlineChallenge
-      key={`${question.id}.${question.variant}`}
-      {...question}
-      layOut={(exercise) => (
-        <PracticeFrame page="quiz" title={title} place={heading} action={action} items={exercise.items}>
-          <main>
-            <PageHeading className="unseen">{heading}</PageHeading>
-            <ExerciseScene exercise={exercise} />
-          </main>
-          <footer>
-            <ExerciseControls exercise={exercise} />
-          </footer>
-        </PracticeFrame>
-      )}
-    />
+    <SittingPart name={`${question.id}.${question.variant}`}>
+      <InlineChallenge
+        {...question}
+        layOut={(exercise) => (
+          <PracticeFrame page="quiz" title={title} place={heading} action={action} items={exercise.items}>
+            <main>
+              <PageHeading className="unseen">{heading}</PageHeading>
+              <ExerciseScene exercise={exercise} />
+            </main>
+            <footer>
+              <ExerciseControls exercise={exercise} />
+            </footer>
+          </PracticeFrame>
+        )}
+      />
+    </SittingPart>
   );
 }

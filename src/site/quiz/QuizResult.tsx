@@ -1,7 +1,8 @@
 import { useChallengeProgress } from '../../activities/progress/challenge-record';
 import { NextStepLink } from '../../activities/progress/NextStepLink';
-import { findChallenge, MAX_CHALLENGE_VARIANTS } from '../../content/challenges';
-import { answerTo } from '../../content/challenges/self-test';
+import { findChallenge } from '../../content/challenges';
+import type { SavedAnswers } from '../../content/challenges/challenge-progress';
+import { answerTo, retryOf } from '../../content/challenges/self-test';
 import { type WorksheetItem, worksheetQuizAddress } from '../../content/challenges/worksheet-items';
 import { coreTopicOf } from '../../content/core-topics';
 import { CHALLENGE_LIST_TEXTS, PROGRESS_TEXTS, useTexts, WORKSHEET_TEXTS } from '../../i18n';
@@ -12,20 +13,25 @@ import { PageHeading } from '../../views/layout/PageHeading';
 import { LessonLink } from './LessonLink';
 import { useReview } from './useReview';
 
+interface QuizResultProps {
+  readonly questions: readonly WorksheetItem[];
+  /** The answers that count in this sitting. */
+  readonly answers: SavedAnswers;
+}
+
 /** Shows the score by topic, where to study each missed question, and what to do next. */
-export function QuizResult({ questions }: { readonly questions: readonly WorksheetItem[] }) {
+export function QuizResult({ questions, answers }: QuizResultProps) {
   const texts = useTexts(WORKSHEET_TEXTS).quiz;
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const words = useTexts(PROGRESS_TEXTS);
-  const { answers } = useChallengeProgress();
-  const { next } = useReview(questions);
+  const others = retryOf(questions, useChallengeProgress().answers);
+  const { next } = useReview(questions, answers);
   const isRight = (item: WorksheetItem) => answerTo(item, answers)?.right === true;
   const topicOf = ({ id }: WorksheetItem) => {
     const core = coreTopicOf(id);
     return core === undefined ? contents.topics[findChallenge(id)?.topic ?? 'elections'] : words.topics[core.id];
   };
   const willReturn = questions.some((question) => !isRight(question) && coreTopicOf(question.id));
-  const others = questions.map(({ id, variant }) => ({ id, variant: (variant % MAX_CHALLENGE_VARIANTS) + 1 }));
   return (
     <main className="page-body">
       <div className="intro">

@@ -18,17 +18,20 @@ export function saveInAnotherTab(key: string, value: object) {
   window.dispatchEvent(Object.assign(new Event('storage'), { key }));
 }
 
+const storageOf = (items: Map<string, string>) => ({
+  getItem: (key: string) => items.get(key) ?? null,
+  setItem: (key: string, text: string) => items.set(key, text),
+  removeItem: (key: string) => items.delete(key),
+});
+
 /** Gives each test in the file a new device, on day 1. */
 export function giveEachTestADevice() {
   beforeEach(() => {
     vi.stubGlobal(
       'window',
       Object.assign(new EventTarget(), {
-        localStorage: {
-          getItem: (key: string) => stored.get(key) ?? null,
-          setItem: (key: string, text: string) => stored.set(key, text),
-          removeItem: (key: string) => stored.delete(key),
-        },
+        localStorage: storageOf(stored),
+        sessionStorage: storageOf(new Map()),
       }),
     );
     goToDay(1);

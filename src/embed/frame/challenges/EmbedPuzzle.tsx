@@ -1,12 +1,13 @@
 /** A puzzle in an embed. A win is reported as the answer to a challenge. */
 import '../views/embed-story.css';
-import { useEffect, useMemo, useReducer, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { Board } from '../../../activities/board/Board';
 import { builtInPuzzle } from '../../../activities/board/load-puzzle';
-import { openPuzzle, puzzleReducer } from '../../../activities/board/puzzle-state';
+import { useSavedGame } from '../../../activities/board/saved-game';
 import { PUZZLES, UNWINNABLE_PUZZLE } from '../../../content/puzzles';
-import { formatMoves, type Puzzle, parseMoves, puzzleOfText } from '../../../engine/board';
+import { formatMoves, type Puzzle, puzzleOfText } from '../../../engine/board';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../../i18n';
+import { type Sitting, useSitting } from '../../../steps/sitting';
 import { puzzleAddress, stepAddress } from '../../../store/route';
 import { layoutClassNames, useMeasuredPageLayout } from '../../../views/layout/layout-hooks';
 import type { EmbedPuzzleContent } from '../content/embed-content-types';
@@ -31,18 +32,21 @@ export function EmbedPuzzle({ embed, challenge }: EmbedPuzzleProps) {
     () => (text === undefined ? builtInPuzzle(link.puzzle, texts, language) : puzzleOfText(text, language)),
     [text, link.puzzle, texts, language],
   );
-  return puzzle && <Game key={language} embed={embed} challenge={challenge} puzzle={puzzle} />;
+  const sitting = useSitting(text ?? link.puzzle);
+  return puzzle && <Game key={language} sitting={sitting} embed={embed} challenge={challenge} puzzle={puzzle} />;
 }
 
-function Game({ embed, challenge, puzzle }: EmbedPuzzleProps & { readonly puzzle: Puzzle }) {
+function Game({
+  embed,
+  challenge,
+  puzzle,
+  sitting,
+}: EmbedPuzzleProps & { readonly puzzle: Puzzle; readonly sitting: Sitting }) {
   const { language } = useTexts();
   const texts = useTexts(BOARD_TEXTS);
   const className = layoutClassNames(useMeasuredPageLayout(), 'reader');
-  const [first] = useState(() => ({
-    state: openPuzzle(puzzle, parseMoves(challenge.puzzle.moves ?? '')),
-    at: performance.now(),
-  }));
-  const [state, dispatch] = useReducer(puzzleReducer, first.state);
+  const [state, dispatch] = useSavedGame(sitting, puzzle, challenge.puzzle.moves ?? '');
+  const [first] = useState(() => ({ state, at: performance.now() }));
   const { game, win } = state;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the host only needs an update when the moves change.
   useEffect(() => {
