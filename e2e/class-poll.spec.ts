@@ -17,6 +17,14 @@ test('the class’s wrong answer is named, played once, and undone, and phones f
   await projector.getByRole('button', { name: en.classPoll.ask }).click();
   await phone.getByRole('button', { name: `A. ${turnOf('tour/lacks').wrong}` }).click();
   await expect(projector.getByText(en.classPoll.answered(1, 1))).toBeVisible();
+  await projector.keyboard.press('PageUp');
+  const option = phone.getByRole('button', { name: `A. ${turnOf('tour/lacks').wrong}` });
+  await expect(option).toHaveCount(0);
+  await projector.reload();
+  await expect(projector.locator('.slide')).toBeVisible();
+  await projector.keyboard.press('PageDown');
+  await expect(option).toBeEnabled();
+  await expect(projector.getByText(en.classPoll.answered(1, 1))).toBeVisible();
   await projector.keyboard.press('PageDown');
   await expect(projector.locator('.class-poll__bars')).toBeVisible();
   const bothTell = async (key: string, sentence: string) => {

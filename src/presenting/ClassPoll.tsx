@@ -1,13 +1,12 @@
 /** Polls the class on a lecture's question, by phone or by a show of hands, and shows the results. */
 import './class-poll.css';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { CLASS_POLL_TEXTS, type ClassPollTexts, useTexts } from '../i18n';
 import { isTurnAt } from '../steps/turns';
 import { LoadBoundary } from '../store/loading/LoadBoundary';
 import { Button, Icon, onSingleClick } from '../ui';
 import { classPollStateOf } from './class-poll-state';
 import { useLectureSession, useLectureState, useNarratedSlideStep } from './lecture-hooks';
-import { projectionOf } from './phone-mirroring';
 import { type ClassPollQuestion, pollBarLengths } from './poll';
 import { SlideLines } from './SlideWords';
 import type { PollTally } from './sync/class-messages';
@@ -17,7 +16,7 @@ interface ClassPollProps {
   readonly poll: ClassPollQuestion;
   /** The slide's default lines, shown until there are results to display. */
   readonly lines: readonly string[];
-  /** Whether the answer has been revealed, so that the bars mark it and the phones show the run. */
+  /** Whether the answer has been revealed, so that the bars mark it. */
   readonly isRevealed: boolean;
   /** The index of the wrong option whose outcome is on the stage. */
   readonly played?: number;
@@ -47,30 +46,19 @@ export const ClassPoll = (props: ClassPollProps) => (
 
 function useVotes(poll: ClassPollQuestion) {
   const desk = useLecturerState();
-  const { place, show } = useLectureState();
-  const { steps } = useLectureSession().plan;
-  return {
-    desk,
-    isReachable: desk?.outage === null,
-    ...classPollStateOf(poll, projectionOf(steps[place.index], steps), desk, show.hands),
-  };
+  const { place } = useLectureState();
+  return { desk, place, isReachable: desk?.outage === null, ...classPollStateOf(poll, useLectureSession(), desk) };
 }
 
 function ClassPollContent({ poll, lines, isRevealed, played }: ClassPollProps) {
   const words = usePollWords();
-  const { isReachable, asked, close, rounds } = useVotes(poll);
-  const { index, goal, turn } = useLectureState().place;
-  const step = useLectureSession().plan.steps[index];
-  const phonesFollow = isReachable && asked !== null && (isRevealed || !asked.isOpen);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: once for each picture after the vote.
-  useEffect(() => {
-    if (phonesFollow) close(isRevealed);
-  }, [phonesFollow, isRevealed, step]);
+  const { isReachable, place, phase, rounds } = useVotes(poll);
+  const { index, goal, turn } = place;
   const { choices } = poll.parts[0];
   const wrong = played ?? (turn?.index === index ? turn.detour : null);
   const isPlaying = goal !== null && goal > index;
   const say = played === undefined && !isPlaying ? words.takenBack : words.chose;
-  const hasBars = rounds.length > 0 && (isRevealed || !asked?.isOpen);
+  const hasBars = rounds.length > 0 && (isRevealed || !phase.isOpen || !isReachable);
   return (
     <>
       {hasBars && <Bars poll={poll} rounds={rounds} isRevealed={isRevealed} wrong={wrong} words={words} />}
@@ -90,9 +78,9 @@ export const AskClassButtons = ({ poll }: { readonly poll: ClassPollQuestion }) 
 function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
   const words = usePollWords();
   const session = useLectureSession();
-  const { desk, isReachable, asked, answered, isByPhone, rounds, ask, close } = useVotes(poll);
+  const { desk, isReachable, phase, answered, isByPhone, rounds, ask, close } = useVotes(poll);
   const [isCounting, setCounting] = useState(false);
-  const isOpen = isReachable && asked?.isOpen === true;
+  const isOpen = isReachable && phase.isOpen;
   const count = (tally: PollTally) => {
     session.count(poll.question, tally);
     setCounting(false);
@@ -103,7 +91,7 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
       {isOpen ? (
         <>
           <output>{words.answered(answered, desk?.phones ?? 0)}</output>
-          <Button onClick={onSingleClick(() => close(false))}>{words.show}</Button>
+          <Button onClick={onSingleClick(close)}>{words.show}</Button>
           {desk === null ? null : <span className="class-poll__address">{displayUrl(desk.address)}</span>}
         </>
       ) : (

@@ -15,7 +15,7 @@ import { useWhatIf } from './what-if/useWhatIf';
 /** A slide's footer, with the progress bar, keyboard hints, and lecture title. */
 export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
   const { plan } = useLectureSession();
-  const { improvised } = useLectureState();
+  const { improvised, timer } = useLectureState();
   const { reached } = useCurrentStep();
   const words = useTexts(LECTURE_TEXTS);
   const protocol = useAppState(({ session }) => session.trace.kit.id);
@@ -28,7 +28,7 @@ export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
   const isForeign = voice?.isForeign;
   const [number, count] = [plan.steps.slice(0, reached), plan.steps].map(countLectureSteps);
   return (
-    <footer className="slide__foot">
+    <footer className={`slide__foot${timer.since === null || hint ? '' : ' hides-keys'}`}>
       <Line />
       <div className="slide__row">
         {!isForeign && hint && <p className="slide__hint">{hint}</p>}

@@ -103,7 +103,7 @@ export function useLectureKeys(
       const context = {
         ...uiCommandContextOf(store),
         toggleFullScreen: fullScreen,
-        lecture: { ...session.controls, edit, undoEdit: session.state().improvised ? undefined : undoEdit },
+        lecture: { ...session.controls, edit, ...(undoEdit && !session.state().improvised && { undo: undoEdit }) },
       };
       event.preventDefault();
       if (found.entry.enabled(context)) found.entry.run(context, found.key);

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { decodeRun, encodeRun } from '../engine/share/run-link';
 import { validateAction } from '../engine/share/validate-run';
 import { createRaftRun, type Run, SECOND, withBookmarks } from '../engine/sim';
@@ -49,13 +49,14 @@ function begin(plan: LecturePlan, address: string, { savedState = null as unknow
     {
       hidden: () => page.hidden,
       clock: () => 1_700_000_000_000 + page.now,
-      token: () => 'abc',
+      token: () => (found.role === 'presenter' ? 'def' : 'abc'),
       savedState,
       replaceState: (state, next) => {
         around.state = structuredClone(state);
         around.address = next;
       },
       openWindow: (_, name) => void around.windows.push(name),
+      openLecture: (address, state) => Object.assign(around, { address, state }),
       onLeave: () => () => undefined,
     },
     { encodeRun, decodeRun, validateAction },
@@ -347,7 +348,7 @@ describe('overlays', () => {
         for (const read of Object.values(LECTURE_SYNC_PARSERS)) read(value);
       }),
     );
-    const show = { black: true, focus: 3, qr: false };
+    const show = { black: true, focus: 3, qr: false, polls: { 'near-tie.1': { round: 2, isOpen: true } } };
     expect(parseLectureOverlays({ ...show, more: 1 })).toEqual({ ...show, hands: {} });
     const hands = { 'near-tie.1': [[[3, 0, 12]]] };
     expect(parseLectureOverlays({ ...show, hands })).toEqual({ ...show, hands });
@@ -376,4 +377,31 @@ describe('overlays', () => {
     expect(polylinePath([])).toBe('');
     expect([0, 61_000, 3_725_000, -5].map(formatElapsed)).toEqual(['00:00', '01:01', '1:02:05', '00:00']);
   });
+});
+
+test('an edit moves both windows to the same new channel, with their roles, polls, and timer', async () => {
+  const [audience, presenter] = ['', '&role=presenter'].map((role) => begin(own, `${ownAddress}&with=edits${role}`));
+  await vi.waitUntil(() => presenter.session.state().others !== 'none', 20_000);
+  presenter.session.setPoll('healing.1', { round: 1, isOpen: true });
+  presenter.session.openEdited('#lecture=named&steps=abc&cue=3');
+  presenter.store.seek(1);
+  await vi.waitUntil(() => audience.around.address.includes('named'), 20_000);
+  expect(audience.around.address).toBe('#lecture=named&steps=abc&cue=3&with=edits-turn1');
+  expect(presenter.around.address).toBe(`${audience.around.address}&role=presenter`);
+  expect(audience.around.state).toMatchObject({
+    lecture: { show: { polls: { 'healing.1': { isOpen: true } } }, timer: presenter.session.state().timer },
+  });
+});
+
+test('Undo takes back the presenter’s actions and never the slide’s, even after a reload', async () => {
+  const lecture = begin(await chapterPlan('tour'), '#lecture=tour&cue=committed', { reduced: true });
+  const scripted = lecture.digest();
+  lecture.store.act({ type: 'crash', server: 2 });
+  lecture.store.pause();
+  for (const { session, digest } of [lecture.reload(), lecture]) {
+    expect(session.state().improvised).toBe(true);
+    session.controls.undo();
+    session.controls.undo();
+    expect([session.state().improvised, digest()]).toEqual([false, scripted]);
+  }
 });

@@ -9,7 +9,7 @@ import { type StepPosition, showsStage } from '../steps/step';
 import { createStepPlayer, type StepPlayer } from '../steps/step-player';
 import { type AppStore, type LectureControls, type LinkCodec, seekSynchronously } from '../store';
 import { storePlayback } from '../store/playback/store-playback';
-import { type LectureAddress, serializeLectureAddress } from './lecture-address';
+import { type LectureAddress, parseLectureAddress, serializeLectureAddress } from './lecture-address';
 import {
   LECTURE_SYNC_PARSERS,
   type LectureOverlayState,
@@ -22,6 +22,7 @@ import {
   type SlidePoint,
 } from './overlay-state';
 import { type LecturePlan, type SlideStep, slideIndexAt, upgradeStepAddress } from './plan/lecture-plan';
+import type { PollPhase } from './poll';
 import type { StoreSync, WindowSync } from './sync';
 import type { PollTally } from './sync/class-messages';
 import { randomWindowId } from './sync/window-id';
@@ -71,8 +72,8 @@ export interface LectureEnvironment {
   readonly drivesPlayback?: () => boolean;
   /** Called when there is no further step in that direction. */
   readonly onEnd?: (direction: -1 | 1) => void;
-  /** Opens another chapter in this window, passing along the history state. */
-  readonly openChapter?: (address: string, state: Record<string, unknown>) => void;
+  /** Opens another chapter or an edited lecture in this window, passing along the history state. */
+  readonly openLecture?: (address: string, state: Record<string, unknown>, replace: boolean) => void;
   /** Adds a listener for leaving or reloading the page, and returns a function that removes it. */
   readonly onLeave: (listener: () => void) => () => void;
 }
@@ -218,6 +219,7 @@ export class LectureSession {
 
   /** Saves the position, overlays, and timer in the URL and history state, so that a reload can restore them. */
   private save(): void {
+    if (this.isOver) return;
     const { show, timer } = this.current;
     this.addressedAt = this.store.now();
     this.environment.replaceState({ lecture: { show, timer } }, this.addressNow());
@@ -246,7 +248,13 @@ export class LectureSession {
       id: environment.token(),
       role: this.address.role,
       wire,
-      readers: { ...STORE_SYNC_PARSERS, ...LECTURE_SYNC_PARSERS, chapter: readChapter, light: readLight },
+      readers: {
+        ...STORE_SYNC_PARSERS,
+        ...LECTURE_SYNC_PARSERS,
+        chapter: readChapter,
+        edited: readEdited,
+        light: readLight,
+      },
       digest: () => hashStoreState(store),
       now: () => store.now(),
     });
@@ -269,30 +277,36 @@ export class LectureSession {
     if (changed.includes('place')) this.player.follow(sync.value('place') as StepPosition);
     if (changed.includes('show') || changed.includes('timer')) this.save();
     if (changed.includes('light')) this.store.setSettings({ lightSlides: sync.value('light') === true });
-    if (changed.includes('chapter')) this.turnTo(String(sync.value('chapter')));
+    if (changed.includes('chapter')) this.turnTo(startOfChapter(String(sync.value('chapter'))));
+    if (changed.includes('edited')) this.turnTo(parseLectureAddress(String(sync.value('edited'))));
   }
 
-  /**
-   * Opens another chapter. `name` is its ID, or `ID/end` to open its last step. The windows switch to a new sync
-   * channel, so that neither one applies a stale position from the other.
-   */
-  private turnTo(name: string): void {
-    const [id, stepId = null] = name.split('/');
+  /** The windows switch to a new sync channel, so that neither one applies a stale position from the other. */
+  private turnTo(target: Pick<LectureAddress, 'source' | 'stepId'> | null): void {
+    if (target === null || this.isOver || JSON.stringify(target.source) === JSON.stringify(this.source)) return;
+    this.isOver = true;
     const [token, count = '0'] = this.channel?.split('-turn') ?? [];
     const channel = token === undefined ? null : `${token}-turn${Number(count) + 1}`;
-    const there = { source: { type: 'chapter', id }, stepId, time: null, now: null, until: null, channel } as const;
-    this.environment.openChapter?.(serializeLectureAddress({ ...this.address, ...there }), {
-      lecture: { show: NO_LECTURE_OVERLAYS, timer: this.current.timer },
-    });
+    const there = { ...target, time: null, now: null, until: null, channel, role: this.address.role };
+    const { show, timer } = this.current;
+    const lecture = { show: { ...show, focus: null, qr: false }, timer };
+    // An edit replaces the history entry, or Back would take just one window to the outdated lecture.
+    this.environment.openLecture?.(serializeLectureAddress(there), { lecture }, target.source.type === 'named');
   }
+
+  /** Moves every window to the edited lecture at this URL hash. */
+  readonly openEdited = (edited: string) => {
+    this.sync?.set({ edited });
+    this.turnTo(parseLectureAddress(edited));
+  };
 
   /** Called for a move past the last step, or before the first. */
   private end(direction: -1 | 1): void {
     this.environment.onEnd?.(direction);
     const chapter = direction > 0 ? this.plan.next?.id : this.plan.before && `${this.plan.before}/${END}`;
-    if (chapter === undefined || this.environment.openChapter === undefined) return;
+    if (chapter === undefined || this.environment.openLecture === undefined) return;
     this.sync?.set({ chapter });
-    this.turnTo(chapter);
+    this.turnTo(startOfChapter(chapter));
   }
 
   // Keys and buttons
@@ -340,6 +354,7 @@ export class LectureSession {
     next: () => this.step(() => this.detour?.() || this.playWhatIf() || this.player.next() || this.end(1)),
     back: () => this.step(() => this.player.back() || this.end(-1)),
     again: () => this.step(() => this.player.again()),
+    undo: () => this.undo(),
     first: () => this.goTo(0),
     last: () => this.goTo(this.plan.steps.length - 1),
     black: () => this.setShow({ black: !this.current.show.black }),
@@ -361,6 +376,19 @@ export class LectureSession {
       if (improvised && tool === null && !show.qr) this.player.goTo(place.index, place.turn);
     },
   };
+
+  /** Undoes the presenter's last action, but never one that's part of the slide. */
+  private undo(): void {
+    if (!this.isImprovised()) return;
+    const { index, turn } = this.current.place;
+    this.store.undo();
+    // A window without the undo history can only remove the action, which doesn't bring back the rest of the script.
+    const { run } = this.store.getState().session;
+    const script = this.plan.steps[index].run;
+    const actions = script.actions.slice(0, run.actions.length);
+    const config = { ...script.config, timerStops: run.config.timerStops };
+    if (this.runs.isSame(run, { ...run, actions, config })) this.player.goTo(index, turn);
+  }
 
   /** Opens the window for the presenter, or for the audience. */
   private openOther(): void {
@@ -443,6 +471,12 @@ export class LectureSession {
     this.setShow({ hands: { ...hands, [question]: [...(hands[question] ?? []), tally] } });
   };
 
+  readonly setPoll = (question: string, phase: PollPhase) => {
+    if (this.isOver) return;
+    if (this.current.timer.since === null) this.restartTimer();
+    this.setShow({ polls: { ...this.current.show.polls, [question]: phase } });
+  };
+
   readonly restartTimer = () => this.share({ timer: { since: this.environment.clock() } });
 
   readonly dispose = () => {
@@ -479,6 +513,14 @@ const END = 'end';
 
 const readChapter = (value: unknown) =>
   typeof value === 'string' && /^[a-z0-9-]{1,60}(\/end)?$/.test(value) ? value : undefined;
+
+/** @param name a chapter's ID, or `ID/end` for its last step */
+function startOfChapter(name: string): Pick<LectureAddress, 'source' | 'stepId'> {
+  const [id, stepId = null] = name.split('/');
+  return { source: { type: 'chapter', id }, stepId };
+}
+
+const readEdited = (value: unknown) => (typeof value === 'string' ? value : undefined);
 
 const readLight = (value: unknown) => (typeof value === 'boolean' ? value : undefined);
 

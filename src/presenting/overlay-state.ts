@@ -1,6 +1,7 @@
 /** The overlays and the position of a lecture, with their validation for sync. */
 import { clamp, isRecord } from '../engine/utils';
 import { parseStepPosition } from '../steps/step-position';
+import type { PollPhase } from './poll';
 import type { SyncValueParser } from './sync';
 import type { PollTally } from './sync/class-messages';
 
@@ -11,9 +12,10 @@ export interface LectureOverlayState {
   readonly qr: boolean;
   /** The show-of-hands results for each question, with one tally per round. */
   readonly hands: Readonly<Record<string, readonly PollTally[]>>;
+  readonly polls: Readonly<Record<string, PollPhase | undefined>>;
 }
 
-export const NO_LECTURE_OVERLAYS: LectureOverlayState = { black: false, focus: null, qr: false, hands: {} };
+export const NO_LECTURE_OVERLAYS: LectureOverlayState = { black: false, focus: null, qr: false, hands: {}, polls: {} };
 
 /**
  * A slide's coordinate system, which is the same for any proportions so that differently shaped windows agree on a
@@ -62,8 +64,14 @@ export const LECTURE_SYNC_PARSERS: Readonly<Record<'place' | 'show' | 'ink' | 'l
 export function parseLectureOverlays(value: unknown): LectureOverlayState | undefined {
   if (!isRecord(value) || typeof value.black !== 'boolean' || typeof value.qr !== 'boolean') return undefined;
   const { black, focus, qr } = value;
-  return focus === null || isInteger(focus, 1, 9) ? { black, focus, qr, hands: readHands(value.hands) } : undefined;
+  const polls = Object.fromEntries(Object.entries(isRecord(value.polls) ? value.polls : {}).filter(hasPhase));
+  return focus === null || isInteger(focus, 1, 9)
+    ? { black, focus, qr, hands: readHands(value.hands), polls }
+    : undefined;
 }
+
+const hasPhase = (entry: [string, unknown]): entry is [string, PollPhase] =>
+  isRecord(entry[1]) && isInteger(entry[1].round, 0, 99) && typeof entry[1].isOpen === 'boolean';
 
 function readHands(value: unknown): LectureOverlayState['hands'] {
   const readCount = (count: unknown) => (isInteger(count, 0, 9999) ? count : null);

@@ -7,8 +7,11 @@ import type { Step } from '../steps/step';
 import { viewOfStep } from '../steps/step-stage';
 import { type AppStore, importLinkCodec, useAppStore } from '../store';
 import { loadedLinkCodec, preloadForAddress } from '../store/loading/preload-for-address';
+import { useLatest } from '../ui/useLatest';
+import { classPollStateOf } from './class-poll-state';
 import { useLectureSession, useLectureState, useNarratedSlideStep } from './lecture-hooks';
-import { LOOK_MAX, type PhoneDisplayState } from './sync/class-messages';
+import type { ClassPollQuestion } from './poll';
+import { CUSTOM_POLL_LIMITS, type CustomPollWording, LOOK_MAX, type PhoneDisplayState } from './sync/class-messages';
 import { sendPhoneDisplayState, useLecturerState } from './sync/lecturer-client';
 
 /** How often phones are updated while the projector plays, in milliseconds. */
@@ -66,21 +69,31 @@ export function mirrorToPhones(
   steering: Omit<PhoneDisplayState, 'look'>,
   step?: ProjectedStep,
 ): () => void {
+  const look = () => writeLook({ run: store.getState().session.run, time: store.time(), step });
+  return showOnPhones(store, steering, look);
+}
+
+function showOnPhones(
+  store: AppStore,
+  steering: Omit<PhoneDisplayState, 'look'>,
+  lookNow: () => Promise<string | null>,
+): () => void {
   let later: ReturnType<typeof setTimeout> | null = null;
   let isOver = false;
-  let told = '';
+  let told: string | null = '';
   const tell = async () => {
     later = null;
-    const look = await writeLook({ run: store.getState().session.run, time: store.time(), step });
+    const look = await lookNow();
     if (isOver || look === told) return;
     await sendPhoneDisplayState({ ...steering, look });
     told = look;
   };
-  const tellNow = () => void tell().catch(() => undefined);
+  const tellNow = () => void tell().catch(tellLater);
+  const tellLater = () => {
+    if (!isOver) later ??= setTimeout(tellNow, PHONE_UPDATE_INTERVAL_MS);
+  };
   tellNow();
-  const end = store.subscribeTick(() => {
-    later ??= setTimeout(tellNow, PHONE_UPDATE_INTERVAL_MS);
-  });
+  const end = store.subscribeTick(tellLater);
   return () => {
     isOver = true;
     end();
@@ -88,28 +101,62 @@ export function mirrorToPhones(
   };
 }
 
+/** A custom question's text for the phones. It includes the right answer only once that has been revealed. */
+function wordingOf(
+  { text, parts: [{ choices, answer }] }: ClassPollQuestion,
+  isShown: boolean,
+): CustomPollWording | undefined {
+  if (text === undefined) return undefined;
+  return {
+    text: text.slice(0, CUSTOM_POLL_LIMITS.text),
+    choices: choices.map((choice) => choice.slice(0, CUSTOM_POLL_LIMITS.choice)),
+    isMultiple: answer.length > 1,
+    ...(isShown && { answer }),
+  };
+}
+
 /**
- * Mirrors a lecture to the class's phones, except while they're being polled.
+ * Decides what the class's phones show: the slide's poll once it has been asked, and otherwise the slide.
  *
- * @param leads whether the phones follow this window. It's false in the presenter view, which would send the same
- * thing.
+ * @param mirrors whether the phones follow this window's slides. If not, it sends only polls, and only while there's
+ * no other window to send them.
  */
-export function usePhoneMirroring(leads: boolean): void {
-  const { steps } = useLectureSession().plan;
-  const { improvised } = useLectureState();
+export function usePhoneMirroring(mirrors: boolean): void {
+  const session = useLectureSession();
+  const { steps } = session.plan;
+  const { improvised, others } = useLectureState();
   const slide = useNarratedSlideStep();
-  const { poll, picture, heading } = slide;
   const store = useAppStore();
   const desk = useLecturerState();
-  const hasClass = leads && desk?.outage === null;
-  const isAsked = poll !== undefined && desk?.steering.question?.id === poll.question;
-  const showsRun = !picture?.isQuestion && heading === undefined;
+  const leads = desk?.outage === null && (mirrors || others === 'none');
+  const { round = 0, isOpen = false } = slide.poll ? classPollStateOf(slide.poll, session, desk).phase : {};
   useEffect(() => {
-    if (!hasClass || isAsked) return undefined;
-    const step = improvised ? undefined : projectionOf(slide, steps).step;
-    if (showsRun) return mirrorToPhones(store, { question: null }, step);
-    // Don't show the run, because it would give the answer away or isn't on the projector.
-    sendPhoneDisplayState({ question: null, look: null }).catch(() => undefined);
-    return undefined;
-  }, [store, hasClass, isAsked, showsRun, improvised, slide, steps]);
+    const { poll, picture, heading } = slide;
+    if (!leads || (round === 0 && !mirrors)) return;
+    const projection = projectionOf(slide, steps);
+    if (poll === undefined || round === 0) {
+      // Don't show a run that would give the answer away or isn't on the projector.
+      if (picture?.isQuestion || heading !== undefined)
+        return showOnPhones(store, { question: null }, async () => null);
+      return mirrorToPhones(store, { question: null }, improvised ? undefined : projection.step);
+    }
+    const isShown = !slide.isQuestion && slide.played === undefined;
+    if (isShown && isOpen) return session.setPoll(poll.question, { round, isOpen: false });
+    const parts = poll.parts.map(({ choices }) => choices.length);
+    const question = { id: poll.question, parts, round, isOpen, isShown, wording: wordingOf(poll, isShown) };
+    return showOnPhones(store, { question }, async () => {
+      // Phones already have a challenge's run, so it's sent only for other questions.
+      const look = poll.text === undefined ? null : await writeLook(projection);
+      return look !== null && look.length <= LOOK_MAX ? look : null;
+    });
+  }, [session, store, leads, mirrors, round, isOpen, improvised, slide, steps]);
+
+  // A poll that closed without any answers starts over when the instructor comes back to it.
+  const leave = useLatest((question: string) => {
+    const isAnswered = desk?.votes[question]?.some(({ answered }) => answered > 0);
+    const phase = session.state().show.polls[question];
+    if (leads && phase?.isOpen === false && !isAnswered) session.setPoll(question, { ...phase, round: 0 });
+  });
+  const question = slide.poll?.question;
+  useEffect(() => (question === undefined ? undefined : () => leave.current(question)), [question]);
 }

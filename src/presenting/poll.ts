@@ -7,6 +7,14 @@ export interface ClassPollQuestion {
   readonly parts: readonly PollPart[];
 }
 
+export interface PollPhase {
+  /** The latest round of voting by phone, or 0 if the phones haven't been asked. */
+  readonly round: number;
+  readonly isOpen: boolean;
+  /** The last round whose winning option was played, so that stepping back doesn't play it again. */
+  readonly played?: number;
+}
+
 interface PollPart {
   readonly label: string;
   readonly choices: readonly string[];

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { clusterFacts, lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { runsOf } from '../../testing/seeded-sample';
 import { thrownBy } from '../../testing/thrown-by';
+import { withRulesDisabled } from '../protocols/default-config';
 import { decodeRun } from '../share/run-link';
 import { MILLISECOND } from '../sim';
 import { compileScenario, lessonOfRun, printTable } from '.';
@@ -190,4 +191,11 @@ test.each(['nobody', 'S3'])('servers that time out together, only to %s, do not 
   const table = 'S1: 1, term 3\nS2: 1, term 1\nS3: 1, term 1, down';
   const [{ run, end }] = lessonOrThrow(`${table}\nS1 and S2 time out, only to ${audience}`).scenes;
   expect(clusterFacts(run, end).roles).toBe('c4 c2 down');
+});
+
+test('a lesson’s run stops being that lesson when a rule is turned off', () => {
+  const scenario = compileScenario('servers 3\n> An election.\nS1 times out');
+  if (!scenario.ok) throw new Error(scenario.error.type);
+  expect(lessonOfRun(scenario.value.run)).not.toBeNull();
+  expect(lessonOfRun(withRulesDisabled(scenario.value.run, ['noPersistVote']))).toBeNull();
 });

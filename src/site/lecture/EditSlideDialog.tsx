@@ -61,20 +61,20 @@ async function loadEditable({ source, plan }: LectureSession, { id }: SlideStep,
 
 const openEditor = (id: string) => navigate(`#teach=${id}`);
 
-function present({ id, lecture, at }: Pick<SavedSlide, 'id' | 'lecture' | 'at'>): void {
+function present(session: LectureSession, { id, lecture, at }: Pick<SavedSlide, 'id' | 'lecture' | 'at'>): void {
   slideRemoval.setState(null, true);
   rememberPresented(encodeLecture(lecture), id);
   if (lecture.steps.length === 0) openEditor(id);
-  else navigate(lectureAddress(lecture, Math.min(at, lecture.steps.length - 1)));
+  else session.openEdited(lectureAddress(lecture, Math.min(at, lecture.steps.length - 1)));
 }
 
-function undoRemoval({ id, origin, before }: SavedSlide): void {
+function undoRemoval(session: LectureSession, { id, origin, before }: SavedSlide): void {
   const shelf = getSavedLectureStore();
   const latest = shelf.refresh().find((saved) => saved.id === id);
   const restored = latest && restoreLectureStep(before.lecture, before.at, latest.lecture);
   if (restored) shelf.change(id, () => restored.lecture);
   // If another tab deleted the lecture or filled it to its limit, restore the slide in a new copy.
-  present(restored ? { ...restored, id } : { ...before, id: shelf.add(before.lecture, origin) });
+  present(session, restored ? { ...restored, id } : { ...before, id: shelf.add(before.lecture, origin) });
 }
 
 /** Changes the current slide in the instructor's own copy of the lecture, and then presents that copy. */
@@ -83,9 +83,9 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
   const editor = useTexts(LECTURE_EDITOR_TEXTS);
   const { app, language } = useTexts();
   const texts = editor.slide;
-  const [index] = useState(session.state().place.index);
-  const slide = session.player.written[index];
-  const load = useCallback((language: Language) => loadEditable(session, slide, language), [session, slide]);
+  // The other window can move on or replace the lecture while this dialog is open.
+  const [{ opened, slide }] = useState({ opened: session, slide: session.player.written[session.state().place.index] });
+  const load = useCallback((language: Language) => loadEditable(opened, slide, language), [opened, slide]);
   const { data, failed } = useLocalizedResource(load);
   const [caption, setCaption] = useState(markdownOf(slide.sentence));
   const [typedNotes, setNotes] = useState<string>();
@@ -128,11 +128,14 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
     return { lecture: { ...lecture, steps: lecture.steps.toSpliced(place, 0, text) }, at: place };
   };
   const typed = { apply: withTypedWords, replaces: { caption: isReworded, notes: isRenoted } };
-  const save = () => (isChanged ? submit(typed, present) : onClose());
+  const save = () => (isChanged ? submit(typed, (saved) => present(session, saved)) : onClose());
   const remove = () =>
     submit({ apply: ({ lecture, at }) => ({ lecture: withoutLectureSlide(lecture, at), at }) }, (saved) => {
-      present(saved);
-      slideRemoval.setState({ link: encodeLecture(saved.lecture), undo: () => undoRemoval(saved) }, true);
+      present(session, saved);
+      slideRemoval.setState(
+        { link: encodeLecture(saved.lecture), undo: (reopened) => undoRemoval(reopened, saved) },
+        true,
+      );
     });
   const editWhole = (whole: Lecture) =>
     isChanged

@@ -153,8 +153,8 @@ function lectureEnvironment(): LectureEnvironment {
     ...BROWSER_SERVICES,
     savedState: historyState(),
     replaceState: (state, address) => replaceUrl(address, state),
-    openChapter: (address, state) => {
-      navigate(address);
+    openLecture: (address, state, replace) => {
+      navigate(address, { replace });
       updateHistoryState(state);
     },
     openWindow: (address, name) => {
@@ -177,7 +177,7 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
   const isIdle = useIdlePointer();
   const { title } = session.plan;
   const isPresenter = address.role === 'presenter';
-  const isEditable = !isPresenter && address.source.type !== 'own';
+  const isEditable = address.source.type !== 'own';
   const allows = useCallback(
     (id: string) => (id === 'editSlide' ? isEditable : isPossible(id, session)),
     [session, isEditable],
@@ -188,7 +188,8 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
     setEditing(true);
   }, [session]);
   const removal = useStoreSelector(slideRemoval);
-  const undo = address.source.type === 'named' && address.source.steps === removal?.link ? removal.undo : undefined;
+  const undo =
+    address.source.type === 'named' && address.source.steps === removal?.link ? () => removal.undo(session) : undefined;
   useLectureKeys(session, isEditing ? allowsNothing : allows, edit, undo);
   usePhoneMirroring(!isPresenter);
   usePollRemoteControl(session);
@@ -201,23 +202,22 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
     );
   useWakeLock();
   useDocumentTitle(isPresenter ? words.presenterTitle(title) : words.title(title));
-  if (isPresenter) {
-    return (
-      <LecturePermissionsProvider value={allows}>
-        <PresenterView />
-        {outage}
-        <OpenPanel />
-      </LecturePermissionsProvider>
-    );
-  }
   return (
     <LecturePermissionsProvider value={allows}>
-      <main className={`lecture${isIdle ? ' is-idle' : ''}`}>
-        <LectureSlide />
-        {outage}
-        <OpenPanel />
-        <LeaveLink address={address} onEdit={edit} onUndo={undo} />
-      </main>
+      {isPresenter ? (
+        <>
+          <PresenterView onEdit={edit} onUndo={undo} />
+          {outage}
+          <OpenPanel />
+        </>
+      ) : (
+        <main className={`lecture${isIdle ? ' is-idle' : ''}`}>
+          <LectureSlide />
+          <LeaveLink address={address} onEdit={edit} onUndo={undo} />
+          {outage}
+          <OpenPanel />
+        </main>
+      )}
       {isEditing && <EditSlideDialog onClose={() => setEditing(false)} />}
     </LecturePermissionsProvider>
   );

@@ -16,13 +16,18 @@ import { useAppState } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { Button, Icon, useSize } from '../../ui';
 
+interface EditingProps {
+  readonly onEdit: () => void;
+  readonly onUndo?: () => void;
+}
+
 /** The presenter view: the current slide, the next step, notes, timer and explanations. */
-export function PresenterView() {
+export function PresenterView(editing: EditingProps) {
   return (
     <main className="presenter">
       <div className="presenter__left">
         <LectureSlide quiet />
-        <Tools />
+        <Tools {...editing} />
         <Question />
         <AudienceSyncStatus />
         <AllSteps />
@@ -124,7 +129,7 @@ function Question() {
   return step?.poll === undefined || !step.isQuestion ? null : <AskClassButtons key={step.id} poll={step.poll} />;
 }
 
-function Tools() {
+function Tools({ onEdit, onUndo }: EditingProps) {
   const { controls } = useLectureSession();
   const { show, tool, ink } = useLectureState();
   const words = useTexts(LECTURE_TEXTS);
@@ -163,6 +168,8 @@ function Tools() {
       <Button aria-pressed={show.qr} onClick={controls.qr}>
         {actions.qr.label}
       </Button>
+      {allows('editSlide') && <Button onClick={onEdit}>{words.edit}</Button>}
+      {onUndo && <Button onClick={onUndo}>{words.undoRemoval}</Button>}
     </fieldset>
   );
 }

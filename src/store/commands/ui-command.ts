@@ -27,8 +27,7 @@ export interface UiCommandContext {
 export interface LectureControls {
   /** Absent where slides can't be edited. */
   edit?(): void;
-  /** Present when the latest change is an edit that can be undone. */
-  undoEdit?(): void;
+  undo(): void;
   next(): void;
   back(): void;
   /** Replays the current step's animation. */

@@ -12,6 +12,7 @@ import {
   useLectureKeys,
 } from '../../../presenting/lecture-hooks';
 import { type LectureEnvironment, LectureSession } from '../../../presenting/lecture-session';
+import { usePhoneMirroring } from '../../../presenting/phone-mirroring';
 import {
   type LecturePlan,
   lecturePlanOfBookmarks,
@@ -113,6 +114,7 @@ export function EmbeddedLecture({ session, allows, onLeave }: EmbeddedLecturePro
       <LecturePermissionsProvider value={allows}>
         <main className={`lecture${isIdle ? ' is-idle' : ''}`}>
           <LectureSlide />
+          <PhonePolls />
           <div className="lecture__ways">
             <button type="button" onClick={onLeave} {...leave} />
           </div>
@@ -120,4 +122,9 @@ export function EmbeddedLecture({ session, allows, onLeave }: EmbeddedLecturePro
       </LecturePermissionsProvider>
     </LectureSessionProvider>
   );
+}
+
+function PhonePolls() {
+  usePhoneMirroring(false);
+  return null;
 }

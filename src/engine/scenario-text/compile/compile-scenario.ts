@@ -62,14 +62,15 @@ export function compileScenario(text: string): ScenarioResult<CompiledScenario> 
 
 /**
  * The lesson that a run was compiled from. Null if the run has no source text, has bookmarks, or no longer matches any
- * scene. The match checks the times and types of the actions, but not settings such as disabled rules.
+ * scene. The match checks the disabled rules, and each action's time, type, and server.
  */
 export function lessonOfRun(run: AnyRun): Lesson | null {
   const { text, bookmarks } = run;
   if (text === undefined || bookmarks !== undefined) return null;
   const courseOf = ({ actions, config }: AnyRun) =>
     [
-      actions.map(({ at, action }) => [at, action.type]),
+      actions.map(({ at, action }) => [at, action.type, 'server' in action && action.server]),
+      config.options.off.toSorted(),
       config.timerStops?.map(({ from, to }) => [from, to]),
       (config as Run['config']).initial?.map(({ votedFor, inMemory }) => [votedFor, inMemory]),
     ].join(' ');
