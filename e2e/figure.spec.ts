@@ -223,8 +223,10 @@ test('the Embed page and the iframe builder keep what was typed across a reload 
   await scenario.fill(ELECTION);
   await page.getByRole('link', { name: en.embedBuilder.figure.edit }).click();
   await expect(scenario).toHaveCount(0);
+  await page.getByRole('textbox', { name: en.example.editor }).press('ControlOrMeta+End');
+  await page.keyboard.insertText('\n> More.');
   await page.goBack();
-  await expect(scenario).toHaveValue(ELECTION);
+  await expect(scenario).toHaveValue(`${ELECTION}\n> More.`);
   await page.getByRole('link', { name: en.embedBuilder.figure.toIframe }).click();
   await page.getByLabel(en.embedBuilder.caption).fill('My caption');
   await page.reload();

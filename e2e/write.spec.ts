@@ -110,11 +110,14 @@ test('code from a link is shown, and waits for a click', async ({ page }) => {
   await page.goto(`./${userFunctionAddress('grantVote', 'const grantVote = () => false; // 投票')}`);
   await expect(page.getByRole('textbox', { name: en.userFunction.editor })).toContainText('投票');
   await expect(page.getByText(en.userFunction.fromLink)).toBeVisible();
-  await expect(page.getByText(en.userFunction.replacesDraft)).toBeVisible();
   await expect(outcome(page)).toBeEmpty();
   await expect(serversInState(page, 'follower')).toHaveCount(5);
   await run(page);
   await expect(outcome(page)).toContainText(en.userFunction.playing, { timeout: 30_000 });
+  await write(page, '// mine');
+  await expect(outcome(page)).toBeEmpty();
+  await page.reload();
+  await expect(page.getByRole('textbox', { name: en.userFunction.editor })).toHaveText('// mine');
 });
 
 test('an embed begins with the code of its author, and finds the mistake after a click', async ({ page }) => {

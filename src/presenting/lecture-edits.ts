@@ -1,4 +1,6 @@
 /** Edits of a saved lecture. */
+
+import { isReadyLecture } from '../content/tours/catalog';
 import { LECTURE_LIMITS, type Lecture, type LectureStep } from '../engine/share/lecture-file';
 
 export interface LectureStepEdit {
@@ -14,11 +16,13 @@ export interface LectureStepEdit {
 /** Edits a step's text and duration. Empty values are omitted, so that equal lectures have equal links. */
 export function withEditedLectureStep(lecture: Lecture, place: number, words: LectureStepEdit): Lecture {
   const { minutes, caption, notes, ...step } = { ...lecture.steps[place], ...words };
+  // A ready-made slide comes with notes, so it has to record that they were cleared.
+  const isCleared = notes === '' && 'chapter' in step && isReadyLecture(step.chapter);
   const next = {
     ...step,
     ...(minutes ? { minutes } : {}),
     ...(caption ? { caption } : {}),
-    ...(notes ? { notes } : {}),
+    ...(notes || isCleared ? { notes } : {}),
   } as LectureStep;
   return { ...lecture, steps: lecture.steps.with(place, next) };
 }

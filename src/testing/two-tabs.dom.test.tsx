@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
+import type { RestorableDraft } from '../activities/code-editor/useRestorableDraft';
 import { latestText, removeText, restoreText, savedTexts, saveText } from '../activities/example/saved-texts';
 import { getPractice, saveAttempt } from '../activities/progress/practice-record';
 import { closeProgress, progressRecord } from '../activities/progress/progress-store';
@@ -40,6 +41,8 @@ function inTurn(openTab: () => Write): void {
     });
   }
 }
+
+const editing = ({ source, edit }: RestorableDraft) => [source, edit] as const;
 
 const tabWith = (useWrite: () => Write) => (): Write => {
   let write: Write;
@@ -125,12 +128,12 @@ const CASES: Readonly<Record<string, () => void>> = {
   },
   'code-drafts.ts'() {
     const [id] = USER_FUNCTION_IDS;
-    inTurn(tabWith(() => appending(useCodeDraft(id, '', null))));
+    inTurn(tabWith(() => appending(editing(useCodeDraft(id, '', null)))));
     saveVerdict(id, { source: 'ab', isRight: true });
     expect(loadCodeDrafts()[id]).toEqual({ source: 'abc', isRight: false });
   },
   'draft-and-consent.ts'() {
-    inTurn(tabWith(() => appending(useProtocolDraft('', null))));
+    inTurn(tabWith(() => appending(editing(useProtocolDraft('', null)))));
     expect(localStorage.getItem('raftarium.protocol')).toBe('abc');
   },
   'usePhoneStorage.ts'() {
@@ -157,6 +160,10 @@ const CASES: Readonly<Record<string, () => void>> = {
     first.setBreakpoints([]);
     first.restoreBreakpoints();
     expect(first.getState().playback.breakpoints).toEqual([{ type: 'termAbove', term: 3 }]);
+  },
+  'useRestorableDraft.ts'() {
+    inTurn(tabWith(() => useCodeDraft(USER_FUNCTION_IDS[0], '', null).replace));
+    expect(localStorage.getItem('raftarium.replaced-code')).toMatch(/"b".*"a"/);
   },
   'saved-results.ts'() {
     const [experiment] = EXPERIMENTS;

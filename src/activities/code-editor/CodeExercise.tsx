@@ -18,6 +18,8 @@ interface TaskProps {
   /** Whether the code runs immediately. Code from a link is untrusted, so it waits for a click. */
   readonly isTrusted: boolean;
   readonly head: ReactNode;
+  /** Shown beside the buttons that run the code. */
+  readonly actions?: ReactNode;
   /** Shown after a correct answer. */
   readonly next: ReactNode;
   /** Whether the page has a panel that shows the proof of a violation. */
@@ -67,6 +69,7 @@ export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isT
         >
           {texts.play}
         </Button>
+        {parts.actions}
       </div>
       <UserCodeConsole label={texts.console} lines={printed} />
       <UserFunctionOutcomeMessage

@@ -23,6 +23,8 @@ const RUNS = 1000;
 export function useUserFunction(written: UserFunctionSource, isTrusted: boolean, onJudged: (isRight: boolean) => void) {
   const store = useAppStore();
   const [result, setResult] = useState<UserFunctionOutcome | null>(null);
+  /** The code that `result` and `printed` are about. */
+  const [ran, setRan] = useState<string | null>(null);
   const [printed, setPrinted] = useState<readonly ConsoleLine[]>([]);
   const [thread] = useState(createUserCodeWorker);
   const [cluster] = useState(() =>
@@ -37,8 +39,11 @@ export function useUserFunction(written: UserFunctionSource, isTrusted: boolean,
       store.pause();
     };
   }, [cluster, thread, store]);
-  const play = () =>
+  const play = () => {
+    stop();
+    setRan(written.source);
     void cluster.play(written).then((started) => started && setResult({ type: 'playing', ...started }));
+  };
   // biome-ignore lint/correctness/useExhaustiveDependencies: once, when the page opens.
   useEffect(() => {
     // The stage may still show the previous page's run.
@@ -51,7 +56,6 @@ export function useUserFunction(written: UserFunctionSource, isTrusted: boolean,
     setJob(null);
     setResult(null);
   };
-  // Stop the search when the code changes, or its verdict would seem to be about the new code.
   // biome-ignore lint/correctness/useExhaustiveDependencies: when the text changes.
   useEffect(() => {
     if (job !== null) stop();
@@ -64,6 +68,7 @@ export function useUserFunction(written: UserFunctionSource, isTrusted: boolean,
     void cluster.play(written, run, from);
   };
   const hunt = () => {
+    setRan(written.source);
     cluster.reset(written);
     setResult({ type: 'searching', done: 0, all: RUNS });
     const search = thread.start('fuzzUserFunction', [{ ...written, seed: 1, runs: RUNS }], {
@@ -80,5 +85,6 @@ export function useUserFunction(written: UserFunctionSource, isTrusted: boolean,
       })
       .catch((error: Error) => error.name !== 'Canceled' && setResult(toUserFunctionFault(error)));
   };
-  return { result, printed, hunt, stop, watch, play };
+  const isCurrent = ran === written.source;
+  return { result: isCurrent ? result : null, printed: isCurrent ? printed : [], hunt, stop, watch, play };
 }

@@ -2,13 +2,18 @@
 import { createStore } from 'zustand/vanilla';
 import { compressUserCode, decompressUserCode } from '../../engine/share/compress-text';
 import { loadText, storeText } from '../../store/browser-storage';
-import { useSavedDraft } from '../../store/useSavedDraft';
 import type { UserCodeError } from '../../user-code/rules';
+import { useRestorableDraft } from '../code-editor/useRestorableDraft';
 
 const KEY = 'raftarium.protocol';
 
-export const useProtocolDraft = (start: string, linked: string | null) =>
-  useSavedDraft({ key: KEY, load: () => loadText(KEY) ?? start, save: (source) => storeText(KEY, source) }, linked);
+export const useProtocolDraft = (start: string, linked: string | null, examples: readonly string[] = [start]) =>
+  useRestorableDraft(
+    'own',
+    { key: KEY, load: () => loadText(KEY) ?? start, save: (source) => storeText(KEY, source) },
+    examples,
+    linked,
+  );
 
 /** An error in the user's code, or `lost` if its worker stopped for some other reason. */
 export type UserProtocolFault = UserCodeError | 'lost';

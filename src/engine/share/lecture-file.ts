@@ -30,7 +30,7 @@ interface StepWords {
   readonly minutes?: number;
   /** A caption for the audience that replaces the step's default one. */
   readonly caption?: string;
-  /** Speaker notes for the instructor. */
+  /** Speaker notes for the instructor. An empty string clears a ready-made slide's notes. */
   readonly notes?: string;
 }
 

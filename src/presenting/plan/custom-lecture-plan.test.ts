@@ -410,3 +410,12 @@ describe('splitting a part', () => {
     expect(await splitLecturePart({ type: 'part', chapter: 'tour', cue: 'no-such-step' }, 'en')).toEqual([]);
   });
 });
+
+test('a ready-made slide’s notes stay cleared', async () => {
+  const spoken = (await loadStoryPlan('45-minutes', 'en'))?.steps.find(({ speech }) => speech);
+  const lecture: Lecture = { name: '', steps: [{ type: 'chapter', chapter: '45-minutes', cue: spoken?.id ?? '' }] };
+  const notesOf = async (one: Lecture) => (await planIn('en', one)).steps.find(({ id }) => id === '1')?.notes;
+  expect(await notesOf(lecture)).toContain(spoken?.speech);
+  const cleared = withEditedLectureStep(lecture, 0, { notes: '' });
+  expect(await notesOf(withEditedLectureStep(cleared, 0, { minutes: 2 }))).toBe('');
+});

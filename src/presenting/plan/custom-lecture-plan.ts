@@ -195,7 +195,7 @@ function withWords(slide: SlideStep, step: LectureStep, sentence: Sentence): Sli
     ...slide,
     name,
     minutes,
-    ...(notes !== '' && withOwnNotes(slide, notes)),
+    ...((notes !== '' || (step.notes === '' && slide.speech !== undefined)) && withOwnNotes(slide, notes)),
     // Keep a slide in the short deck if the instructor wrote a caption or notes for it.
     ...(caption + notes !== '' && { isMinor: false }),
     ...(caption !== '' && { sentence, about: { ...slide.about, ...named }, explains: false }),

@@ -2,14 +2,23 @@ import { useDeferredValue, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { textOfParts } from '../../activities/chapter/text-of-parts';
 import { TOUR_PARTS, type TourPart } from '../../activities/chapter/tour-parts';
-import { latestText } from '../../activities/example/saved-texts';
+import { useExampleText } from '../../activities/example/useExampleText';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
-import { compileLesson, parseScenario } from '../../engine/scenario-text';
+import { compileLesson, type FigureOptions, parseScenario } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
 import { LIVE_CLUSTER } from '../../figure/live-cluster';
 import { ShadowFigure } from '../../figure/ShadowFigure';
-import { EMBED_BUILDER_TEXTS, FIGURE_TEXTS, languageSuffix, useLocalizedResource, useTexts } from '../../i18n';
+import {
+  EMBED_BUILDER_TEXTS,
+  EXAMPLE_TEXTS,
+  FIGURE_TEXTS,
+  languageSuffix,
+  useLocalizedResource,
+  useTexts,
+} from '../../i18n';
 import { lastRunAddress } from '../../store/address/last-viewed-run';
+import { updateHistoryState } from '../../store/address/url-writer';
+import { LoadBoundary } from '../../store/loading/LoadBoundary';
 import { chapterLectureAddress, exampleAddress } from '../../store/route';
 import { Button, SegmentedControl, SelectField, TextField } from '../../ui';
 import { BLOG_TOOLS } from './blog-tools';
@@ -39,8 +48,10 @@ const PARTITION = { tour: 'tour', stepId: 'two-leaders' };
 interface FigureDraft {
   readonly source: Source;
   readonly partKey?: string;
-  /** The author's edited text, for each source that they've changed. */
-  readonly edited: Partial<Record<Source, string>>;
+  /** The options for the built-in figures. An author's own scenario has its options in its text. */
+  readonly chosen?: Partial<Record<Source, FigureOptions>>;
+  /** Earlier versions kept the author's scenario here instead of with their saved texts. */
+  readonly edited?: { readonly own?: string };
   readonly kind: FigureCodeKind;
 }
 
@@ -54,25 +65,36 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
   const { language } = useTexts();
   const [draft, setDraft] = useDraft<FigureDraft>(`figure.${given ?? ''}`, () => ({
     source: given === null ? 'live' : 'own',
-    edited: {},
     kind: FIGURE_CODE_KINDS[0],
   }));
-  const { source, partKey, edited } = draft;
+  const { source, partKey, chosen } = draft;
   // A saved draft may have a kind that isn't offered.
   const kind = FIGURE_CODE_KINDS.includes(draft.kind) ? draft.kind : FIGURE_CODE_KINDS[0];
   const change = (fields: Partial<FigureDraft>) => setDraft({ ...draft, ...fields });
-  const setText = (text: string) => change({ edited: { ...edited, [source]: text } });
+  const [link] = useState({ text: draft.edited?.own ?? given, run: null });
+  const own = useExampleText(link, texts.first);
+  const isSample = link.text === null && own.saved === null && !own.isUnsaved && own.text.trim() !== '';
+  const setText = (text: string) => {
+    own.type(text);
+    change({ edited: undefined });
+  };
+  // The editor continues the same saved text, so its changes are here after Back, even if it starts a new one.
+  const handToEditor = () => {
+    if (!isSample) setText(own.text);
+    if (given === null) updateHistoryState({ text: undefined });
+  };
 
   const loaded = useLocalizedResource(source === 'part' ? TOUR_PARTS : null);
   const parts = (source === 'part' && loaded.data) || [];
   const part =
     parts.find(({ key }) => key === partKey) ??
     parts.find(({ steps }) => steps.some(({ id }) => id === PARTITION.stepId));
-  const original = useMemo(() => {
-    if (source === 'own') return given ?? latestText()?.text ?? texts.first;
-    return source === 'live' ? LIVE_CLUSTER : part ? textOfPart(part) : '';
-  }, [source, given, part, texts]);
-  const text = edited[source] ?? original;
+  const builtIn = useMemo(() => {
+    const original = source === 'live' ? LIVE_CLUSTER : part ? textOfPart(part) : '';
+    const options = chosen?.[source];
+    return options && original ? withFigureLine(original, options) : original;
+  }, [source, part, chosen]);
+  const text = source !== 'own' ? builtIn : isSample ? texts.first : own.text;
   const shown = useDeferredValue(text);
   const [cursorLine, setCursorLine] = useState(0);
   const lesson = useMemo(() => compileLesson(shown), [shown]);
@@ -107,7 +129,7 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
             label={partLabel}
             value={part.key}
             choices={parts.map(({ key, title }, i) => ({ value: key, label: `${i + 1}. ${title}` }))}
-            onChange={(partKey) => change({ partKey, edited: { ...edited, part: undefined } })}
+            onChange={(partKey) => change({ partKey, chosen: { ...chosen, part: undefined } })}
           />
         )}
         {source === 'own' && (
@@ -125,7 +147,14 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
                 setCursorLine(value.slice(0, selectionStart).split('\n').length)
               }
             />
-            <a href={exampleAddress(text)}>{texts.edit}</a>
+            {own.isUnsaved && (
+              <LoadBoundary>
+                <UnsavedWarning />
+              </LoadBoundary>
+            )}
+            <a href={exampleAddress(text)} onClick={handToEditor}>
+              {texts.edit}
+            </a>
           </>
         )}
         {source === 'own' && lesson.ok ? (
@@ -173,7 +202,11 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
               <FigureOptionFields
                 options={options}
                 plays={PLAYS[source]}
-                onChange={(changed) => setText(withFigureLine(text, changed))}
+                onChange={(changed) =>
+                  source === 'own'
+                    ? setText(withFigureLine(text, changed))
+                    : change({ chosen: { ...chosen, [source]: changed } })
+                }
               />
             )}
             <a href={`article${languageSuffix(language)}.html`}>{texts.article}</a>
@@ -190,6 +223,14 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
         <a href={iframeBuilderAddress(part, run)}>{texts.toIframe}</a>
       </div>
     </section>
+  );
+}
+
+function UnsavedWarning() {
+  return (
+    <p className="builder__warning" role="status">
+      {useTexts(EXAMPLE_TEXTS).unsaved}
+    </p>
   );
 }
 

@@ -1,5 +1,6 @@
 /** The buttons and menu for using an example elsewhere, such as on a projector, in a link, or in an embed. */
 import { useState } from 'react';
+import { addressOfExample, runFieldOf } from '../../activities/example/useExampleText';
 import { hasPuzzle, type Lesson } from '../../engine/scenario-text';
 import { hasSpeakerNotes } from '../../engine/share/for-audience';
 import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
@@ -16,7 +17,6 @@ import { CopyLink } from '../../views/CopyLink';
 import { availablePages } from '../../views/layout/site-sections';
 import { usePageShortcuts } from '../shell/usePageShortcuts';
 import { withLabelLines } from './insert-labels';
-import { addressOfExample, runFieldOf } from './useExampleText';
 
 interface ExampleActionsProps {
   readonly text: string;

@@ -6,6 +6,7 @@ import { LazyScenarioEditor } from '../../activities/example/LazyScenarioEditor'
 import { lineOfStep, stepIndexOfLine } from '../../activities/example/preview';
 import { ReadingNotes } from '../../activities/example/StepReading';
 import { latestText, savedTexts, withTitles } from '../../activities/example/saved-texts';
+import { type ExampleText, useExampleAddress, useExampleText } from '../../activities/example/useExampleText';
 import { usePreview } from '../../activities/example/usePreview';
 import { hasPuzzle, linesOf, withTable } from '../../engine/scenario-text';
 import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
@@ -20,7 +21,6 @@ import { ExampleActions } from './ExampleActions';
 import { ExamplePicture } from './ExamplePicture';
 import { Outline } from './Outline';
 import { PuzzleCheck } from './PuzzleCheck';
-import { type ExampleText, useExampleAddress, useExampleText } from './useExampleText';
 
 /** A text longer than this many characters is too slow to run again after every keystroke. */
 const LONG_TEXT = 4000;

@@ -1,11 +1,11 @@
 /** Tells the author of a puzzle whether it can be won, and in how few moves. */
 import { useMemo } from 'react';
 import { useBoardTask } from '../../activities/board/useBoardTask';
+import { runFieldOf } from '../../activities/example/useExampleText';
 import { formatMoves, MAX_MOVES, puzzleOf } from '../../engine/board';
 import type { Lesson } from '../../engine/scenario-text';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
 import { checkInWords } from './puzzle-check-words';
-import { runFieldOf } from './useExampleText';
 
 /** Limits the search to a few seconds. An author is willing to wait longer than a player. */
 const BOUNDS = { positions: 150_000, moves: MAX_MOVES };

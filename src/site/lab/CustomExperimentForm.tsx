@@ -1,7 +1,5 @@
-import { useEffect, useState } from 'react';
 import { LAB_TEXTS, useTexts } from '../../i18n';
 import {
-  EXPERIMENT_LIMITS,
   EXPERIMENT_MEASURE_IDS,
   type Experiment,
   type ExperimentMeasureId,
@@ -13,6 +11,7 @@ import {
   validateExperiment,
 } from '../../lab';
 import { SelectField } from '../../ui';
+import { type TypedField, useTypedField } from './useTypedField';
 
 /** The measures that apply to each kind of run. */
 const MEASURES: Readonly<Record<TrialSetupId, readonly ExperimentMeasureId[]>> = {
@@ -28,12 +27,13 @@ const MEASURES: Readonly<Record<TrialSetupId, readonly ExperimentMeasureId[]>> =
 
 interface OwnChoicesProps {
   readonly experiment: Experiment;
+  readonly values: TypedField;
   readonly busy: boolean;
   readonly onChange: (experiment: Experiment) => void;
 }
 
 /** The settings of a custom experiment: what it runs, varies and measures. */
-export function CustomExperimentForm({ experiment, busy, onChange }: OwnChoicesProps) {
+export function CustomExperimentForm({ experiment, values, busy, onChange }: OwnChoicesProps) {
   const texts = useTexts(LAB_TEXTS);
   const { base, measure, sweep } = experiment;
   const parameter = sweep?.parameter ?? trialSetupOf(base).parameters[0];
@@ -51,7 +51,7 @@ export function CustomExperimentForm({ experiment, busy, onChange }: OwnChoicesP
         choices={trialSetupOf(base).parameters.map((id) => ({ value: id, label: texts.parameters[id] }))}
         onChange={(id) => onChange(withSweep(experiment, id))}
       />
-      <Values key={parameter} experiment={experiment} onChange={onChange} />
+      <Values key={parameter} {...values} />
       <SelectField
         label={texts.own.measure}
         value={measure}
@@ -66,54 +66,20 @@ export function CustomExperimentForm({ experiment, busy, onChange }: OwnChoicesP
 }
 
 /** The values of the swept parameter, separated by commas. */
-function Values({ experiment, onChange }: Pick<OwnChoicesProps, 'experiment' | 'onChange'>) {
+function Values(field: TypedField) {
   const texts = useTexts(LAB_TEXTS);
-  const { sweep } = experiment;
-  const values = sweep?.values.join(', ') ?? '';
-  const [text, setText] = useState(values);
-  const [isBad, setBad] = useState(false);
-  useEffect(
-    () => setText((previous) => (numbersOf(previous).join() === numbersOf(values).join() ? previous : values)),
-    [values],
-  );
-  if (sweep === null) return null;
-  const { min, max } = experimentParameterOf(sweep.parameter);
-  const numbers = numbersOf(text);
-  const isList = numbers.length > 0 && numbers.length <= EXPERIMENT_LIMITS.values && numbers.every(Number.isFinite);
-  const fault = isList ? texts.faults.range(min, max) : texts.faults.list(EXPERIMENT_LIMITS.values);
+  const input = useTypedField(field);
   return (
     <div className="field">
       <label className="field__label" htmlFor="own-values">
         {texts.own.values}
       </label>
-      <input
-        id="own-values"
-        className="input"
-        autoComplete="off"
-        value={text}
-        aria-invalid={isBad}
-        aria-describedby="own-values-fault"
-        onChange={(event) => {
-          setText(event.target.value);
-          const next = { ...experiment, sweep: { ...sweep, values: [...new Set(numbersOf(event.target.value))] } };
-          const isSound = validateExperiment(next).ok;
-          setBad(!isSound);
-          if (isSound) onChange(next);
-        }}
-      />
+      <input id="own-values" className="input" autoComplete="off" aria-describedby="own-values-fault" {...input} />
       <p id="own-values-fault" className="field__fault" aria-live="polite">
-        {isBad ? fault : null}
+        {field.fault}
       </p>
     </div>
   );
-}
-
-function numbersOf(text: string): number[] {
-  const parts = text
-    .split(/[,，、;\s]+/)
-    .filter((part) => part !== '')
-    .map(Number);
-  return parts.sort((a, b) => a - b);
 }
 
 /** Switches to another trial setup, keeping the measure and any settings that still apply. */

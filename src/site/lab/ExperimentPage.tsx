@@ -56,7 +56,7 @@ export function ExperimentPage({ preset, address }: { readonly preset: Experimen
           </p>
         )}
         <ExperimentSetupForm
-          key={experiment.base}
+          key={address}
           preset={preset}
           experiment={experiment}
           results={inPanel}
@@ -86,7 +86,7 @@ function useExperiment(preset: Experiment, address: string) {
     setExperiment(next);
     replaceUrl(labAddress(next));
   }, []);
-  return { experiment, fault: read.ok ? null : read.error, change };
+  return { experiment, fault: read.ok || experiment !== preset ? null : read.error, change };
 }
 
 /** The one shared runner, which lets an experiment continue while the user visits other pages. */

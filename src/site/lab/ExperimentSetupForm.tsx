@@ -1,22 +1,21 @@
 import { useEffect, useId, useState } from 'react';
-import { LAB_TEXTS, type LabTexts, useTexts } from '../../i18n';
+import { LAB_TEXTS, useTexts } from '../../i18n';
 import {
-  EXPERIMENT_LIMITS,
   type Experiment,
   type ExperimentParameterId,
-  experimentParameterError,
   experimentParameterOf,
   experimentSeriesOf,
   fixedExperimentParameters,
   type SeriesResult,
   validateExperiment,
-  validateExperimentSettings,
 } from '../../lab';
 import { Button } from '../../ui';
 import { CustomExperimentForm } from './CustomExperimentForm';
 import { CUSTOM_EXPERIMENT } from './lab-address';
 import { PlotLegend } from './PlotLegend';
 import { parameterUnitText, parameterValueText } from './plot-labels';
+import { applyTypedSettings, rejectionMessage, type TypedSettings } from './typed-settings';
+import { type TypedField, useTypedField } from './useTypedField';
 
 interface SetUpProps {
   readonly preset: Experiment;
@@ -30,34 +29,40 @@ interface SetUpProps {
   readonly onSound: (isSound: boolean) => void;
 }
 
-type Texts = Readonly<Partial<Record<string, string>>>;
-
 /** The variants and parameters of the experiment. Invalid values show an error next to their field. */
 export function ExperimentSetupForm({ preset, experiment, results, panel, busy, onChange, onSound }: SetUpProps) {
   const texts = useTexts(LAB_TEXTS);
   /** Typed values that were rejected. */
-  const [typed, setTyped] = useState<Texts>({});
+  const [typed, setTyped] = useState<TypedSettings>({});
   const { settings } = experimentSeriesOf(experiment)[0];
-  const faults = faultsOf(typed, experiment, texts.faults);
   const isSound = Object.keys(typed).length === 0 && validateExperiment(experiment).ok;
   useEffect(() => onSound(isSound), [onSound, isSound]);
-  const type = (id: string, text: string, make: (value: number) => Experiment): void => {
-    const value = text.trim() === '' ? Number.NaN : Number(text);
-    const next = make(value);
-    if (validateExperiment(next).ok) {
-      setTyped(({ [id]: _, ...rest }) => rest);
-      onChange(next);
-    } else setTyped((previous) => ({ ...previous, [id]: text }));
+  const apply = (base: Experiment, fields: TypedSettings) => {
+    const next = applyTypedSettings(base, fields);
+    setTyped(next.rejected);
+    if (JSON.stringify(next.experiment) !== JSON.stringify(experiment)) onChange(next.experiment);
   };
-  const setting = (id: ExperimentParameterId) => (text: string) =>
-    type(id, text, (value) => ({ ...experiment, settings: { ...experiment.settings, [id]: value } }));
+  // Another kind of run or another swept parameter has different fields.
+  const change = (next: Experiment) =>
+    apply(next, next.base === experiment.base && next.sweep?.parameter === experiment.sweep?.parameter ? typed : {});
+  const field = (id: string, value: number | string): TypedField => ({
+    text: typed[id] ?? String(value),
+    fault: id in typed ? rejectionMessage(experiment, id, typed[id], texts.faults) : null,
+    onType: (text, before = text) =>
+      apply(applyTypedSettings(experiment, { [id]: before }).experiment, { ...typed, [id]: text }),
+  });
   const changed = experiment !== preset && JSON.stringify(experiment) !== JSON.stringify(preset);
   return (
     <div className="set-up stack">
       {experiment.id === CUSTOM_EXPERIMENT.id ? (
-        <CustomExperimentForm experiment={experiment} busy={busy} onChange={onChange} />
+        <CustomExperimentForm
+          experiment={experiment}
+          values={field('values', experiment.sweep?.values.join(', ') ?? '')}
+          busy={busy}
+          onChange={change}
+        />
       ) : null}
-      <PlotLegend experiment={experiment} results={results} panel={panel} busy={busy} onChange={onChange} />
+      <PlotLegend experiment={experiment} results={results} panel={panel} busy={busy} onChange={change} />
       <h2 className="set-up__head">{texts.cluster}</h2>
       {fixedExperimentParameters(experiment).map((id) =>
         ['switch', 'place', 'mode'].includes(experimentParameterOf(id).unit) ? (
@@ -66,38 +71,27 @@ export function ExperimentSetupForm({ preset, experiment, results, panel, busy, 
             id={id}
             value={settings[id]}
             disabled={busy}
-            onChange={(value) => setting(id)(String(value))}
+            onChange={(value) => apply(experiment, { ...typed, [id]: String(value) })}
           />
         ) : (
           <Stepper
             key={id}
             label={texts.parameters[id]}
             unit={parameterUnitText(texts, id)}
-            text={typed[id] ?? (id === 'heartbeat' && settings[id] === 0 ? '' : String(settings[id]))}
+            {...field(id, id === 'heartbeat' && settings[id] === 0 ? '' : settings[id])}
             placeholder={id === 'heartbeat' ? String(settings.electionMin / 2) : undefined}
             step={stepOf(id, settings[id])}
-            fault={faults[id] ?? null}
             disabled={busy}
-            onChange={(text) => setting(id)(id === 'heartbeat' && text.trim() === '' ? '0' : text)}
           />
         ),
       )}
       <Stepper
         label={texts.trialsEach}
-        text={typed.trials ?? String(experiment.trials)}
+        {...field('trials', experiment.trials)}
         step={experiment.trials >= 200 ? 100 : 10}
-        fault={faults.trials ?? null}
         disabled={busy}
-        onChange={(text) => type('trials', text, (trials) => ({ ...experiment, trials }))}
       />
-      <Stepper
-        label={texts.seed}
-        text={typed.seed ?? String(experiment.seed)}
-        step={1}
-        fault={faults.seed ?? null}
-        disabled={busy}
-        onChange={(text) => type('seed', text, (seed) => ({ ...experiment, seed }))}
-      />
+      <Stepper label={texts.seed} {...field('seed', experiment.seed)} step={1} disabled={busy} />
       {changed || Object.keys(typed).length > 0 ? (
         <Button
           disabled={busy}
@@ -119,34 +113,6 @@ function stepOf(id: ExperimentParameterId, value: number): number {
   if (value >= 100) return 25;
   if (value >= 20) return 5;
   return value >= 1 ? 0.5 : 0.05;
-}
-
-type FaultTexts = LabTexts['faults'];
-
-/** The error for each rejected value. */
-function faultsOf(typed: Texts, experiment: Experiment, texts: FaultTexts): Readonly<Record<string, string>> {
-  const faults: Record<string, string> = {};
-  for (const [id, text] of Object.entries(typed)) {
-    const value = (text ?? '').trim() === '' ? Number.NaN : Number(text);
-    if (id === 'trials' || id === 'seed') {
-      const [low, high] = id === 'trials' ? [1, EXPERIMENT_LIMITS.trials] : [0, EXPERIMENT_LIMITS.seed];
-      faults[id] = Number.isInteger(value) ? texts.range(low, high) : texts.whole;
-    } else faults[id] = settingFault(id as ExperimentParameterId, value, experiment, texts);
-  }
-  return faults;
-}
-
-function settingFault(id: ExperimentParameterId, value: number, experiment: Experiment, texts: FaultTexts): string {
-  const { min, max, whole } = experimentParameterOf(id);
-  const fault = experimentParameterError(id, value);
-  if (fault === 'number') return whole ? texts.whole : texts.number;
-  if (fault === 'range') return texts.range(min, max);
-  for (const { settings } of experimentSeriesOf({ ...experiment, settings: { ...experiment.settings, [id]: value } })) {
-    const checked = validateExperimentSettings(settings);
-    const at = checked.at?.parameter;
-    if (at === 'electionMax' || at === 'diskMax' || at === 'slowFollowers') return texts[at];
-  }
-  return texts.number;
 }
 
 interface ChoicesProps {
@@ -182,26 +148,24 @@ function Choices({ id, value, disabled, onChange }: ChoicesProps) {
   );
 }
 
-interface StepperProps {
+interface StepperProps extends TypedField {
   readonly label: string;
   readonly unit?: string;
-  /** The text as typed, which may not be a number yet. */
-  readonly text: string;
   /** Shown while the field is empty. */
   readonly placeholder?: string;
   readonly step: number;
-  readonly fault: string | null;
   readonly disabled: boolean;
-  readonly onChange: (text: string) => void;
 }
 
 /** A number field between − and +, with its label before and its error below. */
-function Stepper({ label, unit = '', text, placeholder, step, fault, disabled, onChange }: StepperProps) {
+function Stepper({ label, unit = '', text, placeholder, step, fault, disabled, onType }: StepperProps) {
+  const input = useTypedField({ text, fault, onType });
   const texts = useTexts(LAB_TEXTS);
   const id = useId();
   const go = (by: number) => {
     const value = Number(text === '' ? (placeholder ?? '') : text);
-    onChange(String(Math.max(0, Math.round((value + by) * 1000) / 1000)));
+    input.onBlur();
+    onType(String(Math.max(0, Math.round((value + by) * 1000) / 1000)));
   };
   return (
     <div className="stepper">
@@ -214,13 +178,11 @@ function Stepper({ label, unit = '', text, placeholder, step, fault, disabled, o
           id={id}
           inputMode="decimal"
           autoComplete="off"
-          value={text}
+          {...input}
           placeholder={placeholder}
           disabled={disabled}
-          aria-invalid={fault !== null}
           aria-describedby={`${id}-fault`}
-          size={Math.max(2, (text || (placeholder ?? '')).length)}
-          onChange={(event) => onChange(event.target.value)}
+          size={Math.max(2, (input.value || (placeholder ?? '')).length)}
         />
         {unit === '' ? null : <span className="stepper__unit">{unit}</span>}
         <button type="button" aria-label={texts.more(label)} disabled={disabled} onClick={() => go(step)}>

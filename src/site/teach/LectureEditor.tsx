@@ -488,7 +488,7 @@ function StepRow({
               step.caption ||
               slide?.name}
         </span>
-        {step.notes === undefined ? null : <em>{step.notes}</em>}
+        {step.notes ? <em>{step.notes}</em> : null}
       </button>
       <label className="editor__minutes row quiet">
         <input
@@ -555,7 +555,6 @@ function Words({ step, slide, onChange }: WordsProps) {
   const isText = step.type === 'text';
   // The fields default to the slide's own words. Track when they're cleared so that the default doesn't reappear.
   const [isEmptied, setEmptied] = useState(false);
-  const [areNotesEmptied, setNotesEmptied] = useState(false);
   return (
     <>
       {step.type === 'scenario' ? (
@@ -576,11 +575,8 @@ function Words({ step, slide, onChange }: WordsProps) {
           hint={texts.notesHint}
           rows={3}
           maxLength={LECTURE_LIMITS.notes}
-          value={editableNotesOf(step, areNotesEmptied ? null : slide)}
-          onChange={(text) => {
-            setNotesEmptied(text === '');
-            onChange({ notes: text });
-          }}
+          value={editableNotesOf(step, slide)}
+          onChange={(notes) => onChange({ notes })}
         />
         {step.type === 'scenario' || step.type === 'part' ? null : (
           <TextField

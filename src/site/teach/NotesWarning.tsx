@@ -12,7 +12,8 @@ function spellingsOf(source: LectureAddress['source'] | undefined): readonly [st
   const read = source?.type === 'named' ? decodeLecture(source.steps) : null;
   if (source?.type !== 'named' || !read?.ok) return null;
   const bare = encodeLecture(withoutSpeakerNotes(read.value));
-  return bare === encodeLecture(read.value) ? null : [source.steps, bare];
+  const steps = read.value.steps.map((step) => ({ ...step, notes: step.notes || undefined }));
+  return bare === encodeLecture({ ...read.value, steps }) ? null : [source.steps, bare];
 }
 
 /** Warns when the URL of a page for students contains the instructor's notes, and links to a version without them. */

@@ -14,6 +14,7 @@ import { EditorAndClusterLayout } from '../activity/EditorAndClusterLayout';
 import { ExerciseHeader } from '../activity/ExercisePage';
 import { saveVerdict, useCodeDraft } from './code-drafts';
 import { LazyCodeEditor } from './LazyCodeEditor';
+import { RestoreDraft } from './RestoreDraft';
 
 export interface CodeExercisePageProps {
   readonly className: string;
@@ -41,14 +42,15 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
   const texts = useTexts(USER_FUNCTION_TEXTS);
   const words = texts.exercises[id];
   const sent = useMemo(() => (code === null ? null : sourceIn(code)), [code]);
-  const [source, change] = useCodeDraft(id, exercise.start, sent);
+  const draft = useCodeDraft(id, exercise.start, sent);
+  const { source } = draft;
   usePageTitle(`${words.title} · Raftarium`);
   const next = USER_FUNCTION_EXERCISES[USER_FUNCTION_EXERCISES.indexOf(exercise) + 1];
   const [shared, setShared] = useState<string | null>(null);
   const items = [
     { label: texts.share, go: () => copyAddress(userFunctionAddress(id, source), () => setShared(source)) },
     { label: texts.save, go: () => downloadBlob(new Blob([source], { type: 'text/javascript' }), `${id}.js`) },
-    { label: texts.reset, go: () => change(exercise.start) },
+    { label: texts.reset, go: () => draft.replace(exercise.start) },
   ];
   const header = (
     <ExerciseHeader
@@ -67,7 +69,8 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
         <CodeExercise
           exercise={exercise}
           source={source}
-          onChange={change}
+          onChange={draft.edit}
+          actions={<RestoreDraft draft={draft} />}
           onJudged={(isRight) => saveVerdict(id, { source, isRight })}
           Editor={LazyCodeEditor}
           isTrusted={sent === null}
@@ -77,8 +80,8 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
                 <span className="unseen">{words.title} </span>
                 {words.ask}
               </PageHeading>
-              {code !== null ? <p role="status">{sent === null ? texts.badCode : texts.fromLink}</p> : null}
-              {sent !== null ? <p>{texts.replacesDraft}</p> : null}
+              {code !== null && sent === null ? <p role="status">{texts.badCode}</p> : null}
+              {draft.isFromLink ? <p role="status">{texts.fromLink}</p> : null}
               {shared === source ? <p role="status">{texts.shared}</p> : null}
             </>
           }

@@ -16,6 +16,7 @@ import { PROTOCOL_TEXTS, USER_PROTOCOL_TEXTS, useTexts } from '../../i18n';
 import { actionSentence } from '../../picture/texts/protocol-sentences';
 import { useAppState, useAppStore } from '../../store';
 import { navigate } from '../../store/address/url-writer';
+import { LoadBoundary } from '../../store/loading/LoadBoundary';
 import { Button, SelectField, useStoreSelector } from '../../ui';
 import { downloadBlob } from '../../ui/download';
 import {
@@ -32,6 +33,7 @@ import { PageHeading } from '../../views/layout/PageHeading';
 import { EditorAndClusterLayout } from '../activity/EditorAndClusterLayout';
 import { BackToListLink } from '../shell/BackToListLink';
 import { LazyCodeEditor } from './LazyCodeEditor';
+import { RestoreDraft } from './RestoreDraft';
 import { UserProtocolApiReference } from './UserProtocolApiReference';
 
 export interface UserProtocolPageProps {
@@ -50,6 +52,7 @@ const LEAD: Microseconds = 60_000;
 type Result =
   | ProtocolFuzzResult
   | { readonly type: 'playing' }
+  | { readonly type: 'changed' }
   | { readonly type: 'searching'; readonly done: number }
   | { readonly type: 'fault'; readonly fault: UserProtocolFault };
 
@@ -57,13 +60,13 @@ type Result =
 export function UserProtocolPage({ className, code }: UserProtocolPageProps) {
   const texts = useTexts(USER_PROTOCOL_TEXTS);
   const sent = useMemo(() => (code === null ? null : decompressUserCode(code)), [code]);
-  const [source, change] = useProtocolDraft(exampleProtocolSource(texts, 'copying'), sent);
+  const examples = (Object.keys(texts.names) as ExampleProtocolId[]).map((id) => exampleProtocolSource(texts, id));
+  const draft = useProtocolDraft(exampleProtocolSource(texts, 'copying'), sent, examples);
+  const { source } = draft;
   const [isKnown] = useState(
     () => code === null || sent === null || isUserCodeAllowed(code, userProtocolStore.getState()),
   );
-  const { result: found, play, hunt, stop, watch } = useOwnCode(source, isKnown);
-  const stageFault = useStoreSelector(userProtocolStore, ({ fault }) => fault);
-  const result: Result | null = stageFault === null ? found : { type: 'fault', fault: stageFault };
+  const { result, isCurrent, play, hunt, stop, watch, openInSandbox } = useOwnCode(source, isKnown);
   usePageTitle(texts.pageTitle);
   const error = result?.type === 'failed' ? result.error : result?.type === 'fault' ? result.fault : null;
   const fault = useMemo(
@@ -83,28 +86,30 @@ export function UserProtocolPage({ className, code }: UserProtocolPageProps) {
         <span className="unseen">{texts.title} </span>
         {source === exampleProtocolSource(texts, 'copying') ? texts.ask : texts.askAny}
       </PageHeading>
-      {code !== null && !isKnown ? <p role="status">{texts.fromLink}</p> : null}
-      {sent !== null ? <p>{texts.replacesDraft}</p> : null}
+      {draft.isFromLink && !isKnown ? <p role="status">{texts.fromLink}</p> : null}
       {code !== null && sent === null ? <p role="status">{texts.unread}</p> : null}
       <div className="wrap">
         <Button variant="primary" onClick={isBusy ? stop : hunt}>
           {isBusy ? texts.stop : texts.hunt}
         </Button>
         <Button onClick={play}>{texts.play}</Button>
-        <SandboxButton source={source} />
+        <Button onClick={openInSandbox}>{texts.sandbox}</Button>
+        <LoadBoundary>
+          <RestoreDraft draft={draft} />
+        </LoadBoundary>
       </div>
       <Outcome result={result} onWatch={watch} />
       <LazyCodeEditor
         label={texts.editor}
         hint={texts.leave}
         source={source}
-        onChange={change}
+        onChange={draft.edit}
         fields={{ ...texts.tools, ...texts.given }}
         syntaxError={texts.errors.syntax}
         fault={fault}
       />
-      <OwnConsole />
-      <Files source={source} onOpen={change} />
+      {isCurrent && <OwnConsole />}
+      <Files source={source} onOpen={draft.replace} />
       <UserProtocolApiReference />
     </EditorAndClusterLayout>
   );
@@ -114,6 +119,10 @@ export function UserProtocolPage({ className, code }: UserProtocolPageProps) {
 function useOwnCode(source: string, isTrusted: boolean) {
   const store = useAppStore();
   const [result, setResult] = useState<Result | null>(null);
+  /** The code that's on stage, which `result` is about. */
+  const [ran, setRan] = useState<string | null>(null);
+  const isCurrent = ran === source;
+  const fault = useStoreSelector(userProtocolStore, (state) => state.fault);
   const [job, setJob] = useState<{ cancel(): void } | null>(null);
   const [thread] = useState(createUserCodeWorker);
   useEffect(
@@ -131,6 +140,8 @@ function useOwnCode(source: string, isTrusted: boolean) {
   // On phones, the stage is below the code.
   const show = () => document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
   const play = () => {
+    stop();
+    setRan(source);
     setResult({ type: 'playing' });
     openNew(allowUserCode(source));
   };
@@ -145,12 +156,17 @@ function useOwnCode(source: string, isTrusted: boolean) {
     setJob(null);
     setResult(null);
   };
+  // biome-ignore lint/correctness/useExhaustiveDependencies: when the text changes.
+  useEffect(() => {
+    if (job !== null) stop();
+  }, [source]);
   const watch = (found: Result) => {
     show();
     if (found.type === 'broken') open(found.run, Math.max(0, found.at - LEAD));
     if (found.type === 'silent') open(found.run, 0);
   };
   const hunt = () => {
+    setRan(source);
     const code = allowUserCode(source);
     // Close the panel, which may still show a violation from an earlier version of the code.
     store.showPanel(null);
@@ -176,7 +192,14 @@ function useOwnCode(source: string, isTrusted: boolean) {
     play();
     show();
   };
-  return { result, play: playHere, hunt, stop, watch };
+  const openInSandbox = async () => {
+    if (!isCurrent) play();
+    allowUserCode(source);
+    navigate(await store.link());
+  };
+  const latest: Result | null = fault === null ? result : { type: 'fault', fault };
+  const outdated: Result | null = ran === null ? null : { type: 'changed' };
+  return { result: isCurrent ? latest : outdated, isCurrent, openInSandbox, play: playHere, hunt, stop, watch };
 }
 
 function Outcome({ result, onWatch }: { readonly result: Result | null; readonly onWatch: (found: Result) => void }) {
@@ -188,7 +211,7 @@ function Outcome({ result, onWatch }: { readonly result: Result | null; readonly
   useEffect(() => {
     if (isTwice) store.dismissNotice();
   }, [isTwice, store]);
-  const isBad = result !== null && !['playing', 'searching', 'right'].includes(result.type);
+  const isBad = result !== null && !['playing', 'changed', 'searching', 'right'].includes(result.type);
   return (
     <div className={`write__outcome ${result === null ? 'is-empty' : isBad ? 'is-broken' : ''}`} role="status">
       {result === null ? null : <p>{sentenceOf(result)}</p>}
@@ -212,7 +235,8 @@ function Outcome({ result, onWatch }: { readonly result: Result | null; readonly
   function sentenceOf(found: Result): string {
     switch (found.type) {
       case 'playing':
-        return texts.playing;
+      case 'changed':
+        return texts[found.type];
       case 'searching':
         return texts.searching(found.done, RUNS);
       case 'fault':
@@ -230,17 +254,6 @@ function OwnConsole() {
   return <UserCodeConsole label={texts.console} lines={lines} />;
 }
 
-/** Opens the current run in the sandbox. */
-function SandboxButton({ source }: { readonly source: string }) {
-  const store = useAppStore();
-  const texts = useTexts(USER_PROTOCOL_TEXTS);
-  const go = async () => {
-    allowUserCode(source);
-    navigate(await store.link());
-  };
-  return <Button onClick={() => void go()}>{texts.sandbox}</Button>;
-}
-
 interface FilesProps {
   readonly source: string;
   readonly onOpen: (source: string) => void;
@@ -249,13 +262,13 @@ interface FilesProps {
 /** The controls for loading an example protocol and for sharing, saving, and opening the code. */
 function Files({ source, onOpen }: FilesProps) {
   const texts = useTexts(USER_PROTOCOL_TEXTS);
-  const [isShared, setShared] = useState(false);
+  const [shared, setShared] = useState<string | null>(null);
   const share = () => {
     const address = new URL(`#write=own&code=${compressUserCode(source)}`, window.location.href).href;
     // The clipboard API needs HTTPS, so fall back to putting the link in the address bar.
     const copying = navigator.clipboard?.writeText(address) ?? Promise.reject();
     copying.then(
-      () => setShared(true),
+      () => setShared(source),
       () => navigate(address),
     );
   };
@@ -274,7 +287,7 @@ function Files({ source, onOpen }: FilesProps) {
         choices={choices}
         onChange={(id) => id !== '' && onOpen(exampleProtocolSource(texts, id))}
       />
-      <Button onClick={share}>{isShared ? texts.shared : texts.share}</Button>
+      <Button onClick={share}>{shared === source ? texts.shared : texts.share}</Button>
       <Button onClick={() => downloadBlob(new Blob([source], { type: 'text/javascript' }), 'my-protocol.js')}>
         {texts.save}
       </Button>
@@ -284,7 +297,11 @@ function Files({ source, onOpen }: FilesProps) {
           className="unseen"
           type="file"
           accept=".js,.mjs,.txt"
-          onChange={({ target }) => void target.files?.[0]?.text().then(onOpen)}
+          onChange={({ target }) => {
+            void target.files?.[0]?.text().then(onOpen);
+            // Choosing the same file again has to fire another change event.
+            target.value = '';
+          }}
         />
       </label>
     </div>

@@ -1,8 +1,8 @@
 /** Drafts of user code, saved on this device. */
 
+import { useRestorableDraft } from '../../activities/code-editor/useRestorableDraft';
 import { isRecord } from '../../engine/utils';
 import { storedJson } from '../../store/browser-storage';
-import { useSavedDraft } from '../../store/useSavedDraft';
 import { USER_FUNCTION_IDS, type UserFunctionId } from '../../user-code/rules';
 
 const KEY = 'raftarium.written';
@@ -28,12 +28,15 @@ const stored = storedJson(KEY, (saved): CodeDrafts => {
 export const loadCodeDrafts = (): CodeDrafts => stored.load();
 
 export const useCodeDraft = (id: UserFunctionId, start: string, linked: string | null) =>
-  useSavedDraft(
+  useRestorableDraft(
+    id,
     {
       key: KEY,
       load: () => loadCodeDrafts()[id]?.source ?? start,
-      save: (source) => stored.update(() => ({ [id]: { source, isRight: false } })),
+      save: (source) =>
+        stored.update((all) => (all[id]?.source === source ? undefined : { [id]: { source, isRight: false } })),
     },
+    [start],
     linked,
   );
 

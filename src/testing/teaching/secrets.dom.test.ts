@@ -1,6 +1,7 @@
 /** Speaker notes and grading guides must never appear in anything that's exported for an audience. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { addressOfExample } from '../../activities/example/useExampleText';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson, type Lesson } from '../../engine/scenario-text';
 import { withoutSpeakerNotes } from '../../engine/share/lecture-file';
@@ -13,7 +14,6 @@ import { parseProjectedRunState, projectionOf, writeLook } from '../../presentin
 import { loadLecturePlan } from '../../presenting/plan/load-plan';
 import { revealDeckHtml, withoutAnyNotes } from '../../presenting/slides/reveal-deck';
 import { FIGURE_CODE_KINDS, figureCode } from '../../site/embed-builder/figure-code';
-import { addressOfExample } from '../../site/example/useExampleText';
 import { runsOf } from '../seeded-sample';
 
 const SECRET = 'xyzzy';

@@ -216,7 +216,11 @@ export const userFunctionTexts = {
   unknown: 'This link points to an exercise that doesn’t exist.',
   badCode: 'Couldn’t read the code in this link, so here’s the starter code instead.',
   fromLink: 'Someone else wrote this code. It won’t run until you press a button.',
-  replacesDraft: 'Editing this code replaces your saved draft.',
+  drafts: {
+    back: 'Back to your draft',
+    restore: 'Restore a draft',
+    replacedAt: (time: string) => `Draft from ${time}`,
+  },
   searching: (done: number, all: number): string =>
     done >= all
       ? 'Checking edge cases…'

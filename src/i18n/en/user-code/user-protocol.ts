@@ -74,8 +74,8 @@ export const userProtocolTexts = {
   watch: 'Watch it',
   lost: 'Your code didn’t respond and was stopped. Try making it do less work.',
   unread: 'Couldn’t read the code in this link, so here’s the starter code instead.',
+  changed: 'The code has changed. Run it to update the cluster.',
   fromLink: 'This code came with the link. It won’t run until you press a button.',
-  replacesDraft: 'Editing this code replaces your saved draft.',
   /** Shown in the sandbox before code from a link runs. */
   brings: 'This run includes custom code',
   allow: 'Someone wrote their own code for these servers. It runs in isolation from the rest of the page.',

@@ -181,7 +181,11 @@ export const userFunctionTexts: typeof en = {
   unknown: '链接里的函数这里没有。',
   badCode: '链接里的代码读不出来，所以显示原来的开头。',
   fromLink: '这段代码是别人写的，按下按钮才会运行。',
-  replacesDraft: '修改这段代码会覆盖你保存的草稿。',
+  drafts: {
+    back: '回到你的草稿',
+    restore: '恢复草稿',
+    replacedAt: (time) => `${time} 的草稿`,
+  },
   searching: (done, all) =>
     done >= all ? '正在查找少见的情形…' : `已试 ${formatNumber(done)} 个集群，共 ${formatNumber(all)} 个`,
   right: (clusters, decisions) =>

@@ -1,8 +1,8 @@
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, test } from 'vitest';
-import { savedTexts } from '../../activities/example/saved-texts';
 import { enableReactAct } from '../../testing/react-act';
+import { savedTexts } from './saved-texts';
 import { type ExampleText, useExampleText } from './useExampleText';
 
 enableReactAct();

@@ -1,7 +1,5 @@
 /** Holds the example's text, which is loaded from the URL or from this device and is then saved to both. */
 import { useEffect, useState } from 'react';
-import { changedRange } from '../../activities/code-editor/changed-range';
-import { latestText, type SavedText, savedTexts, saveText } from '../../activities/example/saved-texts';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import type { Lesson } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
@@ -9,6 +7,8 @@ import { formatLinkTime } from '../../engine/share/link-time-format';
 import { withoutNoteLines } from '../../engine/share/note-lines';
 import { historyState, replaceUrl, updateHistoryState } from '../../store/address/url-writer';
 import { type ExampleLink, exampleAddress } from '../../store/route';
+import { changedRange } from '../code-editor/changed-range';
+import { latestText, type SavedText, savedTexts, saveText } from './saved-texts';
 
 /** The delay before updating the URL, because browsers won't allow an update on every keystroke. */
 const ADDRESS_DELAY_MS = 150;

@@ -1,0 +1,69 @@
+import { useEffect, useState } from 'react';
+import { isRecord } from '../../engine/utils';
+import { currentHash, replaceUrl } from '../../store/address/url-writer';
+import { storedJson } from '../../store/browser-storage';
+import { type DraftStorage, useSavedDraft } from '../../store/useSavedDraft';
+
+const KEY = 'raftarium.replaced-code';
+const stored = storedJson(KEY, (saved) => (isRecord(saved) ? saved : {}));
+
+interface ReplacedDraft {
+  readonly source: string;
+  /** When it was replaced, in milliseconds since 1970. */
+  readonly at: number;
+}
+
+const isReplacedDraft = (value: unknown): value is ReplacedDraft =>
+  isRecord(value) && typeof value.source === 'string' && typeof value.at === 'number';
+
+export type RestorableDraft = ReturnType<typeof useRestorableDraft>;
+
+/**
+ * The code in the editor at `#write=ID`. When other code takes a draft's place, the draft is set aside.
+ *
+ * @param builtIn the starter code and examples, which don't need to be set aside
+ * @param linked code from a link. It isn't saved until the reader edits it, because saved code runs without asking.
+ */
+export function useRestorableDraft(
+  id: string,
+  storage: DraftStorage<string>,
+  builtIn: readonly string[],
+  linked: string | null,
+) {
+  const [draft, save] = useSavedDraft(storage);
+  const [replaced, saveReplaced] = useSavedDraft({
+    key: KEY,
+    load: () => [stored.load()[id]].flat().filter(isReplacedDraft),
+    save: (drafts) => stored.update(() => ({ [id]: drafts })),
+  });
+  const [isEdited, setEdited] = useState(false);
+  // Opening the same link again doesn't change the route's `code`.
+  useEffect(() => {
+    const onHashChange = () => setEdited(!currentHash().includes('&code='));
+    window.addEventListener('hashchange', onHashChange);
+    return () => window.removeEventListener('hashchange', onHashChange);
+  }, []);
+  const isFromLink = linked !== null && !isEdited;
+  const isOwn = draft.trim() !== '' && !builtIn.includes(draft);
+  const write = (next: string) => {
+    save(next);
+    setEdited(true);
+    // Otherwise, a reload would bring back the link's code.
+    replaceUrl(`#write=${id}`);
+  };
+  const replace = (next: string) => {
+    const others = replaced.filter(({ source }) => source !== next && source !== draft);
+    saveReplaced(isOwn && draft !== next ? [{ source: draft, at: Date.now() }, ...others] : others);
+    write(next);
+  };
+  const hidesDraft = isFromLink && isOwn && draft !== linked;
+  return {
+    source: isFromLink ? linked : draft,
+    isFromLink,
+    /** The saved draft, while a link's code is shown in its place. */
+    hidden: hidesDraft ? draft : null,
+    replaced,
+    edit: hidesDraft ? replace : write,
+    replace,
+  };
+}
