@@ -73,6 +73,9 @@ export function mirrorToPhones(
   return showOnPhones(store, steering, look);
 }
 
+/** Updates are sent one at a time, so that an older one can't overtake a newer one. */
+let lastUpdate = Promise.resolve();
+
 function showOnPhones(
   store: AppStore,
   steering: Omit<PhoneDisplayState, 'look'>,
@@ -84,11 +87,14 @@ function showOnPhones(
   const tell = async () => {
     later = null;
     const look = await lookNow();
-    if (isOver || look === told) return;
+    // The saved votes are graded by the revealed answer, so it's sent even if the instructor has already moved on.
+    if ((isOver && !steering.question?.isShown) || look === told) return;
     await sendPhoneDisplayState({ ...steering, look });
     told = look;
   };
-  const tellNow = () => void tell().catch(tellLater);
+  const tellNow = () => {
+    lastUpdate = lastUpdate.then(tell).catch(tellLater);
+  };
   const tellLater = () => {
     if (!isOver) later ??= setTimeout(tellNow, PHONE_UPDATE_INTERVAL_MS);
   };

@@ -15,6 +15,7 @@ export interface LecturerState extends ServerToLecturerMessage {
 }
 
 const KEY = 'raftarium.class';
+const SEND_TIMEOUT_MS = 10_000;
 
 let state: LecturerState | null = null;
 let connection: { readonly key: string; readonly stream: EventStream } | null = null;
@@ -68,7 +69,8 @@ async function request(key: string, what: string, init?: RequestInit): Promise<s
 /** Sets what the phones show. Does nothing if there's no class, and rejects if the request fails. */
 export async function sendPhoneDisplayState(steering: PhoneDisplayState): Promise<void> {
   if (connection === null || state === null) return;
-  await request(connection.key, 'steer', { method: 'POST', body: JSON.stringify(steering) });
+  const signal = AbortSignal.timeout(SEND_TIMEOUT_MS);
+  await request(connection.key, 'steer', { method: 'POST', body: JSON.stringify(steering), signal });
 }
 
 /** Downloads all the answers as CSV. */
