@@ -94,12 +94,13 @@ function Actions() {
   const nameOf = useShortcutNames();
   const itemOf = (id: UiCommandId): MenuItem => {
     const context = uiCommandContextOf(store);
+    const undoesScript = id === 'undo' && model.state().content.story !== null && model.isUntouched();
     return {
       type: 'item',
       id,
       label: uiCommandLabel(uiCommandById(id), texts.actions, context),
       keyName: nameOf(id),
-      disabled: !uiCommandById(id).enabled(context),
+      disabled: undoesScript || !uiCommandById(id).enabled(context),
       onSelect: () => uiCommandById(id).run(context),
     };
   };
