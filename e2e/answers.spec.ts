@@ -19,10 +19,6 @@ async function answer(page: Page, id: string, variant: number, isRight: boolean)
       .dblclick();
 }
 
-async function talk(page: Page, from: number, to: number): Promise<void> {
-  for (const name of talkButtons(from, to)) await button(page, name).first().press('Enter');
-}
-
 test('an answer counts even if the page is reloaded while its outcome plays', async ({ page }) => {
   await page.goto('./#quiz=core');
   await answer(page, 'four-or-five', 99, true);
@@ -93,9 +89,13 @@ test.describe('with reduced motion', () => {
     expect(await attemptsAt(page, 'turn/tour-2/turn-vote')).toMatchObject({ count: 1 });
     await next(page).click();
     await page.locator('button[lang="en"]').click();
-    await talk(page, 1, 2);
+    // Practice renames the servers.
+    for (const { source } of talkButtons(1, 2))
+      await button(page, new RegExp(source.replaceAll('S1', 'B').replaceAll('S2', 'C')))
+        .first()
+        .press('Enter');
     await toChinese(page);
-    await expect(button(page, zh.board.count(1))).toBeVisible();
+    await expect(button(page, zh.board.undo)).toBeEnabled();
     await page.locator('button[lang="en"]').click();
     await button(page, en.progress.practice.notToday).click();
     await link(page, titleOf('tour/raft')).click();
@@ -113,7 +113,7 @@ test.describe('with reduced motion', () => {
       await expect(page.getByText(/S\d.*S\d/).and(page.locator('.board__hint'))).toBeVisible({ timeout: 1000 });
     }).toPass();
     await page.reload();
-    await talk(page, 3, 2);
+    for (const name of talkButtons(3, 2)) await button(page, name).first().press('Enter');
     expect(await attemptsAt(page, 'puzzle/two-votes')).toMatchObject({ result: 'skipped' });
   });
 

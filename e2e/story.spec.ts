@@ -6,7 +6,17 @@ import { runnerImport } from 'vite';
 import { CHAPTERS, captionValuesAt, chapterTextsId, clusterAtStep, locateSteps } from '../src/content/chapters';
 import type { Language } from '../src/i18n';
 import { LISTED_CHAPTERS } from '../src/store/texts/listed-chapters';
-import { ANY_TEXT, describeServer, en, inState, matching, startingWith, titleOf, zh } from '../src/testing/wording';
+import {
+  ANY_TEXT,
+  captionOf,
+  describeServer,
+  en,
+  inState,
+  matching,
+  startingWith,
+  titleOf,
+  zh,
+} from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
 import {
   chooseFromMenu,
@@ -121,6 +131,8 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.keyboard.press('End');
     await page.keyboard.press('Space');
     await expect(page).toHaveURL(/#story=tour&cue=raft$/);
+    await expect(page.locator('#narration')).toContainText(captionOf('tour/raft'));
+    await page.keyboard.press('Space');
     await chooseFromMenu(page, startingWith(en.tourTitle.title), en.pages.story.contents);
     await expect(page.getByRole('link', { name: en.progress.next.goOn(titleOf('tour/raft')) })).toBeVisible();
   });
