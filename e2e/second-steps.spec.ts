@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import fc from 'fast-check';
 import { TEST_SEED } from '../src/testing/seeded-sample.ts';
-import { en, startingWith, zh } from '../src/testing/wording';
+import { en, startingWith, turnOf, zh } from '../src/testing/wording';
 import { PAGES } from './all-pages.ts';
 import { chooseFromMenu, expect, goTo, linkTo, quietRun, test } from './helpers.ts';
 
@@ -11,7 +11,7 @@ const STAGE = '[data-server="1"]';
 /** One URL for each kind of page, with a selector for something that it shows. */
 const PLACES: Readonly<Record<string, readonly [address: string, selector: string]>> = {
   ...Object.fromEntries(Object.entries(PAGES).flatMap(([kind, [first]]) => (first ? [[kind, first]] : []))),
-  story: ['#story=tour&cue=lacks', '.tour__sentence'],
+  story: ['#story=tour&cue=refused', '.tour__sentence'],
   challenge: ['#challenge=long-log', '.exercise-controls .button'],
   question: ['#question=two-leaders', '.question__answer'],
   play: ['#play', `.sandbox ${STAGE}`],
@@ -29,6 +29,7 @@ class Reader {
   private language = 'en';
   private theme = 'light';
   private hasDraft = false;
+  private hasAnswered = false;
   /** The sandbox's URL before and after the reader's action. A reload on another page discards that run. */
   private run: { readonly before: string; readonly after: string } | null = null;
   private readonly page: Page;
@@ -54,6 +55,7 @@ class Reader {
       await this.check();
       if (isNewRun) await this.crashLeader();
       if (kind === 'write' && !this.hasDraft) await this.typeDraft();
+      if (kind === 'story' && !this.hasAnswered) await this.answer();
     }
   }
 
@@ -112,6 +114,14 @@ class Reader {
     this.hasDraft = true;
   }
 
+  private async answer() {
+    await this.page.keyboard.press('ArrowLeft');
+    await this.page.getByRole('button', { name: turnOf('tour/lacks').right, exact: true, disabled: false }).click();
+    this.hasAnswered = true;
+    await this.check();
+    await expect(this.page).toHaveURL(/cue=refused/);
+  }
+
   private check() {
     const { page, kind } = this;
     return test.step(`after ${this.history.join(', ')}`, async () => {
@@ -122,6 +132,8 @@ class Reader {
       if (kind !== 'paxos' && kind !== 'reference') await expect(page.locator('#root')).not.toContainText(BALLOT);
       if (kind === 'play' && this.run !== null) await expect(page).toHaveURL(this.run.after);
       if (kind === 'write' && this.hasDraft) await expect(page.locator('.cm-content')).toContainText(DRAFT);
+      if (kind === 'story' && this.hasAnswered)
+        await expect(page.locator('.step-question .is-right')).toHaveAttribute('aria-pressed', 'true');
     });
   }
 }
