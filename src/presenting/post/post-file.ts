@@ -1,9 +1,9 @@
 /** Exports a post as a file for sites that don't allow scripts. It uses the light theme, as most of those sites do. */
 import { escapeXml } from '../../figure/svg-markup';
+import { fontFacesOfPage } from '../../tools/export/page-styles';
 import { renderGif } from '../../tools/export/render-gif';
 import { renderVideo, type VideoJob } from '../../tools/export/render-video';
-import { svgToPng } from '../../tools/export/svg-file';
-import { fontFacesOfPage } from '../slides/element-to-png';
+import { sharpPngOf, svgToPng } from '../../tools/export/svg-file';
 import { drawFilm, drawNumberedPicture } from './draw-post';
 import { framesOfPost, type Post } from './post-stills';
 
@@ -14,9 +14,6 @@ const FILMS = { gif: { frameMs: 100, scale: 1.5 }, video: { frameMs: 40, scale: 
 
 export const secondsOfPost = (post: Post): number =>
   Math.round((framesOfPost(post, FILMS.gif.frameMs).length * FILMS.gif.frameMs) / 1000);
-
-/** Stays within Safari's limit on canvas size. */
-const MAX_PIXELS = 16_000_000;
 
 const FONT_LOAD_MS = 200;
 
@@ -44,8 +41,7 @@ export async function postFile(
   const fontFaces = await fontFacesOfPage();
   await preloadFonts(fontFaces);
   if (format === 'picture') {
-    const { svg, width, height } = drawNumberedPicture(post, fontFaces);
-    const blob = await svgToPng(svg, width, height, Math.min(2, Math.sqrt(MAX_PIXELS / width / height)));
+    const blob = await sharpPngOf(drawNumberedPicture(post, fontFaces));
     if (blob === null) throw new Error('The browser has drawn nothing.');
     return { blob, ending: 'png' };
   }

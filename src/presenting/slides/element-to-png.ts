@@ -1,42 +1,7 @@
 /** This module renders an element as a PNG, by having the browser lay it out inside an SVG with the page's styles. */
+import { rulesOfPage } from '../../tools/export/page-styles';
+
 const XML = 'http://www.w3.org/2000/svg';
-
-const fonts = new Map<string, Promise<string>>();
-
-/** A file as a data URL, because an SVG image cannot load external resources. */
-function within(address: string): Promise<string> {
-  const known = fonts.get(address) ?? (address.startsWith('data:') ? Promise.resolve(address) : read(address));
-  fonts.set(address, known);
-  // Forget a failure, so that the next attempt loads the file again.
-  known.catch(() => fonts.delete(address));
-  return known;
-}
-
-async function read(address: string): Promise<string> {
-  const bytes = await (await fetch(address)).blob();
-  return new Promise((done, fail) => {
-    const reader = new FileReader();
-    reader.onload = () => done(String(reader.result));
-    reader.onerror = () => fail(reader.error);
-    reader.readAsDataURL(bytes);
-  });
-}
-
-/** All of the page's style rules, with their fonts inlined. */
-async function rulesOfPage(): Promise<string[]> {
-  const rules = [...document.styleSheets].flatMap((sheet) =>
-    [...sheet.cssRules].map((rule) => ({ text: rule.cssText, home: sheet.href ?? document.baseURI })),
-  );
-  return Promise.all(
-    rules.map(async ({ text, home }) => {
-      const font = text.startsWith('@font-face') ? /url\("?([^")]+)"?\)/.exec(text)?.[1] : undefined;
-      return font === undefined ? text : text.replace(font, await within(new URL(font, home).href));
-    }),
-  );
-}
-
-export const fontFacesOfPage = async (): Promise<string> =>
-  (await rulesOfPage()).filter((rule) => rule.startsWith('@font-face')).join('\n');
 
 /**
  * A PNG of an element, in the light theme. Rejects if a font can't be loaded.

@@ -1,4 +1,5 @@
 /** This module writes SVG as a standalone file, or draws it on a canvas. */
+import type { Drawing } from '../../figure/draw-stills';
 
 const XML = 'http://www.w3.org/2000/svg';
 
@@ -25,10 +26,12 @@ export function createSvgElement(
   return made;
 }
 
+export const svgDataUrl = (text: string): string => `data:image/svg+xml;charset=utf-8,${encodeURIComponent(text)}`;
+
 /** Draws an SVG file on a canvas, at the size of the canvas. */
 export async function drawSvgOnCanvas(text: string, canvas: HTMLCanvasElement): Promise<void> {
   const image = new Image();
-  image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(text)}`;
+  image.src = svgDataUrl(text);
   await image.decode();
   canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
 }
@@ -41,3 +44,9 @@ export async function svgToPng(text: string, width: number, height: number, scal
   await drawSvgOnCanvas(text, canvas);
   return new Promise((done) => canvas.toBlob(done, 'image/png'));
 }
+
+/** Stays within Safari's limit on canvas size. */
+const MAX_PIXELS = 16_000_000;
+
+export const sharpPngOf = ({ svg, width, height }: Drawing): Promise<Blob | null> =>
+  svgToPng(svg, width, height, Math.min(2, Math.sqrt(MAX_PIXELS / width / height)));
