@@ -47,6 +47,7 @@ const LATIN = [
   'Markdown',
   'SVG',
   'PNG',
+  'Mermaid',
   'WebM',
   'ZIP',
   'QR',

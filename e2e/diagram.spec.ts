@@ -1,78 +1,44 @@
-import type { Page } from '@playwright/test';
-import { ANY, en, exactly, facts, matching } from '../src/testing/wording';
+import { readFileSync } from 'node:fs';
+import { ANY, en, matching } from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
 import { expect, test } from './helpers.ts';
 
-const LOST_ON_CUT = en.simulatorEventExplanations.lose.step(
-  facts({ message: 'AppendEntries', server: 1, other: 3, reason: 'cut' }),
-);
+const texts = en.diagram;
 
-const time = (page: Page) => Number(/&t=([\d.]+)/.exec(page.url())?.[1]);
-/** The option that a screen reader would read. */
-const active = (page: Page) => page.locator('.diagram').getByRole('option', { selected: true });
+test('the sequence diagram: a link, the keyboard, a fold, the exports, and a phone', async ({ page }) => {
+  await page.goto('./#run=AQDXhwskAK9f&t=3000&view=diagram');
+  const rows = page.getByRole('listbox', { name: texts.title });
+  const current = rows.getByRole('option', { selected: true });
+  const count = async () => Number(await current.getAttribute('aria-setsize'));
+  const folded = matching(texts.fold.commits('S4', ANY));
+  await expect(current).toHaveAccessibleName(folded);
+  const before = await count();
+  expect(before).toBeLessThan(30);
+  expect(await accessibilityViolations(page, { within: '.sequence' })).toEqual([]);
 
-test('the space-time diagram: a link, causes and effects, the list, a click, and the way back', async ({ page }) => {
-  await page.goto('./#scenario=two-leaders&t=1700&view=diagram');
-  const diagram = page.getByRole('region', { name: en.diagram.title });
-  await expect(diagram.locator('[data-rows]')).toBeVisible();
-  await page.keyboard.press('0');
+  await rows.press('Home');
+  await expect(page).toHaveURL(/&t=\d{1,3}(\.\d+)?&/);
+  await rows.press('End');
+  await rows.press('Enter');
+  await expect.poll(count).toBeGreaterThan(300);
+  await current.click();
+  await expect.poll(count).toBe(before);
 
-  const list = diagram.getByRole('listbox', { name: en.diagram.events });
-  await expect(list.getByRole('option').first()).toHaveAttribute('aria-setsize', '208');
-  // The list scrolls to the playhead.
-  await expect(list.getByRole('option').first()).toHaveAccessibleName(/^1,6\d\d\sms/);
-  await list.focus();
-  await page.keyboard.press('Home');
-  await expect(list.getByRole('option').first()).toHaveAccessibleName(/^20\sms/);
-  await expect(active(page)).toHaveAttribute('aria-posinset', '1');
-  await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('Enter');
-  await expect(active(page)).toHaveAccessibleName(
-    exactly(`20 ms ${en.ruleExplanations.beginElection.step(facts({ server: 1, term: 1 }))}`),
-  );
-  await expect.poll(() => time(page)).toBe(20.001);
-
-  const chosen = diagram.getByRole('region', { name: en.diagram.chosen });
-  await page.keyboard.press('>');
-  await expect(diagram.getByRole('button', { name: en.diagram.future })).toHaveAttribute('aria-pressed', 'true');
-  await expect(chosen).toContainText(
-    matching(en.diagram.counts(null, ANY, false), en.diagram.counts(ANY, ANY, false), en.diagram.counts(0, ANY, false)),
-  );
-
-  await page.keyboard.press('End');
-  await list.evaluate((element) => element.scrollTo(0, element.scrollHeight * 0.55));
-  await list
-    .getByRole('option', {
-      name: en.ruleExplanations.winElection.step(facts({ count: 3, majority: 3, nextVoters: [] })),
-    })
-    .click();
-  // The list holds the focus instead of a row, because rows are replaced while scrolling.
-  await expect(list).toBeFocused();
-  const causes = chosen.getByRole('list', { name: en.diagram.because });
-  await expect(causes).toContainText(en.simulatorEventExplanations.lastHeard.step(facts({ server: 3, other: 1 })));
-  await expect(causes).toContainText(LOST_ON_CUT);
-  await causes.getByRole('button', { name: LOST_ON_CUT }).click();
-  await expect(chosen.getByRole('heading', { level: 2 })).toContainText(LOST_ON_CUT);
-  expect(await accessibilityViolations(page, { within: '.diagram' })).toEqual([]);
-
-  const before = time(page);
-  const box = await diagram.locator('canvas').boundingBox();
-  if (box === null) throw new Error('The diagram is not there.');
-  await page.mouse.click(box.x + box.width * 0.8, box.y + box.height * 0.06);
-  await expect.poll(() => time(page)).toBeGreaterThan(before + 300);
-
-  await page.setViewportSize({ width: 390, height: 780 });
-  await expect(diagram.locator('canvas')).toBeVisible();
-  expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(390);
-
+  await page.getByRole('button', { name: texts.export.open }).click();
+  await page.getByLabel(texts.export.from).selectOption({ index: before - 1 });
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'SVG' }).click();
+  const svg = readFileSync(await (await saved).path(), 'utf8');
+  expect(svg).toMatch(folded);
+  expect(svg).not.toContain(texts.note.timesOut);
+  await page.getByRole('radio', { name: 'Mermaid' }).press('Space');
+  await expect(page.getByRole('textbox', { name: 'Mermaid' })).toHaveValue(/^```mermaid\nsequenceDiagram\n/);
   await page.keyboard.press('Escape');
-  await expect(page.locator('[data-server="1"]')).toBeVisible();
-  expect(page.url()).not.toContain('view=diagram');
+
+  await page.setViewportSize({ width: 390, height: 664 });
+  await expect(page.locator('.stage-svg')).toHaveCount(0);
+  await expect(rows).toBeInViewport({ ratio: 0.99 });
   await page.keyboard.press('Shift+D');
-  // The diagram is drawn in full even though the run is paused.
-  await expect(diagram.locator('.timeline-mark').first()).toBeVisible();
-  expect(page.url()).toContain('view=diagram');
-  await list.focus();
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('region', { name: en.app.regions.stage, exact: true })).toBeFocused();
+  await expect(page.locator('.stage-svg')).toBeVisible();
+  await expect(page).not.toHaveURL(/view=diagram/);
 });

@@ -142,7 +142,7 @@ test('tools open beside the stage, and stay as the reader left them @slow', asyn
   const open = page.getByRole('menuitemcheckbox', { checked: true });
   await expect(open).toHaveText([en.app.tools.names.timeline, en.app.tools.names.clients, en.app.tools.names.diagram]);
   await page.keyboard.press('Escape');
-  await expect(page.locator('.diagram canvas').first()).toBeVisible();
+  await expect(page.locator('.sequence__rows')).toBeVisible();
   await toggleTool(page, en.app.tools.names.diagram);
   for (const shown of [regions[1], serverLocator(page, 1)]) await expect(shown).toBeInViewport();
   await expect(regions[0]).toHaveCount(0);

@@ -53,7 +53,7 @@ async function measureAll(browser: Browser, url: string, only: readonly string[]
     withDrawers: () => measure(browser, load, { seconds: 10, speed: '1/20', hasDrawers: true }),
     messages200: () => measure(browser, crowd, { seconds: 10, speed: '1/20' }),
     messages200Throttled: () => measure(browser, crowd, { seconds: 10, speed: '1/20', throttle: 4 }),
-    diagram: () => measureDiagram(browser, `${linkTo(url, loadRun(), DIAGRAM_LENGTH)}&view=diagram`),
+    diagram: () => measure(browser, `${linkTo(url, loadRun(), 3_600_000)}&view=diagram`, { seconds: 10, speed: '1×' }),
     embedThrottled: () => measureEmbed(browser, url),
     atRest: () => measure(browser, load, { seconds: 5 }),
     twoMinutes: () => heapGrowth(browser, load, 120),
@@ -84,9 +84,6 @@ function crowdedRun(): Run {
     network: { ...base.network, latency: { min: 120 * MILLISECOND, max: 130 * MILLISECOND } },
   });
 }
-
-/** The length of the diagram's run in milliseconds. By then, the run with client load has 100,000 transitions. */
-const DIAGRAM_LENGTH = 400_000;
 
 const linkTo = (url: string, run: Run, milliseconds: number): string =>
   `${url}#run=${encodeRun(run)}&t=${milliseconds}`;
@@ -155,46 +152,6 @@ async function measure(browser: Browser, url: string, wish: Wish) {
     longestTaskMs: round(work.longest),
     timersSet: work.timers,
   };
-}
-
-/** The space-time diagram of a long run, moved or zoomed in every frame. */
-async function measureDiagram(browser: Browser, url: string) {
-  const { page, session } = await open(browser, url, { seconds: TRACED });
-  const canvas = page.locator('.diagram canvas').first();
-  await canvas.waitFor({ timeout: 120_000 });
-  await page.waitForFunction(
-    (time) => location.hash.includes(`t=${time}&`) && document.querySelector('[data-rows]') !== null,
-    DIAGRAM_LENGTH,
-    { timeout: 120_000 },
-  );
-  const rows = await page.locator('[data-rows]').getAttribute('data-rows');
-  await page.keyboard.press('0');
-  await page.evaluate(wheelAlways);
-  const frames = await traceFrames(session);
-  await page.close();
-  return {
-    transitions: Number(rows),
-    frameCpuMs: frames.cpu,
-    frameWallMs: frames.wall,
-    frameIntervalMs: frames.interval,
-  };
-}
-
-/** Runs in the page: one wheel event per frame, from the whole run to a few messages and back, and sideways. */
-function wheelAlways(): void {
-  const box = document.querySelector('.diagram__picture') as HTMLElement;
-  const { left, top, width } = box.getBoundingClientRect();
-  let frame = 0;
-  const turn = () => {
-    const phase = frame++ % 240;
-    const zooms = phase % 80 < 60;
-    const deltaY = zooms ? (phase < 120 ? -60 : 60) : 90;
-    const clientX = left + width * (0.3 + 0.4 * Math.abs(Math.sin(frame / 50)));
-    const options = { deltaY, ctrlKey: zooms, clientX, clientY: top + 80, bubbles: true, cancelable: true };
-    box.dispatchEvent(new WheelEvent('wheel', options));
-    requestAnimationFrame(turn);
-  };
-  requestAnimationFrame(turn);
 }
 
 interface TraceEvent {

@@ -72,11 +72,8 @@ test('one file contains the whole page: pictures, story, lab and all languages, 
 
   await page.getByRole('button', { name: en.home.sandbox }).click();
   await expect(page).toHaveURL(/#run=/);
-  const worker = page.waitForEvent('worker');
   await toggleTool(page, en.app.tools.names.diagram);
-  // The diagram's worker starts from within the file.
-  expect(await (await worker).evaluate(() => typeof OffscreenCanvas)).toBe('function');
-  await expect(page.locator('.diagram canvas').first()).toBeVisible();
+  await expect(page.locator('.sequence__rows')).toBeVisible();
   await page.goto('about:blank');
   await page.goto(`${address}#scenario=two-leaders&t=1400`);
   await expect(page.getByRole('button', { name: inState('leader') })).toHaveCount(2);

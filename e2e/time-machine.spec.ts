@@ -186,13 +186,15 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
   };
   const plain = String(await saved('SVG'));
   expect(plain).toContain(`>${en.stage.role.leader}<`);
+  const preview = panel.getByRole('img', { name: en.playback.share.preview });
+  await expect(preview).toHaveAttribute('src', `data:image/svg+xml;charset=utf-8,${encodeURIComponent(plain)}`);
   expect(plain).not.toMatch(caption);
   expect(plain).not.toMatch(/127\.0\.0\.1/);
   expect((await saved('PNG')).readUInt32BE(16)).toBe(2 * Number(/width="(\d+)"/.exec(plain)?.[1]));
   await panel.getByLabel(en.playback.share.captioned).check();
   const text = String(await saved('SVG'));
   expect(text).toMatch(/^<svg xmlns="http:\/\/www\.w3\.org\/2000\/svg" width="960"/);
-  expect(text).not.toMatch(/class=|style=|var\(--|url\(|href=/);
+  expect(text).not.toMatch(/class=|style=|var\(--|url\((?!&#34;data:)|href=/);
   for (const word of ['S1', 'S5', en.stage.role.leader, en.stage.chip(1)]) expect(text).toContain(word);
   expect(text).toMatch(caption);
 

@@ -1,8 +1,14 @@
 /** Draws a scenario as SVG, for the package and `raftarium draw`. */
 import { compileLesson } from './engine/scenario-text';
+import { drawSequence } from './figure/draw-sequence';
 import { drawEachStill, drawStills, type Still } from './figure/draw-stills';
 import { figureTextsFor, indexOfStep, stepsOfFigure, stillOfFigure, wordsOf } from './figure/figure-content';
+import { sequenceDiagramTexts as englishSequenceTexts } from './i18n/en/sandbox/sequence-diagram';
 import { figureTextsIn } from './i18n/figure-texts';
+import { sequenceDiagramTexts as chineseSequenceTexts } from './i18n/zh/sandbox/sequence-diagram';
+import { planSequence, sequenceAt, sequenceRange } from './picture/sequence/build-sequence';
+import { mermaidText } from './picture/sequence/mermaid-text';
+import { SequenceReader } from './picture/sequence/sequence-reader';
 import type { TextStep } from './steps/scenario-steps';
 
 export interface DrawOptions {
@@ -18,14 +24,42 @@ export interface DrawOptions {
 
 /** Draws a step of a scenario, and returns the SVG source. Throws a RangeError if the text or an option is invalid. */
 export function draw(text: string, { step, ...given }: DrawOptions = {}): string {
-  const { steps, stillOf, options, noStep } = prepare(text, given);
+  const { steps, stillOf, options, stepAt } = prepare(text, given);
   if (step === 'all') {
     const stills = steps.map((one) => stillOf(one, one.question?.sentence ? wordsOf(one) : one.sentence.text));
     return drawStills(stills, options).svg;
   }
-  const chosen = step === undefined ? steps.at(-1) : steps[indexOfStep(steps, `${step}`)];
-  if (chosen === undefined) throw new RangeError(noStep(`${step}`));
-  return drawStills([stillOf(chosen)], options).svg;
+  return drawStills([stillOf(stepAt(step))], options).svg;
+}
+
+export interface SequenceOptions extends Omit<DrawOptions, 'step'> {
+  /** The first step to include. Defaults to the start of the last step's scene. */
+  readonly from?: number;
+  /** The last step to include. Defaults to the scenario's last step. */
+  readonly step?: number;
+  readonly format?: 'svg' | 'mermaid';
+}
+
+const SEQUENCE_TEXTS = { en: englishSequenceTexts, zh: chineseSequenceTexts };
+
+/** Draws a scenario as a sequence diagram, and returns SVG or Mermaid text. Throws the same errors as `draw`. */
+export function drawSequenceDiagram(
+  text: string,
+  { from, step, format = 'svg', ...given }: SequenceOptions = {},
+): string {
+  const { steps, stillOf, options, stepAt } = prepare(text, given);
+  const last = stepAt(step);
+  const first = from === undefined ? undefined : stepAt(from);
+  if (first !== undefined && (first.scene !== last.scene || first.number > last.number))
+    throw new RangeError(`the first step must be in the same scene as step ${last.number}, and can't come after it`);
+  const previous = first && steps[steps.indexOf(first) - 1];
+  const since = previous?.scene === last.scene ? previous.time : -1;
+  const { trace, time, warning } = stillOf(last);
+  const texts = SEQUENCE_TEXTS[options.texts === figureTextsIn('zh').stage ? 'zh' : 'en'];
+  const whole = sequenceAt(planSequence(new SequenceReader(trace, texts), time), time);
+  const start = whole.rows.findIndex(({ to }) => to > since);
+  const sequence = sequenceRange(whole, start < 0 ? whole.rows.length : start, whole.rows.length);
+  return format === 'mermaid' ? mermaidText(sequence, warning) : drawSequence(sequence, options, warning).svg;
 }
 
 /** Draws every step at the same size, for use as slides. Throws the same errors as `draw`. */
@@ -55,5 +89,10 @@ function prepare(text: string, { theme = 'auto', width, language = 'en' }: DrawO
     sentence,
   });
   const options = { texts: figureTextsFor(lesson, texts).stage, theme, width, title: lesson.title };
-  return { steps, stillOf, options, noStep: (step: string) => texts.noStep(step, steps[steps.length - 1].number) };
+  const stepAt = (step: number | undefined): TextStep => {
+    const chosen = step === undefined ? steps.at(-1) : steps[indexOfStep(steps, `${step}`)];
+    if (chosen === undefined) throw new RangeError(texts.noStep(`${step}`, steps[steps.length - 1].number));
+    return chosen;
+  };
+  return { steps, stillOf, options, stepAt };
 }

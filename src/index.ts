@@ -59,7 +59,7 @@ import type { Result } from './engine/utils';
 import { scenarioErrorTexts } from './i18n/en/scenario-text/scenario-errors';
 
 export { type AskOptions, type AskReport, ask } from './ask';
-export { type DrawOptions, draw, drawSteps } from './draw';
+export { type DrawOptions, draw, drawSequenceDiagram, drawSteps, type SequenceOptions } from './draw';
 export type { ProofStep, PropertyId, Violation } from './engine/invariants';
 export type {
   Command,

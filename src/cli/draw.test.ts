@@ -56,3 +56,15 @@ test('draw refuses in one line', async () => {
   ])
     expect(await drawWith(...flags)).toEqual([2, expect.stringMatching(/^draw: .*\n$/)]);
 });
+
+test('draw makes a sequence diagram of a range of steps', async () => {
+  writeFileSync(join(folder, 'a.raft'), 'servers 3\n> One.\nelect S1\n> Two.\ncrash S2\n> Three.\ncrash S3');
+  const [, text] = await drawWith('--as', 'mermaid', '--from', '2', '--step', '2');
+  expect(text).toContain('Note over S2: crashes');
+  expect(text).not.toMatch(/RequestVote|S3: crashes/);
+  expect(await drawWith('--as', 'sequence', '--lang', 'zh')).toEqual([0, expect.stringContaining('>宕机</text>')]);
+  expect(await drawWith('--as', 'sequence', '--from', '3', '--step', '2')).toEqual([
+    2,
+    expect.stringContaining('after'),
+  ]);
+});

@@ -1,8 +1,8 @@
-/** `raftarium draw FILE`: writes a scenario as SVG or PNG. */
+/** `raftarium draw FILE`: writes a scenario as SVG, PNG, or Mermaid text. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileErrorMessage } from '../class-server/file-errors';
 import { requireOptional } from '../class-server/optional-package';
-import { type DrawOptions, draw, drawSteps } from '../draw';
+import { type DrawOptions, draw, drawSequenceDiagram, drawSteps } from '../draw';
 import { okResult } from '../engine/utils';
 import { parseCommandLine, printHelpIfAsked, printUsageError, readIntegerFlag, readTextFile } from './arguments';
 
@@ -11,10 +11,13 @@ Draws a scenario as SVG or PNG for a README, paper, or slide deck.
 
   raftarium draw example.raft > example.svg
   raftarium draw example.raft --step each --out slide.svg    writes slide-0.svg, slide-1.svg, …
+  raftarium draw example.raft --as mermaid
 
   --step N     draw step N, where 0 is the start (default: the last step)
   --step all   draw every step in one image, with captions
   --step each  write one file per step, all the same size
+  --as KIND    cluster (default), sequence (a sequence diagram up to --step), or mermaid (that diagram as text)
+  --from N     start the sequence diagram at step N
   --out FILE   write to a file instead of standard output (for .png, first run: npm install @napi-rs/canvas)
   --theme T    auto (follows the viewer, and prints light), light, or dark (both without a background)
   --width N    the maximum width in pixels (default: 680)
@@ -26,10 +29,25 @@ const TEXT = { type: 'string' } as const;
 export async function main(argv: string[]): Promise<number> {
   if (printHelpIfAsked(argv, HELP)) return 0;
   const refuse = (reason: string) => printUsageError('draw', reason);
-  const read = parseCommandLine(argv, { step: TEXT, out: TEXT, theme: TEXT, width: TEXT, lang: TEXT });
+  const read = parseCommandLine(argv, {
+    as: TEXT,
+    from: TEXT,
+    step: TEXT,
+    out: TEXT,
+    theme: TEXT,
+    width: TEXT,
+    lang: TEXT,
+  });
   if (!read.ok) return refuse(read.error);
   const { flags, positionals } = read.value;
-  const { step, out, theme = 'auto', lang = 'en' } = flags as Partial<Record<string, string>>;
+  const {
+    as: kind = 'cluster',
+    from,
+    step,
+    out,
+    theme = 'auto',
+    lang = 'en',
+  } = flags as Partial<Record<string, string>>;
   const language = lang.replace(/-CN$/i, '');
   const width = readIntegerFlag(flags, 'width', 320, 2000, 680);
   if (!width.ok) return refuse(width.error);
@@ -37,7 +55,13 @@ export async function main(argv: string[]): Promise<number> {
   if (theme !== 'auto' && theme !== 'light' && theme !== 'dark') return refuse('--theme must be auto, light, or dark');
   if (step !== undefined && !/^(?:\d{1,4}|all|each)$/.test(step))
     return refuse('--step must be a number, "all", or "each"');
-  if (out !== undefined && !/\.(?:svg|png)$/i.test(out))
+  if (!['cluster', 'sequence', 'mermaid'].includes(kind)) return refuse('--as must be cluster, sequence, or mermaid');
+  if (kind === 'cluster' && from !== undefined) return refuse('--from needs --as sequence or --as mermaid');
+  if (kind !== 'cluster' && [from, step].some((one) => one !== undefined && !/^\d+$/.test(one)))
+    return refuse('for a sequence diagram, --from and --step must be numbers');
+  if (kind === 'mermaid' && out !== undefined && !/\.mmd$/i.test(out))
+    return refuse('for Mermaid text, --out must name a file that ends in .mmd');
+  if (kind !== 'mermaid' && out !== undefined && !/\.(?:svg|png)$/i.test(out))
     return refuse('--out must name a file that ends in .svg or .png');
   if (step === 'each' && out === undefined) return refuse('--step each needs --out, such as --out slide.svg');
   if (positionals.length !== 1) return refuse('specify one scenario file, or - for standard input');
@@ -45,16 +69,21 @@ export async function main(argv: string[]): Promise<number> {
   const input = file === '-' ? okResult(readFileSync(0, 'utf8')) : readTextFile(file);
   if (!input.ok) return refuse(input.error);
 
-  const options: DrawOptions = { theme, language, width: width.value };
+  const options: DrawOptions = { theme, language, width: flags.width === undefined ? undefined : width.value };
   try {
     if (step === 'each') {
       for (const one of drawSteps(input.value, options))
         await save(`${out?.slice(0, -4)}-${one.step}${out?.slice(-4)}`, one.svg);
       return 0;
     }
-    const svg = draw(input.value, { ...options, step: step === undefined || step === 'all' ? step : Number(step) });
-    if (out === undefined) process.stdout.write(svg);
-    else await save(out, svg);
+    const [first, last] = [from, step].map((one) => (one === undefined ? one : Number(one)));
+    const format = kind === 'mermaid' ? kind : 'svg';
+    const drawn =
+      kind === 'cluster'
+        ? draw(input.value, { ...options, step: step === 'all' ? step : last })
+        : drawSequenceDiagram(input.value, { ...options, from: first, step: last, format });
+    if (out === undefined) process.stdout.write(drawn);
+    else await save(out, drawn);
     return 0;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'MODULE_NOT_FOUND')

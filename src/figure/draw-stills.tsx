@@ -31,6 +31,8 @@ export interface DrawingOptions {
   readonly theme: DrawingTheme;
   /** The width available for the layout, in pixels. The picture may need less. */
   readonly width?: number;
+  /** The height available for the layout. By default, it depends on the cluster. */
+  readonly height?: number;
   /** Names the picture for screen readers. */
   readonly title?: string | null;
   /**
@@ -89,8 +91,8 @@ const warningAt = (x: number, y: number, { warning }: Still) =>
   warning ? [lineAt(x + MARGIN, y, warning, { look: 'fault' })] : [];
 
 /** @param moreHeight the height to add to a figure's usual height */
-export function layOut(still: Still, { texts, width = USUAL_WIDTH }: DrawingOptions, moreHeight = 0) {
-  const height = stageHeightOf(still.trace.run.config.servers, still.view.arrangement) + moreHeight;
+export function layOut(still: Still, { texts, width = USUAL_WIDTH, height: given }: DrawingOptions, moreHeight = 0) {
+  const height = given ?? stageHeightOf(still.trace.run.config.servers, still.view.arrangement) + moreHeight;
   const view = still.sentence || still.animation !== undefined ? still.view : { ...still.view, subject: undefined };
   const drawn = { ...still, view };
   const { marks, cuts } = stagePicture(drawn, still.animation ?? null, {
@@ -148,17 +150,34 @@ function drawPanels(panels: readonly Panel[], options: DrawingOptions): Drawing 
 export function fileOf(
   drawn: ReactNode,
   { width, height, still }: Size & Pick<Panel, 'still'>,
-  { texts, theme, title, hasBackground, fontFaces }: DrawingOptions,
+  { texts, ...options }: DrawingOptions,
+): Drawing {
+  const described = describeInLines(still, { texts, broken: still.broken });
+  const classes = ['stage-svg', `is-${still.view.arrangement}`];
+  return svgFileOf(drawn, { width, height, name: texts.name, described, classes }, options);
+}
+
+interface FileContents extends Size {
+  /** The title to use if the options have none. */
+  readonly name: string;
+  readonly described: readonly string[];
+  readonly classes: readonly string[];
+  readonly css?: string;
+}
+
+export function svgFileOf(
+  drawn: ReactNode,
+  { width, height, name, described, classes, css }: FileContents,
+  { theme, title, hasBackground, fontFaces }: Omit<DrawingOptions, 'texts'>,
 ): Drawing {
   const background = <rect width={width} height={height} rx={theme === 'auto' ? 6 : 0} fill="var(--surface)" />;
   const content = [(hasBackground || theme === 'auto') && background, drawn];
-  const described = describeInLines(still, { texts, broken: still.broken });
   const svg = [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="${fontFaces ? OWN_FONTS : FONTS}">`,
     ...(fontFaces ? [`<style>${escapeXml(fontFaces)}</style>`] : []),
-    `<title>${escapeXml(title ?? texts.name)}</title>`,
+    `<title>${escapeXml(title ?? name)}</title>`,
     `<desc>${escapeXml(described.join('\n'))}</desc>`,
-    svgMarkup(content, ['stage-svg', `is-${still.view.arrangement}`], theme),
+    svgMarkup(content, { classes, theme, css, hasFont: Boolean(fontFaces) }),
     '</svg>\n',
   ];
   return { svg: svg.join('\n'), width, height };

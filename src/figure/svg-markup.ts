@@ -90,11 +90,22 @@ function lengthOf(words: ReactNode, style: Style): string {
 /** `auto` is light unless the viewer prefers a dark theme. */
 export type DrawingTheme = 'auto' | 'light' | 'dark';
 
-let rules: readonly Rule[] | undefined;
+const parsedRules = new Map<string, readonly Rule[]>();
 
-/** Renders the content of an `<svg>` that has these classes. Its components must be plain functions without hooks. */
-export function svgMarkup(content: ReactNode, classes: readonly string[], theme: DrawingTheme): string {
-  rules ??= rulesOf(STAGE_CSS);
+interface MarkupOptions {
+  /** The classes of the `<svg>` element. */
+  readonly classes: readonly string[];
+  readonly theme: DrawingTheme;
+  /** Styles to apply besides the stage's. */
+  readonly css?: string;
+  /** Whether the file embeds the font that the layout assumes, so that its texts can keep their natural widths. */
+  readonly hasFont: boolean;
+}
+
+/** Renders the content of an `<svg>`. Its components must be plain functions without hooks. */
+export function svgMarkup(content: ReactNode, { classes, theme, css = '', hasFont }: MarkupOptions): string {
+  const rules = parsedRules.get(css) ?? rulesOf(STAGE_CSS + css);
+  parsedRules.set(css, rules);
   const colors = colorsOf(theme === 'dark' ? 'dark' : 'light');
   const dark = colorsOf('dark');
   const darkRules = new Set<string>();
@@ -125,13 +136,14 @@ export function svgMarkup(content: ReactNode, classes: readonly string[], theme:
     const { children, className = '', style: inline = {}, ...props } = node.props;
     if (typeof type !== 'string') return write(children, parent, inherited);
     const place = { tag: type, classes: className.split(' '), parent };
-    const matching = rules?.filter(({ parts }) => matches(parts, place)) ?? [];
+    const matching = rules.filter(({ parts }) => matches(parts, place));
     const style: Style = Object.assign({}, ...matching.map((rule) => rule.style), kebab(inline));
     if (style.visibility === 'hidden' || place.classes.includes('hit')) return '';
     const only = (names: RegExp) => Object.fromEntries(Object.entries(style).filter(([name]) => names.test(name)));
     const variables = { ...inherited, ...only(/^--/) };
     const painted = { ...kebab(props), ...only(PAINTED) };
-    const attributes = attributesOf(painted, variables) + (type === 'text' ? lengthOf(children, painted) : '');
+    const attributes =
+      attributesOf(painted, variables) + (type === 'text' && !hasFont ? lengthOf(children, painted) : '');
     const inside = write(children, place, variables);
     return inside === '' ? `<${type}${attributes}/>` : `<${type}${attributes}>${inside}</${type}>`;
   };

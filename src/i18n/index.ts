@@ -11,7 +11,6 @@ export {
   loadChapterCaptions,
   tryItTextAtStep,
 } from './chapter-text-loaders';
-export type { DiagramMessageTextParams } from './diagram-text-types';
 export type { UnreadableFileCause } from './en/diagnose/log-report';
 export type { BreakpointVocabulary } from './en/sandbox/notice-bundle';
 export type { ExplanationTopicTexts, RaftMessageTextParams } from './explanation-text-types';

@@ -23,7 +23,7 @@ import type { inspectorTexts } from './en/sandbox/inspector';
 import type { listingTexts } from './en/sandbox/listing';
 import type { noticeTextBundle } from './en/sandbox/notice-bundle';
 import type { playbackToolTexts } from './en/sandbox/playback-tools';
-import type { spacetimeDiagramTexts } from './en/sandbox/spacetime-diagram';
+import type { sequenceDiagramTexts } from './en/sandbox/sequence-diagram';
 import type { answerTexts } from './en/scenario-text/answers';
 import type { exampleTexts } from './en/scenario-text/example';
 import type { scenarioExamples } from './en/scenario-text/examples';
@@ -125,10 +125,10 @@ export const CLIENT_TEXTS = lazyTextBundle(
   import.meta.glob<typeof clientTexts>('./*/sandbox/client.ts', { import: 'clientTexts' }),
 );
 
-export type DiagramTexts = typeof spacetimeDiagramTexts;
-export const DIAGRAM_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof spacetimeDiagramTexts>('./*/sandbox/spacetime-diagram.ts', {
-    import: 'spacetimeDiagramTexts',
+export type SequenceTexts = typeof sequenceDiagramTexts;
+export const SEQUENCE_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof sequenceDiagramTexts>('./*/sandbox/sequence-diagram.ts', {
+    import: 'sequenceDiagramTexts',
   }),
 );
 

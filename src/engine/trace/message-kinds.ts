@@ -1,13 +1,10 @@
 /** Kinds of messages in time diagrams. */
 import type { MessageSymbol } from '../cluster-model';
-import { type AnyProtocolTypes, type ClientResponse, isServerToServerPacket, type Packet } from '../sim';
+import type { AnyProtocolTypes } from '../sim';
 import type { ProtocolKit } from './protocol-kit';
 
 /** In Raft, a request and its response are the same kind. Heartbeats are a separate kind from `append`. */
 export type ServerMessageKind = 'vote' | 'prevote' | 'handover' | 'append' | 'snapshot' | 'read' | 'heartbeat';
-
-/** Includes messages between clients and servers. */
-export type FlightKind = ServerMessageKind | 'client';
 
 const KINDS: Readonly<Record<MessageSymbol, ServerMessageKind>> = {
   vote: 'vote',
@@ -29,8 +26,8 @@ const KINDS: Readonly<Record<MessageSymbol, ServerMessageKind>> = {
 
 /** How a message looks in a time diagram. */
 interface FlightLook {
-  readonly kind: FlightKind;
-  /** Whether a response is positive, or null for a request. For a message between servers, see `MessageAppearance`. */
+  readonly kind: ServerMessageKind;
+  /** Whether a response is positive, or null for a request. See `MessageAppearance`. */
   readonly positive: boolean | null;
   /**
    * How many entries it carries. In non-Raft protocols, it's 1 for a message that's drawn as AppendEntries, and
@@ -42,14 +39,9 @@ interface FlightLook {
 /** @param heartbeats the IDs of heartbeat messages, so that their responses count as heartbeats too */
 export function flightAppearance(
   kit: ProtocolKit,
-  packet: Packet<AnyProtocolTypes>,
+  packet: AnyProtocolTypes['message'],
   heartbeats: ReadonlySet<number>,
 ): FlightLook {
-  if (!isServerToServerPacket(packet)) {
-    const { answer } = packet as Partial<ClientResponse>;
-    const positive = answer === undefined ? null : answer.type === 'done' && answer.ok;
-    return { kind: 'client', positive, entries: 0 };
-  }
   const { mark, positive, terms } = kit.appearanceOf(packet);
   const { re } = packet as { readonly re?: number };
   const kind = re !== undefined && heartbeats.has(re) ? 'heartbeat' : KINDS[mark];

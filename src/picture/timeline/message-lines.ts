@@ -1,6 +1,7 @@
 /** Converts transitions into the slanted lines that show messages. Times are in microseconds of virtual time. */
 
 import type { ServerId } from '../../engine/cluster-model';
+import { isServerToServerPacket } from '../../engine/sim';
 import { flightAppearance, type ServerMessageKind } from '../../engine/trace/message-kinds';
 import { transitionsBetween } from '../../engine/trace/trace-operations';
 import type { KeyMomentType, Trace } from '../../engine/trace/trace-types';
@@ -26,10 +27,7 @@ export interface MessageLine {
   readonly start: number;
   /** When the message arrives, or would have arrived. */
   readonly end: number;
-  /**
-   * How far the message got, from 0 to 1. This is less than 1 only if it was lost on the way or, in the spacetime
-   * diagram, is still in flight.
-   */
+  /** How far the message got, from 0 to 1. This is less than 1 only if it was lost on the way. */
   readonly reach: number;
   /** The lane above the partition line that stopped the message, or 0 if none did. */
   readonly rail: number;
@@ -100,8 +98,8 @@ function finish(
 
 function lineOf(trace: Trace, tracker: MessageLineTracker, flight: Flight): MessageLine | null {
   const { packet } = flight;
+  if (!isServerToServerPacket(packet)) return null;
   const { kind, positive, entries } = flightAppearance(trace.kit, packet, tracker.heartbeats);
-  if (kind === 'client') return null;
   return {
     key: flight.key,
     from: packet.from,

@@ -9,16 +9,7 @@ export function createOffscreenCanvas(): AnyCanvas | null {
   return typeof document === 'undefined' ? null : document.createElement('canvas');
 }
 
-const contexts = new WeakMap<AnyCanvas, Context2D | null>();
-
-/**
- * A canvas's 2D context, cached because in a worker, Firefox rejects a second `getContext` call on a transferred
- * canvas.
- */
-export function context2dOf(sheet: AnyCanvas): Context2D | null {
-  if (!contexts.has(sheet)) contexts.set(sheet, sheet.getContext('2d') as Context2D | null);
-  return contexts.get(sheet) ?? null;
-}
+export const context2dOf = (sheet: AnyCanvas) => sheet.getContext('2d') as Context2D | null;
 
 /** Resizes a canvas to `width` by `height` CSS pixels, with `ratio` device pixels for each, and clears it. */
 export function resizeCanvas(sheet: AnyCanvas, width: number, height: number, ratio: number): void {
@@ -55,7 +46,7 @@ export function bitmapDrawingSurface(shown: HTMLCanvasElement): DrawingSurface {
 }
 
 /** Draws on the canvas directly. */
-export function directDrawingSurface(sheet: AnyCanvas): DrawingSurface {
+function directDrawingSurface(sheet: AnyCanvas): DrawingSurface {
   return ({ width, height }, draw) => {
     resizeCanvas(sheet, width, height, 1);
     const pen = context2dOf(sheet);
@@ -64,19 +55,4 @@ export function directDrawingSurface(sheet: AnyCanvas): DrawingSurface {
     draw(pen);
     pen.restore();
   };
-}
-
-/**
- * Starts a worker that draws on the page's canvases, or returns null if that isn't possible.
- *
- * @param start creates the worker, with its URL written as a literal so that the bundler finds it
- */
-export function startCanvasWorker<Thread>(start: () => Thread): Thread | null {
-  if (typeof Worker === 'undefined' || typeof OffscreenCanvas === 'undefined') return null;
-  if (typeof HTMLCanvasElement.prototype.transferControlToOffscreen !== 'function') return null;
-  try {
-    return start();
-  } catch {
-    return null;
-  }
 }

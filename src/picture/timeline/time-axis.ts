@@ -8,23 +8,13 @@ export interface TimeWindow {
 export interface TimeAxis extends TimeWindow {
   readonly left: number;
   readonly right: number;
-  /** Set if parts of the time axis are folded. Otherwise, the axis is linear. */
-  readonly warp?: TimeScale;
-}
-
-/** Converts times to pixels and back. Later times are always farther right. */
-export interface TimeScale {
-  (time: number): number;
-  invert(x: number): number;
 }
 
 export function timeToX(axis: TimeAxis, time: number): number {
-  if (axis.warp !== undefined) return axis.warp(time);
   return axis.left + ((time - axis.from) / (axis.to - axis.from)) * (axis.right - axis.left);
 }
 
 /** The time at a pixel, rounded to an integer. It may be outside the window. */
 export function xToTime(axis: TimeAxis, x: number): number {
-  if (axis.warp !== undefined) return Math.round(axis.warp.invert(x));
   return Math.round(axis.from + ((x - axis.left) / (axis.right - axis.left)) * (axis.to - axis.from));
 }

@@ -1,12 +1,12 @@
 /** Draws the marks of the timeline on a canvas. Lengths are CSS pixels. */
 
 import type { ServerRolePeriod } from '../../engine/trace/trace-types';
-import type { DrawingContext } from '../diagram/display-list';
 import { BADGE } from '../marks/sizes';
 import { cachedPath2D } from '../primitives/canvas-styles';
 import type { Point } from '../primitives/geometry';
 import { circlePath, crossPath, crownPath, pausePath } from '../primitives/svg-paths';
 import { type MessageLine, messageLineSegment } from './message-lines';
+import type { Context2D } from './offscreen-canvas';
 import { type CanvasPalette, termColors } from './palette';
 import { type TimeAxis, timeToX } from './time-axis';
 import type { TimelineLayout } from './timeline-lanes';
@@ -20,7 +20,7 @@ import {
 } from './timeline-lanes';
 
 export function drawTimelineLane(
-  pen: DrawingContext,
+  pen: Context2D,
   palette: CanvasPalette,
   axis: TimeAxis,
   span: ServerRolePeriod,
@@ -52,13 +52,13 @@ const LANE_STYLES: Record<LaneRole, [width: number, dash: number[]]> = {
   crashed: [1.4, [1.4, 4]],
 };
 
-export function laneStyle(palette: CanvasPalette, role: LaneRole, term: number): [string, number, number[]] {
+function laneStyle(palette: CanvasPalette, role: LaneRole, term: number): [string, number, number[]] {
   const isStopped = role === 'paused' || role === 'crashed';
   return [isStopped ? palette.edge : termColors(palette, term).line, ...LANE_STYLES[role]];
 }
 
 export function drawLaneLabel(
-  pen: DrawingContext,
+  pen: Context2D,
   palette: CanvasPalette,
   layout: Pick<TimelineLayout, 'badge' | 'chip'>,
   label: LaneLabel,
@@ -73,7 +73,7 @@ export function drawLaneLabel(
 }
 
 /** Draws the canvas equivalent of `ServerBadge`. */
-function drawBadge(pen: DrawingContext, palette: CanvasPalette, label: LaneLabel, at: Point, scale: number): void {
+function drawBadge(pen: Context2D, palette: CanvasPalette, label: LaneLabel, at: Point, scale: number): void {
   const { badge, ownTerm } = label;
   const { deep, fill, line } = termColors(palette, badge === 'crashed' ? 0 : ownTerm);
   const { ink, surface, fault } = palette;
@@ -93,7 +93,7 @@ function drawBadge(pen: DrawingContext, palette: CanvasPalette, label: LaneLabel
 }
 
 /** @param d SVG path data */
-export function drawShape(pen: DrawingContext, d: string, fill: string | null, line: string, width: number): void {
+function drawShape(pen: Context2D, d: string, fill: string | null, line: string, width: number): void {
   const shape = cachedPath2D(d);
   if (fill !== null) {
     pen.fillStyle = fill;
@@ -104,14 +104,7 @@ export function drawShape(pen: DrawingContext, d: string, fill: string | null, l
   pen.stroke(shape);
 }
 
-function drawChip(
-  pen: DrawingContext,
-  palette: CanvasPalette,
-  term: number,
-  x: number,
-  y: number,
-  height: number,
-): void {
+function drawChip(pen: Context2D, palette: CanvasPalette, term: number, x: number, y: number, height: number): void {
   const { fill, line, ink } = termColors(palette, term);
   const width = termChipWidth(term);
   pen.fillStyle = palette.surface;
@@ -128,16 +121,8 @@ function drawChip(
   drawText(pen, palette, String(term), x + width / 2, y, ink);
 }
 
-export function drawText(
-  pen: DrawingContext,
-  palette: CanvasPalette,
-  text: string,
-  x: number,
-  y: number,
-  color: string,
-  weight = 650,
-): void {
-  pen.font = `${weight} 12px ${palette.font}`;
+function drawText(pen: Context2D, palette: CanvasPalette, text: string, x: number, y: number, color: string): void {
+  pen.font = `650 12px ${palette.font}`;
   pen.textAlign = 'center';
   pen.textBaseline = 'middle';
   pen.fillStyle = color;
@@ -149,7 +134,7 @@ export function drawText(
  * unless it was a heartbeat.
  */
 export function drawMessageLine(
-  pen: DrawingContext,
+  pen: Context2D,
   palette: CanvasPalette,
   axis: TimeAxis,
   layout: TimelineLayout,
@@ -171,7 +156,7 @@ export function drawMessageLine(
   if (line.fate === 'lost' && !isHeartbeat) drawCross(pen, palette, x, y);
 }
 
-export function drawArrowHead(pen: DrawingContext, dx: number, dy: number, x: number, y: number, bold: number): void {
+function drawArrowHead(pen: Context2D, dx: number, dy: number, x: number, y: number, bold: number): void {
   const length = Math.max(1, Math.hypot(dx, dy));
   const [ux, uy] = [(dx / length) * bold, (dy / length) * bold];
   pen.lineWidth = 1.5 * bold;
@@ -182,7 +167,7 @@ export function drawArrowHead(pen: DrawingContext, dx: number, dy: number, x: nu
   pen.stroke();
 }
 
-export function drawCross(pen: DrawingContext, palette: CanvasPalette, x: number, y: number): void {
+function drawCross(pen: Context2D, palette: CanvasPalette, x: number, y: number): void {
   pen.strokeStyle = palette.fault;
   pen.lineWidth = 1.5;
   pen.beginPath();
@@ -194,7 +179,7 @@ export function drawCross(pen: DrawingContext, palette: CanvasPalette, x: number
 }
 
 export function drawPartitionLine(
-  pen: DrawingContext,
+  pen: Context2D,
   palette: CanvasPalette,
   axis: TimeAxis,
   layout: Pick<TimelineLayout, 'lanes'>,

@@ -13,7 +13,7 @@ export interface OtherWaysToShareProps {
   readonly fileNote: ReactNode;
 }
 
-/** The sections of the share panel below the link: text to copy, images and video, a QR code, and files. */
+/** The sections of the share panel below the link: images and video, text to copy, a QR code, and files. */
 export function OtherWaysToShare({ address, fileNote }: OtherWaysToShareProps) {
   const store = useAppStore();
   const { actions } = useTexts();

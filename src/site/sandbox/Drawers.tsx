@@ -1,4 +1,4 @@
-import { ALGORITHM_TEXTS, DIALOG_TEXTS, EXPLANATION_TEXTS, LISTING_TEXTS, useTexts } from '../../i18n';
+import { ALGORITHM_TEXTS, DIALOG_TEXTS, EXPLANATION_TEXTS, LISTING_TEXTS, SEQUENCE_TEXTS, useTexts } from '../../i18n';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { useFocusableScroll } from '../../ui';
 import { ClientPane } from '../../views/client/ClientPane';
@@ -6,9 +6,9 @@ import { Inspector } from '../../views/inspector/Inspector';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { DrawerBox, useTools } from './tools';
 
-const Diagram = lazyComponent<object>(
-  async () => (await import('../../tools/diagram/SpacetimeDiagram')).SpacetimeDiagram,
-  ({ children }) => <section className="diagram">{children}</section>,
+export const Diagram = lazyComponent<object>(
+  async (language) =>
+    (await Promise.all([import('../../tools/sequence/SequencePane'), SEQUENCE_TEXTS.load(language)]))[0].SequencePane,
 );
 
 const Algorithm = lazyComponent<object>(async (language) => {
@@ -23,12 +23,12 @@ const SIDE_TOOLS = { algorithm: Algorithm, diagram: Diagram, inspector: Inspecto
 
 type SideTool = keyof typeof SIDE_TOOLS;
 
-/** The open tools that appear beside the stage, or below it on phones, where the inspector is left out. */
+/** The open tools beside the stage, or below it on phones, which show the inspector and diagram elsewhere. */
 export function useSideTools(): SideTool[] {
   const { open } = useTools();
   const isNarrow = usePageLayout().form === 'narrow';
   const all = Object.keys(SIDE_TOOLS) as SideTool[];
-  return all.filter((tool) => open.includes(tool) && !(isNarrow && tool === 'inspector'));
+  return all.filter((tool) => open.includes(tool) && !(isNarrow && (tool === 'inspector' || tool === 'diagram')));
 }
 
 export function Drawers() {

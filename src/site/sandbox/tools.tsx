@@ -78,8 +78,8 @@ export function DrawerBox({ tool, children }: { readonly tool: Tool; readonly ch
   const box = useRef<HTMLDivElement>(null);
   usePanelMotion(isNew ? box : NOTHING, tool === 'timeline' ? 'below' : 'side');
   useEffect(() => {
-    // Scroll to a tool that was just opened, except the timeline. Always scroll to the diagram, which a link can open.
-    if (tool === 'diagram' || (isNew && tool !== 'timeline')) box.current?.scrollIntoView({ block: 'nearest' });
+    // Scroll to a tool that was just opened, except the timeline.
+    if (isNew && tool !== 'timeline') box.current?.scrollIntoView({ block: 'nearest' });
   }, [tool, isNew]);
   return (
     <div ref={box} className={`drawer drawer--${tool}`}>

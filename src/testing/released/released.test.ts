@@ -91,7 +91,7 @@ test.each([
   [
     '.',
     () => import('../..'),
-    'MILLISECOND SECOND ask createRun draw drawSteps linkTo readRun readTrace simulate writeTrace',
+    'MILLISECOND SECOND ask createRun draw drawSequenceDiagram drawSteps linkTo readRun readTrace simulate writeTrace',
   ],
   ['./react', () => import('../../embed/react/react'), 'Figure Raftarium'],
   ['./remark', () => import('../../markdown/remark'), 'default'],

@@ -60,7 +60,7 @@ export { toolPanelTexts as panels } from '../../i18n/en/sandbox/panels';
 export { playbackToolTexts as playback } from '../../i18n/en/sandbox/playback-tools';
 export { ruleSwitchTexts as ruleSwitch } from '../../i18n/en/sandbox/rule-switches';
 export { safetyTexts as safety } from '../../i18n/en/sandbox/safety';
-export { spacetimeDiagramTexts as diagram } from '../../i18n/en/sandbox/spacetime-diagram';
+export { sequenceDiagramTexts as diagram } from '../../i18n/en/sandbox/sequence-diagram';
 export { answerTexts as answer } from '../../i18n/en/scenario-text/answers';
 export { exampleTexts as example } from '../../i18n/en/scenario-text/example';
 export { refusalTexts as refusal } from '../../i18n/en/scenario-text/scenario-errors';

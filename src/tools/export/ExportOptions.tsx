@@ -1,32 +1,23 @@
 import './share.css';
-import { useMemo, useState } from 'react';
+import { useCallback, useMemo, useState } from 'react';
 import type { Violation } from '../../engine/invariants/safety-property';
 import { findProtocolViolations } from '../../engine/protocols/find-violations';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { createLookaheadTrace } from '../../engine/trace/find-transitions';
-import { frameAt } from '../../engine/trace/frame-at';
 import type { Trace } from '../../engine/trace/trace-types';
-import { drawInstant } from '../../figure/draw-instant';
-import type { Drawing, DrawingOptions } from '../../figure/draw-stills';
-import {
-  DIALOG_TEXTS,
-  formatInstant,
-  formatPercent,
-  NOTICE_TEXTS,
-  PLAYBACK_TOOL_TEXTS,
-  useScenarioName,
-  useTexts,
-} from '../../i18n';
-import { pictureOfRun } from '../../steps/step-stage';
-import { type AppStore, latestViolationOf, useAppState, useAppStore } from '../../store';
+import { type Drawing, drawStills } from '../../figure/draw-stills';
+import { formatInstant, formatPercent, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useScenarioName, useTexts } from '../../i18n';
+import { latestViolationOf, useAppState, useAppStore } from '../../store';
 import { publicPageUrl } from '../../store/address/public-url';
-import { downloadRunFile } from '../../store/commands/download-run';
+import { lazyComponent } from '../../store/loading/lazy-component';
 import { scenarioAddress } from '../../store/route';
 import { violationSentence } from '../../store/texts/violation-text';
 import { Button, Checkbox, Icon, SelectField } from '../../ui';
 import { useNarrator } from '../../views/explain/load-narrator';
 import { describeStage } from '../../views/screen-reader/describe-stage';
+import { momentOf, useShownView } from '../../views/screen-reader/shown-view';
 import { useIsScenarioModified } from '../../views/useIsScenarioModified';
+import { CopyableText } from './CopyableText';
 import {
   CLIPBOARD_FORMATS,
   type ClipboardContent,
@@ -34,9 +25,10 @@ import {
   formatForClipboard,
 } from './clipboard-formats';
 import { drawCaptioned, EXPORT_IMAGE_SIZE } from './draw-captioned';
+import { ImageExport, lookOfPage, type PageLook, saveFile } from './ImageExport';
 import { canEncodeVideo, renderVideo, type VideoJob } from './render-video';
-import { svgToPng } from './svg-file';
 import { useExportJob } from './useExportJob';
+import { useRulesOffText } from './useRulesOffText';
 import { MAX_VIDEO_FRAMES, VIDEO_FRAME_MS, videoFrameTimes, videoFrameTimesUpTo } from './video-frame-times';
 
 interface ExportOptionsProps {
@@ -44,12 +36,17 @@ interface ExportOptionsProps {
   readonly address: string;
 }
 
-/** Exports the current moment as text, an embed, Markdown, a picture, or a video. */
+/** Exports the current moment as a picture, a video, text, an embed, or Markdown. */
 export function ExportOptions({ address }: ExportOptionsProps) {
+  const isDiagramOpen = useAppState(({ view }) => view.sideView === 'diagram');
+  // On a phone, the diagram replaces the stage.
+  const hasStage = useShownView().view !== undefined;
   return (
     <>
+      {isDiagramOpen && <SequenceOffer />}
+      {(hasStage || !isDiagramOpen) && <Pictures />}
+      {!isDiagramOpen && <SequenceOffer />}
       <TextCopies address={address} />
-      <Pictures />
     </>
   );
 }
@@ -81,12 +78,10 @@ function useSentence(): (trace: Trace, time: number) => string {
 function TextCopies({ address }: ExportOptionsProps) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
-  const { stage, app } = useTexts();
-  const { header } = app;
+  const { stage } = useTexts();
   const title = useTitle();
   const sentence = useSentence();
   const [kind, setKind] = useState<ClipboardFormat>('markdown');
-  const [copied, setCopied] = useState<string | null>(null);
   const trace = useAppState((state) => state.session.trace);
   const time = useAppState((state) => state.playback.time);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the texts follow the language of the page.
@@ -99,13 +94,6 @@ function TextCopies({ address }: ExportOptionsProps) {
     }),
     [store, address, trace, time],
   );
-  const text = formatForClipboard(kind, parts);
-  const copy = () => {
-    navigator.clipboard?.writeText(text).then(
-      () => setCopied(text),
-      () => setCopied(null),
-    );
-  };
   return (
     <section className="share-part">
       <h3>{texts.text}</h3>
@@ -115,23 +103,7 @@ function TextCopies({ address }: ExportOptionsProps) {
         choices={CLIPBOARD_FORMATS.map((value) => ({ value, label: texts.kinds[value] }))}
         onChange={setKind}
       />
-      <textarea
-        translate="no"
-        className="input address"
-        aria-label={texts.kinds[kind]}
-        readOnly
-        rows={4}
-        value={text}
-        onFocus={(event) => event.target.select()}
-      />
-      <div className="wrap">
-        <Button icon={<Icon name={copied === text ? 'check' : 'share'} />} onClick={copy}>
-          {copied === text ? texts.copied : texts.copy}
-        </Button>
-        <span className="unseen" role="status">
-          {copied === text ? header.copied : ''}
-        </span>
-      </div>
+      <CopyableText label={texts.kinds[kind]} rows={4} text={formatForClipboard(kind, parts)} />
     </section>
   );
 }
@@ -145,25 +117,20 @@ function Pictures() {
   // Print a link only for an unmodified scenario, because a link to any other run is too long to type from a picture.
   const place = useIsScenarioModified() || scenario === null ? '' : scenarioAddress(scenario);
   const site = publicPageUrl();
-  const { rulesOff, switches } = useTexts(DIALOG_TEXTS);
+  const rulesOff = useRulesOffText();
   const notes = useTexts(NOTICE_TEXTS);
   const { stage } = useTexts();
   const [isCaptioned, setCaptioned] = useState(false);
-  const warningsAt = (trace: Trace, time: number, broken: Violation<string> | null) => {
-    const off = frameAt(trace, time).options.off.map((id) => switches[id]?.name ?? id);
-    return {
-      broken: broken === null ? '' : violationSentence(broken, notes),
-      off: off.length === 0 ? '' : rulesOff(off),
-    };
-  };
-  /** A PNG or a video can't adapt to its viewer's theme, so it uses the page's. */
-  const lookOf = (adapts: boolean): DrawingOptions => {
-    const theme = adapts ? 'auto' : document.documentElement.dataset.theme === 'light' ? 'light' : 'dark';
-    return { texts: stage, theme, hasBackground: true };
-  };
+  const shown = useShownView();
+  const pausedAt = useAppState(({ playback }) => playback.time);
+  const warningsAt = (trace: Trace, time: number, broken: Violation<string> | null) => ({
+    broken: broken === null ? '' : violationSentence(broken, notes),
+    off: rulesOff(trace, time),
+  });
   const prepare: FilmingProps['prepare'] = async (trace, until) => {
     const violations = await findProtocolViolations(trace.run, until);
-    const view = pictureOfRun(trace.run);
+    const options = { ...(await lookOfPage()), texts: stage };
+    const { view, groups } = momentOf(store);
     return (time, since) => {
       const broken = latestViolationOf(violations, time);
       const caption = {
@@ -172,47 +139,64 @@ function Pictures() {
         ...warningsAt(trace, time, broken),
         foot: site === null ? 'Raftarium' : `${site}${place && `${place}&t=${formatLinkTime(time)}`}`,
       };
-      const animation = since === undefined ? null : { from: { trace, time: since, view }, lead: 1, settle: 0 };
-      return drawCaptioned({ trace, time, view, animation, broken }, caption, lookOf(false));
+      const animation = since === undefined ? null : { from: { trace, groups, time: since, view }, lead: 1, settle: 0 };
+      return drawCaptioned({ trace, groups, time, view, animation, broken }, caption, options);
     };
   };
-  const draw = async (adapts: boolean) => {
-    const { trace } = store.getState().session;
-    const time = store.time();
-    if (isCaptioned) return (await prepare(trace, time))(time);
-    const broken = latestViolationOf(await findProtocolViolations(trace.run, time), time);
-    const warnings = Object.values(warningsAt(trace, time, broken))
-      .join(' ')
-      .trim();
-    return drawInstant({ trace, time, broken, sentence: warnings }, lookOf(adapts));
-  };
-  const saveSvg = async () => saveFile(store, new Blob([(await draw(true)).svg], { type: 'image/svg+xml' }), 'svg');
-  const savePng = async () => {
-    const { svg, width, height } = await draw(false);
-    saveFile(store, await svgToPng(svg, width, height, 2), 'png');
-  };
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it reads the stage from the store, and these say when that changed.
+  const draw = useCallback(
+    async (look: PageLook) => {
+      const moment = momentOf(store);
+      const { trace, time } = moment;
+      if (isCaptioned) return (await prepare(trace, time))(time);
+      const broken = latestViolationOf(await findProtocolViolations(trace.run, time), time);
+      const warnings = Object.values(warningsAt(trace, time, broken))
+        .join(' ')
+        .trim();
+      // The layout depends on the stage's size, so use the one on screen.
+      const { width, height } = document.querySelector<SVGSVGElement>('#stage .stage-svg')?.viewBox.baseVal ?? {};
+      return drawStills([{ ...moment, broken, sentence: warnings, animation: null }], {
+        ...look,
+        texts: stage,
+        width,
+        height,
+      });
+    },
+    [store, shown, pausedAt, isCaptioned, stage],
+  );
   return (
     <section className="share-part">
       <h3>{texts.picture}</h3>
-      <p>{texts.pictureHint}</p>
+      <ImageExport draw={draw} />
       <Checkbox label={texts.captioned} checked={isCaptioned} onChange={setCaptioned} />
-      <div className="wrap">
-        <Button icon={<Icon name="save" />} onClick={saveSvg}>
-          SVG
-        </Button>
-        <Button icon={<Icon name="save" />} onClick={savePng}>
-          PNG
-        </Button>
-      </div>
       <VideoExport prepare={prepare} />
     </section>
   );
 }
 
-/** Downloads a file named after the run and the current time. */
-function saveFile(store: AppStore, blob: Blob | null, ending: string): void {
-  if (blob === null) store.notify({ type: 'notSaved' });
-  else downloadRunFile(store, blob, `${Math.floor(store.time() / 1000)}ms.${ending}`);
+const SequenceDialog = lazyComponent<{ readonly onClose: () => void }>(
+  async () => (await import('../sequence/SequenceExportDialog')).RunExportDialog,
+);
+
+function SequenceOffer() {
+  const store = useAppStore();
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
+  const { names } = useTexts().app.tools;
+  const [isOpen, setOpen] = useState(false);
+  const open = () => {
+    store.pause();
+    setOpen(true);
+  };
+  return (
+    <section className="share-part">
+      <h3>{names.diagram}</h3>
+      <p>{texts.sequenceHint}</p>
+      <div className="wrap">
+        <Button onClick={open}>{texts.exportSequence}</Button>
+      </div>
+      {isOpen && <SequenceDialog onClose={() => setOpen(false)} />}
+    </section>
+  );
 }
 
 interface FilmingProps {

@@ -88,7 +88,7 @@ export const uiCommandTexts = words({
   zoomIn: { label: 'Zoom in' },
   zoomOut: { label: 'Zoom out' },
   zoomReset: { label: 'Reset zoom' },
-  diagram: { label: 'Space-time diagram' },
+  diagram: { label: 'Sequence diagram' },
   lightPast: { label: 'Highlight causes' },
   lightFuture: { label: 'Highlight effects' },
   foldQuiet: { label: 'Collapse idle periods' },

@@ -66,7 +66,7 @@ export const uiCommandHints: Record<keyof typeof uiCommandTexts, string> = {
   zoomIn: 'Make text and graphics larger.',
   zoomOut: 'Make text and graphics smaller.',
   zoomReset: 'Return text and graphics to normal size.',
-  diagram: 'See servers and messages over time. You can zoom in, trace causes, and collapse idle periods.',
+  diagram: 'See who sent what to whom, and export it as SVG, PNG, or Mermaid text.',
   lightPast: 'Highlight everything that could have influenced the selected event.',
   lightFuture: 'Highlight everything the selected event could have influenced.',
   foldQuiet: 'Hide the parts of the diagram that contain only heartbeats.',

@@ -83,7 +83,7 @@ export const uiCommandTexts: typeof enActions = {
   zoomIn: { label: '放大' },
   zoomOut: { label: '缩小' },
   zoomReset: { label: '原始大小' },
-  diagram: { label: '时空图' },
+  diagram: { label: '时序图' },
   lightPast: { label: '突出前因' },
   lightFuture: { label: '突出后果' },
   foldQuiet: { label: '折叠平静时段' },

@@ -64,7 +64,7 @@ const hints: typeof enHints = {
   zoomIn: '放大文字和标记。',
   zoomOut: '缩小文字和标记。',
   zoomReset: '恢复文字和标记的原始大小。',
-  diagram: '节点与消息的完整过程：缩放、追查因果、折叠平静时段。',
+  diagram: '查看节点之间的消息往来，并导出为 SVG、PNG 或 Mermaid 文本。',
   lightPast: '突出所有可能影响选中事件的事件。',
   lightFuture: '突出选中事件可能影响的所有事件。',
   foldQuiet: '隐藏时空图中只有心跳的时段。',

@@ -1,0 +1,39 @@
+/** Draws a sequence diagram as an SVG file. */
+import { wrapText } from '../picture/marks/fit-text';
+import { describeRow, keyOf } from '../picture/sequence/row-texts';
+import { NAMES_HEIGHT, SequenceFigure, SequenceNames } from '../picture/sequence/SequenceFigure';
+import css from '../picture/sequence/sequence-figure.css?inline';
+import { layOutSequence, sequenceGrid } from '../picture/sequence/sequence-layout';
+import type { Sequence } from '../picture/sequence/sequence-types';
+import { type Drawing, type DrawingOptions, svgFileOf } from './draw-stills';
+import { USUAL_WIDTH } from './figure-content';
+
+const MARGIN = 8;
+const LEADING = 17;
+
+export function drawSequence(sequence: Sequence, options: Omit<DrawingOptions, 'texts'>, warning = ''): Drawing {
+  const { width = Math.max(USUAL_WIDTH, 90 * sequence.columns.length) } = options;
+  // An expanded fold's row is only there to collapse it again.
+  const rows = sequence.rows.filter(({ isOpen }) => !isOpen);
+  const layout = layOutSequence({ ...sequence, rows }, sequenceGrid(width - MARGIN, sequence.columns));
+  const linesOf = (text: string, fill: string) =>
+    text ? wrapText(text, width - 2 * MARGIN, 12).map((line) => ({ line, fill })) : [];
+  const footer = [...linesOf(warning, 'var(--fault)'), ...linesOf(keyOf(sequence), 'var(--ink-3)')];
+  const bottom = NAMES_HEIGHT + layout.height;
+  const drawn = (
+    <g transform={`translate(0 ${MARGIN})`}>
+      <SequenceNames layout={layout} />
+      <g transform={`translate(0 ${NAMES_HEIGHT})`}>
+        <SequenceFigure layout={layout} />
+      </g>
+      {footer.map(({ line, fill }, i) => (
+        <text key={line} x={width / 2} y={bottom + (i + 1) * LEADING} fill={fill} fontSize={12} textAnchor="middle">
+          {line}
+        </text>
+      ))}
+    </g>
+  );
+  const height = Math.ceil(bottom + footer.length * LEADING + 2.5 * MARGIN);
+  const described = rows.map((row) => describeRow(row, sequence));
+  return svgFileOf(drawn, { width, height, name: sequence.texts.title, described, classes: [], css }, options);
+}

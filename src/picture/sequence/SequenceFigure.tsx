@@ -1,0 +1,189 @@
+/** Draws a sequence diagram as SVG. These components have no hooks, so they can also be written to a file. */
+import { memo } from 'react';
+import { formatInstant } from '../../i18n/format-numbers';
+import { fitName } from '../marks/fit-text';
+import { termColorClassName } from '../primitives/canvas-styles';
+import { arrowsSentIn } from './arrange-rows';
+import { partitionBetween } from './connectivity';
+import { fateIn } from './row-texts';
+import type { PlacedRow, SequenceGrid, SequenceLabel, SequenceLayout } from './sequence-layout';
+import { CLIENTS, type SequenceArrow, type SequenceState } from './sequence-types';
+
+export const NAMES_HEIGHT = 26;
+
+interface LayoutProps {
+  readonly layout: SequenceLayout;
+}
+
+export function SequenceNames({ layout: { sequence, grid } }: LayoutProps) {
+  const font = grid.pitch < 50 ? 12 : grid.font + 1;
+  return sequence.columns.map((id) => (
+    <text key={id} className="seq-name" x={grid.x(id)} y={18} fontSize={font} textAnchor="middle">
+      {fitName(sequence.nameOf(id), grid.pitch - 2, font)}
+    </text>
+  ));
+}
+
+/** Draws the part of the diagram between `top` and `bottom`. */
+export function SequenceFigure({
+  layout,
+  top = 0,
+  bottom = layout.height,
+}: LayoutProps & { readonly top?: number; readonly bottom?: number }) {
+  const { sequence, grid, bent, height } = layout;
+  const { x } = grid;
+  const rows = layout.rows.filter((row) => row.bottom >= top && row.top <= bottom);
+  const initial = layout.rows[layout.rows.indexOf(rows[0]) - 1]?.state ?? sequence.start;
+  /** The stretches over which a part of the state stays the same. */
+  const stretches = <T,>(partOf: (state: SequenceState) => T) => {
+    const end = Math.min(bottom, height);
+    const all = [{ value: partOf(initial), from: top, to: end }];
+    for (const { state, y } of rows) {
+      const last = all[all.length - 1];
+      if (partOf(state) === last.value) continue;
+      last.to = y;
+      all.push({ value: partOf(state), from: y, to: end });
+    }
+    return all;
+  };
+  return (
+    <g>
+      {sequence.columns.flatMap((id) =>
+        stretches((state) => lifelineClass(state, id)).map(
+          ({ value, from, to }) =>
+            value !== null && <path key={`${id} ${from}`} className={value} d={`M${x(id)} ${from}V${to}`} />,
+        ),
+      )}
+      {stretches(({ links }) => links.sides).map(({ value: sides, from, to }) => {
+        const walls = sides
+          .map((side, i) => (i > 0 && side !== sides[i - 1] ? `M${x(i + 0.5)} ${from}V${to}` : ''))
+          .join('');
+        return walls !== '' && <path key={from} className="seq-partition" d={walls} />;
+      })}
+      {[...bent].map(
+        ([arrow, { start, end }]) =>
+          (start?.y ?? 0) <= bottom &&
+          (end?.y ?? height) >= top && <ArrowShape key={arrow.key} {...{ arrow, start, end, layout }} />,
+      )}
+      {rows.map((placed) => (
+        <g key={placed.row.key}>
+          {arrowsSentIn(placed.row.events).map(
+            (arrow) =>
+              !bent.has(arrow) && (
+                <ArrowShape key={arrow.key} arrow={arrow} start={placed} end={placed} layout={layout} />
+              ),
+          )}
+          {placed.row.band && (
+            <path
+              className={`seq-band seq-band--${placed.row.fold ? 'fold' : placed.row.band.kind}`}
+              d={`M${grid.gutter + 6} ${placed.y}H${grid.width - 6}`}
+            />
+          )}
+          {placed.isTimed && grid.gutter > 0 && <Time at={placed.row.from} x={grid.gutter - 2} y={placed.y} />}
+          {placed.labels.map((label) => (
+            <Label key={`${label.x} ${label.y}`} label={label} y={placed.y} grid={grid} />
+          ))}
+        </g>
+      ))}
+    </g>
+  );
+}
+
+/** Returns null for a server that hasn't been added yet. */
+function lifelineClass({ lifelines, links }: SequenceState, column: number): string | null {
+  if (column > links.sides.length) return null;
+  const { status = 'up', role = 'follower', currentTerm = 0 } = lifelines[column] ?? {};
+  if (status !== 'up') return 'seq-life seq-life--down term-0';
+  return `seq-life ${role === 'leader' ? 'seq-life--leader ' : ''}${termColorClassName(currentTerm)}`;
+}
+
+function Time({ at, x, y }: Readonly<Record<'at' | 'x' | 'y', number>>) {
+  return (
+    <text className="seq-quiet" x={x} y={y + 4} fontSize={12} textAnchor="end">
+      {at < 100_000_000 ? formatInstant(at) : `${(Math.floor(at / 10_000) / 100).toFixed(2)}\u00a0s`}
+    </text>
+  );
+}
+
+const Label = memo(
+  ({
+    label,
+    y,
+    grid: { font, leading },
+  }: {
+    readonly label: SequenceLabel;
+    readonly y: number;
+    readonly grid: SequenceGrid;
+  }) => {
+    const { x, width, height, lines, look, anchor, term } = label;
+    const top = y + label.y;
+    const baseline = top + (height - lines.length * leading) / 2 + font - 1.5;
+    return (
+      <g className={`seq-label seq-label--${look} ${termColorClassName(term)}`}>
+        <rect x={x} y={top} width={width} height={height} rx={look === 'leader' ? 10 : 4} />
+        {lines
+          .map((line, i) => ({ line, at: baseline + i * leading }))
+          .map(({ line, at }) => (
+            <text
+              key={at}
+              x={x + { start: 0, middle: width / 2, end: width }[anchor]}
+              y={at}
+              fontSize={font}
+              textAnchor={anchor}
+            >
+              {line}
+            </text>
+          ))}
+      </g>
+    );
+  },
+);
+
+interface ArrowProps extends LayoutProps {
+  readonly arrow: SequenceArrow;
+  readonly start: PlacedRow | undefined;
+  readonly end: PlacedRow | undefined;
+}
+
+function ArrowShape({ arrow, start, end, layout: { grid, sequence, height } }: ArrowProps) {
+  const { x, pitch } = grid;
+  const way = Math.sign(arrow.to - arrow.from) || 1;
+  const [from, to] = [x(arrow.from), x(arrow.to)];
+  const isLevel = start !== undefined && start === end;
+  const fate = isLevel
+    ? fateIn(start.row, arrow, sequence.until)
+    : end === undefined
+      ? 'inFlight'
+      : arrow.loss
+        ? 'lost'
+        : 'arrived';
+  const wall = arrow.loss === 'cut' && end ? partitionBetween(end.state.links, arrow.from, arrow.to) : null;
+  const lostAt = wall === null ? to - way * (arrow.loss === 'crashed' ? 0 : Math.min(16, pitch / 4)) : x(wall);
+  const tip = {
+    arrived: to - way * 3,
+    lost: lostAt,
+    stub: from + way * 25,
+    inFlight: (wall === null ? to : lostAt) - way * pitch * 0.3,
+  }[fate];
+  const y = end?.y ?? height - 4;
+  // Delayed messages run down beside their receiver, with one track for each sender.
+  const track =
+    wall === null ? to - way * Math.min(pitch * 0.7, 16 + 3 * Math.abs(arrow.to - arrow.from)) : lostAt - way * 12;
+  const leaves =
+    start === undefined ? `M${track} 0` : `M${from} ${start.y}H${track - way * 5}q${way * 5} 0 ${way * 5} 5`;
+  const lands = end === undefined ? `V${y}` : `V${y - 5}q0 5 ${way * 5} 5H${tip}`;
+  const isReply = arrow.request !== undefined || arrow.to === CLIENTS;
+  return (
+    <g className={termColorClassName(arrow.term)}>
+      <path
+        className={isReply ? 'seq-arrow seq-arrow--reply' : 'seq-arrow'}
+        d={isLevel ? `M${from} ${y}H${tip}` : leaves + lands}
+        // Lines up the dashes of replies that overlap.
+        strokeDashoffset={isReply ? way * from : undefined}
+      />
+      {start && <circle className={fate === 'stub' ? 'seq-stub' : 'seq-head'} cx={from} cy={start.y} r={3} />}
+      {fate === 'arrived' && <path className="seq-head" d={`M${tip + way} ${y}l${-way * 9} -4v8z`} />}
+      {fate === 'lost' && <path className="seq-lost" d={`M${tip - 4} ${y - 4}l8 8m0 -8l-8 8`} />}
+    </g>
+  );
+}

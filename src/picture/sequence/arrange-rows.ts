@@ -1,0 +1,154 @@
+/**
+ * Arranges events in rows. Each column has a queue of what happened there, and a row only takes from the fronts of the
+ * queues, so no column is ever out of order. An arrow is level if both of its ends are at a front. Otherwise, the
+ * message leaves in one row and arrives in a later one.
+ */
+import type { Microseconds } from '../../engine/sim';
+import { CLIENTS, type ColumnEvent, type SequenceArrow, type SequenceEvent, type SequenceRow } from './sequence-types';
+
+/** A possible next row. `bent` are the arrows that would leave in it without arriving. */
+interface RowPlan {
+  readonly first: ColumnEvent;
+  readonly events: readonly ColumnEvent[];
+  readonly bent: readonly SequenceArrow[];
+}
+
+/** @param slow a message that takes longer than this is never drawn level */
+export function arrangeRows(events: readonly SequenceEvent[], slow: Microseconds): SequenceRow[] {
+  const spare = spareReplies(events, slow);
+  const rows: SequenceRow[] = [];
+  const omitted = new Set<SequenceArrow>();
+  let queues: ColumnEvent[][] = [];
+  const unsent = new Set<SequenceArrow>();
+  const drain = () => {
+    for (;;) {
+      const plan = nextRow(queues, unsent, spare, slow);
+      if (plan === undefined) break;
+      const taken = plan.events;
+      for (const event of taken) {
+        const queue = queues[event.column];
+        const place = queue.indexOf(event);
+        // An arrival may pass those of spare replies, which then aren't drawn.
+        if (event.type !== 'end') queue.splice(place, 1);
+        else
+          for (const passed of queue.splice(0, place + 1))
+            if (passed.type === 'end' && passed !== event) omitted.add(passed.arrow);
+      }
+      const sent = arrowsSentIn(taken);
+      for (const arrow of sent) unsent.delete(arrow);
+      const stubs = sent.filter((arrow) => spare.has(arrow) && !endsIn(taken, arrow));
+      for (const arrow of stubs) omitted.add(arrow);
+      for (const queue of queues) while (queue?.[0]?.type === 'end' && omitted.has(queue[0].arrow)) queue.shift();
+      rows.push(rowOf(taken, stubs, slow));
+    }
+    queues = [];
+  };
+  for (const event of events) {
+    if (event.type === 'band') {
+      // Nothing moves across a band.
+      drain();
+      const { at, text, links } = event;
+      rows.push({ key: `${at} ${text}`, events: [], band: event, links, from: at, to: at });
+    } else if (event.type !== 'end' || !omitted.has(event.arrow)) {
+      queues[event.column] ??= [];
+      queues[event.column].push(event);
+      if (event.type === 'send') unsent.add(event.arrow);
+    }
+  }
+  drain();
+  return rows;
+}
+
+export const arrowsSentIn = (events: readonly ColumnEvent[]): SequenceArrow[] =>
+  events.flatMap((event) => (event.type === 'send' ? event.arrow : []));
+
+export const endsIn = (events: readonly ColumnEvent[], arrow: SequenceArrow): boolean =>
+  events.some((event) => event.type === 'end' && event.arrow === arrow);
+
+function rowOf(events: readonly ColumnEvent[], stubs: readonly SequenceArrow[], slow: Microseconds): SequenceRow {
+  const [first] = events;
+  const times = events.map(({ at }) => at);
+  const losses = arrowsSentIn(events).flatMap(({ isDoomed, loss, ended }) =>
+    isDoomed && loss && ended && ended.at - first.at <= slow ? ended.at : [],
+  );
+  const key = `${first.at} ${first.type} ${first.type === 'note' ? first.text : first.arrow.key}`;
+  return { key, events, stubs, from: Math.min(...times), to: Math.max(...times, ...losses) };
+}
+
+/** The replies that aren't worth a bent arrow, such as a denied vote or a yes that arrives after the majority. */
+function spareReplies(events: readonly SequenceEvent[], slow: Microseconds): Set<SequenceArrow> {
+  const spare = new Set<SequenceArrow>();
+  const settled = new Set<number>();
+  events.forEach((event, i) => {
+    if (event.type !== 'end' || event.column === CLIENTS) return;
+    const { request, loss, matters, positive, exchange, sent } = event.arrow;
+    if (request === undefined || loss !== undefined || event.at - sent.at > slow) return;
+    if (!matters && (!positive || settled.has(exchange))) spare.add(event.arrow);
+    if (events[i + 1]?.type === 'note' && events[i + 1].step === event.step) settled.add(exchange);
+  });
+  return spare;
+}
+
+function takeWhile(queue: readonly ColumnEvent[] | undefined, test: (event: ColumnEvent) => boolean): ColumnEvent[] {
+  const end = queue?.findIndex((event) => !test(event));
+  return queue?.slice(0, end === -1 ? undefined : end) ?? [];
+}
+
+function canShareRow(a: ColumnEvent, b: ColumnEvent): boolean {
+  if (a.type === 'note' && b.type === 'note')
+    return a.text === b.text && (a.step.kind === 'deliver' || a.kind === 'defeat' || Math.abs(a.at - b.at) < 1000);
+  if (a.type === 'send' && b.type === 'send')
+    return a.arrow.exchange === b.arrow.exchange && !a.arrow.request === !b.arrow.request;
+  return a.type === b.type;
+}
+
+function nextRow(
+  queues: readonly ColumnEvent[][],
+  unsent: ReadonlySet<SequenceArrow>,
+  spare: ReadonlySet<SequenceArrow>,
+  slow: Microseconds,
+): RowPlan | undefined {
+  // The messages that one transition sends leave together, so they're all at the front.
+  const ready = queues
+    .flatMap((queue) =>
+      queue[0]?.type === 'send'
+        ? takeWhile(queue, ({ type, step }) => type === 'send' && step === queue[0].step)
+        : queue.slice(0, 1),
+    )
+    .filter((event) => event.type !== 'end' || !unsent.has(event.arrow))
+    .sort((a, b) => a.step.seq - b.step.seq);
+  if (ready.length === 0) return undefined;
+  const near = ready.filter(({ step }) => step.at - ready[0].step.at <= slow);
+  const plans = near.flatMap((first): RowPlan | [] => {
+    const same = near.filter((event) => canShareRow(event, first));
+    if (same[0] !== first) return [];
+    const sent = arrowsSentIn(same);
+    const isLevel = (event: ColumnEvent) =>
+      event.type === 'end' && sent.includes(event.arrow) && event.at - event.arrow.sent.at <= slow;
+    const canPass = (event: ColumnEvent) => isLevel(event) || (event.type === 'end' && spare.has(event.arrow));
+    const level = [...new Set(sent.map(({ to }) => to))].flatMap((to) =>
+      takeWhile(queues[to], canPass).filter(isLevel),
+    );
+    const bent = sent.filter((arrow) => arrow.ended && !arrow.isDoomed && !spare.has(arrow) && !endsIn(level, arrow));
+    if (sent[0]?.request === undefined || bent.length === 0) return { first, events: [...same, ...level], bent };
+    // A reply that can't be level yet waits for a row of its own.
+    if (bent.length === sent.length) return { first, events: [first], bent };
+    return { first, events: [...same.filter((_, i) => !bent.includes(sent[i])), ...level], bent: [] };
+  });
+  const [oldest] = plans;
+  const limit = Math.max(oldest.first.step.seq, ...oldest.bent.map(({ ended }) => ended?.seq ?? 0));
+  const timely = plans.filter(({ first }) => first.step.seq <= limit);
+  const notesAt = ({ first }: RowPlan) => takeWhile(queues[first.column], ({ type }) => type === 'note').length;
+  const effects = plans.filter(({ first }) => first.type === 'note' && first.step.kind === 'deliver');
+  const isReplyNext = oldest.first.type === 'send' && oldest.first.arrow.request !== undefined;
+  // First say what the latest messages did. Then take the oldest row, unless another might make its arrows level.
+  // If two messages cross, one of them has to bend.
+  return (
+    effects.sort((a, b) => notesAt(b) - notesAt(a))[0] ??
+    plans.find(({ first }) => isReplyNext && first.type === 'end') ??
+    timely.find(({ bent }) => bent.length === 0) ??
+    timely.find(({ bent }) => bent[0].request === undefined) ??
+    timely.find(({ first }) => plans.some(({ bent }) => bent.some(({ to }) => to === first.column))) ??
+    oldest
+  );
+}

@@ -1,0 +1,115 @@
+/** Builds the rows of a sequence diagram, and cuts them to a time or a range. */
+import type { Microseconds } from '../../engine/sim';
+import { arrangeRows } from './arrange-rows';
+import { repeatFolds } from './repeated-events';
+import { routineFolds } from './routine-messages';
+import { foldNote, openingNote } from './row-texts';
+import type { SequenceReader } from './sequence-reader';
+import {
+  CLIENTS,
+  type Sequence,
+  type SequenceEvent,
+  type SequenceFold,
+  type SequenceRow,
+  type SequenceState,
+} from './sequence-types';
+
+/** The run is read this far past what's shown, so that rows don't move as their messages arrive. */
+export const LOOKAHEAD: Microseconds = 500_000;
+
+/** Routine messages get a row of their own only if they go on for at least this long. */
+const MIN_ROUTINE: Microseconds = 40_000;
+
+/** Plans the rows up to a time and a little beyond. Use `sequenceAt` to get the ones to show. */
+export function planSequence(
+  reader: SequenceReader,
+  until: Microseconds,
+  isOpen: (key: string) => boolean = () => false,
+): Sequence {
+  reader.readTo(until + LOOKAHEAD);
+  const { events, slow, wording, start, since, trace } = reader;
+  const repeats = repeatFolds(events);
+  const without = (all: readonly SequenceEvent[], folds: readonly SequenceFold[]) => {
+    const hidden = new Set<SequenceEvent>();
+    for (const fold of folds) if (!isOpen(fold.key)) for (const event of fold.events) hidden.add(event);
+    return all.filter((event) => !hidden.has(event));
+  };
+  const unrepeated = without(events, repeats);
+  const routine = routineFolds(unrepeated, slow);
+  const rows = arrangeRows(without(unrepeated, routine), slow);
+  const folds = [...repeats, ...routine.filter(({ from, to }) => to - from >= MIN_ROUTINE)];
+  for (const fold of folds.sort((a, b) => a.from - b.from)) {
+    const { key, from } = fold;
+    const to = isOpen(key) ? from : fold.to;
+    const place = rows.findIndex((row) => row.from >= to);
+    rows.splice(place < 0 ? rows.length : place, 0, { key, events: [], fold, isOpen: isOpen(key), from, to });
+  }
+  const hasGaps = trace.source.origin?.remarks.some(({ type }) => type === 'fateUnknown') ?? false;
+  const { sides } = rows.findLast(({ links }) => links)?.links ?? start.links;
+  const hasClients = events.some((event) => event.type !== 'band' && event.column === CLIENTS);
+  const columns = [...(hasClients ? [CLIENTS] : []), ...sides.map((_, i) => i + 1)];
+  return { ...wording, columns, start, rows, since, until, hasGaps };
+}
+
+/** The diagram of what has happened by a time. */
+export function sequenceAt(planned: Sequence, until: Microseconds): Sequence {
+  const rows = planned.rows
+    .filter(({ from }) => from <= until)
+    .map((row): SequenceRow => {
+      if (row.fold !== undefined)
+        return { ...row, to: Math.min(row.to, until), band: foldNote(row.fold, until, planned) };
+      return row.to <= until
+        ? row
+        : {
+            ...row,
+            to: until,
+            events: row.events.filter(({ at }) => at <= until),
+            upcoming: row.events.filter(({ at }) => at > until),
+          };
+    });
+  return withOpening({ ...planned, rows, until });
+}
+
+/** The rows from `first` to `last`, inclusive, as a diagram of their own. */
+export function sequenceRange(sequence: Sequence, first: number, last: number): Sequence {
+  const rows = sequence.rows.slice(first, last + 1);
+  if (first === 0) return { ...sequence, rows };
+  return withOpening({
+    ...sequence,
+    rows,
+    start: statesOf(sequence)[first - 1],
+    since: rows[0]?.from ?? sequence.until,
+  });
+}
+
+function withOpening(sequence: Sequence): Sequence {
+  const { rows, since } = sequence;
+  const band = openingNote(sequence);
+  return band === null
+    ? sequence
+    : { ...sequence, rows: [{ key: 'opening', events: [], band, from: since, to: since }, ...rows] };
+}
+
+/** The state of the lifelines and the network below each row. */
+export function statesOf({ rows, start, until }: Sequence): SequenceState[] {
+  let { lifelines, links } = start;
+  const latest: number[] = [];
+  return rows.map((row, i) => {
+    links = row.links ?? links;
+    const folded = row.fold?.kind === 'repeats' && !row.isOpen ? row.fold.events : null;
+    const end = folded === null ? until : Math.min(until, rows[i + 1]?.from ?? until);
+    for (const event of folded ?? row.events) {
+      const { column, step } = event;
+      const { before, after, seq } = step;
+      if (step.server !== column || after === null || event.at > end || seq < latest[column]) continue;
+      // A lifeline changes at the note that says so, not at the message or the vote count just above it.
+      if (event.type === 'end' && (before?.role === 'leader') !== (after.role === 'leader')) continue;
+      if (event.type === 'note' && event.kind === 'defeat' && after.role !== 'follower') continue;
+      latest[column] = seq;
+      const old = lifelines[column];
+      if (old?.status !== after.status || old.role !== after.role || old.currentTerm !== after.currentTerm)
+        lifelines = Object.assign([...lifelines], { [column]: after });
+    }
+    return { lifelines, links };
+  });
+}

@@ -1,0 +1,54 @@
+/** Writes a sequence diagram for Mermaid. Its arrows are always level, so a delayed message is drawn where it ends. */
+import { arrowsSentIn } from './arrange-rows';
+import { fateIn } from './row-texts';
+import { CLIENTS, type Sequence, type SequenceArrow, type SequenceRow } from './sequence-types';
+
+/** Mermaid's default `maxTextSize`. */
+export const MAX_MERMAID_LENGTH = 50_000;
+
+/** Uses character codes for whatever Mermaid or Markdown would read as a comment, markup, math, or a directive. */
+const escaped = (text: string): string =>
+  text
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+    .replace(/[#;%<>&`$\\"@]|(?<=wrap|^|(?:style|classDef).*):/gi, (sign) => `#${sign.charCodeAt(0)};`)
+    .trim() || '#32;';
+
+/** Names can be any text, so participants get IDs of their own. */
+const idOf = (column: number) => (column === CLIENTS ? 'Client' : `S${column}`);
+
+export function mermaidText(sequence: Sequence, warning = ''): string {
+  const { columns, rows, texts, nameOf, until } = sequence;
+  const across = (text: string) =>
+    `Note over ${idOf(columns[0])},${idOf(columns[columns.length - 1])}: ${escaped(text)}`;
+  const note = (column: number, text: string) => `Note over ${idOf(column)}: ${escaped(text)}`;
+  const line = ({ from, to, request, label }: SequenceArrow, head: string, remark?: string) =>
+    `${idOf(from)}${request || to === CLIENTS ? '--' : '-'}${head}${idOf(to)}: ${escaped(remark ? texts.aside(label, remark) : label)}`;
+  const ending = new Set(
+    rows.flatMap(({ events }) => events.flatMap((event) => (event.type === 'end' ? event.arrow : []))),
+  );
+
+  const linesOf = (row: SequenceRow): string[] => {
+    if (row.band !== undefined) return row.isOpen ? [] : [across(row.band.text)];
+    const sent = arrowsSentIn(row.events);
+    const lines = row.events.flatMap((event) => {
+      if (event.type === 'note') return note(event.column, event.text);
+      if (event.type === 'send') return [];
+      if (event.arrow.loss) return line(event.arrow, 'x', texts.message.lost);
+      return line(event.arrow, '>>', sent.length === 0 ? texts.message.earlier : undefined);
+    });
+    for (const arrow of sent) {
+      const fate = fateIn(row, arrow, until);
+      if (fate !== 'arrived' && !ending.has(arrow))
+        lines.push(line(arrow, fate === 'lost' ? 'x' : ')', fate === 'stub' ? undefined : texts.message[fate]));
+    }
+    if (lines.length > 0) return lines;
+    const receiversOf = (from: number) => sent.flatMap((arrow) => (arrow.from === from ? nameOf(arrow.to) : []));
+    return [...new Set(sent.map(({ from, label }) => note(from, texts.message.sends(label, receiversOf(from)))))];
+  };
+
+  const key = [texts.key.scale, ...(rows.some(({ stubs }) => stubs?.length) ? [texts.key.open] : [])];
+  const participants = columns.map(
+    (id) => `participant ${idOf(id)}${nameOf(id) === idOf(id) ? '' : ` as ${escaped(nameOf(id))}`}`,
+  );
+  return `${['sequenceDiagram', ...participants, ...(warning ? [across(warning)] : []), ...rows.flatMap(linesOf), across(texts.sentences(key))].join('\n  ')}\n`;
+}

@@ -1,0 +1,61 @@
+/** Finds the heartbeats and retries that tell the reader nothing new. */
+import type { Microseconds } from '../../engine/sim';
+import { CLIENTS, type SequenceArrow, type SequenceEvent, type SequenceFold } from './sequence-types';
+
+/** What became of a request, or an empty string if it went as usual. */
+function outcomeOf({ loss, sent, ended, reply }: SequenceArrow, slow: Microseconds): string {
+  if (loss !== undefined) return loss;
+  if (ended === undefined || ended.at - sent.at > slow) return 'delayed';
+  if (reply?.loss === 'cut' || reply?.loss === 'dropped') return 'unanswered';
+  return reply?.positive === false ? reply.label : '';
+}
+
+/** The exchanges that have to be drawn, because they have an effect or go differently than the last one on a link. */
+function newsworthyExchanges(events: readonly SequenceEvent[], slow: Microseconds): Set<number> {
+  const news = new Set<number>();
+  const latest = new Map<string, { label: string; outcome: string }>();
+  let noted = 0;
+  for (const event of events) {
+    if (event.type === 'note') noted = event.step.seq;
+    if (event.type !== 'send') continue;
+    const { arrow } = event;
+    const { from, to, label, decided, exchange, isHeartbeat } = arrow;
+    if (arrow.matters || (to === CLIENTS && arrow.positive)) news.add(exchange);
+    if (arrow.request !== undefined) continue;
+    if (decided.kind === 'action' || decided.seq === noted) news.add(exchange);
+    if (from === CLIENTS) {
+      if (decided.events.some(({ type }) => type === 'invoke')) news.add(exchange);
+      continue;
+    }
+    const link = `${from} ${to} ${arrow.type}`;
+    const last = latest.get(link) ?? { label: '', outcome: '' };
+    const outcome = isHeartbeat && arrow.loss === 'loss' ? last.outcome : outcomeOf(arrow, slow);
+    latest.set(link, { label, outcome });
+    const isPrompted = decided.kind === 'deliver' && !decided.recorded;
+    if (isPrompted || outcome !== last.outcome || (!isHeartbeat && label !== last.label)) news.add(exchange);
+  }
+  return news;
+}
+
+/** One fold for each series of routine exchanges that nothing else interrupts. */
+export function routineFolds(events: readonly SequenceEvent[], slow: Microseconds): SequenceFold[] {
+  const news = newsworthyExchanges(events, slow);
+  const folds: (SequenceFold & { to: Microseconds })[] = [];
+  const byExchange = new Map<number, SequenceFold>();
+  let isInterrupted = true;
+  for (const event of events) {
+    if (event.type === 'note' || event.type === 'band' || news.has(event.arrow.exchange)) {
+      isInterrupted = true;
+      continue;
+    }
+    const { at, arrow } = event;
+    if (!byExchange.has(arrow.exchange)) {
+      if (isInterrupted) folds.push({ key: `routine ${arrow.key}`, kind: 'routine', events: [], from: at, to: at });
+      isInterrupted = false;
+      folds[folds.length - 1].to = at;
+      byExchange.set(arrow.exchange, folds[folds.length - 1]);
+    }
+    byExchange.get(arrow.exchange)?.events.push(event);
+  }
+  return folds;
+}

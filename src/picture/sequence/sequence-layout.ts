@@ -1,0 +1,213 @@
+/** Places the columns, rows, and labels of a sequence diagram, in pixels. */
+import { wrapText } from '../marks/fit-text';
+import { type Box, estimateTextWidth } from '../primitives/geometry';
+import { arrowsSentIn, endsIn } from './arrange-rows';
+import { statesOf } from './build-sequence';
+import {
+  CLIENTS,
+  type Sequence,
+  type SequenceArrow,
+  type SequenceNote,
+  type SequenceRow,
+  type SequenceState,
+} from './sequence-types';
+
+export interface SequenceGrid {
+  readonly width: number;
+  /** The width of the margin for times, which narrow diagrams don't have. */
+  readonly gutter: number;
+  readonly pitch: number;
+  readonly font: number;
+  readonly leading: number;
+  readonly x: (column: number) => number;
+  /** Rows are measured only once, because playback lays out the same rows many times. */
+  readonly measured: WeakMap<SequenceRow, RowLabels>;
+}
+
+/** Its `y` is relative to the row's line. */
+export interface SequenceLabel extends Box {
+  readonly lines: readonly string[];
+  readonly look: SequenceNote['kind'] | 'request' | 'reply';
+  readonly anchor: 'start' | 'middle' | 'end';
+  readonly term: number;
+}
+
+interface RowLabels {
+  readonly labels: readonly SequenceLabel[];
+  readonly above: number;
+  readonly below: number;
+}
+
+export interface PlacedRow {
+  readonly row: SequenceRow;
+  readonly labels: readonly SequenceLabel[];
+  readonly state: SequenceState;
+  readonly top: number;
+  readonly bottom: number;
+  /** The height of the row's arrows, or of the middle of its notes. */
+  readonly y: number;
+  readonly isTimed: boolean;
+}
+
+export interface SequenceLayout {
+  readonly sequence: Sequence;
+  readonly grid: SequenceGrid;
+  readonly rows: readonly PlacedRow[];
+  /** The arrows that don't leave and end in the same row. An end is missing if it's outside the diagram. */
+  readonly bent: ReadonlyMap<SequenceArrow, { readonly start?: PlacedRow; readonly end?: PlacedRow }>;
+  readonly height: number;
+}
+
+export function sequenceGrid(width: number, columns: readonly number[]): SequenceGrid {
+  const gutter = width >= 560 ? 64 : 0;
+  // Nothing is drawn to the left of the clients, so they usually need less than a whole column.
+  const lead = columns[0] === CLIENTS && columns.length < 8 ? 0.35 : 0.5;
+  const pitch = (width - gutter - 8) / (columns.length - 0.5 + lead);
+  const font = pitch >= 84 ? 14 : 12;
+  const x = (column: number) => Math.round(gutter + 4 + (column - columns[0] + lead) * pitch);
+  return { width, gutter, pitch, font, leading: font + 2, x, measured: new WeakMap() };
+}
+
+/** The narrowest that a label gets, in ems. Labels that collide at this width are stacked. */
+const MIN_LABEL = 4.6;
+
+/** Wraps text into lines of similar length, so that no word is left alone on the last one. */
+function wrapEvenly(text: string, width: number, font: number): string[] {
+  const lines = wrapText(text, width, font);
+  if (lines.length === 1) return lines;
+  const even = wrapText(text, Math.min(width, estimateTextWidth(text, font) / lines.length + 2 * font), font);
+  return even.length === lines.length && !/[,:，：]$/.test(lines[0]) && !even.some((line) => line.endsWith('…'))
+    ? even
+    : lines;
+}
+
+function labelAt(
+  grid: SequenceGrid,
+  text: string,
+  at: number,
+  room: number,
+  style: Pick<SequenceLabel, 'look' | 'anchor' | 'term'>,
+): SequenceLabel {
+  const { font, leading, gutter } = grid;
+  const isNote = style.anchor === 'middle';
+  const padding = isNote && style.look !== 'minor' ? 12 : 0;
+  const words = text.split(/ (?!\d)|\p{sc=Han}|[：，]/u).map((word) => estimateTextWidth(word, font) + 1);
+  const lines = wrapEvenly(
+    text,
+    Math.min(grid.width - gutter - 16, Math.max(room - padding, MIN_LABEL * font, ...words)),
+    font,
+  );
+  const width = Math.ceil(Math.max(...lines.map((line) => estimateTextWidth(line, font)))) + padding;
+  const height = lines.length * leading + (isNote ? 6 : 0);
+  const left = at - { start: 0, middle: width / 2, end: width }[style.anchor];
+  const x = Math.max(gutter + 2, Math.min(grid.width - width - 2, left));
+  return { ...style, lines, x, y: isNote ? -height / 2 : -height - 4, width, height };
+}
+
+function labelsOf(row: SequenceRow, grid: SequenceGrid, { texts, nameOf }: Sequence): SequenceLabel[] {
+  const { x, pitch, width, gutter } = grid;
+  const { band, events } = row;
+  if (band !== undefined)
+    return [
+      labelAt(grid, band.text, (gutter + width) / 2, width - gutter - 64, {
+        look: band.kind,
+        anchor: 'middle',
+        term: 0,
+      }),
+    ];
+  const sent = arrowsSentIn(events);
+  const beside = (text: string, column: number, way: number, room: number, look: SequenceLabel['look'], term: number) =>
+    labelAt(grid, text, x(column) + way * 7, room - 9, { look, term, anchor: way > 0 ? 'start' : 'end' });
+  const roomToEdge = (column: number, way: number) => (way > 0 ? width - x(column) : x(column) - gutter);
+  if (sent.length > 0 && sent[0].request === undefined) {
+    // A broadcast is labeled once, on the side with more receivers.
+    const [{ from, to, label, term }] = sent;
+    const way = Math.sign(sent.reduce((sum, arrow) => sum + arrow.to - from, 0)) || 1;
+    return [beside(label, from, way, roomToEdge(from, way), to === CLIENTS ? 'reply' : 'request', term)];
+  }
+  if (sent.length > 0)
+    return sent.map((arrow) => {
+      const { from, to, label, term } = arrow;
+      const way = Math.sign(to - from);
+      const gaps = [to, ...sent.map((other) => other.from)]
+        .map((other) => (other - from) * way)
+        .filter((gap) => gap > 0);
+      const room = sent.length === 1 ? roomToEdge(from, way) : Math.min(...gaps) * pitch;
+      return beside(label, from, way, room, 'reply', row.stubs?.includes(arrow) && arrow.positive ? 0 : term);
+    });
+  return events.flatMap((event) => {
+    const { column, step } = event;
+    if (event.type === 'note') {
+      const gaps = events
+        .filter((other) => other !== event)
+        .map((other) => Math.abs(other.column - column) * pitch - 3);
+      // A note near an edge wraps sooner, so that it stays centered on its own lifeline.
+      const centered = 2 * Math.min(roomToEdge(column, 1), roomToEdge(column, -1));
+      const room = Math.min(
+        ...gaps,
+        18 * grid.font,
+        Math.max(centered, (event.text.length > 44 ? 13 : 9.5) * grid.font),
+      );
+      return labelAt(grid, event.text, x(column), room, {
+        look: event.kind,
+        anchor: 'middle',
+        term: step.after?.currentTerm ?? 0,
+      });
+    }
+    const { from, term, loss } = event.arrow;
+    if (loss !== undefined) return [];
+    const way = Math.sign(column - from);
+    const label = beside(texts.message.from(nameOf(from)), column, way, 2 * pitch, 'reply', term);
+    const isClear = events.length === 1 && label.width + 9 <= roomToEdge(column, way);
+    return isClear ? { ...label, y: -label.height / 2 } : label;
+  });
+}
+
+function measure(row: SequenceRow, grid: SequenceGrid, sequence: Sequence): RowLabels {
+  const labels: SequenceLabel[] = [];
+  for (const label of labelsOf(row, grid, sequence).sort((a, b) => a.x - b.x)) {
+    let { y } = label;
+    for (const other of labels.toSorted((a, b) => b.y - a.y))
+      if (other.x + other.width + 1 > label.x && y < other.y + other.height && other.y < y + label.height)
+        y = other.y - label.height - 1;
+    labels.push({ ...label, y });
+  }
+  const margin = row.band === undefined || row.band.kind === 'minor' ? 3 : 7;
+  const above = Math.max(4, ...labels.map(({ y }) => -y)) + margin;
+  return { labels, above, below: Math.max(4, ...labels.map(({ y, height }) => y + height)) + margin };
+}
+
+export function layOutSequence(sequence: Sequence, grid: SequenceGrid): SequenceLayout {
+  const states = statesOf(sequence);
+  const bent = new Map<SequenceArrow, { start?: PlacedRow; end?: PlacedRow }>();
+  let bottom = 6;
+  let clock = -1000;
+  const rows = sequence.rows.map((row, i) => {
+    const size = grid.measured.get(row) ?? measure(row, grid, sequence);
+    grid.measured.set(row, size);
+    const top = bottom;
+    bottom += size.above + size.below;
+    // Rows on different servers may be out of time order, so a row gets a time only if it's the latest so far.
+    const isTimed = !row.fold && (row.band !== undefined || row.events[0].type === 'note') && row.from >= clock + 1000;
+    if (isTimed) clock = row.from;
+    const placed = {
+      row,
+      labels: size.labels,
+      state: states[i],
+      top,
+      bottom,
+      y: top + size.above + (row.events[0]?.type === 'note' ? 0 : 0.5),
+      isTimed,
+    };
+    for (const event of row.events) {
+      if (event.type === 'note') continue;
+      const { arrow } = event;
+      if (event.type === 'end' && row.events[0].type === 'send') bent.delete(arrow);
+      else if (event.type === 'end') bent.set(arrow, { ...bent.get(arrow), end: placed });
+      else if (!(arrow.isDoomed && arrow.loss) && !row.stubs?.includes(arrow) && !endsIn(row.upcoming ?? [], arrow))
+        bent.set(arrow, { start: placed });
+    }
+    return placed;
+  });
+  return { sequence, grid, rows, bent, height: bottom + 14 };
+}

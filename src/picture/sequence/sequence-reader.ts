@@ -1,0 +1,199 @@
+/** Turns transitions into the events of a sequence diagram. It replays a copy, so the trace's horizon doesn't move. */
+import type { Operation } from '../../engine/cluster-model';
+import {
+  type AnyCluster,
+  type AnyProtocolTypes,
+  type AnyTransition,
+  type ClientRequest,
+  type ClientResponse,
+  type Flight,
+  isServerToServerPacket,
+  type Microseconds,
+} from '../../engine/sim';
+import { formatOperation } from '../../engine/sim/operation-text';
+import type { Trace } from '../../engine/trace/trace-types';
+import type { SequenceTexts } from '../../i18n';
+import { serverName } from '../../i18n/server-display-names';
+import { connectivityNote, connectivityOf } from './connectivity';
+import { answerLabel, serverMessageLabel } from './message-labels';
+import {
+  CLIENTS,
+  type Connectivity,
+  type SequenceArrow,
+  type SequenceEvent,
+  type SequenceNote,
+  type SequenceState,
+  type SequenceWording,
+} from './sequence-types';
+import { createNoteTaker } from './server-notes';
+
+/** Changes to the network that are this close together share a band, like the two directions of a cut link. */
+const SAME_MOMENT: Microseconds = 100;
+
+const WATCHED = ['role', 'currentTerm', 'votedFor', 'log'] as const;
+
+export class SequenceReader {
+  readonly trace: Trace;
+  readonly wording: SequenceWording;
+  readonly start: SequenceState;
+  readonly since: Microseconds;
+  /** In the order of their transitions. */
+  readonly events: SequenceEvent[] = [];
+  /** A message that takes longer than this counts as delayed. */
+  slow: Microseconds = 0;
+
+  private readonly cluster: AnyCluster;
+  private readonly notesOn: (step: AnyTransition) => SequenceNote[];
+  private readonly byFlight = new Map<number | undefined, SequenceArrow>();
+  private readonly byPacket = new Map<unknown, SequenceArrow>();
+  private readonly operations = new Map<string, Operation>();
+  /** The transition that started each server's latest disk write. */
+  private readonly writes = new Map<number | null, AnyTransition>();
+  private links: Connectivity;
+  private latestChange: { readonly band: SequenceEvent; readonly before: Connectivity } | null = null;
+
+  constructor(trace: Trace, texts: SequenceTexts, keyframe = trace.keyframes[0]) {
+    const { kit, run } = trace;
+    const nameOf = (id: number) => (id === CLIENTS ? texts.client : (run.config.names?.[id - 1] ?? serverName(id)));
+    this.trace = trace;
+    this.wording = { kit, texts, nameOf };
+    this.cluster = kit.copy(keyframe);
+    this.since = keyframe.time;
+    this.notesOn = createNoteTaker(this.cluster, this.wording, trace.source.origin?.format !== 'logs');
+    this.links = connectivityOf(keyframe);
+    const lifelines = keyframe.hosts.map((host) => {
+      const { role, term } = kit.viewOf(host, keyframe, keyframe.time);
+      return { status: host.status, role, currentTerm: term };
+    });
+    this.start = { lifelines: [undefined, ...lifelines], links: this.links };
+  }
+
+  readTo(time: Microseconds): void {
+    const { source } = this.trace;
+    source.advance(this.cluster, Math.min(time, source.end, source.known), (step) => this.read(step));
+  }
+
+  private read(step: AnyTransition): void {
+    const { at, before, after } = step;
+    this.slow = Math.max(this.slow, 3 * this.cluster.network.quality.latency.max);
+    if (step.action !== null || (step.recorded && step.flight === null)) this.readBands(step);
+    const arrived = step.kind === 'deliver' ? this.byFlight.get(step.flight?.key) : undefined;
+    const notes = this.notesOn(step);
+    if (arrived !== undefined) {
+      arrived.ended = step;
+      arrived.matters = notes.length > 0 || WATCHED.some((field) => before?.[field] !== after?.[field]);
+      this.events.push({ type: 'end', column: arrived.to, step, at, arrow: arrived });
+    }
+    for (const note of notes) this.events.push({ type: 'note', column: step.server ?? CLIENTS, step, at, ...note });
+    // A recording doesn't say when a disk write starts.
+    if (step.recorded && step.kind !== 'diskWrite') this.writes.set(step.server, step);
+    const exchanges = new Map<string, number>();
+    for (const event of step.events) {
+      if (event.type === 'send') this.readSend(step, event.flight, exchanges);
+      else if (event.type === 'duplicate') this.readDuplicate(step, event.flight);
+      else if (event.type === 'write') this.writes.set(step.server, step);
+      else if (event.type === 'return' && event.status === 'unknown') {
+        const text = this.wording.texts.note.givesUp(formatOperation(event.operation));
+        this.events.push({ type: 'note', column: CLIENTS, step, at, kind: 'stuck', text });
+      } else if (event.type === 'lose') {
+        const arrow = this.byFlight.get(event.flight.key);
+        if (arrow === undefined) continue;
+        arrow.ended = step;
+        arrow.loss = event.reason;
+        if (!arrow.isDoomed) this.events.push({ type: 'end', column: arrow.to, step, at, arrow });
+      }
+    }
+  }
+
+  private readBands(step: AnyTransition): void {
+    const { events, wording, latestChange } = this;
+    const links = connectivityOf(this.cluster);
+    const common = { type: 'band', step, at: step.at, links, kind: 'plain' } as const;
+    if (step.action?.type === 'setOptions') events.push({ ...common, text: wording.texts.band.rules });
+    if (links.sides.length > this.links.sides.length)
+      events.push({ ...common, text: wording.texts.band.added(wording.nameOf(links.sides.length)) });
+    let before = this.links;
+    this.links = links;
+    if (connectivityNote(before, links, wording) === null) return;
+    if (latestChange !== null && latestChange.band === events.at(-1) && step.at - latestChange.band.at < SAME_MOMENT) {
+      before = latestChange.before;
+      events.pop();
+    }
+    const note = connectivityNote(before, links, wording);
+    if (note === null) return;
+    this.latestChange = { band: { ...common, ...note }, before };
+    events.push(this.latestChange.band);
+  }
+
+  /** @param exchanges the exchanges that this transition has started so far, by their labels */
+  private readSend(
+    step: AnyTransition,
+    { key, packet, dropReason }: Flight<AnyProtocolTypes>,
+    exchanges: Map<string, number>,
+  ): void {
+    const decided = step.kind === 'diskWrite' ? (this.writes.get(step.server) ?? step) : step;
+    const look = isServerToServerPacket(packet) ? this.wording.kit.appearanceOf(packet) : null;
+    const from = packet.type === 'ClientRequest' ? CLIENTS : packet.from;
+    const to = packet.type === 'ClientResponse' ? CLIENTS : packet.to;
+    const label =
+      look === null
+        ? this.clientLabel(packet as ClientRequest | ClientResponse)
+        : serverMessageLabel(packet, decided, this.wording);
+    const isHeartbeat = look?.mark === 'heartbeat';
+    const positive = 'answer' in packet ? packet.answer.type === 'done' : (look?.positive ?? null);
+    const cause =
+      step.recorded && 're' in packet ? this.byPacket.get(packet.re) : this.byFlight.get(decided.flight?.key);
+    const isReply = cause?.from === to && !cause.request && (positive !== null || (isHeartbeat && cause.isHeartbeat));
+    const request = isReply ? cause : undefined;
+    const exchange = request?.exchange ?? exchanges.get(label) ?? key;
+    const term = look === null ? 0 : (step.after?.currentTerm ?? 0);
+    const isDoomed = dropReason !== null;
+    const { type } = packet;
+    const arrow: SequenceArrow = {
+      key,
+      from,
+      to,
+      type,
+      label,
+      term,
+      sent: step,
+      decided,
+      exchange,
+      request,
+      isHeartbeat,
+      positive,
+      isDoomed,
+    };
+    if (request !== undefined) request.reply = arrow;
+    else exchanges.set(label, exchange);
+    if (cause !== undefined && !isReply && from !== CLIENTS) cause.matters = true;
+    this.byFlight.set(key, arrow);
+    this.byPacket.set(packet.id, arrow);
+    this.events.push({ type: 'send', column: from, step, at: step.at, arrow });
+  }
+
+  private clientLabel(packet: ClientRequest | ClientResponse): string {
+    const { operations, wording } = this;
+    const isRequest = packet.type === 'ClientRequest';
+    const client = isRequest ? packet.from : packet.to;
+    if (isRequest) operations.set(`${client} ${packet.command.serial}`, packet.command.operation);
+    const label = isRequest
+      ? formatOperation(packet.command.operation)
+      : answerLabel(packet, operations.get(`${client} ${packet.serial}`), wording);
+    return client === 1 ? label : wording.texts.aside(label, wording.texts.message.client(client));
+  }
+
+  /** The network makes the copy, so it's drawn as leaving right after the original. */
+  private readDuplicate({ at }: AnyTransition, { key, packet }: Flight<AnyProtocolTypes>): void {
+    const { texts } = this.wording;
+    const place = this.events.findLastIndex(
+      (event) => event.type === 'send' && event.arrow === this.byPacket.get(packet.id),
+    );
+    const original = this.events[place];
+    if (original?.type !== 'send') return;
+    const { reply, ended, loss, matters, ...shared } = original.arrow;
+    const arrow = { ...shared, key, exchange: key, label: texts.aside(shared.label, texts.message.duplicate) };
+    this.byFlight.set(key, arrow);
+    this.events.splice(place + 1, 0, { ...original, at, arrow });
+  }
+}

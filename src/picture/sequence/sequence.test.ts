@@ -1,0 +1,151 @@
+import { expect, test } from 'vitest';
+import { loadScenario } from '../../content/load-scenario';
+import { scenarioIdsOf } from '../../content/scenario-registry';
+import { decodeRecording, traceOfRecording } from '../../diagnose/recordings';
+import { emptyRun } from '../../engine/protocols/default-config';
+import { loadAllProtocols } from '../../engine/protocols/kit-registry';
+import { PROTOCOL_IDS } from '../../engine/protocols/protocol-ids';
+import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
+import { type Action, type AnyRun, defaultRunConfig, SECOND } from '../../engine/sim';
+import { WORLD_ACTION_TYPES } from '../../engine/sim/run';
+import { exportTrace } from '../../engine/trace/export/export-trace';
+import { createTrace } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
+import { sequenceDiagramTexts as zh } from '../../i18n/zh/sandbox/sequence-diagram';
+import { READER_RUN_LENGTH, readerRun, seedsOfTest, THEME_NAMES } from '../../testing/narration/reader-runs';
+import { findFalseRows } from '../../testing/pictures/find-false-rows';
+import { runsOf, sampleUnlessFull, TEST_SEED } from '../../testing/seeded-sample';
+import { en } from '../../testing/wording';
+import { planSequence, sequenceAt, sequenceRange } from './build-sequence';
+import { partitionBetween } from './connectivity';
+import { mermaidText } from './mermaid-text';
+import { describeRow } from './row-texts';
+import { layOutSequence, sequenceGrid } from './sequence-layout';
+import { SequenceReader } from './sequence-reader';
+import type { Sequence } from './sequence-types';
+
+await loadAllProtocols();
+
+const diagramOf = (trace: Trace, until: number, isOpen = false, texts = en.diagram) =>
+  sequenceAt(
+    planSequence(new SequenceReader(trace, texts), until, () => isOpen),
+    until,
+  );
+
+const linesOf = (sequence: Sequence) =>
+  sequence.rows.map((row) => describeRow(row, sequence).replaceAll('\u00a0', ' '));
+
+const traceOf = async (name: string) => createTrace((await loadScenario(name))!.run);
+
+function expectTrue(run: AnyRun, until: number) {
+  const trace = createTrace(run);
+  for (const isOpen of [false, true]) expect(findFalseRows(diagramOf(trace, until, isOpen), trace)).toEqual([]);
+}
+
+const scenarios = PROTOCOL_IDS.flatMap((protocol) =>
+  scenarioIdsOf(protocol).map((id) => qualifiedScenarioName(protocol, id)),
+);
+
+test.each(sampleUnlessFull(scenarios, 8))('the diagram of %s is true', async (name) => {
+  const { run, until } = (await loadScenario(name))!;
+  expectTrue(run, Math.min(until, 5 * SECOND));
+});
+
+test.each(
+  sampleUnlessFull(THEME_NAMES, 4).flatMap((theme) => seedsOfTest(runsOf(4)).map((seed) => [theme, seed] as const)),
+)('the diagram of a messy run is true: %s, seed %i', (theme, seed) =>
+  expectTrue(readerRun(theme, seed), READER_RUN_LENGTH),
+);
+
+test.each(sampleUnlessFull(PROTOCOL_IDS, 2))(
+  `%s is drawn truthfully with slow disks and duplicates, seed ${TEST_SEED}`,
+  (protocol) => {
+    const { config, actions } = readerRun('calm', TEST_SEED);
+    const network = { ...config.network, loss: 50_000, duplication: 100_000 };
+    const run = emptyRun(protocol, TEST_SEED, config.servers, { network, disk: { min: 1000, max: 9000 } });
+    expectTrue(
+      { ...run, actions: actions.filter(({ action }) => WORLD_ACTION_TYPES.includes(action.type)) },
+      2 * SECOND,
+    );
+  },
+);
+
+test('the diagram of a recording is true', () => {
+  const lines: string[] = [];
+  exportTrace(readerRun('lostWrites', TEST_SEED), 2 * SECOND, (line) => lines.push(line));
+  const decoded = decodeRecording(lines.join('\n'));
+  if (!decoded.ok) throw new Error('The export is not a recording.');
+  const trace = traceOfRecording(decoded.recording, 'trace', null);
+  expect(findFalseRows(diagramOf(trace, 2 * SECOND), trace)).toEqual([]);
+});
+
+test('the checker notices wrong words, a wrong order, and missing rows', async () => {
+  const trace = await traceOf('figure-8');
+  const { note, message } = en.diagram;
+  const errors = (sequence: Sequence) => findFalseRows(sequence, trace).join();
+  const saying = (changes: object) => errors(diagramOf(trace, SECOND, false, { ...en.diagram, ...changes }));
+  expect(saying({ note: { ...note, share: () => '3 of 5' } })).toContain('false note');
+  expect(saying({ message: { ...message, voted: () => 'voted for S2' } })).toContain('false label');
+  const whole = diagramOf(trace, SECOND);
+  expect(errors({ ...whole, rows: whole.rows.toReversed() })).toContain('out of order');
+  expect(errors({ ...whole, rows: whole.rows.slice(5) })).toMatch(/hidden change.*miscounted/);
+});
+
+test.each([
+  ['split-vote', 'S4: got only 2 of 5 votes'],
+  ['figure-8', 'S1: #2 x←2 is on a majority, but not committed, because it’s from term 2'],
+  ['two-leaders', 'S1: can’t commit #4 x←7 with 2 of 5 acks'],
+])('%s makes its point', async (name, point) => {
+  expect(linesOf(diagramOf(await traceOf(name), 2 * SECOND)).join('\n')).toContain(point);
+});
+
+test.each<[Action, RegExp]>([
+  [{ type: 'setClients', interval: 50_000 }, /commits \d\d more entries/],
+  [{ type: 'isolate', server: 1 }, /S1 times out \d+ more times/],
+])('repetition after %o is folded until it’s expanded', (action, summary) => {
+  const clients = { ...defaultRunConfig().clients, interval: 0 };
+  const trace = createTrace({ ...emptyRun('raft', 1, 5, { clients }), actions: [{ at: 1, action }] });
+  const folded = linesOf(diagramOf(trace, 3 * SECOND));
+  expect(folded.join()).toMatch(summary);
+  expect(folded.length).toBeLessThan(40);
+  expect(diagramOf(trace, 3 * SECOND, true).rows.length).toBeGreaterThan(100);
+});
+
+test('a range starts by saying how things stand', async () => {
+  const whole = diagramOf(await traceOf('two-leaders'), 2 * SECOND);
+  const heal = linesOf(whole).indexOf(en.diagram.band.heals);
+  expect(linesOf(sequenceRange(whole, heal, heal))).toEqual([
+    'S1 is the leader in term 1. S3 is the leader in term 4. Partition: S1 S2 | S3 S4 S5',
+    'The network heals',
+  ]);
+});
+
+test('a lost message passes the servers on its own side and ends at the partition', () => {
+  const links = { sides: [1, 2, 1, 2, 2], cuts: [] };
+  expect([2, 3, 5].map((to) => partitionBetween(links, 1, to))).toEqual([1.5, null, 3.5]);
+  expect(partitionBetween(links, 5, 3)).toBe(3.5);
+});
+
+test.each([en.diagram, zh])('the labels of nine servers fit a phone without overlapping: $title', (texts) => {
+  const { actions } = readerRun('calm', TEST_SEED);
+  const sequence = diagramOf(createTrace({ ...emptyRun('raft', TEST_SEED, 9), actions }), 2 * SECOND, false, texts);
+  for (const { labels } of layOutSequence(sequence, sequenceGrid(360, sequence.columns)).rows)
+    for (const a of labels) {
+      expect(a.x >= 0 && a.x + a.width <= 360).toBe(true);
+      expect(a.lines.join()).not.toContain('…');
+      expect(
+        labels.filter(
+          (b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height,
+        ),
+      ).toEqual([a]);
+    }
+});
+
+test('names and values stay text in Mermaid', () => {
+  const operation = { type: 'put', key: 'x', value: '#1;<b>%%\n`' } as const;
+  const actions = [{ at: 1, action: { type: 'clientRequest', client: 1, operation, to: 1 } }] as const;
+  const run = { ...emptyRun('raft', 1, 3, { names: ['a;b', 'end', 'wrap:'] }), actions };
+  const text = mermaidText(diagramOf(createTrace(run), 50_000));
+  expect(text).toContain('S1 as a#59;b\n  participant S2 as end\n  participant S3 as wrap#58;\n');
+  expect(text).toContain('Client->>S1: x←#35;1#59;#60;b#62;#37;#37; #96;\n');
+});

@@ -1,0 +1,114 @@
+import { useMemo, useState, useSyncExternalStore } from 'react';
+import type { Microseconds } from '../../engine/sim';
+import { SEQUENCE_TEXTS, useTexts } from '../../i18n';
+import { LOOKAHEAD, planSequence, sequenceAt } from '../../picture/sequence/build-sequence';
+import { SequenceReader } from '../../picture/sequence/sequence-reader';
+import type { Sequence, SequenceRow } from '../../picture/sequence/sequence-types';
+import { type AppStore, useAppState, useAppStore } from '../../store';
+
+/** How many earlier transitions are read at first. It bounds the cost of a frame, however long the run is. */
+const HISTORY = 4000;
+
+/** During playback, the diagram is redrawn at most this often, in real time. Nobody can read it any faster. */
+const REDRAW_INTERVAL: Microseconds = 100_000;
+
+/** The times at which the diagram changes, in order. */
+function momentsOf({ rows }: Sequence): Float64Array {
+  const moments: Microseconds[] = [];
+  for (const { from, to, events, fold } of rows) {
+    moments.push(from, to);
+    for (const event of fold?.events ?? events) {
+      if (fold === undefined || event.type === 'note') moments.push(event.at);
+      if (event.type === 'send' && event.arrow.loss && event.arrow.ended) moments.push(event.arrow.ended.at);
+    }
+  }
+  return Float64Array.from(moments).sort();
+}
+
+/** The play head's time, held back during playback so that it changes only once per `REDRAW_INTERVAL`. */
+function readingClock(store: AppStore) {
+  let shown = store.time();
+  return {
+    now: () => {
+      const time = store.time();
+      if (time < shown || time - shown >= store.speed() * REDRAW_INTERVAL) shown = time;
+      return shown;
+    },
+    subscribe: (listener: () => void) => {
+      const stops = [store.subscribe(listener), store.subscribeTime(listener)];
+      return () => {
+        for (const stop of stops) stop();
+      };
+    },
+  };
+}
+
+export type LiveSequence = ReturnType<typeof useSequence>;
+
+/** The sequence diagram of the page's run, which follows playback. */
+export function useSequence() {
+  const store = useAppStore();
+  const texts = useTexts(SEQUENCE_TEXTS);
+  const trace = useAppState(({ session }) => session.trace);
+  const fresh = {
+    trace,
+    opened: [] as readonly string[],
+    history: HISTORY,
+    since: 0,
+    seen: 0,
+    picked: null as SequenceRow | null,
+  };
+  const [saved, save] = useState(fresh);
+  const choices = saved.trace === trace ? saved : { ...fresh, opened: saved.opened };
+  const { opened, history, picked } = choices;
+  const { now, subscribe } = useMemo(() => readingClock(store), [store]);
+  const useAtTime = <T>(read: () => T) => useSyncExternalStore(subscribe, read);
+
+  // Selecting a row goes back in time, but the rows below it stay.
+  const seen = () => (now() >= choices.since ? Math.max(now(), choices.seen) : now());
+  const keyframe = useAtTime(() => {
+    const { keyframes } = trace;
+    const time = seen();
+    const count = keyframes.findLast((one) => one.time <= time)?.transitions ?? 0;
+    return keyframes.findLast(({ transitions }) => transitions <= count - history) ?? keyframes[0];
+  });
+  const until = useAtTime(() => Math.min(trace.source.known, Math.ceil(seen() / LOOKAHEAD) * LOOKAHEAD));
+  const reader = useMemo(() => new SequenceReader(trace, texts, keyframe), [trace, texts, keyframe]);
+  const planned = useMemo(() => planSequence(reader, until, (key) => opened.includes(key)), [reader, until, opened]);
+  const moments = useMemo(() => momentsOf(planned), [planned]);
+  const shownUntil = useAtTime(() => {
+    const time = seen();
+    return moments.findLast((at) => at <= time) ?? planned.since;
+  });
+  const sequence = useMemo(() => sequenceAt(planned, shownUntil), [planned, shownUntil]);
+  const current = useAtTime(() => {
+    const time = now();
+    const isCurrent = ({ key, from }: SequenceRow) => (picked?.to === time ? key === picked.key : from <= time);
+    return Math.max(0, sequence.rows.findLastIndex(isCurrent));
+  });
+
+  const goTo = (row: SequenceRow, changes?: Partial<typeof fresh>) => {
+    save({ ...choices, picked: row, seen: seen(), since: sequence.since, ...changes });
+    store.pause();
+    store.seek(row.to);
+  };
+  return {
+    sequence,
+    current,
+    select: (row: SequenceRow) => goTo(row),
+    /** Goes to a row, and expands or collapses it if it's a fold. */
+    activate: (row: SequenceRow) => {
+      if (row.fold === undefined) goTo(row);
+      else
+        goTo(
+          { ...row, to: row.from },
+          { opened: row.isOpen ? opened.filter((key) => key !== row.key) : [...opened, row.key] },
+        );
+    },
+    showEarlier: () => {
+      save({ ...choices, picked: null, seen: seen(), since: sequence.since, history: history + 4 * HISTORY });
+      store.pause();
+      store.seek(sequence.since);
+    },
+  };
+}
