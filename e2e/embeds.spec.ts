@@ -109,11 +109,13 @@ test('in a post its size never changes, lets an unknown host only read, and lets
   expect(await ask(page, 'e.screenshot()')).toMatch(/^<svg /);
   expect(await ask(page, "e.screenshot('png')")).toMatch(/^data:image\/png/);
   expect(await ask(page, 'e.getEmbedCode()')).toContain('<iframe src="');
-  expect(await ask(page, "e.setViews(['cluster', 'why', 'safety', 'clients', 'inspector', 'spacetime', 'log'])")).toBe(
-    null,
-  );
+  expect(
+    await ask(page, "e.setViews(['cluster', 'why', 'safety', 'clients', 'inspector', 'spacetime', 'sequence', 'log'])"),
+  ).toBe(null);
   // The frame is too short for all views, so it shows one at a time.
   const view = embed.getByRole('combobox', { name: en.embed.view });
+  await view.selectOption(en.embed.sequence);
+  await expect(embed.getByRole('listbox').getByRole('option', { selected: true })).toBeInViewport();
   await view.selectOption(en.embed.safety);
   await expect(
     embed.getByRole('region', { name: en.embed.safety }).getByText(en.propertyNames.electionSafety).first(),

@@ -7,7 +7,16 @@ import type { Microseconds } from '../sim';
 import { formatLinkTime, parseLinkTime } from './link-time-format';
 import { RUN_LIMITS } from './run-limits';
 
-export const EMBED_VIEWS = ['cluster', 'log', 'spacetime', 'inspector', 'why', 'clients', 'safety'] as const;
+export const EMBED_VIEWS = [
+  'cluster',
+  'log',
+  'spacetime',
+  'inspector',
+  'why',
+  'clients',
+  'safety',
+  'sequence',
+] as const;
 export type EmbedView = (typeof EMBED_VIEWS)[number];
 
 /** What a reader may change. */

@@ -20,6 +20,7 @@ const Logs = lazyComponent<{ readonly height: number }>(
   async () => (await import('./EmbedLogs')).EmbedLogs,
   ViewPlaceholder,
 );
+const Sequence = lazyComponent<object>(async () => (await import('../../../tools/sequence/SequenceRows')).SequenceView);
 const Fold = lazyComponent<StackOrTabsProps>(
   async () => (await import('./StackOrTabs')).StackOrTabs,
   ({ className, children }) => <div className={className}>{children}</div>,
@@ -43,6 +44,7 @@ export function EmbedViews({ views, folded }: ViewsProps) {
   const labels: Readonly<Record<EmbedView, string>> = {
     cluster: texts.cluster,
     log: texts.logs,
+    sequence: texts.sequence,
     spacetime: texts.spacetime,
     inspector: regions.inspector,
     why: texts.why,
@@ -52,6 +54,7 @@ export function EmbedViews({ views, folded }: ViewsProps) {
   const nodeOf = (view: EmbedView, height: number) => {
     if (view === 'cluster') return <InteractiveEmbedCluster key={view} />;
     if (view === 'log') return <Logs key={view} height={mobileLogHeight(servers)} />;
+    if (view === 'sequence') return <Sequence key={view} />;
     return <OtherView key={view} view={view} height={height} />;
   };
   const panes = views.map((view): EmbedPane => {

@@ -6,6 +6,7 @@ import { mobileLogHeight } from '../../../views/log-pane-height';
 /** The minimum height at which each view is useful, in pixels. */
 const MIN_VIEW_HEIGHTS: Readonly<Record<Exclude<EmbedView, 'log'>, number>> = {
   cluster: 180,
+  sequence: 320,
   spacetime: 200,
   inspector: 240,
   why: 150,

@@ -114,6 +114,7 @@ button "Crash the leader": crash leader`,
   view: {
     cluster: 'Cluster',
     log: 'Logs',
+    sequence: 'Sequence diagram',
     spacetime: 'Space-time diagram',
     inspector: 'Inspector',
     why: 'Step-by-step explanation',

@@ -30,6 +30,7 @@ export const embedTexts = {
   marks: badge,
   narration: 'What just happened',
   logs: 'Logs',
+  sequence: 'Sequence diagram',
   spacetime: 'Space-time diagram',
   clients: 'Clients',
   safety: 'Safety properties',

@@ -112,6 +112,7 @@ button "让领导者宕机": crash leader`,
   view: {
     cluster: '集群',
     log: '日志',
+    sequence: '时序图',
     spacetime: '时空图',
     inspector: '节点详情',
     why: '逐步说明原因',

@@ -28,6 +28,7 @@ export const embedTexts: typeof english = {
   newCluster: '换一个新集群',
   narration: '刚刚发生了什么',
   logs: '日志',
+  sequence: '时序图',
   spacetime: '时空图',
   clients: '客户端',
   safety: '安全性质',
