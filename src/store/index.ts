@@ -22,7 +22,6 @@ export {
 } from './commands/registry';
 export { uiCommandForKey } from './commands/shortcuts';
 export {
-  type DiagramKeyboardActions,
   type LectureControls,
   UI_COMMAND_GROUPS,
   type UiCommandContext,

@@ -14,7 +14,6 @@ import {
   useAppStore,
   useFrameSelector,
 } from '..';
-import { activeDiagramControl } from '../active-diagram-registry';
 import { openAsLectureOrHandout } from '../address/open-as-lecture';
 
 /** Downloads the run or its trace. The export code loads on first use. */
@@ -29,7 +28,6 @@ export function uiCommandContextOf(store: AppStore, target?: StageSelection | nu
   return {
     store,
     target,
-    diagram: activeDiagramControl(),
     toggleFullScreen: hasFullScreen() ? toggleFullScreen : undefined,
     save: (what) => save(store, what),
     openLecture: () => openAsLectureOrHandout('lecture', store),

@@ -126,12 +126,7 @@ function nextTheme({ store }: UiCommandContext): void {
   store.setSettings({ theme: THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length] });
 }
 
-/** Changes the UI scale, or zooms the time axis if the space-time diagram is shown. */
-function zoom({ store, diagram }: UiCommandContext, direction: TimeDirection): void {
-  if (diagram != null) {
-    diagram.zoom(direction);
-    return;
-  }
+function zoom({ store }: UiCommandContext, direction: TimeDirection): void {
   const { scale } = store.getState().settings;
   const next = direction > 0 ? UI_SCALES.find((other) => other > scale) : UI_SCALES.findLast((other) => other < scale);
   store.setSettings({ scale: next ?? scale });
@@ -151,8 +146,6 @@ function close({ store, lecture }: UiCommandContext): void {
   else store.select(null);
 }
 
-const canLight = ({ diagram }: UiCommandContext): boolean => diagram?.canHighlight === true;
-
 export const viewUiCommands = [
   definePanelCommand('view', 'why', 'why', [], ['e']),
   definePanelCommand('view', 'safety', 'safety', [], ['Shift+s']),
@@ -162,21 +155,10 @@ export const viewUiCommands = [
   availableInEmbeds(plain('view', 'zoomIn', ['+', '='], (context) => zoom(context, 1))),
   availableInEmbeds(plain('view', 'zoomOut', ['-', '−'], (context) => zoom(context, -1))),
   availableInEmbeds(
-    plain('view', 'zoomReset', ['0'], ({ store, diagram }) =>
-      diagram == null ? store.setSettings({ scale: DEFAULT_SETTINGS.scale }) : diagram.showAll(),
-    ),
+    plain('view', 'zoomReset', ['0'], ({ store }) => store.setSettings({ scale: DEFAULT_SETTINGS.scale })),
   ),
   plain('view', 'diagram', ['Shift+d'], ({ store }) =>
     store.showSideView(store.getState().view.sideView === 'diagram' ? null : 'diagram'),
-  ),
-  plain('view', 'lightPast', ['<'], ({ diagram }) => diagram?.light('past'), canLight),
-  plain('view', 'lightFuture', ['>'], ({ diagram }) => diagram?.light('future'), canLight),
-  plain(
-    'view',
-    'foldQuiet',
-    ['Shift+f'],
-    ({ diagram }) => diagram?.fold(),
-    ({ diagram }) => diagram != null,
   ),
   availableInEmbeds(plain('view', 'theme', ['Shift+t'], nextTheme)),
   plain(

@@ -13,8 +13,6 @@ export interface UiCommandContext {
   readonly target?: StageSelection | null;
   /** Absent if the browser doesn't support full screen. */
   toggleFullScreen?(): void;
-  /** The space-time diagram, if shown. */
-  readonly diagram?: DiagramKeyboardActions | null;
   /** Downloads the run, or the trace simulated so far. */
   save(what: 'run' | 'trace'): void;
   /** Shows the run as a lecture. */
@@ -52,16 +50,6 @@ export interface LectureControls {
    * changes to the simulation.
    */
   close(): void;
-}
-
-/** The actions that keyboard shortcuts can trigger in the space-time diagram. */
-export interface DiagramKeyboardActions {
-  /** Zooms in or out at the play head. */
-  zoom(direction: 1 | -1): void;
-  showAll(): void;
-  fold(): void;
-  light(side: 'past' | 'future'): void;
-  readonly canHighlight: boolean;
 }
 
 /**
