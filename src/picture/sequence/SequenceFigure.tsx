@@ -4,7 +4,7 @@ import { formatInstant } from '../../i18n/format-numbers';
 import { fitName } from '../marks/fit-text';
 import { termColorClassName } from '../primitives/canvas-styles';
 import { arrowsSentIn } from './arrange-rows';
-import { partitionBetween } from './connectivity';
+import { outsideLargestSide, partitionBetween } from './connectivity';
 import { fateIn } from './row-texts';
 import type { PlacedRow, SequenceGrid, SequenceLabel, SequenceLayout } from './sequence-layout';
 import { CLIENTS, type SequenceArrow, type SequenceState } from './sequence-types';
@@ -46,6 +46,7 @@ export function SequenceFigure({
     }
     return all;
   };
+  const partitions = stretches(({ links }) => links.sides);
   return (
     <g>
       {sequence.columns.flatMap((id) =>
@@ -54,7 +55,7 @@ export function SequenceFigure({
             value !== null && <path key={`${id} ${from}`} className={value} d={`M${x(id)} ${from}V${to}`} />,
         ),
       )}
-      {stretches(({ links }) => links.sides).map(({ value: sides, from, to }) => {
+      {partitions.map(({ value: sides, from, to }) => {
         const walls = sides
           .map((side, i) => (i > 0 && side !== sides[i - 1] ? `M${x(i + 0.5)} ${from}V${to}` : ''))
           .join('');
@@ -85,6 +86,12 @@ export function SequenceFigure({
           ))}
         </g>
       ))}
+      {partitions.map(({ value, from, to }) => {
+        const shade = outsideLargestSide(value)
+          .map((id) => `M${x(id - 0.5)} ${from}H${x(id + 0.5)}V${to}H${x(id - 0.5)}z`)
+          .join('');
+        return shade !== '' && <path key={from} className="seq-apart" d={shade} />;
+      })}
     </g>
   );
 }

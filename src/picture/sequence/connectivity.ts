@@ -51,3 +51,10 @@ export function partitionBetween({ sides }: Connectivity, from: number, to: numb
   while (sides[last - 1] !== sides[from - 1]) last -= way;
   return last + way / 2;
 }
+
+/** The servers to shade, so that a side reads as one even if its columns aren't next to each other. */
+export function outsideLargestSide(sides: Connectivity['sides']): number[] {
+  const size = (side: number) => sides.filter((other) => other === side).length;
+  const largest = sides.reduce((a, b) => (size(b) > size(a) ? b : a));
+  return sides.flatMap((side, i) => (side === largest ? [] : i + 1));
+}

@@ -141,8 +141,8 @@ function labelsOf(row: SequenceRow, grid: SequenceGrid, { texts, nameOf }: Seque
       const gaps = events
         .filter((other) => other !== event)
         .map((other) => Math.abs(other.column - column) * pitch - 3);
-      // A note near an edge wraps sooner, so that it stays centered on its own lifeline.
-      const centered = 2 * Math.min(roomToEdge(column, 1), roomToEdge(column, -1));
+      // A note wraps early enough that it clearly belongs to its own lifeline, also near an edge.
+      const centered = 2 * Math.min(1.2 * pitch, roomToEdge(column, 1), roomToEdge(column, -1));
       const room = Math.min(
         ...gaps,
         18 * grid.font,
