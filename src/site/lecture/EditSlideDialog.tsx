@@ -101,6 +101,7 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
   }, [data]);
   if (data === undefined && !failed) return null;
   const { original, origin, isolated, name = '' } = data ?? {};
+  const link = session.source.type === 'named' ? session.source.steps : undefined;
   const shownNotes = isolated ? editableNotesOf(isolated.lecture.steps[isolated.at], slide) : '';
   const notes = typedNotes ?? shownNotes;
   const isRenoted = notes !== shownNotes;
@@ -112,7 +113,7 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
     if (!original || !isolated || isSaving) return;
     setSaving(true);
     const accepted = problem?.type === 'failed' ? null : problem;
-    const result = await saveSlide({ ...edit, original, origin, isolated, language, accepted }).catch(() => null);
+    const result = await saveSlide({ ...edit, original, link, origin, isolated, language, accepted }).catch(() => null);
     setSaving(false);
     if (result?.type !== 'saved') return setProblem(result ?? { type: 'failed' });
     onClose();
@@ -140,7 +141,7 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
   const editWhole = (whole: Lecture) =>
     isChanged
       ? submit(typed, ({ id }) => openEditor(id))
-      : openEditor(presentedLecture(encodeLecture(whole))?.id ?? getSavedLectureStore().add(whole, origin));
+      : openEditor(presentedLecture(link ?? encodeLecture(whole))?.id ?? getSavedLectureStore().add(whole, origin));
   const field = { rows: 3, maxLength: LECTURE_LIMITS.caption };
   return (
     <Dialog title={texts.title} closeLabel={app.close} onClose={onClose}>

@@ -49,6 +49,16 @@ test.each([
   expect(stored()).toEqual([expected]);
 });
 
+test('an edit goes into the copy that the other window saved while the dialog was open', async () => {
+  const shelf = createSavedLectureStore(localStorage);
+  const theirs = reword(TEXTS, 0, 'A');
+  shelf.add(theirs);
+  const isolated = { lecture: TEXTS, at: 1 };
+  const apply = ({ lecture, at }: typeof isolated) => ({ lecture: reword(lecture, at, 'B'), at });
+  await saveSlide({ original: TEXTS, link: encodeLecture(theirs), isolated, language: 'en', apply }, shelf);
+  expect(stored()).toEqual(['ABc']);
+});
+
 test('a slide is found after another tab has split its part', async () => {
   const original: Lecture = { name: 'Tour', steps: [{ type: 'part', chapter: 'tour', cue: 'leader' }] };
   const isolated = (await isolateStorySlide(original, 'leader', 'en'))!;

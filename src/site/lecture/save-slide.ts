@@ -17,6 +17,8 @@ export interface SlideEdit {
   /** The lecture and the slide as this tab shows them. */
   readonly original: Lecture;
   readonly isolated: IsolatedSlide;
+  /** The link that this window presents now. It isn't the original's if the other window has saved an edit since. */
+  readonly link?: string;
   readonly language: Language;
   /** Returns the edited lecture and the step to show next. */
   readonly apply: (slide: IsolatedSlide) => IsolatedSlide;
@@ -37,8 +39,7 @@ export interface SavedSlide extends IsolatedSlide {
 const wordsOf = ({ lecture, at }: IsolatedSlide, field: keyof SlideWords) => lecture.steps[at][field] ?? '';
 
 export async function saveSlide(edit: SlideEdit, shelf = getSavedLectureStore()): Promise<SavedSlide | SlideProblem> {
-  const { original, isolated, accepted } = edit;
-  const link = encodeLecture(original);
+  const { original, isolated, accepted, link = encodeLecture(original) } = edit;
   const saved = presentedLecture(link, shelf);
   const latest = saved?.lecture ?? original;
   const found = isSame(latest, original) ? isolated : await relocateSlide(isolated, latest, edit.language);
