@@ -58,6 +58,19 @@ function smallTexts(page: Page): Promise<string[]> {
   );
 }
 
+test('typing in a bookmark after Undo starts a new Undo step', async ({ page }) => {
+  await openAt(page, quietRun(7, 3), 600);
+  await page.keyboard.press('m');
+  await nameField(page).fill('First');
+  const words = page.getByRole('textbox', { name: en.bookmark.caption });
+  for (const attempt of ['One', 'Two']) {
+    await words.fill(attempt);
+    await page.locator('.sheet').getByRole('button', { name: en.bookmark.undo }).click();
+    await expect(words).toHaveValue('');
+  }
+  await expect(nameField(page)).toHaveValue('First');
+});
+
 test('bookmarks are reordered by keyboard, and the focus stays', async ({ page }) => {
   await openAt(page, quietRun(), 200);
   // A fast typist can start on the name before its field appears.

@@ -16,6 +16,7 @@ import {
   updateBookmark,
 } from './bookmark-edits';
 import './bookmarks.css';
+import type { RunSession } from '../../store/app-state';
 
 const NONE: readonly Bookmark[] = [];
 const timeOf = (frame: Frame) => frame.time;
@@ -29,7 +30,7 @@ export function BookmarksPanel() {
   const here = bookmarkIndexAt(all, useFrameSelector(timeOf));
   const instant = all[here]?.at;
   const [open, setOpen] = useState(here);
-  const [isContinued, setContinued] = useState<string | null>(null);
+  const typed = useRef<{ readonly step: string; readonly session: RunSession }>(null);
   const field = useRef<HTMLInputElement>(null);
   const isMoved = useRef(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the order of the bookmarks does not matter here.
@@ -49,8 +50,9 @@ export function BookmarksPanel() {
     return () => clearTimeout(timer);
   }, [open, all.length]);
   const set = (next: readonly Bookmark[], step: string | null = null) => {
-    store.setBookmarks(next, step !== null && step === isContinued);
-    setContinued(step);
+    // Typing in one field is a single Undo step, unless something else has changed the session in between.
+    store.setBookmarks(next, typed.current?.step === step && typed.current.session === store.getState().session);
+    typed.current = step === null ? null : { step, session: store.getState().session };
   };
   const add = uiCommandById('bookmark');
   return (
@@ -61,10 +63,7 @@ export function BookmarksPanel() {
           variant={all.length === 0 ? 'primary' : undefined}
           icon={<Icon name="pen" />}
           disabled={all.length >= RUN_LIMITS.bookmarks}
-          onClick={() => {
-            setContinued(null);
-            add.run(uiCommandContextOf(store));
-          }}
+          onClick={() => add.run(uiCommandContextOf(store))}
         >
           {words.add}
         </Button>
