@@ -42,7 +42,7 @@ export function BranchesPanel({ onClose }: { readonly onClose: () => void }) {
       {isImportedRecording(trace) ? null : (
         <>
           <div className="wrap">
-            <Button onClick={() => store.branchHere()}>{texts.keep}</Button>
+            <Button onClick={onSingleClick(() => store.branchHere())}>{texts.keep}</Button>
           </div>
           {/* Reset the form when the protocol changes, because its rules and scenarios differ. */}
           <OtherRun key={trace.kit.id} onClose={onClose} />
@@ -86,7 +86,7 @@ function BranchItem({ branch, parts, onClose }: BranchItemProps) {
         >
           {texts.beside}
         </Button>
-        <Button aria-label={texts.openOf(name)} onClick={() => store.switchBranch(branch.id)}>
+        <Button aria-label={texts.openOf(name)} onClick={onSingleClick(() => store.switchBranch(branch.id))}>
           {texts.open}
         </Button>
         <Button aria-label={texts.renameOf(name)} onClick={() => setRenaming(true)}>
