@@ -39,6 +39,21 @@ test('branches are restored with their own run only', async () => {
   expect(reloaded.getState().session.branches.map(({ name }) => name)).toEqual(['A', 'C']);
 });
 
+test('branches survive opening another run, reloading, and going back', async () => {
+  const store = forked();
+  const left = store.getState().session;
+  const end = persistBranches(store);
+  store.newCluster(3, 8);
+  await Promise.resolve();
+  end();
+  const reloaded = open(store.address() ?? '');
+  const endReloaded = persistBranches(reloaded);
+  reloaded.replaceRun(left.run, 0);
+  await Promise.resolve();
+  endReloaded();
+  expect(keptOf(reloaded.getState().session)).toEqual(keptOf(left));
+});
+
 test('deleting the last branch clears the storage', async () => {
   const store = forked();
   const end = persistBranches(store);

@@ -5,6 +5,7 @@ import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { isRecord } from '../../engine/utils';
 import { type AppStore, type BranchName, newlyOpened, type RunBranch, type SavedBranches } from '../../store';
+import type { RunSession } from '../../store/app-state';
 import { type StorageArea, storedJson } from '../../store/browser-storage';
 
 const stored = storedJson('raftarium.branches', (saved) => saved, 1);
@@ -15,24 +16,39 @@ const NAME = /^[A-Z]{1,4}$/;
 const TITLE = 60;
 
 /**
- * Restores the branches saved with this run, and saves them whenever the page is hidden or left.
+ * Restores the branches saved with this run, and saves them whenever the page is hidden or the run is left.
  *
  * @returns a function that saves once more and stops listening
  */
 export function persistBranches(store: AppStore, storage: StorageArea = 'sessionStorage'): () => void {
-  const saved = parseBranches(stored.load(storage), encodeAnyRun(store.getState().session.run));
-  if (saved !== null) store.restoreBranches(saved);
-  const save = () => {
-    const { session } = store.getState();
+  const restore = () => {
+    const { run, trace } = store.getState().session;
+    const saved = isImportedRecording(trace) ? null : parseBranches(stored.load(storage), encodeAnyRun(run));
+    if (saved !== null) store.restoreBranches(saved);
+  };
+  const saveSession = (session: RunSession) => {
     // No URL leads back to a recording, so keep the branches that were saved before it was opened.
     if (isImportedRecording(session.trace)) return;
-    const isEmpty = session.branches.length === 0;
-    stored.update(() => (isEmpty ? null : serializeBranches(encodeAnyRun(session.run), session)), storage);
+    const run = encodeAnyRun(session.run);
+    if (session.branches.length > 0) stored.update(() => serializeBranches(run, session), storage);
+    // Another run's branches stay, because Back may return to it.
+    else if (parseBranches(stored.load(storage), run) !== null) stored.update(() => null, storage);
   };
+  const save = () => saveSession(store.getState().session);
+  restore();
+  const unsubscribe = store.subscribe(({ session }, { session: left }) => {
+    if (session.run.config === left.run.config || session.current !== null) return;
+    // Let the store finish opening the run first.
+    queueMicrotask(() => {
+      restore();
+      saveSession(left);
+    });
+  });
   // Phones may close a hidden page without further events.
   const leaving = ['pagehide', 'visibilitychange'];
   for (const event of leaving) window.addEventListener(event, save);
   return () => {
+    unsubscribe();
     for (const event of leaving) window.removeEventListener(event, save);
     save();
   };
