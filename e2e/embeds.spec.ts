@@ -522,6 +522,23 @@ function hidden(): (string | null)[] {
     .map((server) => server.getAttribute('data-server'));
 }
 
+test('Undo takes back the reader’s actions and never the author’s', async ({ page, baseURL }) => {
+  const run = encodeRun({ ...createRaftRun(7), actions: [{ at: 50_000, action: { type: 'crash', server: 1 } }] });
+  await page.goto(`${baseURL}#teach`);
+  await page.addScriptTag({ url: 'embed.js' });
+  await page.evaluate(
+    (html) => document.body.insertAdjacentHTML('afterbegin', html),
+    `<raftarium-embed load="eager" t="150" run="${run}"></raftarium-embed>`,
+  );
+  await ask(page, "e.act({ type: 'crash', server: 2 })");
+  const undo = async () => {
+    await embedIn(page).locator('.embed__controls button').first().press('ControlOrMeta+z');
+    return stateOf(page);
+  };
+  await expect.poll(undo).toMatchObject({ untouched: true });
+  expect(await undo()).toMatchObject({ untouched: true, t: 150 });
+});
+
 test('bookmarks are steps with captions, which the button for presenting leaves free', async ({ page, baseURL }) => {
   const bookmarks = [200, 260].map((at) => ({ at: at * 1000, name: '', caption: `Look at ${at}.`, notes: '' }));
   const run = encodeRun({ ...createRaftRun(7), bookmarks });

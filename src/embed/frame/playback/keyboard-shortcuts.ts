@@ -55,8 +55,8 @@ export function listenToEmbedShortcuts(embed: EmbedModel, bridge: HostPageBridge
     if (found.entry.id === 'play') embed.toggle();
     else if (found.entry.id === 'markForward') embed.step(1);
     else if (found.entry.id === 'markBack') embed.step(-1);
-    // Until the reader acts, a story has only its scripted actions, which aren't theirs to undo.
-    else if (found.entry.id !== 'undo' || !isRead) {
+    // Until the reader acts, the run has only its author's actions, which aren't theirs to undo.
+    else if (found.entry.id !== 'undo' || !embed.isUntouched()) {
       const context = uiCommandContextOf(store);
       if (found.entry.enabled(context)) found.entry.run(context, found.key);
     }

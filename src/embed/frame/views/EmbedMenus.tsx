@@ -94,7 +94,7 @@ function Actions() {
   const nameOf = useShortcutNames();
   const itemOf = (id: UiCommandId): MenuItem => {
     const context = uiCommandContextOf(store);
-    const undoesScript = id === 'undo' && model.state().content.story !== null && model.isUntouched();
+    const undoesScript = id === 'undo' && model.isUntouched();
     return {
       type: 'item',
       id,
