@@ -10,6 +10,7 @@ import {
   type Microseconds,
   runOfRaftGroup,
   toRaftGroupAction,
+  withBookmarks,
   withRecordedAction,
 } from '../engine/sim';
 import type { ActionRefusalReason } from '../engine/trace/action-refusal-reasons';
@@ -232,9 +233,13 @@ function lastRecorded({ state, playhead }: StoreInternals): AnyRun['actions'][nu
 
 function takeOut(core: StoreInternals, recorded: AnyRun['actions'][number]): void {
   const { session } = core.state.getState();
-  // A run from a link cannot be reopened otherwise, so the original is saved as a branch, once.
-  const kept = isSaved(session.branches, session.run) ? session : sessionWithRunAsBranch(core);
-  const run = { ...session.run, actions: session.run.actions.slice(0, -1) };
+  const { actions, bookmarks = [] } = session.run;
+  // Later bookmarks describe what the action led to, so they stay with the original run.
+  const earlier = bookmarks.filter(({ at }) => at < recorded.at);
+  // A run from a link cannot be reopened otherwise, so the original is saved as a branch.
+  const losesNothing = earlier.length === bookmarks.length && isSaved(session.branches, session.run);
+  const kept = losesNothing ? session : sessionWithRunAsBranch(core);
+  const run = withBookmarks({ ...session.run, actions: actions.slice(0, -1) }, earlier);
   const trace = forkTrace(core.playhead.trace, runOfRaftGroup(run, session.group));
   const time = Math.min(core.playhead.time, recorded.at - 1);
   extendTrace(trace, time);

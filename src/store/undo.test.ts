@@ -49,6 +49,16 @@ test.each(BUILT_IN_PROTOCOL_IDS)('%s: Undo takes back actions, and then the open
   }
 });
 
+test('undoing a link’s action leaves the bookmarks after it with the original run', async () => {
+  const store = await paused(0);
+  const bookmarks = [20, 80].map((at) => ({ at: at * MS, name: '', caption: '', notes: '' }));
+  const linked = { ...run, actions: [{ at: 50 * MS, action: crash(1) }], bookmarks };
+  store.openRun(linked, 90 * MS);
+  store.undo();
+  expect(runOf(store).bookmarks).toEqual([bookmarks[0]]);
+  expect(store.getState().session.branches).toMatchObject([{ run: linked }]);
+});
+
 test('one key moment before a scenario’s climax, the one who knows has told nobody', async () => {
   await loadProtocol('two-phase-commit');
   const { run: known, climax } = nonRaftScenarioById('two-phase-commit', 'one-knows');
