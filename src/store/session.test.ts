@@ -66,6 +66,14 @@ test('waiting actions don’t follow the reader to another run, and come back wi
   expect(store.frame().servers[5].membership).toBe('voter');
 });
 
+test('the notice about waiting writes goes away once they’re sent', async () => {
+  const { store, play } = leaderless();
+  write(store, 'ab');
+  expect(store.getState().view.notice?.type).toBe('queued');
+  await play();
+  expect(store.getState().view.notice).toBeNull();
+});
+
 test('acting in the past leaves later waiting writes with their branch', () => {
   const { store } = leaderless();
   store.seek(50_000);

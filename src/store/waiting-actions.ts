@@ -31,5 +31,6 @@ export function performWaitingAction(core: StoreInternals): void {
   const next = waiting.find((action) => action.group === group && !behind.includes(action) && action.isReady());
   if (next === undefined) return;
   patchAppState(core, 'session', { waiting: waiting.filter((action) => action !== next) });
+  if (state.view.notice?.type === 'queued') patchAppState(core, 'view', { notice: null });
   next.perform();
 }
