@@ -405,3 +405,13 @@ test('Undo takes back the presenter’s actions and never the slide’s, even af
     expect([session.state().improvised, digest()]).toEqual([false, scripted]);
   }
 });
+
+test('Undo takes back an action that the other window added to a chapter’s scenario', async () => {
+  const { store, session } = begin(await chapterPlan('leader-election'), '#lecture=leader-election', { reduced: true });
+  store.act({ type: 'crash', server: 2 });
+  const { run, scenario } = store.getState().session;
+  store.openRun(run, store.time(), scenario);
+  expect([session.state().improvised, store.getState().session.undoable]).toEqual([true, false]);
+  session.controls.undo();
+  expect(session.state().improvised).toBe(false);
+});
