@@ -26,7 +26,7 @@ export const challengeTexts = {
     parts: { votes: 'How many votes does {stale} get, including its own', leader: 'Who ends up as the leader' },
     why: {
       refused:
-        'Servers that have entry {entry} won’t vote for a candidate with a shorter log. {stale} got {votes} of the {majority} votes it needed, and {winner} won term {newTerm}.',
+        'Servers that have entry {entry} won’t vote for a candidate whose log is behind theirs. {stale} got {votes} of the {majority} votes it needed, and {winner} won term {newTerm}.',
       minority:
         'Entry {entry} was on only {holders} of {all} servers, which isn’t a majority. It was never committed, so {stale} can safely win without it.',
     },

@@ -109,7 +109,7 @@ export const challengeTexts = {
     },
     parts: { value: 'What is x after the client gets its reply' },
     why: {
-      once: '{winner} recognizes the retry and doesn’t apply it again, so x is {value}. Its log already has a request with the same client and serial number.',
+      once: '{winner} recognizes the retry and doesn’t apply it again, so x is {value}. Its state machine has already applied that client’s serial number.',
       twice:
         '{winner} treated the retry as a new request, so x is {value}, which is one too high. The first attempt was committed as entry {entry}, so {winner} applied both.',
     },

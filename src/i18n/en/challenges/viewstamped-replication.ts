@@ -24,7 +24,7 @@ export const challengeTexts = {
     },
     parts: { survives: 'Will {value} survive' },
     why: {
-      kept: '{holder} has the longest log, so {value} survives. The new primary, {next}, needs logs from a majority, which has to include {holder}. The write survives even though it was never committed.',
+      kept: 'The logs are all from the same view, and {holder}’s is the longest, so {value} survives. The new primary, {next}, needs logs from a majority, which has to include {holder}.',
       lost: 'No running server has seen {value}, and {holder} will restart with no state. That’s safe, because no client was told that {value} succeeded.',
     },
     rule: 'A new primary collects logs from a majority and continues with the most recent one.',

@@ -37,7 +37,7 @@ export const challengeTexts = {
     },
     parts: { gone: 'What does {old} have to discard' },
     why: {
-      cut: 'No other server has the writes that {old} accepted while it was cut off. {leader} sends its own history, and {old} discards the rest. {common} was already on every server, so it stays.',
+      cut: 'The writes that {old} accepted while it was cut off aren’t in {leader}’s history, so {old} discards them. {common} is in that history, so it stays.',
     },
     rule: 'A server that follows a new leader adopts the leader’s history and discards anything that isn’t in it.',
     change: { ask: 'Replay with {old} keeping everything' },

@@ -2,7 +2,7 @@ export const faqTexts = {
   'read-from-leader': {
     ask: 'Reading from the leader sounds safe. Why isn’t it?',
     answer:
-      'A server can believe it’s the leader long after it has been replaced. If it answers from its own state, the client may get a stale value. A leader first has to make sure it’s still the leader, either by checking with a majority or by holding a lease.',
+      'A server can believe it’s the leader long after it has been replaced. If it answers from its own state, the client may get a stale value. A leader first has to make sure it’s still the leader, either by checking with a majority or by holding a lease. A new leader also has to commit an entry from its own term, or it may not know what’s committed.',
     tryIt: 'Open Rules, turn this rule back on, and repeat the read.',
     also: 'stale read, read from leader, linearizable read, old value, leader read, dirty read, consistency, get request, linearizability, read your writes, outdated data, strong consistency',
   },
@@ -16,14 +16,14 @@ export const faqTexts = {
   'follower-reads': {
     ask: 'Can followers answer reads to take load off the leader?',
     answer:
-      'Yes. The follower asks the leader for its commit index, waits until it has applied that far, and answers from its own data. The result is just as fresh as a read from the leader. The leader still has to handle a small request, but it no longer sends the data.',
+      'Yes. The follower asks the leader for a read index, and the leader runs the same checks as for its own reads: it must have committed an entry from its own term, and a majority must acknowledge a new round of heartbeats. The follower answers once it has applied the log up to that index. The result is just as fresh as a read from the leader. The leader still has to handle a small request, but it no longer sends the data.',
     tryIt: 'Cut the leader off before the read. What does the follower do?',
     also: 'follower read, read from follower, read replica, tikv follower read, scale reads, load balance reads, learner read, serializable read, local read, eventual consistency, nearest replica',
   },
   'lease-clocks': {
     ask: 'How can a leader answer reads without contacting the other servers, and what’s the risk?',
     answer:
-      'It can use a lease. With one extra rule, servers that acknowledge a heartbeat ignore vote requests for an election timeout. If a majority has done so, no other leader can be elected during that time. The risk is clock drift: if the leader’s clock runs too slowly, it trusts its lease for too long.',
+      'It can use a lease. With one extra rule, servers that acknowledge a heartbeat ignore vote requests for the minimum election timeout. Once a majority has done so, the leader holds a lease for a little less than that, counted from when it sent the heartbeat. It still has to commit an entry from its own term first, and it must give up the lease before transferring leadership. The risk is clock drift: if the leader’s clock runs too slowly, it trusts its lease for too long.',
     tryIt: 'Open S1 in the Inspector and slow down its clock. When does it return a stale value?',
     also: 'lease read, leader lease, clock drift, lease based read, clock skew, heartbeat lease, ntp, synchronized clocks, time jumps',
   },

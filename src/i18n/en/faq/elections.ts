@@ -86,7 +86,7 @@ export const faqTexts = {
   'sticky-voters': {
     ask: 'If servers ignore vote requests while they have a leader, when do they ever vote?',
     answer:
-      'They vote once they’ve gone an election timeout without hearing from the leader. At that point, they assume it’s gone and handle vote requests as usual. A dead leader still gets replaced, but a leader that can reach a majority isn’t disrupted.',
+      'They vote once they’ve gone the minimum election timeout without hearing from the leader. At that point, they assume it’s gone and handle vote requests as usual. A dead leader still gets replaced, but a leader that can reach a majority isn’t disrupted.',
     tryIt: 'Step back a little. When did the voter last hear from the old leader?',
     also: 'disregard RequestVote, leader stickiness, minimum election timeout, believe current leader exists, check quorum',
   },

@@ -23,7 +23,7 @@ export const faqTexts = {
   'committed-then-crash': {
     ask: 'The leader commits, replies to the client, and crashes before telling the followers. Can the entry be lost?',
     answer:
-      'No. An entry is committed only when it, or a later entry, reaches a majority during the term it was created in. The next leader needs a vote from that majority, and it gets one only if its log is at least as up-to-date. Any such log contains the entry, and by induction, so does every later leader’s log.',
+      'No. An entry is committed once the leader that created it has replicated it to a majority in that same term, and that commits all earlier entries too. The next leader needs a vote from that majority, and it gets one only if its log is at least as up-to-date. Any such log contains the entry, and by induction, so does every later leader’s log.',
     tryIt: 'Keep playing until there’s a new leader. Does it have “milk”?',
     also: 'leader crashes after commit, committed entry lost, overwritten committed entry, followers do not know commitIndex, leader completeness, leader dies after replying success, acknowledged write, how followers learn that an entry is committed, can a committed entry be rolled back, undone, durability',
   },
@@ -44,7 +44,7 @@ export const faqTexts = {
   'committed-or-applied': {
     ask: 'What is the difference between committed and applied?',
     answer:
-      'An entry is committed once it, or a later entry, reaches a majority during the term it was created in. From then on, every future leader will have it. An entry is applied when a server actually executes the command on its own state machine. A server applies an entry only after learning that it’s committed, so followers do this a little later than the leader.',
+      'An entry is committed once the leader that created it has replicated it to a majority in that same term. That commits all earlier entries too, and every future leader will have them. An entry is applied when a server actually executes the command on its own state machine. A server applies an entry only after learning that it’s committed, so followers do this a little later than the leader.',
     tryIt: 'Step forward and watch the followers apply the entry one by one.',
     also: 'commit vs apply, lastApplied, commitIndex, executed, state machine, when do followers apply',
   },

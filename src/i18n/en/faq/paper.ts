@@ -23,7 +23,7 @@ export const faqTexts = {
   'leader-completeness': {
     ask: 'What is Leader Completeness?',
     answer:
-      'An entry that’s committed in one term is in the log of every leader in later terms. To be committed, the entry or a later one must reach a majority during the term it was created in. A candidate also needs a majority, so at least one of its voters has the entry, and that server won’t vote for a log that’s less up-to-date than its own. If the candidate’s log ends in a later term, it came from a leader that already had the entry.',
+      'An entry that’s committed in one term is in the log of every leader in later terms. An entry is committed once the leader that created it has replicated it to a majority in that same term, and that commits all earlier entries too. A candidate also needs a majority, so at least one of its voters has the entry, and that server won’t vote for a log that’s less up-to-date than its own. If the candidate’s log ends in a later term, it came from a leader that already had the entry.',
     tryIt: 'Restart S1 and S2, then crash S4. Does the next leader have “tea”?',
     also: 'leader completeness, leader completeness property, committed entries survive, figure 3',
   },
@@ -67,7 +67,7 @@ export const faqTexts = {
   liveness: {
     ask: 'Safety and liveness: can Raft get stuck?',
     answer:
-      'Yes, but it always stays safe, meaning that no delay or crash can make it give a wrong answer. To make progress, it needs a leader that can both reach a majority and hear back, with message delays well below the election timeout. No consensus algorithm can guarantee progress without some assumption like this.',
+      'Yes, but it always stays safe, meaning that no delay or crash can make it give a wrong answer. To make progress, it needs a leader that can both reach a majority and hear back, with message delays well below the election timeout. No deterministic consensus algorithm can guarantee progress without some assumption like this.',
     tryIt: 'Crash S3 as well. Can the others still elect a leader?',
     also: 'liveness, progress, availability, flp, flp impossibility, deadlock, livelock, timing requirement, safety vs liveness, safety bug, liveness bug, asynchronous network',
   },

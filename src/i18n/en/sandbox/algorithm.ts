@@ -64,7 +64,7 @@ const reasons: LineSentences = {
     `Only the leader accepts commands, so ${me} ${leader === null ? 'turns the client away' : `sends the client to ${leader}`}.`,
   deleteConflict: (f) =>
     f.conflict
-      ? `${conflicts(f)}. ${f.me} deletes its own and appends the leader’s.`
+      ? `${conflicts(f)}. ${f.me} deletes that entry and any after it, and appends the leader’s.`
       : `${f.me} already has these entries, so it keeps them.`,
   appendMissing: ({ me, prev, ownLast, lastIndex }) =>
     `${prev === 0 ? 'There’s no earlier entry to check' : `Entry ${prev} passed the consistency check`}, so ${me} appends ${entries(ownLast.index + 1, lastIndex)} and acknowledges ${ownLast.index + 1 === lastIndex ? 'it' : 'them'}.`,

@@ -116,7 +116,7 @@ const reasons = {
   replicateToAll: 'Heartbeats prevent new elections, and they also resend whatever was lost.',
   retriedCommand: 'A client that keeps retrying would otherwise fill the log with copies.',
   chooseEntries:
-    'Batching saves round trips. Any batchSize from 1 up is safe, but small batches make catching up slow.',
+    'Batching saves round trips. Any batchSize from 1 up is safe, but small batches make catching up slow. In a course lab, send all the remaining entries.',
   noteSent: 'sentIndex tracks the batch in flight, so that it isn’t resent for every new command.',
   staleLeader: 'The rejection carries the newer term, which makes the old leader step down.',
   followLeader: 'The leader is alive even if the logs don’t match, so the timer resets before that check.',
@@ -127,7 +127,7 @@ const reasons = {
   followCommit: 'Entries after match haven’t been checked, so they may differ from the leader’s.',
   latestProbe: 'Rejections can arrive late or twice, so only one for the current nextIndex counts.',
   stepBack:
-    'One entry per round trip is slow after a long outage. With a conflict hint, a rejection reports the follower’s lastLogIndex + 1 if the entry is missing, and otherwise the first index of the conflicting term. The leader jumps there, but never below matchIndex[p] + 1.',
+    'One entry per round trip is slow after a long outage. With a conflict hint, a rejection reports the follower’s lastLogIndex + 1 if the entry is missing, and otherwise the first index of the conflicting term. The leader jumps there, but never below matchIndex[p] + 1. A course’s tests can time out without the hint.',
   nothingNew: 'A delayed reply must not move matchIndex backward.',
   countReplicas: 'The leader’s own copy counts too, with lastLogIndex as its matchIndex.',
   commitOwnTerm: 'An entry from an earlier term can still be overwritten, even if a majority stores it (Figure 8).',

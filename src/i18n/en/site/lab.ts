@@ -63,14 +63,14 @@ const experiments: Readonly<Record<string, ExperimentTexts>> = {
     about:
       'No servers crash, but messages get lost. How often does the leader change with PreVote, CheckQuorum, or both?',
     finding:
-      'PreVote keeps followers that only missed some heartbeats from deposing a leader that the others still hear. CheckQuorum makes a leader step down early when replies are missing, which is safer for reads but less stable.',
+      'PreVote keeps followers that only missed some heartbeats from deposing a leader that the others still hear. CheckQuorum removes a leader that’s cut off, but under heavy loss it removes healthy ones too.',
     variants: churn,
   },
   'churn-latency': {
     title: 'How slow can the network be?',
     about: 'Messages take longer and longer while timeouts stay at 150 to 300 ms. How often does the leader change?',
     finding:
-      'The paper says that the broadcast time should be much shorter than the election timeout. When a round trip gets close to the timeout, candidates start over before their votes arrive.',
+      'Once a round trip exceeds the minimum timeout, CheckQuorum makes a new leader step down before its first replies arrive. At longer delays, the lines with CheckQuorum fall only because fewer elections succeed.',
     variants: churn,
   },
   recovery: {
@@ -94,7 +94,7 @@ const experiments: Readonly<Record<string, ExperimentTexts>> = {
     about:
       'One client keeps incrementing a key while another reads it over a lossy network. How far out of date are the results?',
     finding:
-      'Only stale reads are ever out of date. The more messages their server has missed, the older the value. The other three modes cost more but never return an overwritten value.',
+      'The more messages a server has missed, the older its stale reads are. Log reads and ReadIndex are never stale. Neither are lease reads, as long as clock drift is bounded.',
     variants: modes,
   },
   continents: {
@@ -127,7 +127,7 @@ const experiments: Readonly<Record<string, ExperimentTexts>> = {
     title: 'How many messages does a decision take?',
     about: 'Send one write through each of four protocols, and count the messages between servers.',
     finding:
-      'Raft piggybacks commit notifications on the next entry or heartbeat, so it needs two messages per follower. Paxos and Zab use a third to announce the decision, and two-phase commit uses a fourth to acknowledge it.',
+      'Raft piggybacks commit notifications on the next entry or heartbeat, so it needs two messages per follower. Our Paxos and Zab use a third to announce the decision, although Multi-Paxos can piggyback it too. Two-phase commit uses a fourth to acknowledge it.',
     variants: four,
   },
   'decision-writes': {

@@ -23,7 +23,7 @@ export const chapterCaptions = {
     },
     first: {
       say: 'Raft tolerates crashes, but not lies. With one rule disabled, {liar} cheats by voting for itself and also for {leader}.',
-      ask: 'Ask what could make a server lie in a real cluster, such as a bug, a bad clock, or an attacker with the keys.',
+      ask: 'Ask what could make a server lie in a real cluster, such as a bug or an attacker with the keys.',
     },
     liar: {
       say: 'Now {both} are both leaders in term {term}. TLS helps keep attackers out. Tolerating {liars} liar takes a protocol like PBFT and {need} servers.',

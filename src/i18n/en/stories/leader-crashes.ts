@@ -52,13 +52,13 @@ export const chapterCaptions = {
     },
     'all-store': {
       say: 'In the fourth case, {holders} all have entry {entry}, but {dead} crashed before any of their replies arrived.',
-      ask: 'Every server has the entry. Ask why it isn’t committed yet. Figure 8 shows the reason.',
+      ask: 'The entry is committed, but no server knows it. Ask how the next leader will find out.',
     },
     'all-lead': {
       say: '{leader} wins. Every log has entry {entry}, so it can’t be lost. But the new leader doesn’t know that, and it can’t count replicas for an entry from term {old}.',
     },
     'all-commit': {
-      say: 'Once {leader}’s own entry {own} is on a majority, entry {entry} is committed along with it. The client still hasn’t been told.',
+      say: 'Once {leader}’s own entry {own} is on a majority, it knows that entry {entry} is committed too. The client still hasn’t been told.',
     },
     'all-once': {
       say: 'The client retries and gets a successful reply. The log has {times} copies of the command, but x is still {value}.',

@@ -17,7 +17,9 @@ export const chapterCaptions = {
     repaired: {
       say: 'The first option is to repair one of the other servers. {leader} still has the write on its disk and wins the election, so nothing is lost.',
     },
-    kept: { say: 'x is {value}, as the client was told. Always try this first, even if it takes a day.' },
+    kept: {
+      say: 'x is {value}, as the client was told. Try this first, because it’s the only option that’s sure to lose nothing.',
+    },
     survivor: {
       say: 'If the other disks can’t be saved, start a new cluster from the survivor. {leader} is its only member, so its own vote is enough.',
     },

@@ -15,11 +15,13 @@ export const chapterCaptions = {
       say: 'These servers have to agree permanently on one value. Any of them can propose a value, and any of them can crash. How would you start?',
     },
     prepare: {
-      say: '{asks} wants x=5 but doesn’t propose it yet. First, it picks a ballot number and asks the others to ignore any ballot below {number}.',
+      say: '{asks} wants x=5. In the prepare phase, it picks a ballot number that no other server can use, {number}, and asks the others to ignore lower ones.',
       ask: 'Ask why S1 doesn’t send its value at first. The answer comes when S5 has to give up its own.',
     },
     promise: { say: 'They promise. From now on, they’ll reject any ballot below {number}.' },
-    propose: { say: 'Now that a majority has promised, {asks} proposes x=5.' },
+    propose: {
+      say: 'A majority has promised, and none of them has accepted a value yet. In the second phase, called accept, {asks} asks them to accept x=5.',
+    },
     chosen: {
       say: 'x=5 was chosen the moment the third server accepted it, even before S1 knew. Nothing can change it now.',
     },
@@ -49,11 +51,11 @@ export const chapterCaptions = {
       ask: 'Ask where they’ve seen this fix before. Think of two people meeting in a doorway, or two candidates in Raft.',
     },
     leader: {
-      say: 'It’s even better to let one server do all the proposing. {leader} has collected promises once, for all future values.',
+      say: 'It’s even better to let one server do all the proposing. {leader} has run the prepare phase once for a whole log, so each value needs only the accept phase.',
     },
     slots: {
-      say: 'Now each value takes a single round. We have one leader, a numbered log, and majorities. Does that sound familiar?',
-      ask: 'Have the class list what this has in common with Raft, which is almost everything.',
+      say: 'This is Multi-Paxos. Unlike in Raft, any server can become the leader and then learn what it missed, and logs can have gaps.',
+      ask: 'Have the class list what this has in common with Raft: a leader, a log, majorities, and ballots that act like terms.',
     },
   },
 } satisfies ChapterCaptions;

@@ -32,7 +32,7 @@ export const chapterCaptions = {
       ask: 'Ask what ReadIndex saves. It avoids the log entry and the disk writes, but not the round trip.',
     },
     lease: {
-      say: 'A lease skips even that round trip. A majority replied to {leader} so recently that it can’t have elected anyone else, so {leader} answers right away that x is {value}.',
+      say: 'A lease skips even that round trip. A majority acknowledged a heartbeat sent so recently that it can’t have elected anyone else, so {leader} answers that x is {value}.',
       tryIt:
         'Leases depend on clocks. Under “Clock and disk”, halve the speed of {leader}’s clock, then cut it off. How long does it answer “x? lease”?',
       ask: 'Ask what a lease relies on. The clocks have to run at about the same speed, but they don’t have to show the same time.',
@@ -85,11 +85,11 @@ export const chapterCaptions = {
       say: 'With {other}’s reply, a majority has also confirmed that {leader} is the leader. Now it can answer that x is {value}.',
     },
     'follower-asks': {
-      say: 'Does the leader have to answer every read? Client {client} has asked a follower, {actor}, which asks {leader} for its commit index.',
+      say: 'Does the leader have to answer every read? Client {client} has asked a follower, {actor}, which asks {leader} for a read index.',
       tryIt: 'Cut off {leader} before it replies. Does {actor} still answer?',
     },
     'follower-index': {
-      say: '{leader} first confirms that it’s still the leader, just as it does for its own reads.',
+      say: '{leader} runs the same checks as for its own reads. It has committed an entry in its term, so it records its commit index and confirms that it’s still the leader.',
     },
     'follower-told': { say: 'Then it tells {reader} that the log is committed up to entry {commit}.' },
     'follower-answers': {

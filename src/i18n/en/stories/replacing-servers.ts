@@ -14,7 +14,7 @@ export const chapterCaptions = {
     added: {
       say: '{fresh} is added first. Now there are {count} members, including the dead {dead}, and a majority is {need}.',
     },
-    fails: { say: '{fresh} fails too, perhaps because of a mistyped address. That leaves {left} of {count}.' },
+    fails: { say: 'Then {fresh} crashes too. That leaves {left} of {count}.' },
     stuck: {
       say: 'Without a majority, {leader} can’t commit anything. That’s why etcd, by default, won’t add a server while a member is down.',
     },
@@ -26,7 +26,7 @@ export const chapterCaptions = {
       say: 'Then {fresh} joins, making {count} members, and a majority is still {need}. Dead servers count until you remove them.',
     },
     'goes-on': {
-      say: '{fresh} fails again, but this time writes still commit, and x is {value}. That’s why you should remove first and then add.',
+      say: '{fresh} crashes again, but writes still commit, and x is {value}. So remove a dead server first. If the old server still works, add the new one first.',
     },
     leaves: {
       say: 'A server can also leave gracefully, with “consul leave” or Kafka’s “remove-controller”. {gone} has left, so a majority is now {need} of {count}.',

@@ -60,7 +60,7 @@ export const chapterCaptions = {
       ask: 'Ask what would happen if the leader had the slow disk. Then the other three protocols would slow down too.',
     },
     beside: {
-      say: 'Two-phase commit needs every server, while the others need a majority. Large databases often run two-phase commit on top of consensus.',
+      say: 'Two-phase commit solves a different problem, where each participant has its own data and a veto. Databases often use it across shards, and Raft within each.',
       ask: 'Ask which of them their own database uses. Often it uses two.',
     },
   },

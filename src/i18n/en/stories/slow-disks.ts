@@ -17,7 +17,7 @@ export const chapterCaptions = {
       say: '{actor} times out. It can’t tell why {old} is silent, so it becomes a candidate.',
     },
     replaced: {
-      say: '{leader} wins term {leaderTerm}. {old} is alive, but a leader that can’t write can’t commit, so replacing it makes sense.',
+      say: '{leader} wins term {leaderTerm}. {old} is alive, but its disk holds up every write, so replacing it makes sense.',
       ask: 'Ask who is at fault here. No server has crashed, and they all followed the rules.',
     },
     late: {

@@ -10,17 +10,19 @@ export const chapterCaptions = {
   },
   steps: {
     'all-or-none': {
-      say: 'In a bank transfer, both accounts have to change or neither can. Likewise, either all of these servers must store x=5 or none of them. How?',
+      say: 'In a bank transfer, servers with different accounts must all commit or all abort. Here, each server’s share of the work is to store x=5. How can they agree?',
       ask: 'Ask who has seen this at work. For example, an order, a payment, and a shipment must all happen, or none of them.',
     },
-    ask: { say: '{asks} is the coordinator. In the first phase, it asks every participant whether it can commit.' },
+    ask: {
+      say: '{asks} is the coordinator. In the first phase, called prepare, it asks every participant whether it can commit.',
+    },
     promise: {
       say: '{first} can, so it locks x, records its vote on disk, and votes yes. Now it has to wait for the decision.',
     },
     decided: {
       say: 'All {all} participants voted yes, so S1 logs “commit”. Once that’s on disk, the decision is final, even if no other server knows yet.',
     },
-    tell: { say: 'In the second phase, S1 tells every participant to commit.' },
+    tell: { say: 'In the second phase, called commit, S1 tells every participant its decision.' },
     done: {
       say: 'Every participant has stored x=5 and released its lock. After two rounds, they all have the same result.',
     },
@@ -30,7 +32,7 @@ export const chapterCaptions = {
       ask: 'Ask what S2 should do now that it has voted yes, and how it finds out.',
     },
     'called-off': {
-      say: 'A single no is enough to abort. The others voted yes, but now they discard the write, so no server has x=5.',
+      say: 'A single no aborts the write, so no server has x=5. Raft needs only a majority, but here every participant has a veto.',
     },
     crash: {
       say: 'Every participant has voted yes again, but this time S1 crashes. What would you do if you were S2?',

@@ -23,7 +23,7 @@ export const chapterCaptions = {
       say: 'In ZooKeeper’s Zab, {dead} crashes, and {fresh} is elected and starts a new epoch. Writes resume only after the others adopt its history.',
     },
     'raft-lost': {
-      say: 'In Raft, {dead} crashes before learning that {holders} have entry {entry}, so it hasn’t committed the entry or replied to the client.',
+      say: 'In Raft, {dead} crashes before learning that {holders} have entry {entry}, so it hasn’t marked the entry committed or replied to the client.',
     },
     'raft-elects': {
       say: '{leader} wins with {count} of {all} votes. It keeps its log as is, including entry {entry}, and doesn’t need to ask what the others have.',

@@ -13,7 +13,7 @@ export const chapterCaptions = {
       ask: 'Ask whether the client’s reply comes from the leader, S5, or from the server it contacted, S2. It comes from S2.',
     },
     proposed: {
-      say: '{leader} gives it the ID (or zxid) {number}, as the first write of the epoch, and sends it to the followers. They store writes in zxid order.',
+      say: '{leader} gives it the ID (or zxid) {number}, as the first write of the epoch, and sends it to the followers to store in zxid order. This is Zab’s broadcast phase.',
     },
     committed: { say: 'A majority has it on disk, so {leader} commits it and every server applies it.' },
     crash: {
@@ -30,10 +30,10 @@ export const chapterCaptions = {
       say: 'A majority votes for {leader}. It can’t accept writes yet, because the old leader could still be out there.',
     },
     epoch: {
-      say: '{leader} starts epoch {epoch}. A server that joins it will never again follow a leader from an older epoch.',
+      say: 'In the discovery phase, {leader} starts epoch {epoch}. A server that joins it will never again follow a leader from an older epoch.',
     },
     share: {
-      say: 'Then {leader} sends each follower the part of its history that the follower is missing. For {missed}, that’s x=5.',
+      say: 'In the synchronization phase, {leader} sends each follower the part of its history that the follower is missing. For {missed}, that’s x=5.',
     },
     history: { say: '{missed} now has x=5, so its history matches the leader’s.' },
     alone: {
@@ -43,10 +43,10 @@ export const chapterCaptions = {
     },
     meanwhile: { say: 'It won’t. The others have elected {leader} and stored x=7 at the same position.' },
     cut: {
-      say: '{old} reconnects and syncs with the new leader. No other server ever had its x=5, so it has to discard that write.',
+      say: '{old} reconnects and syncs with the new leader. x=5 isn’t in that leader’s history, so {old} discards it.',
     },
     'like-raft': {
-      say: 'Epochs are like terms, and a majority decides. Zab and Raft are close cousins. ZooKeeper uses Zab, and etcd uses Raft.',
+      say: 'Epochs are like Raft’s terms. But a Zab leader synchronizes a majority before it accepts writes, while a Raft leader repairs logs as it goes.',
     },
   },
 } satisfies ChapterCaptions;

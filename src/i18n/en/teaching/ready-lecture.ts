@@ -96,8 +96,8 @@ const first: ReadyLectureText = {
       'What happens if S1 crashes now?',
     ],
     'tour-silence': [
-      'S1 crashes, and the followers wait out a timeout that’s much longer than a round trip but much shorter than the time between crashes.',
-      'The heartbeats have simply stopped.',
+      'S1 crashes, and the followers’ timers run down.',
+      'The timeout should be much longer than a round trip but much shorter than the time between crashes.',
     ],
     'tour-split': [
       'Both followers time out at once and vote for themselves, causing a **split vote**.',
@@ -215,7 +215,7 @@ const first: ReadyLectureText = {
     ],
     'tour-2-counted': ['S1 replicates “{word}” to S2 and treats it as committed.', 'That’s two out of three.'],
     'tour-2-rival-returns': [
-      '“{word}” is at risk once S1 crashes and S3 restarts, although S3 loses its first election.',
+      'S1 crashes, and S3 restarts and loses its first election.',
       'S2 has already voted in term 3.',
     ],
     'tour-2-rival-wins': [
@@ -389,7 +389,7 @@ const first: ReadyLectureText = {
         'A server adopts any higher term it sees and rejects requests from lower ones.',
         'A timeout starts an election, and votes from a majority win it.',
         'A server votes once per term, and never for a candidate whose log is behind.',
-        'A follower accepts new entries only if the preceding entry matches, and deletes any that conflict.',
+        'A follower accepts new entries only if the preceding entry matches. On a conflict, it deletes its own entry and all later ones.',
         'A leader commits an entry from its current term once a majority stores it.',
       ],
     },

@@ -25,7 +25,7 @@ export const challengeTexts: typeof en = {
     parts: { votes: '算上自己，{stale} 能得几票', leader: '最后谁当领导者' },
     why: {
       refused:
-        '有条目 {entry} 的节点不会投给更短的日志。{stale} 需要{majority}票，只得{votes}票；{winner} 在任期 {newTerm} 当选。',
+        '有条目 {entry} 的节点不会投给日志比自己落后的候选人。{stale} 需要{majority}票，只得{votes}票；{winner} 在任期 {newTerm} 当选。',
       minority: '条目 {entry} 只在{all}个节点中的{holders}个上，不是多数派，所以从未提交。{stale} 没有它也可以当选。',
     },
     change: { ask: '让有这个条目的 {holder} 先参选' },

@@ -86,7 +86,7 @@ export const challengeTexts: typeof en = {
     },
     parts: { value: '客户端收到回复时，x 是多少' },
     why: {
-      once: '{winner} 认得这个请求，不再执行，所以 x 是 {value}。它已在日志里：客户端相同，序列号相同。',
+      once: '{winner} 认出这是重试，不再执行，所以 x 是 {value}。它的状态机已经应用过这个客户端的这个序列号。',
       twice:
         '{winner} 把重试当成了新请求：x 是 {value}，多加了一次。第一次的请求是条目 {entry}，已经提交，{winner} 也有它。',
     },

@@ -23,7 +23,7 @@ export const challengeTexts: typeof en = {
     },
     parts: { survives: '{value} 会保留吗' },
     why: {
-      kept: '{holder} 的日志最长，所以 {value} 留了下来。现在轮到 {next}，它集齐的多数派里有 {holder}。其实还没有人回复过客户端。',
+      kept: '这些日志都来自同一个视图，而 {holder} 的最长，所以 {value} 留了下来。新的主节点 {next} 要集齐多数派的日志，其中必有 {holder} 的。',
       lost: '活着的节点都没见过 {value}，而 {holder} 回来时什么都不记得。不过也从没有人回复过客户端“写好了”。',
     },
     rule: '新的主节点要集齐多数派的日志，采用其中最新的一份。',

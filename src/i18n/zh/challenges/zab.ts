@@ -30,7 +30,7 @@ export const challengeTexts: typeof en = {
     ask: { ask: '领导者 {old} 断了网，还在继续写。其他节点已经跟随 {leader}。现在 {old} 回来了。' },
     parts: { gone: '{old} 得删掉什么' },
     why: {
-      cut: '{old} 独自写下的，别人都没有。它得跟 {leader} 对齐历史，多出来的就删掉。{common} 早就人人都有，所以留下。',
+      cut: '{old} 被隔离期间接受的写入不在 {leader} 的历史里，所以要丢弃。{common} 在这份历史里，所以保留。',
     },
     rule: '跟随新领导者的节点要照抄它的历史；领导者没有的，一律删掉。',
     change: { ask: '同样的情形，但 {old} 什么都不删' },

@@ -229,7 +229,7 @@ export const glossaryTexts: typeof en = {
   committed: {
     name: '已提交（Committed）',
     forms: ['已提交', '提交'],
-    says: '这个条目或其后的条目，在写入的任期内就到了多数派。以后的领导者都有它，不会再丢。',
+    says: '保证不会再丢失。条目在创建它的任期内被多数派接受，就提交了；同一份日志里更早的条目也随之提交。',
   },
   applied: {
     name: '已应用（Applied）',

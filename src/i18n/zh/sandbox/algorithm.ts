@@ -22,7 +22,9 @@ const reasons: LineSentences = {
   redirect: ({ me, leader }) =>
     `只有领导者才接受命令，所以 ${me} ${leader === null ? '拒绝了客户端' : `让客户端去找 ${leader}`}。`,
   deleteConflict: (f) =>
-    f.conflict ? `${conflicts(f)}。${f.me} 删掉自己的，换成领导者的。` : `${f.me} 已经有这些条目了，原样保留。`,
+    f.conflict
+      ? `${conflicts(f)}。${f.me} 删掉这个条目及其后的全部条目，换成领导者的。`
+      : `${f.me} 已经有这些条目了，原样保留。`,
   appendMissing: ({ me, prev, ownLast, lastIndex }) =>
     `${prev === 0 ? '前面没有需要核对的条目' : `条目 ${prev} 通过了一致性检查`}，所以 ${me} 追加${entries(ownLast.index + 1, lastIndex)}，并向领导者确认。`,
   followCommit: ({ me, committed: { from, to } }) => `领导者说${entries(from, to)} 已经提交，于是 ${me} 也提交并应用。`,

@@ -115,7 +115,8 @@ export const listingTexts: typeof en = {
       '以前任期的条目，只能随当前任期的条目一起提交。论文图 2 里没有这个空条目，课程的测试也常常假定它不存在。',
     replicateToAll: '心跳既能阻止新的选举，也顺带重发丢失的内容。',
     retriedCommand: '否则客户端不断重试，日志里就会堆满同一条命令。',
-    chooseEntries: '成批发送能减少往返次数。batchSize 取任何正整数都是安全的，但太小的话，落后的节点要很久才能追上。',
+    chooseEntries:
+      '成批发送能减少往返次数。batchSize 取任何正整数都是安全的，但太小的话，落后的节点要很久才能追上。做课程实验时，把剩下的条目一次发完即可。',
     noteSent: 'sentIndex 记下还在路上的那一批，免得每来一条新命令就重发一遍。',
     staleLeader: '拒绝的回复带着较大的任期，旧领导者看到后就会退位。',
     followLeader: '即使日志对不上，领导者也还活着，所以先重置定时器，再做检查。',
@@ -126,7 +127,7 @@ export const listingTexts: typeof en = {
     followCommit: 'match 之后的条目还没核对过，可能与领导者的不同。',
     latestProbe: '拒绝可能迟到或重复，只有针对当前 nextIndex 的才算数。',
     stepBack:
-      '每次往返只退一个条目，节点落后很多时就太慢了。可以让拒绝带上冲突提示：缺少该条目时，跟随者报告自己的 lastLogIndex + 1，否则报告冲突任期的第一个索引。领导者直接跳到那里，但不低于 matchIndex[p] + 1。',
+      '每次往返只退一个条目，节点落后很多时就太慢了。可以让拒绝带上冲突提示：缺少该条目时，跟随者报告自己的 lastLogIndex + 1，否则报告冲突任期的第一个索引。领导者直接跳到那里，但不低于 matchIndex[p] + 1。没有冲突提示，课程的测试可能会超时。',
     nothingNew: '不能让迟到的回复把 matchIndex 往回拉。',
     countReplicas: '领导者自己的副本也算一份，它的 matchIndex 就是 lastLogIndex。',
     commitOwnTerm: '以前任期的条目即使已存到多数派上，仍可能被覆盖（论文图 8）。',

@@ -28,7 +28,7 @@ const experiments: Readonly<Record<string, ExperimentTexts>> = {
   },
   throughput: {
     title: '批量和流水线有多大好处？',
-    about: '九个客户端一收到回复就再写，四个跟随者中有三个越来越远。每秒能有多少回复？',
+    about: '九个客户端一收到回复就再写，四个跟随者中有三个越来越远。每秒能完成多少次写入？',
     finding: '一次只发一个条目，每个条目都要等一次往返。批量发送分摊往返，流水线不等往返。跟随者越远，好处越大。',
     variants: { single: '一次一个条目', batch: '每批 8 个', pipeline: '流水线', both: '流水线加批量' },
   },
@@ -40,34 +40,36 @@ const experiments: Readonly<Record<string, ExperimentTexts>> = {
   },
   'churn-loss': {
     title: '领导者能承受多少丢包？',
-    about: '只有消息会丢失。用 PreVote、用 CheckQuorum、两者都用时，多久换一次领导者？',
+    about: '没有节点宕机，但消息会丢失。用 PreVote、用 CheckQuorum、两者都用时，多久换一次领导者？',
     finding:
-      '有了 PreVote，只错过几次心跳的跟随者推不翻其他节点仍在跟随的领导者。CheckQuorum 让收不到回复的领导者及早退位：读取更安全，但更不稳定。',
+      '有了 PreVote，只错过几次心跳的跟随者推不翻其他节点仍在跟随的领导者。CheckQuorum 能让被隔离的领导者退位，但丢包严重时，正常的领导者也会因此退位。',
     variants: churn,
   },
   'churn-latency': {
     title: '网络能慢到什么程度？',
     about: '消息越来越慢，超时一直是 150 到 300 毫秒。多久换一次领导者？',
-    finding: '论文要求广播时间远小于选举超时。往返时间一接近它，选票还没到，候选人就又重新参选了。',
+    finding:
+      '往返时间一旦超过最短选举超时，新领导者还没收到第一批回复，就会因 CheckQuorum 而退位。延迟再增大，启用 CheckQuorum 的曲线反而下降，这只是因为能成功的选举变少了。',
     variants: churn,
   },
   recovery: {
     title: '跟随者多快能赶上？',
-    about: '一个节点恢复运行：缺了一批条目，又多出同样多别人没有的条目。它多久才能提交全部条目？',
-    finding: '按基本规则，每被拒绝一次只后退一个条目。§5.3 的提示一次跳过整个任期，快照则一次换掉全部。',
+    about: '一个节点恢复运行：缺了一批条目，还有同样多的条目与领导者冲突。它多久才能提交全部条目？',
+    finding: '按基本规则，每被拒绝一次只后退一个条目。§5.3 的冲突提示一次跳过整个任期，快照则一次换掉全部。',
     variants: { plain: '每次退一个', hint: '冲突提示', snapshot: '快照' },
   },
   'read-rate': {
     title: '一次读取的代价有多大？',
     about: '客户端一收到回复就再读：走日志、ReadIndex、租约读，或读任意一个节点。',
     finding:
-      '走日志的读取要等磁盘和多数派，ReadIndex 只等多数派。租约读和陈旧读谁也不等；租约读依赖时钟，陈旧读什么都不保证。',
+      '走日志的读取要等磁盘和多数派，ReadIndex 只等多数派。租约读和陈旧读谁也不等；租约读依赖时钟，陈旧读可能返回旧数据。',
     variants: modes,
   },
   staleness: {
     title: '读到的内容有多旧？',
     about: '一个客户端不断累加一个键，另一个在丢包时读取它。读到的值，已经被覆盖多久了？',
-    finding: '只有陈旧读会读到旧值：所问的节点错过的消息越多，值就越旧。另外三种代价更大，但从不返回已被覆盖的值。',
+    finding:
+      '节点错过的消息越多，陈旧读返回的值就越旧。走日志的读和 ReadIndex 从不返回旧值；只要时钟漂移不超过上限，租约读也不会。',
     variants: modes,
   },
   continents: {
@@ -85,16 +87,16 @@ const experiments: Readonly<Record<string, ExperimentTexts>> = {
   },
   'slow-disk': {
     title: '磁盘慢有什么代价？',
-    about: '超时和 etcd 的一样，循环也一样：领导者写完磁盘才发出心跳。一小时有多少次选举？',
+    about: '这个集群采用 etcd 的超时设置。和 etcd 一样，心跳要等领导者写完磁盘。一小时有多少次选举？',
     finding:
       '健康的集群一次选举也没有。单次写入的时间达到最短选举超时，选举就开始了。调大超时能掩盖慢磁盘，但领导者真正宕机时，选举也会推迟。',
     variants: { free: '心跳不等磁盘', waiting: '心跳等磁盘', patient: '等磁盘，超时从 3 秒起' },
   },
   'decision-messages': {
     title: '作一次决定要多少消息？',
-    about: '四种协议各写入一次。事情定下来以前，节点之间要发多少消息？',
+    about: '四种协议各写入一次。节点之间一共要发多少消息？',
     finding:
-      'Raft 借着下一个条目或心跳告诉跟随者“已提交”，所以每个跟随者只要两条消息。Paxos 和 ZAB 还要专门说一声“选定了”，两阶段提交再加一声“知道了”。',
+      'Raft 借着下一个条目或心跳告诉跟随者“已提交”，所以每个跟随者只要两条消息。这里的 Paxos 和 ZAB 用第三条消息宣布决定，不过 Multi-Paxos 同样可以捎带。两阶段提交还要用第四条来确认。',
     variants: four,
   },
   'decision-writes': {

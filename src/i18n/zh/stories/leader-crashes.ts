@@ -40,13 +40,13 @@ export const chapterCaptions: typeof en = {
     'some-once': { say: 'x 仍是 {value}，没有重复执行。每个请求都有序列号，这一个状态机已经见过。' },
     'all-store': {
       say: '第四种：{holders} 都有了条目 {entry}，但 {dead} 一个回复也没等到就宕机了。',
-      ask: '问听众：每个节点都有这个条目，为什么还不算提交？原因就在图 8。',
+      ask: '这个条目其实已经提交，只是没有节点知道。问听众：下一任领导者怎样才能得知？',
     },
     'all-lead': {
       say: '{leader} 当选。每份日志都有条目 {entry}，它丢不了。只是 {leader} 还不知道这一点，旧任期 {old} 的条目也不靠副本数提交。',
     },
     'all-commit': {
-      say: '{leader} 自己的条目 {own} 到了多数派，条目 {entry} 随之提交。写入已经成功，只是还没有谁告诉客户端。',
+      say: '{leader} 自己的条目 {own} 复制到多数派后，它就知道条目 {entry} 也已提交。客户端还没有收到回复。',
     },
     'all-once': { say: '客户端重试，收到回复：写入成功。命令在日志里有{times}份，x 仍是 {value}。' },
     committed: { say: '第五种：{leader} 得到多数派确认，提交条目 {entry}，并回复客户端。跟随者还不知道。' },

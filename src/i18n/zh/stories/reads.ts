@@ -31,7 +31,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：ReadIndex 省了什么？省了日志和磁盘，没有省往返。',
     },
     lease: {
-      say: '租约读连这一轮也省了：多数派刚刚回复过 {leader}，暂时不会选出别人。它立即回复：x 是 {value}。',
+      say: '租约读连这次往返也省了。{leader} 刚发出的心跳得到了多数派的确认，它们暂时不会另选领导者，所以它直接回复 x 是 {value}。',
       tryIt: '租约依赖时钟。在“时钟与磁盘”中把 {leader} 的时钟调慢一半，再隔离它：它还会回复“x? lease”多久？',
       ask: '问听众：租约依赖什么？依赖时钟走得一样快，而不是时间一样准。',
     },
@@ -77,11 +77,11 @@ export const chapterCaptions: typeof en = {
     },
     'new-done': { say: '加上 {other} 的回复，多数派也确认了 {leader}。现在可以回复：x 是 {value}。' },
     'follower-asks': {
-      say: '读请求都得由领导者回复吗？客户端 {client} 问的是跟随者 {actor}，它就去问 {leader}：日志提交到哪里了？',
+      say: '读请求都得由领导者回复吗？客户端 {client} 问的是跟随者 {actor}，它先向 {leader} 要一个读索引（read index）。',
       tryIt: '在 {leader} 回复之前把它隔离。{actor} 还会回复客户端吗？',
     },
     'follower-index': {
-      say: '{leader} 先确认自己仍是领导者，和处理自己收到的读请求一样。',
+      say: '{leader} 要做的检查和自己处理读请求时一样：它已提交过本任期的条目，于是记下 commitIndex，再确认自己仍是领导者。',
     },
     'follower-told': { say: '然后它告诉 {reader}：日志已提交到条目 {commit}。' },
     'follower-answers': {

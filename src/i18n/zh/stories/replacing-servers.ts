@@ -13,14 +13,16 @@ export const chapterCaptions: typeof en = {
       ask: '请听众表决：先加入还是先移除？多数人想先加入。',
     },
     added: { say: '先加入 {fresh}。连坏掉的 {dead} 在内，成员变成{count}个，多数派变成{need}个。' },
-    fails: { say: '{fresh} 也出了故障，地址写错就足够了。{count}个成员只剩{left}个。' },
+    fails: { say: '接着 {fresh} 也宕机了，{count}个成员只剩{left}个。' },
     stuck: { say: '不够多数派，{leader} 什么也提交不了。所以只要有成员宕机，etcd 默认就拒绝加入新节点。' },
     removed: {
       say: '换个顺序：先移除 {dead}。还有{count}个成员，多数派是{need}个。',
       ask: '问听众：有什么变了？只有顺序。',
     },
     joined: { say: '再加入 {fresh}：{count}个成员，多数派仍是{need}个。宕机的成员在移除之前一直计入总数。' },
-    'goes-on': { say: '{fresh} 又出了故障，这次没有影响：x 是 {value}。所以要先移除，再加入。' },
+    'goes-on': {
+      say: '{fresh} 又宕机了，写入却照样提交，x 是 {value}。所以坏掉的节点要先移除；如果旧节点还能工作，则应先加入新节点。',
+    },
     leaves: {
       say: '节点也可以主动退出：consul leave，或 Kafka 的 remove-controller。{gone} 已退出，{count}个成员的多数派是{need}个。',
     },

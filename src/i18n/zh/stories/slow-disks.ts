@@ -12,7 +12,7 @@ export const chapterCaptions: typeof en = {
     waits: { say: '该发心跳了。但在 etcd 里，领导者可能要先写完磁盘才能发送，所以 {actor} 什么也没发出去。' },
     stands: { say: '{actor} 太久没有收到心跳。它不知道 {old} 为什么没有动静，于是参选。' },
     replaced: {
-      say: '{leader} 在任期 {leaderTerm} 当选。{old} 还活着，但写不了盘的领导者什么也提交不了，就该换掉。',
+      say: '{leader} 在任期 {leaderTerm} 当选。{old} 还活着，但它的磁盘拖住了每一次写入，换掉它是合理的。',
       ask: '问听众：这里是谁的错？没有节点宕机，谁都守规则。',
     },
     late: { say: '{old} 的心跳终于到了，{actor} 不再接受。etcd 会报警：failed to send out heartbeat on time。' },

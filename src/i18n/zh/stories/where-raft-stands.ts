@@ -24,7 +24,7 @@ export const chapterCaptions: typeof en = {
       say: 'ZooKeeper 的 ZAB：{dead} 宕机，{fresh} 当选并开启新纪元。其他节点先与它的历史同步，然后才继续写入。',
     },
     'raft-lost': {
-      say: 'Raft：{holders} 已有条目 {entry}，但 {dead} 还没得知就宕机了。所以它没有提交，也没有回复谁。',
+      say: 'Raft：{holders} 已有条目 {entry}，但 {dead} 还没得知就宕机了。所以它没有把条目标为已提交，也没有回复客户端。',
     },
     'raft-elects': {
       say: '{leader} 以{all}票中的{count}票当选。它的日志原样有效，包括条目 {entry}，不必先向别人收集条目。',

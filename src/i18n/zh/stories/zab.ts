@@ -12,7 +12,9 @@ export const chapterCaptions: typeof en = {
       say: 'ZooKeeper 把同样的数据存在几个节点上，找哪个写都行：{asked} 会把请求转交给领导者 {leader}。',
       ask: '问听众：谁来回复客户端？是领导者 S5，还是接到请求的 S2？答案是 S2。',
     },
-    proposed: { say: '{leader} 给它编号 {number}，也就是这个纪元的第一次写入，再发给大家。所有节点都按这个顺序保存。' },
+    proposed: {
+      say: '这是本纪元的第一次写入，{leader} 给它分配事务 ID（zxid）{number}，发给跟随者按序保存。这是 ZAB 的广播阶段。',
+    },
     committed: { say: '多数派已经存进磁盘。{leader} 宣布提交，大家一起执行。' },
     crash: {
       say: '这时领导者 {dead} 宕机了。{missed} 之前一直宕机，漏掉了 x=5，马上就回来。该由谁来领导？',
@@ -21,8 +23,8 @@ export const chapterCaptions: typeof en = {
     vote: { say: '谁等不到领导者，谁就先投给自己，同时说明自己的历史有多新。' },
     better: { say: '{changes} 的编号最大，数据却落后。它改投 {best}：存有 x=5 的节点里，{best} 的编号最大。' },
     elected: { say: '多数节点选了 {leader}。但它还不能接受写入：说不定旧领导者还在别处工作。' },
-    epoch: { say: '所以 {leader} 先开启纪元 {epoch}。凡是加入的节点，再也不听以前纪元的领导者。' },
-    share: { say: '然后 {leader} 把各个跟随者缺的那段历史发过去。{missed} 缺的是 x=5。' },
+    epoch: { say: '在发现（discovery）阶段，{leader} 开启纪元 {epoch}。节点加入之后，就不再跟随更早纪元的领导者。' },
+    share: { say: '在同步（synchronization）阶段，{leader} 把各个跟随者缺的那段历史发过去。{missed} 缺的是 x=5。' },
     history: { say: '{missed} 补上了漏掉的 x=5，历史和领导者的一致了。' },
     alone: {
       say: '再看另一个集群：{old} 是领导者，网络断了，自己却没发现。它独自写下 x=5。这能算数吗？',
@@ -30,7 +32,9 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：找 S5 写入的客户端听到了什么？什么都没有：没有多数派，就没有回复。',
     },
     meanwhile: { say: '不算。其他节点选出了 {leader}，在同一个位置写下了 x=7。' },
-    cut: { say: '{old} 回来一比对：它的 x=5，别人从来没有过。只好删掉。' },
-    'like-raft': { say: '纪元好比任期，也由多数派决定。ZAB 和 Raft 是近亲：ZooKeeper 用前者，etcd 用后者。' },
+    cut: { say: '{old} 重新连上，与新领导者同步。新领导者的历史里没有 x=5，所以 {old} 把它丢弃。' },
+    'like-raft': {
+      say: '纪元相当于 Raft 的任期。不同的是，ZAB 的领导者要先让多数派完成同步才接受写入，Raft 的领导者则边写入边修复日志。',
+    },
   },
 };
