@@ -34,7 +34,7 @@ export const challengeTexts: typeof en = {
     parts: { committed: '{leader} 此刻认为条目 {entry} 已提交吗', survives: '它最终还在多数派上吗' },
     why: {
       overwritten:
-        '旧任期的条目，副本再多也不算提交。{last} 最后一个条目的任期 {between} 更大，所以仍能当选并覆盖它。好在没有客户端收到过写入成功的回复。',
+        '旧任期的条目，副本再多也不算提交。{last} 最后一个条目的任期 {between} 更大，所以仍能当选并覆盖它。没有客户端收到过写入成功的回复。',
       committed:
         '任期 {term} 的条目到了多数派，旧条目才随之提交。它自己的副本再多也不算。此后 {last} 最后一个条目的任期只有 {between}，再也选不上。',
       off: '{leader} 认为条目已提交，{last} 却照样覆盖了它。只数副本靠不住：已提交的条目丢了。',
@@ -53,8 +53,8 @@ export const challengeTexts: typeof en = {
     parts: { quiet: '写入之前，它的 commitIndex 是多少', after: '写入之后，它的 commitIndex 是多少' },
     why: {
       plain:
-        '{next} 不能靠数旧任期的副本来提交。有了这次写入，才有任期 {term} 的条目可数：它到达多数派后，直到条目 {after} 都已提交。',
-      noop: '空条目属于任期 {term}，{next} 可以数它的副本。所以客户端还没写入，直到条目 {quiet} 就已提交。',
+        '{next} 不能靠数旧任期的副本来提交。有了这次写入，才有任期 {term} 的条目可数：它到达多数派后，条目 {after} 及之前的条目都已提交。',
+      noop: '空条目属于任期 {term}，{next} 可以数它的副本。所以客户端还没写入，条目 {quiet} 及之前的条目就都已提交。',
     },
     change: { plain: '同样的情形，但立即追加空条目', noop: '同样的情形，但没有空条目' },
   },
@@ -64,7 +64,7 @@ export const challengeTexts: typeof en = {
     },
     parts: { commits: '{leader} 退位前会提交条目 {entry} 吗', holds: '{next} 有条目 {entry} 吗' },
     why: {
-      late: '回复先到，新任期的消息后到，所以 {leader} 提交了它。这没有坏处：已提交的条目，后来的领导者都有。',
+      late: '回复先到，新任期的消息后到，所以 {leader} 提交了它。这是安全的，因为已提交的条目，后来的领导者都有。',
       overtaken: '{leader} 先得知任期 {newTerm}，于是退位。什么也没丢：{next} 有条目 {entry}，会随自己的条目一起提交。',
       alone: '只有 {stored} 存了条目 {entry}，永远等不到多数派确认。{next} 没有它也当选了，并且会覆盖它。',
     },
@@ -105,11 +105,12 @@ export const challengeTexts: typeof en = {
       ownEntry: '领导者提交自己任期的条目时',
     },
     why: {
-      plain: '任期、投票和日志在磁盘上，其他的都忘了。{first} 要先提交任期 {term} 的空条目，才能知道前面的条目已提交。',
+      plain:
+        '任期、投票和日志在磁盘上，其他的状态都丢了。{first} 要先提交任期 {term} 的空条目，才能知道前面的条目已提交。',
       plainQuiet:
-        '任期、投票和日志在磁盘上，其他的都忘了。这里新领导者不追加空条目，{first} 只能等任期 {term} 的写入 {write}。',
+        '任期、投票和日志在磁盘上，其他的状态都丢了。这里新领导者不追加空条目，{first} 只能等任期 {term} 的写入 {write}。',
       snapshot:
-        '任期、投票、日志和快照在磁盘上，commitIndex 从 {base} 开始。快照里的都已提交，后面的要等任期 {term} 的条目。',
+        '任期、投票、日志和快照在磁盘上，commitIndex 从 {base} 开始。快照里的都已提交，后面的要等任期 {term} 的条目提交。',
       snapshotQuiet:
         '快照里的都已提交，所以 commitIndex 从 {base} 开始。这里新领导者不追加空条目，{first} 只能等任期 {term} 的写入 {write}。',
     },

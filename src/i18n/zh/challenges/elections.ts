@@ -50,6 +50,6 @@ export const challengeTexts: typeof en = {
       enough: '{forget} 在同一任期投了两次。{second} 得{votes}票，而需要{majority}票，所以领导者仍只有一个：全靠运气。',
       kept: '{forget} 从磁盘上找回了投票记录，不再投给别人。{second} 得{votes}票，而需要{majority}票，所以这个任期仍然只有一个领导者。',
     },
-    change: { off: '同样的情形，但投票写入磁盘', on: '同样的情形，但投票会被忘记' },
+    change: { off: '同样的情形，但投票写入磁盘', on: '同样的情形，但投票不持久化' },
   },
 };

@@ -26,7 +26,7 @@ export const challengeTexts: typeof en = {
       large:
         'nextIndex 为 {nextIndex}，偏大，只是多花时间。每被拒绝一次（这里 {refusals} 次），{leader} 后退一步，直到两份日志对上。',
       diverged:
-        '{leader} 退到日志对上为止，{follower} 删除不同的条目。每被拒绝一次（这里 {refusals} 次）就退一步，之后换上 {leader} 的条目。',
+        '{leader} 退到日志对上为止，{follower} 删除冲突的条目。每被拒绝一次（这里 {refusals} 次）就退一步，之后换上 {leader} 的条目。',
     },
     change: { ask: '同样的情形，但每次拒绝跳过一整个任期' },
   },
@@ -37,7 +37,7 @@ export const challengeTexts: typeof en = {
     },
     parts: { length: '之后 {follower} 的日志到哪个条目' },
     why: {
-      kept: '只有冲突的条目才会删除。迟到的请求没有提到的都保留，直到条目 {length}。所以消息迟到、重复、乱序都不要紧。',
+      kept: '只有冲突的条目才会删除。这里没有冲突，日志仍然到条目 {length}。所以消息迟到、重复、乱序都不要紧。',
       cut: '迟到的请求删掉了 {follower} 已经确认过的条目。日志只到条目 {length}，而领导者可能已凭那些确认提交了更多。',
     },
     change: { on: '同样的情形，但关闭规则', off: '同样的情形，但启用规则' },

@@ -3,19 +3,19 @@ import type { challengeTexts as en } from '../../en/challenges/members';
 export const challengeTexts: typeof en = {
   'joint-majority': {
     ask: {
-      joint: '集群正用联合共识从 {oldOnes} 扩到五个节点。网络分区时，{informed} 有这个条目。',
-      single: '{newOnes} 正在加入 {oldOnes}。网络分区时，{informed} 有这个条目。',
-      jump: '有一条规则被关闭：集群一步从 {oldOnes} 扩到五个节点。网络分区时，{informed} 有这个条目。',
+      joint: '集群正用联合共识从 {oldOnes} 扩到五个节点。网络分区时，{informed} 有联合条目。',
+      single: '{newOnes} 正在加入 {oldOnes}。网络分区时，{informed} 有新配置。',
+      jump: '有一条规则被关闭：集群一步从 {oldOnes} 扩到五个节点。网络分区时，{informed} 有新配置。',
     },
     parts: { commit: '哪一侧能选出领导者并提交写入' },
     words: { sideA: '{sideA}', sideB: '{sideB}' },
     why: {
       joint:
-        '{leader} 既要旧成员的多数派，也要新成员的多数派。这是联合配置的要求。{oldOnes} 中的多数只在一侧，所以两侧不可能各自做主。',
+        '联合共识期间，{leader} 需要新旧两个配置各自的多数派。只有一侧占 {oldOnes} 的多数，所以两侧不可能作出冲突的决定。',
       single: '只加一个节点，新旧多数派必有交集。{oldOnes} 的多数派总与新的多数派重叠，所以不用联合共识也安全。',
-      both: '两侧各算各的，都有多数派。{sideA} 按旧成员计数，{sideB} 按新成员计数，都能提交：两份日志从此各走各的路。',
+      both: '两侧都认为自己有多数派。{sideA} 使用旧配置，{sideB} 使用新配置。两侧都能提交，日志从此分叉。',
     },
-    change: { joint: '一步到位，关闭规则', single: '同样的情形，但关闭规则', jump: '同样的情形，但启用规则' },
+    change: { joint: '同样的情形，但不用联合共识', single: '同样的情形，但关闭规则', jump: '同样的情形，但启用规则' },
   },
   'leaving-early': {
     ask: {

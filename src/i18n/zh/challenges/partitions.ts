@@ -16,9 +16,9 @@ export const challengeTexts: typeof en = {
       quorum: '启用了 CheckQuorum，网络刚刚分区。一个客户端向旧领导者 {leader} 写入，稍后另一个向 {other} 写入。',
     },
     parts: { leaders: '一秒之后，有几个节点自认是领导者', answered: '哪些写入成功' },
-    words: { client1: '向 {leader} 的', client2: '向 {other} 的' },
+    words: { client1: '发给 {leader} 的写入', client2: '发给 {other} 的写入' },
     why: {
-      both: '{leader} 还以为自己是领导者，但凑不齐{majority}个节点，提交不了。{others} 选出了自己的领导者：领导者有{leaders}个，说了算的只有一个。',
+      both: '{leader} 还以为自己是领导者，但凑不齐{majority}个节点，提交不了。{others} 选出了自己的领导者：领导者有{leaders}个，能提交的只有一个。',
       stepsDown: '{leader} 在整个超时内没有收到多数派的回复，于是退位。{others} 选出领导者，提交了客户端的写入。',
       majority: '{own} 是多数派，{leader} 继续领导和提交。{others} 凑不成多数派，选不出领导者。',
     },
@@ -28,8 +28,7 @@ export const challengeTexts: typeof en = {
     ask: { ask: '{leader} 领导任期 {old} 时被隔开，{next} 领导任期 {term}。两边都接受过写入，现在网络恢复。' },
     parts: { log: '之后 {leader} 的日志是哪一个', gone: '如果没人重发，哪些写入会丢失' },
     why: {
-      overwritten:
-        '{leader} 改为跟随 {next}，删除了 {next} 没有的条目。它得知任期 {term}，换上 {next} 的条目。被删除的条目，从来没有提交过。',
+      overwritten: '{leader} 得知任期 {term} 后退位，把自己的新条目换成 {next} 的。被删除的条目都没有提交过。',
     },
     change: { ask: '不恢复网络，而让 {next} 宕机' },
   },
@@ -46,16 +45,16 @@ export const challengeTexts: typeof en = {
     why: {
       stale:
         '另一侧已提交 {fresh}，{leader} 却回复 {old}：这就是陈旧读。按 Raft 的规则，它得先问多数派，也就不会回复。',
-      current: '{leader} 谁也没问，立即回复 {old}。时间这么短，不可能选出别的领导者，所以它仍是最新值。',
+      current: '{leader} 没有联系其他节点，立即回复 {old}。时间这么短，不可能选出别的领导者，所以它仍是最新值。',
       silent: '{leader} 要先请多数派确认自己仍是领导者，却联系不上多数派。宁可不回复，也不能返回旧值。',
       expired: '在别的节点可能当选之前，租约就会到期。{leader} 的租约已到期，不能再独自回复 {old}。',
     },
     change: {
       stale: '同样的情形，但启用规则',
       staleEarly: '同样的情形，但启用规则',
-      readIndex: '同样的情形，但领导者谁也不问',
-      lease: '同样的情形，但领导者谁也不问',
-      leaseEarly: '同样的情形，但领导者谁也不问',
+      readIndex: '同样的情形，但不确认领导者身份',
+      lease: '同样的情形，但不确认领导者身份',
+      leaseEarly: '同样的情形，但不确认领导者身份',
     },
   },
   'safe-read': {
@@ -66,9 +65,9 @@ export const challengeTexts: typeof en = {
       answers:
         '{leader} 提交过当前任期的条目，又有{side}个节点确认它在任。这是{all}个节点的多数派，它也知道哪些已经提交，所以可以回答。',
       majority: '{all}个节点中只有{side}个确认 {leader} 在任。其余节点可能已经另选领导者、写了新值，所以它不能回答。',
-      ownTerm: '多数派都认 {leader}，但它还没提交过当前任期的条目，不知道哪些写入已经完成。读请求只能等。',
+      ownTerm: '{leader} 联系得上多数派，但还没提交过当前任期的条目，不知道哪些写入已经提交。读请求只能等。',
     },
-    change: { ask: '同样的情形，但领导者谁也不问' },
+    change: { ask: '同样的情形，但不确认领导者身份' },
   },
   'same-number': {
     ask: { ask: '{old} 没有回复 {own}。后来 {leader} 写入了 {other}。现在 {own} 用同一个序列号重试。' },

@@ -4,12 +4,12 @@ export const glossaryTexts: typeof en = {
   'commit-index': {
     name: 'commitIndex',
     forms: ['commitIndex'],
-    says: '节点所知的最后一个已提交条目的索引。到它为止的条目都是安全的。',
+    says: '节点所知的最后一个已提交条目的索引。到它为止的条目都可以应用。',
   },
   'last-applied': {
     name: 'lastApplied',
     forms: ['lastApplied'],
-    says: '节点在自己的数据上执行过的最后一个条目的索引。',
+    says: '节点已应用到状态机的最后一个条目的索引。',
   },
   'next-index': {
     name: 'nextIndex',
@@ -39,12 +39,12 @@ export const glossaryTexts: typeof en = {
   'append-entries': {
     name: 'AppendEntries',
     forms: ['AppendEntries'],
-    says: '领导者发给跟随者的消息：带着新条目，或者不带条目，只作心跳。',
+    says: '领导者用来复制条目的 RPC。不带条目时就是心跳。',
   },
   'request-vote': {
     name: 'RequestVote',
     forms: ['RequestVote', '投票请求', '拉票请求'],
-    says: '候选人的投票请求，同时说明自己的日志在哪里结束。',
+    says: '候选人用来请求投票的 RPC，带有它最后一个条目的索引和任期。',
   },
   'install-snapshot': {
     name: 'InstallSnapshot',
@@ -54,7 +54,7 @@ export const glossaryTexts: typeof en = {
   'pre-vote': {
     name: 'PreVote',
     forms: ['PreVote', '预投票'],
-    says: '参选之前先问一句“我能选上吗”，能选上才增加任期。',
+    says: '选举前的一轮试探。多数派表示愿意投票，节点才增加任期。',
   },
   'check-quorum': {
     name: 'CheckQuorum',
@@ -69,7 +69,7 @@ export const glossaryTexts: typeof en = {
   'joint-consensus': {
     name: '联合共识（Joint consensus）',
     forms: ['联合共识', '共同一致', 'Cold,new'],
-    says: '新旧两个配置交替的阶段，每个决定都要同时得到两边的多数派。',
+    says: '成员变更的过渡阶段，每个决定都需要新旧两个配置各自的多数派。',
   },
   'split-vote': {
     name: '选票瓜分（Split vote）',
@@ -79,12 +79,12 @@ export const glossaryTexts: typeof en = {
   'election-timeout': {
     name: '选举超时（Election timeout）',
     forms: ['选举超时', '定时器'],
-    says: '跟随者等待领导者的最长时间，超过就自己参选。这个时间是随机的。',
+    says: '跟随者等待领导者的最长时间，超过就自己参选。这个时间是随机的，以免平票。',
   },
   'state-machine': {
     name: '状态机（State machine）',
     forms: ['状态机'],
-    says: '应用程序的数据，只按日志改变。日志相同，数据就相同。',
+    says: '应用程序的数据，只能通过按顺序应用日志里的命令来改变。',
   },
   'serial-number': {
     name: '序列号（Serial number）',
@@ -164,12 +164,12 @@ export const glossaryTexts: typeof en = {
   configuration: {
     name: '配置（Configuration）',
     forms: ['配置'],
-    says: '选票和副本都算数的节点名单。它本身也是日志里的一个条目。',
+    says: '计入多数派的那一组节点。对它的变更以日志条目的形式保存。',
   },
   partition: {
     name: '网络分区（Partition）',
     forms: ['网络分区'],
-    says: '网络断开，一边的节点听不到另一边。',
+    says: '使一组节点无法与其余节点通信的网络故障。',
   },
   consensus: {
     name: '共识（Consensus）',
@@ -199,7 +199,7 @@ export const glossaryTexts: typeof en = {
   snapshot: {
     name: '快照（Snapshot）',
     forms: ['快照'],
-    says: '执行到某个条目为止的全部数据，用来取代该条目及其之前的日志。',
+    says: '状态机在某个条目处的完整副本，用来取代该条目及之前的日志。',
   },
   heartbeat: {
     name: '心跳（Heartbeat）',
@@ -219,7 +219,7 @@ export const glossaryTexts: typeof en = {
   follower: {
     name: '跟随者（Follower）',
     forms: ['跟随者'],
-    says: '听从领导者、也回复候选人的节点。',
+    says: '只响应领导者和候选人的请求的节点。',
   },
   leader: {
     name: '领导者（Leader）',
@@ -234,7 +234,7 @@ export const glossaryTexts: typeof en = {
   applied: {
     name: '已应用（Applied）',
     forms: ['已应用', '应用'],
-    says: '命令已经执行，改变了这个节点的数据。',
+    says: '节点在状态机上执行了条目里的命令，这个条目就已应用。',
   },
   election: {
     name: '选举（Election）',
@@ -244,7 +244,7 @@ export const glossaryTexts: typeof en = {
   vote: {
     name: '投票（Vote）',
     forms: ['投票', '选票'],
-    says: '每个节点每个任期只有一票，投给第一个日志足够新的候选人。',
+    says: '每个节点每个任期只有一票，投给第一个日志至少和自己一样新的候选人。',
   },
   entry: {
     name: '条目（Entry）',

@@ -6,7 +6,7 @@ export const faqTexts: typeof en = {
     answer:
       '它并不阻止覆盖，而是阻止领导者过早宣布旧条目已提交。领导者要等到自己任期的某个条目存到多数派上。此后，没有这个条目的节点得不到多数票，前面的条目也就没有谁能覆盖了。',
     tryIt: '继续播放。谁会当选？“果酱”又会怎样？',
-    also: 'commit only current term, 图8, 图 8, figure 8, 5.4.2, 提交规则, 当前任期, 旧任期的日志, 之前任期, 幽灵日志, 幽灵复现',
+    also: 'commit only current term, 图8, 图 8, figure 8, 5.4.2, 提交规则, 当前任期, 旧任期的日志, 之前任期',
   },
   'figure-8-lost': {
     ask: '图 8 (d) 中，已在多数派上的日志被覆盖，这不是丢数据吗？',
@@ -18,9 +18,9 @@ export const faqTexts: typeof en = {
   'no-op': {
     ask: '新领导者为什么要先写一个空条目（no-op）？',
     answer:
-      '新领导者有全部已提交的条目，却不知道提交到了哪里。它只能靠自己任期的条目来确认，所以立刻写一个空条目。这一条提交了，之前的也就全部提交，领导者才能处理读请求。',
+      '新领导者有全部已提交的条目，却不知道提交到了哪里。它只能为自己任期的条目清点副本，所以立刻写一个空条目。这一条提交了，之前的也就全部提交，领导者才能处理读请求。',
     tryIt: '重启 S3，再让 S1 宕机。下一任领导者追加的第一个条目是什么？',
-    also: 'noop, no-op, 空日志, 空条目, 新leader, 上任后第一条日志',
+    also: 'noop, no-op, 空日志, 空条目, 新leader, 上任后第一条日志, 幽灵日志, 幽灵复现',
   },
   'committed-then-crash': {
     ask: '领导者提交并回复客户端后立刻宕机，别人还不知道已提交，日志会丢吗？',
@@ -53,7 +53,7 @@ export const faqTexts: typeof en = {
   'three-indexes': {
     ask: 'matchIndex、nextIndex 和 commitIndex 有什么区别？',
     answer:
-      'nextIndex 是猜测，matchIndex 是确知的事实，commitIndex 是由这些事实得出的结论。前两个由领导者为每个跟随者各记一份。提交时绝不能拿 nextIndex 来数。',
+      '领导者为每个跟随者记录两个索引：nextIndex 是对下一个该发什么的猜测，matchIndex 是确知跟随者已有的部分。commitIndex 由各个 matchIndex 算出。绝不能用 nextIndex 来判断提交。',
     fields: {
       nextIndex: '下一条要发的条目。从领导者日志的末尾之后开始，日志每对不上一次就往回退',
       matchIndex: '跟随者确认过的最后一条。每任领导者都从 0 记起，只增不减',
@@ -85,8 +85,8 @@ export const faqTexts: typeof en = {
   'late-append': {
     ask: '迟到的旧 AppendEntries 比较短，要把后面的日志截掉吗？',
     answer:
-      '不要。只有条目确实冲突时才删除，也就是索引相同而任期不同。如果消息里的条目日志中都已经有了，后面的要保留，因为领导者可能已经把它们算作存好了。',
-    tryIt: '打开“规则”，让每次 AppendEntries 都截断日志。会丢掉什么？',
+      '不要。只有条目确实冲突时才删除，也就是索引相同而任期不同。如果消息里的条目日志中都已经有了，后面的要保留，因为领导者可能已经把这些副本计入了提交。',
+    tryIt: '打开“规则”，关闭“其余一概不删”。会丢掉什么？',
     also: '截断日志, 乱序, 延迟的消息, prevLogIndex, 过期的 AppendEntries, 重复消息',
   },
   'faster-back-up': {
@@ -99,14 +99,14 @@ export const faqTexts: typeof en = {
   'two-checks': {
     ask: 'lastLogIndex 和 prevLogIndex 是一回事吗？',
     answer:
-      '不是，它们用于两种不同的检查。投票请求说明候选人的日志在哪里结束，投票者要判断它是否至少和自己的一样新。AppendEntries 说明新条目的前一个是什么，跟随者要判断自己是否恰好有那一个。',
+      '不是，它们用于两种不同的检查。RequestVote 里的 lastLogIndex 说明候选人的日志在哪里结束，投票者要判断它是否至少和自己的一样新。AppendEntries 里的 prevLogIndex 指向新条目的前一个条目，跟随者要判断自己是否恰好有那一个。',
     tryIt: '选中这条消息看它的字段，再找一条 AppendEntries 比较。',
     also: 'lastLogIndex, lastLogTerm, prevLogIndex, prevLogTerm, 日志较新, 一致性检查',
   },
   'saved-vote': {
     ask: '投票还没写入磁盘就宕机了怎么办？',
     answer:
-      '那就没有谁知道这一票。节点总是先把任期、投票和新条目写入磁盘，然后才回复。所以重启之后，它不会违背自己答应过的事。',
+      '那就没有谁知道这一票，也就没有影响。节点总是先把任期、投票和新条目写入磁盘，然后才回复。所以重启之后，它不会违背自己先前的回复。',
     tryIt: '让这个节点宕机再重启，看它投给了谁。',
     also: '持久化投票, 先落盘再回复, fsync, 持久化状态, 刷盘, votedFor 持久化, 重启后记住什么, 哪些状态要持久化, 重启后还记得投票吗',
   },

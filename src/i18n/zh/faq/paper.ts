@@ -10,7 +10,8 @@ export const faqTexts: typeof en = {
   },
   'leader-append-only': {
     ask: '什么是领导者只追加（Leader Append-Only）？',
-    answer: '领导者在任期间，只在自己的日志末尾追加条目，从不修改或删除。别的日志与它不同，就由别的日志让步。',
+    answer:
+      '领导者在任期间，只在自己的日志末尾追加条目，从不修改或删除。跟随者的日志与它冲突时，要改的是跟随者的日志。',
     tryIt: '往回退，重看修复的过程。删除条目的是哪个节点？',
     also: '只追加, 领导者只追加, 图 3',
   },
@@ -37,13 +38,13 @@ export const faqTexts: typeof en = {
   },
   'request-vote': {
     ask: 'RequestVote 消息里有什么？',
-    answer: '候选人用它来拉票。最后两个字段说明自己的日志有多新。',
+    answer: '候选人用它来请求投票。最后两个字段说明自己的日志有多新。',
     fields: {
       term: '候选人的任期',
-      candidateId: '谁在拉票',
+      candidateId: '请求投票的候选人',
       lastLogIndex: '最后一个条目的索引',
       lastLogTerm: '最后一个条目的任期',
-      'reply: term': '如果更大，候选人就退出竞选',
+      'reply: term': '投票者的任期。如果更大，候选人就变回跟随者',
       'reply: voteGranted': '是否投给它',
     },
     tryIt: '让另一个节点超时，再选中它的一条请求，就能看到这些字段。',
@@ -58,8 +59,8 @@ export const faqTexts: typeof en = {
       prevLogIndex: '新条目的前一个条目的索引',
       prevLogTerm: '前一个条目的任期',
       entries: '新条目；心跳里没有',
-      leaderCommit: '领导者已提交到哪里',
-      'reply: term': '如果更大，领导者就退位',
+      leaderCommit: '领导者的 commitIndex',
+      'reply: term': '跟随者的任期。如果更大，领导者就退位',
       'reply: success': '任期没有过时，而且跟随者有前一个条目',
     },
     tryIt: '写入一个值，再选中一条消息，就能看到这些字段。',

@@ -72,7 +72,7 @@ export const nonRaftProtocolTexts: typeof english = {
     lanePaused: '卡住了',
   },
   disks: '各节点存了什么',
-  diskNotes: { begin: '已询问', prepared: '已准备', commit: '已提交', abort: '已回滚', chosen: '已选定' },
+  diskNotes: { begin: '已询问', prepared: '已准备', commit: '已提交', abort: '已中止', chosen: '已选定' },
   why: '刚刚发生了什么',
   promises: {
     agreement: promise('一致性', '任何两个节点都不会得出不同的结论。', '两个节点得出了不同的结论'),
@@ -117,7 +117,7 @@ export const nonRaftProtocolTexts: typeof english = {
     waitInDoubt: {
       name: '答应了就要等到底',
       says: '投过赞成票的节点，等多久也要等到结果。',
-      breaks: '有的节点已经提交，有的却自己取消了。',
+      breaks: '有的节点已经提交，有的却自己中止了。',
     },
     needAllVotes: {
       name: '没回话不算同意',
@@ -242,21 +242,21 @@ export const nonRaftProtocolTexts: typeof english = {
     keyLocked: ({ s, value }) => `${s} 反对 ${value}：同一个键先前还有一次写入，它承诺过，正在等结果。`,
     voteNo: ({ s, value }) => `${s} 现在不接受写入，对 ${value} 投反对票，不再更改。`,
     commitWhenAll: ({ s }) => `全票赞成，于是 ${s} 把“提交”写入磁盘。`,
-    abortOnNo: ({ s }) => `一票反对就够了，${s} 取消事务。`,
-    abortOnSilence: ({ s }) => `票没有收齐，${s} 等不下去了，取消事务。`,
+    abortOnNo: ({ s }) => `一票反对就够了，${s} 中止事务。`,
+    abortOnSilence: ({ s }) => `票没有收齐，${s} 等不下去了，中止事务。`,
     obey: ({ s, n }) => `${s} 收到事务 #${n} 的决定，照办。`,
     askAgain: ({ s }) => `${s} 已经承诺，不能自作主张，只好去问其他节点事务的结果，在有谁知道之前一直等着。`,
     repeatDecision: ({ s }) => `${s} 还没收齐确认，再通知一遍。`,
-    callOff: ({ s, from }) => `${s} 不记得投过赞成票，而少了它这一票，谁都不该提交。它取消事务，并告诉 ${from}。`,
+    callOff: ({ s, from }) => `${s} 不记得投过赞成票，而少了它这一票，谁都不该提交。它中止事务，并告诉 ${from}。`,
     answerInquiry: ({ s, from }) => `${s} 此时已经知道事务的结果，把它告诉 ${from}。`,
     forget: ({ s, n, decision }) =>
-      `所有节点都确认了事务 #${n} ${decision === 'commit' ? '已提交' : '已取消'}，${s} 不必再记着它。`,
+      `所有节点都确认了事务 #${n} ${decision === 'commit' ? '已提交' : '已中止'}，${s} 不必再记着它。`,
     recover: ({ s, n, decision }) =>
       decision === 'commit'
         ? `${s} 回来后先读日志：事务 #${n} 的“提交”已经落盘，照此办理。`
-        : `${s} 回来后先读日志：磁盘上没有事务 #${n} 的“提交”，这个事务只能取消。`,
+        : `${s} 回来后先读日志：磁盘上没有事务 #${n} 的“提交”，这个事务只能中止。`,
     stillInDoubt: ({ s }) => `${s} 回来了。承诺还在磁盘上，它得去问事务的结果。`,
-    breakPromise: ({ s }) => `${s} 等得不耐烦，自己取消了事务。这违背了它的承诺。`,
+    breakPromise: ({ s }) => `${s} 等得不耐烦，自己中止了事务。这违背了它的承诺。`,
     silenceIsYes: ({ s }) => `${s} 把没回话当成了同意。`,
     ignoreValue: ({ s, rules }) =>
       rules.includes('proposeOwn')
@@ -329,7 +329,7 @@ export const nonRaftProtocolTexts: typeof english = {
       Prepare: ({ from, to, value }) => `${from} 问 ${to}：能写入 ${value} 吗？`,
       Vote: ({ from, to, yes }) => `${from} 回复 ${to}：${yes ? '可以，我承诺' : '不行'}。`,
       Commit: ({ from, to }) => `${from} 通知 ${to}：提交事务。`,
-      Abort: ({ from, to }) => `${from} 通知 ${to}：取消事务。`,
+      Abort: ({ from, to }) => `${from} 通知 ${to}：中止事务。`,
       Ack: ({ from, to }) => `${from} 回复 ${to}：知道了。`,
       Inquiry: ({ from, to }) => `${from} 问 ${to}：那个事务后来怎么样了？`,
     },
@@ -423,7 +423,7 @@ export const nonRaftProtocolTexts: typeof english = {
     },
     'giving-up': {
       title: '要是不肯再等呢？',
-      see: 'S2 提交了，S4 等得不耐烦，取消了。两边的数据从此对不上。',
+      see: 'S2 提交了，S4 等得不耐烦，中止了。两边的数据从此对不上。',
       tryIt: '在“规则”里恢复去掉的那一条，看它们怎样去问 S2。',
     },
     'one-value': {
@@ -544,7 +544,7 @@ export const nonRaftProtocolTexts: typeof english = {
     },
     'nobody-waits': {
       title: '谁都不肯等',
-      see: 'S1 已经提交 x=5，消息却没送到。S3 等不及，自己取消了。',
+      see: 'S1 已经提交 x=5，消息却没送到。S3 等不及，自己中止了。',
       tryIt: '恢复去掉的规则。现在谁在等，等到什么时候？',
     },
     'silence-is-yes': {

@@ -10,18 +10,18 @@ export const chapterCaptions: typeof en = {
   },
   steps: {
     away: { say: '{dead} 宕机，日志停在条目 {last}。接下来的写入，它都会错过。' },
-    commit: { say: '{holders} 都存了条目 {commit}：它已提交。{away} 却从没听说过它。' },
+    commit: { say: '{holders} 都存了条目 {commit}，所以它已提交。{away} 却从没收到过它。' },
     crash: {
       say: '领导者 {dead} 宕机，而 {back} 恢复运行。{back} 的日志只到条目 {own}，其他节点的到条目 {others}。',
       ask: '问听众：这个集群里谁绝不能当领导者，为什么？',
     },
-    stands: { say: '偏偏 {actor} 最先参选！如果它当选，大家都得以它的日志为准，已提交的条目 {committed} 就丢了。' },
+    stands: { say: '偏偏 {actor} 最先参选。如果它当选，大家都得以它的日志为准，已提交的条目 {committed} 就丢了。' },
     asks: {
       say: '所以投票请求要写明最后一个条目（lastLogIndex、lastLogTerm）。{candidate} 的是任期 {lastTerm} 的条目 {last}。',
       ask: '先请听众代替其中一个节点投票，再看它怎么投。',
     },
     refuse: {
-      say: '{actor} 比较日志：最后一个条目的任期都是 {both}，自己到条目 {own}，{candidate} 只到条目 {theirs}。对方较旧，不投。',
+      say: '{actor} 比较日志：最后一个条目的任期都是 {both}，自己到条目 {own}，{candidate} 只到条目 {theirs}。对方较旧，所以拒绝投票。',
       tryIt: '在“规则”中关闭这条规则。谁会丢掉什么？',
     },
     alone: { say: '其他节点都拒绝了，{candidate} 只有自己的{votes}票。它可以一再参选，但永远选不上。' },
@@ -37,10 +37,10 @@ export const chapterCaptions: typeof en = {
       ask: '请听众快速判断：较新还是较旧？最后一题多数人会错，因为长的反而旧。',
     },
     longer: {
-      say: '{actor} 最后一个条目的任期也是 {lastTerm}，但日志到条目 {own}，对方只到 {theirs}。任期相同，长的较新：不投。',
+      say: '{actor} 最后一个条目的任期也是 {lastTerm}，但日志到条目 {own}，对方只到 {theirs}。任期相同，长的较新，所以拒绝投票。',
     },
     newer: {
-      say: '{actor} 最后一个条目的任期是 {own}，{candidate} 的是 {theirs}。任期大的较新，与长短无关：不投。',
+      say: '{actor} 最后一个条目的任期是 {own}，{candidate} 的是 {theirs}。任期大的较新，与长短无关，所以 {actor} 拒绝投票。',
       predict: {
         question: '下一个节点的日志比 {candidate} 的长，但最后一个条目的任期较小。它投不投？',
         options: ['投', '不投'],
@@ -48,10 +48,10 @@ export const chapterCaptions: typeof en = {
       },
     },
     older: {
-      say: '{actor} 的日志更长（{own} 条对 {theirs} 条），但最后一个条目的任期 {ownTerm} 比 {theirTerm} 旧：它投赞成票。',
+      say: '{actor} 的日志更长（{own} 条对 {theirs} 条），但最后一个条目的任期 {ownTerm} 小于对方的 {theirTerm}，所以它投赞成票。',
     },
     result: {
-      say: '{leader} 以{all}票中的{votes}票当选。现在你能解释，为什么领导者不会缺少已提交的条目。',
+      say: '{leader} 以{all}票中的{votes}票当选。投票时要比较日志，所以新领导者不会缺少已提交的条目。',
     },
   },
 };

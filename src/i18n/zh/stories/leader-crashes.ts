@@ -25,7 +25,7 @@ export const chapterCaptions: typeof en = {
       say: '客户端重试，命令这次作为条目 {entry} 提交：x 是 {value}。',
       ask: '问听众：宕机节点磁盘上的那一份会怎样？会被删除。',
     },
-    'alone-gone': { say: '{actor} 重启。它的旧条目 {entry} 与领导者的冲突，被删除。从没有谁得到过承诺。' },
+    'alone-gone': { say: '{actor} 重启。它的旧条目 {entry} 与领导者的冲突，被删除。这是安全的，因为它从未提交。' },
     'some-store': { say: '第三种：由于网络分区，条目 {entry} 只送到了 {holder}，别的跟随者都没有。' },
     'some-crash': {
       say: '{dead} 宕机。{holder} 有条目 {entry}，{others} 没有。它能不能留下，要看接下来由谁提交。',
@@ -36,7 +36,7 @@ export const chapterCaptions: typeof en = {
       tryIt: '让 S3 先参选。这个条目会怎样？',
     },
     'some-commit': { say: '{leader} 提交自己的条目 {own}，条目 {entry} 随之提交：x 是 {value}。客户端还不知道。' },
-    'some-twice': { say: '客户端又重试，{leader} 又追加了一次 {command}。现在日志里有{times}份了！' },
+    'some-twice': { say: '客户端又重试，{leader} 又追加了一次 {command}。现在日志里有{times}份了。' },
     'some-once': { say: 'x 仍是 {value}，没有重复执行。每个请求都有序列号，这一个状态机已经见过。' },
     'all-store': {
       say: '第四种：{holders} 都有了条目 {entry}，但 {dead} 一个回复也没等到就宕机了。',
@@ -58,16 +58,16 @@ export const chapterCaptions: typeof en = {
     'committed-lead': {
       say: '{leader} 当选。没有条目 {entry} 的节点不可能当选：它在写入的任期内就到了多数派，而投票的也是多数派。',
     },
-    'committed-kept': { say: '{leader} 把它随自己的条目一起提交：x 是 {value}。对客户端说过的话依然算数。' },
+    'committed-kept': { say: '{leader} 把它随自己的条目一起提交：x 是 {value}。客户端得到的回复依然成立。' },
     'answer-lost': { say: '最后一种：写入已提交，x 是 {value}，但给客户端的回复在途中丢失。' },
     'answer-all': { say: '现在{all}个节点都应用了它，x 都是 {value}。只有客户端不知道。' },
-    'answer-crash': { say: '{dead} 宕机：回复过的那个节点，再也问不到了。' },
+    'answer-crash': { say: '{dead} 宕机了，客户端没法再问同一个节点。' },
     'answer-retry': {
       say: '客户端去问新领导者 {leader}，它又追加了一次 {command}：日志里有了{times}份。',
       ask: '问听众：同一笔转账执行两次，银行会怎么说？然后讲序列号。',
     },
     'answer-once': {
-      say: 'x 是 {value}，正该如此：有了序列号，可以放心重试。领导者宕机时写入会怎样，你心里有数了。',
+      say: 'x 是 {value}，结果正确。无论领导者在哪一刻宕机，有了序列号，重试都是安全的。',
     },
   },
 };

@@ -2,7 +2,7 @@ import type { chapterCaptions as en } from '../../en/stories/log-replication';
 
 export const chapterCaptions: typeof en = {
   tryIt: '让两个跟随者宕机，再写入：照样成功。第三个也宕机，客户端就只能等。为什么？',
-  parts: { ask: '请求', copy: '复制', commit: '提交', follow: '跟随者得知', round: '一次往返', order: '顺序要紧' },
+  parts: { ask: '请求', copy: '复制', commit: '提交', follow: '跟随者得知', round: '一次往返', order: '顺序很重要' },
   steps: {
     quiet: {
       say: '{leader} 是任期 {leaderTerm} 的领导者，每份日志里只有一个空条目。客户端的一次写入，怎样到达全部{all}个节点？',
@@ -11,13 +11,13 @@ export const chapterCaptions: typeof en = {
     asks: { say: '客户端要写 {command}，但不知道谁是领导者，只好随便找一个节点：{target}。' },
     redirect: { say: '{target} 是跟随者，不处理写请求。它让客户端去找领导者 {leader}。' },
     append: {
-      say: '{leader} 先把命令追加到自己的日志，成为条目 {last}。虚线表示还不安全：目前只有这一份。',
+      say: '{leader} 先把命令追加到自己的日志，成为条目 {last}。虚线表示尚未提交：目前只有这一份。',
       tryIt: '现在就让 {leader} 宕机。这个条目还会有谁知道吗？',
       ask: '每一步之前先问：这个条目安全了吗？多数派落盘之前都不算。',
     },
     send: { say: '{leader} 把条目发给全部{count}个跟随者，并附上前一个条目的索引和任期。这种消息叫 AppendEntries。' },
-    check: { say: '{actor} 核对日志：前一个条目自己也有，新条目接得上。于是追加，并写入磁盘。' },
-    disk: { say: '条目已经落盘，{actor} 这才能回复成功。说出去的话，宕机之后也必须算数。' },
+    check: { say: '{actor} 有前一个条目，通过了一致性检查，于是追加新条目并写入磁盘。' },
+    disk: { say: '{actor} 把条目持久化之后才回复确认。否则一旦宕机，领导者已经计入的副本就可能丢失。' },
     stored: {
       say: '{all}份日志都有了这个条目。你看得见，{leader} 却看不见：它只确定自己有，还在等回复。',
       predict: { question: '第一条回复就要到了。那时条目算提交吗？', options: ['算', '还不算'], right: 1 },
@@ -27,7 +27,7 @@ export const chapterCaptions: typeof en = {
       ask: '请听众一起数副本，数到多数派就停下：领导者本任期的条目，到这里就提交了。',
     },
     commit: {
-      say: '加上 {other} 的回复，已知有{copies}份，达到多数派！条目 {commit} 已提交，不会再丢。{leader} 把它应用到状态机。',
+      say: '加上 {other} 的回复，已知有{copies}份，达到多数派。条目 {commit} 已提交，不会再丢。{leader} 把它应用到状态机。',
       tryIt: '让任意两个节点宕机，包括 {leader}。这个条目还会丢吗？',
     },
     answer: {
@@ -54,7 +54,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：如果某个节点先执行 x++，再执行 x←1 呢？它得到 1，和别人就不一致了。',
     },
     counted: {
-      say: 'x 是 {value}，日志里却没有这个值：它是按顺序执行出来的。',
+      say: 'x 是 {value}，日志里却没有这个值：每个节点都是按顺序应用整份日志才得到它的。',
     },
   },
 };

@@ -6,14 +6,16 @@ export const chapterCaptions: typeof en = {
     split: '三个组',
     spread: '分散领导者',
     crash: '一次宕机',
-    back: '各组归队',
+    back: '追赶日志',
   },
   steps: {
     split: {
       say: '所有写入都要经过领导者，一个节点忙不过来怎么办？把数据分给{groups}个组 α、β、γ，都在这{all}个节点上。',
       ask: '问听众：一个组的极限在哪里？只有一个领导者，只有一份按顺序的日志。',
     },
-    alpha: { say: '在 α 组，{leader} 是领导者，提交了一次写入：a/x 是 {value}。β 和 γ 毫不知情：每个组有自己的日志。' },
+    alpha: {
+      say: '在 α 组，{leader} 是领导者，提交了一次写入：a/x 是 {value}。β 和 γ 不受影响，因为每个组有自己的日志。',
+    },
     beta: {
       say: 'β 组的领导者是 {leader}，它提交了 b/x = {value}。每个组只管自己那一段键，a/x 仍是 {other}。',
     },
@@ -38,7 +40,7 @@ export const chapterCaptions: typeof en = {
     },
     back: { say: '{back} 回来了，在每个组里都是跟随者。在 β 组，它的日志到条目 {has}，其余的由 {leader} 照常补上。' },
     same: {
-      say: '{back} 追上了。CockroachDB 和 TiKV 有成千上万个这样的组。Multi-Raft 你能讲清楚了。可在实际运行中，领导者为何老是换？',
+      say: '{back} 追上了。CockroachDB 和 TiKV 有成千上万个这样的组。',
       ask: '问听众：一千个组要发多少心跳？所以实际系统会让空闲的组休眠。',
     },
   },

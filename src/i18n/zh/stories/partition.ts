@@ -27,7 +27,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：哪个客户端会收到回复？让另一个一直等，为什么是对的？',
     },
     many: { say: '{leader} 确认 {command} 已有{copies}份，是{all}个节点的多数派：提交，并应用。' },
-    told: { say: '客户端 {told} 收到回复：写入成功。客户端 {waiting} 重发了也没有用：{old} 无法保证，就不回复。' },
+    told: { say: '客户端 {told} 收到回复：写入成功。客户端 {waiting} 重发了也没有用：{old} 无法提交，就不回复。' },
     heal: {
       say: '过了一会儿，网络恢复。{old} 仍以为自己是任期 {oldTerm} 的领导者。',
       ask: '问听众：谁该退位，由谁决定？不用谁决定，任期大的说了算。',
@@ -42,7 +42,7 @@ export const chapterCaptions: typeof en = {
       },
     },
     gone: {
-      say: '{few} 改以 {leader} 的日志为准，原来的条目 {entry}（{command}）被删除。从没有谁被告知它已成功。',
+      say: '{few} 改以 {leader} 的日志为准，原来的条目 {entry}（{command}）被删除。没有客户端收到过它写入成功的回复。',
     },
     retry: { say: '客户端 {client} 一直没等到 {command} 的回复，又去问 {old}。{old} 已是跟随者，让它去找 {leader}。' },
     end: {
@@ -50,7 +50,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：x←7 写入了吗？起初没有；最后写入了，排在 x←9 之后。',
     },
     agree: {
-      say: '大家都先应用 {first}，再应用 {command}，顺序一样，x 就都是 {value}。Raft 怎样避免脑裂，你能讲清楚了。要是领导者写到一半就宕机呢？',
+      say: '大家都先应用 {first}，再应用 {command}，顺序一样，x 就都是 {value}。始终只有一侧能提交，所以没有发生脑裂。',
     },
   },
 };

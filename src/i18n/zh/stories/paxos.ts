@@ -6,7 +6,7 @@ export const chapterCaptions: typeof en = {
     choose: '选定一个值',
     late: '来晚了',
     duel: '互不相让',
-    patience: '等一等',
+    patience: '随机退避',
     leader: '一个领导者',
   },
   steps: {
@@ -24,11 +24,11 @@ export const chapterCaptions: typeof en = {
       say: '真的吗？再来一次：{holders}个节点都接受了 x=5，{dead} 却没来得及计数就宕机了。活着的节点都不知道它已经选定。',
     },
     late: {
-      say: '有个客户端找到 {late}，想要 x=7。{late} 选了更大的编号 {number}，去问其他节点。',
+      say: '有个客户端找到 {late}，请它提议 x=7。{late} 选了更大的编号 {number}，请其他节点承诺。',
       ask: '问听众：谁知道 x=5 已经选定？活着的节点都不知道。那 S5 怎样才能发现？',
     },
-    report: { say: '大家答应了，还各自告诉 {late}：我接受过 x=5。' },
-    adopt: { say: '在大家已接受的值里，{late} 必须提议编号最大的那个：x=5。客户端想要什么都不算。' },
+    report: { say: '它们作出承诺，并各自告诉 {late}，自己已经接受过 x=5。' },
+    adopt: { say: '{late} 必须从这些回复里，选出提案编号最大的已接受值来提议。不管客户端想写什么，都只能是 x=5。' },
     again: { say: '还是 x=5。任意两个多数派总有共同的节点，所以后来的提议者一定会发现它。这就是 Paxos 的核心。' },
     rivals: {
       say: '这回有两个提议者：S1 要 5，S5 要 7。谁都用更大的编号，打断对方的那一轮。',

@@ -12,7 +12,7 @@ export const chapterCaptions: typeof en = {
     leased: '分区时的租约读',
     new: '新领导者',
     follower: '从跟随者读',
-    off: '谁也不问',
+    off: '不作确认',
   },
   steps: {
     'log-ask': {
@@ -24,7 +24,7 @@ export const chapterCaptions: typeof en = {
       say: '条目 {last} 已提交：x 是 {value}。被取代的领导者提交不了，所以绝不会读到旧值。只是代价太高。',
     },
     'index-note': {
-      say: 'ReadIndex 不占条目：{leader} 记下自己的 commitIndex {commit}，再问其他节点：我还是领导者吗？',
+      say: 'ReadIndex 不占条目：{leader} 记下自己的 commitIndex {commit}，再发一轮心跳，确认自己仍是领导者。',
     },
     'index-yes': {
       say: '加上 {other}，已有{count}个节点确认：读请求到达时 {leader} 仍是领导者。条目 {commit} 也已应用，可以回复：x 是 {value}。',
@@ -33,20 +33,20 @@ export const chapterCaptions: typeof en = {
     lease: {
       say: '租约读连这次往返也省了。{leader} 刚发出的心跳得到了多数派的确认，它们暂时不会另选领导者，所以它直接回复 x 是 {value}。',
       tryIt: '租约依赖时钟。在“时钟与磁盘”中把 {leader} 的时钟调慢一半，再隔离它：它还会回复“x? lease”多久？',
-      ask: '问听众：租约依赖什么？依赖时钟走得一样快，而不是时间一样准。',
+      ask: '问听众：租约依赖什么？各节点的时钟要走得差不多快，但显示的时间不必相同。',
     },
     stale: {
-      say: '陈旧读谁也不问。{actor} 只应用到条目 {own}，回复 x 是 {value}；在 {leader} 上，x 已经是 {newer}。',
-      ask: '问听众：谁用得上可能过时的读？几乎人人都用得上，比如查询服务列表。',
+      say: '陈旧读不向其他节点确认。{actor} 只应用到条目 {own}，回复 x 是 {value}；在 {leader} 上，x 已经是 {newer}。',
+      ask: '问听众：什么时候读到稍旧的值也可以接受？这种情况很常见，比如查询服务列表。',
     },
     'cut-asks': {
       say: '网络分区：多数一侧由 {leader} 领导，x 是 {newer}。客户端 {client} 却用 ReadIndex 去问任期 {oldTerm} 的旧领导者 {old}。',
       ask: '问听众：S1 明明知道 x 的值，为什么不说？',
     },
     'cut-waits': {
-      say: '答复之前，{old} 先问其他节点：我还是领导者吗？',
+      say: '回复之前，{old} 先向其他节点确认自己是否仍是领导者。',
     },
-    'cut-few': { say: '只有 {reached} 说是。{all}个节点里才{few}个，不是多数派。{old} 无法确认，就不答复。' },
+    'cut-few': { say: '只有 {reached} 确认了。{all}个节点里才{few}个，不是多数派。{old} 无法确认，就不回复。' },
     'cut-down': {
       say: '网络恢复。{actor} 得知任期 {actorTerm}，退位并放弃这次读。客户端 {client} 从头到尾没有读到错误的值。',
     },
@@ -63,10 +63,10 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：被隔开的领导者为什么可以独自回复？因为只要时钟漂移不超限，租约在别人能当选之前就到期。',
     },
     'lease-over': {
-      say: '其他节点等够了时间，{leader} 在任期 {leaderTerm} 当选。{old} 还不知道，但它的租约已经到期。',
+      say: '其他节点超时了，{leader} 在任期 {leaderTerm} 当选。{old} 还不知道，但它的租约已经到期。',
     },
     'lease-asks': {
-      say: '又有一个读请求到达 {old}。租约已到期，只能先问多数派，却联系不上。宁可不回复，也不能答错。',
+      say: '又有一个读请求到达 {old}。租约已到期，只能先问多数派，却联系不上。所以它不回复。',
     },
     'new-waits': {
       say: '{leader} 刚刚当选。条目 {entry} 它有，{old} 也提交过，但它自己的 commitIndex 还是 {commit}，所以读请求得等。',
@@ -86,7 +86,7 @@ export const chapterCaptions: typeof en = {
     'follower-told': { say: '然后它告诉 {reader}：日志已提交到条目 {commit}。' },
     'follower-answers': {
       say: '{actor} 已应用到条目 {entry}，可以回复：x 是 {value}，和从领导者读到的一样新。etcd 和 TiKV 都支持这样读。',
-      ask: '问听众：这样替领导者省了什么？它仍要回答一个简短的问题，但不用发送数据。',
+      ask: '问听众：这样替领导者省了什么？它仍要处理一个很小的请求，但不用发送数据。',
     },
     off: {
       say: '不确认行不行？关闭这条规则：{old} 自以为是领导者，立即回复 x 是 {value}。可任期 {leaderTerm} 的领导者是 {leader}。',
@@ -96,7 +96,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：在生产环境里能发现这种错误吗？很少能，麻烦就在这里。',
     },
     'off-consul': {
-      say: '刚换领导者时，Consul 的 default 模式就是这样。',
+      say: 'Consul 的 default 模式在换领导者的短暂窗口内有这个风险。选哪种模式，要看读到的数据需要多新。',
     },
   },
 };

@@ -3,13 +3,13 @@ import type { chapterCaptions as en } from '../../en/stories/repairing-logs';
 export const chapterCaptions: typeof en = {
   tryIt: '在“协议选项”中打开冲突提示。现在每个跟随者要拒绝几次？',
   parts: {
-    diverged: '各不相同',
+    diverged: '日志不一致',
     repair: '逐一修复',
     commit: '提交',
   },
   steps: {
     logs: {
-      say: '论文图 7 的日志，真是一团乱。与 {first} 相比，{short} 缺条目，{long} 多条目，{other} 的条目有冲突。',
+      say: '这些日志来自论文的图 7。与 {first} 相比，{short} 缺条目，{long} 多条目，{other} 的条目有冲突。',
       ask: '给听众一分钟看日志：谁缺条目，谁多条目，谁的有冲突？再问怎么会变成这样。',
     },
     leader: {
@@ -36,7 +36,7 @@ export const chapterCaptions: typeof en = {
     b: { say: '{actor} 只是落后。两份日志在任期 {term} 的条目 {prev} 对上，后面{count}个条目一次补齐。' },
     f: { say: '{actor} 差得最远，到条目 {kept} 才对上。后面的{lost}个条目别的节点都没有，全部删除。' },
     met: {
-      say: '直到条目 {match}，所有日志都与 {leader} 一致，{longer} 后面还有多余的。{leader} 从没改过自己的日志。',
+      say: '到条目 {match} 为止，所有日志都与 {leader} 一致，{longer} 后面还有多余的。{leader} 从没改过自己的日志。',
     },
     own: {
       say: '客户端写入 {command}，成为条目 {last}，任期 {leaderTerm} 的第一个。可 {both} 在这个位置上已有别的条目。',
@@ -46,7 +46,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：删掉的条目，向谁承诺过吗？没有，它们从来没有提交过。',
     },
     commit: {
-      say: '{all}份日志完全一致，条目 {last} 已提交。图 7 你看懂了：一切以领导者的日志为准。',
+      say: '{all}份日志完全一致，条目 {last} 已提交。日志有冲突时，总是以领导者的为准。',
     },
   },
 };

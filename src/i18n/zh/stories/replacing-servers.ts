@@ -26,11 +26,11 @@ export const chapterCaptions: typeof en = {
     leaves: {
       say: '节点也可以主动退出：consul leave，或 Kafka 的 remove-controller。{gone} 已退出，{count}个成员的多数派是{need}个。',
     },
-    alone: { say: '{gone} 也退出了。{leader} 独自提交，数据只在一块磁盘上：x 是 {value}。' },
-    last: { say: '现在 {last} 也停了。每个节点都守规矩，结果一个也不剩。' },
+    alone: { say: '{gone} 也退出了。{leader} 是唯一的成员，写入自己的磁盘就能提交。现在 x 是 {value}。' },
+    last: { say: '现在 {last} 也停了。每个节点都是正常关闭的，已经没有节点在运行。' },
     strangers: {
-      say: '它们回来后，谁也选不上：{one} 的名单上是 {ones}，{other} 的名单上是 {others}。只是重启，就不要退出。',
-      ask: '问听众：这里谁有多数派？请大家按每份名单数一遍。',
+      say: '它们回来后，谁也选不上：{one} 的配置是 {ones}，{other} 的配置是 {others}。节点不再回来时，才应该退出集群。',
+      ask: '问听众：这里谁有多数派？请大家按每份配置数一遍。',
     },
   },
 };

@@ -16,7 +16,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：这里是谁的错？没有节点宕机，谁都守规则。',
     },
     late: { say: '{old} 的心跳终于到了，{actor} 不再接受。etcd 会报警：failed to send out heartbeat on time。' },
-    down: { say: '{actor} 终于读到任期 {actorTerm} 的求票，随即退位。但磁盘还是那么慢：它再当选，一切又会重演。' },
+    down: { say: '{actor} 终于读到任期 {actorTerm} 的投票请求，随即退位。但磁盘还是那么慢：它再当选，一切又会重演。' },
     follower: {
       say: '同样的慢盘，换到跟随者 {slow} 上：{known} 已经存下写入，没有它也是多数派。客户端毫无察觉。',
       ask: '问听众：同样的慢盘，为什么没有影响？',

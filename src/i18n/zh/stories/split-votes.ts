@@ -4,7 +4,7 @@ export const chapterCaptions: typeof en = {
   tryIt: '在“时间与丢包”里把选举超时的上下限调到几乎相同，再让领导者宕机。会白白过去几个任期？',
   parts: { tie: '平票', again: '再次平票', settled: '分出胜负' },
   steps: {
-    crash: { say: '领导者 {dead} 宕机，剩下{left}个，是偶数。多数派仍是{all}个中的{majority}个：宕机的也算在总数里。' },
+    crash: { say: '领导者 {dead} 宕机，剩下{left}个节点。多数派仍是{all}个中的{majority}个：宕机的也算在总数里。' },
     both: { say: '{both} 的定时器几乎同时到期。它们都发起任期 {term} 的选举，各投自己一票。' },
     crossing: {
       say: '它们的请求在路上交错而过：{forA} 的先到 {a}，{forB} 的先到 {b}。',
@@ -31,6 +31,6 @@ export const chapterCaptions: typeof en = {
     votes: { say: '{candidate} 的请求及时送到：{both} 看到更高的任期，放弃自己的竞选，投票给 {candidate}。' },
     'too-late': { say: '{actor} 也在任期 {actorTerm} 参选，但晚了一步：{voters} 的票已经投出。' },
     wins: { say: '{leader} 得到{all}票中的{votes}票，成为任期 {leaderTerm} 的领导者。' },
-    end: { say: '{actor} 跟随 {leader}。随机超时不能避免平票，只是让连续平票很少见。那么，领导者平时做什么？' },
+    end: { say: '{actor} 跟随 {leader}。随机超时不能避免平票，只是让连续平票很少见。' },
   },
 };

@@ -16,13 +16,13 @@ export const chapterCaptions: typeof en = {
       say: '{away} 被隔离。{leader} 连自己在内还能联系{all}个节点中的{others}个，一切照常。一个失联的节点，能有什么危害？',
     },
     grows: {
-      say: '{actor} 谁的消息也收不到，就一再参选，已经到了任期 {actorTerm}；{leader} 仍是任期 {leaderTerm} 的领导者。',
+      say: '{actor} 收不到心跳，就一再参选，已经到了任期 {actorTerm}；{leader} 仍是任期 {leaderTerm} 的领导者。',
     },
     back: {
       say: '网络恢复，{actor} 在任期 {actorTerm} 请求投票。它选不上：自己的日志只到条目 {own}，其他节点的到 {theirs}。',
     },
     deposed: {
-      say: '{actor} 得知更高的任期 {actorTerm}，只好退位。它本来没有任何问题，现在集群反而没有领导者了！',
+      say: '{actor} 得知更高的任期 {actorTerm}，只好退位。它本来没有任何问题，现在集群反而没有领导者了。',
       ask: '问听众：这里谁做错了？谁也没错，每个节点都守规则。',
     },
     again: {
@@ -46,11 +46,11 @@ export const chapterCaptions: typeof en = {
     },
     stray: { say: '{actor} 收不到心跳，在任期 {actorTerm} 请求投票。' },
     ignore: {
-      say: '{leader} 正在领导，对 {gone} 的请求不予理会，连更高的任期 {raised} 也不看。',
+      say: '{leader} 是在任的领导者，对 {gone} 的请求不予理会，即使它带着更高的任期 {raised}。',
     },
     deaf: {
       say: '链路也可能只断一个方向：{others} 收得到 {leader} 的消息，它却收不到回复。',
-      ask: '问听众：S1 还算领导者吗？大家都收得到它的心跳，它却什么也做不成。',
+      ask: '问听众：S1 还算领导者吗？大家都收得到它的心跳，它却什么也提交不了。',
     },
     unheard: { say: '它的心跳照样到得了 {others}。于是没有谁参选，也没有什么能提交。' },
     lost: { say: 'CheckQuorum 解决了这个问题：{actor} 在整个选举超时内没有收到多数派的回复，主动退位。' },
@@ -61,20 +61,20 @@ export const chapterCaptions: typeof en = {
     hold: { say: '移交期间 {leader} 不接受新命令，免得 {heir} 缺条目。这时来的客户端得重试。' },
     stand: { say: '{actor} 收到消息，立即在任期 {actorTerm} 参选，不必等定时器到期。' },
     handed: {
-      say: '{leader} 在任期 {leaderTerm} 当选，连 {old} 也投了它。不用等到谁发现领导者不见了。',
+      say: '{leader} 在任期 {leaderTerm} 当选，连 {old} 也投了它。集群完全不必等待选举超时。',
       ask: '问听众：逐个升级五个节点，用它和不用它各会怎样？',
     },
     lose: { say: '要是联系不上 {heir} 呢？{leader} 只好等着，客户端也跟着等。' },
     abandon: {
       say: '过了一个选举超时，{leader} 放弃移交，重新接受命令。它一直都是领导者。',
-      ask: '问听众：S1 为什么可以照常继续？它从没放弃过自己的任期。',
+      ask: '问听众：S1 为什么可以照常继续？因为它从未退位。',
     },
     wanted: {
       say: '这里希望由 {heir} 当领导者。{leader} 先当选了，但等 {heir} 有了全部条目，就主动移交给它。',
       ask: '问听众：为什么会希望某个节点当领导者？它离客户端近，或者机器最快。',
     },
     never: {
-      say: '{actor} 不该当领导者：定时器到期也不参选，但照样投票。怎样避免频繁选举，你明白了。可一个领导者忙得过来吗？',
+      say: '{actor} 被设置为永不担任领导者。它照样投票，但定时器到期时不发起选举。',
     },
   },
 };

@@ -34,7 +34,7 @@ export const chapterCaptions: typeof en = {
       say: '{leader} 提交自己的条目，条目 {old} 随之提交：x 是 {value}。没有恢复阶段，照常发 AppendEntries 就行。',
     },
     parted: {
-      say: '另一种灾难：网络分区，领导者 {old} 与 {many} 断开。还是先看别的协议怎么办。',
+      say: '另一种故障：网络分区，领导者 {old} 与 {many} 断开。还是先看别的协议怎么办。',
       ask: '问听众：每一侧还能做什么？在两阶段提交中，隔开一个参与者就会耽误所有人。',
     },
     'commit-cut': {
@@ -50,12 +50,12 @@ export const chapterCaptions: typeof en = {
       say: 'Raft：{leader} 得到{count}票，在任期 {leaderTerm} 当选。{old} 仍是任期 {oldTerm} 的领导者，但它的条目提交不了。',
       ask: '这一段请听众来讲，每一步他们都会了。',
     },
-    'raft-told': { say: '客户端 {told} 收到回复：x 是 {value}。客户端 {waiting} 还在等 {old}，而它什么也不承诺。' },
+    'raft-told': { say: '客户端 {told} 收到回复：x 是 {value}。客户端 {waiting} 还在等 {old} 的回复。' },
     'raft-heals': {
-      say: '网络恢复，{actor} 得知新的任期，改为跟随，并换掉自己的条目 {entry}。从没有谁依赖过它。',
+      say: '网络恢复，{actor} 得知新的任期后退位，并换掉了从未提交的条目 {entry}。',
     },
     'raft-stays': {
-      say: '只要{all}个节点中有{majority}个（含领导者）互通，Raft 就能继续，和 Paxos、ZAB 一样。学到这里，Raft 你能从头讲到尾了。去动手弄坏它吧！',
+      say: '只要{all}个节点中有{majority}个（含领导者）互通，Raft 就能继续，和 Paxos、ZAB 一样。现在可以自己动手制造故障了。',
       ask: '回答提问时，让这张表留在屏幕上。',
     },
   },
