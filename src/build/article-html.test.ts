@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { articleSectionsIn, notesOf } from '../activities/chapter/article-sections';
 import { COURSE } from '../content/course';
+import { FAQ_QUESTIONS } from '../content/faq';
 import { RULE_LINES } from '../content/listing-links';
 import { ARTICLE_TEXTS, LISTING_TEXTS, SUMMARY_TEXTS } from '../i18n';
 import { parseRoute } from '../store/route';
@@ -36,10 +37,11 @@ describe.each(['en', 'zh-CN'])('the article in %s', async (language) => {
   });
 
   test('folds every note, with its anchor inside', () => {
-    const notes = captured(html, /<details class="article__note"><summary>.*?<\/summary><div id="(.*?)">\s*<p>/g);
+    const prose = html.replace(/<div class="article__rule">.*/g, '');
+    const notes = captured(prose, /<details class="article__note"><summary>.*?<\/summary><div id="(.*?)">\s*<p>/g);
     expect(notes).toEqual(articleSectionsIn('en').flatMap((section) => notesOf(section).map(({ anchor }) => anchor)));
-    expect(html.match(/<details/g)).toHaveLength(notes.length);
-    expect(html.match(/<\/div><\/details>/g)).toHaveLength(notes.length);
+    expect(prose.match(/<details/g)).toHaveLength(notes.length);
+    expect(prose.match(/<\/div><\/details>/g)).toHaveLength(notes.length);
   });
 
   test('leaves the listing’s reasons as text, and links a label after each', async () => {
@@ -60,6 +62,15 @@ describe.each(['en', 'zh-CN'])('the article in %s', async (language) => {
     expect(box).toContain(lines.countReplicas);
     expect(box).toMatch(new RegExp(`view=algorithm&amp;line=commitOwnTerm">${runLines}</a>`));
     expect(html.match(/class="excerpt"/g)).toHaveLength(Object.keys(RULE_LINES).length);
+  });
+
+  test('folds the code away until the section that introduces its notation', () => {
+    const unfolded = html.replace(/<details class="article__note">.*?<\/details>/gs, '');
+    expect(unfolded.indexOf('class="excerpt"')).toBeGreaterThan(unfolded.indexOf('id="log-entries"'));
+  });
+
+  test('has the section that each FAQ answer links to', () => {
+    expect(FAQ_QUESTIONS.filter(({ article }) => !html.includes(` id="${article}"`))).toEqual([]);
   });
 });
 

@@ -36,14 +36,12 @@ async function renderListing(language: Language): Promise<string> {
   return renderToStaticMarkup(createElement(Listing, { texts, linkTo }));
 }
 
+const noteStart = (label: string, title: string) =>
+  `<details class="article__note"><summary><b class="article__label">${escapeHtml(label)}</b> ${title}</summary>`;
+
 /** Browsers unfold a `<details>` for a link to something inside it, so the note's anchor moves to its body. */
 const renderNote = (html: string, label: string) =>
-  html
-    .replace(
-      NOTE_START,
-      `<details class="article__note"><summary><b class="article__label">${escapeHtml(label)}</b> $2</summary><div id="$1">`,
-    )
-    .replace('</details>', '</div></details>');
+  html.replace(NOTE_START, `${noteStart(label, '$2')}<div id="$1">`).replace('</details>', '</div></details>');
 
 /** Rejects if a figure names a step that doesn't exist. */
 export async function renderMarkdown(markdown: string, language: Language): Promise<string> {
@@ -80,7 +78,11 @@ async function renderSection({ markdown, part }: ArticleSection, language: Langu
   const excerpt =
     code &&
     createElement(ListingExcerpt, { ...code, link: { ...code.link, address: inSite(language, code.link.address) } });
-  const box = `<div class="article__rule"><p><b class="article__rule-label">${escapeHtml(words.rule)}</b> ${escapeHtml(rule)}</p>${renderToStaticMarkup(excerpt)}</div>`;
+  const lines = renderToStaticMarkup(excerpt);
+  // The first tour's sections are for casual readers, and the code uses names that only later sections explain.
+  const shown =
+    code && part.tour === 'tour' ? `${noteStart(words.note, escapeHtml(words.code))}${lines}</details>` : lines;
+  const box = `<div class="article__rule"><p><b class="article__rule-label">${escapeHtml(words.rule)}</b> ${escapeHtml(rule)}</p>${shown}</div>`;
   const [exercise = writtenKeyOf(part)] = part.exercises;
   return `<p class="article__links"><span>${escapeHtml(words.inPaper(section))}</span>
 ${link(inSite(language, stepAddress(part.key)), words.stepThrough)}

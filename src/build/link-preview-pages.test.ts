@@ -42,6 +42,8 @@ test('every link between these pages leads to one of them', () => {
   const paths = new Set([
     ...pages.map(({ path }) => path),
     ...localizedHomePages(readFileSync('index.html', 'utf8'), null).map(({ path }) => path),
+    'book.html',
+    'book.zh.html',
     'pages.css',
     'icon.svg',
     'redirect.js',

@@ -4,8 +4,9 @@ import { FAQ_TOPICS } from '../content/faq';
 import type { FaqQuestion } from '../content/faq/faq-types';
 import { cspMetaTag } from '../embed/frame/loader/content-security-policy';
 import { escapeHtml } from '../engine/share/text-encoding';
-import { LANGUAGES, type Language, LINK_PREVIEW_TEXTS, languageInfo, languageSuffix } from '../i18n';
+import { LANGUAGES, type Language, LINK_PREVIEW_TEXTS, languageInfo, languageSuffix, loadTexts } from '../i18n';
 import { FAQ_LIST_TEXTS, loadFaqTexts } from '../i18n/faq-text-loaders';
+import { articleAddress } from '../store/texts/article-address';
 import { loadLinkTitles } from '../store/texts/link-titles';
 import { STATIC_PAGE_CSP } from './content-security-policy';
 import {
@@ -28,6 +29,7 @@ const TEXTS_BY_LANGUAGE = await Promise.all(
       language,
       FAQ_TOPICS.map(({ id }) => id),
     ),
+    pages: (await loadTexts(language)).pages,
     previews: await LINK_PREVIEW_TEXTS.load(language),
     next: new Map(
       await Promise.all(QUESTIONS.map(async ({ id, next }) => [id, await loadLinkTitles(language, next)] as const)),
@@ -58,7 +60,7 @@ function pictureOf({ id, at }: FaqQuestion, pictures: ReadonlySet<string>): stri
 
 function pageOf(question: FaqQuestion, texts: Texts, root: string | null, pictures: ReadonlySet<string>): string {
   const { id, bug, sources = [] } = question;
-  const { language, contents, words, next } = texts;
+  const { language, contents, words, next, pages } = texts;
   const { ask, answer, report, howTo, tryIt } = words[id];
   const live = escapeHtml(`../${homeOf(language)}#question=${id}`);
   const linkTo = (address: string) => {
@@ -70,7 +72,8 @@ function pageOf(question: FaqQuestion, texts: Texts, root: string | null, pictur
   const items = howTo?.map(
     ({ says, command }) => `<li>${escapeHtml(says)}${command ? ` <code>${escapeHtml(command)}</code>` : ''}</li>`,
   );
-  const body = `<p class="answer">${escapeHtml(answer)}</p>${history}${items ? `\n<ol>${items.join('')}</ol>` : ''}
+  const section = `<a href="../${articleAddress(language, question.article)}">${escapeHtml(pages.article.section)}</a>`;
+  const body = `<p class="answer">${escapeHtml(answer)} ${section}</p>${history}${items ? `\n<ol>${items.join('')}</ol>` : ''}
 <p><a href="${live}"><img src="../${picture}" width="${PREVIEW_IMAGE_SIZE.width}" height="${PREVIEW_IMAGE_SIZE.height}" alt="${escapeHtml(contents.picture(ask))}" /></a></p>
 <p><a class="button" href="${live}">${escapeHtml(contents.open)}</a></p>
 <h2>${escapeHtml(contents.tryIt)}</h2>

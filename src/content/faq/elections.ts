@@ -5,41 +5,49 @@ export const electionFaq: FaqTopic = {
   questions: [
     {
       id: 'voted-for-null',
+      article: 'leader-election',
       at: chapterStepRef('staying-calm', 'deposed'),
       next: ['story=terms-and-roles', 'question=why-voted-for', 'story=leader-election'],
     },
     {
       id: 'why-voted-for',
+      article: 'leader-election',
       at: chapterStepRef('tour', 'only-one'),
       next: ['question=voted-for-null', 'scenario=break-voteTwice', 'story=split-votes'],
     },
     {
       id: 'candidate-hears-leader',
+      article: 'leader-election',
       at: chapterStepRef('tour-2', 'gives-way'),
       next: ['story=leader-election', 'question=leader-steps-down', 'scenario=candidate-yields'],
     },
     {
       id: 'win-early',
+      article: 'leader-election',
       at: chapterStepRef('tour', 'leader'),
       next: ['story=leader-election', 'question=wait-for-all'],
     },
     {
       id: 'leader-steps-down',
+      article: 'network-partitions',
       at: chapterStepRef('tour', 'steps-down'),
       next: ['story=staying-calm', 'question=returning-server', 'scenario=check-quorum'],
     },
     {
       id: 'random-timeouts',
+      article: 'leader-failure',
       at: chapterStepRef('tour', 'random'),
       next: ['story=split-votes', 'lab=figure-16', 'question=endless-elections', 'challenge=near-tie'],
     },
     {
       id: 'endless-elections',
+      article: 'leader-failure',
       at: chapterStepRef('split-votes', 'tie-again'),
       next: ['question=random-timeouts', 'lab=split-votes', 'question=many-elections'],
     },
     {
       id: 'no-new-leader',
+      article: 'leader-failure',
       at: stepsRef('bugs', 'no-new-leader', 'no-new-leader-mended'),
       next: [
         'question=dead-members',
@@ -50,6 +58,7 @@ export const electionFaq: FaqTopic = {
     },
     {
       id: 'short-timeouts',
+      article: 'timeouts',
       at: chapterStepRef('tour-3', 'no-leader'),
       next: [
         'story=election-timeouts',
@@ -60,21 +69,25 @@ export const electionFaq: FaqTopic = {
     },
     {
       id: 'election-pause',
+      article: 'timeouts',
       at: chapterStepRef('tour', 'silence'),
       next: ['lab=figure-16', 'question=requests-without-leader', 'scenario=transfer'],
     },
     {
       id: 'terms-differ',
+      article: 'network-partitions',
       at: chapterStepRef('tour', 'elect'),
       next: ['story=terms-and-roles', 'question=voted-for-null'],
     },
     {
       id: 'returning-server',
+      article: 'broken-links',
       at: chapterStepRef('staying-calm', 'back'),
       next: ['story=staying-calm', 'scenario=prevote', 'question=leader-steps-down', 'challenge=rocket-term'],
     },
     {
       id: 'sticky-voters',
+      article: 'removed-servers',
       at: chapterStepRef('reads', 'lease-over'),
       next: ['story=staying-calm', 'question=removed-disturbs', 'question=lease-clocks'],
     },

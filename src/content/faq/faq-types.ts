@@ -5,6 +5,8 @@ import type { SummaryLineId } from '../summary/summary-lines';
 export interface FaqQuestion {
   /** Identifies the question in links and texts. */
   readonly id: string;
+  /** The anchor of the article's section or note on this topic. */
+  readonly article: string;
   /** The run and the moment that show the answer. */
   readonly at: FaqIllustration;
   /** If `at` shows something going wrong, the same situation handled safely. */

@@ -5,46 +5,55 @@ export const majorityFaq: FaqTopic = {
   questions: [
     {
       id: 'two-leaders',
+      article: 'network-partitions',
       at: chapterStepRef('tour', 'two-leaders'),
       next: ['story=partition', 'question=old-leader-stops', 'question=read-from-leader', 'challenge=minority-leader'],
     },
     {
       id: 'odd-number',
+      article: 'guarantees',
       at: chapterStepRef('tour', 'odds'),
       next: ['story=majorities', 'question=cluster-size', 'lab=availability', 'challenge=four-or-five'],
     },
     {
       id: 'one-of-five-down',
+      article: 'guarantees',
       at: chapterStepRef('consistency-check', 'without'),
       next: ['question=majority-of-all', 'question=odd-number', 'lab=availability'],
     },
     {
       id: 'majority-of-all',
+      article: 'network-partitions',
       at: chapterStepRef('tour', 'count-all'),
       next: ['question=half-down', 'question=dead-members', 'story=majorities'],
     },
     {
       id: 'half-down',
+      article: 'guarantees',
       at: chapterStepRef('tour', 'waits'),
       next: ['question=quorum-lost', 'question=majority-of-all', 'story=majorities'],
     },
     {
       id: 'minority-writes',
+      article: 'network-partitions',
       at: chapterStepRef('tour', 'overwritten'),
       next: ['story=partition', 'question=client-retries', 'question=deposed-tail', 'challenge=healing'],
     },
     {
       id: 'old-leader-stops',
+      article: 'network-partitions',
       at: chapterStepRef('tour', 'stuck'),
       next: ['question=two-leaders', 'question=leader-steps-down', 'story=partition'],
     },
     {
       id: 'two-sites',
+      article: 'guarantees',
       at: chapterStepRef('tour', 'apart'),
       next: ['question=witness', 'question=timeouts-across-sites', 'lab=continents', 'question=half-down'],
     },
     {
       id: 'witness',
+      article: 'guarantees',
       at: { scenario: 'witness' },
       next: ['question=two-sites', 'question=learners', 'question=one-of-two', 'story=election-restriction'],
       sources: [
@@ -53,6 +62,7 @@ export const majorityFaq: FaqTopic = {
     },
     {
       id: 'send-only',
+      article: 'broken-links',
       at: { scenario: 'send-only' },
       next: ['scenario=check-quorum', 'story=staying-calm', 'question=returning-server', 'question=liveness'],
       sources: [

@@ -6,46 +6,55 @@ export const raftPaperFaq: FaqTopic = {
   questions: [
     {
       id: 'election-safety',
+      article: 'leader-election',
       at: chapterStepRef('tour', 'only-one'),
       next: ['question=two-leaders', 'scenario=break-voteTwice', 'story=leader-election'],
     },
     {
       id: 'leader-append-only',
+      article: 'log-repair',
       at: chapterStepRef('tour-2', 'append-only'),
       next: ['story=repairing-logs', 'question=log-matching'],
     },
     {
       id: 'log-matching',
+      article: 'consistency-check',
       at: chapterStepRef('tour-2', 'log-matching'),
       next: ['story=consistency-check', 'scenario=break-noConsistencyCheck', 'question=append-entries'],
     },
     {
       id: 'leader-completeness',
+      article: 'leader-completeness',
       at: chapterStepRef('tour-2', 'leader-completeness'),
       next: ['story=election-restriction', 'scenario=break-noElectionRestriction', 'question=figure-8'],
     },
     {
       id: 'state-machine-safety',
+      article: 'leader-completeness',
       at: chapterStepRef('tour-2', 'leader-commit'),
       next: ['story=log-replication', 'question=leader-completeness', 'question=log-matching'],
     },
     {
       id: 'request-vote',
+      article: 'election-restriction',
       at: chapterStepRef('tour-2', 'request-vote'),
       next: ['story=leader-election', 'question=why-voted-for', 'question=election-safety'],
     },
     {
       id: 'append-entries',
+      article: 'consistency-check',
       at: chapterStepRef('tour-2', 'prev-log'),
       next: ['story=log-replication', 'question=late-append', 'question=log-matching'],
     },
     {
       id: 'liveness',
+      article: 'guarantees',
       at: chapterStepRef('split-votes', 'wins'),
       next: ['question=endless-elections', 'question=cap', 'story=split-votes'],
     },
     {
       id: 'cap',
+      article: 'guarantees',
       at: chapterStepRef('tour', 'waits'),
       next: ['story=partition', 'question=two-leaders', 'question=read-from-leader'],
     },

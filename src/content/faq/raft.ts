@@ -7,22 +7,26 @@ export const generalRaftFaq: FaqTopic = {
   questions: [
     {
       id: 'what-is-raft',
+      article: 'why-consensus',
       at: chapterStepRef('tour', 'committed'),
       next: ['story=tour', 'story=leader-election', 'story=log-replication'],
       sources: [RAFT_SITE],
     },
     {
       id: 'paxos',
+      article: 'beyond-raft',
       at: chapterStepRef('paxos', 'propose'),
       next: ['story=paxos', 'story=same-trouble', 'question=what-is-raft'],
     },
     {
       id: 'malice',
+      article: 'guarantees',
       at: { scenario: 'break-voteTwice' },
       next: ['scenario=break-voteTwice', 'question=lying-disk', 'question=why-voted-for'],
     },
     {
       id: 'name',
+      article: 'introduction',
       at: chapterStepRef('tour', 'log'),
       next: ['question=paxos', 'story=replicated-state'],
       sources: [{ title: 'Why the “Raft” name?', url: 'https://groups.google.com/g/raft-dev/c/95rZqptGpmU' }],

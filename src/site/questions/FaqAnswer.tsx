@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import type { FaqListTexts } from '../../i18n/faq-text-loaders';
 import { Button, Icon } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
+import { ArticleLink } from '../shell/ArticleLink';
 import { BackToListLink } from '../shell/BackToListLink';
 import { GlossaryText } from '../shell/glossary/GlossaryText';
 import type { LoadedFaqAnswer } from './answer-props';
@@ -23,7 +24,7 @@ export function FaqAnswer({ contents, question, words, onTakeOver, isAsking, isR
   const sources = question.sources ?? [];
   const answer = (
     <p className="question__answer">
-      <GlossaryText>{words.answer}</GlossaryText>
+      <GlossaryText>{words.answer}</GlossaryText> <ArticleLink anchor={question.article} />
     </p>
   );
   const heading = (

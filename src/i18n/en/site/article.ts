@@ -10,6 +10,7 @@ export const articleTexts = {
   exercise: 'Try the exercise',
   rule: 'The rule',
   note: 'For implementers',
+  code: 'This rule in pseudocode',
   section: (number: number) => `Section ${number}`,
   position: 'Position in the animation',
   switchStates: ['Off', 'On'],

@@ -10,6 +10,7 @@ export const articleTexts: typeof en = {
   exercise: '去做练习',
   rule: '规则',
   note: '实现细节',
+  code: '这条规则的伪代码',
   section: (number) => `第 ${number} 节`,
   position: '动画进度',
   switchStates: ['关', '开'],
