@@ -1,5 +1,6 @@
 import type { MessageSymbol, ServerId, Term } from '../engine/cluster-model';
 import type { Action, HostStatus, Microseconds, RunConfig } from '../engine/sim';
+import type { JointHalf } from '../engine/trace/reach';
 
 interface Leader {
   readonly id: ServerId;
@@ -130,6 +131,10 @@ interface SituationFacts {
   lostMessage: { readonly symbol: MessageSymbol; readonly from: ServerId; readonly to: ServerId };
   spare: { readonly server: ServerId };
   joining: { readonly server: ServerId };
+  /** The leader is replicating a single-server change, a joint entry, or the entry that follows a joint one. */
+  changing: { readonly leader: ServerId; readonly phase: 'single' | 'joint' | 'afterJoint' };
+  /** A change by joint consensus is complete. `resigned` is its leader, if the change removed it. */
+  changed: { readonly members: number; readonly resigned: ServerId | null };
   joined: { readonly server: ServerId; readonly members: number };
   left: { readonly server: ServerId; readonly members: number };
 }
@@ -189,6 +194,7 @@ interface TroubleFacts {
   deafLeader: { readonly leader: ServerId };
   muteFollowers: { readonly servers: readonly ServerId[]; readonly leader: ServerId };
   oneWayLinks: unknown;
+  oneMajority: { readonly server: ServerId; readonly missing: JointHalf };
 }
 
 export type Trouble = {

@@ -23,6 +23,17 @@ export const hasMajority = ({ servers }: Frame, { configuration }: ServerView, c
 export const reachesMajority = (frame: Frame, from: ServerView, counts = isUp): boolean =>
   isUp(from) && hasMajority(frame, from, (other) => counts(other) && talksTo(frame, from.id, other.id));
 
+export type JointHalf = 'old' | 'new';
+
+/** If a server can reach a majority of just one half of its joint configuration, the other half. Otherwise null. */
+export function missingHalfOf(frame: Frame, from: ServerView): JointHalf | null {
+  const { voters, next } = from.configuration;
+  const [hasOld, hasNew] = [voters, next ?? voters].map((half) =>
+    reachesMajority(frame, { ...from, configuration: { voters: half, next: null } }),
+  );
+  return hasOld === hasNew ? null : hasOld ? 'new' : 'old';
+}
+
 /** The leader that can reach a majority of servers that don't know of a newer term. */
 export const ableLeaderOf = (frame: Frame): ServerView | undefined =>
   leadersOf(frame).find((one) => reachesMajority(frame, one, (other) => isUp(other) && other.term <= one.term));

@@ -23,6 +23,7 @@ function isAbout(action: Action, told: NarratedSituation['situation']): boolean 
       return told.type === 'back' && names(action.server);
     case 'partition':
     case 'isolate':
+      if (told.type === 'trouble') return told.cause === 'oneMajority';
       return told.type === 'cutOff' || told.type === 'leaderCutOff';
     case 'heal':
       return told.type === 'healed';

@@ -122,16 +122,23 @@ const hasVoted = (voter: ServerView, term: Term): boolean => voter.term === term
 
 /** Whether enough votes have been cast to elect one candidate, but they went to several and none of them can win. */
 function isSplit(trace: Trace, frame: Frame, term: Term): boolean {
-  const wasIn = (role: string, id: ServerId) =>
-    trace.spans[id - 1].some((one) => one.role === role && one.term === term && one.from <= frame.time);
-  const rivals = frame.servers.filter(({ id }) => wasIn('candidate', id));
+  const spanAs = (role: string, id: ServerId) =>
+    trace.spans[id - 1].find((one) => one.role === role && one.term === term && one.from <= frame.time);
+  const rivals = frame.servers.filter(({ id }) => spanAs('candidate', id));
+  const isVoter = (one: ServerView) => isUp(one) && hasVoted(frame.servers[one.id - 1], term);
+  // If no candidate could reach enough voters when it asked, the election failed for that reason.
+  const askedMajority = ({ id }: ServerView) => {
+    const candidacy = spanAs('candidate', id);
+    const then = candidacy && frameBeforeSpan(trace, candidacy);
+    return then !== undefined && reachesMajority(then, then.servers[id - 1], isVoter);
+  };
   return (
     frame.options.off.length === 0 &&
     // With slow messages, every server times out before a request arrives, and a tie is only the symptom.
     !isSlow(frame) &&
     rivals.length > 1 &&
-    rivals.some((one) => reachesMajority(frame, one, (voter) => isUp(voter) && hasVoted(voter, term))) &&
-    rivals.every((one) => !wasIn('leader', one.id) && !canWinWith(trace, frame, { ...one, term }))
+    rivals.some((one) => reachesMajority(frame, one, isVoter) && askedMajority(one)) &&
+    rivals.every((one) => !spanAs('leader', one.id) && !canWinWith(trace, frame, { ...one, term }))
   );
 }
 

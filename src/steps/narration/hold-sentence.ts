@@ -57,6 +57,7 @@ const LASTING: readonly Kind[] = [
   'lostMessage',
   'joined',
   'left',
+  'changed',
 ];
 
 function mayStay({ told, servers }: HeldSentence, frame: Frame): boolean {

@@ -1,7 +1,7 @@
 /** When trouble persists, this names the setting behind it instead of narrating one failed election after another. */
 import { type Action, defaultRunConfig, directedLinkIndex, isLinkCut, isServerToServerPacket } from '../../engine/sim';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
-import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority } from '../../engine/trace/reach';
+import { ableLeaderOf, hasMajority, isUp, leadersOf, missingHalfOf, reachesMajority } from '../../engine/trace/reach';
 import { clusterAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation, Trouble } from '../../i18n/situation-text-params';
@@ -29,6 +29,7 @@ const SYMPTOMS: readonly Usual['type'][] = [
   'brokenLink',
   'catchingUp',
   'copying',
+  'changing',
   'reading',
   'event',
 ];
@@ -48,12 +49,24 @@ function usualNetwork(frame: Frame): Action | undefined {
 /** @param jumps whether the reader jumps through the run instead of watching it play */
 export function troubleOrSituationAt(trace: Trace, frame: Frame, jumps = false): Usual | Trouble {
   const done = justDone(trace, frame);
-  if (done !== null) return done;
+  if (done !== null) return oneMajority(frame, done) ?? done;
   const usual = situationAt(trace, frame, jumps);
   if (usual.type === 'event' && usual.transition.action !== null) return usual;
   const isSymptom = SYMPTOMS.includes(usual.type) || (usual.type === 'unanswered' && usual.remedy === undefined);
   const lasting = isSymptom ? (totalLoss(trace, frame) ?? unrest(trace, frame, usual)) : null;
-  return lasting ?? lostReplies(frame, usual) ?? shakyLeader(frame, usual) ?? usual;
+  return lasting ?? lostReplies(frame, usual) ?? oneMajority(frame, usual) ?? shakyLeader(frame, usual) ?? usual;
+}
+
+/** Under a joint configuration, "can't reach a majority" could contradict the number of servers that the reader sees. */
+function oneMajority(frame: Frame, usual: Usual): Trouble | null {
+  const ofServer = (server: number): Trouble | null => {
+    const missing = missingHalfOf(frame, frame.servers[server - 1]);
+    return missing && { type: 'trouble', cause: 'oneMajority', server, missing };
+  };
+  if (usual.type === 'leaderCutOff') return ofServer(usual.leader);
+  if (usual.type === 'stuck' || usual.type === 'readWaits') return ofServer(usual.server);
+  if (usual.type !== 'noMajority') return null;
+  return [...leadersOf(frame), ...frame.servers].map(({ id }) => ofServer(id)).find(Boolean) ?? null;
 }
 
 /**

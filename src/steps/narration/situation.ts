@@ -1,5 +1,5 @@
 /** Works out what's going on in a Raft run, from the cluster's current state and its recent events. */
-import { isMember, membersOf } from '../../engine/cluster-model';
+import { isMember } from '../../engine/cluster-model';
 import type { Message } from '../../engine/raft';
 import type { Microseconds, Transition } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
@@ -12,10 +12,11 @@ import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { Situation, SituationOf } from '../../i18n/situation-text-params';
 import { situationOfAction } from './actions';
 import { disruption, election, newCrown, troublemaker } from './elections';
+import { changeInProgress, completedChange, newcomer } from './membership';
 import { type ActionKind, type ActionOfRun, followsRules, frameBefore, readersLastAction } from './per-action';
 import { readResult, readUnderWay } from './reads';
 import { onlyBrokenLink, routine, withoutOneLeader } from './standing';
-import { commitOf, holds, lateWrite, lostCommitAt, lostWrite, openRequest, overwriting, writeUnderWay } from './writes';
+import { holds, lateWrite, lostCommitAt, lostWrite, openRequest, overwriting, writeUnderWay } from './writes';
 
 /** An event that no situation covers, such as a snapshot or a changed setting. */
 export interface RecentEvent {
@@ -132,6 +133,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   leaderChange: ({ leaderChange }) => leaderChange,
   earlierOutcome: (context) => aftermath(context, AFTERMATH),
   snapshotInFlight: ({ frame }) => snapshotSent(frame),
+  membershipChange: ({ trace, frame }) => changeInProgress(trace, frame),
   otherEvent: ({ event }) => event,
   earlierViolation: ({ violation }) => violation,
   disruptor: ({ disruptor }) => disruptor,
@@ -174,7 +176,11 @@ function requestOutcome({ trace, frame, action }: Context, heartbeats: number): 
 function aftermath(context: Context, heartbeats: number): Situation | null {
   const { trace, frame, action } = context;
   const since = newsSince(trace, frame, heartbeats);
-  return requestOutcome(context, heartbeats) ?? (action ? newMembers(trace, frame, action, since) : null);
+  return (
+    requestOutcome(context, heartbeats) ??
+    completedChange(trace, frame, notBefore(action, since)) ??
+    (action ? newcomer(trace, frame, action, since) : null)
+  );
 }
 
 const hasNewRoles = ({ spans }: Trace, after: Microseconds, until: Microseconds): boolean =>
@@ -226,6 +232,7 @@ const TOLD: readonly ExplanationTopic[] = [
   'stepBack',
   'jumpBack',
   'addServer',
+  'adoptConfiguration',
   'retryRequest',
   'sendSnapshot',
 ];
@@ -294,22 +301,4 @@ function snapshotSent(frame: Frame): Situation | null {
     return isUp(follower) && talksTo(frame, from, to) && !holds(follower.log, message.snapshot.last);
   });
   return sent ? { type: 'snapshotSent', server: sent.to, leader: sent.from, decidedAt: sent.sentAt } : null;
-}
-
-/** The progress of the last action, if it created a server or made a leader start adding or removing one. */
-function newMembers(trace: Trace, frame: Frame, recorded: ActionOfRun, since: Microseconds): Situation | null {
-  const { at, action } = recorded;
-  if (action.type === 'addServer') return at < since ? null : situationOfAction(trace, frame, recorded);
-  if (action.type !== 'changeMembers' || action.joint || action.server > frame.servers.length) return null;
-  const { role, configuration } = frameBefore(trace, recorded).servers[action.server - 1];
-  const old = membersOf(configuration);
-  const joining = action.voters.find((id) => !old.includes(id));
-  const server = joining ?? old.find((id) => !action.voters.includes(id));
-  if (server === undefined || role !== 'leader') return null;
-  const leader = frame.servers[action.server - 1];
-  if (isUp(leader) && leader.leaderActivity?.catchUp?.newcomers.includes(server)) return { type: 'joining', server };
-  if (String(membersOf(leader.configuration)) !== String(action.voters)) return null;
-  const decidedAt = commitOf(trace, leader.id, leader.configurationIndex, Math.max(since, at), frame.time);
-  if (decidedAt === undefined) return null;
-  return { type: joining === undefined ? 'left' : 'joined', server, members: action.voters.length, decidedAt };
 }

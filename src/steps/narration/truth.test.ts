@@ -97,6 +97,9 @@ test.each<[Case, number, object]>([
   ['waitsForItsTimer', 350, { type: 'unanswered', server: 1, status: 'crashed' }],
   ['leaderRestarts', 235, { type: 'back', servers: [1] }],
   ['leaderRestarts', 360, { type: 'leaderless', hadLeader: true }],
+  ['neitherSideCouldWin', 350, { type: 'election', term: 3, isAfterTie: false }],
+  ['oldMajorityDown', 390, { cause: 'oneMajority', server: 1, missing: 'old' }],
+  ['oldMajorityDown', 700, { type: 'changed', members: 7 }],
 ])('%s gets no wrong cause at %i ms', (name, at, situation) => {
   expect(narrationAt(ledTrace(...HARD_CASES[name]), at * MS).situation).toMatchObject(situation);
 });
@@ -106,6 +109,8 @@ describe('the checks can fail', () => {
 
   test.each<[Case, number, Situation, string]>([
     ['deniedForItsLog', 370, tie(3, 3), 'there were several candidates'],
+    ['neitherSideCouldWin', 350, tie(3, 3), 'a candidate could reach a majority when it asked'],
+    ['oldMajorityDown', 390, { type: 'changed', members: 7, resigned: null }, 'both majorities accepted'],
     ['votersDown', 320, tie(2, 3), 'a majority voted'],
     ['newLeaderJustElected', 260, tie(5, 3), 'nobody won'],
     ['splitWithLoss', 300, { type: 'staleCandidate', server: 2, term: 2 }, 'a voter with a better log denied it'],

@@ -65,7 +65,7 @@ export function latestRequest(trace: Trace, { time, clients }: Frame) {
 const isRead = ({ type }: Operation): boolean => type === 'get' || type === 'read';
 
 /** When a leader committed the entry at an index, if it did so in this period. */
-export const commitOf = (trace: Trace, leader: ServerId, index: number, since: Microseconds, time: Microseconds) =>
+const commitOf = (trace: Trace, leader: ServerId, index: number, since: Microseconds, time: Microseconds) =>
   transitionsBetween(trace, since, time).find(
     ({ server, before, after }) =>
       server === leader &&

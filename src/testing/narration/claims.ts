@@ -2,7 +2,8 @@
  * What each of the sandbox's sentences claims, clause by clause. A narrated situation that's missing here is a type
  * error.
  */
-import type { Situation, Trouble } from '../../i18n/situation-text-params';
+import type { Entry } from '../../engine/cluster-model';
+import type { SituationOf as Of, Situation, Trouble } from '../../i18n/situation-text-params';
 import type { NarratedSituation } from '../../steps/narration/narrated-situation';
 import { eventClauses } from './event-claims';
 import {
@@ -31,8 +32,6 @@ import {
   wasOnMajority,
 } from './facts';
 import { entriesOf, isBlocked, isMajority, leadersIn, type RunPast, stores, votersOf } from './history';
-
-type Of<Type> = Extract<Situation, { type: Type }>;
 
 const lastAction = ({ steps }: RunPast, type: string, server?: number) =>
   steps.findLast((step) => step.action?.type === type && (server ?? step.server) === step.server);
@@ -96,11 +95,22 @@ function wasConfirmed({ steps, worlds }: RunPast, first: number, last: number): 
     });
 }
 
+const configurationsIn = (entries: readonly Entry[]) =>
+  entries.flatMap(({ command }) => (command.type === 'configuration' ? command.configuration : []));
+
+const committedConfigurations = (past: RunPast) =>
+  configurationsIn(committedIn(past).sort((a, b) => a.index - b.index));
+
+/** Whether majorities of both configurations have stored a joint entry that leads to these voters. */
+const bothAccepted = (past: RunPast, voters: readonly number[]) =>
+  committedIn(past).some((entry) =>
+    configurationsIn([entry]).some(
+      (joint) => isSameSet(joint.next ?? [], voters) && isMajority(joint, (id) => stores(serverOf(past, id), entry)),
+    ),
+  );
+
 function changedMembers({ server, members }: Of<'joined' | 'left'>, past: RunPast, isIn: boolean): Clauses {
-  const changes = committedIn(past)
-    .sort((a, b) => a.index - b.index)
-    .flatMap(({ command }) => (command.type === 'configuration' ? command.configuration : []));
-  const voters = changes.map(votersOf).at(-1) ?? [];
+  const voters = committedConfigurations(past).map(votersOf).at(-1) ?? [];
   return {
     'the change is committed': voters.length > 0 && voters.includes(server) === isIn,
     'it is a change': past.worlds.some(({ servers }) =>
@@ -522,6 +532,29 @@ const SITUATIONS: { readonly [Type in Situation['type']]: (facts: Of<Type>, past
       'it isn’t a voter yet': !votersOf(leader.configuration).includes(server),
     };
   },
+  changing: ({ leader, phase }, past) => {
+    const { log, commitIndex, configuration } = serverOf(past, leader);
+    const { voters, next } = configuration;
+    const old = (configurationsIn(entriesOf(log)).at(-2) ?? past.worlds[0].servers[0].configuration).voters;
+    const moved = past.now.servers.filter(({ id }) => old.includes(id) !== voters.includes(id));
+    return {
+      'it replicates a configuration':
+        isBacked(past.now, leader) &&
+        configurationsIn(entriesOf(log).filter(({ index }) => index > commitIndex)).length > 0,
+      'the entry is joint': (next !== null) === (phase === 'joint'),
+      'only one server changes': phase !== 'single' || moved.length === 1,
+      'both majorities accepted': phase !== 'afterJoint' || bothAccepted(past, voters),
+    };
+  },
+  changed: ({ members, resigned }, past) => {
+    const { voters = [], next } = committedConfigurations(past).at(-1) ?? {};
+    return {
+      'the change is complete': next === null && voters.length === members,
+      'both majorities accepted': bothAccepted(past, voters),
+      'it was removed and stepped down':
+        resigned === null || (!voters.includes(resigned) && hasSteppedDown(past, resigned)),
+    };
+  },
   joined: (facts, past) => changedMembers(facts, past, true),
   left: (facts, past) => changedMembers(facts, past, false),
 };
@@ -585,6 +618,15 @@ const TROUBLES: {
     'they don’t reply': servers.every((id) => !answers(past.now, leader, id)),
     'the leader has a majority': isBacked(past.now, leader),
   }),
+  oneMajority: ({ server, missing }, past) => {
+    const { voters, next } = serverOf(past, server).configuration;
+    const reaches = (half: readonly number[]) =>
+      half.filter((id) => answers(past.now, server, id)).length * 2 > half.length;
+    return {
+      'it reaches only the other majority':
+        next !== null && reaches(voters) === (missing === 'new') && reaches(next) === (missing === 'old'),
+    };
+  },
   oneWayLinks: (_, past) => ({
     'some links work one way': past.now.servers.some((a) =>
       past.now.servers.some((b) => isBlocked(past.now, a.id, b.id) && !isBlocked(past.now, b.id, a.id)),

@@ -71,6 +71,9 @@ export function splitClauses(past: RunPast, term: number): Clauses {
   return {
     'there were several candidates': candidates.length > 1,
     'a majority voted': candidates.some((id) => isMajority(configurationOf(id), (voter) => votes.has(voter))),
+    'a candidate could reach a majority when it asked': candidates.some((id) =>
+      hasQuorum(past.worlds.find(({ servers }) => servers[id - 1]?.currentTerm === term)!, id),
+    ),
     'no candidate was given a majority': candidates.every(
       (id) => !isMajority(configurationOf(id), (voter) => votes.get(voter) === id),
     ),

@@ -104,6 +104,25 @@ export const HARD_CASES = {
   leaderRestarts: [crash(200, 1), restart(230, 1)],
   /** Three of five servers are down, and there's no leader to cut off. */
   nobodyToCutOff: [crash(200, 1), crash(210, 2), crash(220, 3)],
+  /** S2 and S4 each lose term 2 on a side that has no majority, and then the network heals. */
+  neitherSideCouldWin: [
+    crash(200, 1),
+    [201, { type: 'partition', groups: [[2, 3]] }],
+    timeOut(230, 2),
+    timeOut(231, 4),
+    heal(280),
+    timeOut(340, 3),
+  ],
+  /** Four of seven servers are connected, but only two of the old five. The change completes once S3 is back. */
+  oldMajorityDown: [
+    crash(150, 3),
+    crash(151, 4),
+    crash(152, 5),
+    [160, { type: 'addServer' }],
+    [161, { type: 'addServer' }],
+    [170, { type: 'changeMembers', server: 1, voters: [1, 2, 3, 4, 5, 6, 7], joint: true }],
+    restart(400, 3),
+  ],
 } satisfies Record<string, ActionAt[]>;
 
 const cutTo = (to: number, ...senders: number[]) =>

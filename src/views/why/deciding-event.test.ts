@@ -59,6 +59,7 @@ function isSubject(told: Situation, event: Transition, rule: string): boolean {
         rule === 'commitByCounting'
       );
     case 'joined':
+    case 'changed':
     case 'left':
       return committedBy(event).some(({ command }) => command.type === 'configuration') && rule === 'commitByCounting';
     case 'lostWrite':

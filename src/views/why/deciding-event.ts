@@ -13,6 +13,7 @@ const RULES: { readonly [Type in NarratedSituation['situation']['type']]?: reado
   lostWrite: ['truncateConflict', 'installSnapshot'],
   committed: ['commitByCounting'],
   joined: ['commitByCounting'],
+  changed: ['commitByCounting'],
   left: ['commitByCounting'],
   staleCandidate: ['refuseStaleLog'],
   snapshotSent: ['sendSnapshot'],

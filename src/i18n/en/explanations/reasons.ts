@@ -52,6 +52,15 @@ const REPAIRS = 'The leader backs up until a follower’s log matches its own, a
 
 const COUNTS = 'A membership change is a log entry. Each server counts majorities by the latest one in its log.';
 
+const CHANGES = {
+  single:
+    'If two configurations differ by only one server, every majority of one shares a server with every majority of the other.',
+  joint:
+    'A server whose latest configuration is joint needs separate majorities of the old and new configurations to win or commit. Otherwise, each configuration could make its own decisions.',
+  afterJoint:
+    'Once the joint entry commits, every future leader has it, so the old configuration can’t act alone. The entry after it needs only a majority of the new one.',
+};
+
 export const reasonTexts: ReasonTexts = {
   leaderless: () =>
     'A follower starts an election if its timer runs out before it hears from a leader. Timeouts are random, so one server usually gets a head start.',
@@ -83,7 +92,7 @@ export const reasonTexts: ReasonTexts = {
   twoLeaders: ({ leaders }) => `${list(leaders.map(({ id, term }) => `${server(id)} won term ${term}`))}. ${STRANDED}`,
   leaderCutOff: () => STRANDED,
   tooFewUp: () => NEEDS_MAJORITY,
-  noMajority: () => NEEDS_MAJORITY,
+  noMajority: () => `${NEEDS_MAJORITY} A new server doesn’t count until it’s in the configuration.`,
   removed: () =>
     `The leader sends no heartbeats to a removed server, so it times out. The “${booleanOptionNames.stickyLeader}” option makes the others ignore it.`,
   deaf: () =>
@@ -99,6 +108,9 @@ export const reasonTexts: ReasonTexts = {
   lostMessage: ({ symbol, from, to }) => afterLostMessage(symbol, server(from), server(to)),
   spare: () => COUNTS,
   joining: () => 'A voter with an empty log would raise the majority without helping to commit anything.',
+  changing: ({ phase }) => CHANGES[phase],
+  changed: () => CHANGES.afterJoint,
+  oneMajority: () => CHANGES.joint,
   joined: () => COUNTS,
   left: () => COUNTS,
   totalLoss: () => 'Committed entries are safe, but nothing new can commit until messages get through again.',

@@ -153,6 +153,14 @@ export const situationSentences: SituationTexts['sentences'] = {
   lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
   spare: ({ server: id }) => `${server(id)} isn’t a member yet. Only a leader can add it.`,
   joining: ({ server: id }) => `${server(id)} is joining. It has to catch up before it becomes a voter.`,
+  changing: ({ leader, phase }) =>
+    ({
+      single: `${server(leader)} replicates the new configuration. Only one server changes, so it needs no joint entry.`,
+      joint: `${server(leader)} replicates the joint entry, which needs majorities of both the old and new configurations.`,
+      afterJoint: `Both majorities accepted the joint entry, so ${server(leader)} replicates the new configuration.`,
+    })[phase],
+  changed: ({ members, resigned }) =>
+    `Both majorities agreed, and the change is complete. ${resigned === null ? sizeOf(members) : `It removed ${server(resigned)}, which stepped down.`}`,
   joined: ({ server: id, members }) => `${server(id)} has joined. ${sizeOf(members)}`,
   left: ({ server: id, members }) => `${server(id)} has left. ${sizeOf(members)}`,
 };

@@ -33,6 +33,9 @@ export const troubleTexts: TroubleTexts = {
   muteFollowers: ({ servers: ids, leader }) => ({
     says: `${server(leader)} gets no replies from ${servers(ids)}, but it still has a majority.`,
   }),
+  oneMajority: ({ server: id, missing }) => ({
+    says: `${server(id)} can reach a majority of the ${missing === 'old' ? 'new' : 'old'} configuration, but it also needs a majority of the ${missing} one.`,
+  }),
   oneWayLinks: () => ({
     says: 'Some links work in only one direction, and no server gets replies from a majority.',
   }),

@@ -47,6 +47,13 @@ const REPAIRS = '领导者逐步往回找，找到跟随者的日志与自己一
 
 const COUNTS = '成员变更也是一个日志条目。每个节点都按自己日志里最新的配置来计算多数派。';
 
+const CHANGES = {
+  single: '两个配置只差一个节点时，它们的多数派必有交集。',
+  joint: '节点的最新配置是联合配置时，当选和提交都需要新旧两个配置各自的多数派。否则，两个配置就可能各自作决定。',
+  afterJoint:
+    '联合条目一旦提交，以后的领导者都会有它，旧配置就不能再单独作决定。随后的新配置条目只需要新配置的多数派。',
+};
+
 export const reasonTexts: ReasonTexts = {
   leaderless: () => '定时器走完还没收到领导者的消息，跟随者就会发起选举。超时时间是随机的，所以通常会有一个节点抢先。',
   awaitingVotes: () => '只有送到的选票才算数。定时器走完时还不过半，候选人就进入下一个任期再试。',
@@ -73,7 +80,7 @@ export const reasonTexts: ReasonTexts = {
     `${leaders.map(({ id, term }) => `${server(id)} 在任期 ${term} 当选`).join('，')}。${STRANDED}`,
   leaderCutOff: () => STRANDED,
   tooFewUp: () => NEEDS_MAJORITY,
-  noMajority: () => NEEDS_MAJORITY,
+  noMajority: () => `${NEEDS_MAJORITY}新节点进入配置之后才算数。`,
   removed: () =>
     `领导者不再给被移除的节点发心跳，所以它会超时。打开“${booleanOptionNames.stickyLeader}”，其他节点就不会理它。`,
   deaf: () => '心跳和选票都到不了它那里，它自己的请求却发得出去。有了 PreVote，这些请求就干扰不了领导者。',
@@ -85,6 +92,9 @@ export const reasonTexts: ReasonTexts = {
   lostMessage: ({ symbol, from, to }) => afterLostMessage(symbol, server(from), server(to)),
   spare: () => COUNTS,
   joining: () => '日志还是空的就参与投票，只会抬高多数派的门槛，对提交却帮不上忙。',
+  changing: ({ phase }) => CHANGES[phase],
+  changed: () => CHANGES.afterJoint,
+  oneMajority: () => CHANGES.joint,
   joined: () => COUNTS,
   left: () => COUNTS,
   totalLoss: () => '已提交的条目不会丢，但在消息恢复之前，新的写入都提交不了。',

@@ -134,6 +134,14 @@ export const situationSentences: SituationTexts['sentences'] = {
   lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
   spare: ({ server: id }) => `${server(id)} 还不是成员，只有领导者能接纳它。`,
   joining: ({ server: id }) => `${server(id)} 正在加入：先追上日志，然后才有投票权。`,
+  changing: ({ leader, phase }) =>
+    ({
+      single: `${server(leader)} 正在复制新配置。只变动一个节点，所以不需要联合条目。`,
+      joint: `${server(leader)} 正在复制联合条目，它需要新旧两个配置各自的多数派。`,
+      afterJoint: `新旧两个多数派都接受了联合条目，${server(leader)} 接着复制新配置。`,
+    })[phase],
+  changed: ({ members, resigned }) =>
+    `新旧两个多数派都已同意，变更完成。${resigned === null ? sizeOf(members) : `${server(resigned)} 被移除，已经退位。`}`,
   joined: ({ server: id, members }) => `${server(id)} 加入了。${sizeOf(members)}`,
   left: ({ server: id, members }) => `${server(id)} 退出了。${sizeOf(members)}`,
 };

@@ -33,6 +33,9 @@ export const troubleTexts: TroubleTexts = {
   muteFollowers: ({ servers: ids, leader }) => ({
     says: `${server(leader)} 收不到 ${servers(ids)} 的回复，不过仍有多数派。`,
   }),
+  oneMajority: ({ server: id, missing }) => ({
+    says: `${server(id)} 联系得上${missing === 'old' ? '新' : '旧'}配置的多数派，但它还需要${missing === 'old' ? '旧' : '新'}配置的多数派。`,
+  }),
   oneWayLinks: () => ({
     says: '有些链路只能单向通信，没有哪个节点收得到多数派的回复。',
   }),
