@@ -86,7 +86,7 @@ test('P partitions the network at once, and Next plays it out', async ({ page })
   await emulateReducedMotion(page);
   await openSlide(page, 'tour-ready');
   await page.keyboard.press('p');
-  await expect(caption(page)).toHaveText(whatIf.says.partition({ cutOffLeader: 1 }));
+  await expect(caption(page)).toHaveText(whatIf.says.partition({ cutOffLeader: 1, missing: null }));
   await page.keyboard.press('Shift+P');
   await expect(page.locator('.sheet')).toBeVisible();
   await next(page, matching(en.whatIf.says.timeout(facts({}))));

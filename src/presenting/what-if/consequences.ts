@@ -3,12 +3,21 @@ import { type Entry, isMember } from '../../engine/cluster-model';
 import type { Microseconds, Run, Transition } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
-import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from '../../engine/trace/reach';
+import {
+  ableLeaderOf,
+  hasMajority,
+  isUp,
+  leadersOf,
+  missingHalfOf,
+  reachesMajority,
+  talksTo,
+} from '../../engine/trace/reach';
 import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
 import type { Consequence } from '../../i18n/what-if-params';
 import { committedEntries } from '../../picture/logs/committed-entries';
 import { entryAtIndex } from '../../picture/logs/log-lookup';
+import { fateOfChange } from './change-fate';
 import { writesIn } from './slide-write';
 
 export interface Moment {
@@ -17,10 +26,11 @@ export interface Moment {
   readonly says: readonly Consequence<Entry>[];
 }
 
-/** The slide that was changed: its time, and the write that it's about. */
+/** The slide that was changed: its time, and the write or membership change that it's about. */
 interface ChangedSlide {
   readonly time: Microseconds;
   readonly write: Entry | undefined;
+  readonly isAboutMembers?: boolean;
 }
 
 /** How far ahead to simulate, in election timeouts. This is long enough for several failed elections. */
@@ -72,7 +82,13 @@ function describeAction(action: Run['actions'][number]['action'], before: Frame,
     case 'isolate': {
       const leader = ableLeaderOf(before)?.id;
       const isCutOff = leader !== undefined && !reachesMajority(after, after.servers[leader - 1]);
-      return [{ type: 'partition', cutOffLeader: isCutOff ? leader : null }];
+      return [
+        {
+          type: 'partition',
+          cutOffLeader: isCutOff ? leader : null,
+          missing: isCutOff ? missingHalfOf(after, after.servers[leader - 1]) : null,
+        },
+      ];
     }
     case 'heal':
       return [{ type: 'heal' }];
@@ -116,7 +132,8 @@ function changeIn(trace: RaftTrace, transition: Transition, reported: Moment['sa
   const { at, server, before, after } = transition;
   if (server === null || !before || !after) return null;
   const term = after.currentTerm;
-  if (before.role !== 'leader' && after.role === 'leader') return { type: 'elected', server, term };
+  const isJoint = before.configuration.next !== null;
+  if (before.role !== 'leader' && after.role === 'leader') return { type: 'elected', server, term, isJoint };
   if (before.role === 'leader' && term > before.currentTerm) return { type: 'stepsDown', server, term };
   if (after.role === 'candidate' && term > before.currentTerm)
     return timeoutOf(trace, frameAt(trace, at), server, reported);
@@ -125,7 +142,14 @@ function changeIn(trace: RaftTrace, transition: Transition, reported: Moment['sa
     const known = committedLength(trace, frame, frame.servers[server - 1]);
     const entry = entryAtIndex(after.log, after.commitIndex);
     if (entry === null || entry.index <= known) return null;
-    return { type: 'commits', server, entry, earlier: entry.index > known + 1 ? entry.previous : null };
+    return {
+      type: 'commits',
+      server,
+      entry,
+      earlier: entry.index > known + 1 ? entry.previous : null,
+      isJoint,
+      endsJoint: isJoint && after.configuration.next === null,
+    };
   }
   if (after.log.index === before.log.index && after.log.term === before.log.term) return null;
   if (after.role === 'leader') return { type: 'appends', server, entry: after.log, term };
@@ -152,7 +176,7 @@ function timeoutOf(
   if (!reachesMajority(frame, candidate))
     return reported.some(({ type }) => type === 'timeoutInMinority')
       ? null
-      : { type: 'timeoutInMinority', server, term };
+      : { type: 'timeoutInMinority', server, term, missing: missingHalfOf(frame, candidate) };
   const wouldVote = wouldVoteFor(candidate);
   const wouldVoteNow = (voter: ServerView) => isUp(voter) && wouldVote(voter);
   if (!reachesMajority(frame, candidate, wouldVoteNow) && winnerOf(term)?.server !== server) {
@@ -178,11 +202,12 @@ const isSameEntry = (one: Entry, other: Entry | null) => one.index === other?.in
 
 /**
  * The closing captions: the state of the cluster, then what became of the newest write since the slide, and finally
- * what became of the slide's own write.
+ * what became of the slide's own write. On a slide about membership, the change takes the place of the writes.
  */
 function endingOf(trace: RaftTrace, slide: ChangedSlide, end: Frame): Moment['says'] {
   const outcome = outcomeOf(trace, end);
   if (outcome.type === 'inherited') return [outcome];
+  if (slide.isAboutMembers) return [outcome, fateOfChange(trace, end)];
   const known = writesIn(frameAt(trace, slide.time));
   const added = writesIn(end).find((write) => !known.some((one) => isSameEntry(one, write)));
   const fates = [added, slide.write]
@@ -217,6 +242,10 @@ function outcomeOf(trace: RaftTrace, frame: Frame): Consequence<Entry> {
   const leader = ableLeaderOf(frame);
   if (leader === undefined) {
     if (frame.servers.some((one) => reachesMajority(frame, one))) return { type: 'noLeader' };
+    for (const one of [...leadersOf(frame), ...frame.servers]) {
+      const missing = missingHalfOf(frame, one);
+      if (missing !== null) return { type: 'oneMajority', server: one.id, missing };
+    }
     return { type: frame.servers.some((one) => hasMajority(frame, one, isUp)) ? 'noMajority' : 'tooFewUp' };
   }
   const { id: server, log, term } = leader;
@@ -226,8 +255,8 @@ function outcomeOf(trace: RaftTrace, frame: Frame): Consequence<Entry> {
   if (isUncommitted && log.term < term && hasMajority(frame, leader, (one) => stores(one, log)))
     return { type: 'inherited', server, entry: log, term: log.term };
   const stranded = leadersOf(frame).find((one) => isUp(one) && !reachesMajority(frame, one));
-  if (stranded) return { type: 'twoLeaders', server, stranded: stranded.id };
+  if (stranded) return { type: 'twoLeaders', server, stranded: stranded.id, missing: missingHalfOf(frame, stranded) };
   const members = frame.servers.filter(({ id }) => isMember(leader.configuration, id));
   const reached = members.filter((one) => isUp(one) && talksTo(frame, server, one.id)).length;
-  return { type: 'settled', server, reached, all: members.length };
+  return { type: 'settled', server, reached, all: members.length, hasOutsiders: members.length < frame.servers.length };
 }

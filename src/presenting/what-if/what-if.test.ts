@@ -9,6 +9,7 @@ import { leadersOf } from '../../engine/trace/reach';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { LECTURE_TEXTS } from '../../i18n';
 import { traceOfStep } from '../../steps/step-stage';
+import { expectGolden } from '../../testing/golden';
 import type { SlideStep } from '../plan/lecture-plan';
 import { loadStoryPlan } from '../plan/story-plan';
 import { captionOfMoment } from './moment-caption';
@@ -18,6 +19,7 @@ const { whatIf: texts } = await LECTURE_TEXTS.load('en');
 const plans = await Promise.all(READY_LECTURES.map((id) => loadStoryPlan(id, 'en')));
 const frameOf = (slide: SlideStep) => frameAt(traceOfStep(slide), slide.time);
 const slides = plans.flatMap((plan) => plan!.steps).filter(({ heading }) => heading === undefined);
+const membershipSlides = slides.slice(slides.findIndex(({ id }) => id === 'tour-3-swap'));
 const crashLeader = (frame: Frame): Action => ({ type: 'crash', server: leadersOf(frame)[0].id });
 
 /** Changes a slide, and presses Next until it would return to the lecture. */
@@ -47,7 +49,9 @@ test('an entry that reached a majority before the crash commits with the next wr
   expect(stops[7].caption).toContain(texts.says.survives({ entry: '“rice”', earlier: '“tea”' }));
   const [leader] = leadersOf(frameAt(createTrace(stops[3].run), stops[3].at));
   expect([leader.log.index, leader.commitIndex]).toEqual([1, 0]);
-  expect(stops[6].caption).toBe(texts.says.commits({ server: leader.id, entry: '“rice”', earlier: '“tea”' }));
+  expect(stops[6].caption).toBe(
+    texts.says.commits({ server: leader.id, entry: '“rice”', earlier: '“tea”', isJoint: false, endsJoint: false }),
+  );
 });
 
 test('an entry that the old leader committed is still acknowledged, and is never called uncommitted', () => {
@@ -68,6 +72,24 @@ test('an entry that only the old leader has can be overwritten', () => {
 test('without a leader, the ending still says whether the write committed', () => {
   expect(typesOf(playFrom('tour-wins', crashLeader)).slice(-2)).toEqual(['tooFewUp', 'survives']);
   expect(typesOf(playFrom('tour-2-own-term', crashLeader)).slice(-2)).toEqual(['tooFewUp', 'undecided']);
+});
+
+test('on a membership slide, the captions follow the change', () => {
+  const changes: Record<string, (frame: Frame) => Action> = {
+    'crash the leader': crashLeader,
+    'crash S1': () => ({ type: 'crash', server: 1 }),
+    partition: minorityPartition,
+    heal: () => ({ type: 'heal' }),
+  };
+  const lines = membershipSlides
+    .filter(({ id }) => /-(swap|old-list|catch-up|joint|joint-commits)$/.test(id))
+    .flatMap((slide) =>
+      Object.entries(changes).flatMap(([name, change]) => [
+        `== ${slide.id}: ${name}`,
+        ...playOut(slide, change).map(({ caption }) => caption),
+      ]),
+    );
+  expectGolden('words/membership-what-ifs', lines.join('\n'));
 });
 
 /** The leaders that can commit a new write. */
@@ -92,11 +114,12 @@ test.each([
     const [outcome] = says;
     expect.soft(stops.length, slide.id).toBeLessThan(16);
     expect.soft(decodeRun(encodeRun(run)).ok, slide.id).toBe(true);
-    if (frameOf(slide).servers.some(({ log }) => log.command.type === 'client'))
+    if (membershipSlides.includes(slide)) expect.soft(says.at(-1)?.type, slide.id).toMatch(/^change/);
+    else if (frameOf(slide).servers.some(({ log }) => log.command.type === 'client'))
       expect.soft(says.at(-1), slide.id).toHaveProperty('entry');
     if (run.config.options.off.length > 0) continue;
-    expect.soft(['settled', 'twoLeaders', 'tooFewUp', 'noMajority'], slide.id).toContain(outcome.type);
-    const isWorking = 'server' in outcome;
+    expect.soft(['settled', 'twoLeaders', 'tooFewUp', 'noMajority', 'oneMajority'], slide.id).toContain(outcome.type);
+    const isWorking = outcome.type === 'settled' || outcome.type === 'twoLeaders';
     const able = serversThatCommit(run, isWorking ? at : at + SECOND);
     expect.soft(able, slide.id).toEqual(isWorking ? [outcome.server] : []);
   }

@@ -42,8 +42,12 @@ export function momentsOf(run: Run, slide: Step, slides: readonly Step[]): reado
   const own = ownActions(run, slide);
   const cause = own.findLast((one) => !isSetting(one)) ?? own.at(-1);
   if (cause === undefined) return [];
+  const isAboutMembers =
+    slide.about?.claim?.type === 'members' ||
+    [...slide.run.actions, ...own].some(({ action }) => action.type === 'changeMembers');
   const moments =
-    known.get(run) ?? consequencesOf(run, cause, { time: slide.time, write: writeOfSlide(slide, slides) });
+    known.get(run) ??
+    consequencesOf(run, cause, { time: slide.time, write: writeOfSlide(slide, slides), isAboutMembers });
   known.set(run, moments);
   return moments;
 }

@@ -1,16 +1,21 @@
 /** Captions for what happens after the instructor changes the cluster on a slide. */
+
+import type { JointHalf } from '../../../engine/trace/reach';
 import type { ConsequenceTexts } from '../../what-if-params';
 import { commonPhrases } from '../core/common-phrases';
 
 const { server: name, servers: names, number, capital } = commonPhrases;
 
+const majorityOf = (half: JointHalf | null) =>
+  half === null ? 'a majority' : `a majority of the ${half} configuration`;
+
 const says: ConsequenceTexts = {
   crash: ({ server, isLeader }) => `What if ${isLeader ? `the leader, ${name(server)},` : name(server)} crashes now?`,
   restart: ({ server }) => `What if ${name(server)} restarts now?`,
-  partition: ({ cutOffLeader }) =>
+  partition: ({ cutOffLeader, missing }) =>
     cutOffLeader === null
       ? 'What if the network is partitioned like this?'
-      : `What if a partition leaves the leader, ${name(cutOffLeader)}, without a majority?`,
+      : `What if a partition leaves the leader, ${name(cutOffLeader)}, without ${majorityOf(missing)}?`,
   heal: () => 'What if the network heals now?',
   request: () => 'A client sends a new request.',
 
@@ -18,14 +23,15 @@ const says: ConsequenceTexts = {
     isRetry
       ? `Nobody won term ${term - 1}. ${name(server)} times out and asks for votes in term ${term}.`
       : `${name(server)} hasn’t heard from a leader in time, so it becomes a candidate in term ${term}.`,
-  timeoutInMinority: ({ server, term }) =>
-    `${name(server)} times out and starts term ${term}. It can’t reach a majority, so it won’t win no matter how often it tries.`,
+  timeoutInMinority: ({ server, term, missing }) =>
+    `${name(server)} times out and starts term ${term}. It can’t reach ${majorityOf(missing)}, so it won’t win no matter how often it tries.`,
   timeoutWhileBehind: ({ server, term }) =>
     `${name(server)} times out and starts term ${term}, but its log is behind, so it won’t get enough votes.`,
   timeoutWithoutVoters: ({ server, term, isCutOff }) =>
     `${name(server)} times out and starts term ${term}, but ${isCutOff ? 'the partition cuts it off from votes that it needs' : 'it needs a vote from a server that’s down'}.`,
   rival: ({ server, term }) => `${name(server)} times out too, and competes for votes in term ${term}.`,
-  elected: ({ server, term }) => `${name(server)} gets a majority of the votes and becomes the leader in term ${term}.`,
+  elected: ({ server, term, isJoint }) =>
+    `${name(server)} gets a majority of the votes${isJoint ? ' in each configuration' : ''} and becomes the leader in term ${term}.`,
   stepsDown: ({ server, term }) => `${name(server)} learns about term ${term} and steps down.`,
   appends: ({ server, entry, term }) => `${name(server)} appends ${entry} to its log in term ${term}.`,
   replicates: ({ servers, entry }) => `The leader replicates ${entry} to ${names(servers)}.`,
@@ -34,17 +40,17 @@ const says: ConsequenceTexts = {
     `${name(server)}’s reply was already on its way when it crashed, so the client still hears that its request succeeded.`,
   overwrites: ({ servers, entry }) =>
     `${names(servers)} ${servers.length === 1 ? 'replaces' : 'replace'} ${entry}, which conflicts with the leader’s log.`,
-  commits: ({ server, entry, earlier }) =>
-    `${name(server)} hears that a majority stores ${entry} and commits it.${earlier === null ? '' : ` That also commits everything before it, including ${earlier}.`}`,
+  commits: ({ server, entry, earlier, isJoint, endsJoint }) =>
+    `${name(server)} hears that a majority${isJoint ? ' of each configuration' : ''} stores ${entry} and commits it.${earlier === null ? '' : ` That also commits everything before it, including ${earlier}.`}${endsJoint ? ' Then it appends the new configuration.' : ''}`,
 
   inherited: ({ server, entry, term }) =>
     `A majority stores ${entry}, but it’s from term ${term}. A leader counts replicas only for entries from its current term, so ${name(server)} can’t commit it yet.`,
-  settled: ({ server, reached, all }) =>
+  settled: ({ server, reached, all, hasOutsiders }) =>
     reached === all
-      ? `${name(server)} is the leader and can reach every server, so the cluster keeps working.`
-      : `${name(server)} is the leader. ${capital(number(reached))} out of ${number(all)} servers is still a majority, so the cluster keeps working.`,
-  twoLeaders: ({ server, stranded }) =>
-    `${name(stranded)} still thinks it’s the leader, but it can’t reach a majority. Only ${name(server)} can commit new writes.`,
+      ? `${name(server)} is the leader and can reach every ${hasOutsiders ? 'voter' : 'server'}, so the cluster keeps working.`
+      : `${name(server)} is the leader. ${capital(number(reached))} out of ${number(all)} ${hasOutsiders ? 'voters' : 'servers'} is still a majority, so the cluster keeps working.`,
+  twoLeaders: ({ server, stranded, missing }) =>
+    `${name(stranded)} still thinks it’s the leader, but it can’t reach ${majorityOf(missing)}. Only ${name(server)} can commit new writes.`,
   leftover: ({ server, entry }) =>
     `${name(server)} doesn’t have ${entry}, which never committed, so its client has to retry.`,
   lostCommit: ({ server, entry }) =>
@@ -52,6 +58,8 @@ const says: ConsequenceTexts = {
   tooFewUp: () =>
     'Too few servers are running to form a majority. No new write can commit until enough of them come back.',
   noMajority: () => 'No side has enough running servers for a majority, so no new write can commit until that changes.',
+  oneMajority: ({ server, missing }) =>
+    `${name(server)} needs both majorities but can’t reach ${majorityOf(missing)}, so nothing can commit.`,
   noLeader: () => 'The elections keep failing, and no write can commit until one of them succeeds.',
 
   survives: ({ entry, earlier }) =>
@@ -64,12 +72,28 @@ const says: ConsequenceTexts = {
   },
   undecided: ({ entry }) => `The write of ${entry} hasn’t committed, so its client can’t count on it.`,
   discarded: ({ entry }) => `The write of ${entry} is gone from every log.`,
+
+  changeNotStarted: ({ voters }) => `No membership change has started, so the configuration is still ${names(voters)}.`,
+  changeAwaitsLearners: () => 'The change can’t begin until the learners catch up.',
+  changeAbandoned: ({ voters, wasLogged }) =>
+    `The change ${wasLogged ? 'was overwritten before it committed' : 'never reached a log'}, so the configuration is still ${names(voters)}.`,
+  changeLeftOut: ({ server }) =>
+    `The change never committed, and ${name(server)} doesn’t have it, so it continues with the old configuration.`,
+  changeUndecided: () => 'The change hasn’t committed, so it could still be either finished or overwritten.',
+  changeHalfway: () =>
+    'The joint entry is committed, so the change can’t be lost. A leader will finish it after committing an entry from its own term.',
+  changeComplete: ({ voters }) => `The change is complete, and the configuration is now ${names(voters)}.`,
+  changeUnsafe: ({ rivals }) =>
+    `The change isn’t safe, because ${names(rivals)} can form a majority of the old configuration without it.`,
+  changeLost: () => 'The change isn’t safe, even though it was committed.',
 };
 
 export const whatIfTexts = {
   says,
   join: (sentences: readonly string[]) => sentences.join(' '),
   entry: (index: number) => `entry ${index}`,
+  jointEntry: 'the joint entry',
+  newConfiguration: 'the new configuration',
   /**
    * Values for the write that lets a leader commit an entry from an earlier term. The tours don't use them, so they
    * can't be mistaken for a later write.
