@@ -53,6 +53,7 @@ function widthOfColumn(
   layout: StageLayout,
   servers: readonly ServerView[],
   column: number,
+  isCrowded: boolean,
 ): number {
   const { frame, texts } = scene;
   const { note } = layout.sizes;
@@ -66,7 +67,8 @@ function widthOfColumn(
     const { termNumber } = scene.headOf(server, entry);
     const [whole, short = whole] = scene.labelsOf(entry);
     const isTight =
-      entry.command.type === 'configuration' && estimateTextWidth(whole, note) > 1.3 * (layout.logs?.column ?? 0);
+      entry.command.type === 'configuration' &&
+      (isCrowded || estimateTextWidth(whole, note) > 1.3 * (layout.logs?.column ?? 0));
     const label = !layout.logs?.hasCommands ? '' : isTight ? short : whole;
     if (label === '') return estimateTextWidth(termNumber, note);
     const begins =
@@ -95,19 +97,24 @@ function spansBefore(scene: StageInstant, layout: StageLayout, instant: Microsec
       return { ...server, log: logs[i], base: snapshot === undefined ? server.base : snapshot.from - 1 };
     });
     const last = Math.max(frame.firstIndex - 1, ...logs.map((log) => scene.columnAt(log, log.index)));
-    return columnSpans({
-      first: frame.firstIndex,
-      last,
-      kept: keptColumns(scene, logs, last),
-      widthOf: (column) => widthOfColumn(scene, layout, servers, column),
-      room: layout.logs?.width ?? 0,
-      spare: layout.logs?.spare ?? 0,
-      usual: layout.logs?.column ?? 0,
-      // Widen the newest entries only if indexes are shown. Without indexes, the older entries need room for their
-      // count.
-      recent: scene.view.expectsClient && scene.shows('indexes') ? RECENT_ENTRIES : 0,
-      narrow: layout.sizes.note * 1.5,
-    });
+    const spansIf = (isCrowded: boolean) =>
+      columnSpans({
+        first: frame.firstIndex,
+        last,
+        kept: keptColumns(scene, logs, last),
+        widthOf: (column) => widthOfColumn(scene, layout, servers, column, isCrowded),
+        room: layout.logs?.width ?? 0,
+        spare: layout.logs?.spare ?? 0,
+        usual: layout.logs?.column ?? 0,
+        // Widen the newest entries only if indexes are shown. Without indexes, the older entries need room for their
+        // count.
+        recent: scene.view.expectsClient && scene.shows('indexes') ? RECENT_ENTRIES : 0,
+        narrow: layout.sizes.note * 1.5,
+      });
+    const spans = spansIf(false);
+    // Shorten the labels of configuration entries before squeezing another entry's label out.
+    const hasChange = servers.some(({ configurationIndex }) => configurationIndex > 0);
+    return hasChange && spans.some(({ isWide }) => !isWide) ? spansIf(true) : spans;
   });
 }
 

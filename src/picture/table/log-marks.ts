@@ -200,20 +200,14 @@ function landing(scene: StageScene, id: number, entry: Entry, mark: EntryMark): 
   return { ...mark, x, y, width, height, font, layer: LAYER.signs };
 }
 
-/** The bounds of a snapshot. It's no wider than the entries it replaces, and ends where the last of them did. */
-export function boxOfSnapshot(
-  scene: StageScene,
-  { id, base, snapshotValues }: ServerView,
-  { cellHeight, column, table }: LogsLayout,
-) {
-  const replaced = scene.columns.width(scene.frame.firstIndex, base);
-  const wanted = scene.layout.sizes.note * ((table?.hasTermsAbove ? 1 : 5) + 4 * (snapshotValues?.size ?? 0));
-  const width = Math.min(replaced, Math.max(column * 0.8, wanted));
+/** The bounds of a snapshot. It spans all the entries it replaces, or it would look like the last of them. */
+export function boxOfSnapshot(scene: StageScene, { id, base }: ServerView, { cellHeight }: LogsLayout) {
+  const width = scene.columns.width(scene.frame.firstIndex, base);
   const { x, y } = scene.endOf(id, base);
   return { x: x - width / 2, y, width, height: cellHeight };
 }
 
-/** Draws a snapshot as a gray block of values. The entries it replaces slide into it, leaving a thin line. */
+/** Draws a snapshot as a gray block of values. The entries it replaces slide into it. */
 function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout): Mark[] {
   const { cellHeight, table } = logs;
   const { id, base, log, snapshotValues = [] } = server;
@@ -223,7 +217,6 @@ function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout):
   const made = snapshotsOf(scene).findLast(({ server }) => server === id);
   const done = made === undefined ? 1 : scene.effect(made.at);
   const box = boxOfSnapshot(scene, server, logs);
-  const span = columns.width(frame.firstIndex, base);
   const { note: font } = layout.sizes;
   const values = [...snapshotValues].map(([key, value]) => scene.valueLabel(key, value)).join(', ');
   const titles = [texts.labels.snapshot, `≤ ${base}`];
@@ -232,14 +225,14 @@ function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout):
   const title = table?.hasTermsAbove
     ? firstThatFits(
         [texts.verdicts.snapshot(last), `${titles.join(' ')}, ${texts.chip(last.term)}`, titles.join(' '), ...titles],
-        span - inset,
+        box.width - inset,
         font,
       )
     : '';
   const isLarge =
     scene.view.subject !== undefined &&
     (table?.gap ?? 0) >= 3 * layout.sizes.line &&
-    span > Math.max(2 * box.width, 1.25 * estimateTextWidth(title, layout.sizes.cause));
+    box.width > 1.25 * estimateTextWidth(title, layout.sizes.cause);
   const inside =
     title === '' ? [texts.verdicts.withReason(titles[0], values), ...titles].slice(values ? 0 : 1) : [values];
   const label =
@@ -259,17 +252,6 @@ function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout):
     isLarge ? layout.sizes.cause : font,
     'end',
   );
-  const d = `M0 ${-cellHeight / 8}v${cellHeight / 4}M0 0H${Math.round(span - box.width)}`;
-  const line: Mark = {
-    type: 'path',
-    key: `${key} span`,
-    layer: LAYER.ways,
-    look: 'rule',
-    d,
-    x: box.x + box.width / 2 - span,
-    y: box.y,
-    opacity: span > box.width + 4 ? done : 0,
-  };
   const first = done < 1 && made?.type === 'compact' ? made.from : base + 1;
   const replaced = columns.shown.flatMap((index): Mark | [] => {
     const entry = first <= index && index <= base ? entryAtIndex(log, index) : null;
@@ -283,7 +265,7 @@ function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout):
       opacity: 1 - done ** 2,
     };
   });
-  return [line, ...replaced, block, ...(title === '' ? [] : [{ ...above, opacity: done }])];
+  return [...replaced, block, ...(title === '' ? [] : [{ ...above, opacity: done }])];
 }
 
 /** Draws each log row's background and server name, for the table next to the ring. */

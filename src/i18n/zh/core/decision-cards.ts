@@ -287,6 +287,7 @@ export const decisionCardTexts: DecisionCardTexts = {
     joint: () => '新+旧',
     newOnly: () => '仅新成员',
   },
+  shortChange: { joint: '联合', newOnly: '新' },
   halves: ['旧配置', '新配置'],
   membersOf: (id) => (id === null ? '成员' : `${server(id)} 的配置`),
   counted: (what, ids) =>

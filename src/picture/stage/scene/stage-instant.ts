@@ -267,9 +267,9 @@ export class StageInstant {
     const label = this.labelOf(entry);
     if (command.type === 'configuration') {
       const before = configurationBefore(entry, this.frame.firstVoters);
-      // The entries that begin and end a joint configuration have no shorter label.
-      const isJoint = command.configuration.next !== null || Boolean(before?.next);
-      return isJoint ? [label] : [label, configurationEntryLabel(command.configuration, before)];
+      const { joint, newOnly } = this.texts.verdicts.shortChange;
+      if (command.configuration.next !== null) return [label, joint];
+      return [label, before?.next ? newOnly : configurationEntryLabel(command.configuration, before)];
     }
     // Lessons explain retries themselves. Elsewhere, the second copy would look like a second write.
     if ((this.view.subject === undefined || this.view.isNarrated) && !this.view.isQuestion && originalOf(entry))
