@@ -18,6 +18,8 @@ export interface TourSection {
   readonly hasOpening?: true;
   /** Leaves out the slide with the section's rule, because the captions have just stated it. */
   readonly omitsRule?: true;
+  /** A step whose question is too easy to spend a poll on. */
+  readonly omitsPoll?: string;
   /**
    * For each line of the parts' speaker notes, the name of the step that it's about. The names are separated by spaces.
    */
@@ -67,64 +69,63 @@ const persistence = {
   notes: 'disk-first disk-first',
 };
 
-const SECOND_LECTURE: readonly TourSection[] = [
-  {
-    minutes: 12,
-    tour: 'tour-2',
-    parts: ['completeness'],
-    slides:
-      'completeness late-copy first-without assumption overlap voter still-has fails winner later-terms passed-on no-first through-later leader-completeness',
-    notes: 'assumption voter',
-  },
-  {
-    minutes: 7,
-    tour: 'tour-2',
-    parts: ['disk'],
-    hasOpening: true,
-    slides: 'disk votes forgets two-leaders voted-for remembers disk-first volatile restored',
-    notes: 'disk-first volatile',
-  },
-  {
-    minutes: 8,
-    tour: 'tour-3',
-    parts: ['no-answer'],
-    hasOpening: true,
-    slides:
-      'no-answer waits answer-lost other-client retry twice serial same-serial once turn-retry? turn-retry-answer?',
-    notes: 'same-serial once',
-  },
-  {
-    minutes: 8,
-    tour: 'tour-3',
-    parts: ['read'],
-    slides: 'read deposed written stale read-again asks-first silent fresh lags read-own-term linearizable',
-    notes: 'read-own-term fresh',
-  },
-  {
-    minutes: 6,
-    tour: 'tour-3',
-    parts: ['timeouts'],
-    slides: 'timeouts broadcast room quick? world too-short no-leader longer price timing',
-    notes: 'no-leader room',
-    sequel: 'world',
-  },
-  {
-    minutes: 7,
-    tour: 'tour-3',
-    parts: ['grows'],
-    slides: 'grows outdated needs-log snapshot last-included each behind install installed',
-    notes: 'each last-included',
-  },
-  {
-    minutes: 12,
-    tour: 'tour-3',
-    parts: ['swap'],
-    hasOpening: true,
-    slides:
-      'swap at-once in-force switched old-list two-majorities swap-again catch-up joint both joint-commits new-list turn-members? turn-members-answer?',
-    notes: 'two-majorities in-force',
-  },
-];
+const proof: TourSection = {
+  minutes: 12,
+  tour: 'tour-2',
+  parts: ['completeness'],
+  slides:
+    'completeness late-copy first-without assumption overlap voter still-has fails winner later-terms passed-on no-first through-later leader-completeness',
+  notes: 'assumption voter',
+};
+const disk: TourSection = {
+  minutes: 7,
+  tour: 'tour-2',
+  parts: ['disk'],
+  hasOpening: true,
+  slides: 'disk votes forgets two-leaders voted-for remembers disk-first volatile restored',
+  notes: 'disk-first volatile',
+};
+const retries: TourSection = {
+  minutes: 8,
+  tour: 'tour-3',
+  parts: ['no-answer'],
+  hasOpening: true,
+  slides: 'no-answer waits answer-lost other-client retry twice serial same-serial once turn-retry? turn-retry-answer?',
+  notes: 'same-serial once',
+};
+const reads: TourSection = {
+  minutes: 8,
+  tour: 'tour-3',
+  parts: ['read'],
+  slides: 'read deposed written stale read-again asks-first silent fresh lags read-own-term linearizable',
+  notes: 'read-own-term fresh',
+};
+const timeouts: TourSection = {
+  minutes: 6,
+  tour: 'tour-3',
+  parts: ['timeouts'],
+  slides: 'timeouts broadcast room quick? world too-short no-leader longer price timing',
+  notes: 'no-leader room',
+  sequel: 'world',
+};
+const snapshots: TourSection = {
+  minutes: 7,
+  tour: 'tour-3',
+  parts: ['grows'],
+  slides: 'grows outdated needs-log snapshot last-included each behind install installed',
+  notes: 'each last-included',
+};
+const members: TourSection = {
+  minutes: 12,
+  tour: 'tour-3',
+  parts: ['swap'],
+  hasOpening: true,
+  slides:
+    'swap at-once in-force switched old-list two-majorities swap-again catch-up joint both joint-commits new-list turn-members? turn-members-answer?',
+  notes: 'two-majorities in-force',
+};
+
+const withoutOptional = (section: TourSection) => ({ ...section, slides: section.slides.replace(/ \S+\?/g, '') });
 
 export const LECTURE_OUTLINES: Readonly<Record<LectureEdition, readonly LectureSection[]>> = {
   '45-minutes-core': [
@@ -252,11 +253,34 @@ export const LECTURE_OUTLINES: Readonly<Record<LectureEdition, readonly LectureS
     { minutes: 1, text: 'figure-3' },
     { ...persistence, minutes: 2 },
   ],
-  'second-lecture-short': SECOND_LECTURE.map((section) => ({
-    ...section,
-    slides: section.slides.replace(/ \S+\?/g, ''),
-  })),
-  'second-lecture': SECOND_LECTURE,
+  'second-lecture-core': [
+    {
+      ...proof,
+      minutes: 9,
+      slides:
+        'completeness late-copy first-without+assumption overlap voter still-has fails winner later-terms passed-on no-first through-later+leader-completeness',
+      omitsRule: true,
+    },
+    { minutes: 2, text: 'proof-outline' },
+    disk,
+    { ...withoutOptional(retries), minutes: 7, omitsPoll: 'retry' },
+    reads,
+    { ...withoutOptional(timeouts), minutes: 7 },
+    { ...snapshots, omitsPoll: 'behind' },
+    { ...withoutOptional(members), minutes: 10 },
+    { minutes: 3, text: 'one-server' },
+  ],
+  'second-lecture-short': [proof, disk, retries, reads, timeouts, snapshots, members].map(withoutOptional),
+  'second-lecture': [
+    { ...proof, minutes: 11 },
+    { minutes: 1, text: 'proof-outline' },
+    disk,
+    retries,
+    reads,
+    timeouts,
+    snapshots,
+    members,
+  ],
 };
 
 /**
@@ -269,6 +293,7 @@ export const SLIDES_WITH_BACKGROUND: readonly string[] = [
   'tour-machines',
   'tour-kept',
   'tour-2-with-it',
+  'tour-3-new-list',
 ];
 
 export const tourSectionsOf = (edition: LectureEdition): readonly TourSection[] =>

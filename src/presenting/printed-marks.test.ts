@@ -21,6 +21,23 @@ describe.each(LANGUAGES)('on paper in %s', async (language) => {
     ]);
   });
 
+  test('every entry of a membership change has a label', async () => {
+    const second = (await loadStoryPlan('second-lecture-core', language))!.steps;
+    for (const step of second.filter(({ id }) => /joint|both|new-list/.test(id))) {
+      const still = stillOfStep(step, second);
+      const { marks } = stagePicture({ ...still, view: { ...still.view, room: undefined } }, null, {
+        size: { width: 390, height: 243 },
+        texts,
+      });
+      const cells = marks.flatMap((mark) => (mark.type === 'entry' && mark.key.startsWith('cell') ? mark : []));
+      expect(cells.length).toBeGreaterThan(5);
+      expect(
+        cells.filter(({ label }) => !label),
+        step.id,
+      ).toEqual([]);
+    }
+  });
+
   test('a vote request has a label only if there’s room for its arrow too', () => {
     const labelsIn = (marks: ReturnType<typeof marksOf>) =>
       marks.flatMap((mark) => (mark.type === 'pill' ? [mark.lines.length] : []));

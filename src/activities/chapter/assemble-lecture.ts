@@ -59,7 +59,18 @@ function listsOf(edition: LectureEdition, { textSections, summaries }: ReadyLect
   const listOf = ({ lines, ...list }: ListSlideText) => ({ ...list, sentence: parseSentence(lines.join('\n')) });
   const interludes = LECTURE_OUTLINES[edition].flatMap((section, i, all) => {
     const list = 'text' in section && textSections.find(({ id }) => id === section.text);
-    return list ? { ...listOf(list), section: { minutes: section.minutes, before: slideIdsOf(all[i + 1])[0] } } : [];
+    return list
+      ? {
+          ...listOf(list),
+          section: {
+            minutes: section.minutes,
+            before: all
+              .slice(i + 1)
+              .flatMap(slideIdsOf)
+              .at(0),
+          },
+        }
+      : [];
   });
   return [...interludes, ...summaries.map(listOf)];
 }
@@ -88,6 +99,7 @@ function scenesOfSection(
     const { exercise, marking, section: paper } = (examined.includes(startedPart) && startedPart.teaching) || {};
     const slide: ScenarioStep = {
       ...withoutPart(last),
+      ...(last.name === section.omitsPoll && { prediction: undefined }),
       name: id,
       note: [
         ...notes.filter((_, line) => steps.includes(noted[line])),

@@ -25,7 +25,7 @@ export type ReadyLectureId = (typeof READY_LECTURES)[number];
  */
 const EDITIONS = {
   '45-minutes': ['45-minutes-core', '45-minutes-short', '45-minutes'],
-  'second-lecture': ['second-lecture-short', 'second-lecture'],
+  'second-lecture': ['second-lecture-core', 'second-lecture-short', 'second-lecture'],
 } as const satisfies Record<ReadyLectureId, readonly string[]>;
 
 export type LectureEdition = (typeof EDITIONS)[ReadyLectureId][number];

@@ -94,18 +94,21 @@ describe.each(LANGUAGES)('in %s', (language) => {
     );
   });
 
-  test('each default picture has one sentence on screen, and its speech in the notes', async () => {
-    const slides = (await slidesOf(defaultEditionOf('45-minutes'), language)).filter(
-      ({ heading }) => heading === undefined,
-    );
-    const { script } = (await READY_LECTURE_TEXTS.load(language))['45-minutes'];
-    expect(slides.map(({ id }) => id)).toEqual(Object.keys(script));
-    for (const { id, sentence, speech, notes } of slides) {
-      expect(sentence.text.match(/[.?。？]/g), id).toHaveLength(1);
-      expect(notes.split('\n')[0], id).toBe(speech);
-      expect(speech, id).not.toContain('{word}');
-    }
-  });
+  test.each(READY_LECTURES)(
+    'each default picture of %s has one sentence, and its speech in the notes',
+    async (lecture) => {
+      const slides = (await slidesOf(defaultEditionOf(lecture), language)).filter(
+        ({ heading }) => heading === undefined,
+      );
+      const { script } = (await READY_LECTURE_TEXTS.load(language))[lecture];
+      expect(slides.map(({ id }) => id)).toEqual(Object.keys(script));
+      for (const { id, sentence, speech, notes } of slides) {
+        expect(sentence.text.match(/[.?](?!\d)|[。？]/g), id).toHaveLength(1);
+        expect(notes.split('\n')[0], id).toBe(speech);
+        expect(speech, id).not.toContain('{word}');
+      }
+    },
+  );
 
   test.each([[READY_LECTURES], [READY_LECTURES.map(defaultEditionOf)]])(
     'in %j, a safety property is introduced before a slide reports it broken',
@@ -161,6 +164,12 @@ test('the default slides cover the paper’s sections 2 and 5, and the full edit
   expect(slides.filter(({ picture }) => picture?.arrangement === 'roles')).toHaveLength(1);
   const full = (await slidesOf('45-minutes')).map(({ id }) => id);
   expect(slides.filter(({ id, frames }) => !frames && !full.includes(id))).toEqual([]);
+});
+
+test('the second lecture outlines its proof, ends with single-server changes, and skips the obvious polls', async () => {
+  const slides = await slidesOf(defaultEditionOf('second-lecture'));
+  expect(slides.flatMap(({ id, isList }) => (isList ? id : []))).toEqual(['proof-outline', 'one-server', 'summary']);
+  expect(slides.filter(({ id, poll }) => poll && /retry|twice|behind|install/.test(id))).toEqual([]);
 });
 
 test('no slide hides a server, since a visible commit could depend on it', async () => {
@@ -238,7 +247,7 @@ test('only the deck of a ready-made lecture ends with the pseudocode', async () 
   expect(listingSlidesOf({ title: '', steps: await slidesOf('tour') }, texts)).toEqual([]);
 });
 
-test.each([...editionsOf('45-minutes'), 'second-lecture'])(
+test.each([...editionsOf('45-minutes'), 'second-lecture-core', 'second-lecture'])(
   'any slide of %s can be edited or removed on its own, in a copy too',
   async (id) => {
     const context = { texts: await loadTexts('en'), links };

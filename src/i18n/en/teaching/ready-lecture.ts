@@ -389,7 +389,7 @@ const first: ReadyLectureText = {
         'A server adopts any higher term it sees and rejects requests from lower ones.',
         'A timeout starts an election, and votes from a majority win it.',
         'A server votes once per term, and never for a candidate whose log is behind.',
-        'A follower accepts new entries only if the preceding entry matches. On a conflict, it deletes its own entry and all later ones.',
+        'A follower accepts entries only if the preceding one matches, and truncates its log at the first conflict.',
         'A leader commits an entry from its current term once a majority stores it.',
       ],
     },
@@ -399,11 +399,313 @@ const first: ReadyLectureText = {
 const second: ReadyLectureText = {
   subtitle:
     'Last time, we saw the election restriction and the commit rule. Today we’ll sketch a proof that they keep every committed entry safe, and then see what it takes to run Raft in a real system.',
-  script: {},
+  script: {
+    'tour-2-completeness': [
+      'S1 created “{word}” in term 2 and committed it in that same term.',
+      'We’ll show by contradiction that every later leader has it.',
+    ],
+    'tour-2-late-copy': [
+      'S1 crashes before “{word}” reaches S4 or S5.',
+      'The copy for S5 is still in flight, which will matter in a moment.',
+    ],
+    'tour-2-assumption': [
+      'Suppose S4 is going to be the **first** later leader without “{word}”.',
+      'Picking the first one lets us assume that every leader from term 2 until then has the entry.',
+    ],
+    'tour-2-overlap': [
+      'Majorities overlap, so S4 needs a vote from a server that accepted “{word}”.',
+      'S4 and S5 have only two votes. Say the third comes from S3.',
+    ],
+    'tour-2-voter': [
+      'S3 must have accepted the entry **before** voting, or it would have rejected it, as S5 does here.',
+      'Voting moved S5 to term 3, so S1’s request from term 2 comes too late.',
+    ],
+    'tour-2-still-has': [
+      'S3 still has “{word}” when it votes.',
+      'Only a leader without the entry could make S3 delete it, and we assumed that there hasn’t been one.',
+    ],
+    'tour-2-fails': [
+      'S3 votes no, because S4’s log is less up-to-date than its own.',
+      'Each choice lists the terms of a log’s entries.',
+    ],
+    'tour-2-winner': [
+      'A log that ends in the **same term** as S3’s and is at least as long has “{word}”.',
+      'That’s the first of two ways to get S3’s vote. Both logs are prefixes of one leader’s log.',
+    ],
+    'tour-2-later-terms': [
+      'S4’s log could also end in a **higher term**, if S2 wins on its second try and sends it “cake”.',
+      'That’s the second way. Only a leader after term 2 can create such an entry.',
+    ],
+    'tour-2-passed-on': [
+      'S4 can’t get “cake” without getting “{word}” too.',
+      'By our assumption, S2 has “{word}”. By Log Matching, S4 has everything that comes before “cake” in S2’s log.',
+    ],
+    'tour-2-no-first': [
+      'Either way, S4 wins only if it has “{word}”.',
+      'That’s our contradiction. No leader can be the first without the entry.',
+    ],
+    'tour-2-leader-completeness': [
+      'Every leader has all the entries committed in earlier terms (**Leader Completeness**).',
+      'That includes “milk”, which committed along with “{word}”, because any log with “{word}” has the entries before it.',
+    ],
+    'tour-2-disk': [
+      'Suppose servers keep their votes only in memory.',
+      'Disk writes are slow, so it’s tempting to skip this one.',
+    ],
+    'tour-2-votes': [
+      'S1 wins term 1 with S2’s vote.',
+      'The link to S3 is broken, so S3 hasn’t heard about the election.',
+    ],
+    'tour-2-forgets': ['S2 crashes and restarts with no memory of its vote.', 'S1 is still the leader in term 1.'],
+    'tour-2-two-leaders': [
+      'S2 votes again, so term 1 has two leaders.',
+      'They could create different entries with the same index and term, which would break Log Matching too.',
+    ],
+    'tour-2-voted-for': [
+      'A Raft server **persists** its **currentTerm** and **votedFor** before it replies.',
+      'It needs both, because a vote is only good for one term.',
+    ],
+    'tour-2-remembers': [
+      'This time, S2 remembers its vote and turns S3 down.',
+      'To the other servers, a restart now looks like nothing more than a delay.',
+    ],
+    'tour-2-disk-first': [
+      'A follower also persists each **log** entry before acknowledging it.',
+      'The leader counts that copy toward a majority, so it has to survive a crash.',
+    ],
+    'tour-2-volatile': [
+      'After a restart, S2 has lost its commitIndex and its state machine.',
+      'It has also lost lastApplied, the index of the last entry that it applied.',
+    ],
+    'tour-2-restored': [
+      'The next heartbeat says what’s committed, and S2 replays its log.',
+      'A state machine that lives on disk would have to persist lastApplied, or commands would run twice.',
+    ],
+    'tour-3-no-answer': [
+      'You’re client 1, and all you ever see is the replies to your requests.',
+      'We’ve hidden the logs, because a client can’t see them either.',
+    ],
+    'tour-3-waits': ['You send “{word}”, and no reply comes back.', 'Imagine that this write is a payment.'],
+    'tour-3-answer-lost': [
+      'The write committed, and only the reply was lost.',
+      'A lost request or a crashed leader would have looked the same to you.',
+    ],
+    'tour-3-other-client': [
+      'Meanwhile, another client reads “{word}” and replaces it with “milk”.',
+      'Your write has already had an effect, but you still don’t know that.',
+    ],
+    'tour-3-retry': [
+      'Suppose you retry, and the servers treat that like any other write.',
+      'Nothing in the request tells them that they’ve seen it before.',
+    ],
+    'tour-3-twice': [
+      'Your write takes effect twice and wipes out “milk”.',
+      'Entries 1 and 3 are the same request. If it were a payment, you’d have paid twice.',
+    ],
+    'tour-3-serial': [
+      'A Raft client gives each write a **serial number**.',
+      'Together with the client’s ID, that number identifies the request.',
+    ],
+    'tour-3-same-serial': [
+      'Your retry becomes entry 3, with the same serial number as entry 1.',
+      'Raft replicates and commits it like any other entry.',
+    ],
+    'tour-3-once': [
+      'The state machine recognizes the number and skips the command, so “milk” stays.',
+      'It saved your first result and returns that again.',
+    ],
+    'tour-3-read': [
+      'Suppose the leader answers reads straight from its state machine.',
+      'That seems harmless, since a read changes nothing.',
+    ],
+    'tour-3-deposed': [
+      'S2 is cut off, and S1 wins term 2.',
+      'No message reaches S2, so it still thinks it’s the leader.',
+    ],
+    'tour-3-written': ['You send “{word}” to S1, and the write succeeds.', 'S1 and S3 are a majority.'],
+    'tour-3-stale': [
+      'S2 returns “milk” after your write has completed, which is a **stale read**.',
+      'Writes are safe from an old leader because they need a majority. This read skipped that check.',
+    ],
+    'tour-3-read-again': [
+      'Here’s how Raft handles the same read.',
+      'We could put the read in the log, but there’s a way that needs no disk writes.',
+    ],
+    'tour-3-asks-first': [
+      'After the read arrives, S2 sends heartbeats to check that it’s still the leader.',
+      'Earlier heartbeats don’t count, because it could have been replaced since then.',
+    ],
+    'tour-3-silent': [
+      'S2 doesn’t hear from a majority, so it doesn’t answer.',
+      'The client will time out and try another server.',
+    ],
+    'tour-3-fresh': [
+      'S1 does hear from a majority, so it returns “{word}”.',
+      'It records its commitIndex before the heartbeats and applies that far before answering. This is called ReadIndex.',
+    ],
+    'tour-3-lags': [
+      'A new leader, S2, has “{word}” but doesn’t know that it’s committed.',
+      'A majority would confirm S2 as the leader, yet its state machine still says “milk”.',
+    ],
+    'tour-3-read-own-term': [
+      'A new leader serves no reads until it commits an entry from its own term.',
+      'An empty no-op entry will do, and it brings the commitIndex up to date.',
+    ],
+    'tour-3-linearizable': [
+      'Now reads are **linearizable**, so each one sees every write that completed before it began.',
+      'Neither of the two checks depends on clocks.',
+    ],
+    'tour-3-timeouts': [
+      'How long should the election timeout be?',
+      'A follower can’t tell a crashed leader from a slow one, so any timeout is a guess.',
+    ],
+    'tour-3-broadcast': [
+      'A round trip to all the other servers, the **broadcast time**, takes 10 ms here.',
+      'In a real data center, much of that is the time to write to disk.',
+    ],
+    'tour-3-room': [
+      'A timeout of 150 to 300 ms leaves room for a slow heartbeat.',
+      'The range is wide enough that one candidate usually wins before another starts.',
+    ],
+    'tour-3-world': [
+      'Now spread the servers around the world, so that the broadcast time is 320 ms.',
+      'S1 has just started an election.',
+    ],
+    'tour-3-too-short': [
+      'S1 times out again while its votes are still in flight.',
+      'By the time they arrive, they’ll be for an old term.',
+    ],
+    'tour-3-no-leader': [
+      'The cluster holds one election after another and gets no work done.',
+      'Every server is healthy. In production, the symptom is a term that keeps climbing.',
+    ],
+    'tour-3-longer': [
+      'With timeouts of 3 to 6 seconds, the outdated requests are rejected and S1 has time to win.',
+      'That’s about 10 to 20 times the broadcast time.',
+    ],
+    'tour-3-price': [
+      'The leader crashed 2.5 seconds ago, and no follower has noticed yet.',
+      'That’s the price of a long timeout. Every client is waiting.',
+    ],
+    'tour-3-timing': [
+      'S3 finally wins, after an outage of about one election timeout.',
+      'That’s tolerable because a server typically runs for months between crashes.',
+    ],
+    'tour-3-grows': [
+      'Every write makes the log longer.',
+      'Eventually it would fill the disk, even though our state is just one word.',
+    ],
+    'tour-3-outdated': [
+      'S3 crashes and misses “{word}”, while the others apply all three entries.',
+      'Only the last of them still affects the value.',
+    ],
+    'tour-3-needs-log': [
+      'After a restart, S2 needs those entries to rebuild its state machine.',
+      'The state machine was only in memory.',
+    ],
+    'tour-3-snapshot': [
+      'S2 saves its state machine as a **snapshot** and then discards the entries that it covers.',
+      'This is log compaction. The gray block holds only the result of those three writes.',
+    ],
+    'tour-3-last-included': [
+      'The snapshot records the index and term of the last entry that it covers.',
+      'The consistency check for entry 4 will ask about exactly those two numbers.',
+    ],
+    'tour-3-each': [
+      'Each server takes snapshots on its own, as S1 does now.',
+      'That’s cheaper than having the leader send its snapshot to every follower.',
+    ],
+    'tour-3-behind': [
+      'S3 comes back and needs entry 3, but the leader has discarded it.',
+      'A new server with an empty log would have the same problem.',
+    ],
+    'tour-3-install': [
+      'The leader sends its snapshot instead, using the **InstallSnapshot** RPC.',
+      'A real snapshot can be large, so it’s sent in chunks.',
+    ],
+    'tour-3-installed': [
+      'S3 replaces its log with the snapshot and has caught up.',
+      'If its log had contained the snapshot’s last entry, it would have kept the entries after that one.',
+    ],
+    'tour-3-swap': [
+      'The set of servers that count toward a majority is the **configuration**.',
+      'We want to change it without stopping the cluster, so we store it in the log like any other entry.',
+    ],
+    'tour-3-at-once': [
+      'Suppose the leader goes from three servers to five with a single entry.',
+      'A majority is two servers before that entry and three after it.',
+    ],
+    'tour-3-in-force': [
+      'A server uses a configuration as soon as it’s in its log, committed or not.',
+      'Waiting for the commit wouldn’t help, because servers learn about that at different times too.',
+    ],
+    'tour-3-switched': [
+      'A partition cuts off S1 and S2, but three out of five commit the change.',
+      'Look at each log before you answer.',
+    ],
+    'tour-3-old-list': [
+      'S1 and S2 are a majority of the old configuration, so they elect S2.',
+      'They’ve never heard of S4 or S5. To them, it looks as if S3 crashed.',
+    ],
+    'tour-3-two-majorities': [
+      'The two majorities share no server, so each commits a different entry 2.',
+      'That’s a split brain. Our proof needed a server that was in both majorities.',
+    ],
+    'tour-3-swap-again': [
+      'Here’s how Raft makes the same change, with S1 and S2 cut off again.',
+      'It adds a phase in between, so that the two configurations can never both act alone.',
+    ],
+    'tour-3-catch-up': [
+      'The new servers first catch up as **learners**, which don’t count toward a majority.',
+      'If they counted while their logs were empty, commits might have to wait for them.',
+    ],
+    'tour-3-joint': [
+      'S3 starts **joint consensus** by appending an entry that holds both configurations.',
+      'The paper calls it C_old,new. If S3 crashed now, a later leader would either finish the change or overwrite it.',
+    ],
+    'tour-3-both': [
+      'With that entry, S3 needs a majority of **each** configuration, so it has to wait.',
+      'It has three of the new five but only one of the old three. S1 and S2 could still elect a leader, but then only their side could commit.',
+    ],
+    'tour-3-joint-commits': [
+      'When the network heals, the joint entry commits, and S3 appends the new configuration.',
+      'Every future leader will have the joint entry, so the old configuration can’t act alone anymore.',
+    ],
+    'tour-3-new-list': [
+      'The change is complete once a majority of the new configuration stores that entry.',
+      'We needed the joint entry because we added two servers. With just one, the old and new majorities always overlap, so a single entry is enough.',
+    ],
+  },
   captions: {},
   shortCaptions: {},
   sectionTitles: {},
-  textSections: [],
+  textSections: [
+    {
+      id: 'proof-outline',
+      heading: 'The proof in five steps',
+      lines: [
+        'Take the **first** later leader that’s missing a committed entry.',
+        'Majorities overlap, so one of its voters **accepted** the entry.',
+        'That voter accepted it **before** voting and still had it.',
+        'The winner’s log ended in the **same term** as the voter’s and was at least as long, or it ended in a **higher term**.',
+        'Either way, the winner had the entry, which is a **contradiction**.',
+      ],
+      speech:
+        'The third step relies on the commit rule, and the fourth is the election restriction. State Machine Safety follows, because servers apply only committed entries.',
+    },
+    {
+      id: 'one-server',
+      heading: 'A shortcut: one server at a time',
+      lines: [
+        'If only **one** server joins or leaves, the old and new majorities always overlap, so there’s no need for a joint entry.',
+        'For example, two of the old three and three of the new four must share a server.',
+        'Two changes at once could lose that overlap.',
+        'So a leader first commits the previous change and an entry from its own term.',
+      ],
+      speech:
+        'Ongaro’s dissertation recommends this method, and the sandbox uses it when you add a server. The entry from the leader’s own term, a later fix, rules out an earlier leader’s unfinished change. With either method, a leader that removes itself stays until the change commits.',
+    },
+  ],
   openings: {
     'tour-2-disk':
       'Our proof sketch assumed that servers remember their entries. They also have to remember their votes, so that each term has at most one leader. That property is called Election Safety.',
@@ -417,13 +719,13 @@ const second: ReadyLectureText = {
       id: 'summary',
       heading: 'Summary',
       lines: [
-        'Every new leader has all the committed entries.',
+        'New leaders have every committed entry.',
         'Servers persist their term, vote, and log before replying.',
         'Serial numbers make it safe for clients to retry.',
-        'A leader checks with a majority before it answers a read.',
+        'To answer a read, a leader needs a commit in its term and a majority’s confirmation.',
         'Timeouts must be much longer than a round trip.',
         'Snapshots keep the log from growing forever.',
-        'Joint consensus keeps majorities overlapping as servers come and go.',
+        'Membership changes keep majorities overlapping.',
       ],
     },
   ],
