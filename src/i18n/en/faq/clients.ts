@@ -23,7 +23,7 @@ export const faqTexts = {
   'lease-clocks': {
     ask: 'How can a leader answer reads without contacting the other servers, and what’s the risk?',
     answer:
-      'It can use a lease. With one extra rule, servers that acknowledge a heartbeat ignore vote requests for the minimum election timeout. Once a majority has done so, the leader holds a lease for a little less than that, counted from when it sent the heartbeat. It still has to commit an entry from its own term first, and it must give up the lease before transferring leadership. The risk is clock drift: if the leader’s clock runs too slowly, it trusts its lease for too long.',
+      'It can use a lease. With one extra rule, servers that acknowledge a heartbeat ignore vote requests for the minimum election timeout. Once a majority has acknowledged one, the leader holds a lease for a little less than that timeout, counted from when it sent the heartbeat. It still has to commit an entry from its own term first, and it must give up the lease before transferring leadership. The risk is clock drift: if the leader’s clock runs too slowly, it trusts its lease for too long.',
     tryIt: 'Open S1 in the Inspector and slow down its clock. When does it return a stale value?',
     also: 'lease read, leader lease, clock drift, lease based read, clock skew, heartbeat lease, ntp, synchronized clocks, time jumps',
   },

@@ -684,14 +684,14 @@ const second: ReadyLectureText = {
       id: 'proof-outline',
       heading: 'The proof in five steps',
       lines: [
-        'Take the **first** later leader that’s missing a committed entry.',
-        'Majorities overlap, so one of its voters **accepted** the entry.',
+        'Take an entry committed in its own term, and the **first** later leader without it.',
+        'Majorities overlap, so one of that leader’s voters **accepted** the entry.',
         'That voter accepted it **before** voting and still had it.',
         'The winner’s log ended in the **same term** as the voter’s and was at least as long, or it ended in a **higher term**.',
         'Either way, the winner had the entry, which is a **contradiction**.',
       ],
       speech:
-        'The third step relies on the commit rule, and the fourth is the election restriction. State Machine Safety follows, because servers apply only committed entries.',
+        'The third step relies on the commit rule, and the fourth is the election restriction. Log Matching extends the result to earlier entries. State Machine Safety follows, because servers apply only committed entries.',
     },
     {
       id: 'one-server',
