@@ -109,8 +109,9 @@ describe.each([LAPTOP_STAGE, PHONE_STAGE])('at a width of $width', (size) => {
     expect(distance(layout.wayBetween(1, 3).b, layout.seats[2])).toBeGreaterThan(layout.r + crownHeight(layout.r));
   });
 
-  test('a snapshot of three entries is narrower than two', async () => {
+  test('a snapshot of three entries is wider than one and narrower than two', async () => {
     const marks = await marksAt('tour-3', 'snapshot');
+    expect(spanOf(marks, /^snapshot 2 3$/).width).toBeGreaterThan(1.3 * spanOf(marks, /^cell 1 3 /).width);
     expect(spanOf(marks, /^snapshot 2 3$/).width).toBeLessThan(2 * spanOf(marks, /^cell 1 3 /).width);
   });
 

@@ -66,9 +66,9 @@ function widthOfColumn(
     if (entry === null) return 0;
     const { termNumber } = scene.headOf(server, entry);
     const [whole, short = whole] = scene.labelsOf(entry);
-    const isTight =
-      entry.command.type === 'configuration' &&
-      (isCrowded || estimateTextWidth(whole, note) > 1.3 * (layout.logs?.column ?? 0));
+    const { command } = entry;
+    const isLong = estimateTextWidth(whole, note) > 1.3 * (layout.logs?.column ?? 0);
+    const isTight = command.type === 'configuration' && (isCrowded || (isLong && command.configuration.next === null));
     const label = !layout.logs?.hasCommands ? '' : isTight ? short : whole;
     if (label === '') return estimateTextWidth(termNumber, note);
     const begins =
@@ -97,11 +97,12 @@ function spansBefore(scene: StageInstant, layout: StageLayout, instant: Microsec
       return { ...server, log: logs[i], base: snapshot === undefined ? server.base : snapshot.from - 1 };
     });
     const last = Math.max(frame.firstIndex - 1, ...logs.map((log) => scene.columnAt(log, log.index)));
+    const kept = keptColumns(scene, logs, last);
     const spansIf = (isCrowded: boolean) =>
       columnSpans({
         first: frame.firstIndex,
         last,
-        kept: keptColumns(scene, logs, last),
+        kept,
         widthOf: (column) => widthOfColumn(scene, layout, servers, column, isCrowded),
         room: layout.logs?.width ?? 0,
         spare: layout.logs?.spare ?? 0,
@@ -112,9 +113,10 @@ function spansBefore(scene: StageInstant, layout: StageLayout, instant: Microsec
         narrow: layout.sizes.note * 1.5,
       });
     const spans = spansIf(false);
-    // Shorten the labels of configuration entries before squeezing another entry's label out.
-    const hasChange = servers.some(({ configurationIndex }) => configurationIndex > 0);
-    return hasChange && spans.some(({ isWide }) => !isWide) ? spansIf(true) : spans;
+    const isBlankChange = (column: number) =>
+      !spans.find(({ to }) => column <= to)?.isWide &&
+      logs.some((log) => scene.entryIn(log, column)?.command.type === 'configuration');
+    return [...kept, last - 1].some(isBlankChange) ? spansIf(true) : spans;
   });
 }
 

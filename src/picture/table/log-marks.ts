@@ -200,14 +200,21 @@ function landing(scene: StageScene, id: number, entry: Entry, mark: EntryMark): 
   return { ...mark, x, y, width, height, font, layer: LAYER.signs };
 }
 
-/** The bounds of a snapshot. It spans all the entries it replaces, or it would look like the last of them. */
-export function boxOfSnapshot(scene: StageScene, { id, base }: ServerView, { cellHeight }: LogsLayout) {
-  const width = scene.columns.width(scene.frame.firstIndex, base);
+/** The bounds of a snapshot. It's no wider than the entries it replaces, and ends where the last of them did. */
+export function boxOfSnapshot(
+  scene: StageScene,
+  { id, base, snapshotValues }: ServerView,
+  { cellHeight, column, table }: LogsLayout,
+) {
+  const replaced = scene.columns.width(scene.frame.firstIndex, base);
+  const wanted = scene.layout.sizes.note * ((table?.hasTermsAbove ? 1 : 5) + 4 * (snapshotValues?.size ?? 0));
+  // At the width of one cell, it would look like the last entry that it replaced.
+  const width = Math.min(replaced, Math.max(column * 1.6, wanted));
   const { x, y } = scene.endOf(id, base);
   return { x: x - width / 2, y, width, height: cellHeight };
 }
 
-/** Draws a snapshot as a gray block of values. The entries it replaces slide into it. */
+/** Draws a snapshot as a gray block of values. The entries it replaces slide into it, leaving a thin line. */
 function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout): Mark[] {
   const { cellHeight, table } = logs;
   const { id, base, log, snapshotValues = [] } = server;
@@ -217,6 +224,7 @@ function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout):
   const made = snapshotsOf(scene).findLast(({ server }) => server === id);
   const done = made === undefined ? 1 : scene.effect(made.at);
   const box = boxOfSnapshot(scene, server, logs);
+  const span = columns.width(frame.firstIndex, base);
   const { note: font } = layout.sizes;
   const values = [...snapshotValues].map(([key, value]) => scene.valueLabel(key, value)).join(', ');
   const titles = [texts.labels.snapshot, `≤ ${base}`];
@@ -225,18 +233,19 @@ function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout):
   const title = table?.hasTermsAbove
     ? firstThatFits(
         [texts.verdicts.snapshot(last), `${titles.join(' ')}, ${texts.chip(last.term)}`, titles.join(' '), ...titles],
-        box.width - inset,
+        span - inset,
         font,
       )
     : '';
   const isLarge =
     scene.view.subject !== undefined &&
     (table?.gap ?? 0) >= 3 * layout.sizes.line &&
-    box.width > 1.25 * estimateTextWidth(title, layout.sizes.cause);
-  const inside =
-    title === '' ? [texts.verdicts.withReason(titles[0], values), ...titles].slice(values ? 0 : 1) : [values];
+    span > Math.max(1.5 * box.width, 1.25 * estimateTextWidth(title, layout.sizes.cause));
+  const named = values === '' ? [] : [texts.verdicts.withReason(titles[0], values)];
+  const inside = [...named, ...(title === '' ? titles : [values])];
   const label =
-    firstThatFits(inside, box.width - 6, font) || (box.width > 4 * font ? fitText(inside[0], box.width - 6, font) : '');
+    firstThatFits(inside, box.width - 6, font) ||
+    (box.width > 4 * font ? fitText(title === '' ? inside[0] : values, box.width - 6, font) : '');
   const key = `snapshot ${id} ${base}`;
   const block: Mark = {
     ...entryMark(scene, server, last, key, box),
@@ -252,6 +261,17 @@ function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout):
     isLarge ? layout.sizes.cause : font,
     'end',
   );
+  const d = `M0 ${-cellHeight / 8}v${cellHeight / 4}M0 0H${Math.round(span - box.width)}`;
+  const line: Mark = {
+    type: 'path',
+    key: `${key} span`,
+    layer: LAYER.ways,
+    look: 'rule',
+    d,
+    x: box.x + box.width / 2 - span,
+    y: box.y,
+    opacity: span > box.width + 4 ? done : 0,
+  };
   const first = done < 1 && made?.type === 'compact' ? made.from : base + 1;
   const replaced = columns.shown.flatMap((index): Mark | [] => {
     const entry = first <= index && index <= base ? entryAtIndex(log, index) : null;
@@ -265,7 +285,7 @@ function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout):
       opacity: 1 - done ** 2,
     };
   });
-  return [...replaced, block, ...(title === '' ? [] : [{ ...above, opacity: done }])];
+  return [line, ...replaced, block, ...(title === '' ? [] : [{ ...above, opacity: done }])];
 }
 
 /** Draws each log row's background and server name, for the table next to the ring. */
