@@ -92,7 +92,7 @@ test('P partitions the network at once, and Next plays it out', async ({ page })
   await next(page, matching(en.whatIf.says.timeout(facts({}))));
   await expect(page.locator('.sheet')).toHaveCount(0);
   await next(page, matching(en.whatIf.says.elected(facts({}))));
-  await next(page, matching(en.whatIf.says.twoLeaders(facts({ stranded: 1 }))));
+  await next(page, matching(en.whatIf.says.twoLeaders(facts({ stranded: 1, missing: null }))));
 });
 
 test('a what-if shows the way back, and Esc closes a panel or a tool before it returns', async ({ page }) => {
