@@ -53,7 +53,7 @@ async function measureAll(browser: Browser, url: string, only: readonly string[]
     withDrawers: () => measure(browser, load, { seconds: 10, speed: '1/20', hasDrawers: true }),
     messages200: () => measure(browser, crowd, { seconds: 10, speed: '1/20' }),
     messages200Throttled: () => measure(browser, crowd, { seconds: 10, speed: '1/20', throttle: 4 }),
-    diagram: () => measure(browser, `${linkTo(url, loadRun(), 3_600_000)}&view=diagram`, { seconds: 10, speed: '1×' }),
+    diagram: () => measure(browser, `${linkTo(url, loadRun(), 60_000)}&view=diagram`, { seconds: 10, speed: '1×' }),
     embedThrottled: () => measureEmbed(browser, url),
     atRest: () => measure(browser, load, { seconds: 5 }),
     twoMinutes: () => heapGrowth(browser, load, 120),

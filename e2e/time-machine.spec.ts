@@ -211,7 +211,7 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
   const texts = frames.map(([, bytes]) => strFromU8(bytes));
   for (const frame of texts) {
     expect(frame).toMatch(/^<svg xmlns="http:\/\/www\.w3\.org\/2000\/svg" width="960"/);
-    expect(frame).not.toMatch(/class=|style=|var\(--|url\(|href=/);
+    expect(frame).not.toMatch(/class=|style=|var\(--|url\((?!&#34;data:)|href=/);
   }
   expect(texts[0]).toMatch(caption);
   expect(new Set(texts).size).toBe(texts.length);

@@ -72,9 +72,11 @@ export function sequenceGrid(width: number, columns: readonly number[]): Sequenc
 const MIN_LABEL = 4.6;
 
 /** Wraps text into lines of similar length, so that no word is left alone on the last one. */
-function wrapEvenly(text: string, width: number, font: number): string[] {
+function wrapEvenly(text: string, room: number, { font, gutter, width: all }: SequenceGrid): string[] {
+  if (estimateTextWidth(text, font) <= room) return [text];
+  const words = text.split(/ (?!\d)|\p{sc=Han}|[：，]/u).map((word) => estimateTextWidth(word, font) + 1);
+  const width = Math.min(all - gutter - 16, Math.max(room, ...words));
   const lines = wrapText(text, width, font);
-  if (lines.length === 1) return lines;
   const even = wrapText(text, Math.min(width, estimateTextWidth(text, font) / lines.length + 2 * font), font);
   return even.length === lines.length && !/[,:，：]$/.test(lines[0]) && !even.some((line) => line.endsWith('…'))
     ? even
@@ -91,12 +93,7 @@ function labelAt(
   const { font, leading, gutter } = grid;
   const isNote = style.anchor === 'middle';
   const padding = isNote && style.look !== 'minor' ? 12 : 0;
-  const words = text.split(/ (?!\d)|\p{sc=Han}|[：，]/u).map((word) => estimateTextWidth(word, font) + 1);
-  const lines = wrapEvenly(
-    text,
-    Math.min(grid.width - gutter - 16, Math.max(room - padding, MIN_LABEL * font, ...words)),
-    font,
-  );
+  const lines = wrapEvenly(text, Math.max(room - padding, MIN_LABEL * font), grid);
   const width = Math.ceil(Math.max(...lines.map((line) => estimateTextWidth(line, font)))) + padding;
   const height = lines.length * leading + (isNote ? 6 : 0);
   const left = at - { start: 0, middle: width / 2, end: width }[style.anchor];

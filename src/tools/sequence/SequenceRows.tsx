@@ -10,7 +10,7 @@ import { Button, useSize } from '../../ui';
 import { type LiveSequence, useSequence } from './useSequence';
 
 /** Only the rows in view are drawn, plus at least this many pixels above and below. */
-const OVERSCAN = 200;
+const OVERSCAN = 120;
 
 /** How many rows each key moves by. */
 const MOVES: Readonly<Record<string, number>> = {

@@ -4,13 +4,11 @@ import { SEQUENCE_TEXTS, useTexts } from '../../i18n';
 import { LOOKAHEAD, planSequence, sequenceAt } from '../../picture/sequence/build-sequence';
 import { SequenceReader } from '../../picture/sequence/sequence-reader';
 import type { Sequence, SequenceRow } from '../../picture/sequence/sequence-types';
-import { type AppStore, useAppState, useAppStore } from '../../store';
+import { useAppState, useAppStore } from '../../store';
+import { readingClock } from './reading-clock';
 
 /** How many earlier transitions are read at first. It bounds the cost of a frame, however long the run is. */
 const HISTORY = 4000;
-
-/** During playback, the diagram is redrawn at most this often, in real time. Nobody can read it any faster. */
-const REDRAW_INTERVAL: Microseconds = 100_000;
 
 /** The times at which the diagram changes, in order. */
 function momentsOf({ rows }: Sequence): Float64Array {
@@ -23,24 +21,6 @@ function momentsOf({ rows }: Sequence): Float64Array {
     }
   }
   return Float64Array.from(moments).sort();
-}
-
-/** The play head's time, held back during playback so that it changes only once per `REDRAW_INTERVAL`. */
-function readingClock(store: AppStore) {
-  let shown = store.time();
-  return {
-    now: () => {
-      const time = store.time();
-      if (time < shown || time - shown >= store.speed() * REDRAW_INTERVAL) shown = time;
-      return shown;
-    },
-    subscribe: (listener: () => void) => {
-      const stops = [store.subscribe(listener), store.subscribeTime(listener)];
-      return () => {
-        for (const stop of stops) stop();
-      };
-    },
-  };
 }
 
 export type LiveSequence = ReturnType<typeof useSequence>;
@@ -72,7 +52,11 @@ export function useSequence() {
     const count = keyframes.findLast((one) => one.time <= time)?.transitions ?? 0;
     return keyframes.findLast(({ transitions }) => transitions <= count - history) ?? keyframes[0];
   });
-  const until = useAtTime(() => Math.min(trace.source.known, Math.ceil(seen() / LOOKAHEAD) * LOOKAHEAD));
+  // Fast playback plans farther ahead, so that it doesn't have to plan more often.
+  const stride = useAppState(
+    ({ playback: { auto, rate } }) => LOOKAHEAD * (auto ? 1 : Math.ceil(4 * Math.min(rate, 2))),
+  );
+  const until = useAtTime(() => Math.min(trace.source.known, Math.ceil(seen() / stride) * stride));
   const reader = useMemo(() => new SequenceReader(trace, texts, keyframe), [trace, texts, keyframe]);
   const planned = useMemo(() => planSequence(reader, until, (key) => opened.includes(key)), [reader, until, opened]);
   const moments = useMemo(() => momentsOf(planned), [planned]);
