@@ -24,7 +24,7 @@ test('the sequence diagram: a link, the keyboard, a fold, the exports, and a pho
   await current.click();
   await expect.poll(count).toBe(before);
 
-  await page.getByRole('button', { name: texts.export.open }).click();
+  await page.getByRole('button', { name: texts.export.open }).dblclick();
   await page.getByLabel(texts.export.from).selectOption({ index: before - 1 });
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'SVG' }).click();

@@ -44,7 +44,8 @@ export function Dialog({ title, closeLabel, onClose, children, shape = 'usual', 
         hasWriting.current ||= target instanceof HTMLTextAreaElement;
       }}
       onClick={(event) => {
-        if (event.target === ref.current && !hasWriting.current) onClose();
+        // The second half of a double click on the button that opened the dialog lands on the backdrop.
+        if (event.target === ref.current && event.detail < 2 && !hasWriting.current) onClose();
       }}
     >
       <div className={quiet ? 'unseen' : 'panel-head'}>

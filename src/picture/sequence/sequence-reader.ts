@@ -32,6 +32,18 @@ const SAME_MOMENT: Microseconds = 100;
 
 const WATCHED = ['role', 'currentTerm', 'votedFor', 'log'] as const;
 
+/** How many transitions a diagram may skip, to avoid starting with replies to requests that it doesn't show. */
+const MAX_SKIPPED = 500;
+
+/** The cluster at the next moment when no message is on its way. */
+function nextLull({ kit, source, horizon }: Trace, keyframe: AnyCluster): AnyCluster {
+  const cluster = kit.copy(keyframe);
+  const isBusy = () =>
+    cluster.flights.length > 0 || cluster.hosts.some(({ outbox, inbox }) => outbox.length + inbox.length > 0);
+  source.advance(cluster, horizon, ({ seq }) => isBusy() && seq < keyframe.transitions + MAX_SKIPPED);
+  return cluster;
+}
+
 export class SequenceReader {
   readonly trace: Trace;
   readonly wording: SequenceWording;
@@ -52,7 +64,8 @@ export class SequenceReader {
   private links: Connectivity;
   private latestChange: { readonly band: SequenceEvent; readonly before: Connectivity } | null = null;
 
-  constructor(trace: Trace, texts: SequenceTexts, keyframe = trace.keyframes[0]) {
+  constructor(trace: Trace, texts: SequenceTexts, from = trace.keyframes[0]) {
+    const keyframe = from === trace.keyframes[0] ? from : nextLull(trace, from);
     const { kit, run } = trace;
     const nameOf = (id: number) => (id === CLIENTS ? texts.client : (run.config.names?.[id - 1] ?? serverName(id)));
     this.trace = trace;

@@ -9,7 +9,7 @@ import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import { type Action, type AnyRun, defaultRunConfig, SECOND } from '../../engine/sim';
 import { WORLD_ACTION_TYPES } from '../../engine/sim/run';
 import { exportTrace } from '../../engine/trace/export/export-trace';
-import { createTrace } from '../../engine/trace/trace-operations';
+import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { sequenceDiagramTexts as zh } from '../../i18n/zh/sandbox/sequence-diagram';
 import { READER_RUN_LENGTH, readerRun, seedsOfTest, THEME_NAMES } from '../../testing/narration/reader-runs';
@@ -148,4 +148,20 @@ test('names and values stay text in Mermaid', () => {
   const text = mermaidText(diagramOf(createTrace(run), 50_000));
   expect(text).toContain('S1 as a#59;b\n  participant S2 as end\n  participant S3 as wrap#58;\n');
   expect(text).toContain('Client->>S1: x←#35;1#59;#60;b#62;#37;#37; #96;\n');
+});
+
+test('a diagram that starts in the middle of a run has no reply without its request', () => {
+  const trace = createTrace({
+    ...emptyRun('raft', 1, 5),
+    actions: [{ at: 1, action: { type: 'setClients', interval: 50_000 } }],
+  });
+  extendTrace(trace, 20 * SECOND);
+  for (const keyframe of [1, 2].map((i) => trace.keyframes[i])) {
+    const reader = new SequenceReader(trace, en.diagram, keyframe);
+    reader.readTo(keyframe.time + SECOND);
+    const replies = reader.events.flatMap((event) =>
+      event.type === 'send' && event.arrow.type === 'AppendEntriesResponse' ? event.arrow : [],
+    );
+    expect(new Set(replies.map(({ request }) => request?.type))).toEqual(new Set(['AppendEntries']));
+  }
 });

@@ -74,7 +74,9 @@ function isTrueNote(
 ): boolean {
   if (before === null || after === null) return text.startsWith('gives up');
   const numbers = numbersIn(text);
-  const received = steps.filter((step) => step.seq <= seq && step.server === server);
+  const own = steps.filter((step) => step.seq <= seq && step.server === server);
+  // A server that forgets its term can reach the same term twice, and only the replies since then count.
+  const received = own.slice(own.findLastIndex((step) => step.before?.currentTerm !== before.currentTerm) + 1);
   /** How many voters, counting this server, have sent it a matching reply in its term. */
   const backers = (matches: (packet: Flight['packet']) => boolean) =>
     before.configuration.voters.filter(

@@ -1,24 +1,29 @@
 import type { Sequence } from '../../picture/sequence/sequence-types';
 import { lazyComponent } from '../../store/loading/lazy-component';
-import { Dialog, PanelBody } from '../../ui';
-import { useSequence } from './useSequence';
+import { Button, Dialog, PanelBody } from '../../ui';
+import { type LiveSequence, useSequence } from './useSequence';
 
 const Export = lazyComponent<{ readonly sequence: Sequence }>(
   async () => (await import('../export/SequenceExport')).SequenceExport,
 );
 
 interface ExportDialogProps {
-  readonly sequence: Sequence;
+  readonly live: LiveSequence;
   readonly onClose: () => void;
 }
 
-export function SequenceExportDialog({ sequence, onClose }: ExportDialogProps) {
-  const { texts, rows } = sequence;
+export function SequenceExportDialog({ live: { sequence, readEarlier }, onClose }: ExportDialogProps) {
+  const { texts, rows, since } = sequence;
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Esc should close only the dialog, not what's behind it.
     <div onKeyDown={(event) => event.stopPropagation()}>
       <Dialog title={texts.export.title} closeLabel={texts.close} shape="wide" onClose={onClose}>
         <PanelBody label={texts.export.title}>
+          {since > 0 && (
+            <Button variant="plain" onClick={readEarlier}>
+              {texts.earlier(since)}
+            </Button>
+          )}
           {rows.length === 0 ? <p>{texts.empty}</p> : <Export key={rows.length} sequence={sequence} />}
         </PanelBody>
       </Dialog>
@@ -28,5 +33,5 @@ export function SequenceExportDialog({ sequence, onClose }: ExportDialogProps) {
 
 /** Exports the page's run, even if the diagram isn't open. */
 export function RunExportDialog({ onClose }: Pick<ExportDialogProps, 'onClose'>) {
-  return <SequenceExportDialog sequence={useSequence().sequence} onClose={onClose} />;
+  return <SequenceExportDialog live={useSequence()} onClose={onClose} />;
 }

@@ -30,7 +30,7 @@ export function SequencePane() {
         />
       </header>
       <SequenceRows {...live} />
-      {isExporting && <SequenceExportDialog sequence={live.sequence} onClose={() => setExporting(false)} />}
+      {isExporting && <SequenceExportDialog live={live} onClose={() => setExporting(false)} />}
     </section>
   );
 }

@@ -71,6 +71,8 @@ export function useSequence() {
     return Math.max(0, sequence.rows.findLastIndex(isCurrent));
   });
 
+  const readEarlier = () =>
+    save({ ...choices, picked: null, seen: seen(), since: sequence.since, history: history + 4 * HISTORY });
   const goTo = (row: SequenceRow, changes?: Partial<typeof fresh>) => {
     save({ ...choices, picked: row, seen: seen(), since: sequence.since, ...changes });
     store.pause();
@@ -89,8 +91,9 @@ export function useSequence() {
           { opened: row.isOpen ? opened.filter((key) => key !== row.key) : [...opened, row.key] },
         );
     },
+    readEarlier,
     showEarlier: () => {
-      save({ ...choices, picked: null, seen: seen(), since: sequence.since, history: history + 4 * HISTORY });
+      readEarlier();
       store.pause();
       store.seek(sequence.since);
     },
