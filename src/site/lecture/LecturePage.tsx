@@ -1,6 +1,7 @@
 import '../../presenting/lecture.css';
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { findChapter } from '../../content/chapters/catalog';
+import { parseScenarioName } from '../../engine/protocols/scenario-name';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { LECTURE_EDITOR_TEXTS, LECTURE_TEXTS, type Texts, useTexts } from '../../i18n';
 import { ClassConnectionWarning } from '../../presenting/ClassConnectionWarning';
@@ -283,6 +284,7 @@ function LeaveLink({ address, onEdit, onUndo }: LeaveLinkProps) {
 
 function wayBack(source: LectureAddress['source'], { home }: LecturePlan, { id, time }: SlideStep): string {
   if (source.type === 'named' || home !== undefined) return home ?? '#teach';
-  if (source.type === 'own') return `#run=${source.run}&t=${formatLinkTime(time)}`;
+  if (source.type === 'own')
+    return `#run=${source.run}&t=${formatLinkTime(time)}${source.of ? `&scenario=${parseScenarioName(source.of).scenario}` : ''}`;
   return chapterAddress({ chapter: source.id, stepId: id });
 }
