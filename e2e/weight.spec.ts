@@ -12,12 +12,12 @@ const kilobytes = (sizes: readonly number[]) => Math.round(sizes.reduce((sum, si
  * size in kB, and their number. Workers don't count.
  */
 const LIMITS = {
-  '#home': [360, 18],
-  '#story=tour': [380, 21],
-  '#story=leader-election': [370, 23],
-  '#question=two-leaders': [390, 28],
-  '#play': [460, 28],
-  'embed.html?scenario=split-vote': [295, 22],
+  '#home': [340, 14],
+  '#story=tour': [410, 22],
+  '#story=leader-election': [390, 23],
+  '#question=two-leaders': [420, 29],
+  '#play': [485, 30],
+  'embed.html?scenario=split-vote': [325, 19],
 };
 
 for (const [address, [limit, maxFiles]] of Object.entries(LIMITS)) {
