@@ -17,6 +17,7 @@ interface TaskProps {
   readonly Editor: ComponentType<CodeEditorProps>;
   /** Whether the code runs immediately. Code from a link is untrusted, so it waits for a click. */
   readonly isTrusted: boolean;
+  readonly onRun?: () => void;
   readonly head: ReactNode;
   /** Shown beside the buttons that run the code. */
   readonly actions?: ReactNode;
@@ -26,7 +27,7 @@ interface TaskProps {
   readonly hasProof?: boolean;
 }
 
-export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isTrusted, ...parts }: TaskProps) {
+export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isTrusted, onRun, ...parts }: TaskProps) {
   const { id } = exercise;
   const texts = useTexts(USER_FUNCTION_TEXTS);
   const { result, printed, play, hunt, stop, watch } = useUserFunction(
@@ -42,6 +43,10 @@ export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isT
         : { line: error.line, text: userCodeErrorSentence(error, id, texts) },
     [error, id, texts],
   );
+  const run = (start: () => void) => {
+    onRun?.();
+    start();
+  };
   const isBusy = result?.type === 'searching';
   return (
     <>
@@ -57,14 +62,14 @@ export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isT
         fault={fault}
       />
       <div className="wrap">
-        <Button variant="primary" onClick={isBusy ? stop : hunt}>
+        <Button variant="primary" onClick={isBusy ? stop : () => run(hunt)}>
           {isBusy ? texts.stop : texts.hunt}
         </Button>
         <Button
           variant="plain"
           onClick={() => {
             showStage();
-            play();
+            run(play);
           }}
         >
           {texts.play}

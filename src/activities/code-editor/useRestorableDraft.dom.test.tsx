@@ -37,3 +37,20 @@ test('drafts that a link and an example replaced can be restored after a reload'
   act(() => reloaded.replace('mine'));
   expect(openEditor()).toMatchObject({ source: 'mine', replaced: [{ source: 'theirs 12' }] });
 });
+
+test('a link’s code needs consent until it’s run, even after it’s edited, set aside, and restored', () => {
+  const isAllowed = (source: string) => isUserCodeAllowed(compressUserCode(source), { allowed: [] });
+  const linked = openEditor('theirs');
+  for (const typed of ['theirs 1', 'theirs 12']) act(() => linked.edit(typed));
+  const reloaded = openEditor();
+  expect(reloaded.needsConsent).toBe(true);
+  act(() => reloaded.replace('example'));
+  expect(reloaded.needsConsent).toBe(false);
+  act(() => reloaded.approve());
+  act(() => reloaded.replace('theirs 12'));
+  expect(isAllowed('theirs 12')).toBe(false);
+  act(() => reloaded.approve());
+  act(() => reloaded.edit('theirs 123'));
+  expect(openEditor().needsConsent).toBe(false);
+  expect(isAllowed('theirs 123')).toBe(true);
+});

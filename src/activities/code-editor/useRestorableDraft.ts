@@ -1,11 +1,22 @@
 import { useEffect, useState } from 'react';
-import { isRecord } from '../../engine/utils';
+import { hashText, isRecord } from '../../engine/utils';
 import { currentHash, replaceUrl } from '../../store/address/url-writer';
 import { storedJson } from '../../store/browser-storage';
 import { type DraftStorage, useSavedDraft } from '../../store/useSavedDraft';
 
 const KEY = 'raftarium.replaced-code';
 const stored = storedJson(KEY, (saved) => (isRecord(saved) ? saved : {}));
+
+/** Hashes of the saved drafts that began as a link's code, and that the reader hasn't run yet. */
+const unapproved = storedJson('raftarium.unapproved-code', (saved): unknown[] => (Array.isArray(saved) ? saved : []));
+
+export const isUnapproved = (source: string): boolean => unapproved.load().includes(hashText(source));
+
+function setUnapproved(source: string, isOn: boolean): void {
+  const hash = hashText(source);
+  if (isUnapproved(source) !== isOn)
+    unapproved.update((all) => (isOn ? [...all, hash] : all.filter((one) => one !== hash)));
+}
 
 interface ReplacedDraft {
   readonly source: string;
@@ -22,7 +33,7 @@ export type RestorableDraft = ReturnType<typeof useRestorableDraft>;
  * The code in the editor at `#write=ID`. When other code takes a draft's place, the draft is set aside.
  *
  * @param builtIn the starter code and examples, which don't need to be set aside
- * @param linked code from a link. It isn't saved until the reader edits it, because saved code runs without asking.
+ * @param linked code from a link. It isn't saved until the reader edits it, and editing it isn't consent to run it.
  */
 export function useRestorableDraft(
   id: string,
@@ -57,13 +68,28 @@ export function useRestorableDraft(
     write(next);
   };
   const hidesDraft = isFromLink && isOwn && draft !== linked;
+  const source = isFromLink ? linked : draft;
+  const [approved, setApproved] = useState<string | null>(null);
+  const needsConsent = source !== approved && (source !== draft || isUnapproved(source));
+  const edit = (next: string) => {
+    if (needsConsent && !builtIn.includes(next)) setUnapproved(next, true);
+    if (hidesDraft) return replace(next);
+    write(next);
+    const isKept = [storage.load(), ...replaced.map((one) => one.source)].includes(draft);
+    if (!isKept) setUnapproved(draft, false);
+  };
   return {
-    source: isFromLink ? linked : draft,
-    isFromLink,
+    source,
+    /** Whether the code came from a link and the reader hasn't run it yet. */
+    needsConsent,
+    approve: () => {
+      setUnapproved(source, false);
+      setApproved(source);
+    },
     /** The saved draft, while a link's code is shown in its place. */
     hidden: hidesDraft ? draft : null,
     replaced,
-    edit: hidesDraft ? replace : write,
+    edit,
     replace,
   };
 }

@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import { compressUserCode, decompressUserCode } from '../../engine/share/compress-text';
 import { loadText, storeText } from '../../store/browser-storage';
 import type { UserCodeError } from '../../user-code/rules';
-import { useRestorableDraft } from '../code-editor/useRestorableDraft';
+import { isUnapproved, useRestorableDraft } from '../code-editor/useRestorableDraft';
 
 const KEY = 'raftarium.protocol';
 
@@ -34,5 +34,8 @@ export function allowUserCode(source: string): string {
   return code;
 }
 
-export const isUserCodeAllowed = (code: string, { allowed }: Pick<ConsentState, 'allowed'>): boolean =>
-  allowed.includes(code) || decompressUserCode(code) === loadText(KEY);
+export function isUserCodeAllowed(code: string, { allowed }: Pick<ConsentState, 'allowed'>): boolean {
+  if (allowed.includes(code)) return true;
+  const source = decompressUserCode(code);
+  return source === loadText(KEY) && !isUnapproved(source ?? '');
+}

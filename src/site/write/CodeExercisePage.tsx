@@ -73,7 +73,8 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
           actions={<RestoreDraft draft={draft} />}
           onJudged={(isRight) => saveVerdict(id, { source, isRight })}
           Editor={LazyCodeEditor}
-          isTrusted={sent === null}
+          isTrusted={!draft.needsConsent}
+          onRun={draft.approve}
           head={
             <>
               <PageHeading className="write__ask">
@@ -81,7 +82,7 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
                 {words.ask}
               </PageHeading>
               {code !== null && sent === null ? <p role="status">{texts.badCode}</p> : null}
-              {draft.isFromLink ? <p role="status">{texts.fromLink}</p> : null}
+              {draft.needsConsent ? <p role="status">{texts.fromLink}</p> : null}
               {shared === source ? <p role="status">{texts.shared}</p> : null}
             </>
           }

@@ -64,9 +64,9 @@ export function UserProtocolPage({ className, code }: UserProtocolPageProps) {
   const draft = useProtocolDraft(exampleProtocolSource(texts, 'copying'), sent, examples);
   const { source } = draft;
   const [isKnown] = useState(
-    () => code === null || sent === null || isUserCodeAllowed(code, userProtocolStore.getState()),
+    () => !draft.needsConsent || isUserCodeAllowed(compressUserCode(source), userProtocolStore.getState()),
   );
-  const { result, isCurrent, play, hunt, stop, watch, openInSandbox } = useOwnCode(source, isKnown);
+  const { result, isCurrent, play, hunt, stop, watch, openInSandbox } = useOwnCode(source, isKnown, draft.approve);
   usePageTitle(texts.pageTitle);
   const error = result?.type === 'failed' ? result.error : result?.type === 'fault' ? result.fault : null;
   const fault = useMemo(
@@ -86,7 +86,7 @@ export function UserProtocolPage({ className, code }: UserProtocolPageProps) {
         <span className="unseen">{texts.title} </span>
         {source === exampleProtocolSource(texts, 'copying') ? texts.ask : texts.askAny}
       </PageHeading>
-      {draft.isFromLink && !isKnown ? <p role="status">{texts.fromLink}</p> : null}
+      {draft.needsConsent ? <p role="status">{texts.fromLink}</p> : null}
       {code !== null && sent === null ? <p role="status">{texts.unread}</p> : null}
       <div className="wrap">
         <Button variant="primary" onClick={isBusy ? stop : hunt}>
@@ -116,7 +116,7 @@ export function UserProtocolPage({ className, code }: UserProtocolPageProps) {
 }
 
 /** Opens runs of the code on stage, and fuzzes it with a thousand random runs. */
-function useOwnCode(source: string, isTrusted: boolean) {
+function useOwnCode(source: string, isTrusted: boolean, onRun: () => void) {
   const store = useAppStore();
   const [result, setResult] = useState<Result | null>(null);
   /** The code that's on stage, which `result` is about. */
@@ -136,6 +136,10 @@ function useOwnCode(source: string, isTrusted: boolean) {
     store.openRun(run, from);
     store.play();
   };
+  const allow = () => {
+    onRun();
+    return allowUserCode(source);
+  };
   const openNew = (code: string) => open(createUserProtocolRun({ source, code }, SEED, SERVERS), 0);
   // On phones, the stage is below the code.
   const show = () => document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
@@ -143,7 +147,7 @@ function useOwnCode(source: string, isTrusted: boolean) {
     stop();
     setRan(source);
     setResult({ type: 'playing' });
-    openNew(allowUserCode(source));
+    openNew(allow());
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: once, when the page opens.
   useEffect(() => {
@@ -167,7 +171,7 @@ function useOwnCode(source: string, isTrusted: boolean) {
   };
   const hunt = () => {
     setRan(source);
-    const code = allowUserCode(source);
+    const code = allow();
     // Close the panel, which may still show a violation from an earlier version of the code.
     store.showPanel(null);
     store.openRun(createUserProtocolRun({ source, code }, SEED, SERVERS), 0);
@@ -194,7 +198,7 @@ function useOwnCode(source: string, isTrusted: boolean) {
   };
   const openInSandbox = async () => {
     if (!isCurrent) play();
-    allowUserCode(source);
+    allow();
     navigate(await store.link());
   };
   const latest: Result | null = fault === null ? result : { type: 'fault', fault };
