@@ -111,3 +111,33 @@ test('the tabs of a lecturer share one connection', { tag: '@slow' }, async ({
   await phone.close();
   await context.close();
 });
+
+test('a role-play keeps its votes and its run across reloads and Back', { tag: '@slow' }, async ({
+  browser,
+  page,
+  classServer: { forPhones, forYou },
+}) => {
+  const { groups, answered } = en.classPoll;
+  await page.goto(forYou);
+  await page.getByRole('link', { name: groups.begin }).click();
+  const phones = await Promise.all([1, 2].map(() => browser.newPage({ serviceWorkers: 'block' })));
+  for (const phone of phones) {
+    await phone.goto(forPhones);
+    await phone.getByRole('button', { name: 'S4', exact: true }).click();
+  }
+  await page.getByRole('button', { name: groups.start, exact: true }).click();
+  const vote = (i: number) => phones[i].getByRole('button', { name: en.levels.answers.standForElection[0] }).click();
+  await vote(0);
+  await expect(page.getByText(answered(1, 2))).toBeVisible();
+  await page.reload();
+  await expect(page.getByText(answered(1, 2))).toBeVisible();
+  await phones[1].reload();
+  await vote(1);
+  await expect(page.getByText(groups.earlier(4, true))).toBeVisible();
+  const question = await page.locator('.challenge__ask').innerText();
+  await page.goBack();
+  await expect(page.getByRole('link', { name: groups.begin })).toBeVisible();
+  await page.goForward();
+  await expect(page.locator('.challenge__ask')).toHaveText(question);
+  for (const phone of phones) await phone.close();
+});

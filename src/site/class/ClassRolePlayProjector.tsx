@@ -4,12 +4,12 @@ import '../../activities/chapter/chapter.css';
 import '../../activities/challenge/challenges.css';
 import '../../activities/level/level.css';
 import '../../presenting/class-poll.css';
-import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { LastLevelDecision } from '../../activities/level/ClassDecision';
 import { decisionAnswerText, decisionPromptContent } from '../../activities/level/decision-texts';
 import { CLASS_POLL_TEXTS, LEVEL_TEXTS, useTexts } from '../../i18n';
 import { ClassConnectionWarning } from '../../presenting/ClassConnectionWarning';
-import { mirrorToPhones, parseProjectedRunState } from '../../presenting/phone-mirroring';
+import { mirrorToPhones, type ProjectedRunState, parseProjectedRunState } from '../../presenting/phone-mirroring';
 import type { PhoneDisplayState } from '../../presenting/sync/class-messages';
 import {
   displayUrl,
@@ -25,9 +25,13 @@ import { useLatest } from '../../ui/useLatest';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { EditorAndClusterLayout } from '../activity/EditorAndClusterLayout';
 import { BackToListLink } from '../shell/BackToListLink';
+import { currentHistoryEntry } from '../shell/useScrollRestoration';
 import { type ClassRolePlay, createClassRolePlay } from './class-role-play';
 
 const SERVERS = 5;
+
+/** Where the instructor left each history entry's role-play, so that Back and Forward resume it. */
+const leftAt = new Map<string, ProjectedRunState>();
 
 export interface ClassRolePlayProjectorProps {
   readonly className: string;
@@ -52,18 +56,20 @@ export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayP
   useEffect(() => {
     if (first === null) return;
     let created: ClassRolePlay | null = null;
+    const entry = currentHistoryEntry();
     let isOver = false;
     const begin = async () => {
       const { groups, look = null } = first;
       const before = groups === undefined || look === null ? null : await parseProjectedRunState(look);
       if (isOver) return;
       store.setAuto(true);
-      created = createClassRolePlay(store, () => players.current, before);
+      created = createClassRolePlay(store, () => players.current, leftAt.get(entry) ?? before);
       setRolePlay(created);
     };
     begin().catch(() => undefined);
     return () => {
       isOver = true;
+      if (created !== null) leftAt.set(entry, { run: store.getState().session.run, time: store.time() });
       created?.dispose();
       sendPhoneDisplayState({ question: null, look: null }).catch(() => undefined);
     };
@@ -80,7 +86,7 @@ export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayP
         <BackToListLink href={lecturerPageAddress(code, desk)}>{words.desk.title}</BackToListLink>
       </p>
       {rolePlay !== null ? (
-        <Turn rolePlay={rolePlay} store={store} />
+        <Turn rolePlay={rolePlay} store={store} openPoll={first?.question?.id} />
       ) : first ? null : (
         <p role="status">{words.desk.connecting}</p>
       )}
@@ -92,20 +98,27 @@ export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayP
 interface TurnProps {
   readonly rolePlay: ClassRolePlay;
   readonly store: AppStore;
+  /** The ID of the poll that was open when the page loaded. Resuming it keeps its votes. */
+  readonly openPoll: string | undefined;
 }
 
 /** Shows which group is being asked, how many have answered, and the last decision. */
-function Turn({ rolePlay, store }: TurnProps) {
+function Turn({ rolePlay, store, openPoll }: TurnProps) {
   const texts = useTexts();
   const words = useTexts(CLASS_POLL_TEXTS);
   const levels = useTexts(LEVEL_TEXTS);
   const desk = useLecturerState();
   const { isStarted, due, last } = useSyncExternalStore(rolePlay.subscribe, rolePlay.state);
-  // The time makes the id unique, so that a decision that is asked again gets a new poll.
-  const id = useMemo(
-    () => (due === null ? null : `s${due.by}-${due.decision.toLowerCase()}-${due.at}-${Date.now()}.1`),
-    [due],
-  );
+  const resumable = useRef(openPoll);
+  const id = useMemo(() => {
+    if (due === null) return null;
+    const decision = `s${due.by}-${due.decision.toLowerCase()}-${due.at}-`;
+    // The time makes the ID unique, so that a decision that is asked again gets a new poll.
+    return resumable.current?.startsWith(decision) ? resumable.current : `${decision}${Date.now()}.1`;
+  }, [due]);
+  useEffect(() => {
+    if (id !== null) resumable.current = undefined;
+  }, [id]);
   const isReachable = desk?.outage === null;
   useEffect(() => {
     if (!isReachable) return undefined;
@@ -115,7 +128,11 @@ function Turn({ rolePlay, store }: TurnProps) {
         : { id, parts: [due.choices.length], round: 1, isOpen: true, isShown: false, server: due.by };
     return mirrorToPhones(store, { question, groups: SERVERS });
   }, [due, id, store, isReachable]);
-  const size = due === null ? 0 : (desk?.groups[due.by - 1] ?? 0);
+  const connected = due === null ? 0 : (desk?.groups[due.by - 1] ?? 0);
+  // A phone that reloads or sleeps still counts, or the vote would end without its answer.
+  const [group, setGroup] = useState({ id, size: connected });
+  if (group.id !== id || group.size < connected) setGroup({ id, size: connected });
+  const { size } = group;
   const { answered = 0, tally = [] } = desk?.votes[id ?? '']?.at(-1) ?? {};
   const counts = tally[0] ?? [];
   const chosen = counts.indexOf(Math.max(...counts));

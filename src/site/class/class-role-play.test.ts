@@ -90,3 +90,14 @@ test('what the lecturer does changes who is asked next', async () => {
   expect(next?.by).not.toBe(first);
   rolePlay.decide(0);
 });
+
+test('a group that joins late doesn’t interrupt an open question', async () => {
+  const players = [4];
+  const { store, rolePlay, untilAsked, decideRightly } = await begin(players);
+  const due = untilAsked();
+  players.push(2);
+  store.setRate(1 / 20);
+  expect(rolePlay.state().due).toBe(due);
+  decideRightly();
+  expect(untilAsked()?.by).toBe(2);
+});

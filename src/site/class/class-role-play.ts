@@ -85,8 +85,10 @@ export function createClassRolePlay(
     const time = store.time();
     const { run, next, until } = planned;
     const isElsewhere = state.due === null ? next === null && time > until : time !== until;
+    // Planning withdraws an open question and its votes, so a change of groups waits until it's answered.
+    const hasOtherGroups = state.due === null && planned.by !== players().join();
     // Plan again if the instructor acted, rewound, or continued without an answer, or if a group joined or left.
-    if (run !== store.getState().session.run || isElsewhere || planned.by !== players().join()) plan();
+    if (run !== store.getState().session.run || isElsewhere || hasOtherGroups) plan();
     else if (next !== null && state.due === null && time >= until) {
       store.pause();
       store.seek(until);
@@ -95,6 +97,7 @@ export function createClassRolePlay(
   };
   store.openRun(before?.run ?? CLASS_ROLE_PLAY_RUN, before?.time ?? 0);
   plan();
+  look();
   const endings = [store.subscribeTime(look), store.subscribe(look)];
   return {
     state: () => state,
