@@ -258,6 +258,7 @@ test('the Embed page writes the code of a figure from the text at hand, and that
   await expect(page.getByRole('textbox', { name: en.embedBuilder.figure.text })).toHaveValue(
     /^# Election\nfigure without timers\n/,
   );
+  expect(await page.evaluate(() => localStorage.getItem('raftarium.example'))).toBe(ELECTION);
   await expect(figureOf(page, 'Election').locator('.rim')).toHaveCount(0);
   await openHost(page, (await page.locator('.builder__figure-code').textContent()) ?? '', '<meta charset="utf-8">');
   await button(figureOf(page, 'Election'), en.figure.next).click();

@@ -28,6 +28,8 @@ export interface ExampleText {
   /** Opens another scenario, without overwriting the saved copy of the current one. */
   open(text: string): void;
   type(text: string): void;
+  /** Like `type`, but overwrites only the saved text with this key, and saves a copy of any other. Returns the key used. */
+  typeInto(key: string | undefined, text: string): string | undefined;
   /** Replaces the text after a click, which `undo` can revert. Typing uses the editor's own undo instead. */
   replace(text: string): void;
   readonly undo: (() => void) | null;
@@ -71,7 +73,10 @@ export function useExampleText(link: ExampleLink, first: string): ExampleText {
     const saved = isEmpty ? null : saveText(latest, before);
     nameInHistoryEntry(saved);
     setState({ ...state, versions: next, saved: saved ?? before, isUnreadable: false, isUnsaved: !isEmpty && !saved });
+    return saved?.key;
   };
+  const typeInto = (key: string | undefined, typed: string) =>
+    keep([typed], key !== state.saved?.key || replacesAll(text, typed) ? null : state.saved);
   return {
     ...state,
     text,
@@ -80,9 +85,10 @@ export function useExampleText(link: ExampleLink, first: string): ExampleText {
       nameInHistoryEntry(next.saved);
       setState({ ...next, stepId: undefined });
     },
-    type: (typed) => keep([typed], replacesAll(text, typed) ? null : state.saved),
-    replace: (next) => keep([...versions, next]),
-    undo: versions.length < 2 ? null : () => keep(versions.slice(0, -1)),
+    type: (typed) => void typeInto(state.saved?.key, typed),
+    typeInto,
+    replace: (next) => void keep([...versions, next]),
+    undo: versions.length < 2 ? null : () => void keep(versions.slice(0, -1)),
   };
 }
 

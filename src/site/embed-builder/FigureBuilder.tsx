@@ -2,6 +2,7 @@ import { useDeferredValue, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { textOfParts } from '../../activities/chapter/text-of-parts';
 import { TOUR_PARTS, type TourPart } from '../../activities/chapter/tour-parts';
+import { savedTexts } from '../../activities/example/saved-texts';
 import { useExampleText } from '../../activities/example/useExampleText';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson, type FigureOptions, parseScenario } from '../../engine/scenario-text';
@@ -52,6 +53,8 @@ interface FigureDraft {
   readonly chosen?: Partial<Record<Source, FigureOptions>>;
   /** Earlier versions kept the author's scenario here instead of with their saved texts. */
   readonly edited?: { readonly own?: string };
+  /** The saved text that this page created. Any other may be a lesson that's in use, so edits go to a copy. */
+  readonly textKey?: string;
   readonly kind: FigureCodeKind;
 }
 
@@ -75,8 +78,9 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
   const own = useExampleText(link, texts.first);
   const isSample = link.text === null && own.saved === null && !own.isUnsaved && own.text.trim() !== '';
   const setText = (text: string) => {
-    own.type(text);
-    change({ edited: undefined });
+    const isNew = savedTexts().every((saved) => saved.text !== text);
+    const textKey = own.typeInto(draft.textKey, text);
+    change({ edited: undefined, ...(isNew && { textKey }) });
   };
   // The editor continues the same saved text, so its changes are here after Back, even if it starts a new one.
   const handToEditor = () => {
