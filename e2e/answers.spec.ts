@@ -66,6 +66,7 @@ test.describe('with reduced motion', () => {
     await answer(page, 'four-or-five', 1, false);
     await next(page).click();
     await link(page, startingWith(en.progress.result.teaches(ANY_TEXT))).click();
+    await page.getByRole('slider').press('ArrowRight');
     await page.getByRole('slider').press('End');
     await page.goto('./#learn');
     await link(page, startingWith(en.progress.next.goOn(ANY_TEXT))).click();
@@ -129,4 +130,27 @@ test.describe('with reduced motion', () => {
     await page.reload();
     await expect(button(page, zh.challenges.more)).toBeVisible();
   });
+});
+
+test('an answer in the FAQ and giving up on a puzzle survive a reload', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await page.goto('./#question=bug-vote-cleared');
+  const { wrong, harm } = turnOf('bugs/vote-cleared-rule');
+  await page.getByRole('button', { name: wrong }).click();
+  await page.reload();
+  await expect(page.locator('.tour__sentence')).toContainText(harm);
+
+  await page.goto('./#puzzle=raft');
+  await button(page, en.board.unwinnable.giveUp).click();
+  await page.reload();
+  await button(page, en.board.unwinnable.keepTrying).click();
+  await expect(button(page, en.board.unwinnable.giveUp)).toBeVisible();
+});
+
+test('a worksheet keeps its order when a variant changes, and always has a sheet to print', async ({ page }) => {
+  await page.goto('./#sheet=healing.1,first-candidate.1');
+  await page.locator('.sheets__item select').first().selectOption('3');
+  await expect(page).toHaveURL(/#sheet=healing\.1,first-candidate\.3$/);
+  await page.goto('./#sheet=none&show=b&lecture=45-minutes');
+  await expect(page.getByRole('checkbox', { name: en.worksheet.sheets.a })).toBeChecked();
 });

@@ -8,7 +8,7 @@ export interface ChapterLink {
   readonly stepId: string | null;
   /** An encoded run that contains a custom lesson. `chapter` is then `own`. */
   readonly run?: string;
-  /** The step that the reader came from, as `STORY/STEP`, for the back link. */
+  /** Where the reader came from: `quiz`, or `STORY/STEP` for a back link. A detour doesn't move their saved place. */
   readonly from?: string;
   /** The Raft group that is shown, if not the first. */
   readonly group?: number;

@@ -43,15 +43,14 @@ interface BoardProps {
 }
 
 export function Board(props: BoardProps) {
-  const { state, wins = {}, lessonAddress, children, layOut } = props;
-  const [hasGivenUp, setGivenUp] = useState(false);
-  if (!hasGivenUp) return <PlayedBoard {...props} onGiveUp={() => setGivenUp(true)} />;
+  const { state, dispatch, wins = {}, lessonAddress, children, layOut } = props;
+  if (!state.hasGivenUp) return <PlayedBoard {...props} />;
   return (
     <UnwinnableEnding
       unwinnable={state.puzzle}
       wins={wins}
       proofAddress={lessonAddress}
-      onKeepTrying={() => setGivenUp(false)}
+      onKeepTrying={() => dispatch({ type: 'keepTrying' })}
       layOut={layOut}
     >
       {children}
@@ -59,7 +58,7 @@ export function Board(props: BoardProps) {
   );
 }
 
-function PlayedBoard({ onGiveUp, ...props }: BoardProps & { readonly onGiveUp: () => void }) {
+function PlayedBoard(props: BoardProps) {
   const { state, dispatch, isFirst, notice, lessonAddress, end, children, layOut } = props;
   const texts = useTexts(BOARD_TEXTS);
   const { puzzle, game, clip, win, pick, hint } = state;
@@ -165,7 +164,7 @@ function PlayedBoard({ onGiveUp, ...props }: BoardProps & { readonly onGiveUp: (
             </Button>
           )}
           {puzzle.isUnwinnable && isOpen ? (
-            <Button onClick={onSingleClick(onGiveUp)}>{texts.unwinnable.giveUp}</Button>
+            <Button onClick={onSingleClick(() => dispatch({ type: 'giveUp' }))}>{texts.unwinnable.giveUp}</Button>
           ) : (
             <Button
               variant={isOpen ? 'plain' : 'primary'}

@@ -33,13 +33,14 @@ export interface PuzzleState extends Hints {
   readonly win: Win | null;
   /** After a win: `asked` while the player is choosing which move goes differently, then the chosen move's number. */
   readonly pick: 'asked' | number | null;
+  readonly hasGivenUp?: boolean;
 }
 
 export type PuzzleAction =
   | { readonly type: 'move'; readonly move: BoardMove }
   /** Takes back every move after the first `moves`. */
   | { readonly type: 'back'; readonly moves: number }
-  | { readonly type: 'hint' }
+  | { readonly type: 'hint' | 'giveUp' | 'keepTrying' }
   /** The search result for `game`. `advice` is null if the search failed. */
   | { readonly type: 'advice'; readonly game: Game; readonly advice: Advice | null }
   | { readonly type: 'pick'; readonly pick: 'asked' | number };
@@ -90,6 +91,9 @@ export function puzzleReducer(state: PuzzleState, action: PuzzleAction): PuzzleS
     }
     case 'hint':
       return { ...state, ...nextHint(state, puzzle) };
+    case 'giveUp':
+    case 'keepTrying':
+      return { ...state, hasGivenUp: action.type === 'giveUp' };
     case 'advice':
       return action.game === game ? { ...state, ...withAdvice(state, action.advice) } : state;
     case 'pick': {

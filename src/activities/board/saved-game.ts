@@ -7,9 +7,9 @@ import { useLatest } from '../../ui/useLatest';
 import type { Hint } from './hints';
 import { openPuzzle, type PuzzleAction, type PuzzleState, puzzleReducer } from './puzzle-state';
 
-export function saveGame(sitting: Sitting, { game, hint, seen, advice, pick }: PuzzleState): void {
+export function saveGame(sitting: Sitting, { game, hint, seen, advice, pick, hasGivenUp }: PuzzleState): void {
   const way = formatMoves(advice?.type === 'way' ? advice.moves : []);
-  sitting.set('game', { moves: formatMoves(movesOf(game)), hint: hint?.type, seen, way, pick });
+  sitting.set('game', { moves: formatMoves(movesOf(game)), hint: hint?.type, seen, way, pick, hasGivenUp });
   if (hint?.type === 'move') sitting.set('wasShownMove', true);
 }
 
@@ -33,6 +33,7 @@ export function resumedGame(sitting: Sitting, puzzle: Puzzle, moves?: string): P
   return {
     ...state,
     seen,
+    hasGivenUp: saved.hasGivenUp === true,
     hint: saved.hint ? hintOf(saved.hint) : null,
     advice: way.length > 0 ? { type: 'way', moves: way } : null,
   };

@@ -1,7 +1,9 @@
-import { useMemo } from 'react';
+import { useEffect, useMemo } from 'react';
 import { LessonScene } from '../../activities/reader/LessonScene';
 import { ReaderControls, useAutoplay, useNarratedIndex } from '../../activities/reader/ReaderControls';
+import { resumedTurn, useSavedTurn } from '../../activities/reader/saved-turn';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
+import { isCount, SittingContext, useSitting } from '../../steps/sitting';
 import type { Step } from '../../steps/step';
 import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
 import { usePlayer } from '../../steps/usePlayer';
@@ -11,6 +13,8 @@ import { storePlayback } from '../../store/playback/store-playback';
 import { Button } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
+import { usePageSitting } from '../activity/page-sitting';
+import { currentHistoryEntry } from '../shell/useScrollRestoration';
 import type { AnswerPageProps } from './answer-props';
 import { FaqAnswer } from './FaqAnswer';
 
@@ -30,8 +34,22 @@ export function SteppedAnswerPage({ found, safeWay, ...answered }: AnswerPagePro
     // If the safe run asks the reader to decide, show it first so that the buggy run doesn't give away the answer.
     return safe.steps.some(({ question }) => question?.turn) ? [safe, harm] : [harm, safe];
   }, [found, safeWay, withBug, byRaft]);
-  const player = usePlayer(() => createStepPlayer(storePlayback(store), joined(ways)));
-  return player && <SteppedAnswer {...answered} found={found} player={player} ways={ways} />;
+  // Opening the question again later starts over, because that's a new entry in the history.
+  const visit = useMemo(currentHistoryEntry, []);
+  const sitting = usePageSitting(`faq/${answered.question.id}/${visit}`);
+  const player = usePlayer(() => {
+    const steps = joined(ways);
+    const saved = sitting.get('step');
+    const first = isCount(saved) && saved < steps.length ? saved : undefined;
+    return createStepPlayer(storePlayback(store), steps, resumedTurn(sitting, steps, first));
+  });
+  return (
+    player && (
+      <SittingContext value={sitting}>
+        <SteppedAnswer {...answered} found={found} player={player} ways={ways} />
+      </SittingContext>
+    )
+  );
 }
 
 interface SteppedAnswerProps extends Omit<AnswerPageProps, 'safeWay'> {
@@ -41,6 +59,9 @@ interface SteppedAnswerProps extends Omit<AnswerPageProps, 'safeWay'> {
 
 function SteppedAnswer({ found, player, ways, ...answered }: SteppedAnswerProps) {
   const store = useAppStore();
+  const sitting = useSitting();
+  useSavedTurn(sitting, player, () => undefined);
+  useEffect(() => player.subscribe(() => sitting.set('step', player.position().index)), [player, sitting]);
   const turn = ways[0].steps.findIndex(({ question }) => question?.turn);
   const isAsking = useNarratedIndex(player) <= turn;
   const isNarrow = usePageLayout().form === 'narrow';

@@ -21,7 +21,7 @@ export function LessonLink({ challenge }: { readonly challenge: string }) {
   if (lesson === undefined) return null;
   const part = partWithStep(lesson.chapter, lesson.stepId);
   return (
-    <a className="quiz__lesson" href={chapterAddress(lesson)}>
+    <a className="quiz__lesson" href={chapterAddress({ ...lesson, from: 'quiz' })}>
       {teaches(part ? titleOfPart(part, language) : chapters[lesson.chapter].title)}
     </a>
   );

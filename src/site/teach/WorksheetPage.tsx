@@ -36,6 +36,8 @@ const FIRST = 'first-candidate.1,short-log.1,whose-answer.1,healing.1';
 const SHEETS = ['a', 'b', 's'] as const;
 type SheetPart = (typeof SHEETS)[number];
 
+const hasSheet = (chosen: readonly WorksheetItem[], part: SheetPart) => part !== 'b' || chosen.length > 0;
+
 interface SheetPageProps {
   readonly items: string | null;
   readonly show: string | null;
@@ -48,7 +50,8 @@ export function WorksheetPage({ lecture, ...props }: SheetPageProps & { readonly
   useEffect(() => setChoice({ items: props.items, show: props.show }), [props.items, props.show]);
   usePageTitle(useTexts(WORKSHEET_TEXTS).pageTitle);
   const chosen = useMemo(() => parseWorksheet(items ?? FIRST), [items]);
-  const shown = SHEETS.filter((part) => show === null || show.includes(part));
+  const wanted = SHEETS.filter((part) => show === null || show.includes(part));
+  const shown = wanted.some((part) => hasSheet(chosen, part)) ? wanted : SHEETS;
   return (
     <Sheets
       chosen={chosen}
@@ -172,10 +175,7 @@ function Chooser({ chosen, shown, onChoose }: Omit<SheetsProps, 'lacks'>) {
   const titles: Readonly<Record<string, string>> = contents.titles;
   const order = (items: readonly WorksheetItem[]) =>
     CHALLENGES.flatMap(({ id }) => items.filter((item) => item.id === id));
-  const pick = (id: string, variant: number | null) => {
-    const others = chosen.filter((item) => item.id !== id);
-    onChoose(choiceOf(variant === null ? others : order([...others, { id, variant }]), shown));
-  };
+  const pick = (items: readonly WorksheetItem[]) => onChoose(choiceOf(items, shown));
   return (
     <div className="sheets__topics">
       {CHALLENGE_TOPICS.map((topic) => (
@@ -188,14 +188,18 @@ function Chooser({ chosen, shown, onChoose }: Omit<SheetsProps, 'lacks'>) {
                 <Checkbox
                   label={titles[id]}
                   checked={item !== undefined}
-                  onChange={(checked) => pick(id, checked ? 1 : null)}
+                  onChange={(checked) =>
+                    pick(checked ? order([...chosen, { id, variant: 1 }]) : chosen.filter((one) => one !== item))
+                  }
                 />
                 {item === undefined ? null : (
                   <select
                     className="input"
                     aria-label={texts.variant(titles[id])}
                     value={item.variant}
-                    onChange={({ target }) => pick(id, Number(target.value))}
+                    onChange={({ target }) =>
+                      pick(chosen.map((one) => (one === item ? { id, variant: Number(target.value) } : one)))
+                    }
                   >
                     {VARIANTS.map((variant) => (
                       <option key={variant}>{variant}</option>
@@ -216,12 +220,12 @@ function PrintedSheets({ chosen, shown, onChoose }: Omit<SheetsProps, 'lacks'>) 
   return (
     <fieldset className="sheets__parts flow">
       <legend>{texts.include}</legend>
-      {SHEETS.filter((part) => part !== 'b' || chosen.length > 0).map((part) => (
+      {SHEETS.filter((part) => hasSheet(chosen, part)).map((part) => (
         <Checkbox
           key={part}
           label={texts.sheets[part]}
           checked={shown.includes(part)}
-          disabled={shown.length === 1 && shown[0] === part}
+          disabled={shown.every((one) => one === part || !hasSheet(chosen, one))}
           onChange={(checked) =>
             onChoose(
               choiceOf(
