@@ -43,7 +43,7 @@ export const challengeTexts = {
       two: 'The other servers form a majority and still have their state. They bring {who} back up to date.',
       turn: 'Each time a server restarts, a majority still remembers {value} and the current view. The server recovers from them, so nothing is lost.',
     },
-    rule: 'After a crash, a server can’t participate until it has recovered the current state from a majority that still has it.',
+    rule: 'After a crash, a server can’t participate until it has recovered the current state from a majority that still has it, including the primary.',
     change: { ask: 'Replay without the recovery protocol' },
   },
 } satisfies ProtocolChallengeTexts;

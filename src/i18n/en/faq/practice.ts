@@ -72,7 +72,7 @@ export const faqTexts = {
   'replace-member': {
     ask: 'When replacing a dead server, should I remove it first or add the new one first?',
     answer:
-      'Remove a dead server first, then add. If you add first, three members become four, and the majority grows from two to three. If the new server then fails, only two of the four are up and all writes stop, as shown here. etcd guards against this by refusing to add a member while another is down, unless you turn off strict-reconfig-check. If the old server still works, add the new one first, as a learner, so that the cluster can tolerate a failure throughout.',
+      'Remove a dead server first, then add. If you add first, three members become four, and the majority grows from two to three. If the new server then fails, only two of the four are up and all writes stop, as shown here. etcd guards against this by refusing to add a member while another is down, unless you turn off strict-reconfig-check. If the old server still works, add the new one as a learner and make it a voter before you remove the old one. That way, the cluster can tolerate a failure throughout.',
     tryIt:
       'Try removing S4. Under the paper’s rules, this works because a new configuration takes effect as soon as it’s appended.',
     also: 'add member before removing, etcd member add, member remove, replace failed node, unhealthy member, strict-reconfig-check, broken node, etcd membership change rejected, swap a machine, migrate a node, change the ip address, new hardware',

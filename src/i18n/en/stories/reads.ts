@@ -32,7 +32,7 @@ export const chapterCaptions = {
       ask: 'Ask what ReadIndex saves. It avoids the log entry and the disk writes, but not the round trip.',
     },
     lease: {
-      say: 'A lease skips even that round trip. A majority acknowledged a heartbeat sent so recently that it can’t have elected anyone else, so {leader} answers that x is {value}.',
+      say: 'A lease skips even that round trip. A majority acknowledged a recent heartbeat and won’t vote for anyone else yet, so {leader} answers that x is {value}.',
       tryIt:
         'Leases depend on clocks. Under “Clock and disk”, halve the speed of {leader}’s clock, then cut it off. How long does it answer “x? lease”?',
       ask: 'Ask what a lease relies on. The clocks have to run at about the same speed, but they don’t have to show the same time.',

@@ -609,7 +609,7 @@ const second: ReadyLectureText = {
     ],
     'tour-3-last-included': [
       'The snapshot records the index and term of the last entry that it covers.',
-      'The consistency check for entry 4 will ask about exactly those two numbers.',
+      'Entry 4’s consistency check needs both. The snapshot also records the cluster’s membership.',
     ],
     'tour-3-each': [
       'Each server takes snapshots on its own, as S1 does now.',
@@ -673,7 +673,7 @@ const second: ReadyLectureText = {
     ],
     'tour-3-new-list': [
       'The change is complete once a majority of the new configuration stores that entry.',
-      'We needed the joint entry because we added two servers. With just one, the old and new majorities always overlap, so a single entry is enough.',
+      'Adding just one server needs no joint entry, because the majorities always overlap. The leader must first commit any previous change and an entry from its own term.',
     ],
   },
   captions: {},

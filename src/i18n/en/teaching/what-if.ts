@@ -78,7 +78,7 @@ const says: ConsequenceTexts = {
   changeAbandoned: ({ voters, wasLogged }) =>
     `The change ${wasLogged ? 'was overwritten before it committed' : 'never reached a log'}, so the configuration is still ${names(voters)}.`,
   changeLeftOut: ({ server }) =>
-    `The change never committed, and ${name(server)} doesn’t have it, so it continues with the old configuration.`,
+    `The change hasn’t committed and isn’t in the leader’s log, so ${name(server)} keeps using the old configuration.`,
   changeUndecided: () => 'The change hasn’t committed, so it could still be either finished or overwritten.',
   changeHalfway: () =>
     'The joint entry is committed, so the change can’t be lost. A leader will finish it after committing an entry from its own term.',

@@ -28,7 +28,7 @@ export const challengeTexts: typeof en = {
       fragile:
         '心跳来得晚，但间隔不变，所以 {leader} 还是领导者。它一旦宕机就难了：选票要 {trip} 毫秒才回来。下限到 {stable} 毫秒，选举才能成功。',
       never:
-        '第一次迟到的心跳还没来，定时器就到期了。选票要 {trip} 毫秒，候选人先超时了，所以共有 {elections} 次选举。下限到 {stable} 毫秒才稳定。',
+        '变慢后的第一个心跳还没到，定时器就到期了。选票要 {trip} 毫秒，候选人先超时了，所以共有 {elections} 次选举。下限到 {stable} 毫秒才稳定。',
     },
     change: { ask: '同样的情形，超时从 {stable} 毫秒起', calm: '同样的情形，但消息要走 {far} 毫秒' },
   },
@@ -59,7 +59,7 @@ export const challengeTexts: typeof en = {
       calm: '有了 PreVote，{deaf} 的任期不变，不会打扰 {leader}。它参选前先问能否选上，而没有多数派答应。',
       restless: '{deaf} 收不到心跳，就一再参选。每个请求都带着更高的任期，每次都让领导者退位：现在已是任期 {newTerm}。',
       settles:
-        '{deaf} 收不到 {leader} 的心跳，于是参选，原来的任期就此结束。换成其他节点都收得到的领导者之后，集群才在任期 {newTerm} 稳定下来。',
+        '{deaf} 收不到 {leader} 的心跳，于是参选，原来的任期就此结束。直到所有节点都收得到新领导者的心跳，集群才在任期 {newTerm} 稳定下来。',
     },
     change: {
       all: '同样的情形，启用 PreVote',

@@ -9,7 +9,7 @@ export const challengeTexts: typeof en = {
       after: '{who} 对 {value} 投了赞成票，还没收到决定就宕机了。',
     },
     parts: { end: '{value} 的结局是什么' },
-    words: { stored: '都写入', dropped: '中止', open: '没有决定' },
+    words: { stored: '提交', dropped: '中止', open: '没有决定' },
     why: {
       fine: '全票赞成，{first} 记下“提交”，再通知大家。来回两轮，每个节点都有了 {value}。',
       no: '一票反对就足以中止。投了赞成票的参与者也要丢弃 {value}。',
@@ -42,7 +42,7 @@ export const challengeTexts: typeof en = {
       late: '{first} 收齐了 {value} 的赞成票，宕机后又回来了。它的磁盘上，填满的格子表示“提交”，虚线框表示还没决定。',
     },
     parts: { says: '{first} 会对大家说什么' },
-    words: { stored: '写入', dropped: '中止', again: '重新投票' },
+    words: { stored: '提交', dropped: '中止', again: '重新投票' },
     why: {
       early: '磁盘上没有决定，说明谁都没收到过“提交”。所以中止是安全的。',
       writing: '“提交”还没写进磁盘，它就宕机了，所以谁都不可能听到。{first} 只认磁盘，于是中止。',

@@ -310,7 +310,7 @@ export const nonRaftProtocolTexts: typeof english = {
     ignoreForgotten: ({ s }) => `有节点宕过机，忘了自己说过的话。${s} 不再算它那一份，继续等。`,
     doViewChange: ({ s, n }) => `多数派都提出换到视图 ${n}，${s} 把日志发给下一任主节点。`,
     joinViewChange: ({ s, n }) => `${s} 听说要换到视图 ${n}，也跟着换。`,
-    startViewChange: ({ s, n }) => `${s} 等得够久了，提出换到视图 ${n}，由下一个节点做主。`,
+    startViewChange: ({ s, n }) => `${s} 等得够久了，提出换到视图 ${n}，由下一个节点担任主节点。`,
     askRecovery: ({ s }) => `${s} 回来了，什么都不记得，只好挨个去问。`,
     awaitPrimary: ({ s }) => `回答 ${s} 的节点够多了，但还缺最新视图的主节点的日志，它再问一遍。`,
     repeatRecovery: ({ s }) => `告诉 ${s} 情况的节点太少，它再问一遍。`,
@@ -362,7 +362,7 @@ export const nonRaftProtocolTexts: typeof english = {
       PrepareOk: ({ from, to }) => `${from} 回复 ${to}：记住了。`,
       Commit: ({ from, to }) => `${from} 告诉 ${to}：主节点还是我，已经提交到这里。`,
       StartViewChange: ({ from, to, n }) => `${from} 告诉 ${to}：该换到视图 ${n} 了。`,
-      DoViewChange: ({ from, to, n }) => `${from} 告诉 ${to}：视图 ${n} 由你做主，这是我的日志。`,
+      DoViewChange: ({ from, to, n }) => `${from} 告诉 ${to}：视图 ${n} 由你担任主节点，这是我的日志。`,
       StartView: ({ from, to, n }) => `${from} 通知 ${to}：视图 ${n} 开始了，这是日志。`,
       Recovery: ({ from, to }) => `${from} 问 ${to}：我都忘了些什么？`,
       RecoveryResponse: ({ from, to, n }) => `${from} 回复 ${to}：现在是视图 ${n}。`,
@@ -403,7 +403,7 @@ export const nonRaftProtocolTexts: typeof english = {
     },
     'one-knows': {
       title: '只有一个节点听到了决定',
-      see: 'S1 宕机了，不过 S2 已经听到“提交”。S4 四处打听，S2 就告诉了它。',
+      see: 'S1 宕机了，不过 S2 已经听到“提交”。S4 询问其他参与者，S2 就告诉了它。',
       tryIt: '丢掉这条答复，再让 S2 宕机。还有谁知道结果？',
     },
     'promise-survives': {
@@ -512,7 +512,7 @@ export const nonRaftProtocolTexts: typeof english = {
       tryIt: '让 S1 宕机。现在谁是主节点，x=5 还在吗？',
     },
     'next-view': {
-      title: '轮到下一个做主',
+      title: '轮流担任主节点',
       see: 'S1 宕机，轮到 S2。它漏掉了 x=5，从有 x=5 的节点那里补了回来。',
       tryIt: '让 S2 也宕机，接下来轮到谁？',
     },

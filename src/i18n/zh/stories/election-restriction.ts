@@ -21,7 +21,7 @@ export const chapterCaptions: typeof en = {
       ask: '先请听众代替其中一个节点投票，再看它怎么投。',
     },
     refuse: {
-      say: '{actor} 比较日志：最后一个条目的任期都是 {both}，自己到条目 {own}，{candidate} 只到条目 {theirs}。对方较旧，所以拒绝投票。',
+      say: '{actor} 比较日志：最后一个条目的任期都是 {both}，自己到条目 {own}，{candidate} 只到条目 {theirs}。对方的日志较旧，所以拒绝投票。',
       tryIt: '在“规则”中关闭这条规则。谁会丢掉什么？',
     },
     alone: { say: '其他节点都拒绝了，{candidate} 只有自己的{votes}票。它可以一再参选，但永远选不上。' },

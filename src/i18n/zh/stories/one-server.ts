@@ -33,6 +33,6 @@ export const chapterCaptions: typeof english = {
       ask: '问听众：明明是先发的李子，日志错了吗？没有，日志的顺序就是唯一的顺序。',
     },
     plums: { say: '每个节点都按同样的顺序应用同样的条目，所以最后存的都是“李子”。' },
-    enough: { say: '可是只有一个节点回复，{leader} 就报告写入成功。为什么这就够了？要是 {leader} 自己宕机呢？' },
+    enough: { say: '可是只有一个跟随者回复，{leader} 就报告写入成功。为什么这就够了？要是 {leader} 自己宕机呢？' },
   },
 };

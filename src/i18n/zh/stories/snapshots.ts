@@ -11,7 +11,7 @@ export const chapterCaptions: typeof en = {
   },
   steps: {
     grow: {
-      say: '客户端反复写 x。{leader} 的日志已有{length}个条目，结果却只是 x 是 {value}。',
+      say: '客户端反复写 x。{leader} 的日志已有{length}个条目，最终的状态却只有一项：x 是 {value}。',
       ask: '问听众：每秒一千次写入，一天的日志有多长？八千六百万个条目。',
     },
     full: { say: '现在是{length}个条目。再这样下去，磁盘会被占满，重启的节点也得把它们全部重新应用一遍。' },

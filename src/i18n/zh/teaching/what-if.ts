@@ -70,11 +70,11 @@ export const whatIfTexts: typeof english = {
     changeAwaitsLearners: () => '要等学习者追上日志，变更才能开始。',
     changeAbandoned: ({ voters, wasLogged }) =>
       `这次变更${wasLogged ? '还没提交就被覆盖了' : '没来得及写进日志'}，配置仍是 ${names(voters)}。`,
-    changeLeftOut: ({ server }) => `这次变更从未提交，${name(server)} 也没有它，所以继续使用旧配置。`,
+    changeLeftOut: ({ server }) => `这次变更没有提交，也不在领导者的日志里，所以 ${name(server)} 继续使用旧配置。`,
     changeUndecided: () => '这次变更尚未提交，既可能完成，也可能被覆盖。',
     changeHalfway: () => '联合条目已经提交，这次变更不会丢失。领导者提交一个自己任期的条目之后，就会把它做完。',
     changeComplete: ({ voters }) => `变更已经完成，现在的配置是 ${names(voters)}。`,
-    changeUnsafe: ({ rivals }) => `这次变更并不安全：${names(rivals)} 没有它，却能构成旧配置的多数派。`,
+    changeUnsafe: ({ rivals }) => `这次变更并不安全：${names(rivals)} 的日志里没有这次变更，却能构成旧配置的多数派。`,
     changeLost: () => '这次变更虽然提交过，却并不安全。',
   },
   join: (sentences) => sentences.join(''),
