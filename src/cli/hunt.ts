@@ -67,6 +67,7 @@ const PROTOCOLS: readonly string[] = BUILT_IN_PROTOCOL_IDS;
 
 const HELP = `
 Looks for a run that breaks a safety property and prints a link to it. Exits with status 1 if it finds one.
+The linearizability check skips local (stale) reads, and may miss a violation when many operations on one key overlap.
 
   raftarium hunt [--runs 1000] [--seed 1]
   raftarium hunt --off commitOldTerm,voteTwice

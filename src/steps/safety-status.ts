@@ -1,5 +1,5 @@
 /** The safety monitor's verdict at a given time in a run. */
-import type { SafetyCheckCounts, Violation } from '../engine/invariants/safety-property';
+import type { SafetyCheckCounts, SafetyCheckGaps, Violation } from '../engine/invariants/safety-property';
 import type { Microseconds } from '../engine/sim';
 import type { AnySafetyMonitor } from '../engine/trace/protocol-kit';
 import { traceObserverAt } from '../engine/trace/trace-operations';
@@ -11,6 +11,7 @@ export interface SafetyStatus {
   readonly violations: readonly Violation<string>[];
   /** How many checks have run, or null if the monitor doesn't count them. */
   readonly counts: SafetyCheckCounts | null;
+  readonly gaps?: SafetyCheckGaps;
   /**
    * Violations that are already known to come later. They don't affect the verdict, but the reader can still go to
    * them.
@@ -24,7 +25,7 @@ export function safetyStatusAt(trace: Trace, time: Microseconds): SafetyStatus |
   if (now === null) return null;
   const ahead = violationsOf(trace).filter(({ at }) => at > time);
   const violations = now.violations().filter(({ at }) => at <= time);
-  return { violations, counts: now.counts?.() ?? null, ahead };
+  return { violations, counts: now.counts?.() ?? null, gaps: now.gaps?.(), ahead };
 }
 
 /** The first violation after `after` and up to `upTo`, which must already have been simulated. Null if there's none. */

@@ -26,6 +26,8 @@ export interface ClientHistoryChecker {
   note(event: ClientHistoryEvent): NonLinearizableHistory | null;
   /** How many operations have started, and how many have been answered. */
   count(): { readonly begun: number; readonly answered: number };
+  /** The keys whose operations had too many possible orders to check them all. */
+  abandonedKeys(): string[];
   /** The operations whose order isn't final, with their current linearization points, in order of invocation. */
   open(): LinearizedOperation[];
   /** An independent copy. `finished` receives the operations that become final in the copy. */
@@ -107,6 +109,10 @@ class Checker implements ClientHistoryChecker {
 
   count(): { begun: number; answered: number } {
     return { begun: this.begun, answered: this.answered };
+  }
+
+  abandonedKeys(): string[] {
+    return [...this.keys].flatMap(([key, { hasGivenUp }]) => (hasGivenUp ? key : []));
   }
 
   open(): LinearizedOperation[] {

@@ -67,6 +67,8 @@ export class KeyLinearizabilityChecker {
   /** The end of the previous stretch. */
   private since: Microseconds = 0;
   contradiction: NonLinearizableHistory | null = null;
+  /** Whether part of the history was forgotten, so that finding no contradiction proves nothing. */
+  hasGivenUp = false;
 
   clone(): KeyLinearizabilityChecker {
     return Object.assign(new KeyLinearizabilityChecker(), this);
@@ -250,6 +252,7 @@ export class KeyLinearizabilityChecker {
       this.stretch.filter((one) => !isPending(one)),
     ).map(carryOver);
     this.starts = [{ value: ANY_REGISTER_VALUE, used: [] }];
+    this.hasGivenUp = true;
     this.links = [null];
     this.past = [];
     const pending = this.stretch.filter(isPending);

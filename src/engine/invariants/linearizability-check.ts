@@ -16,12 +16,16 @@ import {
 export class LinearizabilityCheck implements SafetyPropertyCheck {
   private history: ClientHistoryChecker;
 
-  constructor(history: ClientHistoryChecker) {
+  /** How many local reads have been answered, none of which are checked. */
+  localReads: number;
+
+  constructor(history: ClientHistoryChecker, localReads = 0) {
+    this.localReads = localReads;
     this.history = history;
   }
 
   clone(): LinearizabilityCheck {
-    return new LinearizabilityCheck(this.history.clone());
+    return new LinearizabilityCheck(this.history.clone(), this.localReads);
   }
 
   /** The history so far. Read or copy it, but do not change it. */
@@ -30,6 +34,8 @@ export class LinearizabilityCheck implements SafetyPropertyCheck {
   }
 
   check(transition: Transition): Violation | null {
+    for (const event of transition.events)
+      if (event.type === 'return' && event.status === 'ok' && isStale(event.operation)) this.localReads++;
     const contradiction = addClientEventsToHistory(this.history, transition);
     if (contradiction === null) return null;
     const { client, operation } = contradiction.operation;

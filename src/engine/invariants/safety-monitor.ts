@@ -18,6 +18,7 @@ import {
   type ProofStep,
   type PropertyId,
   type SafetyCheckCounts,
+  type SafetyCheckGaps,
   type SafetyPropertyCheck,
   type Violation,
 } from './safety-property';
@@ -33,6 +34,7 @@ export interface SafetyMonitor {
   /** The first violation of each property so far, in order of time. */
   violations(): readonly Violation[];
   counts(): SafetyCheckCounts;
+  gaps(): SafetyCheckGaps;
   /** The history of the clients' operations. Read or copy it, but do not change it. */
   history(): ClientHistoryChecker;
   /** Returns an independent copy, which is cheap to make. */
@@ -157,6 +159,11 @@ class PropertyMonitor implements SafetyMonitor {
     const { elections, leaders, leaderEntries, entries, commits, applied } = this;
     const { begun, answered } = this.clients.checker.count();
     return { elections, leaders, leaderEntries, entries, commits, applied, operations: begun, answers: answered };
+  }
+
+  gaps(): SafetyCheckGaps {
+    const { localReads, checker } = this.clients;
+    return { unproven: this.unproven, localReads, abandonedKeys: checker.abandonedKeys() };
   }
 
   history(): ClientHistoryChecker {

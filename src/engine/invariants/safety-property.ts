@@ -87,6 +87,15 @@ export interface SafetyCheckCounts {
   readonly answers: number;
 }
 
+/** What the checks have left out, and where a violation could therefore have gone unnoticed. */
+export interface SafetyCheckGaps {
+  /** The properties that a recording has too little data to check. */
+  readonly unproven: readonly string[];
+  readonly localReads: number;
+  /** The keys whose operations had too many possible orders to check them all. */
+  readonly abandonedKeys: readonly string[];
+}
+
 /** Checks one property after each transition, and stores whatever history it needs. */
 export interface SafetyPropertyCheck {
   check(transition: Transition, cluster: SimulatedCluster): Violation | null;

@@ -1,7 +1,7 @@
 /** Summarizes what happened in a run as the rows of a short table. */
 import type { Log, LogIndex, ServerId, Term } from '../cluster-model';
-import { findViolations } from '../invariants';
-import { SAFETY_PROPERTY_IDS } from '../invariants/property-ids';
+import type { SAFETY_PROPERTY_IDS } from '../invariants/property-ids';
+import { createSafetyMonitor } from '../invariants/safety-monitor';
 import { termAt } from '../raft';
 import { printCommand } from '../scenario-text/syntax/words';
 import {
@@ -34,6 +34,9 @@ export type Deed =
   /** An answer reaches the client or is lost. */
   | { readonly what: 'answers'; readonly client: number; readonly value: string | null }
   | { readonly what: 'redirects' | 'losesAnswer'; readonly client: number }
+  /** The linearizability check skips a local read, or gives up on a key whose operations have too many orders. */
+  | { readonly what: 'uncheckedRead' }
+  | { readonly what: 'uncheckedKey'; readonly key: string }
   | { readonly what: 'breaks'; readonly property: (typeof SAFETY_PROPERTY_IDS)[number] };
 
 export type Happening = Deed & { readonly ms: number; readonly server: string; readonly term: Term };
@@ -41,14 +44,14 @@ export type Happening = Deed & { readonly ms: number; readonly server: string; r
 /** Lists each server's changes, the clients' requests and answers, and the safety violations, up to `until`. */
 export function happeningsOf(run: Run, until: Microseconds): Happening[] {
   const nameOf = (id: ServerId) => run.config.names?.[id - 1] ?? `S${id}`;
-  const violations = findViolations(run, until, SAFETY_PROPERTY_IDS.length);
   const terms = run.config.initial?.map(({ currentTerm }) => currentTerm) ?? [];
   const all: Happening[] = [];
   const cluster = createRaftCluster(run);
+  const monitor = createSafetyMonitor(cluster);
   const unreached: string[] = [];
   const isCut = (from: ServerId, to: ServerId) => from !== to && isLinkCut(cluster.network, from, to);
   advanceCluster(cluster, run, until, (transition) => {
-    const { at, seq, server, after, flight } = transition;
+    const { at, server, after, flight } = transition;
     const tell = (id: ServerId, deed: Deed) =>
       all.push({ ms: Math.round(at / MILLISECOND), server: nameOf(id), term: terms[id - 1] ?? 0, ...deed });
     if (server !== null && after !== null) {
@@ -63,9 +66,16 @@ export function happeningsOf(run: Run, until: Microseconds): Happening[] {
       }
     }
     for (const [id, deed] of clientDeedsIn(transition)) tell(id, deed);
-    for (const { property, servers } of violations.filter((one) => one.seq === seq)) {
+    const skipped = monitor.gaps();
+    for (const { property, servers } of monitor.observe(transition, cluster)) {
       tell(server ?? flight?.packet.from ?? servers[0], { what: 'breaks', property });
     }
+    const { localReads, abandonedKeys } = monitor.gaps();
+    // A client that gives up gets no reply, so the row goes to the server that it last asked.
+    const asked = () => cluster.clients[(transition.client ?? 1) - 1].recent.at(-1)?.target ?? 1;
+    if (localReads > skipped.localReads) tell(asked(), { what: 'uncheckedRead' });
+    for (const key of abandonedKeys)
+      if (!skipped.abandonedKeys.includes(key)) tell(asked(), { what: 'uncheckedKey', key });
   });
   return all;
 }

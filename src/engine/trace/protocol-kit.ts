@@ -2,7 +2,7 @@
 
 import type { Entry, Role, ServerId } from '../cluster-model';
 import type { ClientHistoryChecker } from '../invariants/client-history-checker';
-import type { SafetyCheckCounts, Violation } from '../invariants/safety-property';
+import type { SafetyCheckCounts, SafetyCheckGaps, Violation } from '../invariants/safety-property';
 import type {
   AnyProtocolTypes,
   Microseconds,
@@ -116,6 +116,7 @@ export interface AnySafetyMonitor extends TraceObserver {
   violations(): readonly Violation<string>[];
   /** How many checks have run, if the monitor counts them. */
   counts?(): SafetyCheckCounts;
+  gaps?(): SafetyCheckGaps;
   /** The clients' history so far, if the monitor checks it. Read or copy it, but don't change it. */
   history?(): ClientHistoryChecker;
 }

@@ -48,7 +48,7 @@ interface PropertyProps {
   readonly safety: SafetyStatus;
 }
 
-function Property({ id, safety: { violations, ahead, counts } }: PropertyProps) {
+function Property({ id, safety: { violations, ahead, counts, gaps } }: PropertyProps) {
   const { citation } = useTexts();
   const texts = useTexts(NOTICE_TEXTS);
   const { safety } = texts;
@@ -56,20 +56,39 @@ function Property({ id, safety: { violations, ahead, counts } }: PropertyProps) 
   const violation = violations.find(({ property }) => property === id) ?? null;
   const later = ahead.find(({ property }) => property === id) ?? null;
   const cause = violation && lostDisksText(violation, texts);
+  const isUnproven = gaps?.unproven.includes(id) === true;
+  const { localReads = 0, abandonedKeys = [] } = (id === 'linearizability' && gaps) || {};
+  const skipped = [
+    ...(isUnproven ? [safety.unproven] : []),
+    ...(localReads > 0 ? [safety.localReads(localReads)] : []),
+    ...(abandonedKeys.length > 0 ? [safety.abandoned(abandonedKeys)] : []),
+  ];
+  const verdict = isUnproven
+    ? safety.unchecked
+    : skipped.length > 0
+      ? safety.partlyChecked
+      : safety.holds(later?.at ?? null);
   const fine = [
-    ...(counts === null || checked === undefined ? [] : [checked(counts)]),
+    ...(counts === null || isUnproven || checked === undefined ? [] : [checked(counts)]),
     ...(section === undefined ? [] : [citation(section)]),
   ];
   return (
     <li className={violation === null ? 'property' : 'property property--broken'}>
       <div className="property__head">
-        <Icon name={violation === null ? 'check' : 'close'} />
+        {violation === null && skipped.length > 0 ? (
+          <b aria-hidden="true">?</b>
+        ) : (
+          <Icon name={violation === null ? 'check' : 'close'} />
+        )}
         <h3>{name}</h3>
-        <span className="property__state">
-          {violation !== null ? safety.brokenAt(violation.at) : safety.holds(later?.at ?? null)}
-        </span>
+        <span className="property__state">{violation !== null ? safety.brokenAt(violation.at) : verdict}</span>
       </div>
       <p>{statement}</p>
+      {skipped.map((text) => (
+        <p key={text} className="warning">
+          {text}
+        </p>
+      ))}
       <p className="property__fine">{fine.join(' · ')}</p>
       <Proof violation={violation ?? later} />
       {cause !== null && <p>{cause}</p>}

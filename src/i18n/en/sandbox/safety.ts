@@ -133,6 +133,13 @@ export const safetyTexts = {
   properties,
   /** @param breaks the later time at which the property is violated, or null if no violation has been seen */
   holds: (breaks: number | null): string => (breaks === null ? 'holds' : `holds until ${formatInstant(breaks)}`),
+  unchecked: 'not checked',
+  partlyChecked: 'partly checked',
+  unproven: 'This recording doesn’t have enough data to check this property.',
+  localReads: (count: number): string =>
+    `The check skipped ${some(count, 'local read', 'local reads')}. Local reads can return stale values, so they aren’t linearizable.`,
+  abandoned: (keys: readonly string[]): string =>
+    `Too many operations on ${commonPhrases.list(keys)} overlapped to try every order, so the check may have missed a violation.`,
   broke: (name: string, at: number): string => `${name} was violated at ${formatInstant(at)}.`,
   rulesWereOff: (names: readonly string[]): string =>
     `This happened because ${commonPhrases.list(names.map((name) => `“${name}”`))} ${names.length === 1 ? 'was' : 'were'} off.`,

@@ -163,6 +163,10 @@ export function happening(event: Deed): string {
       return `tells client ${event.client} that it isn’t the leader`;
     case 'losesAnswer':
       return `responds to client ${event.client}, but the response is lost`;
+    case 'uncheckedRead':
+      return 'answered from its local copy, so this read isn’t checked for linearizability';
+    case 'uncheckedKey':
+      return `has too many overlapping operations on ${event.key}, so linearizability is only partly checked`;
     case 'breaks':
       return `violates ${propertyNames[event.property]}`;
     default:

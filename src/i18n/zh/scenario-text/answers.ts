@@ -78,6 +78,10 @@ export function happening(event: Deed): string {
       return `告诉客户端 ${event.client} 自己不是领导者`;
     case 'losesAnswer':
       return `给客户端 ${event.client} 的回复丢了`;
+    case 'uncheckedRead':
+      return '用本地副本作答，这次读取不做线性一致性检查';
+    case 'uncheckedKey':
+      return `在 ${event.key} 上重叠的操作太多，线性一致性只检查了一部分`;
     case 'breaks':
       return `破坏了${propertyNames[event.property]}`;
     default:
