@@ -17,7 +17,7 @@ import {
 } from './helpers.ts';
 import { describeFocus, smallTouchTargets, unreachableWhenZoomed, walkTabOrder } from './keyboard-access.ts';
 
-test.use({ drawers: ['timeline', 'inspector', 'clients'] });
+test.use({ drawers: ['timeline'] });
 
 /** Expects no accessibility violations in any theme. `what` names the page's state in the test report. */
 async function check(page: Page, what: string, scope?: AxeScope): Promise<void> {
@@ -106,12 +106,10 @@ test('on every page axe finds nothing, the tab key comes out again, and at 400 %
 
 const PANELS = [
   en.commands.partition.label,
-  en.commands.network.label,
   en.commands.machine.label,
   en.commands.compose.label,
   en.commands.timing.label,
   en.commands.members.label,
-  en.commands.options.label,
   en.commands.rules.label,
   en.commands.scenarios.label,
   en.commands.settings.label,
@@ -130,8 +128,7 @@ const PANELS = [
 test('axe finds nothing with every mark on the page, in any menu and in any panel', async ({ page }) => {
   await presetSettings(page, { motion: 'reduce', theme: 'light' });
   await openAt(page, quietRun(3, 5, 100), 1500);
-  for (const key of ['1', 'c', '2', 'z', '3', 'i', '5', 't', 'ArrowRight', 'ArrowRight', '.'])
-    await page.keyboard.press(key);
+  for (const key of ['1', 'c', '2', 'z', '3', 'i', '5', 't', '>', '>', '.']) await page.keyboard.press(key);
   await expect(page.locator('[data-message].is-selected')).toBeVisible();
   await check(page, 'crashed, paused, isolated, a message selected');
 

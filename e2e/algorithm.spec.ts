@@ -46,7 +46,7 @@ test('a line has a switch and a story, which leads back to the same step', async
   await nextLights(page, ...ELECTION, ...REPLICATION.slice(0, 3));
   await litLine(page).getByRole('switch').click();
   await expect(litLine(page).locator('del')).toBeVisible();
-  await litLine(page).getByRole('link', { name: en.algorithm.seeItBreak }).click();
+  await litLine(page).getByRole('link', { name: en.dialogs.rules.seeItBreak }).click();
   await expect(page.locator('.excerpt [data-off]')).toBeVisible();
   await goTo(page, '#story=failure-commit-old-term&cue=figure-8');
   await page.getByRole('button', { name: en.failures.replay }).click();

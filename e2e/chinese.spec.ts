@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { ANY, en, exactly, matching, startingWith, zh } from '../src/testing/wording';
 import { expect, linkTo, openAt, openPage, quietRun, test, waitForPaint } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'inspector', 'clients'] });
+test.use({ drawers: ['timeline'] });
 
 /** Words that stay Latin in Chinese, such as the names of protocols, fields, products, and file formats. */
 const LATIN = [

@@ -6,6 +6,7 @@ import {
   letSecondsPass,
   logOf,
   openAt,
+  openInspector,
   quietRun,
   serverIdOf,
   serverLocator,
@@ -17,7 +18,7 @@ import {
   withWrites,
 } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'inspector'] });
+test.use({ drawers: ['timeline'] });
 
 test('after a leader crashes, another leads in a higher term; the old one restarts as a follower and keeps its log', async ({
   page,
@@ -42,7 +43,8 @@ test('after a leader crashes, another leads in a higher term; the old one restar
   await waitForPaint(page);
   expect(await entriesOf(page, first)).toEqual(kept);
   // A restarted server knows what is committed only after the new leader tells it.
-  await expect(page.getByRole('region', { name: en.app.regions.inspector })).toContainText('commitIndex0');
+  await page.keyboard.press(String(first));
+  await expect(await openInspector(page)).toContainText('commitIndex0');
   for (const entry of await logOf(page, first)) expect(entry).toContain(en.screenReader.logs.states.unaware);
 
   await letSecondsPass(page, 1);

@@ -30,7 +30,9 @@ const JOURNEYS: Readonly<Record<string, (tab: BrowserTab) => Promise<void>>> = {
   },
   '#seed=3&servers=5': (tab) => expect.poll(() => leadersIn(tab)).toBe(1),
   '#scenario=break-noTruncate&view=algorithm': (tab) =>
-    expect.poll(() => textOf(tab, '[data-line=deleteConflict][data-fault=true]')).toContain(en.algorithm.seeItBreak),
+    expect
+      .poll(() => textOf(tab, '[data-line=deleteConflict][data-fault=true]'))
+      .toContain(en.dialogs.rules.seeItBreak),
   'embed.html?seed=3': async (tab) => {
     await click(tab, en.embed.play);
     await expect.poll(() => leadersIn(tab)).toBe(1);

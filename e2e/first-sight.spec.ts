@@ -7,8 +7,10 @@ import {
   expect,
   letSecondsPass,
   linkTo,
+  openInspector,
   openPage,
   openSendForm,
+  presetSettings,
   quietRun,
   serverIdOf,
   serverLocator,
@@ -101,7 +103,7 @@ test('an embed without parameters is a running cluster in which only the reader 
 test('after Enter on a server, the next stop crashes it', async ({ page }) => {
   await openPage(page, linkTo(quietRun(), 400));
   for (const hasInspector of [false, true]) {
-    if (hasInspector) await toggleTool(page, en.app.tools.names.inspector);
+    if (hasInspector) await expect(await openInspector(page)).toBeVisible();
     await serverLocator(page, 2).press('Enter');
     const crash = page
       .getByRole('button', { name: matching(en.commands.crash.states![0], en.app.few.crash(2)) })
@@ -124,28 +126,20 @@ test('another protocol is a new cluster, and looks the same', async ({ page }) =
 
 test('tools open beside the stage, and stay as the reader left them @slow', async ({ page }) => {
   await openPage(page, linkTo(quietRun(), 400));
-  const regions = [en.app.regions.inspector, en.app.regions.client].map((name) =>
-    page.getByRole('region', { name, exact: true }),
-  );
-  for (const region of regions) await expect(region).toHaveCount(0);
-  for (const name of [
-    en.app.tools.names.timeline,
-    en.app.tools.names.inspector,
-    en.app.tools.names.clients,
-    en.app.tools.names.diagram,
-  ])
-    await toggleTool(page, name);
-  await toggleTool(page, en.app.tools.names.inspector);
+  for (const name of [en.app.tools.names.timeline, en.app.tools.names.diagram]) await toggleTool(page, name);
   await expect(page).toHaveURL(/view=diagram/);
   await page.reload();
   await page.getByRole('button', { name: en.app.tools.label }).click();
   const open = page.getByRole('menuitemcheckbox', { checked: true });
-  await expect(open).toHaveText([en.app.tools.names.timeline, en.app.tools.names.clients, en.app.tools.names.diagram]);
+  await expect(open).toHaveText([en.app.tools.names.diagram, en.app.tools.names.timeline]);
   await page.keyboard.press('Escape');
   await expect(page.locator('.sequence__rows')).toBeVisible();
   await toggleTool(page, en.app.tools.names.diagram);
-  for (const shown of [regions[1], serverLocator(page, 1)]) await expect(shown).toBeInViewport();
-  await expect(regions[0]).toHaveCount(0);
+  await expect(serverLocator(page, 1)).toBeInViewport();
+  // A drawer that was saved before it became a panel opens as that panel.
+  await presetSettings(page, { drawers: ['clients'] });
+  await page.reload();
+  await expect(page.getByRole('dialog', { name: en.panels.panels.write })).toBeVisible();
 });
 
 for (const viewport of [
@@ -162,7 +156,7 @@ for (const viewport of [
         await openSendForm(page);
         await page.getByLabel(en.client.target).selectOption(String(to));
         await page.getByRole('textbox', { name: en.client.operation }).fill(operation);
-        await press(en.client.send);
+        await page.getByRole('button', { name: en.client.send, exact: true }).click();
       };
       await openPage(page, linkTo(quietRun(), 400));
       await expect(sentence).toContainText(matching(narration('heartbeats')));
@@ -186,6 +180,8 @@ for (const viewport of [
       await write(old, 'x ← 2');
       await write(leaders.find((id) => id !== old) ?? 0, 'x ← 7');
       await expect(sentence).toContainText(narration('committed', { write: 'x←7', isByRules: true }));
+      // On a phone, the picture needs the panel's room to label every entry.
+      await page.keyboard.press('Escape');
       // The old leader still has one follower.
       await expect(page.locator('[data-cell]', { hasText: 'x←2' })).toHaveCount(2);
       await press(en.app.few.heal);
@@ -211,7 +207,7 @@ for (const viewport of [
           narration('elected', { leader: facts({}), isAfterTie: true }),
         ),
       );
-      await chooseFromMenu(page, en.app.few.more, en.commands.addServer.label);
+      await page.keyboard.press('a');
       await letSecondsPass(page, 2);
       await expect(sentence).toContainText(narration('joined', { server: 6, members: 6 }));
     });

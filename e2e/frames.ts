@@ -114,10 +114,10 @@ async function open(browser: Browser, url: string, wish: Wish): Promise<{ page: 
     await page.getByRole('button', { name: startingWith(en.app.transport.speed) }).click();
     await page.getByRole('menuitemradio', { name: wish.speed, exact: true }).click();
     if (wish.hasDrawers) {
-      for (const name of [en.app.tools.names.timeline, en.app.tools.names.inspector, en.app.tools.names.clients]) {
-        await page.getByRole('button', { name: en.app.tools.label }).click();
-        await page.getByRole('menuitemcheckbox', { name }).click();
-      }
+      await page.getByRole('button', { name: en.app.tools.label }).click();
+      await page.getByRole('menuitemcheckbox', { name: en.app.tools.names.timeline }).click();
+      await page.keyboard.press('Control+k');
+      await page.getByRole('option', { name: startingWith(en.commands.inspector.label) }).click();
     }
     await page.getByRole('button', { name: en.app.transport.play, exact: true }).click();
     await page.mouse.move(0, 0);

@@ -261,3 +261,9 @@ export async function emulateReducedMotion(page: Page): Promise<void> {
 /** The clipboard's text, without the carriage returns that Windows adds. */
 export const clipboardText = async (page: Page): Promise<string> =>
   (await page.evaluate(() => navigator.clipboard.readText())).replaceAll('\r\n', '\n');
+
+/** Opens the inspector, which shows the selection or else the leader. */
+export async function openInspector(page: Page): Promise<Locator> {
+  await runPaletteCommand(page, en.commands.inspector.label);
+  return page.getByRole('region', { name: en.app.regions.inspector });
+}

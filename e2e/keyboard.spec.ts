@@ -15,7 +15,7 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'inspector', 'clients'] });
+test.use({ drawers: ['timeline'] });
 
 // These modules must load through Vite, because it discovers the available languages.
 const load = <Module>(path: string) => runnerImport<Module>(path, { configFile: false }).then(({ module }) => module);
@@ -62,6 +62,7 @@ test('a cluster is played, stepped, changed and searched by keyboard', async ({ 
   await page.keyboard.press('c');
   await expect(serverLocator(page, 3)).toHaveAccessibleName(serverLabel(3, 'follower'));
   await page.keyboard.press('w');
+  await page.keyboard.press('Shift+W');
   await expect(page.getByRole('region', { name: en.app.regions.client }).getByRole('listitem').last()).toContainText(
     matching(en.client.to(ANY)),
   );
@@ -238,15 +239,7 @@ test('the tab key goes through the whole page in order, always in sight, and is 
   expect(stops.filter(({ seen }) => !seen).map(({ name }) => name)).toEqual([]);
   expect(stops.filter(({ cover }) => cover !== null).map(({ name, cover }) => `${name}: ${cover}`)).toEqual([]);
   const regions = stops.map(({ region }) => region).filter((region, i, all) => region !== all[i - 1]);
-  expect(regions).toEqual([
-    'BANNER',
-    en.app.regions.stage,
-    en.app.regions.why,
-    '',
-    en.app.regions.inspector,
-    en.app.regions.client,
-    en.app.regions.time,
-  ]);
+  expect(regions).toEqual(['BANNER', en.app.regions.stage, en.app.regions.why, '', en.app.regions.time]);
 
   for (let i = 0; i < 12; i++) await page.keyboard.press('Shift+Tab');
   expect(await focused(page)).not.toBeNull();

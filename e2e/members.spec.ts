@@ -16,6 +16,7 @@ import {
   letSecondsPass,
   logOf,
   openAt,
+  openInspector,
   openPage,
   openSendForm,
   quietRun,
@@ -25,7 +26,7 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'inspector', 'clients'] });
+test.use({ drawers: ['timeline'] });
 
 const sheet = (page: Page, name: string) => page.getByRole('dialog', { name });
 
@@ -37,9 +38,11 @@ test('a server is added, catches up without a vote, and votes', async ({ page })
     'aria-pressed',
     'true',
   );
-  await members.getByRole('button', { name: en.dialogs.members.addVoter }).click();
+  await members.getByRole('button', { name: en.dialogs.members.votes(4) }).click();
+  await expect(members.getByText(en.dialogs.members.majority([1, 2, 3, 4], 3))).toBeVisible();
+  await members.getByRole('button', { name: en.dialogs.members.change }).click();
   await expect(serverLocator(page, 4)).toHaveAccessibleName(serverLabel(4, 'learner'));
-  await expect(members.getByText(en.dialogs.members.learner(1))).toBeVisible();
+  await expect(members.getByText(en.dialogs.members.learner)).toBeVisible();
   await letSecondsPass(page, 1);
   await expect(serverLocator(page, 4)).toHaveAccessibleName(serverLabel(4, 'follower'));
   await expect(members.getByRole('button', { name: en.dialogs.members.votes(4) })).toHaveAttribute(
@@ -47,7 +50,6 @@ test('a server is added, catches up without a vote, and votes', async ({ page })
     'true',
   );
   await expect(members.getByText(en.dialogs.members.now)).toHaveCount(4);
-  await expect(members.getByText(en.dialogs.members.majority([1, 2, 3, 4], 3)).first()).toBeVisible();
   // Opening the URL again restores the membership change.
   const address = page.url();
   await openPage(page, address.slice(address.indexOf('#')));
@@ -67,6 +69,8 @@ test('members change jointly, with majorities of the old and the new configurati
   const vote = (id: number) => members.getByRole('button', { name: en.dialogs.members.votes(id) });
   for (const id of [1, 2, 4, 5]) await vote(id).click();
   const change = members.getByRole('button', { name: en.dialogs.members.change });
+  await expect(members.getByRole('radio', { name: en.dialogs.members.joint })).toBeChecked();
+  await members.getByRole('radio', { name: en.dialogs.members.single }).check();
   await expect(change).toBeDisabled();
   await expect(members.getByText(matching(en.actionRefusal.oneAtATime(facts({})))).last()).toBeVisible();
   await members.getByRole('radio', { name: en.dialogs.members.joint }).check();
@@ -82,7 +86,7 @@ test('members change jointly, with majorities of the old and the new configurati
   await expect(serverLocator(page, 1)).toHaveAccessibleName(matching(en.stage.half.old));
   await expect(serverLocator(page, 4)).toHaveAccessibleName(matching(en.stage.half.new));
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('region', { name: en.app.regions.inspector })).toContainText(
+  await expect(await openInspector(page)).toContainText(
     en.inspector.app.server.configurationValue([1, 2, 3], [3, 4, 5]),
   );
   await letSecondsPass(page, 1);
@@ -103,15 +107,11 @@ test('a follower that was away for long receives the snapshot', async ({ page })
   await expect
     .poll(() => logOf(page, id))
     .toContainEqual(expect.stringContaining(en.screenReader.logs.states.snapshot));
-  await expect(page.getByRole('region', { name: en.app.regions.inspector })).toContainText(
-    matching(en.inspector.app.server.snapshotValue(ANY, 1, true)),
-  );
+  await expect(await openInspector(page)).toContainText(matching(en.inspector.app.server.snapshotValue(ANY, 1, true)));
   await page.keyboard.press(String(away));
   await page.keyboard.press('c');
   await letSecondsPass(page, 1);
-  await expect(page.getByRole('region', { name: en.app.regions.inspector })).toContainText(
-    matching(en.inspector.app.server.snapshotValue(ANY, 1, true)),
-  );
+  await expect(await openInspector(page)).toContainText(matching(en.inspector.app.server.snapshotValue(ANY, 1, true)));
 });
 
 test('the leader transfers leadership to the selected server', async ({ page }) => {
@@ -133,7 +133,7 @@ test('a rule can be switched off and on; the page shows it, and undo reverts it'
   await expect(warning).toHaveCount(0);
   await runPaletteCommand(page, en.commands.rules.label);
   const rules = sheet(page, en.panels.panels.rules);
-  await rules.getByText(en.dialogs.rules.lineRules).click();
+  await rules.getByText(en.dialogs.rules.moreRules).click();
   const oneVote = rules.getByRole('checkbox', { name: en.ruleNames.voteTwice });
   await expect(oneVote).toBeChecked();
   await oneVote.click();
@@ -152,8 +152,8 @@ test('a rule can be switched off and on; the page shows it, and undo reverts it'
 
 test('options change the protocol: with PreVote a server asks before it starts an election', async ({ page }) => {
   await openAt(page, quietRun(3, 5), 900);
-  await runPaletteCommand(page, en.commands.options.label);
-  const options = sheet(page, en.panels.panels.options);
+  await page.keyboard.press('q');
+  const options = sheet(page, en.panels.panels.rules);
   await options.getByRole('checkbox', { name: en.dialogs.options.preVote }).check();
   await page.keyboard.press('Escape');
   const follower = page.getByRole('button', { name: inState('follower') }).first();
@@ -173,18 +173,14 @@ test('a client reads bypassing the log, crashes, and restarts', async ({ page })
   await expect(client.getByRole('listitem').last()).toContainText(
     inOrder('x? ReadIndex', en.client.outcome(facts({ outcome: 'read', value: null }))),
   );
-  await client.getByRole('button', { name: startingWith(en.client.more) }).click();
+  await client.getByText(en.client.more).click();
   const compose = sheet(page, en.panels.panels.write);
-  await compose
-    .getByRole('combobox', { name: en.dialogs.compose.kind })
-    .selectOption({ label: en.dialogs.compose.kinds.get });
-  await compose.getByText(en.dialogs.compose.consul.stale).click();
+  await compose.getByRole('radio', { name: en.dialogs.compose.modes.stale }).check();
   await compose.getByRole('combobox', { name: en.client.target }).selectOption({ label: en.client.toServer(5) });
-  await compose.getByRole('button', { name: en.client.send }).click();
+  await compose.getByRole('button', { name: en.client.read, exact: true }).click();
   await letSecondsPass(page, 1);
   await compose.getByRole('button', { name: en.dialogs.compose.crash }).click();
   await expect(compose.getByRole('button', { name: en.dialogs.compose.restart })).toBeVisible();
-  await page.keyboard.press('Escape');
   await expect(client.getByRole('listitem').last()).toContainText(
     inOrder('x? stale', 'S5', en.client.outcome(facts({ outcome: 'read', value: null }))),
   );

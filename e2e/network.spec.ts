@@ -6,6 +6,8 @@ import {
   expect,
   letSecondsPass,
   openAt,
+  openInspector,
+  openSendForm,
   quietRun,
   runPaletteCommand,
   serverIdOf,
@@ -18,7 +20,7 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'inspector', 'clients'] });
+test.use({ drawers: ['timeline'] });
 
 const words = (page: Page): Locator => page.getByRole('region', { name: en.app.regions.describe });
 
@@ -34,8 +36,10 @@ test('in the network panel, single directions are cut and held, and links lose m
   await openAt(page, quietRun(), 400);
   const leader = await serverIdOf(serversInState(page, 'leader'));
   const other = (leader % 5) + 1;
-  await runPaletteCommand(page, en.commands.network.label);
-  const panel = page.getByRole('dialog', { name: en.panels.panels.network });
+  await runPaletteCommand(page, en.commands.timing.label);
+  const panel = page.getByRole('dialog', { name: en.panels.panels.timing });
+  await panel.getByText(en.panels.network.links).click();
+  await panel.getByText(en.panels.sliders.more).click();
   const direction = (from: number, to: number) =>
     panel.getByRole('button', { name: `${en.panels.network.direction(from, to)}: ` });
 
@@ -57,49 +61,45 @@ test('in the network panel, single directions are cut and held, and links lose m
 
   await panel.getByRole('textbox', { name: en.panels.network.loss }).fill('140');
   await expect(panel.getByText(en.panels.faults.range('0', '100'))).toBeVisible();
-  await expect(panel.getByRole('button', { name: en.panels.apply }).first()).toBeDisabled();
   await panel.getByRole('textbox', { name: en.panels.network.loss }).fill('100');
   await panel.getByRole('textbox', { name: en.panels.network.duplication }).fill('0');
-  await panel.getByRole('button', { name: en.panels.apply }).first().click();
   await page.keyboard.press('Escape');
   await letSecondsPass(page, 1);
   // No message arrives any more, so no server can win an election.
   await stepUntil(page, async () => (await serversInState(page, 'candidate').count()) >= 3);
 });
 
-test('timing, clock and disk can be changed', async ({ page }) => {
+test('one link, a clock, and a disk can be changed', async ({ page }) => {
   await openAt(page, quietRun(), 400);
   await page.getByRole('button', { name: en.app.few.timing }).click();
-  await page.getByRole('button', { name: en.panels.sliders.exact }).click();
-  const timing = page.getByRole('dialog', { name: en.panels.panels.network });
-  await timing.getByRole('textbox', { name: en.panels.timing.heartbeat }).fill('400');
-  await expect(timing.getByText(en.panels.timing.risky)).toBeVisible();
-  await timing.getByRole('textbox', { name: en.panels.timing.heartbeat }).fill('20');
-  await timing.getByRole('button', { name: en.panels.apply }).last().click();
+  await page.getByLabel(en.panels.network.scope).selectOption(en.panels.network.both(1, 2));
+  const latency = page.getByRole('slider', { name: en.panels.sliders.latency });
+  const usual = await latency.inputValue();
+  await latency.press('ArrowRight');
+  await expect(words(page)).toContainText(en.stage.link('slow', 1, 2));
+  await page.keyboard.press('Control+z');
+  await expect(words(page)).not.toContainText(matching(en.stage.link('slow', ANY, ANY)));
+  await expect(latency).toHaveValue(usual);
+  // Frequent heartbeats keep the leader in charge once its clock is slow.
+  await page.getByRole('slider', { name: en.panels.timing.heartbeat }).fill('3');
   await page.keyboard.press('Escape');
 
   const leader = await serverIdOf(serversInState(page, 'leader'));
   await page.keyboard.press(String(leader));
-  const inspector = page.getByRole('region', { name: en.app.regions.inspector });
+  const inspector = await openInspector(page);
   await inspector.getByRole('button', { name: en.commands.machine.label }).click();
   const machine = page.getByRole('dialog', { name: en.panels.panels.machine(leader) });
   await machine.getByRole('textbox', { name: en.panels.machine.rate }).fill('0.5');
-  await machine
-    .getByRole('group', { name: en.panels.machine.clock, exact: true })
-    .getByRole('button', { name: en.panels.apply })
-    .click();
   await machine.getByRole('textbox', { name: en.panels.machine.diskMin }).fill('30');
   await machine.getByRole('textbox', { name: en.panels.machine.diskMax }).fill('30');
-  await machine
-    .getByRole('group', { name: en.panels.machine.disk, exact: true })
-    .getByRole('button', { name: en.panels.apply })
-    .click();
-  await page.keyboard.press('Escape');
+  await page.keyboard.press('Enter');
+  await openInspector(page);
   await expect(inspector).toContainText('0.5×');
 
   await page.keyboard.press('w');
   await goOnUntilWriting(page, inspector);
   await letSecondsPass(page, 1);
+  await openSendForm(page);
   await expect(page.getByRole('region', { name: en.app.regions.client }).getByRole('listitem').last()).toContainText(
     matching(en.client.outcome(facts({ outcome: 'ok' }))),
   );
@@ -114,7 +114,7 @@ async function goOnUntilWriting(page: Page, inspector: Locator): Promise<void> {
       )
     )
       return;
-    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('>');
     await waitForPaint(page);
   }
   throw new Error('Nothing was ever written.');
@@ -126,9 +126,9 @@ test('messages in transit are dropped, duplicated and delivered one by one', asy
   const leader = await serverIdOf(serversInState(page, 'leader'));
   await page.keyboard.press(String(leader));
   await page.keyboard.press('t');
-  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('>');
   await expect.poll(() => messages(page).count()).toBeGreaterThanOrEqual(4);
-  const inspector = page.getByRole('region', { name: en.app.regions.inspector });
+  const inspector = await openInspector(page);
   const press = (name: string) => inspector.getByRole('button', { name, exact: true }).click();
 
   const before = await messages(page).count();
@@ -145,7 +145,7 @@ test('messages in transit are dropped, duplicated and delivered one by one', asy
   await expect(page.locator('[data-message].is-selected')).toBeVisible();
   const now = await displayedTime(page);
   await press(en.inspector.app.message.buttons.deliver);
-  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('>');
   await waitForPaint(page);
   expect(timeInAddress(page)).toBeLessThan(now + 2);
   await expect(inspector).toContainText(en.inspector.app.message.gone);
@@ -165,7 +165,7 @@ test('a click selects a message, and its menu acts on it', async ({ page }) => {
   const leader = await serverIdOf(serversInState(page, 'leader'));
   await page.keyboard.press(String(leader));
   await page.keyboard.press('t');
-  for (let i = 0; i < 2; i++) await page.keyboard.press('ArrowRight');
+  for (let i = 0; i < 2; i++) await page.keyboard.press('>');
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: en.tables.timeline.zoomIn }).click();
   await waitForPaint(page);
@@ -186,12 +186,13 @@ test('a click selects a moving message', async ({ page }) => {
   await openAt(page, { ...run, config: { ...run.config, network }, actions }, 140);
   await chooseFromMenu(page, startingWith(en.app.transport.speed), '1/100');
   await page.keyboard.press('[');
+  const inspector = await openInspector(page);
+  await expect(inspector).toBeVisible();
   const box = await page.getByRole('button', { name: messageLabel('vote', 1, 3, 1) }).boundingBox();
   if (box === null) throw new Error('There is no such message.');
   await page.keyboard.press('k');
   await expect.poll(() => displayedTime(page)).toBeGreaterThan(140);
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
-  const inspector = page.getByRole('region', { name: en.app.regions.inspector });
   await expect(inspector.getByRole('heading', { name: en.messageSymbolNames.vote })).toBeVisible();
   await expect(inspector).toContainText('candidateId');
   await page.keyboard.press('x');

@@ -3,24 +3,21 @@ import { en, facts, matching, zh } from '../src/testing/wording';
 import {
   expect,
   openAt,
+  openInspector,
   openPage,
   presetSettings,
   quietRun,
   runPaletteCommand,
   test,
-  toggleTool,
   waitForPaint,
 } from './helpers.ts';
 
 const lastWords = (text: string) => text.split(' ').slice(-3).join(' ');
 
-test.use({ viewport: { width: 1280, height: 720 }, drawers: ['timeline', 'clients'] });
+test.use({ viewport: { width: 1280, height: 720 }, drawers: ['timeline'] });
 
 /** Selectors of the parts that must be visible at once without covering each other. */
-const PARTS = ['.head', '.stage-pane', '.client', '.why', '.transport', '.time__picture'];
-
-/** In the projector theme everything is larger, so the drawers below the first may be off screen. */
-const PARTS_PROJECTED = PARTS.filter((part) => part !== '.client');
+const PARTS = ['.head', '.stage-pane', '.why', '.transport', '.time__picture'];
 
 /** The smallest text that an audience can read, in pixels on a 1920 × 1080 screen. */
 const MIN_PROJECTED_TEXT = 21;
@@ -119,7 +116,7 @@ for (const servers of [3, 9]) {
     await expect(page.getByRole('button', { name: en.app.few.restart(2) })).toBeVisible();
     expect(await layoutFaults(page, [...PARTS, '.few'])).toEqual([]);
     // The timeline doesn't cut off the server's state.
-    for (const name of [en.app.tools.names.clients, en.app.tools.names.inspector]) await toggleTool(page, name);
+    await openInspector(page);
     expect(await layoutFaults(page, ['.stage-pane', '.inspector', '.time__picture'])).toEqual([]);
   });
 }
@@ -133,7 +130,7 @@ test('for an audience, the logs of nine servers fit on any screen', async ({ pag
   ]) {
     await page.setViewportSize({ width, height });
     await waitForPaint(page);
-    expect(await layoutFaults(page, PARTS_PROJECTED)).toEqual([]);
+    expect(await layoutFaults(page)).toEqual([]);
   }
 });
 
@@ -195,7 +192,7 @@ for (const theme of ['dark', 'projector']) {
     if (theme === 'projector') await page.setViewportSize({ width: 1920, height: 1080 });
     await openAt(page, quietRun(3, 5, 30), 10_000);
     await waitForPaint(page);
-    expect(await layoutFaults(page, theme === 'projector' ? PARTS_PROJECTED : PARTS)).toEqual([]);
+    expect(await layoutFaults(page)).toEqual([]);
     expect(await stageFaults(page)).toEqual([]);
   });
 }
@@ -206,7 +203,7 @@ for (const servers of [3, 9]) {
     await page.setViewportSize({ width: 1920, height: 1080 });
     await openAt(page, quietRun(3, servers, 30), 10_000);
     await waitForPaint(page);
-    expect(await layoutFaults(page, PARTS_PROJECTED)).toEqual([]);
+    expect(await layoutFaults(page)).toEqual([]);
     expect(await stageFaults(page)).toEqual([]);
     expect(await smallTexts(page, MIN_PROJECTED_TEXT)).toEqual([]);
     await runPaletteCommand(page, en.commands.compose.label);

@@ -18,7 +18,7 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'clients'] });
+test.use({ drawers: ['timeline'] });
 
 /** Sends a request to a server with the sandbox's form. */
 async function ask(page: Page, id: number, operation: string): Promise<void> {

@@ -18,13 +18,13 @@ import {
   goTo,
   openAt,
   openPage,
+  openSendForm,
   quietRun,
   serverIdOf,
   serverLocator,
   serversInState,
   test,
   timeInAddress,
-  toggleTool,
   waitForPaint,
   withWrites,
 } from './helpers.ts';
@@ -128,7 +128,7 @@ test('touch is enough to cut and heal the network, write, and crash the leader',
 
   const leader = await serverIdOf(serversInState(page, 'leader'));
   await tools.getByRole('button', { name: en.app.few.write, exact: true }).tap();
-  await toggleTool(page, en.app.tools.names.clients);
+  await openSendForm(page);
   await expect(page.getByRole('region', { name: en.app.regions.client }).getByRole('listitem')).toHaveCount(1);
   await tools.getByRole('button', { name: en.app.few.crash(leader) }).tap();
   await expect(serverLocator(page, leader)).toHaveAccessibleName(inState('crashed'));
@@ -345,7 +345,6 @@ test('at 390 pixels and at 400 % nothing scrolls sideways, in either language, w
   for (const item of [
     en.commands.partition.label,
     en.commands.timing.label,
-    en.commands.network.label,
     en.commands.compose.label,
     en.commands.legend.label,
     en.commands.help.label,

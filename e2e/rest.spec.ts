@@ -13,7 +13,7 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'inspector', 'clients'] });
+test.use({ drawers: ['timeline'] });
 
 /** Runs in the page before anything else: counts requested and pending frames and timers. */
 function countWork(): void {

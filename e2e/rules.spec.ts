@@ -27,6 +27,7 @@ test('the shortest way to break a rule opens from the list, and stops at the vio
   await openAt(page, quietRun(3, 5), 900);
   await runPaletteCommand(page, en.commands.rules.label);
   const rules = page.getByRole('dialog', { name: en.panels.panels.rules });
+  await rules.getByText(en.dialogs.rules.moreRules).click();
   await rules.getByRole('link', { name: en.dialogs.rules.shortestOf(en.ruleNames.quorumHalf) }).click();
   await expect(rules).toBeHidden();
   await expect(page.locator('.head__off')).toHaveText(en.app.header.rulesOff(1));
@@ -44,7 +45,7 @@ test('the cost of a liveness rule is measured on request', async ({ page }) => {
   await runPaletteCommand(page, en.commands.rules.label);
   const rules = page.getByRole('dialog', { name: en.panels.panels.rules });
   const cost = rules.getByRole('button', { name: startingWith(en.dialogs.rules.measureOf(ANY_TEXT)) });
-  await rules.getByText(en.dialogs.rules.lineRules).click();
+  await rules.getByText(en.dialogs.rules.moreRules).click();
   await expect(cost).toHaveCount(6);
   await cost.and(rules.getByRole('button', { name: matching(en.ruleNames.removeSelfEarly) })).click();
   await expect(rules.getByText(matching(en.dialogs.rules.measured('leaderless', ANY, null)))).toBeVisible();
@@ -59,10 +60,6 @@ test('with a rule off, a search finds a violation, and the cluster plays into it
   await openAt(page, quietRun(), 400);
   await page.keyboard.press('Shift+B');
   const rules = page.getByRole('dialog', { name: en.panels.panels.rules });
-  await rules.getByRole('button', { name: en.violationSearch.hunt }).click();
-  await expect(rules.getByText(en.violationSearch.nothingChosen)).toBeVisible();
-
-  await rules.getByText(en.dialogs.rules.lineRules).click();
   await rules.getByRole('checkbox', { name: en.ruleNames.voteTwice }).click();
   await rules.getByRole('button', { name: en.violationSearch.hunt }).click();
   await expect(
@@ -93,7 +90,8 @@ test('a search that finds nothing can be paused, resumed and canceled', async ({
   await openAt(page, quietRun(), 400);
   await runPaletteCommand(page, en.commands.rules.also![0]);
   const rules = page.getByRole('dialog', { name: en.panels.panels.rules });
-  await rules.getByRole('checkbox', { name: startingWith(en.ruleNames.noPreVote) }).click();
+  await rules.getByText(en.dialogs.rules.moreRules).click();
+  await rules.getByRole('checkbox', { name: startingWith(en.ruleNames.timerOnAnyRpc) }).click();
   await rules.getByLabel(startingWith(en.violationSearch.seed)).fill('4294967296');
   await expect(rules.getByText(en.violationSearch.seedFault)).toBeVisible();
   await expect(rules.getByRole('button', { name: en.violationSearch.hunt })).toBeDisabled();

@@ -5,6 +5,7 @@ import {
   displayedTime,
   expect,
   openAt,
+  openInspector,
   openPage,
   openSendForm,
   quietRun,
@@ -15,7 +16,7 @@ import {
 } from './helpers.ts';
 import { describeFocus } from './keyboard-access.ts';
 
-test.use({ drawers: ['timeline', 'inspector', 'clients'] });
+test.use({ drawers: ['timeline'] });
 
 test('2.1.4, 2.2.2, 2.5.7, 4.1.3: keys can be turned off, motion stops, nothing needs a drag, what happens is said', async ({
   page,
@@ -87,10 +88,13 @@ test('1.4.12 and forced colors: with spaced letters nothing is cut, and log entr
     document.head.append(sheet);
   });
   await expect(page.locator('html')).toHaveAttribute('data-spaced');
-  const cut = await page
-    .locator('.operation > *, .fact, .memory__name, .head__run')
-    .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.outerHTML));
-  expect(cut).toEqual([]);
+  for (const open of [openSendForm, openInspector]) {
+    await expect(await open(page)).toBeVisible();
+    const cut = await page
+      .locator('.operation > *, .fact, .memory__name, .head__run')
+      .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.outerHTML));
+    expect(cut).toEqual([]);
+  }
 
   await page.emulateMedia({ forcedColors: 'active' });
   await page.goto('./embed.html?scenario=two-leaders&t=1400&views=log');

@@ -69,3 +69,18 @@ test('a faulty line in Chinese is named', () =>
   expect(() => readRun('3 个节点\nS1 挂掉')).toThrowErrorMatchingInlineSnapshot(
     `[RangeError: Line 2: “S1 挂掉” isn’t recognized. Did you mean “S1 宕机”?]`,
   ));
+
+test('says what the linearizability check left out', () => {
+  const verdicts = (writes: number) => {
+    const overlapping = Array.from({ length: writes }, (_, i) => `write k←${i} at S3`).join('\n');
+    const start = 'servers 3\nwithout leadership-check\nelect S1\nwrite k←first at S1\nisolate S1\nelect S3';
+    const { happened = [] } = ask(`${start}\nhold S3 to S2\n${overlapping}\nrelease S3 to S2\nread k at S1`, {
+      step: 'last',
+    });
+    return happened.filter(({ what }) => /breaks|unchecked/.test(what));
+  };
+  expect(verdicts(2)).toMatchObject([{ what: 'breaks', server: 'S1' }]);
+  expect(verdicts(10)).toMatchObject([{ what: 'uncheckedKey', key: 'k', server: 'S3' }]);
+  const { happened } = ask('#run=Af8CMwaQqGxqA-MBRL5_-JssN_GAjnC6p_GAlh0NfxjRSGks&t=935.587');
+  expect(happened?.at(-1)).toMatchObject({ what: 'uncheckedRead', server: 'S2' });
+});

@@ -251,8 +251,7 @@ group.each(languages)('%s', (language, texts) => {
     >[] = [
       { type: 'branchKept', branch: 1, name: 'A' },
       { type: 'branchOpened', branch: { id: 1, name: 'A', title: null } },
-      { type: 'undone', at: 1_044_000, kept: null },
-      { type: 'undone', at: 1_044_000, kept: 'A' },
+      { type: 'undone', at: 1_044_000 },
       { type: 'nothingToUndo' },
       { type: 'queued', count: 2 },
       { type: 'howToCut' },
@@ -296,11 +295,11 @@ group.each(languages)('%s', (language, texts) => {
 
 test('every type of action is in the registry', () => {
   // Actions on another group are recorded as one of these actions inside `inGroup`. No command in the registry lists
-  // the other excluded types.
+  // the other excluded types. Rules sends `setOptions`, but listing it would hide that panel from other protocols.
   const types: Record<
     Exclude<
       AnyAction['type'],
-      'inGroup' | 'decide' | 'setElectionTimeout' | 'setElectionMin' | 'retryRequest' | 'askVote'
+      'inGroup' | 'decide' | 'setElectionTimeout' | 'setElectionMin' | 'retryRequest' | 'askVote' | 'setOptions'
     >,
     true
   > = {
@@ -327,7 +326,6 @@ test('every type of action is in the registry', () => {
     clientRequest: true,
     setClients: true,
     setTiming: true,
-    setOptions: true,
     wipe: true,
     crashClient: true,
     restartClient: true,

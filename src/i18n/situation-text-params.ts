@@ -55,7 +55,7 @@ interface SituationFacts {
   termClimbs: { readonly servers: readonly ServerId[] };
   /** A follower is back from a partition with a higher term, which the leader hasn't heard about yet. */
   returning: { readonly server: ServerId; readonly term: Term; readonly leader: ServerId };
-  disrupted: { readonly server: ServerId; readonly leader: ServerId };
+  disrupted: { readonly server: ServerId; readonly leader: ServerId; readonly remedy?: Action };
   stopped: { readonly server: ServerId; readonly isPaused: boolean };
   back: { readonly servers: readonly ServerId[] };
   /** `servers` is the smallest side of the partition. */

@@ -181,11 +181,8 @@ const PANELS = [
   'safety',
   'ask',
   'partition',
-  /** Exact values for the `timing` panel's sliders, and settings for individual network links. */
-  'network',
   'machine',
   'members',
-  'options',
   'rules',
   'scenarios',
   'timing',
@@ -214,8 +211,7 @@ export type NoticeContent =
   | { readonly type: 'branchKept'; readonly branch: number; readonly name: string }
   | { readonly type: 'branchMade'; readonly branch: number; readonly name: string }
   | { readonly type: 'branchOpened' | 'branchDeleted'; readonly branch: BranchName }
-  /** A change was undone. `kept` is the name of the branch that preserves the undone action, or null. */
-  | { readonly type: 'undone'; readonly at: Microseconds; readonly kept: string | null }
+  | { readonly type: 'undone'; readonly at: Microseconds }
   | { readonly type: 'nothingToUndo' | 'nothingToDrop' }
   | { readonly type: 'queued'; readonly count: number }
   /** Explains how to partition the network or cut a link by dragging. */
@@ -280,6 +276,7 @@ export interface UserSettings {
   readonly drawers: readonly Drawer[];
 }
 
+/** Only the timeline is still a drawer. Saved settings may name the other two, which open as panels. */
 export const DRAWERS = ['timeline', 'inspector', 'clients'] as const;
 export type Drawer = (typeof DRAWERS)[number];
 

@@ -182,7 +182,7 @@ export function undo(core: StoreInternals): void {
 }
 
 function restore(core: StoreInternals, last: UndoRecord): void {
-  const { kept, ...saved } = savedBefore(core, last);
+  const saved = savedBefore(core, last);
   const { session, view } = core.state.getState();
   // Undoing a switch of sides keeps the comparison open.
   if (session.current?.id !== last.session.current?.id && view.comparedTo === last.session.current?.id)
@@ -194,16 +194,16 @@ function restore(core: StoreInternals, last: UndoRecord): void {
   if (core.state.getState().playback.climax?.hasTriedSuggestion) pause(core);
   replaceSession(core, { ...last.session, ...saved }, last.time);
   patchAppState(core, 'playback', { climax: last.climax });
-  showNotice(core, { type: 'undone', at: last.time, kept });
+  showNotice(core, { type: 'undone', at: last.time });
   syncAfterSeek(core);
 }
 
 /** The branches after an undo. The undone future becomes a branch if the reader saw any of it. */
-function savedBefore(core: StoreInternals, last: UndoRecord): SavedBranches & { readonly kept: string | null } {
+function savedBefore(core: StoreInternals, last: UndoRecord): SavedBranches {
   const { session } = core.state.getState();
   const { run: before, branches, current } = last.session;
   const isAction = session.run.actions !== before.actions && core.opened === last.opened;
-  if (!isAction) return { branches, current, kept: null };
+  if (!isAction) return { branches, current };
   const restored = session.branches.find(({ run }) => run === before);
   const others = session.branches.filter((branch) => branch !== restored);
   const { horizon } = core.playhead.trace;
@@ -213,7 +213,6 @@ function savedBefore(core: StoreInternals, last: UndoRecord): SavedBranches & { 
   return {
     branches: [...others, ...left].slice(-BRANCHES_MAX),
     current: current ?? (restored ? nameOf(restored) : session.current) ?? (isSeen ? nextBranchName(core) : null),
-    kept: left[0]?.name ?? null,
   };
 }
 
@@ -244,7 +243,7 @@ function takeOut(core: StoreInternals, recorded: AnyRun['actions'][number]): voi
   const time = Math.min(core.playhead.time, recorded.at - 1);
   extendTrace(trace, time);
   replaceSession(core, { ...kept, run, trace, waiting: [] }, time);
-  showNotice(core, { type: 'undone', at: time, kept: kept === session ? null : (kept.branches.at(-1)?.name ?? null) });
+  showNotice(core, { type: 'undone', at: time });
   syncAfterSeek(core);
 }
 

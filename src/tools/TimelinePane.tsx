@@ -32,8 +32,9 @@ export function TimelinePane({ low = false, children }: TimelinePaneProps) {
     return (
       <section className="time" aria-label={texts.regions.time}>
         <BreakpointBar />
-        {isComparing && <CompareTimelines />}
-        <MobilePlaybackControls>{!isComparing && <TimelinePicture compact />}</MobilePlaybackControls>
+        <MobilePlaybackControls>
+          <TimelinePicture compact />
+        </MobilePlaybackControls>
       </section>
     );
   }

@@ -37,7 +37,9 @@ export function SideSheet({ title, closeLabel, onClose, children }: SheetProps) 
         <h2 id={id}>{title}</h2>
         <IconButton label={closeLabel} tip="end" icon={<Icon name="close" />} onClick={onClose} />
       </div>
-      <PanelBody label={title}>{children}</PanelBody>
+      <PanelBody key={title} label={title}>
+        {children}
+      </PanelBody>
     </section>
   );
 }

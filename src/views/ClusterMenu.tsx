@@ -19,14 +19,14 @@ export function ClusterMenu({ isRowShort, onDraw }: ClusterMenuProps) {
   const { few } = texts.app;
   const commands = (...ids: UiCommandId[]) => commandMenuItems(ids, uiCommandContextOf(store), texts);
   const items = (): MenuItem[] => [
-    ...(isRowShort() ? commands('undo', 'timing') : []),
-    ...commands('rules', 'options'),
+    ...commands('scenarios', 'rules', 'members'),
+    ...(isRowShort() ? commands('timing', 'undo') : []),
     { type: 'rule' },
     ...(onDraw ? [{ type: 'item', id: 'draw', label: few.draw, onSelect: onDraw } as const] : commands('partition')),
     { type: 'item', id: 'lose', label: few.lose, onSelect: () => dropNextMessage(store) },
-    ...commands('alignTimers', 'restartAll', 'addServer'),
+    ...commands('alignTimers', 'restartAll'),
     { type: 'rule' },
-    ...commands('newCluster', 'scenarios'),
+    ...commands('newCluster'),
   ];
   return (
     <MenuButton hideArrow className="button button--plain few__more" label={few.more} items={items}>

@@ -44,7 +44,7 @@ function StepButton({ direction }: { readonly direction: TimeDirection }) {
       label={texts.app.transport[name]}
       hint={texts.keyName(direction < 0 ? 'ArrowLeft' : 'ArrowRight')}
       icon={<Icon name={name} />}
-      onClick={() => store.stepEvent(direction)}
+      onClick={() => store.stepEvent(direction, true)}
     />
   );
 }

@@ -1,6 +1,6 @@
 /** The row of buttons below an interactive cluster, such as crash, partition, and write, with a menu for the rest. */
 import './quick-actions.css';
-import { useCallback, useRef, useState } from 'react';
+import { useCallback, useRef } from 'react';
 import type { Frame } from '../engine/trace/frame-types';
 import { minorityPartition } from '../engine/trace/minority-partition';
 import { leaderOrCandidate } from '../engine/trace/reach';
@@ -10,7 +10,6 @@ import { useUiCommand } from '../store/commands/command-hooks';
 import { Button, Icon, onSingleClick } from '../ui';
 import { ClusterMenu, type ClusterMenuProps } from './ClusterMenu';
 import { useExampleWrite } from './client/example-write';
-import { OperationInput } from './client/OperationInput';
 
 /** Every button keeps its place and its width, so a button that has nothing to do is disabled instead of removed. */
 export function QuickActions({ onDraw }: Pick<ClusterMenuProps, 'onDraw'>) {
@@ -20,12 +19,11 @@ export function QuickActions({ onDraw }: Pick<ClusterMenuProps, 'onDraw'>) {
   const write = useExampleWrite();
   const hasClient = useUiCommand('write', null).enabled;
   const undo = useUiCommand('undo', null);
-  const [hasForm, setForm] = useState(false);
+  const hasForm = useAppState(({ view }) => view.panel === 'write');
   const isTuning = useAppState(({ view }) => view.panel === 'timing');
   const timing = useRef<HTMLButtonElement>(null);
   return (
     <div className="few-box">
-      {hasForm && <OperationInput />}
       <fieldset className="few" aria-label={few.label}>
         <CrashAndRestart />
         <CutButton />
@@ -37,7 +35,7 @@ export function QuickActions({ onDraw }: Pick<ClusterMenuProps, 'onDraw'>) {
             variant="primary"
             aria-label={actions.compose.label}
             aria-expanded={hasForm}
-            onClick={() => setForm(!hasForm)}
+            onClick={() => store.showPanel(hasForm ? null : 'write')}
           >
             <Icon name="chevron" size={12} />
           </Button>

@@ -1,6 +1,6 @@
 import type { Texts } from '../i18n';
 
-const PANELS = ['timing', 'options', 'rules', 'newCluster', 'partition', 'members', 'machine'] as const;
+const PANELS = ['timing', 'rules', 'newCluster', 'partition', 'members', 'machine'] as const;
 export type MentionedPanel = (typeof PANELS)[number];
 
 /** The panels whose menu labels appear in a text. */

@@ -54,6 +54,11 @@ export function wayAfterChapter(id: string, words: Words): WayOn {
   return { label: words.texts.nextPart(titleAt(next, words) ?? ''), address: stepAddress(next) };
 }
 
-/** A failure story links back to the Algorithm pane. Other lessons have no link, so they start over. */
+/** A failure story links back to the run that it was opened from. Other lessons have no link, so they start over. */
 export const wayAfterLesson = (id: string | null, { texts }: Words): WayOn | undefined =>
-  isFailureStory(id) ? { label: texts.backToAlgorithm, address: algorithmToReturnTo.address } : undefined;
+  isFailureStory(id)
+    ? {
+        label: algorithmToReturnTo.address.includes('algorithm') ? texts.backToAlgorithm : texts.backToSandbox,
+        address: algorithmToReturnTo.address,
+      }
+    : undefined;

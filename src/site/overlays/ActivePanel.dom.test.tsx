@@ -1,6 +1,7 @@
 import { afterAll, afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { emptyRun } from '../../engine/protocols/default-config';
 import { loadProtocol } from '../../engine/protocols/kit-registry';
+import { defaultRaftOptions } from '../../engine/raft';
 import { createRaftRun } from '../../engine/sim';
 import { DIALOG_TEXTS, LECTURE_EDITOR_TEXTS, NOTICE_TEXTS, TextsProvider } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
@@ -105,4 +106,43 @@ test('a search that finds nothing leads to the prepared run', async () => {
   store.showPanel('rules');
   const link = () => host.querySelector('.break a')?.getAttribute('href');
   await vi.waitFor(() => expect(link()).toBe('#scenario=break-voteTwice'), 20_000);
+});
+
+const labeled = (text: string) =>
+  vi.waitUntil(
+    () => [...host.querySelectorAll('label')].find((one) => one.textContent === text)?.control as HTMLInputElement,
+    20_000,
+  );
+
+test('an option that a rule switch cancels is shown as off, and turning it on turns on nothing else', async () => {
+  store.act({
+    type: 'setOptions',
+    options: { ...defaultRaftOptions(), preVote: true, stickyLeader: true, off: ['noPreVote'] },
+  });
+  store.showPanel('rules');
+  const preVote = await labeled(en.dialogs.options.preVote);
+  expect(preVote.checked).toBe(false);
+  preVote.click();
+  expect(store.frame().options).toEqual({ ...defaultRaftOptions(), preVote: true });
+});
+
+test('only a local read that missed a write is marked as stale', async () => {
+  store.seek(1_000_000);
+  const [behind, fresh] = store.frame().servers.filter(({ role }) => role === 'follower');
+  store.act({ type: 'isolate', server: behind.id });
+  const read = { type: 'read', key: 'k', mode: 'stale' } as const;
+  for (const [operation, to] of [
+    [{ type: 'put', key: 'k', value: '5' }, null],
+    [read, behind.id],
+    [read, fresh.id],
+  ] as const) {
+    store.act({ type: 'clientRequest', client: 1, operation, to });
+    store.seek(store.time() + 1_000_000);
+  }
+  store.showPanel('write');
+  const stale = () => [...host.querySelectorAll('.operation--stale')].map(({ textContent }) => textContent);
+  await vi.waitFor(
+    () => expect(stale()).toEqual([`k? stale${en.client.to(behind.id)}${en.client.stale(null, '5')}`]),
+    20_000,
+  );
 });

@@ -10,17 +10,15 @@ import { lazyComponent } from '../../store/loading/lazy-component';
 import { BookmarksPanel } from '../../tools/bookmarks/BookmarksPanel';
 import { BranchesPanel } from '../../tools/branches/BranchesPanel';
 import { BreakpointsPanel } from '../../tools/breakpoints/BreakpointsPanel';
+import { ClientPanel } from '../../tools/panels/ClientPanel';
 import { ClockAndDiskPanel } from '../../tools/panels/ClockAndDiskPanel';
 import { GoToTimePanel } from '../../tools/panels/GoToTimePanel';
 import { HelpPanel } from '../../tools/panels/HelpPanel';
-import { isModalPanel } from '../../tools/panels/is-modal-panel';
 import { MembersPanel } from '../../tools/panels/MembersPanel';
-import { NetworkPanel } from '../../tools/panels/NetworkPanel';
 import { NewClusterPanel } from '../../tools/panels/NewClusterPanel';
-import { NewOperationPanel } from '../../tools/panels/NewOperationPanel';
 import { OpenRunPanel } from '../../tools/panels/OpenRunPanel';
 import { PartitionPanel } from '../../tools/panels/PartitionPanel';
-import { RaftOptionsPanel } from '../../tools/panels/RaftOptionsPanel';
+import { isModalPanel } from '../../tools/panels/panel-placement';
 import { RulesPanel } from '../../tools/panels/RulesPanel';
 import { SafetyPanel } from '../../tools/panels/SafetyPanel';
 import { ScenariosPanel } from '../../tools/panels/ScenariosPanel';
@@ -120,8 +118,6 @@ function Content({ panel, onClose }: ContentProps): ReactNode {
       return <HelpPanel />;
     case 'partition':
       return <PartitionPanel onClose={onClose} />;
-    case 'network':
-      return <NetworkPanel />;
     case 'machine':
       return <ClockAndDiskPanel />;
     case 'timing':
@@ -129,11 +125,9 @@ function Content({ panel, onClose }: ContentProps): ReactNode {
     case 'stops':
       return <BreakpointsPanel />;
     case 'write':
-      return <NewOperationPanel />;
+      return <ClientPanel />;
     case 'members':
       return <MembersPanel />;
-    case 'options':
-      return <RaftOptionsPanel />;
     case 'rules':
       return <RulesPanel onClose={onClose} />;
     case 'scenarios':

@@ -1,8 +1,6 @@
 import { ALGORITHM_TEXTS, DIALOG_TEXTS, EXPLANATION_TEXTS, LISTING_TEXTS, SEQUENCE_TEXTS, useTexts } from '../../i18n';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { useFocusableScroll } from '../../ui';
-import { ClientPane } from '../../views/client/ClientPane';
-import { Inspector } from '../../views/inspector/Inspector';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { DrawerBox, useTools } from './tools';
 
@@ -18,17 +16,17 @@ const Algorithm = lazyComponent<object>(async (language) => {
   return (await Promise.all([import('../../tools/algorithm/AlgorithmPane'), ...texts]))[0].AlgorithmPane;
 });
 
-/** The tools beside the stage, from top to bottom. The timeline isn't one, because it opens in the footer. */
-const SIDE_TOOLS = { algorithm: Algorithm, diagram: Diagram, inspector: Inspector, clients: ClientPane };
+/** The tools beside the stage. The timeline isn't one, because it opens in the footer. */
+const SIDE_TOOLS = { algorithm: Algorithm, diagram: Diagram };
 
 type SideTool = keyof typeof SIDE_TOOLS;
 
-/** The open tools beside the stage, or below it on phones, which show the inspector and diagram elsewhere. */
+/** The open tools beside the stage, or below it on phones, which show the diagram elsewhere. */
 export function useSideTools(): SideTool[] {
   const { open } = useTools();
   const isNarrow = usePageLayout().form === 'narrow';
   const all = Object.keys(SIDE_TOOLS) as SideTool[];
-  return all.filter((tool) => open.includes(tool) && !(isNarrow && (tool === 'inspector' || tool === 'diagram')));
+  return all.filter((tool) => open.includes(tool) && !(isNarrow && tool === 'diagram'));
 }
 
 export function Drawers() {

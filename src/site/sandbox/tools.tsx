@@ -3,13 +3,13 @@ import { createContext, type ReactNode, useContext, useEffect, useMemo, useRef, 
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import { useTexts } from '../../i18n';
 import type { Arrangement } from '../../picture/stage/stage-view';
-import { canShowAlgorithm, DRAWERS, type Drawer, type SideView, useAppState, useAppStore } from '../../store';
+import { canShowAlgorithm, type SideView, useAppState, useAppStore } from '../../store';
 import { historyState, updateHistoryState } from '../../store/address/url-writer';
 import { type MenuItem, usePanelMotion } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 
-/** Open drawers are saved in the settings, and an open side view in the URL. */
-export type Tool = Drawer | SideView;
+/** An open timeline is saved in the settings, and an open side view in the URL. */
+export type Tool = 'timeline' | SideView;
 
 interface Tools {
   readonly open: readonly Tool[];
@@ -53,10 +53,17 @@ export function ToolsProvider({ startsClosed, usualArrangement, children }: Tool
   useEffect(() => updateHistoryState({ arrangement: chosen }), [chosen]);
   const hasRoles = useHasRoles();
   const isWide = usePageLayout().form === 'wide';
+  useEffect(() => {
+    // A saved inspector or client drawer opens once, as the panel that took its place.
+    const saved = stored.find((one) => one !== 'timeline');
+    if (saved === undefined || startsClosed) return;
+    store.showPanel(saved === 'clients' ? 'write' : saved);
+    store.setSettings({ drawers: stored.filter((one) => one === 'timeline') });
+  }, [stored, startsClosed, store]);
   const wanted = chosen ?? usualArrangement;
   const arrangement = wanted === 'roles' && !hasRoles ? 'ring' : wanted;
   const value = useMemo((): Tools => {
-    const drawers = startsClosed && !hasOpened ? [] : stored;
+    const drawers = startsClosed && !hasOpened ? [] : stored.filter((one) => one === 'timeline');
     const open: readonly Tool[] = sideView === null ? drawers : [...drawers, sideView];
     const toggle = (tool: Tool) => {
       setLatest(tool);
@@ -65,7 +72,7 @@ export function ToolsProvider({ startsClosed, usualArrangement, children }: Tool
       if (isCovered) store.showPanel(null);
       if (tool === 'diagram' || tool === 'algorithm') return store.showSideView(tool === sideView ? null : tool);
       setOpened(true);
-      store.setSettings({ drawers: DRAWERS.filter((one) => drawers.includes(one) !== (one === tool)) });
+      store.setSettings({ drawers: open.includes(tool) ? [] : [tool] });
     };
     return { open, latest, toggle, arrangement, arrange };
   }, [startsClosed, hasOpened, latest, stored, sideView, arrangement, isWide, store]);
@@ -90,19 +97,19 @@ export function DrawerBox({ tool, children }: { readonly tool: Tool; readonly ch
 
 const NOTHING = { current: null };
 
-const TOOLS: readonly Tool[] = ['algorithm', ...DRAWERS, 'diagram'];
+const TOOLS: readonly Tool[] = ['algorithm', 'diagram', 'timeline'];
 
-/**
- * The tools offered on phones. The timeline and the inspector are left out, because phones always have the scrubber and
- * show the inspector as a sheet.
- */
-const ON_PHONES: readonly Tool[] = ['algorithm', 'clients', 'diagram'];
+/** Phones have no room for the timeline, only for its scrubber. */
+const ON_PHONES: readonly Tool[] = ['algorithm', 'diagram'];
 
 /** The menu items for toggling tools and choosing the stage's layout. */
 export function useViewItems(): () => MenuItem[] {
   const { open, toggle, arrangement, arrange } = useTools();
   const hasRoles = useHasRoles();
-  const { tools, few } = useTexts().app;
+  const store = useAppStore();
+  const texts = useTexts();
+  const { tools, few } = texts.app;
+  const hasSafety = useAppState(({ view }) => view.panel === 'safety');
   const hasAlgorithm = useAppState(canShowAlgorithm);
   const offered = (usePageLayout().form === 'narrow' ? ON_PHONES : TOOLS).filter(
     (tool) => hasAlgorithm || tool !== 'algorithm',
@@ -118,6 +125,14 @@ export function useViewItems(): () => MenuItem[] {
         onSelect: () => toggle(tool),
       }),
     ),
+    {
+      type: 'item',
+      id: 'safety',
+      label: texts.actions.safety.label,
+      isToggle: true,
+      checked: hasSafety,
+      onSelect: () => store.showPanel(hasSafety ? null : 'safety'),
+    },
     { type: 'rule' },
     ...(hasRoles ? (['ring', 'rows', 'roles'] as const) : (['ring', 'rows'] as const)).map(
       (id): MenuItem => ({

@@ -1,5 +1,7 @@
 /** Narrates elections, and servers that keep starting them even though a majority can communicate. */
+
 import { isMember, type ServerId, type Term } from '../../engine/cluster-model';
+import { isOptionOn, withOption } from '../../engine/protocols/raft/effective-options';
 import type { RaftOptions } from '../../engine/raft';
 import { isUpToDate } from '../../engine/raft/log';
 import { type Action, isLinkCut, type Microseconds } from '../../engine/sim';
@@ -58,7 +60,7 @@ export const troublemaker = (trace: Trace, frame: Frame): SituationOf<'removed' 
 
 const turnOn = ({ options }: Frame, option: 'preVote' | 'stickyLeader'): Action => ({
   type: 'setOptions',
-  options: { ...options, [option]: true } as RaftOptions,
+  options: withOption(options as RaftOptions, option, true),
 });
 
 const protectsLeader = ({ options }: Frame): boolean => Boolean(options.preVote || options.stickyLeader);
@@ -209,7 +211,8 @@ export function disruption(trace: Trace, frame: Frame, before: Frame): Situation
   const server = back.find((id) => id === last?.by);
   if (server === undefined || last?.leader !== leader.id) return null;
   const isSameReign = lastReigns(trace, frame)[0].term === leader.term;
-  return isSameReign ? { type: 'disrupted', server, leader: leader.id, decidedAt: last.at } : null;
+  const remedy = isOptionOn(frame.options as RaftOptions, 'preVote') ? undefined : turnOn(frame, 'preVote');
+  return isSameReign ? { type: 'disrupted', server, leader: leader.id, decidedAt: last.at, remedy } : null;
 }
 
 /**

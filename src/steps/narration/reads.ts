@@ -1,6 +1,8 @@
 /** Narrates what happens to the reader's latest read. */
+
 import type { Microseconds } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
+import { missedValue } from '../../engine/trace/missed-value';
 import { ableLeaderOf, isUp, reachesMajority } from '../../engine/trace/reach';
 import { transitionAt, transitionByNumber, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -20,10 +22,8 @@ export function readResult(trace: Trace, frame: Frame, since: Microseconds): Sit
   let answered = transitionByNumber(trace, transitionAt(trace, done.finishedAt)?.cause ?? 0);
   if (answered?.kind === 'diskWrite') answered = transitionByNumber(trace, answered.cause);
   const answer = { server: done.target, key: operation.key, value: done.value, decidedAt: answered?.at };
-  const newest = frameBefore(trace, request).servers.reduce((a, b) => (b.lastApplied > a.lastApplied ? b : a));
-  const newer = newest.values.get(operation.key);
-  if (newest.lastApplied > done.index && newer !== undefined && newer !== done.value)
-    return { type: 'staleRead', ...answer, newer };
+  const newer = missedValue(frameBefore(trace, request), operation.key, done);
+  if (newer !== undefined) return { type: 'staleRead', ...answer, newer };
   const fired = (rule: string) => answered?.rules.includes(rule as never);
   if (operation.type === 'get') return { type: 'read', ...answer, how: 'log' };
   const isConfirmed = fired('serveRead') || fired('followerRead');

@@ -198,13 +198,6 @@ export const networkUiCommands = [
     acts: ['heal'],
     action: () => ({ type: 'heal' }),
   }),
-  definePanelCommand(
-    'network',
-    'network',
-    'network',
-    ['setNetwork', 'setLink', 'cut', 'repair', 'hold', 'release'],
-    ['o'],
-  ),
 ] as const;
 
 export const messageUiCommands = [

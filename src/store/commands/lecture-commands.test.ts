@@ -9,7 +9,7 @@ function idOf(key: string, shortcuts = true): string | undefined {
 }
 
 const ON_CLUSTER = UI_COMMAND_REGISTRY.filter(({ acts, keys }) => acts.length > 0 && keys.length > 0);
-const WITH_SHIFT = ['deliver', 'network', 'options'];
+const WITH_SHIFT = ['deliver', 'timing'];
 
 test.each(ON_CLUSTER)('$id has its key of the sandbox in a lecture', ({ id, keys: [key] }) => {
   expect(idOf(WITH_SHIFT.includes(id) ? `Shift+${key}` : key)).toBe(id);
@@ -22,6 +22,7 @@ test.each([
   ['Shift+p', 'partition'],
   ['3', 'selectServer'],
   ['Shift+b', 'rules'],
+  ['Shift+q', 'rules'],
   ['Shift+l', 'secondForward'],
   [';', 'roundBack'],
   ['Ctrl+z', 'undo'],

@@ -31,8 +31,12 @@ const isAfterStart = ({ store }: UiCommandContext): boolean => store.time() > 0;
 
 export const playbackUiCommands = [
   availableEverywhere({ ...plain('transport', 'play', [' ', 'k'], ({ store }) => store.toggle()), state: isPlaying }),
-  availableInEmbeds(plain('transport', 'eventBack', ['ArrowLeft'], ({ store }) => store.stepEvent(-1), isAfterStart)),
-  availableInEmbeds(plain('transport', 'eventForward', ['ArrowRight'], ({ store }) => store.stepEvent(1))),
+  availableInEmbeds(
+    plain('transport', 'eventBack', ['ArrowLeft'], ({ store }) => store.stepEvent(-1, true), isAfterStart),
+  ),
+  availableInEmbeds(plain('transport', 'eventForward', ['ArrowRight'], ({ store }) => store.stepEvent(1, true))),
+  availableInEmbeds(plain('transport', 'singleBack', ['<'], ({ store }) => store.stepEvent(-1), isAfterStart)),
+  availableInEmbeds(plain('transport', 'singleForward', ['>'], ({ store }) => store.stepEvent(1))),
   availableEverywhere(
     plain('transport', 'markBack', ['Shift+ArrowLeft'], ({ store }) => store.stepMark(-1), isAfterStart),
   ),
@@ -99,7 +103,8 @@ const read = <Id extends 'read' | 'readHere'>(id: Id): UiCommand<Id> => ({
     const isPossible = trace.kit.operations.includes(id === 'read' ? 'get' : 'read') && !isImportedRecording(trace);
     return isPossible && clientOf(context) !== null && (id === 'read' || commandTargetServer(context) !== null);
   },
-  run: (context) => readByHand(context.store, id === 'read' ? null : commandTargetServer(context), id !== 'read'),
+  run: (context) =>
+    id === 'read' ? readByHand(context.store, null) : readByHand(context.store, commandTargetServer(context), 'stale'),
 });
 
 export const clientUiCommands = [
@@ -133,8 +138,8 @@ function zoom({ store }: UiCommandContext, direction: TimeDirection): void {
 }
 
 /**
- * Closes the topmost item, which is the log report, a panel, a notice, the diagram, or else the selection. In a lecture
- * with no panel open, the lecture decides what to close.
+ * Closes the topmost item, which is the log report, a panel, a notice, the diagram, the selection, or else the
+ * Algorithm pane, which follows the selection. In a lecture with no panel open, the lecture decides what to close.
  */
 function close({ store, lecture }: UiCommandContext): void {
   const { panel, notice, sideView, report } = store.getState().view;
@@ -143,7 +148,8 @@ function close({ store, lecture }: UiCommandContext): void {
   else if (panel !== null) store.showPanel(null);
   else if (notice !== null) store.dismissNotice();
   else if (sideView === 'diagram') store.showSideView(null);
-  else store.select(null);
+  else if (store.getState().view.selection !== null) store.select(null);
+  else if (sideView !== null) store.showSideView(null);
 }
 
 export const viewUiCommands = [
@@ -196,7 +202,13 @@ export const runUiCommands = [
     ),
   ),
   definePanelCommand('run', 'newCluster', 'newCluster'),
-  definePanelCommand('run', 'timing', 'timing', ['setTiming', 'setNetwork', 'setClients']),
+  definePanelCommand(
+    'run',
+    'timing',
+    'timing',
+    ['setTiming', 'setNetwork', 'setClients', 'setLink', 'cut', 'repair', 'hold', 'release'],
+    ['o'],
+  ),
   plain(
     'run',
     'branchHere',

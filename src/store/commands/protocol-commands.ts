@@ -110,9 +110,8 @@ export const membershipUiCommands = [
 ] as const;
 
 export const protocolUiCommands = [
-  definePanelCommand('run', 'options', 'options', ['setOptions'], ['q']),
   {
-    ...definePanelCommand('run', 'rules', 'rules', [], ['b', 'Shift+b']),
+    ...definePanelCommand('run', 'rules', 'rules', [], ['b', 'q', 'Shift+b']),
     also: ['lecture'],
     enabled: ({ store }: UiCommandContext) => !isImportedRecording(store.getState().session.trace),
   },

@@ -54,7 +54,7 @@ test.each(PROTOCOL_IDS)('keys and the search open only what there is in runs of 
   expect(
     UI_COMMAND_REGISTRY.filter((one) => one.enabled(context) && !commandSuitsProtocol(one, kit)).map((one) => one.id),
   ).toEqual([]);
-  expect(uiCommandById('options').enabled(context)).toBe(id === 'raft');
+  expect(uiCommandById('members').enabled(context)).toBe(id === 'raft');
   expect(uiCommandById('timing').enabled(context)).toBe(true);
 });
 

@@ -1,6 +1,7 @@
 /** Sends the reader's writes and reads. */
-import type { Operation, ServerId } from '../../engine/cluster-model';
+import { type Operation, READ_MODES, type ServerId } from '../../engine/cluster-model';
 import { allMessagesInFlight } from '../../engine/sim';
+import type { Frame } from '../../engine/trace/frame-types';
 import { logIndexOfOperation } from '../../engine/trace/operation-index';
 import { protocolSupportsAction } from '../../engine/trace/supported-actions';
 import { requestByHand, valuesWrittenIn } from '../../steps/requests-by-hand';
@@ -72,21 +73,22 @@ function send(store: AppStore, { client, operation, chosen }: Request, continued
   return isSent;
 }
 
-/**
- * An ordinary read, which goes through the log. If the `readLocal` switch lets leaders answer without a check, this
- * returns a ReadIndex read instead, because that switch only affects reads that bypass the log.
- */
-export const plainRead = (store: AppStore, key: string): Operation =>
-  store.frame().options.off.includes('readLocal') ? { type: 'read', key, mode: 'readIndex' } : { type: 'get', key };
+/** Reads go through the log like a write, or use one of the faster modes. */
+export const READ_MODE_CHOICES = ['log', ...READ_MODES] as const;
+export type ReadModeChoice = (typeof READ_MODE_CHOICES)[number];
 
-/**
- * Reads the key of the selected client's last request, or else x. With `isLocal`, the server answers from its own copy
- * of the data.
- */
-export function readByHand(store: AppStore, chosen: ServerId | null, isLocal = false): void {
+/** Reads normally go through the log, but the `readLocal` switch only affects reads that bypass it. */
+export const usualReadMode = ({ options }: Frame): ReadModeChoice =>
+  options.off.includes('readLocal') ? 'readIndex' : 'log';
+
+export const readOf = (key: string, mode: ReadModeChoice): Operation =>
+  mode === 'log' ? { type: 'get', key } : { type: 'read', key, mode };
+
+/** Reads the key of the selected client's last request, or else x. */
+export function readByHand(store: AppStore, chosen: ServerId | null, mode = usualReadMode(store.frame())): void {
   const last = store.frame().clients[store.getState().session.client - 1];
   const { key = 'x' } = ((last?.pending.at(-1) ?? last?.recent.at(-1))?.operation ?? {}) as Partial<Operation>;
-  sendByHand(store, isLocal ? { type: 'read', key, mode: 'stale' } : plainRead(store, key), chosen);
+  sendByHand(store, readOf(key, mode), chosen);
 }
 
 /** The values in the run's initial logs and those written by hand, including writes that are still queued. */

@@ -22,6 +22,8 @@ export interface KeyPress {
 const REPEATED: readonly UiCommandId[] = [
   'eventBack',
   'eventForward',
+  'singleBack',
+  'singleForward',
   'serverBack',
   'serverForward',
   'roundBack',

@@ -9,7 +9,13 @@ import { isImportedRecording, transitionAfter, transitionBefore } from '../../en
 import { clamp } from '../../engine/utils';
 import { hasArrived, isAtEnd, type PlayRequest } from '../../steps/play-request';
 import { violationBetween } from '../../steps/safety-status';
-import { type NoticeContent, PLAYBACK_RATES, type ScenarioClimaxState, type TimeDirection } from '../app-state';
+import {
+  canShowAlgorithm,
+  type NoticeContent,
+  PLAYBACK_RATES,
+  type ScenarioClimaxState,
+  type TimeDirection,
+} from '../app-state';
 import {
   isAddressUpdateDue,
   patchAppState,
@@ -20,6 +26,7 @@ import {
   syncStateWithPlayhead,
 } from '../store-internals';
 import { keepPlayheadInLoop } from './loop';
+import { adjacentNotableTime } from './notable-events';
 import { advancePlayhead, movePlayheadTo, simulateTowardSeekTarget } from './playhead';
 
 /**
@@ -245,15 +252,17 @@ export function playIntoClimax(core: StoreInternals, at: Microseconds, start?: M
   play(core);
 }
 
-/** Moves to the next or previous transition and pauses. */
-export function seekToAdjacentEvent(core: StoreInternals, direction: TimeDirection): void {
+/** Moves to the next or previous transition and pauses. With `skipsRoutine`, it looks for a notable one first. */
+export function seekToAdjacentEvent(core: StoreInternals, direction: TimeDirection, skipsRoutine = false): void {
   hold(core);
   const { trace, time } = core.playhead;
+  const notable =
+    skipsRoutine && canShowAlgorithm(core.state.getState()) ? adjacentNotableTime(trace, time, direction) : null;
   if (direction < 0) {
-    seek(core, transitionBefore(trace, time)?.at ?? 0);
+    seek(core, notable ?? transitionBefore(trace, time)?.at ?? 0);
     return;
   }
-  const next = transitionAfter(trace, time);
+  const next = transitionAfter(trace, notable === null ? time : notable - 1);
   if (next === null) showNotice(core, { type: isImportedRecording(trace) ? 'recordingEnds' : 'noEvent' });
   else {
     seek(core, next.at);

@@ -1,6 +1,8 @@
 import './branches.css';
 import { useState } from 'react';
 import { listedScenariosOf, resolveScenarioByName } from '../../content/scenario-registry';
+import { CANCELED_OPTIONS, isOptionOn } from '../../engine/protocols/raft/effective-options';
+import type { RaftOptions } from '../../engine/raft';
 import type { Microseconds } from '../../engine/sim';
 import { type ForkPoint, findForkPoints } from '../../engine/trace/compare-runs';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
@@ -188,7 +190,7 @@ function BranchTree({ rows }: { readonly rows: readonly TreeRow[] }) {
 function OtherRun({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
-  const { switches } = useTexts(DIALOG_TEXTS);
+  const { switches, options } = useTexts(DIALOG_TEXTS);
   const names: Readonly<Record<string, string>> = useTexts(SCENARIO_TEXTS);
   const session = useAppState((state) => state.session);
   const off = useFrameSelector((frame) => frame.options.off);
@@ -199,10 +201,15 @@ function OtherRun({ onClose }: { readonly onClose: () => void }) {
   const [scenario, setScenario] = useState(scenarios[0]?.value);
   // Some protocols, such as a user's own, have no rules to toggle.
   if (rules.length === 0) return null;
-  const isOff = off.includes(rule);
+  const nameOf = (id: string) => {
+    const option = CANCELED_OPTIONS[id]?.[0];
+    return option ? options[option] : switches[id].name;
+  };
   const show = () => {
     if (kind === 'rule') {
-      const { name } = switches[rule];
+      const name = nameOf(rule);
+      const option = CANCELED_OPTIONS[rule]?.[0];
+      const isOff = option ? !isOptionOn(store.frame().options as RaftOptions, option) : off.includes(rule);
       store.compareWithRun(
         withRule(session.run, rule, isOff),
         isOff ? texts.with(name) : texts.without(name),
@@ -231,7 +238,7 @@ function OtherRun({ onClose }: { readonly onClose: () => void }) {
         <SelectField
           label={texts.rule}
           value={rule}
-          choices={rules.map((value) => ({ value, label: switches[value].name }))}
+          choices={rules.map((value) => ({ value, label: nameOf(value) }))}
           onChange={setRule}
         />
       ) : (

@@ -3,19 +3,21 @@ import { type ReactNode, useMemo, useRef } from 'react';
 import type { AnyTransition } from '../../engine/sim';
 import { type DifferingServerField, type ServerDifference, serverDifferences } from '../../engine/trace/compare-runs';
 import type { Frame } from '../../engine/trace/frame-types';
+import { transitionAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
-import { PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
+import { EXPLANATION_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
 import { LogTable } from '../../picture/logs/LogTable';
 import { longestLogIndex } from '../../picture/logs/log-table-layout';
 import type { FrameSource } from '../../picture/stage/stage-types';
 import type { StageView } from '../../picture/stage/stage-view';
 import { latestViolationAt, useAppState, useAppStore } from '../../store';
 import { useThrottledFrame } from '../../store/playback/synced-frame-source';
-import { Button, useSize } from '../../ui';
+import { Button, Icon, IconButton, useSize } from '../../ui';
 import { useNarrator } from '../../views/explain/load-narrator';
 import { RunStage } from '../../views/RunStage';
 import { ViolationBadge } from '../../views/safety/ViolationBadge';
 import { useStageMenu } from '../../views/useStageMenu';
+import { hasSituations, narrateSituation } from '../../views/why/narrate-situation';
 import { type ComparedBranch, useBranchOrder, useComparedBranch, useDivergence } from './compared-branch';
 import { useBranchName } from './useBranchName';
 
@@ -76,7 +78,12 @@ interface HalfProps {
 }
 
 /** The stages leave out the logs, because the tables show them with their differences. */
-const VIEW: StageView = { arrangement: 'ring', without: ['logs', 'values', 'client'] };
+const VIEW: StageView = {
+  arrangement: 'ring',
+  isNarrated: true,
+  showsPoorLinks: true,
+  without: ['logs', 'values', 'client'],
+};
 
 function Half({ trace, source, frame, differences, name, together, children }: HalfProps) {
   const store = useAppStore();
@@ -103,7 +110,21 @@ function Half({ trace, source, frame, differences, name, together, children }: H
       </div>
       {menu}
       <Logs trace={trace} frame={frame} differences={differences} name={name} together={together} />
+      <Caption trace={trace} frame={frame} />
     </section>
+  );
+}
+
+function Caption({ trace, frame }: Pick<HalfProps, 'trace' | 'frame'>) {
+  const texts = useTexts(EXPLANATION_TEXTS);
+  const narrator = useNarrator();
+  const latest = transitionAt(trace, frame.time);
+  return (
+    <p className="beside-half__caption">
+      {hasSituations(trace)
+        ? narrateSituation(trace, frame, { texts, narrator, isOwn: false }).says
+        : latest && narrator.step(trace, latest)}
+    </p>
   );
 }
 
@@ -195,7 +216,7 @@ function Difference({ compared, differences }: DifferenceProps) {
           ))}
         </ul>
       </div>
-      <Button onClick={() => store.compareWith(null)}>{texts.leave}</Button>
+      <IconButton label={texts.leave} tip="end" icon={<Icon name="close" />} onClick={() => store.compareWith(null)} />
     </div>
   );
 }

@@ -31,7 +31,7 @@ function Steps() {
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).steps;
   const server = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : 0));
   const stepKinds: readonly StepKind[] = [
-    { label: texts.event, back: 'eventBack', forward: 'eventForward' },
+    { label: texts.event, back: 'singleBack', forward: 'singleForward' },
     { label: texts.mark, back: 'markBack', forward: 'markForward' },
     { label: texts.server(server), back: 'serverBack', forward: 'serverForward', disabled: server === 0 },
     { label: texts.round, back: 'roundBack', forward: 'roundForward' },

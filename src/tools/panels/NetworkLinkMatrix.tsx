@@ -27,7 +27,6 @@ export function NetworkLinkMatrix() {
   const { server } = texts.common;
   return (
     <div className="panel-stack">
-      <h3>{words.links}</h3>
       <div className="wrap">
         <SegmentedControl
           label={words.mode}

@@ -11,9 +11,10 @@ import {
   useAppStore,
 } from '../../store';
 import { navigate } from '../../store/address/url-writer';
+import { READ_MODE_CHOICES, type ReadModeChoice } from '../../store/commands/send-by-hand';
 import { protocolAddress } from '../../store/route';
 import { Button, SegmentedControl, SelectField, TextField } from '../../ui';
-import { READ_MODE_CHOICES, type ReadModeChoice } from '../../views/client/operation-draft';
+import { Fold } from './Fold';
 
 const COUNTS = Array.from(
   { length: SERVER_COUNT_RANGE.max - SERVER_COUNT_RANGE.min + 1 },
@@ -74,8 +75,10 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
           onChange={setServers}
         />
       </div>
-      <SetupFields setup={setup} servers={servers} onChange={(part) => setSetup({ ...setup, ...part })} />
-      <TextField label={words.seed} inputMode="numeric" value={seed} aria-invalid={isFaulty} onChange={setSeed} />
+      <Fold label={words.more}>
+        <SetupFields setup={setup} servers={servers} onChange={(part) => setSetup({ ...setup, ...part })} />
+        <TextField label={words.seed} inputMode="numeric" value={seed} aria-invalid={isFaulty} onChange={setSeed} />
+      </Fold>
       <p className="field__fault" aria-live="polite">
         {isFaulty ? words.seedFault : ''}
       </p>

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { NumberField } from '../../ui';
-import { formatNumberInput, type NumberInputRange, parseNumberInput } from './number-input';
+import { formatNumberInput, MILLISECONDS_INPUT_RANGE, type NumberInputRange, parseNumberInput } from './number-input';
 
 interface NumberSettingProps {
   readonly label: string;
@@ -27,5 +27,37 @@ export function NumberSetting({ value, range, onChange, ...field }: NumberSettin
     <form onSubmit={apply} onBlur={apply}>
       <NumberField {...field} text={text} fault={parsed?.fault ?? null} onChange={setTyped} />
     </form>
+  );
+}
+
+interface DurationRange {
+  readonly min: number;
+  readonly max: number;
+}
+
+interface RangeSettingProps {
+  readonly labels: readonly [min: string, max: string];
+  readonly value: DurationRange;
+  readonly onChange: (value: DurationRange) => void;
+}
+
+/** A shortest and a longest duration. Moving one past the other moves both, so they can be typed in either order. */
+export function RangeSetting({ labels, value: { min, max }, onChange }: RangeSettingProps) {
+  const field = { unit: 'ms', range: MILLISECONDS_INPUT_RANGE };
+  return (
+    <>
+      <NumberSetting
+        {...field}
+        label={labels[0]}
+        value={min}
+        onChange={(to) => onChange({ min: to, max: Math.max(to, max) })}
+      />
+      <NumberSetting
+        {...field}
+        label={labels[1]}
+        value={max}
+        onChange={(to) => onChange({ min: Math.min(to, min), max: to })}
+      />
+    </>
   );
 }

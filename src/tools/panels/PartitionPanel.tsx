@@ -18,7 +18,9 @@ export function PartitionPanel({ onClose }: { readonly onClose: () => void }) {
   const words = useTexts(DIALOG_TEXTS).app.partition;
   const heal = useUiCommand('heal');
   const state = useFrameSelector(useCallback(membersPanelStateOf, []), shallowEqual);
-  const [chosen, setSides] = useState<readonly Side[]>(() => sidesOf(store.frame().network.groups));
+  const [edited, setSides] = useState<readonly Side[] | null>(null);
+  const current = useFrameSelector(({ network }) => network.groups);
+  const chosen = edited ?? sidesOf(current);
   // Servers may join while the panel is open.
   const sides = Array.from({ length: state.count }, (_, i) => chosen[i] ?? 'A');
   const groups = SIDES.map((side) => sides.flatMap((other, i) => (other === side ? [i + 1] : [])));
@@ -45,7 +47,6 @@ export function PartitionPanel({ onClose }: { readonly onClose: () => void }) {
         <Button
           variant="primary"
           disabled={used.length < 2}
-          // Close the panel, which would otherwise hide the effect of the partition.
           onClick={() => store.act({ type: 'partition', groups: used }).ok && onClose()}
         >
           {words.apply}

@@ -1,16 +1,20 @@
 import { useCallback, useState } from 'react';
 import { counterexampleScenarioIdFor } from '../../content/scenario-registry';
 import { LINE_SWITCHES } from '../../engine/listing/line-switches';
+import { CANCELED_OPTIONS, isOptionOn, type OnOffOption } from '../../engine/protocols/raft/effective-options';
 import type { RaftOptions } from '../../engine/raft';
 import type { Frame } from '../../engine/trace/frame-types';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { canShowAlgorithm, useAppState, useAppStore, useFrameSelector } from '../../store';
+import { canShowAlgorithm, protocolSupportsAction, useAppState, useAppStore, useFrameSelector } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { scenarioAddress } from '../../store/route';
-import { Button, Checkbox, scrollIntoViewRef } from '../../ui';
+import { Button, Checkbox, FieldGroup, scrollIntoViewRef } from '../../ui';
 import { panelsMentionedIn } from '../../views/panels-mentioned-in-text';
 import { useCurrentClimaxTexts } from '../../views/useCurrentClimaxTexts';
+import { FailureLink } from '../algorithm/FailureLink';
 import type { ViolationSearchProps } from '../violation-search/ViolationSearch';
+import { Fold } from './Fold';
+import { NumericOptions, OptionSwitch, SnapshotOption } from './RaftOptionFields';
 import { RuleCost } from './RuleCost';
 
 /** Searches for a safety violation by simulating many clusters in web workers. */
@@ -19,14 +23,22 @@ const PromiseSearch = lazyComponent<ViolationSearchProps>(
   () => null,
 );
 
-/**
- * All rules of the protocol that can be disabled, with what breaks without them. Opens at the rule that a task names,
- * or at a disabled one.
- */
+/** The rules of Raft that are listed first, in the order in which the course teaches them. */
+const CORE_RULES = ['voteTwice', 'noElectionRestriction', 'noTruncate', 'commitOldTerm', 'ackBeforeFsync'];
+
+const OTHER_OPTIONS = ['stickyLeader', 'noop', 'conflictHint', 'pipeline', 'heartbeatsWait', 'followerReads'] as const;
+
+/** The rules that do nothing unless an option is on. */
+const NEEDED_OPTIONS: Partial<Record<string, OnOffOption>> = {
+  preVoteIgnoresLowerTerm: 'preVote',
+  leaseDrift: 'stickyLeader',
+};
+
+/** The protocol's rules and options. It opens at the one that a task names, or at a rule that's off. */
 export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
-  const { rules: words, switches } = useTexts(DIALOG_TEXTS);
-  const { common, actions } = useTexts();
+  const { rules: words, switches, rulesOff, options: optionWords } = useTexts(DIALOG_TEXTS);
+  const { actions } = useTexts();
   const { id: protocol, switches: all, topics = { all } } = useAppState(({ session }) => session.trace.kit);
   const code = useAppState(({ session }) => session.run.config.code);
   const off = useFrameSelector(useCallback((frame: Frame) => frame.options.off, []));
@@ -48,74 +60,59 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
       </a>
     );
   });
-  const ruleRow = (id: string) => (
-    <div key={id} ref={id === first ? scrollIntoViewRef : undefined}>
-      <Rule
-        id={id}
-        on={!off.includes(id)}
-        onChange={(on) => leaveOut(all.filter((one) => (one === id ? !on : off.includes(one))))}
-      />
-      <RuleFoot id={id} scenario={counterexampleScenarioIdFor(protocol, id)} onClose={onClose} />
-    </div>
-  );
-  const lineRules: readonly string[] = useAppState(canShowAlgorithm) ? Object.values(LINE_SWITCHES).flat() : [];
-  const groups = Object.entries(topics)
-    .map(([topic, rules]) => ({ topic, rules: rules.filter((id) => !lineRules.includes(id)) }))
-    .filter(({ rules }) => rules.length > 0);
-  const openAlgorithm = () => {
-    store.showSideView('algorithm');
-    onClose();
-  };
-  // User-written protocols have their own violation search, next to the code editor.
-  const search =
-    code === undefined ? (
-      <>
-        <p>{words.search.intro}</p>
-        <PromiseSearch key={off.join()} off={off} known={known} onClose={onClose} />
-      </>
-    ) : null;
-  if (all.length === 0) {
+  const hasOptions = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setOptions'));
+  const asksFor = (name: OnOffOption) => task.toLowerCase().includes(optionWords[name].toLowerCase());
+  const row = (id: string) => {
+    const option = CANCELED_OPTIONS[id]?.[0];
+    const toggle = (on: boolean) => leaveOut(all.filter((one) => (one === id ? !on : off.includes(one))));
     return (
-      <div className="panel-stack">
-        <p>{words.intro}</p>
-        {search}
+      <div key={id} ref={id === first || (option && asksFor(option)) ? scrollIntoViewRef : undefined}>
+        {option ? <OptionSwitch name={option} /> : <Rule id={id} on={!off.includes(id)} onChange={toggle} />}
+        <RuleFoot id={id} scenario={counterexampleScenarioIdFor(protocol, id)} onClose={onClose} />
       </div>
     );
-  }
+  };
+  const shown = hasOptions ? [...CORE_RULES, ...Object.keys(CANCELED_OPTIONS)] : all;
   return (
-    <div className="panel-stack">
-      <p>{words.intro}</p>
-      <p className={off.length > 0 ? 'warning' : undefined} role="status">
-        {words.count(off.length, all.length)} {common.list(off.map((id) => switches[id].name))}
+    <div className="panel-stack rules">
+      {shown.map(row)}
+      {hasOptions && (
+        <>
+          <SnapshotOption />
+          <Fold label={words.moreRules} open={first !== undefined && !shown.includes(first)}>
+            {Object.entries(topics).map(([topic, rules]) => (
+              <FieldGroup key={topic} label={words.topics[topic]}>
+                {topic in words.about && <p>{words.about[topic]}</p>}
+                {rules.filter((id) => !shown.includes(id)).map(row)}
+              </FieldGroup>
+            ))}
+          </Fold>
+          <Fold label={words.moreOptions} open={OTHER_OPTIONS.some(asksFor)}>
+            {OTHER_OPTIONS.map((name) => (
+              <div key={name} ref={asksFor(name) ? scrollIntoViewRef : undefined}>
+                <OptionSwitch name={name} />
+              </div>
+            ))}
+            <NumericOptions />
+          </Fold>
+        </>
+      )}
+      <p className={off.length > 0 ? 'warning' : 'quiet'} role="status">
+        {off.length > 0 ? rulesOff(off.map((id) => switches[id].name)) : words.intro}
       </p>
-      <div className="wrap">
-        <Button disabled={off.length === 0} onClick={() => leaveOut([])}>
-          {words.allOn}
-        </Button>
-        <Button disabled={off.length === 0} onClick={fresh}>
-          {words.fresh}
-        </Button>
-      </div>
-      {lineRules.length > 0 && (
-        <div className="field-group sections">
-          <p>{words.inAlgorithm}</p>
-          <div>
-            <Button onClick={openAlgorithm}>{words.openAlgorithm}</Button>
-          </div>
-          <details open={lineRules.includes(first)}>
-            <summary>{words.lineRules}</summary>
-            {lineRules.map(ruleRow)}
-          </details>
+      {off.length > 0 && (
+        <div className="wrap">
+          <Button onClick={() => leaveOut([])}>{words.allOn}</Button>
+          <Button onClick={fresh}>{words.fresh}</Button>
         </div>
       )}
-      {groups.map(({ topic, rules }) => (
-        <fieldset key={topic} className="field-group sections">
-          {topic in words.topics ? <legend className="field-group__label">{words.topics[topic]}</legend> : null}
-          {topic in words.about ? <p>{words.about[topic]}</p> : null}
-          {rules.map(ruleRow)}
-        </fieldset>
-      ))}
-      {search}
+      {/* User-written protocols have their own violation search, next to the code editor. */}
+      {code === undefined && (off.length > 0 || all.length === 0) && (
+        <>
+          <p>{words.search.intro}</p>
+          <PromiseSearch key={off.join()} off={off} known={known} onClose={onClose} />
+        </>
+      )}
     </div>
   );
 }
@@ -127,11 +124,18 @@ interface RuleProps {
 }
 
 function Rule({ id, on, onChange }: RuleProps) {
-  const { rules: words, switches } = useTexts(DIALOG_TEXTS);
+  const { rules: words, switches, options: names } = useTexts(DIALOG_TEXTS);
   const { name, says, breaks } = switches[id];
+  const needed = NEEDED_OPTIONS[id];
+  const isIdle = useFrameSelector(({ options }) => needed !== undefined && !isOptionOn(options as RaftOptions, needed));
   return (
     <Checkbox label={name} checked={on} onChange={onChange}>
-      {says} <span className={on ? undefined : 'rule-broken'}>{words.breaks(breaks)}</span>
+      {says}{' '}
+      {needed && isIdle ? (
+        <b>{words.needs(names[needed])}</b>
+      ) : (
+        !on && <span className="rule-broken">{words.breaks(breaks)}</span>
+      )}
     </Checkbox>
   );
 }
@@ -142,22 +146,21 @@ interface RuleFootProps {
   readonly onClose: () => void;
 }
 
-/**
- * A link to the rule's counterexample, if it has one. A liveness rule gets a measurement of what turning it off costs.
- */
+/** A link to the rule's failure story or else its counterexample. A liveness rule can also be measured. */
 function RuleFoot({ id, scenario, onClose }: RuleFootProps) {
   const { rules: words, switches } = useTexts(DIALOG_TEXTS);
   const { name } = switches[id];
+  const hasStories = useAppState(canShowAlgorithm);
+  const told = Object.values(LINE_SWITCHES)
+    .flat()
+    .find((rule) => hasStories && rule === id);
   return (
     <div className="rule-foot">
-      {scenario === undefined ? null : (
-        <a
-          className="button button--plain"
-          href={scenarioAddress(scenario)}
-          aria-label={words.shortestOf(name)}
-          onClick={onClose}
-        >
-          {words.shortest}
+      {told !== undefined ? (
+        <FailureLink rule={told} />
+      ) : scenario === undefined ? null : (
+        <a href={scenarioAddress(scenario)} aria-label={words.shortestOf(name)} onClick={onClose}>
+          {words.seeItBreak}
         </a>
       )}
       <RuleCost rule={id} name={name} />

@@ -36,11 +36,13 @@ export function SafetyPanel() {
 
 /**
  * Violated properties come first, so their proofs are visible. Future violations count too, or clicking a proof would
- * reorder the list.
+ * reorder the list. A partly checked property comes next.
  */
-function brokenFirst(ids: readonly string[], { violations, ahead }: SafetyStatus): readonly string[] {
+function brokenFirst(ids: readonly string[], { violations, ahead, gaps }: SafetyStatus): readonly string[] {
   const broken: readonly string[] = [...violations, ...ahead].map(({ property }) => property);
-  return [...ids.filter((id) => broken.includes(id)), ...ids.filter((id) => !broken.includes(id))];
+  const isPartial = gaps !== undefined && gaps.localReads + gaps.abandonedKeys.length > 0;
+  const rank = (id: string) => (broken.includes(id) ? 0 : isPartial && id === 'linearizability' ? 1 : 2);
+  return ids.toSorted((a, b) => rank(a) - rank(b));
 }
 
 interface PropertyProps {

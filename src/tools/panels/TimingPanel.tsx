@@ -1,13 +1,18 @@
 import { range } from 'd3';
-import { type AnyAction, MILLISECOND, SECOND } from '../../engine/sim';
+import { type AnyAction, LATENCY_SHAPES, MILLISECOND, SECOND } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { ableLeaderOf } from '../../engine/trace/reach';
 import { DIALOG_TEXTS, formatDuration, useTexts } from '../../i18n';
 import { formatMillisecondRange, formatPercent } from '../../i18n/format-numbers';
 import { protocolSupportsAction, useAppState, useAppStore, useFrameSelector } from '../../store';
 import { shallowEqual } from '../../store/shallow-equal';
-import { Button } from '../../ui';
+import { Button, SelectField } from '../../ui';
+import { Fold } from './Fold';
+import { NetworkLinkMatrix } from './NetworkLinkMatrix';
+import { NumberSetting, RangeSetting } from './NumberSetting';
+import { PERCENT_INPUT_RANGE } from './number-input';
 import { Slider } from './Slider';
+import { useChosenLinks } from './useChosenLinks';
 
 /** The latency, timeout, and heartbeat sliders share one scale, so that any value can be dragged past another. */
 const TIMES = [3, 6, 15, 30, 50, 75, 100, 125, 150, 175, 200, 225, 250, 300, 400, 600, 900, 1500, 3000].map(
@@ -22,7 +27,7 @@ const FLIGHTS_PER_REQUEST = 4;
 
 const settingsOf = (frame: Frame) => ({
   timing: frame.timing,
-  quality: frame.network.quality,
+  latency: frame.network.quality.latency,
   interval: frame.clients[0]?.interval,
   mode: frame.options.mode ?? '',
   leader: ableLeaderOf(frame)?.id,
@@ -45,30 +50,34 @@ export function TimingPanel() {
   const texts = useTexts(DIALOG_TEXTS).app;
   const { few } = useTexts().app;
   const words = texts.sliders;
-  const { timing, quality, interval, mode, leader } = useFrameSelector(settingsOf, shallowEqual);
+  const { timing, latency, interval, mode, leader } = useFrameSelector(settingsOf, shallowEqual);
+  const { field, quality, change } = useChosenLinks();
+  const { network } = texts;
   const hasTimers = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setTiming'));
   const sendsOnce = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'retryRequest'));
   // Silently skip actions that would be rejected, as when a slider is dragged back to its original value.
   const act = (action: AnyAction) => store.refusal(action) === null && store.act(action);
-  const mean = (quality.latency.min + quality.latency.max) / 2;
-  const latencyOf = (value: number) => (value === mean ? quality.latency : latencyAround(value));
+  const mean = (latency.min + latency.max) / 2;
+  const chosenMean = (quality.latency.min + quality.latency.max) / 2;
+  const latencyOf = (value: number) => (value === chosenMean ? quality.latency : latencyAround(value));
   const inVain = interval ? texts.clients.inVain[mode] : undefined;
   const isNarrow = hasTimers && timing.electionMax - timing.electionMin <= 2 * mean && mean < timing.electionMin / 2;
   return (
     <div className="sliders">
+      <SelectField {...field} />
       <Slider
         label={words.loss}
         stops={LOSSES}
         values={[quality.loss]}
         format={([value]) => formatPercent(value)}
-        onCommit={([loss]) => act({ type: 'setNetwork', quality: { ...quality, loss } })}
+        onCommit={([loss]) => change({ loss })}
       />
       <Slider
         label={words.latency}
         stops={TIMES}
-        values={[mean]}
+        values={[chosenMean]}
         format={([value]) => formatMillisecondRange(latencyOf(value).min, latencyOf(value).max)}
-        onCommit={([value]) => act({ type: 'setNetwork', quality: { ...quality, latency: latencyOf(value) } })}
+        onCommit={([value]) => change({ latency: latencyOf(value) })}
       />
       {hasTimers && (
         <>
@@ -116,9 +125,34 @@ export function TimingPanel() {
           {inVain} <Button onClick={() => store.newCluster(store.frame().servers.length)}>{texts.clients.usual}</Button>
         </p>
       )}
-      <Button variant="plain" onClick={() => store.showPanel('network')}>
-        {words.exact}
-      </Button>
+      <Fold label={words.more}>
+        <div className="field-grid">
+          <RangeSetting
+            labels={[network.latencyMin, network.latencyMax]}
+            value={quality.latency}
+            onChange={(to) => change({ latency: to })}
+          />
+          {(['loss', 'duplication'] as const).map((name) => (
+            <NumberSetting
+              key={name}
+              label={network[name]}
+              unit="%"
+              value={quality[name]}
+              range={PERCENT_INPUT_RANGE}
+              onChange={(to) => change({ [name]: to })}
+            />
+          ))}
+        </div>
+        <SelectField
+          label={network.shape}
+          value={quality.shape}
+          choices={LATENCY_SHAPES.map((value) => ({ value, label: network.shapes[value] }))}
+          onChange={(shape) => change({ shape })}
+        />
+      </Fold>
+      <Fold label={network.links}>
+        <NetworkLinkMatrix />
+      </Fold>
     </div>
   );
 }

@@ -10,9 +10,8 @@ export interface MembersPanelState {
   /** The voters in the leader's configuration or, if there's no leader, in the newest one on any server. */
   readonly voters: readonly ServerId[];
   readonly next: readonly ServerId[] | null;
-  /** The servers that are catching up. `round` is the leader's current catch-up round. */
+  /** The servers that are catching up. */
   readonly newcomers: readonly ServerId[];
-  readonly round: number;
 }
 
 const NONE: readonly ServerId[] = [];
@@ -27,12 +26,11 @@ export function membersPanelStateOf(frame: Frame): MembersPanelState {
     voters,
     next,
     newcomers: catchUp?.newcomers ?? NONE,
-    round: catchUp?.round ?? 0,
   };
 }
 
 /** The running leader with the highest term, or null. */
-export function runningLeaderOf({ servers }: Frame): ServerView | null {
+function runningLeaderOf({ servers }: Frame): ServerView | null {
   let best: ServerView | null = null;
   for (const server of servers) {
     if (server.role !== 'leader' || server.status === 'crashed') continue;

@@ -25,15 +25,13 @@ export interface ViolationSearchProps {
 export function ViolationSearch({ off, known, onClose }: ViolationSearchProps) {
   const store = useAppStore();
   const words = useTexts(DIALOG_TEXTS).rules.search;
-  const { id: protocol, switches } = useAppState(({ session }) => session.trace.kit);
+  const { id: protocol } = useAppState(({ session }) => session.trace.kit);
   const latest = useSyncExternalStore(violationSearchStore.subscribe, violationSearchStore.state);
   const searched = violationSearchStore.searched();
   const isThis = searched?.protocol === protocol && searched.off.join() === off.join();
   const state = isThis ? latest : IDLE;
   const [seed, setSeed] = useState(String(isThis ? searched.seed : 1));
-  const [asked, setAsked] = useState(false);
   const isFaulty = !(/^\d{1,10}$/.test(seed.trim()) && Number(seed) <= SEED_MAX);
-  const isWhole = off.length === 0 && switches.length > 0;
   const busy = isSearchRunning(state);
   const isOver = !busy && state.phase !== 'idle';
   const form = useRef<HTMLFormElement>(null);
@@ -42,8 +40,7 @@ export function ViolationSearch({ off, known, onClose }: ViolationSearchProps) {
     if (isOver) form.current?.scrollIntoView({ block: 'end' });
   }, [isOver]);
   const hunt = () => {
-    setAsked(true);
-    if (!isFaulty && !isWhole) violationSearchStore.start({ protocol, off, seed: Number(seed) });
+    if (!isFaulty) violationSearchStore.start({ protocol, off, seed: Number(seed) });
   };
   return (
     <form
@@ -57,7 +54,7 @@ export function ViolationSearch({ off, known, onClose }: ViolationSearchProps) {
       <HuntStatus state={state} most={searched === null ? 0 : totalSearchMoves(searched)} />
       {state.phase === 'idle' || state.phase === 'found' ? null : known}
       <p className="field__fault" aria-live="polite">
-        {isFaulty ? words.seedFault : asked && isWhole ? words.nothingChosen : ''}
+        {isFaulty ? words.seedFault : ''}
       </p>
       <div className="break__row">
         {state.phase === 'found' ? (

@@ -34,6 +34,9 @@ export interface OperationRow {
   /** The duration of a finished operation, in virtual microseconds; 0 while it is running. */
   readonly age: number;
   readonly attempts: number;
+  /** The key and the start of an answered read that bypassed the log, which may be stale. */
+  readonly readKey?: string;
+  readonly readAt?: number;
 }
 
 /** Removes the log index from a row if the protocol doesn't report indexes to clients. */
@@ -62,7 +65,18 @@ export function finishedOperationRow(id: number, finished: ClientView['recent'][
   const isRead = operation.type === 'get' || operation.type === 'read';
   const outcome = isRead && status !== 'fail' ? (status === 'ok' ? 'read' : 'unread') : status;
   const command = formatOperation(operation);
-  return { key: `${id} ${serial}`, command, outcome, target, index, value, age: finishedAt - invokedAt, attempts };
+  const read = operation.type === 'read' && status === 'ok' && { readKey: operation.key, readAt: invokedAt };
+  return {
+    ...read,
+    key: `${id} ${serial}`,
+    command,
+    outcome,
+    target,
+    index,
+    value,
+    age: finishedAt - invokedAt,
+    attempts,
+  };
 }
 
 function pendingRow(frame: Frame, { id }: ClientView, pending: ClientView['pending'][number]): OperationRow {

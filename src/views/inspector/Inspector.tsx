@@ -6,11 +6,11 @@ import { MessageInspector } from './MessageInspector';
 import { ServerInspector } from './ServerInspector';
 import './inspector.css';
 
-/** The commands that the inspector offers because a server's menu doesn't. */
-const NOT_IN_MENU: readonly UiCommandId[] = ['transfer', 'machine'];
+/** The inspector takes the place of the server's card, so it offers the card's main commands too. */
+const COMMANDS: readonly UiCommandId[] = ['crash', 'expireTimer', 'isolate', 'transfer', 'machine'];
 
 /** Shows the selected message or the most recently selected server, falling back to the leader or a candidate. */
-export function Inspector({ commands = NOT_IN_MENU }: { readonly commands?: readonly UiCommandId[] }) {
+export function Inspector({ commands = COMMANDS }: { readonly commands?: readonly UiCommandId[] }) {
   const { inspector } = useTexts().app.regions;
   const words = useTexts(INSPECTOR_TEXTS).app.server;
   const selection = useAppState((state) => state.view.selection);

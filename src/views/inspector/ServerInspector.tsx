@@ -18,7 +18,7 @@ import {
   useFrameSelector,
 } from '../../store';
 import { useUiCommand } from '../../store/commands/command-hooks';
-import { Button } from '../../ui';
+import { Button, onSingleClick } from '../../ui';
 import { RaftServerStateFields } from '../raft/RaftServerStateFields';
 import { InspectorField } from './InspectorField';
 import { type InspectorServerState, inspectorServerStateOf, isSameInspectorServerState } from './server-state';
@@ -131,7 +131,7 @@ function CommandButton({ id, server }: { readonly id: UiCommandId; readonly serv
     run();
   };
   return suits ? (
-    <Button disabled={!enabled} onClick={act}>
+    <Button disabled={!enabled} onClick={onSingleClick(act)}>
       {label}
     </Button>
   ) : null;

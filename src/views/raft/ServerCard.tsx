@@ -12,7 +12,7 @@ import { Button, Icon, MenuButton, onSingleClick } from '../../ui';
 import { useExampleWrite } from '../client/example-write';
 
 const MAIN: readonly UiCommandId[] = ['crash', 'expireTimer', 'isolate'];
-const REST: readonly UiCommandId[] = ['freeze', 'readHere', 'membership', 'compact', 'wipe', 'inspector'];
+const REST: readonly UiCommandId[] = ['inspector', 'freeze', 'readHere', 'membership', 'compact', 'wipe'];
 
 function fieldsOf({ servers }: Frame, id: ServerId) {
   if (id > servers.length) return null;

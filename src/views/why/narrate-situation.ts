@@ -1,5 +1,7 @@
 /** Describes the cluster's situation, for the headline and for the answer to its "Why?" button. */
+
 import type { AnyTransition } from '../../engine/sim';
+import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame } from '../../engine/trace/frame-types';
@@ -33,6 +35,9 @@ export interface NarrationOptions {
    */
   readonly isStepping?: boolean;
 }
+
+/** Recordings, and protocols that are narrated in rounds, are described one event at a time instead. */
+export const hasSituations = ({ kit, source }: Trace): boolean => !isNarratedInRounds(kit) && source.origin === null;
 
 export function narrateSituation(trace: Trace, frame: Frame, options: NarrationOptions): NarratedSituation {
   const { texts, narrator, isOwn, inWords, jumps, isStepping } = options;

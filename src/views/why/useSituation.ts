@@ -1,11 +1,10 @@
 import { useCallback } from 'react';
-import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import type { Frame } from '../../engine/trace/frame-types';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
 import type { NarratedSituation } from '../../steps/narration/narrated-situation';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { useNarrator } from '../explain/load-narrator';
-import { narrateSituation } from './narrate-situation';
+import { hasSituations, narrateSituation } from './narrate-situation';
 
 /**
  * Describes the cluster's situation. Returns null for recordings and for protocols that are narrated in rounds.
@@ -20,7 +19,7 @@ export function useSituation(inWords = false): NarratedSituation | null {
   const isOwn = useAppState(({ session }) => session.scenario === null || session.undoable);
   const select = useCallback(
     (frame: Frame): NarratedSituation | null => {
-      if (isNarratedInRounds(trace.kit) || trace.source.origin !== null) return null;
+      if (!hasSituations(trace)) return null;
       const [jumps, isStepping] = [store.isMotionReduced(), store.isHeld()];
       return narrateSituation(trace, frame, { texts, narrator, isOwn, inWords, jumps, isStepping });
     },

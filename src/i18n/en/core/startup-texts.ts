@@ -73,8 +73,9 @@ const stage = {
   partition: (sides: readonly (readonly number[])[]): string =>
     `The network is partitioned: ${sides.map(commonPhrases.servers).join('; ')}.`,
   /** A link that is cut in one direction or in both, or whose messages are held. */
-  link: (fault: 'one' | 'both' | 'held', from: number, to: number): string =>
-    `${{ one: 'Cut in one direction', both: 'Cut in both directions', held: 'Held' }[fault]}: ${server(from)} to ${server(to)}.`,
+  poorLink: { slow: 'slow', lossy: 'lossy' },
+  link: (fault: 'one' | 'both' | 'held' | 'slow' | 'lossy', from: number, to: number): string =>
+    `${{ one: 'Cut in one direction', both: 'Cut in both directions', held: 'Held', slow: 'Slow', lossy: 'Lossy' }[fault]}: ${server(from)} to ${server(to)}.`,
   message: messageSymbolNames,
   verdicts: decisionCardTexts,
   labels: lessonLabels,

@@ -11,6 +11,8 @@ export const uiCommandTexts = words({
   play: { label: 'Play or pause', states: ['Play', 'Pause'] },
   eventBack: { label: 'Previous event' },
   eventForward: { label: 'Next event' },
+  singleBack: { label: 'Previous event, including heartbeats' },
+  singleForward: { label: 'Next event, including heartbeats' },
   markBack: { label: 'Previous key moment' },
   markForward: { label: 'Next key moment' },
   serverBack: { label: 'Previous event on this server' },
@@ -64,7 +66,6 @@ export const uiCommandTexts = words({
   spreadTimers: { label: 'Time out one by one' },
   restartAll: { label: 'Restart all servers' },
   heal: { label: 'Heal the network' },
-  network: { label: 'Advanced network settings…', also: ['Network and links'] },
 
   selectMessage: { label: 'Select a message' },
   drop: { label: 'Drop the message' },
@@ -74,7 +75,7 @@ export const uiCommandTexts = words({
   read: { label: 'Send a read' },
   readHere: { label: 'Read its local copy' },
   write: { label: 'Send a write' },
-  compose: { label: 'Write or read…' },
+  compose: { label: 'Write or read…', also: ['Clients'] },
   crashClient: {
     label: 'Crash or restart the client',
     states: ['Crash the client', 'Restart the client'],
@@ -99,9 +100,8 @@ export const uiCommandTexts = words({
 
   undo: { label: 'Undo' },
   newCluster: { label: 'New cluster…', also: ['Protocol'] },
-  timing: { label: 'Timing and loss…', also: ['Latency', 'Client load'] },
-  options: { label: 'Protocol options…' },
-  rules: { label: 'Rules…', also: ['Break Raft'] },
+  timing: { label: 'Timing and loss…', also: ['Latency', 'Client load', 'Network and links', 'Slow link'] },
+  rules: { label: 'Rules…', also: ['Break Raft', 'Protocol options'] },
   scenarios: { label: 'Scenarios…' },
   nextGroup: { label: 'Next group' },
   branchHere: { label: 'Branch here' },

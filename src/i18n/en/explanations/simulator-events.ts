@@ -173,7 +173,8 @@ export const simulatorEventExplanations = {
   setLink: words(
     (f) => `What are the conditions on the link ${way(f)} now?`,
     (f) => `Messages ${way(f)} ${travel(f)}`,
-    (f) => `The link ${way(f)} was changed`,
+    (f) =>
+      `Messages ${way(f)} now take ${range(f.quality.latency)}${f.quality.loss > 0 ? `, and ${part(f.quality.loss)} are lost` : ''}`,
   ),
   drop: words(
     () => 'What happened to the message?',

@@ -170,6 +170,7 @@ const details: SituationTexts['details'] = {
   lostWrite: ({ writes }) => ({ button: writes.length === 1 ? 'Send again' : `Send ${writes.at(-1)} again` }),
   removed: () => ({ button: `Turn on “${booleanOptionNames.stickyLeader}”` }),
   deaf: () => ({ button: 'Turn on PreVote' }),
+  disrupted: () => ({ button: 'Turn on PreVote' }),
 };
 
 export const situationTexts: SituationTexts = { sentences: situationSentences, details };

@@ -67,7 +67,7 @@ export const faqTexts = {
     ask: 'What if a server can send but not receive?',
     answer:
       'No data is lost, but basic Raft can get stuck. If that server is the leader, it can’t commit anything, yet its heartbeats keep the others from replacing it. CheckQuorum fixes this by making it step down. If it’s a follower, it gets no heartbeats and keeps starting elections, forcing the leader to step down each time. PreVote prevents that.',
-    tryIt: 'Open Protocol options in the menu and turn on CheckQuorum. Who becomes the next leader?',
+    tryIt: 'Open Rules in the menu and turn on CheckQuorum. Who becomes the next leader?',
     also: 'asymmetric partition, one-way link, one way network failure, cannot receive, deaf leader, inbound traffic blocked, half open, partial network failure, firewall, iptables, unidirectional, can send but not receive, outgoing only, no new leader',
   },
 };

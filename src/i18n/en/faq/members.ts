@@ -24,7 +24,7 @@ export const faqTexts = {
     ask: 'Why does a removed server disrupt the cluster, and how do I stop it?',
     answer:
       'It may never learn that it was removed. It stops getting heartbeats, so it starts elections with higher and higher terms. An extra rule prevents the disruption: servers ignore vote requests while they’re hearing from a leader, and so does the leader itself. You should still shut the old server down.',
-    tryIt: 'Open Protocol options in the menu and turn off “Sticky leader”. What happens to the leader?',
+    tryIt: 'Open Rules in the menu and turn off “Sticky leader”. What happens to the leader?',
     also: 'removed node keeps requesting votes, disruptive servers, removed server elections, decommission',
   },
   'change-overwritten': {

@@ -194,7 +194,6 @@ export const algorithmTexts = {
     deleteConflict:
       'To cause a conflict, partition the network, send a write to the old leader, wait for a new leader, and heal the network.',
   } as Readonly<Record<string, string>>,
-  seeItBreak: 'See it break',
   write: 'Write this rule',
   print: 'Print or copy the pseudocode',
 };

@@ -96,5 +96,7 @@ export const clientTexts = {
     onlyWrites
       ? 'This protocol supports only writes here. Type x ← 8 to set a value.'
       : 'Type x ← 8 to set, x += 8 to append, x++ to increment, x:1→2 to compare and set, or x? to read.',
-  more: 'More operations and read modes',
+  more: 'More operations',
+  stale: (value: string | null, newer: string) =>
+    `stale: returned ${value || 'nothing'}, but ${newer} was already committed`,
 };

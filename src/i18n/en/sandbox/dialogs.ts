@@ -71,7 +71,6 @@ export const violationSearchTexts = {
     'The search crashes servers, cuts links, and drops messages, then shows the shortest run it can find that violates a safety property.',
   seed: 'Seed',
   seedFault: 'The seed must be a whole number up to 4,294,967,295.',
-  nothingChosen: 'Turn off at least one rule first.',
   hunt: 'Find what breaks',
   pause: 'Pause',
   resume: 'Resume',
@@ -126,17 +125,13 @@ export const dialogTexts = {
         'Without these rules, Raft is still safe, but the cluster may stall or lose a healthy leader. Searching for safety violations won’t find anything here.',
     } as Readonly<Record<string, string>>,
     breaks: (what: string): string => `Without this rule, ${what}`,
-    on: 'on',
-    off: 'off',
-    inAlgorithm: 'Some of these rules are single lines of the algorithm, and you can switch them off there.',
-    openAlgorithm: 'Show the algorithm',
-    lineRules: 'Rules that are lines of the algorithm',
+    moreRules: 'More rules',
+    moreOptions: 'More options',
+    needs: (option: string): string => `This has no effect while “${option}” is off.`,
     allOn: 'All rules on',
-    count: (off: number, all: number): string =>
-      off === 0 ? `All ${all} rules are on.` : `${off} of ${all} rules ${off === 1 ? 'is' : 'are'} off.`,
     fresh: 'New cluster with these rules',
-    shortest: 'Show the shortest way to break it',
-    shortestOf: (name: string): string => `Show the shortest way to break it: ${name}`,
+    seeItBreak: 'See it break',
+    shortestOf: (name: string): string => `See it break: ${name}`,
     measure: 'Measure the impact',
     measureOf: (name: string): string => `Measure the impact: ${name}`,
     measuring: (done: number, of: number): string => `Measuring: ${done} of ${of} runs`,
@@ -152,7 +147,6 @@ export const dialogTexts = {
   },
 
   options: {
-    intro: 'These options vary between Raft implementations. Changes take effect from the current moment.',
     noop: 'No-op on election',
     noopHint: 'A new leader immediately appends an empty entry. Committing it also commits everything before it (§8).',
     conflictHint: 'Conflict hint',
@@ -162,7 +156,8 @@ export const dialogTexts = {
     pipelineHint: 'The leader sends new entries before earlier ones are acknowledged.',
     batchMax: 'Max entries per AppendEntries',
     preVote: 'PreVote',
-    preVoteHint: 'A server asks whether it could win before it starts a new term (D§9.6).',
+    preVoteHint:
+      'A server asks whether it could win before it starts a new term, so it can’t disrupt the leader after being isolated (D§9.6).',
     checkQuorum: 'CheckQuorum',
     checkQuorumHint: 'A leader steps down if it doesn’t hear from a majority within an election timeout (D§6.2).',
     stickyLeader: 'Sticky leader',
@@ -175,26 +170,27 @@ export const dialogTexts = {
     followerReadsHint:
       'A follower asks the leader for its ReadIndex and answers the client itself (D§6.4), as in etcd and TiKV.',
     snapshotEvery: 'Entries between snapshots',
-    snapshotHint: 'Enter 0 to take snapshots only manually.',
+    snapshots: 'Automatic snapshots',
+    snapshotHint:
+      'Servers replace applied entries with a snapshot. A follower that missed those entries gets the snapshot instead (§7).',
     priorities: 'Priorities',
     prioritiesHint:
       'The leader transfers leadership to the server with the highest priority. A server with priority 0 never becomes the leader. Equal priorities have no effect.',
-    entries: 'entries',
   },
 
   members: {
-    intro: 'Choose the voting members. The leader makes the change as soon as it can.',
+    intro: 'Select servers to add or remove them.',
     noLeader: 'There’s no leader to make the change right now.',
-    leader: (id: number): string => `The request goes to ${server(id)}, the leader`,
     method: 'Method',
     single: 'One at a time',
     joint: 'Joint consensus',
     singleHint: 'One server joins or leaves, so the old and new majorities always overlap (D§4.1).',
     jointHint: 'Allows any change. During the transition, every decision needs a majority of both configurations (§6).',
     votes: (id: number): string => `${server(id)} votes`,
-    now: 'current voter',
-    learner: (round: number): string => `catching up, round ${round}`,
-    spare: 'spare',
+    now: 'voter',
+    unstarted: 'new',
+    learner: 'learner',
+    spare: 'out',
     old: 'Old configuration',
     new: 'New configuration',
     majority: (ids: readonly number[], majority: number): string =>
@@ -202,33 +198,24 @@ export const dialogTexts = {
     nobody: 'nobody',
     change: 'Change members',
     addSpare: 'Add a spare',
-    addVoter: 'Add a voter',
-    addHint: 'A new server catches up as a learner before it becomes a voter.',
-    pending: 'Change in progress:',
   },
 
   compose: {
     client: 'Client',
     clientName: (id: number): string => `Client ${id}`,
-    kind: 'Operation',
-    kinds: { put: 'Set', append: 'Append', inc: 'Increment', cas: 'Compare and set', get: 'Read' },
-    key: 'Key',
-    value: 'Value',
-    expected: 'Expected value (blank for empty)',
     mode: 'Read mode',
     modes: {
-      log: 'Through the log',
+      log: 'Log',
       readIndex: 'ReadIndex',
-      lease: 'Leader lease',
+      lease: 'Lease',
       stale: 'Stale',
     },
-    consul: { readIndex: 'Consul: consistent', lease: 'similar to Consul’s default', stale: 'Consul: stale' },
     promises: {
       log: 'The read goes through the log. It’s linearizable, but it costs as much as a write.',
       readIndex:
         'The leader confirms its leadership with a majority before answering. This is linearizable and doesn’t need a log entry (D§6.4).',
       lease:
-        'The leader answers immediately while it holds a lease, during which no other server can be elected. This is linearizable as long as clock drift is bounded and you don’t force an early timeout (D§6.4.1). It requires “Sticky leader” and falls back to ReadIndex when there’s no lease. Consul’s default reads are similar but can be stale just after a leader change.',
+        'The leader answers immediately while it holds a lease, during which no other server can be elected. This is linearizable as long as clock drift is bounded and you don’t force an early timeout (D§6.4.1). It requires “Sticky leader” and falls back to ReadIndex when there’s no lease.',
       stale:
         'Any server answers from its own state machine. This is fast and works without a leader, but the value may be stale.',
     },
@@ -250,7 +237,9 @@ export const dialogTexts = {
   },
 
   scenarios: {
-    intro: 'Each scenario shows one idea. It plays up to the key moment and pauses there.',
+    filter: (all: number): string => `Search all ${all} scenarios`,
+    showAll: 'Show all',
+    noMatch: 'No scenarios match your search.',
     none: 'There are no scenarios for this protocol.',
     topics: {
       works: 'How it works and how it fails',

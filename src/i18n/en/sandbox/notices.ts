@@ -118,8 +118,7 @@ export const noticeTexts = {
   branchDeleted: (facts: { readonly name: string }): string => `Deleted ${facts.name}. Use Undo to restore it.`,
   noServer: (): string => 'Select a server first, then step through its events.',
   noStep: (): string => 'Nothing like that happens in the next ten simulated seconds.',
-  undone: ({ at, kept }: { readonly at: number; readonly kept: string | null }): string =>
-    `Undone. You’re back at ${formatInstant(at)}.${kept === null ? '' : ` Everything after that is saved as branch ${kept}.`}`,
+  undone: ({ at }: { readonly at: number }): string => `Undone. You’re back at ${formatInstant(at)}.`,
   nothingToDrop: () => 'There’s no message to drop, because none can get through right now.',
   nothingToUndo: (): string => 'There is nothing to undo.',
   queued: ({ count }: { readonly count: number }): string =>

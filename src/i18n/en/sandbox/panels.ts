@@ -5,15 +5,11 @@ import type { VoterCounts } from '../core/startup-texts';
 const { server } = commonPhrases;
 
 export const toolPanelTexts = {
-  apply: 'Apply',
-
   panels: {
     members: 'Members',
-    options: 'Protocol options',
     rules: 'Rules',
     scenarios: 'Scenarios',
     partition: 'Partition',
-    network: 'Advanced network settings',
     machine: (id: number) => (id === 0 ? 'Clock and disk' : `${server(id)}’s clock and disk`),
     timing: 'Timing and loss',
     branches: 'Branches',
@@ -49,7 +45,7 @@ export const toolPanelTexts = {
   },
 
   network: {
-    scope: 'Applies to',
+    scope: 'Loss and latency on',
     all: 'all links',
     one: (from: number, to: number) => `${server(from)} → ${server(to)}`,
     latencyMin: 'Minimum latency',
@@ -58,7 +54,9 @@ export const toolPanelTexts = {
     shapes: { uniform: 'uniform', triangular: 'triangular', tail: 'long tail' },
     loss: 'Lost',
     duplication: 'Duplicated',
-    links: 'Individual links',
+    links: 'Cut or hold a link',
+    oneWay: 'One direction',
+    both: (one: number, other: number) => `${server(one)} – ${server(other)}`,
     linksHint: 'Rows are senders and columns are receivers.',
     mode: 'Click action',
     modes: { cut: 'Cut', hold: 'Hold' },
@@ -72,12 +70,9 @@ export const toolPanelTexts = {
 
   machine: {
     rate: 'Clock speed',
-    rateUnit: '× real time',
     offset: 'Clock ahead by',
     diskMin: 'Fastest disk write',
     diskMax: 'Slowest disk write',
-    clock: 'Clock',
-    disk: 'Disk',
     noServer: 'Select a server first.',
   },
 
@@ -88,23 +83,19 @@ export const toolPanelTexts = {
     requests: (perSecond: number) => (perSecond === 0 ? 'manual only' : `up to ${perSecond}/s`),
     waitsForReplies: 'The client waits for each reply before it sends again, so latency limits the load.',
     needsElection: 'You’ll see the effect in the next election.',
-    exact: 'Advanced network settings…',
+    more: 'Latency and loss in detail',
   },
 
   timing: {
-    intro: 'Each election timeout is chosen at random between the minimum and maximum.',
     range: 'Election timeouts',
     electionMin: 'Minimum election timeout',
     electionMax: 'Maximum election timeout',
     heartbeat: 'Heartbeat interval',
-    risky: 'Heartbeats are too far apart, so followers will keep starting elections.',
   },
 
   faults: {
     number: 'Enter a number.',
     range: (min: string, max: string) => `Enter a value from ${min} to ${max}.`,
-    order: 'The maximum can’t be less than the minimum.',
-    above: 'The maximum must be greater than the minimum.',
   },
 
   clients: {
@@ -134,6 +125,7 @@ export const toolPanelTexts = {
     seed: 'Seed (leave empty for a random one)',
     seedFault: 'Enter a whole number from 0 to 4,294,967,295.',
     create: 'Create',
+    more: 'More settings',
   },
 
   share: {

@@ -47,6 +47,7 @@ export const tourTexts = {
   chapter: (title: string) => `More on this: ${title}`,
   startAgain: 'Start over',
   backToAlgorithm: 'Back to the algorithm',
+  backToSandbox: 'Back to the sandbox',
   backTo: (title: string) => `Back to “${title}”`,
   partOf: (number: number, count: number) => `Part ${number} of ${count}`,
   takeBack: 'Try again',

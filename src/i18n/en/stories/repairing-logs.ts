@@ -1,5 +1,5 @@
 export const chapterCaptions = {
-  tryIt: 'Under “Protocol options”, turn on the conflict hint. How many requests does each follower reject now?',
+  tryIt: 'Under “Rules”, turn on the conflict hint. How many requests does each follower reject now?',
   parts: {
     diverged: 'Inconsistent logs',
     repair: 'Repaired',

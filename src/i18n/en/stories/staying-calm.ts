@@ -1,6 +1,6 @@
 export const chapterCaptions = {
   tryIt:
-    'Isolate a follower for a while, then reconnect it. Try again with PreVote on, under “Protocol options”. Is the leader still disrupted?',
+    'Isolate a follower for a while, then reconnect it. Try again with PreVote on, under “Rules”. Is the leader still disrupted?',
   parts: {
     returns: 'Back from a partition',
     prevote: 'PreVote',
@@ -26,8 +26,7 @@ export const chapterCaptions = {
     },
     again: {
       say: '{leader} wins term {leaderTerm}, and writes resume. The whole disruption came from a server that could never have won.',
-      tryIt:
-        'Turn on PreVote under “Protocol options”, let it run, and heal the network after a while. What is different?',
+      tryIt: 'Turn on PreVote under “Rules”, let it run, and heal the network after a while. What is different?',
     },
     ask: {
       say: 'Here’s the same partition with PreVote. Before {actor} starts an election, it asks whether it could win. Asking doesn’t change its term, which stays at {actorTerm}.',

@@ -47,8 +47,9 @@ const stage: Stage = {
     [server(id), state, term !== null && `任期 ${term}`, ...rest].filter(Boolean).join('，'),
   holds: (values) => (values.length === 0 ? '什么也没存' : `存着 ${values.join('、')}`),
   partition: (sides) => `网络已分区：${sides.map((side) => commonPhrases.servers(side)).join('；')}。`,
+  poorLink: { slow: '慢', lossy: '丢包' },
   link: (fault, from, to) =>
-    `${{ one: '单向断开', both: '双向断开', held: '被拦截' }[fault]}：${server(from)} 到 ${server(to)}。`,
+    `${{ one: '单向断开', both: '双向断开', held: '被拦截', slow: '延迟高', lossy: '丢包多' }[fault]}：${server(from)} 到 ${server(to)}。`,
   message: messageSymbolNames,
   verdicts: decisionCardTexts,
   labels: lessonLabels,

@@ -8,6 +8,8 @@ export const uiCommandTexts: typeof enActions = {
   play: { label: '播放或暂停', states: ['播放', '暂停'] },
   eventBack: { label: '后退一个事件' },
   eventForward: { label: '前进一个事件' },
+  singleBack: { label: '后退一个事件（含心跳）' },
+  singleForward: { label: '前进一个事件（含心跳）' },
   markBack: { label: '上一个关键时刻' },
   markForward: { label: '下一个关键时刻' },
   serverBack: { label: '该节点的上一个事件' },
@@ -59,7 +61,6 @@ export const uiCommandTexts: typeof enActions = {
   spreadTimers: { label: '让大家依次超时' },
   restartAll: { label: '重启所有节点' },
   heal: { label: '全部恢复' },
-  network: { label: '精确数值与链路…', also: ['网络与链路'] },
 
   selectMessage: { label: '选择消息' },
   drop: { label: '丢弃消息' },
@@ -69,7 +70,7 @@ export const uiCommandTexts: typeof enActions = {
   read: { label: '客户端读取' },
   readHere: { label: '直接读它的副本' },
   write: { label: '客户端写入' },
-  compose: { label: '写入或读取…' },
+  compose: { label: '写入或读取…', also: ['客户端'] },
   crashClient: {
     label: '使客户端崩溃或重启',
     states: ['使客户端崩溃', '重启客户端'],
@@ -94,9 +95,8 @@ export const uiCommandTexts: typeof enActions = {
 
   undo: { label: '撤销' },
   newCluster: { label: '新建集群…', also: ['协议'] },
-  timing: { label: '时间与丢包…', also: ['延迟', '客户端负载'] },
-  options: { label: '协议选项…' },
-  rules: { label: '规则…', also: ['破坏 Raft'] },
+  timing: { label: '时间与丢包…', also: ['延迟', '客户端负载', '网络与链路', '慢链路'] },
+  rules: { label: '规则…', also: ['破坏 Raft', '协议选项'] },
   scenarios: { label: '场景…' },
   nextGroup: { label: '下一个组' },
   branchHere: { label: '在此处分支' },

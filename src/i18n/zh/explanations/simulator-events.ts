@@ -162,7 +162,8 @@ export const simulatorEventExplanations: typeof en = {
   setLink: words(
     (f) => `${way(f)}现在状况如何？`,
     (f) => `从 ${me(f)} 到 ${you(f)} 的消息${travel(f)}`,
-    (f) => `${way(f)}状况改变`,
+    (f) =>
+      `${me(f)} 到 ${you(f)} 的消息现在要走 ${range(f.quality.latency)}${f.quality.loss > 0 ? `，丢失 ${formatPercent(f.quality.loss)}` : ''}`,
   ),
   drop: words(
     () => '这条消息怎么了？',

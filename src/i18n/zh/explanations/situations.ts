@@ -151,6 +151,7 @@ const details: SituationTexts['details'] = {
   lostWrite: ({ writes }) => ({ button: writes.length === 1 ? '再发一次' : `重发 ${writes.at(-1)}` }),
   removed: () => ({ button: `打开“${booleanOptionNames.stickyLeader}”` }),
   deaf: () => ({ button: '打开 PreVote' }),
+  disrupted: () => ({ button: '打开 PreVote' }),
 };
 
 export const situationTexts: SituationTexts = { sentences: situationSentences, details };

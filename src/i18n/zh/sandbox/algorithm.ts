@@ -145,7 +145,6 @@ export const algorithmTexts: typeof en = {
     `过去 ${seconds} 秒模拟时间内，${isCondition ? '这个条件在任何节点上都不曾成立' : '没有节点执行过这一行'}。`,
   skipped: (extension) => `涉及${extension}的步骤不在伪代码的范围内，没有计入。`,
   recipes: { deleteConflict: '要制造冲突，可以先切断网络，向旧领导者写入，等选出新领导者后再恢复网络。' },
-  seeItBreak: '看它如何出错',
   write: '自己写这条规则',
   print: '打印或复制伪代码',
 };

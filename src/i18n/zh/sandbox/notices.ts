@@ -93,8 +93,7 @@ export const noticeTexts: typeof enNotices = {
   branchDeleted: ({ name }) => `已删除：${name}。撤销即可恢复。`,
   noServer: () => '请先选择一个节点，之后便可逐个浏览它的事件。',
   noStep: () => '接下来十个虚拟秒内没有这样的时刻。',
-  undone: ({ at, kept }) =>
-    `已撤销，回到了 ${formatInstant(at)}。${kept === null ? '' : `此后发生的一切已存为分支 ${kept}。`}`,
+  undone: ({ at }) => `已撤销，回到了 ${formatInstant(at)}。`,
   nothingToDrop: () => '现在没有任何消息能送达，所以也没有可丢弃的消息。',
   nothingToUndo: () => '没有可以撤销的操作。',
   queued: ({ count }) => `${count === 1 ? '这个请求' : `有 ${count} 个请求`}排在你之前的请求后面，等选出领导者再发送。`,

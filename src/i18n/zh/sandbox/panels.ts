@@ -4,15 +4,11 @@ import { commonPhrases } from '../core/common-phrases';
 const { server } = commonPhrases;
 
 export const toolPanelTexts: typeof en = {
-  apply: '应用',
-
   panels: {
     members: '成员',
-    options: '协议选项',
     rules: '规则',
     scenarios: '场景',
     partition: '网络分区',
-    network: '精确数值与链路',
     machine: (id) => (id === 0 ? '时钟与磁盘' : `${server(id)} 的时钟与磁盘`),
     timing: '时间与丢包',
     branches: '分支',
@@ -48,7 +44,7 @@ export const toolPanelTexts: typeof en = {
   },
 
   network: {
-    scope: '适用于',
+    scope: '丢包与延迟用于',
     all: '所有链路',
     one: (from, to) => `${server(from)} → ${server(to)}`,
     latencyMin: '最小延迟',
@@ -57,7 +53,9 @@ export const toolPanelTexts: typeof en = {
     shapes: { uniform: '均匀', triangular: '集中在中间', tail: '少数很晚到达' },
     loss: '丢包率',
     duplication: '重复率',
-    links: '单向链路',
+    links: '切断或拦截链路',
+    oneWay: '单向',
+    both: (one, other) => `${server(one)} – ${server(other)}`,
     linksHint: '每行是发送方，每列是接收方。',
     mode: '点按的作用',
     modes: { cut: '切断', hold: '拦截' },
@@ -71,12 +69,9 @@ export const toolPanelTexts: typeof en = {
 
   machine: {
     rate: '时钟速度',
-    rateUnit: '× 真实时间',
     offset: '时钟快了',
     diskMin: '最快写盘',
     diskMax: '最慢写盘',
-    clock: '时钟',
-    disk: '磁盘',
     noServer: '请先选择一个节点。',
   },
 
@@ -87,23 +82,19 @@ export const toolPanelTexts: typeof en = {
     requests: (perSecond) => (perSecond === 0 ? '只手动发送' : `≤ ${perSecond} 个/秒`),
     waitsForReplies: '客户端收到答复才发下一个请求，所以实际负载受延迟限制。',
     needsElection: '下一次选举时才看得出效果。',
-    exact: '精确数值与链路…',
+    more: '延迟与丢包的详细设置',
   },
 
   timing: {
-    intro: '选举超时每次都在最短与最长之间随机选取。',
     range: '选举超时',
     electionMin: '最短选举超时',
     electionMax: '最长选举超时',
     heartbeat: '心跳间隔',
-    risky: '心跳间隔太长：跟随者会不断发起选举。',
   },
 
   faults: {
     number: '请输入一个数。',
     range: (min, max) => `应在 ${min} 到 ${max} 之间。`,
-    order: '最大值不能小于最小值。',
-    above: '最大值必须大于最小值。',
   },
 
   clients: {
@@ -130,6 +121,7 @@ export const toolPanelTexts: typeof en = {
     seed: '种子（留空则随机）',
     seedFault: '应为 0 到 4,294,967,295 的整数。',
     create: '开始',
+    more: '更多设置',
   },
 
   share: {

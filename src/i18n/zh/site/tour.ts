@@ -38,6 +38,7 @@ export const tourTexts: typeof english = {
   chapter: (title) => `细讲：${title}`,
   startAgain: '从头再来',
   backToAlgorithm: '回到算法',
+  backToSandbox: '回到沙盒',
   backTo: (title: string) => `回到“${title}”`,
   partOf: (number, count) => `第 ${number}/${count} 节`,
   takeBack: '再试一次',

@@ -1,7 +1,7 @@
 import type { chapterCaptions as en } from '../../en/stories/repairing-logs';
 
 export const chapterCaptions: typeof en = {
-  tryIt: '在“协议选项”中打开冲突提示。现在每个跟随者要拒绝几次？',
+  tryIt: '在“规则”中打开冲突提示。现在每个跟随者要拒绝几次？',
   parts: {
     diverged: '日志不一致',
     repair: '逐一修复',

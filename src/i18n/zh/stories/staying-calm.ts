@@ -1,7 +1,7 @@
 import type { chapterCaptions as en } from '../../en/stories/staying-calm';
 
 export const chapterCaptions: typeof en = {
-  tryIt: '把一个跟随者隔离一阵再接回来。然后在“协议选项”中打开 PreVote，再来一次。它打扰了谁？',
+  tryIt: '把一个跟随者隔离一阵再接回来。然后在“规则”中打开 PreVote，再来一次。它打扰了谁？',
   parts: {
     returns: '分区后重新加入',
     prevote: 'PreVote',
@@ -27,7 +27,7 @@ export const chapterCaptions: typeof en = {
     },
     again: {
       say: '{leader} 在任期 {leaderTerm} 当选，写入得以继续。白白重新选举，只因为一个根本选不上的节点。',
-      tryIt: '在“协议选项”中打开 PreVote，往下运行，过一阵再恢复网络。有什么不同？',
+      tryIt: '在“规则”中打开 PreVote，往下运行，过一阵再恢复网络。有什么不同？',
     },
     ask: {
       say: '同样被隔离，但启用 PreVote：{actor} 参选之前，先问自己能不能选上。只是问问，任期不变，还是 {actorTerm}。',

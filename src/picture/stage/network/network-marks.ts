@@ -1,5 +1,7 @@
-/** Draws network failures: partitions, and single links that are broken or held. */
+/** Draws network failures: partitions, and single links that are broken, held, slow, or lossy. */
+
 import { cross, pairs, range } from 'd3';
+import { isLinkCut } from '../../../engine/sim';
 import { directedLinkIndex } from '../../../engine/sim/cluster-state';
 import { LAYER, type Mark } from '../../marks/mark-types';
 import { type Point, pointOnCurve, type QuadraticCurve, sideOfLine } from '../../primitives/geometry';
@@ -11,6 +13,7 @@ import type { StageScene } from '../scene/stage-scene';
 export const BLOCKED_AT = { broken: 0.5, held: 0.86 };
 
 const SAMPLES = 24;
+const LABEL_FONT = 14;
 
 const stepsOf = (curve: QuadraticCurve) => pairs(range(SAMPLES + 1).map((i) => pointOnCurve(curve, i / SAMPLES)));
 
@@ -22,6 +25,16 @@ export function shareAtCut(way: QuadraticCurve, cuts: readonly QuadraticCurve[])
   const pieces = cuts.flatMap(stepsOf);
   const step = stepsOf(way).findIndex((one) => pieces.some((piece) => crosses(one, piece)));
   return step < 0 ? null : step / SAMPLES;
+}
+
+/** A point beside the middle of a path, on the side toward which it bends. */
+function labelPointOf(way: QuadraticCurve): Point {
+  const { a, b } = way;
+  const { x, y } = pointOnCurve(way, 0.5);
+  const [across, down] = [a.y - b.y, b.x - a.x];
+  const side = Math.sign((x - a.x) * across + (y - a.y) * down) || 1;
+  const scale = (side * LABEL_FONT) / Math.hypot(across, down);
+  return { x: x + 1.5 * scale * across, y: y + scale * down };
 }
 
 export function networkMarks({ layout, network, cuts, servers, texts, view }: StageScene): Mark[] {
@@ -63,7 +76,35 @@ export function networkMarks({ layout, network, cuts, servers, texts, view }: St
       ),
     ];
   });
+  const faultOf = (from: number, to: number) => {
+    const own = network.links[directedLinkIndex(from, to)];
+    if (own === undefined || isLinkCut(network, from, to)) return null;
+    return own.latency.max > network.quality.latency.max ? 'slow' : own.loss > network.quality.loss ? 'lossy' : null;
+  };
+  const poorLinks = (view.showsPoorLinks ? cross(ids, ids) : []).flatMap(([from, to]): Mark[] => {
+    const fault = faultOf(from, to);
+    const isMutual = fault === faultOf(to, from);
+    if (fault === null || (isMutual && from > to)) return [];
+    const way = layout.wayBetween(from, to);
+    const key = `link ${from} ${to} ${fault}`;
+    return [
+      line(key, 'broken-link', curvePath(way), texts.link(fault, from, to)),
+      ...(isMutual ? [] : [line(`${key} head`, 'fault', arrowHeadPath(way))]),
+      {
+        type: 'text',
+        key: `${key} label`,
+        text: texts.poorLink[fault],
+        look: 'fault',
+        font: LABEL_FONT,
+        anchor: 'middle',
+        layer: LAYER.ways,
+        opacity: 1,
+        ...labelPointOf(way),
+      },
+    ];
+  });
   return [
+    ...poorLinks,
     ...cuts.map((cut, i) => line(`cut ${i} of ${sides.join('|')}`, 'cut', curvePath(cut), texts.partition(sides))),
     ...links,
   ];

@@ -1,0 +1,40 @@
+/** Finds the events that Next and Previous stop at, which leave out idle heartbeats and repeated retries. */
+import type { AnyTransition, Microseconds, Transition } from '../../engine/sim';
+import { findTransitionAfter, findTransitionBefore } from '../../engine/trace/find-transitions';
+import { transitionAt } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
+import type { TimeDirection } from '../app-state';
+
+const SHOWN_STATE = ['role', 'currentTerm', 'votedFor', 'commitIndex', 'log', 'snapshot'] as const;
+
+function isNotable(transition: AnyTransition): boolean {
+  const { kind, before, after, events, flight, rules } = transition as Transition;
+  if (kind === 'action' || events.some(({ type }) => type === 'invoke' || type === 'return')) return true;
+  if (before === null || after === null) return false;
+  if (SHOWN_STATE.some((name) => before[name] !== after[name])) return true;
+  switch (flight?.packet.type) {
+    case 'AppendEntries':
+      return rules.includes('failConsistencyCheck') || rules.includes('refuseOlderTerm');
+    case 'AppendEntriesResponse':
+      return !flight.packet.success || rules.includes('serveRead') || rules.includes('advanceMatch');
+    case 'RequestVoteResponse':
+    case 'PreVoteResponse':
+      return before.role.endsWith('candidate');
+    case 'ClientRequest':
+      return flight.packet.command.operation.type === 'read';
+    default:
+      return kind === 'deliver';
+  }
+}
+
+/**
+ * The time of the next or previous notable event in a simulated Raft run. Returns null if the step should go to the
+ * adjacent event instead, which lets the reader step through an idle cluster's heartbeats and back again.
+ */
+export function adjacentNotableTime(trace: Trace, time: Microseconds, direction: TimeDirection): Microseconds | null {
+  const next = () => findTransitionAfter(trace, time, isNotable)?.at ?? null;
+  if (direction > 0) return next();
+  const here = transitionAt(trace, time);
+  if (here?.at === time && !isNotable(here) && next() === null) return null;
+  return findTransitionBefore(trace, time, isNotable)?.at ?? 0;
+}
