@@ -1,5 +1,5 @@
 /** The line whose details are open, and the search for a step that runs it. */
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { findStepRunning, type LineSearchResult } from '../../engine/listing/find-steps';
 import type { ListingStep } from '../../engine/listing/listing-step';
 import { useAppState, useAppStore } from '../../store';
@@ -42,9 +42,16 @@ export function useSelectedLine(staysOpen: boolean): LineSelection {
     const onArrive = () => arrive.current(step, id);
     return store.playTo({ until: step.transition.at, hurries: true, waits: true, onArrive });
   }, [store, trace, isArmed, isPlaying, id]);
+  const lastRun = useRef(store.getState().session.run);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only the reader's action resumes a search, not a pause.
   useEffect(() => {
-    if (isArmed && id !== null && findStepRunning(trace, store.time(), 1, id).step !== undefined) search(1);
+    const { run } = store.getState().session;
+    const { config, actions } = lastRun.current;
+    lastRun.current = run;
+    const hasActed = run.config === config && run.actions.slice(-1).some((action) => !actions.includes(action));
+    // Undo, another run, or another Raft group ends the search, which would otherwise start playback unasked.
+    if (!hasActed) setState(at(id));
+    else if (isArmed && id !== null && findStepRunning(trace, store.time(), 1, id).step !== undefined) search(1);
   }, [trace]);
   const search = (direction: -1 | 1) => {
     if (id === null) return;

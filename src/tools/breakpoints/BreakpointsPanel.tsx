@@ -118,6 +118,11 @@ function LoopFields() {
   const order =
     start.fault === null && end.fault === null && end.value - start.value < MIN_RANGE_LENGTH ? texts.order : null;
   const isFaulty = start.fault !== null || end.fault !== null || order !== null;
+  const endHere = () => {
+    // The start in the field may not have been applied yet.
+    if (start.fault === null && Math.abs(store.time() - start.value) >= MIN_RANGE_LENGTH) store.setLoop(start.value);
+    store.markLoop('to');
+  };
   return (
     <form
       className="time-tools stack"
@@ -133,7 +138,7 @@ function LoopFields() {
         <NumberField label={texts.from} unit="ms" text={from} fault={start.fault} onChange={setFrom} />
         <Button onClick={() => store.markLoop('from')}>{texts.fromHere}</Button>
         <NumberField label={texts.to} unit="ms" text={to} fault={end.fault ?? order} onChange={setTo} />
-        <Button onClick={() => store.markLoop('to')}>{texts.toHere}</Button>
+        <Button onClick={endHere}>{texts.toHere}</Button>
       </div>
       <div className="wrap">
         <Button type="submit" variant="primary" disabled={isFaulty}>
