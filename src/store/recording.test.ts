@@ -102,3 +102,14 @@ test('a recording that counts from S0 keeps its names and opens at the first mis
   expect(serverName(1)).toBe('S1');
   store.dispose();
 });
+
+test('a loop that reaches past the end of a recording still repeats', () => {
+  const { store, page } = createFakeEnvironment();
+  store.openRecording(recording());
+  store.setLoop(25_000, 300_000);
+  store.seek(29_900);
+  store.play();
+  for (let frame = 0; frame < 4; frame++) page.pass(16);
+  expect(store.getState().playback.playing).toBe(true);
+  expect(store.time()).toBeLessThan(29_900);
+});

@@ -4,12 +4,12 @@ import type { PlaybackLoop } from '../app-state';
 import { patchAppState, type StoreInternals } from '../store-internals';
 import { MAX_PLAYHEAD_TIME, movePlayheadTo } from './playhead';
 
-/** Returns to the start of the loop when the play head is at its end or outside. */
+/** Returns to the start of the loop when the play head is outside it, at its end, or at the end of a recording. */
 export function keepPlayheadInLoop({ playhead, state }: StoreInternals): void {
   const { loop } = state.getState().playback;
   if (loop?.to == null) return;
   const now = playhead.time + playhead.carry;
-  if (now < loop.from || now >= loop.to) movePlayheadTo(playhead, loop.from);
+  if (now < loop.from || now >= Math.min(loop.to, playhead.trace.source.end)) movePlayheadTo(playhead, loop.from);
 }
 
 /** The shortest loop, in virtual microseconds. */

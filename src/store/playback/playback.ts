@@ -95,11 +95,13 @@ function advance(core: StoreInternals, elapsed: number, usual: number): void {
   if (found !== null && playRequest?.passesViolations) showNotice(core, { type: 'broken', violation: found });
   const violation = playRequest?.passesViolations ? null : found;
   const stop = firstBreakpointHit(playhead.trace, breakpoints, before, violation?.at ?? after);
+  const { end } = playhead.trace.source;
+  const repeats = loop?.to != null && loop.from < end;
   // If a violation and a breakpoint happen at the same time, report the violation.
   if (stop !== null && stop.at !== violation?.at) stopAt(core, stop.at, { type: 'stopped', stop });
   else if (violation !== null) stopAt(core, violation.at, { type: 'broken', violation });
   else if (arrives && toClimax === null) finishPlayRequest(core);
-  else if (arrives || playhead.time >= playhead.trace.source.end) pause(core);
+  else if (arrives || (playhead.time >= end && !repeats)) pause(core);
 }
 
 /**
