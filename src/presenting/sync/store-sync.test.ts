@@ -84,6 +84,17 @@ describe('two windows', () => {
     expect(a.sync.peers().get('b')?.digest).toBe(a.digest());
   });
 
+  test('keep their loop after an action, and drop it for another cluster', () => {
+    const { wire, a, b } = two();
+    for (const { store } of [a, b]) store.setLoop(50_000, 200_000);
+    a.store.act({ type: 'crash', server: 2 });
+    wire.flow();
+    expect(b.store.getState().playback.loop).toEqual({ from: 50_000, to: 200_000 });
+    a.store.openRun(createRaftRun(9), 0);
+    wire.flow();
+    expect(b.store.getState().playback.loop).toBeNull();
+  });
+
   test('stay at the same instant when another run opens at the one that was shown', () => {
     const { wire, a, b, seeSame } = two();
     a.store.openRun(createRaftRun(9), a.store.time());

@@ -195,7 +195,7 @@ function applyRun(
   textOf: (run: AnyRun) => string,
   known: readonly AlreadyLoadedRun[],
 ): void {
-  const { session, view } = store.getState();
+  const { session, view, playback } = store.getState();
   if (textOf(session.run) !== text) {
     const own = known.find(({ run }) => textOf(run) === text);
     const run = decodeAnyRun(text);
@@ -203,6 +203,9 @@ function applyRun(
     else if (run.ok) store.openRun(run.value, store.time(), session.scenario);
     // Opening a run clears the selection, which another register controls.
     store.select(view.selection);
+    // It also clears the loop, which the other window keeps if it only acted on the cluster.
+    const isSameCluster = store.getState().session.run.seed === session.run.seed;
+    if (isSameCluster && playback.loop !== null) store.setLoop(playback.loop.from, playback.loop.to);
   }
   store.showGroup(group);
 }
