@@ -15,6 +15,9 @@ export function earliestDivergenceTime(a: BaseRunFields, b: BaseRunFields): Micr
   return Number.POSITIVE_INFINITY;
 }
 
+/** Ignores the order of fields, which changes when a run is read back from a link. */
 function isSame(a: unknown, b: unknown): boolean {
-  return a === b || JSON.stringify(a) === JSON.stringify(b);
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  return Object.keys({ ...a, ...b }).every((key) => isSame(Reflect.get(a, key), Reflect.get(b, key)));
 }

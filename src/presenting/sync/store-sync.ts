@@ -5,7 +5,7 @@
 
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
-import type { AnyRun, Microseconds } from '../../engine/sim';
+import { type AnyRun, earliestDivergenceTime, type Microseconds } from '../../engine/sim';
 import { clusterHashAt } from '../../engine/trace/trace-operations';
 import { isRecord } from '../../engine/utils';
 import { type AppState, type AppStore, type StageSelection, seekSynchronously } from '../../store';
@@ -204,7 +204,7 @@ function applyRun(
     // Opening a run clears the selection, which another register controls.
     store.select(view.selection);
     // It also clears the loop, which the other window keeps if it only acted on the cluster.
-    const isSameCluster = store.getState().session.run.seed === session.run.seed;
+    const isSameCluster = earliestDivergenceTime(session.run, store.getState().session.run) > 0;
     if (isSameCluster && playback.loop !== null) store.setLoop(playback.loop.from, playback.loop.to);
   }
   store.showGroup(group);
