@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { NumberField } from '../../ui';
 import { formatNumberInput, MILLISECONDS_INPUT_RANGE, type NumberInputRange, parseNumberInput } from './number-input';
@@ -23,8 +23,13 @@ export function NumberSetting({ value, range, onChange, ...field }: NumberSettin
     if (parsed.value !== value) onChange(parsed.value);
   };
   const text = typed ?? formatNumberInput(value, range);
+  const form = useRef<HTMLFormElement>(null);
+  // Leaving the previous field can change this one just after Tab selected it, and typing should still replace it.
+  useLayoutEffect(() => {
+    if (text !== typed) form.current?.querySelector<HTMLInputElement>('input:focus')?.select();
+  }, [text, typed]);
   return (
-    <form onSubmit={apply} onBlur={apply}>
+    <form ref={form} onSubmit={apply} onBlur={apply}>
       <NumberField {...field} text={text} fault={parsed?.fault ?? null} onChange={setTyped} />
     </form>
   );
