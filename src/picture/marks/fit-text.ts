@@ -29,7 +29,7 @@ export const firstThatFits = (texts: readonly string[], width: number, font: num
 const BREAK = /(?<=[ -])(?!\d|ms\b)|(?<!\p{sc=Han})(?=\p{sc=Han})|(?<=\p{sc=Han}{2})(?=\p{sc=Han}{2})/u;
 
 /** Wraps text after a colon or comma if possible, and otherwise at spaces or between Chinese characters. */
-export function wrapText(text: string, width: number, font: number): string[] {
+export function breakLines(text: string, width: number, font: number): string[] {
   const fits = (line: string) => estimateTextWidth(line.trim(), font) <= width;
   const clauses = text.split(/(?<=[:,] |[：，])/);
   const lines = [''];
@@ -38,5 +38,9 @@ export function wrapText(text: string, width: number, font: number): string[] {
     if (lines[last] === '' || fits(lines[last] + piece)) lines[last] += piece;
     else lines.push(piece);
   }
-  return lines.map((line) => fitText(line.trim(), width, font));
+  return lines.map((line) => line.trim());
 }
+
+/** Like `breakLines`, but truncates any word that's too wide for a line. */
+export const wrapText = (text: string, width: number, font: number): string[] =>
+  breakLines(text, width, font).map((line) => fitText(line, width, font));

@@ -1,4 +1,5 @@
 /** Writes a sequence diagram for Mermaid. Its arrows are always level, so a delayed message is drawn where it ends. */
+import { breakLines } from '../marks/fit-text';
 import { arrowsSentIn } from './arrange-rows';
 import { fateIn } from './row-texts';
 import { CLIENTS, type Sequence, type SequenceArrow, type SequenceRow } from './sequence-types';
@@ -6,12 +7,22 @@ import { CLIENTS, type Sequence, type SequenceArrow, type SequenceRow } from './
 /** Mermaid's default `maxTextSize`. */
 export const MAX_MERMAID_LENGTH = 50_000;
 
+/** Mermaid shrinks a diagram to fit the page, so its default spacing makes the text too small to read in a post. */
+const SPACING = '%%{init: {"sequence": {"width": 90, "actorMargin": 10}}}%%';
+const COLUMN_WIDTH = 150;
+const FONT_SIZE = 16;
+
 /** Uses character codes for whatever Mermaid or Markdown would read as a comment, markup, math, or a directive. */
-const escaped = (text: string): string =>
-  text
-    .replace(/[\s\p{Cc}]+/gu, ' ')
-    .replace(/[#;%<>&`$\\"@]|(?<=wrap|^|(?:style|classDef).*):/gi, (sign) => `#${sign.charCodeAt(0)};`)
-    .trim() || '#32;';
+const escaped = (...lines: string[]): string =>
+  lines
+    .map((line) => line.replace(/[\s\p{Cc}]+/gu, ' ').trim())
+    .join('\n')
+    .replace(/[#;%<>&`$\\"@]|(?<=wrap|^|(?:style|classDef).*):/gis, (sign) => `#${sign.charCodeAt(0)};`)
+    .replaceAll('\n', '<br/>') || '#32;';
+
+/** One long label would widen its column all the way down the diagram. */
+const wrapped = (text: string, columns = 1): string =>
+  escaped(...breakLines(text, Math.max(1, columns) * COLUMN_WIDTH, FONT_SIZE));
 
 /** Names can be any text, so participants get IDs of their own. */
 const idOf = (column: number) => (column === CLIENTS ? 'Client' : `S${column}`);
@@ -19,10 +30,10 @@ const idOf = (column: number) => (column === CLIENTS ? 'Client' : `S${column}`);
 export function mermaidText(sequence: Sequence, warning = ''): string {
   const { columns, rows, texts, nameOf, until } = sequence;
   const across = (text: string) =>
-    `Note over ${idOf(columns[0])},${idOf(columns[columns.length - 1])}: ${escaped(text)}`;
-  const note = (column: number, text: string) => `Note over ${idOf(column)}: ${escaped(text)}`;
+    `Note over ${idOf(columns[0])},${idOf(columns[columns.length - 1])}: ${wrapped(text, columns.length / 2)}`;
+  const note = (column: number, text: string) => `Note over ${idOf(column)}: ${wrapped(text)}`;
   const line = ({ from, to, request, label }: SequenceArrow, head: string, remark?: string) =>
-    `${idOf(from)}${request || to === CLIENTS ? '--' : '-'}${head}${idOf(to)}: ${escaped(remark ? texts.aside(label, remark) : label)}`;
+    `${idOf(from)}${request || to === CLIENTS ? '--' : '-'}${head}${idOf(to)}: ${wrapped(remark ? texts.aside(label, remark) : label, Math.abs(to - from))}`;
   const ending = new Set(
     rows.flatMap(({ events }) => events.flatMap((event) => (event.type === 'end' ? event.arrow : []))),
   );
@@ -50,5 +61,5 @@ export function mermaidText(sequence: Sequence, warning = ''): string {
   const participants = columns.map(
     (id) => `participant ${idOf(id)}${nameOf(id) === idOf(id) ? '' : ` as ${escaped(nameOf(id))}`}`,
   );
-  return `${['sequenceDiagram', ...participants, ...(warning ? [across(warning)] : []), ...rows.flatMap(linesOf), across(texts.sentences(key))].join('\n  ')}\n`;
+  return `${['sequenceDiagram', SPACING, ...participants, ...(warning ? [across(warning)] : []), ...rows.flatMap(linesOf), across(texts.sentences(key))].join('\n  ')}\n`;
 }

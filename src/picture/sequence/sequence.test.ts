@@ -93,6 +93,7 @@ test('the checker notices wrong words, a wrong order, and missing rows', async (
 
 test.each([
   ['split-vote', 'S4: got only 2 of 5 votes'],
+  ['split-vote', 'S4: got only 2 of 5 votes in term 3'],
   ['figure-8', 'S1: #2 x←2 is on a majority, but not committed, because it’s from term 2'],
   ['two-leaders', 'S1: can’t commit #4 x←7 with 2 of 5 acks'],
 ])('%s makes its point', async (name, point) => {
@@ -139,6 +140,17 @@ test.each([en.diagram, zh])('the labels of nine servers fit a phone without over
         ),
       ).toEqual([a]);
     }
+});
+
+test('Mermaid labels wrap to the length of their arrows', async () => {
+  const text = mermaidText(diagramOf(await traceOf('figure-8'), SECOND));
+  expect(text).toContain('S5->>S4: AppendEntries<br/>#35;2 x←3\n');
+  expect(text).toContain('S5->>S2: AppendEntries #35;2 x←3\n');
+});
+
+test('Mermaid keeps a word that is too long for a line', async () => {
+  const word = 'w'.repeat(80);
+  expect(mermaidText(diagramOf(await traceOf('figure-8'), 0), word)).toContain(word);
 });
 
 test('names and values stay text in Mermaid', () => {

@@ -15,8 +15,8 @@ const isCampaigning = ({ role }: Lifeline) => role === 'candidate' || role === '
 export function createNoteTaker(cluster: AnyCluster, wording: SequenceWording, knowsLogs: boolean) {
   const { kit } = wording;
   const texts = wording.texts.note;
-  /** What to say if a candidate's election ends now. The transition that ends it also erases its votes. */
-  const defeats = new Map<number, string>();
+  /** Each candidate's share of the votes so far. The transition that ends an election also erases its votes. */
+  const defeats = new Map<number, readonly string[]>();
   const obstacles = new Map<number, string>();
 
   return (step: AnyTransition): SequenceNote[] => {
@@ -31,7 +31,7 @@ export function createNoteTaker(cluster: AnyCluster, wording: SequenceWording, k
       const shares = sets.map((ids) =>
         texts.share(ids.filter((id) => votes?.[id - 1] === 'granted').length, ids.length),
       );
-      defeats.set(server, texts.loses(shares, after.role === 'precandidate'));
+      defeats.set(server, shares);
     }
     if (action?.type === 'wipe') return [{ kind: 'fault', text: texts.wiped }];
     if (before.status !== after.status) {
@@ -40,8 +40,12 @@ export function createNoteTaker(cluster: AnyCluster, wording: SequenceWording, k
       return [{ kind: 'fault', text: after.status === 'crashed' ? texts.crashes : texts.pauses }];
     }
     const notes = [...roleNotes(step, before, after, wording), ...(knowsLogs ? logNotes(step, wording) : [])];
-    if (defeat !== undefined && (after.role === 'follower' || notes[0]?.kind === 'timeout'))
-      notes.unshift({ kind: 'defeat', text: defeat });
+    if (defeat !== undefined && (after.role === 'follower' || notes[0]?.kind === 'timeout')) {
+      // Below a message from a later term, a bare count would look like the result of that term's election.
+      const isLate = before.role === 'candidate' && after.role === 'follower' && after.currentTerm > before.currentTerm;
+      const text = texts.loses(defeat, before.role === 'precandidate');
+      notes.unshift({ kind: 'defeat', text: isLate ? texts.inTerm(text, before.currentTerm) : text });
+    }
     const { votedFor } = after;
     const isNewVote = votedFor !== before.votedFor || after.currentTerm !== before.currentTerm;
     if (step.flight === null && isNewVote && votedFor && votedFor !== server)

@@ -97,6 +97,7 @@ function isTrueNote(
       before.role === 'candidate' &&
       after.role !== 'leader' &&
       numbers[1] === all &&
+      (!text.includes('term') || numbers.at(-1) === before.currentTerm) &&
       numbers[0] === backers((packet) => packet.type === 'RequestVoteResponse' && packet.voteGranted)
     );
   if (text.startsWith('can’t commit')) return after.commitIndex < numbers[0] && text.includes(` ${acks()} of ${all} `);

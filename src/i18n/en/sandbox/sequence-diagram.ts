@@ -64,6 +64,7 @@ export const sequenceDiagramTexts = {
     /** A joint configuration has two shares. */
     loses: (shares: readonly string[], isPreVote: boolean): string =>
       `got only ${list(shares)} ${isPreVote ? 'pre-votes' : 'votes'}`,
+    inTerm: (result: string, term: number): string => `${result} in term ${term}`,
     wins: (term: number | null): string => (term === null ? 'becomes the leader' : `becomes leader, term ${term}`),
     stepsDown: (term: number | null): string => (term === null ? 'steps down' : `sees term ${term} and steps down`),
     appends: (entries: string): string => `appends ${entries}`,

@@ -59,6 +59,7 @@ export const sequenceDiagramTexts: typeof en = {
     votes: (candidate) => `投票给 ${candidate}`,
     share: (count, all) => `${count}/${all}`,
     loses: (shares, isPreVote) => `${isPreVote ? '预投票' : ''}得票不足：${list(shares)}`,
+    inTerm: (result, term) => `任期 ${term} ${result}`,
     wins: (term) => (term === null ? '成为领导者' : `成为领导者，任期 ${term}`),
     stepsDown: (term) => (term === null ? '退位' : `发现任期 ${term}，退位`),
     appends: (entries) => `追加 ${entries}`,
