@@ -77,6 +77,30 @@ test('no text replaces another, and the last letters survive a reload', async ({
   await expect(texts).toHaveCount(3);
 });
 
+test('the list of lessons follows another tab, and a double click on Undo only undoes', async ({ page, context }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#teach');
+  await expect(button(page, en.lectureEditor.new)).toBeVisible();
+  const [other, title] = [await context.newPage(), 'My long lesson about elections'];
+  await other.goto('./#example');
+  await other.locator('.cm-content').fill(`# ${title}\nservers 3`);
+  await other.close();
+  await chooseFromMenu(page, en.lectureEditor.more(title), en.lectureEditor.remove);
+  await button(page, en.lectureEditor.undo).dblclick({ delay: 60 });
+  await expect(page.locator('.lectures__row > a')).toHaveText([title]);
+  await expect(page).toHaveURL(/#teach$/);
+});
+
+test('Undo never leaves a different step open for editing', async ({ page }) => {
+  const { addText, removeStep, editStep, undo } = en.lectureEditor;
+  await page.goto('./#teach');
+  for (const name of [en.lectureEditor.new, addText, addText, removeStep(1), editStep(1)])
+    await button(page, name).click();
+  await button(page, undo).dblclick();
+  await expect(page.locator('.editor__step')).toHaveCount(2);
+  await expect(page.locator('.editor__words')).toHaveCount(0);
+});
+
 test('one part is embedded in a post that has only the files of the embed', async ({ page, browser }) => {
   await emulateReducedMotion(page);
   await page.goto('./#teach');

@@ -67,11 +67,14 @@ export function storedJson<Value>(key: string, read: (saved: unknown) => Value, 
   };
 }
 
-/** Calls the listener when another tab may have changed this key in localStorage. Returns a function that stops it. */
-export function onStorageChange(key: string, listener: () => void): () => void {
+/**
+ * Calls the listener when another tab may have changed this key, or any key that passes this test, in localStorage.
+ * Returns a function that stops it.
+ */
+export function onStorageChange(key: string | ((key: string) => boolean), listener: () => void): () => void {
   const onStorage = (event: StorageEvent) => {
     // The key is null when the whole storage is cleared.
-    if (event.key === key || event.key === null) listener();
+    if (event.key === null || (typeof key === 'string' ? event.key === key : key(event.key))) listener();
   };
   window.addEventListener('storage', onStorage);
   // A page gets no storage events while it's in the back/forward cache.

@@ -1,7 +1,7 @@
 /**
  * Lessons and examples written on this device. Each has its own storage key, so tabs don't overwrite each other's work.
  */
-import { browserStorage, loadText, storeText } from '../../store/browser-storage';
+import { browserStorage, loadText, onStorageChange, storeText } from '../../store/browser-storage';
 
 /** The prefix of the storage keys. A new text's key adds a dot and an ID, but a text under the bare key is read too. */
 const FIRST_KEY = 'raftarium.example';
@@ -12,11 +12,17 @@ export interface SavedText {
   readonly text: string;
 }
 
+const isTextKey = (key: string) => key === FIRST_KEY || key.startsWith(`${FIRST_KEY}.`);
+
+/** Reports the texts whenever another tab changes them. Returns a function that stops it. */
+export const followSavedTexts = (listener: (texts: readonly SavedText[]) => void) =>
+  onStorageChange(isTextKey, () => listener(savedTexts()));
+
 /** Returns the saved lessons and examples, oldest first. */
 export function savedTexts(): readonly SavedText[] {
   const storage = browserStorage('localStorage');
   return Array.from({ length: storage?.length ?? 0 }, (_, i) => storage?.key(i) ?? '')
-    .filter((key) => key === FIRST_KEY || key.startsWith(`${FIRST_KEY}.`))
+    .filter(isTextKey)
     .sort()
     .map((key) => ({ key, text: loadText(key) ?? '' }))
     .filter(({ text }) => text.trim() !== '');

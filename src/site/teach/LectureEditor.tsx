@@ -149,11 +149,13 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
         {undoIndex >= 0 && (
           <Button
             icon={<Icon name="undo" />}
-            onClick={() => {
+            onClick={onSingleClick(() => {
               change((latest) => undos[undoIndex](latest) ?? latest);
               setUndos(undos.slice(0, undoIndex));
               tools.say('');
-            }}
+              setOpen(-1);
+              setPlace(null);
+            })}
           >
             {texts.undo}
           </Button>

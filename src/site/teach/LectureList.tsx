@@ -1,12 +1,19 @@
-import { useRef, useState } from 'react';
-import { removeText, restoreText, savedTexts, saveText, withTitles } from '../../activities/example/saved-texts';
+import { useEffect, useRef, useState } from 'react';
+import {
+  followSavedTexts,
+  removeText,
+  restoreText,
+  savedTexts,
+  saveText,
+  withTitles,
+} from '../../activities/example/saved-texts';
 import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import { latestFirst } from '../../presenting/lecture-copies';
 import { getSavedLectureStore, lectureAddress, type SavedLecture } from '../../presenting/saved-lectures';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { exampleAddress } from '../../store/route';
-import { Button, Icon, MenuButton, type MenuItem, useStoreSelector } from '../../ui';
+import { Button, Icon, MenuButton, type MenuItem, onSingleClick, useStoreSelector } from '../../ui';
 import { LastChanged, LectureSize } from './LectureFacts';
 import { type LectureFileActions, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
@@ -26,6 +33,7 @@ export function LectureList() {
   const all = useStoreSelector(shelf);
   const tools = useLectureFileActions();
   const [own, setOwn] = useState(savedTexts);
+  useEffect(() => followSavedTexts(setOwn), []);
   const [removal, setRemoval] = useState<{ undo(): void } | null>(null);
   const removed = (name: string, undo: () => void) => {
     setOwn(savedTexts());
@@ -83,12 +91,12 @@ export function LectureList() {
         {removal && tools.statusMessage !== '' ? (
           <Button
             icon={<Icon name="undo" />}
-            onClick={() => {
+            onClick={onSingleClick(() => {
               removal.undo();
               setOwn(savedTexts());
               setRemoval(null);
               tools.say('');
-            }}
+            })}
           >
             {texts.undo}
           </Button>
