@@ -8,7 +8,10 @@ export interface ChapterLink {
   readonly stepId: string | null;
   /** An encoded run that contains a custom lesson. `chapter` is then `own`. */
   readonly run?: string;
-  /** Where the reader came from: `quiz`, or `STORY/STEP` for a back link. A detour doesn't move their saved place. */
+  /**
+   * Where the reader came from: `quiz`, `lookup`, or `STORY/STEP` for a back link. A detour doesn't move their saved
+   * place.
+   */
   readonly from?: string;
   /** The Raft group that is shown, if not the first. */
   readonly group?: number;
@@ -185,6 +188,9 @@ export function parseRoute(hash: string): Route | null {
     : null;
 }
 
+/** The `from` of a link into a tour from search, the FAQ, or the glossary. */
+export const LOOKUP = 'lookup';
+
 /** The URL hash of a chapter step. */
 export function chapterAddress({ chapter, run, stepId, from }: ChapterLink): string {
   const fields = Object.entries({ story: chapter, run, cue: stepId, from }).filter(([, value]) => value != null);
@@ -192,9 +198,9 @@ export function chapterAddress({ chapter, run, stepId, from }: ChapterLink): str
 }
 
 /** @param place `STORY` or `STORY/STEP` */
-export function stepAddress(place: string): string {
+export function stepAddress(place: string, from?: string): string {
   const [chapter, stepId = null] = place.split('/');
-  return chapterAddress({ chapter, stepId });
+  return chapterAddress({ chapter, stepId, from });
 }
 
 /** @param place where the reader continues: `summary`, `STORY`, or `STORY/STEP` */

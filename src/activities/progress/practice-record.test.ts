@@ -3,7 +3,7 @@ import { progressWithAnswer } from '../../content/challenges';
 import { TOUR_OUTLINE } from '../../content/tour-outline';
 import { changeDevice, giveEachTestADevice, goToDay, readParts, stored } from '../../testing/teaching/reader-device';
 import { changeChallengeProgress } from './challenge-record';
-import { getPractice, saveAttempt, saveExplanation } from './practice-record';
+import { getPractice, saveAttempt, saveExplanation, saveTourStep } from './practice-record';
 import { dueRules } from './practice-round';
 import { getProgress } from './progress';
 import { openProgressFile, progressFileText } from './progress-file';
@@ -71,6 +71,23 @@ test('a file takes all progress to another device, and loses nothing of what is 
   openProgressFile(file);
   expect(due()).not.toContain('last-term');
   expect(getPractice().explanations['tour-2/longest']).toMatchObject({ text: 'On the phone\n\nOn the laptop' });
+});
+
+test('a mistake that was reviewed on another device stays reviewed, in whichever order the files are opened', () => {
+  for (const times of [1, 2, 1]) {
+    const answers = { 'long-log.1': { right: false, confidence: 'fair', times } };
+    openProgressFile(JSON.stringify({ version: 1, answers, tasks: {} }));
+  }
+  expect(getProgress().answers['long-log.1']).toMatchObject({ right: false, times: 2 });
+});
+
+test('looking up a part counts as reading it, but leaves the saved place alone', () => {
+  saveTourStep('tour', { cue: 'log', step: 25 });
+  const { reading } = getProgress();
+  for (const cue of TOUR_OUTLINE.find(({ key }) => key === 'tour-2/longest')?.steps ?? [])
+    saveTourStep('tour-2', { cue, step: 30 }, true);
+  expect(getProgress().reading).toEqual(reading);
+  expect(Object.keys(getPractice().read)).toEqual(['tour-2/longest']);
 });
 
 test('a file with only challenges opens, and any other file is refused', () => {

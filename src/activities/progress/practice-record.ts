@@ -84,16 +84,16 @@ export function forgetAttempts(kind: string): void {
 }
 
 /**
- * Saves the reader's place in a tour, and marks a part as read at its last required step. Rereading a part doesn't move
- * the place.
+ * Saves the reader's place in a tour, and marks a part as read at its last required step. Rereading a part or looking
+ * it up doesn't move the place.
  */
-export function saveTourStep(tour: string, place: ReadingPosition): void {
+export function saveTourStep(tour: string, place: ReadingPosition, isLookup = false): void {
   const [part, now] = [partWithStep(tour, place.cue), Date.now()];
   if (part === undefined || part.key in getPractice().read) return;
   const isRead = part.steps.findLast((id) => !part.asides.includes(id)) === place.cue;
   // Save this record first, even if it's unchanged, or `migrated` would count every part before the place as read.
   changePractice((record) => (isRead ? { ...record, read: { [part.key]: now, ...record.read } } : record));
-  moveReadingPlace(tour, place);
+  if (!isLookup) moveReadingPlace(tour, place);
 }
 
 export function saveExplanation(part: string, explanation: Omit<Explanation, 'at'>): boolean {

@@ -36,7 +36,8 @@ export function openProgressFile(text: string): OpeningResult {
   for (const [id, moves] of Object.entries(wonGamesOf(file.games))) if (!wonGames()[id]) saveWonGame(id, moves);
   const { answers, tasks } = challengeProgressOf(file);
   changeChallengeProgress((own) => ({
-    answers: { ...answers, ...own.answers },
+    // The count tells whether a mistake has been reviewed, which may have happened on either device.
+    answers: joined(answers, own.answers, (theirs, ours) => ({ ...ours, times: Math.max(ours.times, theirs.times) })),
     tasks: { ...tasks, ...own.tasks },
   }));
   return isProgressSaved() ? 'opened' : 'notSaved';

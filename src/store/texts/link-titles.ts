@@ -12,7 +12,7 @@ import {
   USER_FUNCTION_TEXTS,
 } from '../../i18n';
 import { loadFaqTexts } from '../../i18n/faq-text-loaders';
-import { stepAddress } from '../route';
+import { LOOKUP, stepAddress } from '../route';
 import { REPLACED_CHAPTERS } from './listed-chapters';
 import { titleOfPart } from './part-title';
 
@@ -63,7 +63,7 @@ export function loadLinkTitles(language: Language, addresses: readonly string[])
     [...new Set(listed)].map(async (address) => {
       const [kind, id = ''] = address.split('=') as [PlaceKind, string?];
       const part = findPart(id);
-      if (part !== undefined) return { kind, address: stepAddress(id), title: titleOfPart(part, language) };
+      if (part !== undefined) return { kind, address: stepAddress(id, LOOKUP), title: titleOfPart(part, language) };
       return { kind, address: `#${address}`, title: (await TITLES[kind](language, id)) ?? id };
     }),
   );

@@ -4,7 +4,7 @@ import { CHAPTERS, type ChapterCatalogEntry } from '../../content/chapters/catal
 import { COURSE, type PartKey } from '../../content/course';
 import { isTour, TOURS } from '../../content/tours/catalog';
 import type { ChapterListTexts } from '../../i18n';
-import { type ChapterLink, chapterAddress, stepAddress } from '../route';
+import { type ChapterLink, chapterAddress, LOOKUP, stepAddress } from '../route';
 
 /**
  * Chapters that only repeat a part of the course or another chapter. Their URLs still work, but they aren't listed
@@ -41,7 +41,8 @@ export const CHAPTER_SUBJECTS = {
 /** The URL hash of a step, or of the replacement for its chapter. */
 export function listedAddressOf(link: ChapterLink): string {
   const replacement = REPLACED_CHAPTERS[link.chapter];
-  return replacement === undefined ? chapterAddress(link) : stepAddress(replacement);
+  const from = isTour(replacement?.split('/')[0] ?? link.chapter) ? LOOKUP : undefined;
+  return replacement === undefined ? chapterAddress({ ...link, from }) : stepAddress(replacement, from);
 }
 
 export type ListedChapter = Pick<ChapterCatalogEntry, 'id' | 'together'>;

@@ -27,7 +27,7 @@ import { languageFolder } from '../../../i18n/language';
 import { SEARCH_TEXTS } from '../../../i18n/search-text-loader';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../../picture/texts/protocol-text-adapter';
 import { UI_COMMAND_REGISTRY, type UiCommandId, type UiCommandTexts } from '../../../store';
-import { ALGORITHM_START_ADDRESS, scenarioAddress, stepAddress, summaryAddress } from '../../../store/route';
+import { ALGORITHM_START_ADDRESS, LOOKUP, scenarioAddress, stepAddress, summaryAddress } from '../../../store/route';
 import { articleAddress, hasArticle } from '../../../store/texts/article-address';
 import { CHAPTER_SUBJECTS, LISTED_CHAPTERS, listedAddressOf } from '../../../store/texts/listed-chapters';
 import { titleOfPart } from '../../../store/texts/part-title';
@@ -136,7 +136,7 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
       made(
         'part',
         part.key,
-        stepAddress(part.key),
+        stepAddress(part.key, LOOKUP),
         titleOfPart(part, language),
         course.parts[part.key],
         namesIn(search.parts, part.key),
