@@ -38,7 +38,7 @@ async function show(pane: ReactNode) {
   );
   onTestFinished(() => act(() => root.unmount()));
   const button = (text: string) => [...box.querySelectorAll('button')].find((one) => one.textContent === text);
-  return { store, button };
+  return { store, box, button };
 }
 
 test('a server that has nothing to do doesn’t disable Next for the others', async () => {
@@ -66,6 +66,17 @@ test('the search for a line resumes after an action, but not in another run', as
   expect(store.getState().playback.playing).toBe(true);
   act(() => store.openRun(createRaftRun(3), 0));
   expect(store.getState().playback.playing).toBe(false);
+});
+
+test('starting a loop at the play head keeps a typed end, but not a suggested one', async () => {
+  const { store, box, button } = await show(<BreakpointsPanel />);
+  act(() => button(loop.fromHere)?.click());
+  expect(store.getState().playback.loop).toEqual({ from: 600_000, to: null });
+  const end = box.querySelectorAll('.loop-fields input')[1];
+  Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set?.call(end, '2000');
+  act(() => void end.dispatchEvent(new Event('input', { bubbles: true })));
+  act(() => button(loop.fromHere)?.click());
+  expect(store.getState().playback.loop).toEqual({ from: 600_000, to: 2_000_000 });
 });
 
 test('ending a loop at the play head keeps the start that the field shows', async () => {

@@ -108,16 +108,24 @@ function LoopFields() {
   const { faults } = useTexts(DIALOG_TEXTS).app;
   const loop = useAppState((state) => state.playback.loop);
   const [from, setFrom] = useState('');
-  const [to, setTo] = useState('');
+  const [suggestedTo, setSuggestedTo] = useState('');
+  const [typedTo, setTypedTo] = useState<string | null>(null);
+  const to = typedTo ?? suggestedTo;
   useEffect(() => {
     setFrom(formatLinkTime(loop?.from ?? store.time()));
-    setTo(formatLinkTime(loop?.to ?? (loop?.from ?? store.time()) + 300_000));
+    setTypedTo(null);
+    setSuggestedTo(formatLinkTime(loop?.to ?? (loop?.from ?? store.time()) + 300_000));
   }, [loop, store]);
   const start = parseNumberInput(from, RANGE, faults);
   const end = parseNumberInput(to, RANGE, faults);
   const order =
     start.fault === null && end.fault === null && end.value - start.value < MIN_RANGE_LENGTH ? texts.order : null;
   const isFaulty = start.fault !== null || end.fault !== null || order !== null;
+  const startHere = () => {
+    store.markLoop('from');
+    // An end that's only suggested isn't applied, so that the reader can play on to the end that they want.
+    if (typedTo !== null && end.fault === null) store.setLoop(store.time(), end.value);
+  };
   const endHere = () => {
     // The start in the field may not have been applied yet.
     if (start.fault === null && Math.abs(store.time() - start.value) >= MIN_RANGE_LENGTH) store.setLoop(start.value);
@@ -136,8 +144,8 @@ function LoopFields() {
       <h3>{texts.title}</h3>
       <div className="loop-fields">
         <NumberField label={texts.from} unit="ms" text={from} fault={start.fault} onChange={setFrom} />
-        <Button onClick={() => store.markLoop('from')}>{texts.fromHere}</Button>
-        <NumberField label={texts.to} unit="ms" text={to} fault={end.fault ?? order} onChange={setTo} />
+        <Button onClick={startHere}>{texts.fromHere}</Button>
+        <NumberField label={texts.to} unit="ms" text={to} fault={end.fault ?? order} onChange={setTypedTo} />
         <Button onClick={endHere}>{texts.toHere}</Button>
       </div>
       <div className="wrap">
