@@ -205,7 +205,9 @@ export function runAddressAt({ state, environment }: StoreInternals, time: Micro
   // Name the scenario in the URL only if it's unmodified. Raft scenarios played by a chapter (no `climax`) aren't
   // named.
   const isNamed = scenario !== null && (run.protocol !== undefined || playback.climax !== null);
-  const isWhole = isNamed && environment.findScenario(scenario)?.run === run;
+  const original = isNamed ? environment.findScenario(scenario)?.run : undefined;
+  // A branch that's restored after a reload has a copy of the scenario's run.
+  const isWhole = original !== undefined && (original === run || links.encodeRun(original) === links.encodeRun(run));
   const line = view.sideView === 'algorithm' && view.line?.at === time ? view.line.id : null;
   return serializeAddress(run, time, links, {
     group,

@@ -4,7 +4,10 @@ import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { parseJson } from '../../engine/utils';
 import { type AppStore, createAppStore, type SavedBranches } from '../../store';
 import { createFakeEnvironment } from '../../store/fake-environment';
+import { preloadForAddress } from '../../store/loading/preload-for-address';
 import { parseBranches, persistBranches, serializeBranches } from './saved-branches';
+
+vi.mock('../../store/loading/preload-for-address');
 
 const open = (hash: string): AppStore => createAppStore(createFakeEnvironment({ hash }).environment);
 
@@ -52,6 +55,19 @@ test('branches survive opening another run, reloading, and going back', async ()
   await Promise.resolve();
   endReloaded();
   expect(keptOf(reloaded.getState().session)).toEqual(keptOf(left));
+});
+
+test('a restored branch still names its scenario in the URL', () => {
+  const left = open('#scenario=known&t=100');
+  left.branchHere();
+  left.act({ type: 'crash', server: 2 });
+  expect(left.address()).not.toContain('scenario=');
+  persistBranches(left)();
+  const reloaded = open(left.address() ?? '');
+  persistBranches(reloaded)();
+  expect(preloadForAddress).toHaveBeenCalledWith('#scenario=known');
+  reloaded.switchBranch(reloaded.getState().session.branches[0].id);
+  expect(reloaded.address()).toContain('scenario=known');
 });
 
 test('deleting the last branch clears the storage', async () => {

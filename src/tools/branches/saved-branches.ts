@@ -7,6 +7,7 @@ import { isRecord } from '../../engine/utils';
 import { type AppStore, type BranchName, newlyOpened, type RunBranch, type SavedBranches } from '../../store';
 import type { RunSession } from '../../store/app-state';
 import { type StorageArea, storedJson } from '../../store/browser-storage';
+import { preloadForAddress } from '../../store/loading/preload-for-address';
 
 const stored = storedJson('raftarium.branches', (saved) => saved, 1);
 /** The same limit as the store's `BRANCHES_MAX`. */
@@ -24,7 +25,10 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
   const restore = () => {
     const { run, trace } = store.getState().session;
     const saved = isImportedRecording(trace) ? null : parseBranches(stored.load(storage), encodeAnyRun(run));
-    if (saved !== null) store.restoreBranches(saved);
+    if (saved === null) return;
+    store.restoreBranches(saved);
+    // The URL of a changed run doesn't name its scenario, so opening it didn't load the scenario.
+    for (const { scenario } of saved.branches) if (scenario !== null) void preloadForAddress(`#scenario=${scenario}`);
   };
   const saveSession = (session: RunSession) => {
     // No URL leads back to a recording, so keep the branches that were saved before it was opened.
