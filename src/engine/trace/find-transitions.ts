@@ -26,7 +26,7 @@ function searchBeyondHorizon<Found>(
   // A recording has no more to simulate.
   if (isImportedRecording(trace)) return null;
   const probe = createLookaheadTrace(trace);
-  const until = Math.max(time, trace.horizon) + SEARCH_HORIZON;
+  const until = Math.min(Math.max(time, trace.horizon) + SEARCH_HORIZON, probe.source.known);
   const most = probe.head.transitions + OUTLOOK_MOST;
   while (probe.horizon < until && probe.head.transitions < most) {
     extendTrace(probe, probe.horizon + SLICE);
