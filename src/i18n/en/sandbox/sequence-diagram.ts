@@ -96,7 +96,7 @@ export const sequenceDiagramTexts = {
   },
   fold: {
     heartbeats: 'heartbeats',
-    retries: 'retries',
+    retries: 'repeated messages',
     both: 'heartbeats and retries',
     someLost: 'some lost',
     allLost: 'all lost',

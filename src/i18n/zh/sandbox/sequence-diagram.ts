@@ -89,7 +89,7 @@ export const sequenceDiagramTexts: typeof en = {
   },
   fold: {
     heartbeats: '心跳',
-    retries: '重试',
+    retries: '重复发送的消息',
     both: '心跳与重试',
     someLost: '部分丢失',
     allLost: '全部丢失',
