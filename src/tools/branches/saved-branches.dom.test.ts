@@ -4,10 +4,8 @@ import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { parseJson } from '../../engine/utils';
 import { type AppStore, createAppStore, type SavedBranches } from '../../store';
 import { createFakeEnvironment } from '../../store/fake-environment';
-import { preloadForAddress } from '../../store/loading/preload-for-address';
+import { loadedScenario } from '../../store/loading/preload-for-address';
 import { parseBranches, persistBranches, serializeBranches } from './saved-branches';
-
-vi.mock('../../store/loading/preload-for-address');
 
 const open = (hash: string): AppStore => createAppStore(createFakeEnvironment({ hash }).environment);
 
@@ -57,7 +55,7 @@ test('branches survive opening another run, reloading, and going back', async ()
   expect(keptOf(reloaded.getState().session)).toEqual(keptOf(left));
 });
 
-test('a restored branch still names its scenario in the URL', () => {
+test('a restored branch still names its scenario in the URL', async () => {
   const left = open('#scenario=known&t=100');
   left.branchHere();
   left.act({ type: 'crash', server: 2 });
@@ -65,7 +63,8 @@ test('a restored branch still names its scenario in the URL', () => {
   persistBranches(left)();
   const reloaded = open(left.address() ?? '');
   persistBranches(reloaded)();
-  expect(preloadForAddress).toHaveBeenCalledWith('#scenario=known');
+  await vi.dynamicImportSettled();
+  expect(loadedScenario('joint-consensus')).not.toBeNull();
   reloaded.switchBranch(reloaded.getState().session.branches[0].id);
   expect(reloaded.address()).toContain('scenario=known');
 });
