@@ -10,7 +10,7 @@ import { Button, SelectField } from '../../ui';
 import { Fold } from './Fold';
 import { NetworkLinkMatrix } from './NetworkLinkMatrix';
 import { NumberSetting, RangeSetting } from './NumberSetting';
-import { PERCENT_INPUT_RANGE } from './number-input';
+import { MILLISECONDS_INPUT_RANGE, PERCENT_INPUT_RANGE } from './number-input';
 import { Slider } from './Slider';
 import { useChosenLinks } from './useChosenLinks';
 
@@ -57,6 +57,10 @@ export function TimingPanel() {
   const sendsOnce = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'retryRequest'));
   // Silently skip actions that would be rejected, as when a slider is dragged back to its original value.
   const act = (action: AnyAction) => store.refusal(action) === null && store.act(action);
+  const setTiming = (changed: Partial<Frame['timing']>) => {
+    const next = { ...timing, ...changed };
+    act({ type: 'setTiming', timing: { ...next, ...timeoutsOf([next.electionMin, next.electionMax]) } });
+  };
   const mean = (latency.min + latency.max) / 2;
   const chosenMean = (quality.latency.min + quality.latency.max) / 2;
   const latencyOf = (value: number) => (value === chosenMean ? quality.latency : latencyAround(value));
@@ -87,14 +91,14 @@ export function TimingPanel() {
             stops={TIMES}
             values={[timing.electionMin, timing.electionMax]}
             format={(values) => formatMillisecondRange(values[0], timeoutsOf(values).electionMax)}
-            onCommit={(values) => act({ type: 'setTiming', timing: { ...timing, ...timeoutsOf(values) } })}
+            onCommit={([electionMin, electionMax]) => setTiming({ electionMin, electionMax })}
           />
           <Slider
             label={texts.timing.heartbeat}
             stops={TIMES}
             values={[timing.heartbeat]}
             format={([value]) => formatDuration(value)}
-            onCommit={([heartbeat]) => act({ type: 'setTiming', timing: { ...timing, heartbeat } })}
+            onCommit={([heartbeat]) => setTiming({ heartbeat })}
           />
         </>
       )}
@@ -142,6 +146,20 @@ export function TimingPanel() {
               onChange={(to) => change({ [name]: to })}
             />
           ))}
+          {hasTimers &&
+            (['electionMin', 'electionMax', 'heartbeat'] as const).map((name) => (
+              <NumberSetting
+                key={name}
+                label={texts.timing[name]}
+                unit="ms"
+                value={timing[name]}
+                range={{
+                  ...MILLISECONDS_INPUT_RANGE,
+                  min: name === 'electionMax' ? timing.electionMin / MILLISECOND + 1 : 1,
+                }}
+                onChange={(to) => setTiming({ [name]: to })}
+              />
+            ))}
         </div>
         <SelectField
           label={network.shape}

@@ -83,7 +83,7 @@ export const toolPanelTexts = {
     requests: (perSecond: number) => (perSecond === 0 ? 'manual only' : `up to ${perSecond}/s`),
     waitsForReplies: 'The client waits for each reply before it sends again, so latency limits the load.',
     needsElection: 'You’ll see the effect in the next election.',
-    more: 'Latency and loss in detail',
+    more: 'Exact values',
   },
 
   timing: {

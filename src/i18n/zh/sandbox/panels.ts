@@ -82,7 +82,7 @@ export const toolPanelTexts: typeof en = {
     requests: (perSecond) => (perSecond === 0 ? '只手动发送' : `≤ ${perSecond} 个/秒`),
     waitsForReplies: '客户端收到答复才发下一个请求，所以实际负载受延迟限制。',
     needsElection: '下一次选举时才看得出效果。',
-    more: '延迟与丢包的详细设置',
+    more: '精确数值',
   },
 
   timing: {
