@@ -4,7 +4,11 @@ import { nonRaftScenarioById, scenarioPlansOf } from '../../content/protocols';
 import { act } from '../../content/vocabulary';
 import { nonRaftProtocolTexts as texts } from '../../i18n/en/protocols/protocols';
 import { noticeTextBundle } from '../../i18n/en/sandbox/notice-bundle';
+import { sequenceDiagramTexts } from '../../i18n/en/sandbox/sequence-diagram';
+import { serverName } from '../../i18n/server-display-names';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
+import { answerLabel } from '../../picture/sequence/message-labels';
+import type { SequenceWording } from '../../picture/sequence/sequence-types';
 import { transitionSentence } from '../../picture/texts/protocol-sentences';
 import { actionRefusalReason } from '../../store/action-refusal';
 import { transitionsOf } from '../../testing/runs/protocol-run-helpers';
@@ -19,7 +23,6 @@ import { serverDifferences } from './compare-runs';
 import { roundEventIdOf } from './explain/protocol-rounds';
 import { findSentMessage } from './find-transitions';
 import { frameAt } from './frame-at';
-import { flightAppearance } from './message-kinds';
 import { keyMomentOf } from './record-key-moments';
 import { causalChain, clusterAt, createTrace, extendTrace, transitionsBetween } from './trace-operations';
 
@@ -106,6 +109,7 @@ describe.each(NON_RAFT_PROTOCOL_IDS)('%s', (id) => {
 
   test('a refused write looks refused wherever its end is drawn', () => {
     const kit = protocolKitOf(scenario().run);
+    const wording = { kit, texts: sequenceDiagramTexts, nameOf: serverName } as SequenceWording;
     for (const plan of scenarioPlansOf(id)) {
       const { run, climax } = nonRaftScenarioById(id, plan.id);
       for (const step of transitionsOf(run, climax)) {
@@ -114,7 +118,7 @@ describe.each(NON_RAFT_PROTOCOL_IDS)('%s', (id) => {
         );
         for (const packet of answers as ClientResponse[]) {
           const isDone = packet.answer.type === 'done' && packet.answer.ok;
-          expect(flightAppearance(kit, packet, new Set()).positive).toBe(isDone);
+          expect(answerLabel(packet, undefined, wording) === wording.texts.message.ok).toBe(isDone);
           // In Paxos, a request can also fail because another value was chosen, which is still a decision.
           const isNothingChosen = packet.answer.type === 'done' && packet.answer.value === null;
           if (!isDone && isNothingChosen) expect(keyMomentOf(kit, step)).not.toBe('decision');

@@ -21,7 +21,7 @@ export const sequenceDiagramTexts = {
     scale: 'Time not to scale',
     lost: '× lost',
     unrecorded: '× lost or not recorded',
-    stub: '○ arrival not drawn',
+    stub: '○ arrives later',
     open: 'Open arrows may arrive out of order',
     index: '# log index',
   },

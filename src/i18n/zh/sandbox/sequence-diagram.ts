@@ -18,7 +18,7 @@ export const sequenceDiagramTexts: typeof en = {
     scale: '间距不代表时长',
     lost: '× 丢失',
     unrecorded: '× 丢失或未记录',
-    stub: '○ 未画出到达位置',
+    stub: '○ 稍后到达',
     open: '开口箭头的到达顺序可能与图中不同',
     index: '# 日志索引',
   },
