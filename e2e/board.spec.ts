@@ -61,7 +61,10 @@ test('the first puzzle is won by dragging, replayed with the rule on, and marked
   await button(page, en.board.byTheRules).click();
   await page.getByRole('button', { name: `2. ${won(3, 1)}` }).click();
   await expect(sentence(page)).toHaveText(alreadyVoted(2));
-  await expect(page.getByRole('link', { name: en.board.seeInTour })).toHaveAttribute('href', '#story=tour&cue=votes');
+  await expect(page.getByRole('link', { name: en.board.seeInTour })).toHaveAttribute(
+    'href',
+    '#story=tour&cue=votes&from=lookup',
+  );
   await button(page, en.board.nextPuzzle).click();
   await expect(sentence(page)).toContainText(puzzleGoalOf('anybody-leads'));
   await page.getByRole('button', { name: startingWith(en.board.title) }).click();

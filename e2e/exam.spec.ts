@@ -125,7 +125,10 @@ test('a citation leads to its line, which plays with and without its rule; rules
   await expect(said).toHaveText(en.summary.figures['one-vote'][0]);
   await page.getByRole('button', { name: en.summary.whatIfNot }).click();
   await expect(said).toContainText(en.summary.without.voteTwice);
-  await expect(page.getByRole('link', { name: en.summary.inTour })).toHaveAttribute('href', '#story=tour&cue=votes');
+  await expect(page.getByRole('link', { name: en.summary.inTour })).toHaveAttribute(
+    'href',
+    '#story=tour&cue=votes&from=lookup',
+  );
   for (const format of ['A4', 'Letter'])
     expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(3);
 });

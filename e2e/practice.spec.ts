@@ -109,7 +109,7 @@ test('a misconception is caught and retested with new cases until the student ge
   const second = await practise(page, longerLogWins);
   expect(missesIn(second)).toBe(1);
   await expect(page.getByRole('heading', { name: en.progress.practice.over })).toBeVisible();
-  await expect(link(page, titleOf('tour-2/longest'))).toHaveAttribute('href', '#story=tour-2&cue=longest');
+  await expect(link(page, titleOf('tour-2/longest'))).toHaveAttribute('href', '#story=tour-2&cue=longest&from=lookup');
   expect(await accessibilityViolations(page)).toEqual([]);
   await page.goto('./#learn');
   await expect(page.getByRole('heading', { name: en.progress.course.title })).toBeVisible();

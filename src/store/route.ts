@@ -188,7 +188,7 @@ export function parseRoute(hash: string): Route | null {
     : null;
 }
 
-/** The `from` of a link into a tour from search, the FAQ, or the glossary. */
+/** The `from` of a link that looks something up in a tour, such as a search result or a link in the summary. */
 export const LOOKUP = 'lookup';
 
 /** The URL hash of a chapter step. */

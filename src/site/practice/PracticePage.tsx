@@ -10,7 +10,7 @@ import { useNextStep } from '../../activities/progress/useNextStep';
 import { isRecord } from '../../engine/utils';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { isCount, SittingContext, useSitting, useSittingValue } from '../../steps/sitting';
-import { type PracticeLink, practiceAddress, SELF_TEST_ADDRESS, stepAddress } from '../../store/route';
+import { LOOKUP, type PracticeLink, practiceAddress, SELF_TEST_ADDRESS, stepAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';
 import { Button, onSingleClick } from '../../ui';
 import { HasNavigatedProvider, PageHeading } from '../../views/layout/PageHeading';
@@ -132,7 +132,7 @@ function RoundEnd({ round: { queue, results } }: { readonly round: Round }) {
           <p className="wrap">
             {texts.readAgain}
             {missed.map((part) => (
-              <a key={part.key} href={stepAddress(part.key)}>
+              <a key={part.key} href={stepAddress(part.key, LOOKUP)}>
                 {titleOfPart(part, language)}
               </a>
             ))}

@@ -15,7 +15,7 @@ import { hashText } from '../../engine/utils';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
 import type { Sitting } from '../../steps/sitting';
 import { navigate, replaceUrl } from '../../store/address/url-writer';
-import { type PuzzleLink, puzzleAddress, stepAddress } from '../../store/route';
+import { LOOKUP, type PuzzleLink, puzzleAddress, stepAddress } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -107,7 +107,7 @@ function PlayedPuzzle({ link, puzzle, sitting, firstMoves, onMoves }: PlayedPuzz
           dispatch={dispatch}
           isFirst={link.puzzle === PUZZLES[0].id}
           notice={game === first.game && first.isCutShort ? texts.cutShort(game.length + 1) : undefined}
-          lessonAddress={puzzle.chapter === null ? undefined : stepAddress(puzzle.chapter)}
+          lessonAddress={puzzle.chapter === null ? undefined : stepAddress(puzzle.chapter, LOOKUP)}
           wins={puzzle.isUnwinnable ? solutions() : undefined}
           end={end}
           layOut={(scene, controls) => (

@@ -8,7 +8,7 @@ import { FigureView, LessonFigure } from '../../figure/FigureView';
 import { ShadowHost } from '../../figure/ShadowFigure';
 import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 import { figureTextsIn } from '../../i18n/figure-texts';
-import { chapterAddress, scenarioAddress } from '../../store/route';
+import { chapterAddress, LOOKUP, scenarioAddress } from '../../store/route';
 import { useSize } from '../../ui';
 import { ArticleLink } from '../shell/ArticleLink';
 import { brokenFigure, counterexampleOf } from './broken-figure';
@@ -63,7 +63,7 @@ export function SummaryFigure({
         </p>
       ))}
       <p className="summary__ways wrap">
-        <a href={chapterAddress({ chapter: step[0], stepId: step[1] })}>{words.inTour}</a>
+        <a href={chapterAddress({ chapter: step[0], stepId: step[1], from: LOOKUP })}>{words.inTour}</a>
         <ArticleLink anchor={partWithStep(...step)?.anchor} />
         {puzzle && <a href={`#puzzle=${puzzle}`}>{words.puzzle}</a>}
         {write && <a href={`#write=${write}`}>{words.write}</a>}

@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import { partsOfTour } from '../../content/course';
 import { TOURS } from '../../content/tours/catalog';
 import { CHAPTER_LIST_TEXTS, createLazyCache, SUMMARY_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
-import { stepAddress } from '../../store/route';
+import { LOOKUP, stepAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';
 import { useIsSeen } from '../../ui/useIsSeen';
 
@@ -27,7 +27,7 @@ export function SummaryParts() {
             <ul>
               {partsOfTour(id).map((part) => (
                 <li key={part.key} className="summary-line">
-                  <a href={stepAddress(part.key)}>{titleOfPart(part, language)}</a>{' '}
+                  <a href={stepAddress(part.key, LOOKUP)}>{titleOfPart(part, language)}</a>{' '}
                   {loaded?.find(({ key }) => key === part.key)?.section}
                 </li>
               ))}

@@ -8,7 +8,7 @@ import { PUZZLES, UNWINNABLE_PUZZLE } from '../../../content/puzzles';
 import { formatMoves, type Puzzle, puzzleOfText } from '../../../engine/board';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../../i18n';
 import { type Sitting, useSitting } from '../../../steps/sitting';
-import { puzzleAddress, stepAddress } from '../../../store/route';
+import { LOOKUP, puzzleAddress, stepAddress } from '../../../store/route';
 import { layoutClassNames, useMeasuredPageLayout } from '../../../views/layout/layout-hooks';
 import type { EmbedPuzzleContent } from '../content/embed-content-types';
 import type { EmbedModel } from '../embed-state-types';
@@ -77,7 +77,7 @@ function Game({
       state={state}
       dispatch={dispatch}
       isFirst={challenge.puzzle.puzzle === PUZZLES[0].id}
-      lessonAddress={puzzle.isUnwinnable ? fullPageUrl(stepAddress(UNWINNABLE_PUZZLE.proof)) : undefined}
+      lessonAddress={puzzle.isUnwinnable ? fullPageUrl(stepAddress(UNWINNABLE_PUZZLE.proof, LOOKUP)) : undefined}
       layOut={(scene, controls) => (
         <main className={`embed ${className}`} data-wanted={HEIGHT}>
           {scene}
