@@ -165,7 +165,7 @@ export const levelTexts = {
     restart: 'If your vote hadn’t been on disk, the term would have had two leaders.',
     members: 'S1 and S2 could still elect their own leader, and they did.',
   },
-  takeBack: 'Replay with the rule on',
+  takeBack: 'Try again',
   next: 'Next level',
   open: 'Open this run in the sandbox',
 };
