@@ -118,6 +118,24 @@ test.describe('with reduced motion', () => {
     expect(await attemptsAt(page, 'puzzle/two-votes')).toMatchObject({ result: 'skipped' });
   });
 
+  test('a reload stays on the level that the reader just passed', async ({ page }) => {
+    await page.goto('./#server');
+    await answersIn(page).first().click();
+    await expect(next(page)).toHaveText(en.levels.next);
+    await page.reload();
+    await expect(next(page)).toHaveText(en.levels.next);
+  });
+
+  test('an exercise leads back to a chapter that was opened from a quiz', async ({ page }) => {
+    await page.goto('./#story=two-phase-commit&from=quiz');
+    await next(page).press('End');
+    await button(page, en.tour.exercises).click();
+    await page.getByRole('menuitem').first().click();
+    await guess(page);
+    await next(page).click();
+    await expect(page).toHaveURL(/#story=two-phase-commit&cue=/);
+  });
+
   test('a level and the challenge above the list keep their answers', async ({ page }) => {
     await page.goto('./#server=second-candidate');
     await answersIn(page).first().dblclick();

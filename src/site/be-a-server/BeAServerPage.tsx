@@ -14,6 +14,7 @@ import { LEVEL_TEXTS, useTexts } from '../../i18n';
 import type { Sitting } from '../../steps/sitting';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
+import { replaceUrl } from '../../store/address/url-writer';
 import { levelAddress, withSandboxOrigin } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
@@ -30,6 +31,10 @@ export function BeAServerPage({ id }: ServerPageProps) {
   const layout = useMeasuredPageLayout();
   const [open] = useState(() => LEVELS.find((level) => !passedLevels(getChallengeProgress()).has(level.id)));
   const level = findLevel(id ?? '') ?? (id === null ? open : undefined) ?? LEVELS[0];
+  // Name the level in the URL, or a reload after passing it would open the next one.
+  useEffect(() => {
+    if (id === null) replaceUrl(levelAddress(level.id));
+  }, [id, level]);
   return (
     <PageLayoutProvider value={layout}>
       <PlayedLevel key={level.id} level={level} isLost={id !== null && level.id !== id} />

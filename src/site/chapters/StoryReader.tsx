@@ -199,7 +199,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
           {endedPart && <PartOffers part={endedPart} contents={contents} />}
           {isNarrow && skip}
           {challenges.length > 0 && (
-            <ExerciseMenu exercises={challenges} from={link.from ?? `${story.id}/${step.id}`} />
+            <ExerciseMenu exercises={challenges} from={(wayBack && link.from) ?? `${story.id}/${step.id}`} />
           )}
         </LessonScene>
       </main>
