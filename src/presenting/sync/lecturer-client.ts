@@ -69,8 +69,10 @@ async function request(key: string, what: string, init?: RequestInit): Promise<s
 /** Sets what the phones show. Does nothing if there's no class, and rejects if the request fails. */
 export async function sendPhoneDisplayState(steering: PhoneDisplayState): Promise<void> {
   if (connection === null || state === null) return;
-  const signal = AbortSignal.timeout(SEND_TIMEOUT_MS);
-  await request(connection.key, 'steer', { method: 'POST', body: JSON.stringify(steering), signal });
+  const sending = new AbortController();
+  const timer = setTimeout(() => sending.abort(), SEND_TIMEOUT_MS);
+  const init = { method: 'POST', body: JSON.stringify(steering), signal: sending.signal };
+  await request(connection.key, 'steer', init).finally(() => clearTimeout(timer));
 }
 
 /** Downloads all the answers as CSV. */
