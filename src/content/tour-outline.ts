@@ -16,9 +16,9 @@ export interface OutlinedPart {
 
 // biome-ignore format: a line for each part.
 export const TOUR_OUTLINE: readonly OutlinedPart[] = [
-  {"key":"tour/server","tour":"tour","titles":{"en":"Why consensus?","zh":"为什么需要共识？"},"steps":["server","word","remembers","dies","copies","survives","misses","disagree","consensus","users"],"turns":[],"words":139},
+  {"key":"tour/server","tour":"tour","titles":{"en":"Why consensus?","zh":"为什么需要共识？"},"steps":["server","word","remembers","dies","copies","survives","misses","disagree","consensus","users"],"turns":[],"words":141},
   {"key":"tour/raft","tour":"tour","titles":{"en":"Leader election","zh":"领导者选举"},"steps":["raft","followers","timer","candidate","term","own-vote","asks","votes","leader","only-one","heartbeats","calm"],"turns":[],"words":205},
-  {"key":"tour/ready","tour":"tour","titles":{"en":"Log replication","zh":"日志复制"},"steps":["ready","request","log","unsafe","replicate","confirm","committed","value","answer","learns","lost","enough","machines","deterministic"],"turns":[],"words":248},
+  {"key":"tour/ready","tour":"tour","titles":{"en":"Log replication","zh":"日志复制"},"steps":["ready","request","log","unsafe","replicate","confirm","committed","value","answer","learns","lost","enough","machines","deterministic"],"turns":[],"words":251},
   {"key":"tour/what-if","tour":"tour","titles":{"en":"Leader failure","zh":"领导者故障"},"steps":["what-if","down","silence","tie","both-ask","split","random","first"],"turns":[],"words":123},
   {"key":"tour/lacks","tour":"tour","titles":{"en":"Who can be leader?","zh":"谁能当领导者？"},"steps":["lacks","refused","majority","never","wins","catches-up","goes-on","returns","repaired","lacks-2","lacks-2-answer"],"turns":["lacks","lacks-2"],"words":193},
   {"key":"tour/five","tour":"tour","titles":{"en":"Network partitions","zh":"网络分区"},"steps":["five","apart","elect","two-leaders","milk","stuck","count-all","other-side","commits","heals","steps-down","overwritten","three-roles","roles"],"turns":[],"words":259},

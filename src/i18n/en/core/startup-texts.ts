@@ -69,7 +69,8 @@ const stage = {
   /** The accessible name of a server: "S3, leader, term 4". */
   describe: (id: number, state: string, term: number | null, rest: readonly string[]): string =>
     [server(id), state.toLowerCase(), term !== null && `term ${term}`, ...rest].filter(Boolean).join(', '),
-  holds: (values: readonly string[]): string => `stores ${values.join(' and ') || 'nothing'}`,
+  /** What a state machine contains. The word "stores" is reserved for logs. */
+  holds: (values: readonly string[]): string => `value: ${values.join(' and ') || 'none'}`,
   partition: (sides: readonly (readonly number[])[]): string =>
     `The network is partitioned: ${sides.map(commonPhrases.servers).join('; ')}.`,
   /** A link that is cut in one direction or in both, or whose messages are held. */

@@ -151,7 +151,7 @@ export const listingTexts = {
     '*Order.* A server handles one event at a time, including its write to disk. Every block that matches the event runs, from top to bottom, and it sees the role that earlier blocks left, so a new leader sends its first heartbeats in the same event. Messages and answers to clients are queued, and they leave after the last line.',
     '*Keywords.* The word “*stop*” skips to “after every event,” “*reject*” sends a negative reply and stops, and “*raise* x to y” means x ← max(x, y).',
     '*Timers.* Each reset picks a new random election timeout, such as 150 to 300 ms. The heartbeat interval is much shorter, such as 50 ms. A write to disk must also be much faster than the election timeout, or candidates time out before their votes arrive.',
-    '*Clients.* Each command names its client and has a unique ID. A client retries until it gets an answer, trying other servers if necessary. The state machine stores each ID’s result, which is the answer, and never executes an ID twice. Applying a no-op does nothing.',
+    '*Clients.* Each command names its client and has a unique ID. A client retries until it gets an answer, trying other servers if necessary. The state machine remembers each ID’s result, which is the answer, and never executes an ID twice. Applying a no-op does nothing.',
   ],
   copy: 'Copy as text',
   copied: 'Copied',

@@ -77,7 +77,7 @@ export const progressTexts = {
     test: 'Test yourself',
     tour: (number: number) => `Tour ${number}`,
     tours: [
-      'The big picture, using a database that stores one word.',
+      'The big picture, using a database that remembers one word.',
       'Why the obvious rules fail, and what Raft does instead.',
       'What else it takes to run a real service.',
     ],

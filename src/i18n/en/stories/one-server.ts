@@ -4,7 +4,7 @@ export const chapterCaptions = {
   parts: { one: 'One server', three: 'Three servers', leader: 'One leader', list: 'One log' },
   steps: {
     one: {
-      say: 'This server stores a single word, “tea”.',
+      say: 'This server remembers a single word, “tea”.',
       next: 'Crash it',
       ask: 'Ask who keeps something important on a single machine.',
     },

@@ -261,7 +261,7 @@ const first: ReadyLectureText = {
   },
   captions: {
     'tour-copies':
-      'This service stores one word, “{word}”. To survive crashes, it uses **replication**: it keeps a copy on several servers, also called nodes.',
+      'This service remembers one word, “{word}”. To survive crashes, it uses **replication**: it keeps a copy on several servers, also called nodes.',
     'tour-followers':
       'Agreeing is easier when one server decides the order of all writes, so Raft elects a **leader**. Every server starts out as a **follower**.',
     'tour-asks': 'The candidate **votes** for itself and asks the other servers for their votes.',

@@ -45,7 +45,7 @@ const stage: Stage = {
   isolated: '已隔离',
   describe: (id, state, term, rest) =>
     [server(id), state, term !== null && `任期 ${term}`, ...rest].filter(Boolean).join('，'),
-  holds: (values) => (values.length === 0 ? '什么也没存' : `存着 ${values.join('、')}`),
+  holds: (values) => `值：${values.join('、') || '无'}`,
   partition: (sides) => `网络已分区：${sides.map((side) => commonPhrases.servers(side)).join('；')}。`,
   poorLink: { slow: '慢', lossy: '丢包' },
   link: (fault, from, to) =>

@@ -192,7 +192,7 @@ export const readyLectureTexts: typeof english = {
       ],
     },
     captions: {
-      'tour-copies': '这项服务只存一个词“{word}”。为了应对宕机，它采用**复制**（replication）：在多个节点上各存一份。',
+      'tour-copies': '这项服务只记一个词“{word}”。为了应对宕机，它采用**复制**（replication）：在多个节点上各存一份。',
       'tour-followers':
         '由一个节点决定写入顺序，更容易达成一致，所以 Raft 要选出**领导者**（leader）。起初大家都是**跟随者**（follower）。',
       'tour-asks': '候选人先投自己一票，再向其他节点拉票。',
