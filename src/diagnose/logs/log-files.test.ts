@@ -597,13 +597,14 @@ test('an excerpt is a recording whose leader is known from the start', () => {
   const statesAt = (time: number) =>
     clusterAt(trace, time).hosts.map(({ server }) => [server.role, server.currentTerm, server.votedFor].join(' '));
   expect(statesAt(1_000_000)).toEqual(['leader 2 1', 'follower 2 1', 'follower 1 ']);
-  // The first leader has not voted in the new term.
-  expect(statesAt(at)).toEqual(['follower 3 ', 'leader 3 2', 'follower 3 2']);
+  // No line shows that the first leader has heard of the new term.
+  expect(statesAt(at)).toEqual(['leader 2 1', 'leader 3 2', 'follower 3 2']);
   expect(trace.source.end).toBeLessThan(30_000_000);
 });
 
 test.each<readonly [string, readonly Said[], readonly string[]]>([
-  ['that only another server names', of(NIGHT, C), ['leader 4 a1c3', 'follower 4 ', 'follower 4 ']],
+  // No line shows the old leader stepping down, so it keeps its last known state, which is drawn as unknown.
+  ['that only another server names', of(NIGHT, C), ['leader 4 a1c3', 'leader 3 ', 'follower 4 ']],
   ['whose votes nobody tells', [[0, C, `raft.node: ${C} elected leader ${A} at term 4`]], ['leader 4 ', 'follower 4 ']],
   [
     'of which only the loss is told',

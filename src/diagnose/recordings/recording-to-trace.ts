@@ -29,11 +29,12 @@ export function traceOfRecording(
   format: RecordingOrigin['format'],
   name: string | null,
   createCompanion: TraceObserverFactory<RaftTypes> | null = null,
+  blindSpots: RecordingOrigin['blindSpots'] = [],
 ): Trace<RaftTypes> {
   const { steps, nodes, lines, remarks } = recording;
   const run = runOf(recording);
   const source: TraceSource<RaftTypes> = {
-    origin: { format, name, nodes, lines, remarks },
+    origin: { format, name, nodes, lines, remarks, blindSpots },
     end: steps[steps.length - 1].at,
     known: Number.POSITIVE_INFINITY,
     start: () => startOf(recording, run),

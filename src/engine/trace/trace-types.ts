@@ -85,6 +85,15 @@ export interface RecordingOrigin {
   readonly lines: number;
   /** Gaps and contradictions in the recording. */
   readonly remarks: readonly RecordingCaveat[];
+  readonly blindSpots: readonly BlindSpot[];
+}
+
+/** A period in which a real cluster's log files don't show a server's state, or where its Raft log ends. */
+export interface BlindSpot {
+  readonly server: ServerId;
+  readonly part: 'state' | 'logEnd';
+  readonly from: Microseconds;
+  readonly to: Microseconds;
 }
 
 /**

@@ -176,11 +176,16 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
 
 /** The snapshot at the start of a log, as one block over the entries that it replaced. */
 function LogSnapshot({ last, columns, layout }: { last: Entry; columns: number; layout: LogTableLayout }) {
-  const texts = useTexts().tables.log;
-  const description = texts.snapshot(last.index, last.term);
+  const { tables, stage } = useTexts();
+  const texts = tables.log;
+  // In a recording, a snapshot without a term only stands for entries that weren't recorded.
+  const isUnknown = last.term === 0;
+  const description = isUnknown ? stage.verdicts.veil.unknown : texts.snapshot(last.index, last.term);
   const width = columns * layout.pitch - CELL_GAP;
-  const wordings = [texts.snapshotCell(last.index, true), texts.snapshotCell(last.index, false), String(last.index)];
-  const tab = layout.hasCommands || columns > 2 ? String(last.term) : '';
+  const wordings = isUnknown
+    ? [description, '?']
+    : [texts.snapshotCell(last.index, true), texts.snapshotCell(last.index, false), String(last.index)];
+  const tab = !isUnknown && (layout.hasCommands || columns > 2) ? String(last.term) : '';
   return (
     <td
       colSpan={columns}

@@ -16,7 +16,7 @@ import { hasCloseRows } from './table-ways';
 const MIN_WIDTH_FOR_CROSS = 13;
 
 export function pointerMarks(scene: StageScene): Mark[] {
-  if (!scene.shows('indexes')) return [];
+  if (!scene.shows('indexes') || scene.isFromLogFiles) return [];
   return [
     ...refusalMarks(scene),
     ...progressMarks(scene),

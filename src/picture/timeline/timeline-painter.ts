@@ -16,7 +16,13 @@ import {
 } from './offscreen-canvas';
 import { timeToX } from './time-axis';
 import { drawLaneLabel, drawMessageLine, drawPartitionLine, drawTimelineLane } from './timeline-drawing';
-import { type LanePartitionLine, laneLabels, lanePartitionLinesOf, rolePeriodsWithin } from './timeline-lanes';
+import {
+  knownPartsOf,
+  type LanePartitionLine,
+  laneLabels,
+  lanePartitionLinesOf,
+  rolePeriodsWithin,
+} from './timeline-lanes';
 import type { TimelineMessageLines } from './timeline-message-lines';
 import type { TimelineView } from './timeline-view';
 
@@ -112,7 +118,7 @@ function drawLanes(
   if (dense) drawDensity(pen, view);
   for (const rail of rails) drawPartitionLine(pen, palette, axis, layout, rail);
   layout.lanes.forEach((y, i) => {
-    for (const span of spans[i]) drawTimelineLane(pen, palette, axis, span, y);
+    for (const span of knownPartsOf(spans[i], view.trace, i + 1)) drawTimelineLane(pen, palette, axis, span, y);
   });
   pen.restore();
   // Labels at the left edge reach beyond the plot.

@@ -127,13 +127,15 @@ function Row({ finding, began, opened, group, words }: RowProps) {
   const example = exampleScenarioFor(finding);
   const bug = finding.type === 'mistake' ? bugOfMistake(finding.mistake) : null;
   const moment = finding.at ?? began;
-  const name = opened.report.files[file]?.name ?? '';
   const time = formatLogTimestamp(opened.report, began);
   const look = () => {
     if (lines.length > 0) setLines([]);
     else readQuotedLines(opened.files, finding.proof).then(setLines, () => setLines([]));
   };
   const show = () => {
+    const used = new Set(group.happenings.flat().map((event) => event.file));
+    const names = opened.report.files.filter((_, i) => used.has(i)).map(({ name }) => name);
+    const name = (names.length > 3 ? [...names.slice(0, 3), '…'] : names).join(', ');
     const isShown = showFindingOnStage(store, group, { file, line, at: moment }, name);
     setVague(!isShown);
     if (isShown) store.showReport({ ...opened, isOpen: false });

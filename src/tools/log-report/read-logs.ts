@@ -74,7 +74,7 @@ export function showFindingOnStage(
   if (excerpt === null || !excerpt.decoded.ok) return false;
   // The recording's log entries are partly guessed, so check safety only if the report already proved a violation.
   const monitor = group.broken.length > 0 ? createSafetyMonitor : undefined;
-  const trace = traceOfRecording(excerpt.decoded.recording, 'logs', name || null, monitor);
+  const trace = traceOfRecording(excerpt.decoded.recording, 'logs', name || null, monitor, excerpt.blindSpots);
   extendTrace(trace, trace.source.end);
   store.openRecording(trace);
   store.seek(Math.min(excerpt.at, trace.source.end));

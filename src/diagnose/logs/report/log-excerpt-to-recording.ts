@@ -1,9 +1,12 @@
 /** Converts an excerpt of a Raft group's logs to a recording that the visualization can play. */
+
+import type { BlindSpot } from '../../../engine/trace/trace-types';
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import { createRecordingDecoder, type RecordingDecodeResult } from '../../recordings';
 import type { LeadershipPeriod } from '../analysis/leadership-periods';
 import type { LoggedEvent } from '../analysis/logged-event';
 import type { LogFactKind, LoggedLastEntry } from '../parse/log-facts';
+import { isSignOfLife, type Period, silencesOf, unknownLogEndsOf } from './blind-spots';
 import type { LogFilePosition } from './evidence-lines';
 import type { RaftGroupReport } from './group-report';
 
@@ -11,6 +14,7 @@ interface LogExcerpt {
   readonly decoded: RecordingDecodeResult;
   /** The time of the requested log line within the recording, in microseconds. */
   readonly at: number;
+  readonly blindSpots: readonly BlindSpot[];
 }
 
 /** How much time to show before and after the requested log line. */
@@ -56,7 +60,14 @@ export function recordingAroundLine(
     .slice(0, MAX_SERVERS)
     .sort();
   const leaderships = group.leaderships.filter((one) => runs[one.run] === run);
-  const writer = new Writer(call, nodes, zero, leaderships, run);
+  const periodsOf = (find: typeof silencesOf) => nodes.map((node) => find(run, (id) => call(id) === node));
+  const silences = periodsOf(silencesOf);
+  const spotsOf = (part: BlindSpot['part'], periods: readonly Period[][]) =>
+    periods.flatMap((own, i) =>
+      own.map(({ from, to }) => ({ server: i + 1, part, from: (from - zero) * 1000, to: (to - zero) * 1000 })),
+    );
+  const blindSpots = [...spotsOf('state', silences), ...spotsOf('logEnd', periodsOf(unknownLogEndsOf))];
+  const writer = new Writer(call, nodes, zero, leaderships, run, silences);
   writer.write(before);
   const header = { v: 'raft-trace/1', kind: 'header', t: zero, nodes, initial: writer.stateAt(zero) };
   const index = shown.findLastIndex((one) => (one.at ?? 0) <= instant) + 1;
@@ -70,7 +81,7 @@ export function recordingAroundLine(
   const decoded = decoder.end();
   const end = (mark - zero) * 1000 + 1;
   const steps = decoded.ok ? decoded.recording.steps : [];
-  return { decoded, at: steps.findLast((step) => step.at <= end)?.at ?? 0 };
+  return { decoded, blindSpots, at: steps.findLast((step) => step.at <= end)?.at ?? 0 };
 }
 
 /** What a server is known to have on its disk. */
@@ -96,7 +107,11 @@ class Writer {
   /** Whether any server logs becoming a follower. */
   private readonly tellsFollowers: boolean;
   private leader: string | null = null;
-  private readonly logs = new Map<string, LoggedLastEntry & { readonly root: number }>();
+  /** For each node, the periods in which the logs don't show its state. */
+  private readonly silences: readonly Period[][];
+  /** The terms that silent servers will be followers in, once they show a sign of life. */
+  private readonly missedTerms = new Map<string, number>();
+  private readonly logs = new Map<string, LoggedLastEntry>();
   private readonly votes = new Map<string, Set<string>>();
   /** Requests for votes, and whether they were answered. */
   private readonly requests = new Map<string, { readonly id: number; isAnswered: boolean }>();
@@ -109,7 +124,9 @@ class Writer {
     zero: number,
     leaderships: readonly LeadershipPeriod[],
     run: readonly LoggedEvent[],
+    silences: readonly Period[][],
   ) {
+    this.silences = silences;
     this.call = call;
     this.nodes = nodes;
     this.leaderships = leaderships;
@@ -129,6 +146,7 @@ class Writer {
   /** The servers' states at the start of the excerpt, after all earlier events. */
   stateAt(zero: number): TraceLine {
     this.latest = zero;
+    this.logs.clear();
     // Some programs log terms only for candidates and leaders, so assume that other servers are in the highest term.
     const reached = this.highest();
     const latest = this.leaderships.find(({ end, until }) => end === 'open' || until === null || until >= zero);
@@ -155,6 +173,11 @@ class Writer {
   private event(one: LoggedEvent): void {
     const { kind, at, term, isOwn, last } = one;
     const [t, node] = [at ?? this.latest, this.call(one.server)];
+    for (const [returning, missed] of this.missedTerms) {
+      if (!isSignOfLife(one, (id) => this.call(id) === returning)) continue;
+      this.missedTerms.delete(returning);
+      if (kind !== 'began') this.role('Follower', returning, missed, t, one.place);
+    }
     if (kind === 'heard' || kind === 'rumoured') this.hear(one, t);
     const log = isOwn && last !== null ? this.log(node, last) : {};
     if (kind === 'stopped' || kind === 'crashed' || kind === 'lostData') this.line(t, node, 'crash');
@@ -198,7 +221,7 @@ class Writer {
    * followers here too.
    */
   private follow(leader: string, term: number, t: number, place: number, former: string | null, isRival: boolean) {
-    for (const node of this.nodes) {
+    for (const [i, node] of this.nodes.entries()) {
       const told = this.told.get(node) ?? [];
       const now = countLeadingMatches(told, (one) => one.place <= place);
       const next = told[now];
@@ -206,7 +229,9 @@ class Writer {
         next !== undefined && (ROLES[next.kind] === 'Follower' || (next.term !== null && next.term <= term));
       const isDown = told[now - 1]?.kind === 'stopped';
       const mayFollow = node === former ? !isRival : !this.tellsFollowers;
-      if (node !== leader && mayFollow && !tells && !isDown) this.role('Follower', node, term, t, place);
+      if (node === leader || !mayFollow || tells || isDown) continue;
+      if (this.silences[i].some(({ from, to }) => from <= t && t < to)) this.missedTerms.set(node, term);
+      else this.role('Follower', node, term, t, place);
     }
   }
 
@@ -277,19 +302,13 @@ class Writer {
     this.line(asked + DEFAULT_FLIGHT_MS, candidate, 'recv', { id: msg.id, state });
   }
 
-  /** Builds a Raft log when only its last entry is known. Unknown earlier entries get term 0. */
+  /** Builds a Raft log when only its last entry is known. A base with term 0 stands for the unknown entries. */
   private log(node: string, { index, term }: LoggedLastEntry): TraceLine {
     const known = this.logs.get(node);
     if (known?.index === index && known.term === term) return {};
-    const missing = index - (known?.index ?? 0) - 1;
-    if (known === undefined || index <= known.root || missing >= MAX_FILLED_GAP) {
-      const root = Math.max(0, index - 1);
-      this.logs.set(node, { index, term, root });
-      return { base: { index: root, term: 0 }, log: index === 0 ? [] : [term] };
-    }
-    this.logs.set(node, { index, term, root: known.root });
-    const unknown = Array.from({ length: Math.max(0, missing) }, () => 0);
-    return { logDelta: { from: index - unknown.length, terms: [...unknown, term] } };
+    this.logs.set(node, { index, term });
+    if (known?.index === index - 1 && known.term <= term) return { logDelta: { from: index, terms: [term] } };
+    return { base: { index: Math.max(0, index - 1), term: 0 }, log: index === 0 ? [] : [term] };
   }
 }
 
@@ -312,6 +331,3 @@ const ROLES: Partial<Record<LogFactKind, string>> = {
   lostQuorum: 'Follower',
   resigned: 'Follower',
 };
-
-/** Larger gaps in a log are not filled entry by entry. */
-const MAX_FILLED_GAP = 1000;

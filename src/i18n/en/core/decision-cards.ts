@@ -214,6 +214,7 @@ export const decisionCardTexts = {
   veil: {
     note: (id?: number): string => `You see only what ${id === undefined ? 'the client' : server(id)} knows`,
     unknown: 'unknown',
+    silent: (wasLeader: boolean): string => (wasLeader ? 'Silent leader' : 'Silent'),
     restUnknown: 'the rest is unknown',
   },
   /** Labels a client whose acknowledged write was overwritten. */

@@ -83,7 +83,7 @@ export const recordingImportTexts = {
   badge: (name: string | null): string => `Recording: ${name ?? 'pasted text'}`,
   intro: (format: 'trace' | 'logs', name: string | null, lines: number): string =>
     format === 'logs'
-      ? `This view is reconstructed from ${name ?? 'the pasted text'} and shows only what the logs reveal. You can watch it but not change it.`
+      ? `This view is reconstructed from ${name ?? 'the pasted text'} and shows only what the logs reveal. A server marked “?” logged nothing at this point, so it may be down. You can watch it but not change it.`
       : `${name ?? 'The pasted text'} is a ${lines}-line recording in the raft-trace/1 format. You can watch it but not change it.`,
   /** Lists which recorded node each server stands for, starting with S1. */
   nodes: (nodes: readonly string[]): string => nodes.map((node, i) => `${server(i + 1)} = ${node}`).join(', '),
@@ -106,7 +106,7 @@ export const recordingImportTexts = {
     receivedTwice: (f: RecordingCaveatTextParams): string =>
       `A message was received more times than it was sent (${times(f)}${since(f)}).`,
     fateUnknown: (f: RecordingCaveatTextParams): string =>
-      `A message has no recorded outcome (${times(f)}), so it’s shown as lost in transit.`,
+      `A message has no recorded outcome (${times(f)}), so it isn’t shown arriving.`,
     timeGoesBack: (f: RecordingCaveatTextParams): string =>
       `Time goes backward (${times(f)}${since(f)}). The lines are kept in file order.`,
     kindUnknown: (f: RecordingCaveatTextParams): string =>
@@ -122,7 +122,7 @@ export const recordingImportTexts = {
       'Applied entries weren’t recorded, so State Machine Safety can’t be checked.',
     noTimers: (_: RecordingCaveatTextParams): string => 'Election timers weren’t recorded, so none are shown.',
     entriesGuessed: (_: RecordingCaveatTextParams): string =>
-      'The logs only occasionally mention the last entry, so earlier entries are unknown.',
+      'The logs only occasionally mention the last entry, so the other entries are unknown.',
   },
   /** The error as a clause, without a capital letter or a final period. */
   problem: ({ line, field, expected: what, found }: ProblemFacts): string => {

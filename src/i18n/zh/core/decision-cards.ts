@@ -202,6 +202,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   veil: {
     note: (id) => (id === undefined ? '只画出客户端知道的' : `只画出 ${server(id)} 知道的`),
     unknown: '不知道',
+    silent: (wasLeader) => (wasLeader ? '领导者无记录' : '无记录'),
     restUnknown: '其余不知道',
   },
   doneYetLost: '✕ 完成了却丢了',

@@ -59,7 +59,7 @@ export const recordingImportTexts: typeof english = {
   badge: (name) => `记录：${name ?? '粘贴的文字'}`,
   intro: (format, name, lines) =>
     format === 'logs'
-      ? `根据${name === null ? '粘贴的文字' : ` ${name} `}绘制，只显示日志里有的内容。只能观看，不能操作。`
+      ? `根据${name === null ? '粘贴的文字' : ` ${name} `}绘制，只显示日志里有的内容。标着“?”的服务器此时没有留下记录，可能已经宕机。只能观看，不能操作。`
       : `${name ?? '粘贴的文字'}：raft-trace/1 格式的记录，${lines} 行。只能观看，不能操作。`,
   nodes: (nodes) => nodes.map((node, i) => `${server(i + 1)} = ${node}`).join('，'),
   back: '回到之前的集群',
@@ -77,7 +77,7 @@ export const recordingImportTexts: typeof english = {
   remarks: {
     receivedUnsent: (f) => `收到或丢失了从未发送过的消息：${times(f)}${since(f)}。`,
     receivedTwice: (f) => `消息收到的次数多于发送的次数：${times(f)}${since(f)}。`,
-    fateUnknown: (f) => `消息去向不明（${times(f)}）：显示为在途中丢失。`,
+    fateUnknown: (f) => `消息去向不明（${times(f)}）：图中不会送达。`,
     timeGoesBack: (f) => `时间倒退 ${times(f)}${since(f)}：以行的先后为准。`,
     kindUnknown: (f) => `跳过了未知类型的行：${times(f)}${since(f)}。`,
     actsCrashed: (f) => `节点宕机之后仍有动作：${times(f)}${since(f)}。`,
@@ -86,7 +86,7 @@ export const recordingImportTexts: typeof english = {
     noMessages: () => '消息：不显示。',
     noApplied: () => '应用了什么：无法判断状态机安全性。',
     noTimers: () => '选举定时器：不显示。',
-    entriesGuessed: () => '日志：只偶尔提到最后一个条目，之前的内容未知。',
+    entriesGuessed: () => '日志：只偶尔提到最后一个条目，其余条目未知。',
   },
   problem: ({ line, field, expected: what, found }) => {
     const where = line === 0 ? '文件' : `第 ${line} 行${field === null ? '' : `的字段 ${field} `}`;

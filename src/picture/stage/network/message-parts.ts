@@ -147,6 +147,7 @@ export function isChecked(scene: StageScene, journey: Journey, { index, term, en
  */
 export function comparesLogs(scene: StageScene, journey: Journey, message: Message): boolean {
   const { subject, kit } = scene;
+  if (scene.isFromLogFiles) return false;
   if (kit.summarizeRequest?.(message)?.type !== 'vote' || !scene.shows('logs') || !scene.shows('indexes')) return false;
   const isNamed = [subject, ...(subject.cells ?? [])].some(({ servers }) => servers?.includes(message.to));
   return (isNamed || scene.selects(journey.flight.key)) && speaks(scene, journey) && !repeatsEarlier(scene, journey);

@@ -1,17 +1,20 @@
-/** While the reader decides for a server, this hides (veils) whatever that server can't know. */
+/** Hides (veils) what isn't known, either to the server that the reader decides for or from a real cluster's log files. */
 import { range } from 'd3';
 import type { ServerView } from '../../../engine/trace/frame-types';
 import { firstThatFits } from '../../marks/fit-text';
 import { textMark } from '../../marks/label';
 import { LAYER, type Mark } from '../../marks/mark-types';
 import type { StageScene } from '../scene/stage-scene';
-import { UNKNOWN_TERM } from '../scene/veil';
+import { isInBlindSpot, isSilent, UNKNOWN_TERM } from '../scene/veil';
+
+const UNKNOWN_DISC = { look: 'follower', term: UNKNOWN_TERM, termText: '?', termNumber: '?', hint: '' } as const;
 
 /**
  * Marks the unknown parts of a veiled scene, where an unknown server would otherwise look like a follower with an empty
  * log.
  */
 export function withVeil(scene: StageScene, marks: readonly Mark[]): readonly Mark[] {
+  if (scene.isFromLogFiles) return withBlindSpots(scene, marks);
   if (!scene.isVeiled) return marks;
   const { unknown, restUnknown } = scene.texts.verdicts.veil;
   const others = scene.servers.filter(({ id }) => id !== scene.view.you);
@@ -27,9 +30,29 @@ export function withVeil(scene: StageScene, marks: readonly Mark[]): readonly Ma
     if (mark.type !== 'server') return isUnknown || mark.type === 'box' ? [] : mark;
     const said = (known = '') => (isUnknown ? `${mark.name}, ${unknown}` : `${known}, ${restUnknown}`);
     const spoken = { ...mark, description: said(mark.description), says: said(mark.says) };
-    return isUnknown ? { ...spoken, term: UNKNOWN_TERM, termText: '?', termNumber: '?' } : spoken;
+    return isUnknown ? { ...spoken, ...UNKNOWN_DISC } : spoken;
   });
   return [...kept, ...others.flatMap((server) => veilOfLog(scene, server))];
+}
+
+/** Log files only give a server's last entry now and then, and they say nothing about a server that was killed. */
+function withBlindSpots(scene: StageScene, marks: readonly Mark[]): readonly Mark[] {
+  const { trace, time, layout, texts, frame } = scene;
+  const kept = marks.flatMap((mark): Mark | [] => {
+    // The snapshot only stands for unknown entries, and a message without a logged reply may not have been lost.
+    if (/^(snapshot|lost|row \d slot \d)/.test(mark.key)) return [];
+    if (mark.type !== 'server' || !isSilent(trace, frame.servers[mark.id - 1], time)) return mark;
+    const description = `${mark.name}, ${texts.verdicts.veil.unknown}`;
+    return { ...mark, ...UNKNOWN_DISC, description, says: description };
+  });
+  if (layout.logs === null || !scene.shows('logs')) return kept;
+  const bands = scene.servers.flatMap(({ id, base, log }) => [
+    ...band(scene, `veil ${id} start`, id, frame.firstIndex, base),
+    ...(isInBlindSpot(trace, id, 'logEnd', time)
+      ? band(scene, `veil ${id}`, id, log.index + 1, Math.ceil(scene.longestLog) + 1)
+      : []),
+  ]);
+  return [...kept, ...bands];
 }
 
 /**
@@ -37,19 +60,24 @@ export function withVeil(scene: StageScene, marks: readonly Mark[]): readonly Ma
  * room.
  */
 function veilOfLog(scene: StageScene, { id, log }: ServerView): Mark[] {
-  const { layout, view, frame, columns, texts } = scene;
+  const { layout, view, frame } = scene;
   if (layout.logs === null || !scene.shows('logs')) return [];
   const from = Math.max(frame.firstIndex, scene.columnAt(log, log.index) + 1);
   const to = range(from, (view.entries ?? scene.longestLog) + 1).findLast(
     (column) => column <= scene.longestLog || scene.endOf(id, column).x <= scene.limitOfRow(id),
   );
-  if (to === undefined) return [];
+  return to === undefined ? [] : band(scene, `veil ${id}`, id, from, to);
+}
+
+function band(scene: StageScene, key: string, id: number, from: number, to: number): Mark[] {
+  const { layout, columns, texts } = scene;
+  if (layout.logs === null || to < from) return [];
   const { x, y } = scene.slot(id, from, to);
   const size = { width: columns.width(from, to), height: layout.logs.cellHeight };
   const font = layout.sizes.note;
   const text = firstThatFits([texts.verdicts.veil.unknown, '?'], size.width - font, font);
   return [
-    { ...size, type: 'box', key: `veil ${id}`, layer: LAYER.ground, look: 'veil', x, y, r: 6, opacity: 1 },
-    textMark({ key: `veil ${id} words`, text, look: 'quiet' }, x, y, font),
+    { ...size, type: 'box', key, layer: LAYER.ground, look: 'veil', x, y, r: 6, opacity: 1 },
+    textMark({ key: `${key} words`, text, look: 'quiet' }, x, y, font),
   ];
 }

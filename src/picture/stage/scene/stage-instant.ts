@@ -71,6 +71,8 @@ export class StageInstant {
   readonly history: RecentHistory;
   readonly view: StageView;
   readonly isVeiled: boolean;
+  /** Whether the trace is reconstructed from a real cluster's log files, which leave most things unknown. */
+  readonly isFromLogFiles: boolean;
   readonly subject: StepSubject;
   readonly options: StageOptions;
   readonly detail: Detail;
@@ -85,6 +87,7 @@ export class StageInstant {
     this.groups = groups;
     this.time = time;
     this.kit = trace.kit;
+    this.isFromLogFiles = trace.source.origin?.format === 'logs';
     const history = recentHistory(trace, time);
     // A question's step may hide the other servers' state. Once the reader takes control of the cluster, the view has
     // no `subject`, and nothing is hidden.
@@ -166,6 +169,8 @@ export class StageInstant {
 
   shows(part: StagePart): boolean {
     const { without, arrangement } = this.view;
+    // Log files don't say which entries are committed.
+    if (part === 'commit' && this.isFromLogFiles) return false;
     return without?.includes(part) !== true && (arrangement !== 'roles' || !NOT_AMONG_ROLES.includes(part));
   }
 

@@ -3,12 +3,22 @@ import { min } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket, MILLISECOND } from '../../../engine/sim';
 import type { Frame, ServerView } from '../../../engine/trace/frame-types';
+import type { BlindSpot, Trace } from '../../../engine/trace/trace-types';
 import { lastMatchingIndex, lastUpTo } from '../../logs/log-lookup';
 import type { Journey, RecentHistory } from './recent-history';
 import { remember } from './remember';
 
 /** The term shown for a server that nothing is known about. */
 export const UNKNOWN_TERM = 0;
+
+export const isInBlindSpot = ({ source }: Trace, id: ServerId, part: BlindSpot['part'], time: number): boolean =>
+  source.origin?.blindSpots.some(
+    (one) => one.server === id && one.part === part && one.from <= time && time < one.to,
+  ) === true;
+
+/** Whether a real cluster's log files leave open what a server is doing, or whether it's running at all. */
+export const isSilent = (trace: Trace, { id, status }: ServerView, time: number): boolean =>
+  status !== 'crashed' && isInBlindSpot(trace, id, 'state', time);
 
 const ROLE_OF_SENDER: Readonly<Record<string, ServerView['role']>> = {
   AppendEntries: 'leader',

@@ -15,6 +15,7 @@ import { groupsLedBy } from '../group-columns';
 import { changeStatement } from '../notes/change-marks';
 import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
+import { isSilent } from '../scene/veil';
 import { countsDown, gaugeOf } from './gauges';
 import { currentLeader } from './membership-status';
 import { stageServerStateOf } from './server-state';
@@ -31,6 +32,14 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
   const captions = clocks.flatMap((clock) => {
     const { server } = clock;
     const seat = layout.seats[server.id - 1];
+    if (isSilent(scene.trace, server, scene.time)) {
+      const text = scene.texts.verdicts.veil.silent(server.role === 'leader');
+      return labelMarks(
+        seat.label,
+        [{ parts: [{ key: `silent ${server.id}`, text, look: 'quiet' }], rank: RANK.own }],
+        layout.sizes,
+      );
+    }
     const tally = layout.logs?.table?.strips ? undefined : tallies.find(({ owner }) => owner === server.id);
     const change = changeStatement(scene, server.id, RANK.change);
     const { place, sizes } = sizeOfLabel(scene, server.id, tally);
