@@ -35,8 +35,8 @@ export const playbackUiCommands = [
     plain('transport', 'eventBack', ['ArrowLeft'], ({ store }) => store.stepEvent(-1, true), isAfterStart),
   ),
   availableInEmbeds(plain('transport', 'eventForward', ['ArrowRight'], ({ store }) => store.stepEvent(1, true))),
-  availableInEmbeds(plain('transport', 'singleBack', ['<'], ({ store }) => store.stepEvent(-1), isAfterStart)),
-  availableInEmbeds(plain('transport', 'singleForward', ['>'], ({ store }) => store.stepEvent(1))),
+  plain('transport', 'singleBack', ['<'], ({ store }) => store.stepEvent(-1), isAfterStart),
+  plain('transport', 'singleForward', ['>'], ({ store }) => store.stepEvent(1)),
   availableEverywhere(
     plain('transport', 'markBack', ['Shift+ArrowLeft'], ({ store }) => store.stepMark(-1), isAfterStart),
   ),

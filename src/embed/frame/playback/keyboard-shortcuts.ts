@@ -55,6 +55,9 @@ export function listenToEmbedShortcuts(embed: EmbedModel, bridge: HostPageBridge
     if (found.entry.id === 'play') embed.toggle();
     else if (found.entry.id === 'markForward') embed.step(1);
     else if (found.entry.id === 'markBack') embed.step(-1);
+    // The page around an embed may count on the arrow keys stopping at every heartbeat.
+    else if (found.entry.id === 'eventForward') store.stepEvent(1);
+    else if (found.entry.id === 'eventBack') store.stepEvent(-1);
     // Until the reader acts, the run has only its author's actions, which aren't theirs to undo.
     else if (found.entry.id !== 'undo' || !embed.isUntouched()) {
       const context = uiCommandContextOf(store);
