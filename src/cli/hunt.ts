@@ -65,9 +65,11 @@ const MOVES_PER_ROUND = 20_000;
 
 const PROTOCOLS: readonly string[] = BUILT_IN_PROTOCOL_IDS;
 
+const UNCHECKED = 'The linearizability check skips local (stale) reads and may miss a violation when many operations on one key overlap.';
+
 const HELP = `
 Looks for a run that breaks a safety property and prints a link to it. Exits with status 1 if it finds one.
-The linearizability check skips local (stale) reads, and may miss a violation when many operations on one key overlap.
+${UNCHECKED}
 
   raftarium hunt [--runs 1000] [--seed 1]
   raftarium hunt --off commitOldTerm,voteTwice
@@ -121,9 +123,11 @@ async function search(pool: WorkerPool, hunt: Hunt): Promise<number> {
   const clock = startClock();
   const guided = await searchWithGuidance(pool, hunt, clock);
   if (guided.length > 0) return report(pool, guided, clock);
-  if (!supportsRandomFuzzing(protocol)) return 0;
-  const random = await searchAtRandom(pool, trials, clock);
-  return random === null ? 0 : report(pool, [random], clock);
+  const random = supportsRandomFuzzing(protocol) ? await searchAtRandom(pool, trials, clock) : null;
+  if (random !== null) return report(pool, [random], clock);
+  // Scripts read the standard output, so the caveat goes with the progress.
+  process.stderr.write(`${UNCHECKED}\n`);
+  return 0;
 }
 
 async function searchWithGuidance(pool: WorkerPool, { protocol, off, trials, rounds }: Hunt, clock: ProgressLog) {
