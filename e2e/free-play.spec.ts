@@ -125,11 +125,11 @@ test('selecting the leader draws both pointers for every follower', async ({ pag
   await expect(pointers).toHaveCount(8);
 });
 
-test('the syntax hint stays below the narration', async ({ page }) => {
+test('the syntax hint stays clear of the narration', async ({ page }) => {
   await openAt(page, runWith(), 400);
   await send(page, '= =');
-  const hint = await page.locator('.field__fault:not(:empty)').evaluate((one) => one.getBoundingClientRect().top);
-  expect(await sentenceOf(page).evaluate((one) => one.getBoundingClientRect().bottom)).toBeLessThanOrEqual(hint);
+  const hint = await page.locator('.field__fault:not(:empty)').evaluate((one) => one.getBoundingClientRect().left);
+  expect(await sentenceOf(page).evaluate((one) => one.getBoundingClientRect().right)).toBeLessThanOrEqual(hint);
 });
 
 test('the client stops asking a server that no longer leads', async ({ page }) => {

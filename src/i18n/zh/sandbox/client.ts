@@ -63,7 +63,7 @@ export const clientTexts: typeof en = {
   badOperation: (onlyWrites) =>
     onlyWrites
       ? 'x ← 8 赋值。在这里，这个协议只接受写入。'
-      : 'x ← 8 赋值，x += 8 追加，x++ 加一，x:1→2 比较并设置，x? 读取。',
+      : '赋值 x ← 8，追加 x += 8，加一 x++，比较并设置 x:1→2，读取 x?',
   more: '更多操作',
   stale: (value, newer) => `陈旧：${value ? `读到 ${value}` : '没有读到值'}，但 ${newer} 早已提交`,
 };
