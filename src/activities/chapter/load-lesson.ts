@@ -21,5 +21,6 @@ export const COMPILED_TOURS = createLazyCache(async (language, id = ''): Promise
   return typeof file === 'string' ? (await import('../../content/tours/compile-tour')).compileTour(file) : file;
 });
 
-export const loadTour = async (language: Language, id: string): Promise<Story> =>
-  storyOfLesson(await COMPILED_TOURS.load(language, id), id);
+const TOURS = createLazyCache(async (language, id = '') => storyOfLesson(await COMPILED_TOURS.load(language, id), id));
+
+export const loadTour = (language: Language, id: string): Promise<Story> => TOURS.load(language, id);
