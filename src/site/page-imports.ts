@@ -137,6 +137,8 @@ export async function loadPageContent(route: Route, hash: string, language: Lang
     return FAQ_PAGE_CACHE.load(language, faqPageKey(route.question));
   }
   if (route.page === 'course') return (await import('../activities/chapter/tour-parts')).TOUR_PARTS.load(language);
+  if (route.page === 'play' && route.back !== null && 'chapter' in route.back)
+    await (await import('./sandbox/SandboxPage')).ChapterSandbox.load(language);
   // Preload the other protocols' strings, or Raft's would appear briefly.
   return NON_RAFT_ADDRESS_PATTERN.test(hash) ? LAZY_PROTOCOL_TEXT_ADAPTER.load(language) : undefined;
 }
