@@ -87,7 +87,7 @@ function labeledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageTe
     index: (index) => `${entry} ${index}`,
     you: '☞',
     notices: { newExample: '* * *', byTheRules: '↻' },
-    veil: { note: () => '', unknown: '?', restUnknown: '?' },
+    veil: { note: () => '', unknown: '?', silent: () => '', restUnknown: '?' },
     doneYetLost: '✓ → ✕',
     lost: `${committed} ✕`,
     deletedCopy: `${committed} ✕`,
