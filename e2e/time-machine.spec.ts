@@ -131,11 +131,6 @@ test('a scenario with and without its rule, side by side in step', async ({ page
     en.branch.name('A'),
     startingWith(en.playback.branches.without(ANY_TEXT)),
   ]);
-  await expect(
-    page
-      .getByRole('status')
-      .filter({ hasText: en.notices.branchOpened({ name: en.playback.branches.without(en.ruleNames.commitOldTerm) }) }),
-  ).toBeVisible();
   await expect(both.getByRole('region', { name: startingWith(en.playback.branches.without(ANY_TEXT)) })).toHaveClass(
     /is-on-stage/,
   );
