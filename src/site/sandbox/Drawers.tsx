@@ -1,12 +1,19 @@
+import type { ReactNode } from 'react';
 import { ALGORITHM_TEXTS, DIALOG_TEXTS, EXPLANATION_TEXTS, LISTING_TEXTS, SEQUENCE_TEXTS, useTexts } from '../../i18n';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { useFocusableScroll } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { DrawerBox, useTools } from './tools';
 
+function Loading({ children }: { readonly children: ReactNode }) {
+  const { loading } = useTexts().app.missing;
+  return children ?? <p className="loading__word quiet">{loading}</p>;
+}
+
 export const Diagram = lazyComponent<object>(
   async (language) =>
     (await Promise.all([import('../../tools/sequence/SequencePane'), SEQUENCE_TEXTS.load(language)]))[0].SequencePane,
+  Loading,
 );
 
 const Algorithm = lazyComponent<object>(async (language) => {

@@ -1,4 +1,6 @@
+import { useEffect, useState } from 'react';
 import type { Sequence } from '../../picture/sequence/sequence-types';
+import { useAppState } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { Button, Dialog, PanelBody } from '../../ui';
 import { type LiveSequence, useSequence } from './useSequence';
@@ -14,6 +16,11 @@ interface ExportDialogProps {
 
 export function SequenceExportDialog({ live: { sequence, readEarlier }, onClose }: ExportDialogProps) {
   const { texts, rows, since } = sequence;
+  const trace = useAppState(({ session }) => session.trace);
+  const [exported] = useState(trace);
+  useEffect(() => {
+    if (trace !== exported) onClose();
+  }, [trace, exported, onClose]);
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Esc should close only the dialog, not what's behind it.
     <div onKeyDown={(event) => event.stopPropagation()}>
