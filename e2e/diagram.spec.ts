@@ -33,6 +33,11 @@ test('the sequence diagram: a link, the keyboard, a fold, the exports, and a pho
   expect(svg).not.toContain(texts.note.timesOut);
   await page.getByRole('radio', { name: 'Mermaid' }).press('Space');
   await expect(page.getByRole('textbox', { name: 'Mermaid' })).toHaveValue(/^```mermaid\nsequenceDiagram\n/);
+  await page.goto('./#run=AQFX8BgArH8&t=1500&g=2&view=diagram');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await page.getByRole('button', { name: texts.export.open }).click();
+  await page.getByRole('radio', { name: 'Mermaid' }).press('Space');
+  await expect(page.getByRole('textbox', { name: 'Mermaid' })).toHaveValue(new RegExp(texts.band.group('β')));
   await page.keyboard.press('Escape');
 
   await page.setViewportSize({ width: 390, height: 664 });

@@ -9,6 +9,7 @@ import { sequenceDiagramTexts as chineseSequenceTexts } from './i18n/zh/sandbox/
 import { planSequence, sequenceAt, sequenceRange } from './picture/sequence/build-sequence';
 import { mermaidText } from './picture/sequence/mermaid-text';
 import { SequenceReader } from './picture/sequence/sequence-reader';
+import { violationsOf } from './steps/safety-status';
 import type { TextStep } from './steps/scenario-steps';
 
 export interface DrawOptions {
@@ -56,7 +57,7 @@ export function drawSequenceDiagram(
   const since = previous?.scene === last.scene ? previous.time : -1;
   const { trace, time, warning } = stillOf(last);
   const texts = SEQUENCE_TEXTS[options.texts === figureTextsIn('zh').stage ? 'zh' : 'en'];
-  const whole = sequenceAt(planSequence(new SequenceReader(trace, texts), time), time);
+  const whole = sequenceAt(planSequence(new SequenceReader(trace, texts), time, undefined, violationsOf(trace)), time);
   const start = whole.rows.findIndex(({ to }) => to > since);
   const sequence = sequenceRange(whole, start < 0 ? whole.rows.length : start, whole.rows.length);
   return format === 'mermaid' ? mermaidText(sequence, warning) : drawSequence(sequence, options, warning).svg;

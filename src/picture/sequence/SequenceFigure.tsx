@@ -169,7 +169,7 @@ function ArrowShape({ arrow, start, end, layout: { grid, sequence, height } }: A
   const tip = {
     arrived: to - way * 3,
     lost: lostAt,
-    stub: from + way * 25,
+    stub: arrow.request ? from + way * 25 : to,
     inFlight: (wall === null ? to : lostAt) - way * pitch * 0.3,
   }[fate];
   const y = end?.y ?? height - 4;
@@ -188,7 +188,10 @@ function ArrowShape({ arrow, start, end, layout: { grid, sequence, height } }: A
         // Lines up the dashes of replies that overlap.
         strokeDashoffset={isReply ? way * from : undefined}
       />
-      {start && <circle className={fate === 'stub' ? 'seq-stub' : 'seq-head'} cx={from} cy={start.y} r={3} />}
+      {start && (
+        <circle className={fate === 'stub' && isReply ? 'seq-stub' : 'seq-head'} cx={from} cy={start.y} r={3} />
+      )}
+      {fate === 'stub' && !isReply && <circle className="seq-stub" cx={to} cy={y} r={3.5} />}
       {fate === 'arrived' && <path className="seq-head" d={`M${tip + way} ${y}l${-way * 9} -4v8z`} />}
       {fate === 'lost' && <path className="seq-lost" d={`M${tip - 4} ${y - 4}l8 8m0 -8l-8 8`} />}
     </g>

@@ -1,7 +1,7 @@
 /**
  * Arranges events in rows. Each column has a queue of what happened there, and a row only takes from the fronts of the
  * queues, so no column is ever out of order. An arrow is level if both of its ends are at a front. Otherwise, the
- * message leaves in one row and arrives in a later one.
+ * message leaves in one row and arrives in a later one, or it's drawn as a stub if its arrival isn't worth a row.
  */
 import type { Microseconds } from '../../engine/sim';
 import { CLIENTS, type ColumnEvent, type SequenceArrow, type SequenceEvent, type SequenceRow } from './sequence-types';
@@ -15,7 +15,7 @@ interface RowPlan {
 
 /** @param slow a message that takes longer than this is never drawn level */
 export function arrangeRows(events: readonly SequenceEvent[], slow: Microseconds): SequenceRow[] {
-  const spare = spareReplies(events, slow);
+  const spare = spareArrows(events, slow);
   const rows: SequenceRow[] = [];
   const omitted = new Set<SequenceArrow>();
   let queues: ColumnEvent[][] = [];
@@ -28,7 +28,7 @@ export function arrangeRows(events: readonly SequenceEvent[], slow: Microseconds
       for (const event of taken) {
         const queue = queues[event.column];
         const place = queue.indexOf(event);
-        // An arrival may pass those of spare replies, which then aren't drawn.
+        // An arrival may pass those of spare arrows, which then aren't drawn.
         if (event.type !== 'end') queue.splice(place, 1);
         else
           for (const passed of queue.splice(0, place + 1))
@@ -39,7 +39,10 @@ export function arrangeRows(events: readonly SequenceEvent[], slow: Microseconds
       const stubs = sent.filter((arrow) => spare.has(arrow) && !endsIn(taken, arrow));
       for (const arrow of stubs) omitted.add(arrow);
       for (const queue of queues) while (queue?.[0]?.type === 'end' && omitted.has(queue[0].arrow)) queue.shift();
-      rows.push(rowOf(taken, stubs, slow));
+      const row = rowOf(taken, stubs, slow);
+      const above = rows.at(-1);
+      if (above === undefined || !fitSideBySide(above, row, slow)) rows.push(row);
+      else rows[rows.length - 1] = rowOf([...above.events, ...taken], [...(above.stubs ?? []), ...stubs], slow);
     }
     queues = [];
   };
@@ -75,14 +78,30 @@ function rowOf(events: readonly ColumnEvent[], stubs: readonly SequenceArrow[], 
   return { key, events, stubs, from: Math.min(...times), to: Math.max(...times, ...losses) };
 }
 
-/** The replies that aren't worth a bent arrow, such as a denied vote or a yes that arrives after the majority. */
-function spareReplies(events: readonly SequenceEvent[], slow: Microseconds): Set<SequenceArrow> {
+/** Whether two rows of replies can be drawn as one, like the votes for two candidates. */
+function fitSideBySide(above: SequenceRow, below: SequenceRow, slow: Microseconds): boolean {
+  const [a, b] = [above, below].map(({ events, stubs }) =>
+    arrowsSentIn(events).flatMap((arrow) => {
+      const { request, from, to } = arrow;
+      return request ? [from, stubs?.includes(arrow) ? from + Math.sign(to - from) / 2 : to] : [];
+    }),
+  );
+  const isApart = Math.max(...a) < Math.min(...b) || Math.max(...b) < Math.min(...a);
+  return a.length > 0 && b.length > 0 && isApart && below.from - above.from <= slow;
+}
+
+/** The messages that aren't worth a bent arrow: a rejected request, its rejection, or a yes after the majority. */
+function spareArrows(events: readonly SequenceEvent[], slow: Microseconds): Set<SequenceArrow> {
   const spare = new Set<SequenceArrow>();
   const settled = new Set<number>();
   events.forEach((event, i) => {
     if (event.type !== 'end' || event.column === CLIENTS) return;
-    const { request, loss, matters, positive, exchange, sent } = event.arrow;
-    if (request === undefined || loss !== undefined || event.at - sent.at > slow) return;
+    const { request, reply, isHeartbeat, from, loss, matters, positive, exchange, sent } = event.arrow;
+    if (from === CLIENTS || loss !== undefined || event.at - sent.at > slow) return;
+    if (request === undefined) {
+      if (!matters && (isHeartbeat || reply?.positive === false)) spare.add(event.arrow);
+      return;
+    }
     if (!matters && (!positive || settled.has(exchange))) spare.add(event.arrow);
     if (events[i + 1]?.type === 'note' && events[i + 1].step === event.step) settled.add(exchange);
   });
@@ -125,7 +144,11 @@ function nextRow(
     const sent = arrowsSentIn(same);
     const isLevel = (event: ColumnEvent) =>
       event.type === 'end' && sent.includes(event.arrow) && event.at - event.arrow.sent.at <= slow;
-    const canPass = (event: ColumnEvent) => isLevel(event) || (event.type === 'end' && spare.has(event.arrow));
+    const canPass = (event: ColumnEvent) =>
+      isLevel(event) ||
+      (event.type === 'end' &&
+        spare.has(event.arrow) &&
+        (event.arrow.request !== undefined || !unsent.has(event.arrow)));
     const level = [...new Set(sent.map(({ to }) => to))].flatMap((to) =>
       takeWhile(queues[to], canPass).filter(isLevel),
     );
@@ -141,10 +164,14 @@ function nextRow(
   const notesAt = ({ first }: RowPlan) => takeWhile(queues[first.column], ({ type }) => type === 'note').length;
   const effects = plans.filter(({ first }) => first.type === 'note' && first.step.kind === 'deliver');
   const isReplyNext = oldest.first.type === 'send' && oldest.first.arrow.request !== undefined;
+  // A rival candidate's timeout goes above the request that came too late to prevent it.
+  const late = arrowsSentIn(oldest.events).filter((arrow) => spare.has(arrow) && !arrow.request);
+  const isRival = ({ first }: RowPlan) => first.type === 'note' && late.some(({ to }) => to === first.column);
   // First say what the latest messages did. Then take the oldest row, unless another might make its arrows level.
   // If two messages cross, one of them has to bend.
   return (
     effects.sort((a, b) => notesAt(b) - notesAt(a))[0] ??
+    plans.find(isRival) ??
     plans.find(({ first }) => isReplyNext && first.type === 'end') ??
     timely.find(({ bent }) => bent.length === 0) ??
     timely.find(({ bent }) => bent[0].request === undefined) ??

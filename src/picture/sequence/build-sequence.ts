@@ -1,4 +1,6 @@
 /** Builds the rows of a sequence diagram, and cuts them to a time or a range. */
+
+import type { Violation } from '../../engine/invariants/safety-property';
 import type { Microseconds } from '../../engine/sim';
 import { arrangeRows } from './arrange-rows';
 import { repeatFolds } from './repeated-events';
@@ -6,6 +8,7 @@ import { routineFolds } from './routine-messages';
 import { foldNote, openingNote } from './row-texts';
 import type { SequenceReader } from './sequence-reader';
 import {
+  type BandEvent,
   CLIENTS,
   type Sequence,
   type SequenceEvent,
@@ -25,9 +28,19 @@ export function planSequence(
   reader: SequenceReader,
   until: Microseconds,
   isOpen: (key: string) => boolean = () => false,
+  violations: readonly Violation<string>[] = [],
 ): Sequence {
   reader.readTo(until + LOOKAHEAD);
-  const { events, slow, wording, start, since, trace } = reader;
+  const { slow, wording, start, since, trace } = reader;
+  const events = [...reader.events];
+  const alarms = violations.flatMap(({ at, seq, property }) => {
+    const place = events.findLastIndex(({ step }) => step.seq <= seq);
+    if (place < 0) return [];
+    const text = wording.texts.band.violation(wording.kit.hasRoles ? property : '');
+    const band: BandEvent = { type: 'band', kind: 'fault', text, at, step: events[place].step };
+    events.splice(place + 1, 0, band);
+    return band;
+  });
   const repeats = repeatFolds(events);
   const without = (all: readonly SequenceEvent[], folds: readonly SequenceFold[]) => {
     const hidden = new Set<SequenceEvent>();
@@ -36,13 +49,24 @@ export function planSequence(
   };
   const unrepeated = without(events, repeats);
   const routine = routineFolds(unrepeated, slow);
-  const rows = arrangeRows(without(unrepeated, routine), slow);
+  // A violation ends a fold, but its row is added last, so that it doesn't bend the arrows that are in flight.
+  const rows = arrangeRows(
+    without(unrepeated, routine).filter((event) => event.type !== 'band' || event.links),
+    slow,
+  );
   const folds = [...repeats, ...routine.filter(({ from, to }) => to - from >= MIN_ROUTINE)];
   for (const fold of folds.sort((a, b) => a.from - b.from)) {
     const { key, from } = fold;
     const to = isOpen(key) ? from : fold.to;
     const place = rows.findIndex((row) => row.from >= to);
     rows.splice(place < 0 ? rows.length : place, 0, { key, events: [], fold, isOpen: isOpen(key), from, to });
+  }
+  for (const [i, band] of alarms.entries()) {
+    const { at } = band;
+    const place = rows.findLastIndex(
+      ({ from, events: [first] }) => from < at || (from === at && first?.type !== 'send'),
+    );
+    rows.splice(place + 1, 0, { key: `violation ${i}`, events: [], band, from: at, to: at });
   }
   const hasGaps = trace.source.origin?.remarks.some(({ type }) => type === 'fateUnknown') ?? false;
   const { sides } = rows.findLast(({ links }) => links)?.links ?? start.links;

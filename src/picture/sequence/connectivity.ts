@@ -14,6 +14,10 @@ export function connectivityOf({ hosts, network: { groups, isolated, cuts } }: A
 const includes = (cuts: Connectivity['cuts'], from: number, to: number) =>
   cuts.some(([a, b]) => a === from && b === to);
 
+export const onlyReconnects = (before: Connectivity, after: Connectivity): boolean =>
+  before.sides.every((side, i) => after.sides[i] === after.sides[side - 1]) &&
+  after.cuts.every(([from, to]) => includes(before.cuts, from, to));
+
 /** Describes a change to the network, or returns null if there's none. */
 export function connectivityNote(
   before: Connectivity,

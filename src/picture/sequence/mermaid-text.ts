@@ -7,8 +7,9 @@ import { CLIENTS, type Sequence, type SequenceArrow, type SequenceRow } from './
 /** Mermaid's default `maxTextSize`. */
 export const MAX_MERMAID_LENGTH = 50_000;
 
-/** Mermaid shrinks a diagram to fit the page, so its default spacing makes the text too small to read in a post. */
-const SPACING = '%%{init: {"sequence": {"width": 90, "actorMargin": 10}}}%%';
+/** With Mermaid's default spacing, a diagram is very tall, and so wide that its text is too small to read in a post. */
+const SPACING =
+  '%%{init: {"sequence": {"width": 90, "actorMargin": 10, "boxMargin": 4, "noteMargin": 4, "mirrorActors": false}}}%%';
 const COLUMN_WIDTH = 150;
 const FONT_SIZE = 16;
 

@@ -1,6 +1,13 @@
 /** The labels on the sequence diagram's arrows. */
 import type { Entry, Operation } from '../../engine/cluster-model';
-import type { AnyProtocolTypes, AnyTransition, ClientResponse } from '../../engine/sim';
+import {
+  type AnyProtocolTypes,
+  type AnyTransition,
+  type ClientRequest,
+  type ClientResponse,
+  type Flight,
+  isServerToServerPacket,
+} from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
 import { logCommandLabel } from '../logs/entry-labels';
 import type { SequenceWording } from './sequence-types';
@@ -8,7 +15,7 @@ import type { SequenceWording } from './sequence-types';
 type Message = AnyProtocolTypes['message'];
 
 /** Longer lists of entries or values are summarized. */
-const MAX_LISTED = 3;
+export const MAX_LISTED = 3;
 
 function entryLabel({ command, index }: Entry, { texts, nameOf }: SequenceWording): string {
   if (command.type !== 'configuration') return `#${index}\u00a0${logCommandLabel(command, texts.message.noop)}`.trim();
@@ -28,7 +35,24 @@ export function entriesLabel(entries: readonly Entry[], wording: SequenceWording
 export const valuesLabel = (values: readonly string[], { texts }: SequenceWording): string =>
   values.length > MAX_LISTED ? texts.message.values(values.length) : texts.parts(values);
 
+/** The index of the last entry in an AppendEntries request. */
+export function lastIndexIn(packet: Flight<AnyProtocolTypes>['packet'], { kit }: SequenceWording): number | undefined {
+  const request = isServerToServerPacket(packet) ? kit.summarizeRequest?.(packet) : null;
+  return request?.type === 'append' ? request.entries.at(-1)?.index : undefined;
+}
+
 /** @param operation what the client asked for, if the request is in the part of the run that was read */
+export function clientMessageLabel(
+  packet: ClientRequest | ClientResponse,
+  operation: Operation | undefined,
+  wording: SequenceWording,
+): string {
+  const isRequest = packet.type === 'ClientRequest';
+  const client = isRequest ? packet.from : packet.to;
+  const label = isRequest ? formatOperation(packet.command.operation) : answerLabel(packet, operation, wording);
+  return client === 1 ? label : wording.texts.aside(label, wording.texts.message.client(client));
+}
+
 export function answerLabel(
   { answer }: ClientResponse,
   operation: Operation | undefined,
@@ -42,13 +66,22 @@ export function answerLabel(
   return asked ? texts.labeled(outcome, asked) : outcome;
 }
 
-/** @param decided the transition in which the sender decided to send the message */
-export function serverMessageLabel(message: Message, decided: AnyTransition, wording: SequenceWording): string {
+/**
+ * @param decided the transition in which the sender decided to send the message
+ * @param index the index of the last entry in the request that the message answers
+ */
+export function serverMessageLabel(
+  message: Message,
+  decided: AnyTransition,
+  index: number | undefined,
+  wording: SequenceWording,
+): string {
   const { kit, texts } = wording;
   if (!kit.hasRoles) return otherProtocolLabel(message, wording);
   const { mark, positive } = kit.appearanceOf(message);
   if (mark === 'heartbeat') return texts.message.heartbeat;
   if ('readIndex' in message) return `#${message.readIndex}`;
+  if (positive && index !== undefined) return `${texts.message.ok}\u00a0#${index}`;
   if (positive === true) return mark.endsWith('granted') ? texts.message.yes : texts.message.ok;
   if (positive === false) {
     const reason = rejectionReason(message, decided, wording);

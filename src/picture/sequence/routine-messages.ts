@@ -6,7 +6,8 @@ import { CLIENTS, type SequenceArrow, type SequenceEvent, type SequenceFold } fr
 function outcomeOf({ loss, sent, ended, reply }: SequenceArrow, slow: Microseconds): string {
   if (loss !== undefined) return loss;
   if (ended === undefined || ended.at - sent.at > slow) return 'delayed';
-  if (reply?.loss === 'cut' || reply?.loss === 'dropped') return 'unanswered';
+  // A reply that a new partition catches in flight says nothing that the partition's band doesn't.
+  if ((reply?.loss === 'cut' && reply.isDoomed) || reply?.loss === 'dropped') return 'unanswered';
   return reply?.positive === false ? reply.label : '';
 }
 

@@ -126,8 +126,12 @@ function labelsOf(row: SequenceRow, grid: SequenceGrid, { texts, nameOf }: Seque
     return sent.map((arrow) => {
       const { from, to, label, term } = arrow;
       const way = Math.sign(to - from);
-      const gaps = [to, ...sent.map((other) => other.from)]
-        .map((other) => (other - from) * way)
+      // Two labels that face each other share the space between them.
+      const gaps = [
+        to - from,
+        ...sent.map((other) => (other.from - from) / ((other.to - other.from) * way < 0 ? 2 : 1)),
+      ]
+        .map((gap) => gap * way)
         .filter((gap) => gap > 0);
       const room = sent.length === 1 ? roomToEdge(from, way) : Math.min(...gaps) * pitch;
       return beside(label, from, way, room, 'reply', row.stubs?.includes(arrow) && arrow.positive ? 0 : term);
@@ -151,10 +155,12 @@ function labelsOf(row: SequenceRow, grid: SequenceGrid, { texts, nameOf }: Seque
         term: step.after?.currentTerm ?? 0,
       });
     }
-    const { from, term, loss } = event.arrow;
+    const { from, term, loss, request, positive } = event.arrow;
     if (loss !== undefined) return [];
     const way = Math.sign(column - from);
-    const label = beside(texts.message.from(nameOf(from)), column, way, 2 * pitch, 'reply', term);
+    const sender = texts.message.from(nameOf(from));
+    const text = positive && request?.lastIndex ? texts.aside(event.arrow.label, sender) : sender;
+    const label = beside(text, column, way, 2 * pitch, 'reply', term);
     const isClear = events.length === 1 && label.width + 9 <= roomToEdge(column, way);
     return isClear ? { ...label, y: -label.height / 2 } : label;
   });

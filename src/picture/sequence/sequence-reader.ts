@@ -1,5 +1,3 @@
-/** Turns transitions into the events of a sequence diagram. It replays a copy, so the trace's horizon doesn't move. */
-import type { Operation } from '../../engine/cluster-model';
 import {
   type AnyCluster,
   type AnyProtocolTypes,
@@ -14,12 +12,13 @@ import { formatOperation } from '../../engine/sim/operation-text';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { SequenceTexts } from '../../i18n';
 import { serverName } from '../../i18n/server-display-names';
-import { connectivityNote, connectivityOf } from './connectivity';
-import { answerLabel, serverMessageLabel } from './message-labels';
+import { connectivityNote, connectivityOf, onlyReconnects } from './connectivity';
+import { clientMessageLabel, lastIndexIn, serverMessageLabel } from './message-labels';
 import {
   CLIENTS,
   type Connectivity,
   type SequenceArrow,
+  type SequenceCall,
   type SequenceEvent,
   type SequenceNote,
   type SequenceState,
@@ -58,7 +57,7 @@ export class SequenceReader {
   private readonly notesOn: (step: AnyTransition) => SequenceNote[];
   private readonly byFlight = new Map<number | undefined, SequenceArrow>();
   private readonly byPacket = new Map<unknown, SequenceArrow>();
-  private readonly operations = new Map<string, Operation>();
+  private readonly calls = new Map<string, SequenceCall>();
   /** The transition that started each server's latest disk write. */
   private readonly writes = new Map<number | null, AnyTransition>();
   private links: Connectivity;
@@ -97,7 +96,9 @@ export class SequenceReader {
       arrived.matters = notes.length > 0 || WATCHED.some((field) => before?.[field] !== after?.[field]);
       this.events.push({ type: 'end', column: arrived.to, step, at, arrow: arrived });
     }
-    for (const note of notes) this.events.push({ type: 'note', column: step.server ?? CLIENTS, step, at, ...note });
+    const addNote = (note: SequenceNote) =>
+      this.events.push({ type: 'note', column: step.server ?? CLIENTS, step, at, ...note });
+    for (const note of notes) if (note.kind !== 'stuck') addNote(note);
     // A recording doesn't say when a disk write starts.
     if (step.recorded && step.kind !== 'diskWrite') this.writes.set(step.server, step);
     const exchanges = new Map<string, number>();
@@ -116,6 +117,8 @@ export class SequenceReader {
         if (!arrow.isDoomed) this.events.push({ type: 'end', column: arrow.to, step, at, arrow });
       }
     }
+    // A leader tries to replicate an entry before it turns out to be stuck.
+    for (const note of notes) if (note.kind === 'stuck') addNote(note);
   }
 
   private readBands(step: AnyTransition): void {
@@ -128,9 +131,13 @@ export class SequenceReader {
     let before = this.links;
     this.links = links;
     if (connectivityNote(before, links, wording) === null) return;
-    if (latestChange !== null && latestChange.band === events.at(-1) && step.at - latestChange.band.at < SAME_MOMENT) {
-      before = latestChange.before;
-      events.pop();
+    if (latestChange !== null && latestChange.band === events.at(-1)) {
+      // A network that heals in quick stages gets one band, as long as nothing happens in between.
+      const isHealing = onlyReconnects(latestChange.before, before) && onlyReconnects(before, links);
+      if (step.at - latestChange.band.at < (isHealing ? this.slow : SAME_MOMENT)) {
+        before = latestChange.before;
+        events.pop();
+      }
     }
     const note = connectivityNote(before, links, wording);
     if (note === null) return;
@@ -148,16 +155,17 @@ export class SequenceReader {
     const look = isServerToServerPacket(packet) ? this.wording.kit.appearanceOf(packet) : null;
     const from = packet.type === 'ClientRequest' ? CLIENTS : packet.from;
     const to = packet.type === 'ClientResponse' ? CLIENTS : packet.to;
-    const label =
-      look === null
-        ? this.clientLabel(packet as ClientRequest | ClientResponse)
-        : serverMessageLabel(packet, decided, this.wording);
     const isHeartbeat = look?.mark === 'heartbeat';
     const positive = 'answer' in packet ? packet.answer.type === 'done' : (look?.positive ?? null);
     const cause =
       step.recorded && 're' in packet ? this.byPacket.get(packet.re) : this.byFlight.get(decided.flight?.key);
     const isReply = cause?.from === to && !cause.request && (positive !== null || (isHeartbeat && cause.isHeartbeat));
     const request = isReply ? cause : undefined;
+    const call = look === null ? this.callOf(packet as ClientRequest | ClientResponse, step.at) : undefined;
+    const label =
+      look === null
+        ? clientMessageLabel(packet as ClientRequest | ClientResponse, call?.operation, this.wording)
+        : serverMessageLabel(packet, decided, request?.lastIndex, this.wording);
     const exchange = request?.exchange ?? exchanges.get(label) ?? key;
     const term = look === null ? 0 : (step.after?.currentTerm ?? 0);
     const isDoomed = dropReason !== null;
@@ -173,6 +181,8 @@ export class SequenceReader {
       decided,
       exchange,
       request,
+      call,
+      lastIndex: lastIndexIn(packet, this.wording),
       isHeartbeat,
       positive,
       isDoomed,
@@ -185,15 +195,13 @@ export class SequenceReader {
     this.events.push({ type: 'send', column: from, step, at: step.at, arrow });
   }
 
-  private clientLabel(packet: ClientRequest | ClientResponse): string {
-    const { operations, wording } = this;
+  private callOf(packet: ClientRequest | ClientResponse, at: Microseconds): SequenceCall | undefined {
     const isRequest = packet.type === 'ClientRequest';
-    const client = isRequest ? packet.from : packet.to;
-    if (isRequest) operations.set(`${client} ${packet.command.serial}`, packet.command.operation);
-    const label = isRequest
-      ? formatOperation(packet.command.operation)
-      : answerLabel(packet, operations.get(`${client} ${packet.serial}`), wording);
-    return client === 1 ? label : wording.texts.aside(label, wording.texts.message.client(client));
+    const key = isRequest ? `${packet.from} ${packet.command.serial}` : `${packet.to} ${packet.serial}`;
+    if (isRequest && !this.calls.has(key)) this.calls.set(key, { operation: packet.command.operation, askedAt: at });
+    const call = this.calls.get(key);
+    if (call !== undefined && !isRequest && packet.answer.type === 'done') call.answeredAt ??= at;
+    return call;
   }
 
   /** The network makes the copy, so it's drawn as leaving right after the original. */

@@ -1,3 +1,4 @@
+import type { Operation } from '../../engine/cluster-model';
 import type { AnyServerSummary, AnyTransition, MessageLossReason, Microseconds } from '../../engine/sim';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import type { SequenceTexts } from '../../i18n';
@@ -10,6 +11,14 @@ export interface SequenceWording {
   readonly kit: ProtocolKit;
   readonly texts: SequenceTexts;
   readonly nameOf: (column: number) => string;
+}
+
+/** A client's operation, which all of its requests and answers share. */
+export interface SequenceCall {
+  readonly operation: Operation;
+  readonly askedAt: Microseconds;
+  /** When a server first sent its result. */
+  answeredAt?: Microseconds;
 }
 
 /** One flight of a message. Its end is filled in when the run has been read that far. */
@@ -26,6 +35,9 @@ export interface SequenceArrow {
   /** Shared by the copies of a broadcast and by their replies. */
   readonly exchange: number;
   readonly request: SequenceArrow | undefined;
+  readonly call: SequenceCall | undefined;
+  /** The index of the last entry that it carries. */
+  readonly lastIndex: number | undefined;
   readonly isHeartbeat: boolean;
   readonly positive: boolean | null;
   /** Whether it was bound to be lost when it was sent. Such an arrow has no `end` event. */
@@ -39,7 +51,7 @@ export interface SequenceArrow {
 
 export interface SequenceNote {
   readonly text: string;
-  readonly kind: 'plain' | 'fault' | 'timeout' | 'defeat' | 'leader' | 'commit' | 'stuck' | 'minor';
+  readonly kind: 'plain' | 'fault' | 'timeout' | 'ballot' | 'defeat' | 'leader' | 'commit' | 'stuck' | 'minor';
   /** How many entries or values a `commit` covers. */
   readonly count?: number;
   /** Whether a `commit` ends with a no-op. */
@@ -59,7 +71,8 @@ export type ColumnEvent = ArrowEvent | NoteEvent;
 /** A change to the whole cluster, drawn across all columns. */
 export type BandEvent = Omit<Occurrence, 'column'> & {
   readonly type: 'band';
-  readonly links: Connectivity;
+  /** Missing if the band reports a safety violation. */
+  readonly links?: Connectivity;
 } & SequenceNote;
 
 export type SequenceEvent = ColumnEvent | BandEvent;
@@ -93,7 +106,7 @@ export interface SequenceRow {
   readonly events: readonly ColumnEvent[];
   readonly from: Microseconds;
   readonly to: Microseconds;
-  /** The replies that leave in this row and do arrive, but whose arrival isn't drawn. */
+  /** The messages that leave in this row and do arrive, but whose arrival isn't drawn. */
   readonly stubs?: readonly SequenceArrow[];
   /** The events that belong in this row but haven't happened yet. */
   readonly upcoming?: readonly ColumnEvent[];
@@ -111,4 +124,6 @@ export interface Sequence extends SequenceWording {
   readonly until: Microseconds;
   /** Whether this is a recording that doesn't say what became of some messages. */
   readonly hasGaps: boolean;
+  /** The Raft group's letter, if the run has several groups. */
+  readonly group?: string;
 }

@@ -2,14 +2,15 @@ import { expect, test } from 'vitest';
 import { loadScenario } from '../../content/load-scenario';
 import { scenarioIdsOf } from '../../content/scenario-registry';
 import { decodeRecording, traceOfRecording } from '../../diagnose/recordings';
+import { findViolations } from '../../engine/invariants';
 import { emptyRun } from '../../engine/protocols/default-config';
 import { loadAllProtocols } from '../../engine/protocols/kit-registry';
 import { PROTOCOL_IDS } from '../../engine/protocols/protocol-ids';
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
-import { type Action, type AnyRun, defaultRunConfig, SECOND } from '../../engine/sim';
+import { type Action, type AnyRun, defaultRunConfig, type Run, SECOND } from '../../engine/sim';
 import { WORLD_ACTION_TYPES } from '../../engine/sim/run';
 import { exportTrace } from '../../engine/trace/export/export-trace';
-import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
+import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { sequenceDiagramTexts as zh } from '../../i18n/zh/sandbox/sequence-diagram';
 import { READER_RUN_LENGTH, readerRun, seedsOfTest, THEME_NAMES } from '../../testing/narration/reader-runs';
@@ -19,7 +20,7 @@ import { en } from '../../testing/wording';
 import { planSequence, sequenceAt, sequenceRange } from './build-sequence';
 import { partitionBetween } from './connectivity';
 import { mermaidText } from './mermaid-text';
-import { describeRow } from './row-texts';
+import { describeRow, rowTimes, timeLabel } from './row-texts';
 import { layOutSequence, sequenceGrid } from './sequence-layout';
 import { SequenceReader } from './sequence-reader';
 import type { Sequence } from './sequence-types';
@@ -86,14 +87,17 @@ test('the checker notices wrong words, a wrong order, and missing rows', async (
   const saying = (changes: object) => errors(diagramOf(trace, SECOND, false, { ...en.diagram, ...changes }));
   expect(saying({ note: { ...note, share: () => '3 of 5' } })).toContain('false note');
   expect(saying({ message: { ...message, voted: () => 'voted for S2' } })).toContain('false label');
+  expect(saying({ message: { ...message, ok: 'ok #9' } })).toContain('false label');
   const whole = diagramOf(trace, SECOND);
-  expect(errors({ ...whole, rows: whole.rows.toReversed() })).toContain('out of order');
+  const reversed = errors({ ...whole, rows: whole.rows.toReversed() });
+  for (const error of ['out of order', 'arrived earlier', 'reply above its request', 'not replicated yet'])
+    expect(reversed).toContain(error);
   expect(errors({ ...whole, rows: whole.rows.slice(5) })).toMatch(/hidden change.*miscounted/);
 });
 
 test.each([
   ['split-vote', 'S4: got only 2 of 5 votes'],
-  ['split-vote', 'S4: got only 2 of 5 votes in term 3'],
+  ['split-vote', 'S2 and S4 time out 2 more times without winning an election'],
   ['figure-8', 'S1: #2 x←2 is on a majority, but not committed, because it’s from term 2'],
   ['two-leaders', 'S1: can’t commit #4 x←7 with 2 of 5 acks'],
 ])('%s makes its point', async (name, point) => {
@@ -110,6 +114,74 @@ test.each<[Action, RegExp]>([
   expect(folded.join()).toMatch(summary);
   expect(folded.length).toBeLessThan(40);
   expect(diagramOf(trace, 3 * SECOND, true).rows.length).toBeGreaterThan(100);
+});
+
+test('a split vote has no bent arrows', async () => {
+  const sequence = diagramOf(await traceOf('split-vote'), SECOND, true);
+  const { bent } = layOutSequence(sequence, sequenceGrid(390, sequence.columns));
+  expect([...bent.keys()].filter(({ type }) => type.startsWith('RequestVote'))).toHaveLength(0);
+  expect(linesOf(sequence).join()).toContain('S4: got only 2 of 5 votes in term 3');
+});
+
+test('a network that heals in quick stages gets one band', async () => {
+  const lines = linesOf(diagramOf(await traceOf('figure-8'), SECOND));
+  expect(lines.filter((_, i) => lines[i + 1] === en.diagram.band.heals)).toEqual(['S5: crashes', 'S1: crashes']);
+});
+
+test('a row that happened before the one above it doesn’t turn back the clock', () => {
+  const sequence = diagramOf(createTrace(emptyRun('raft', 7, 5)), 900_000);
+  const times = rowTimes(sequence);
+  expect(times).toEqual(times.toSorted((a, b) => a - b));
+  const early = sequence.rows.findIndex(({ to }, i) => to < times[i] - 1000);
+  expect(timeLabel(sequence.rows[early], times[early], sequence)).toBe(en.diagram.by(times[early]));
+});
+
+test('the reader’s write isn’t folded with the others', () => {
+  const operation = { type: 'put', key: 'x', value: 'tea' } as const;
+  const trace = createTrace({
+    ...emptyRun('raft', 1, 5),
+    actions: [
+      { at: 1, action: { type: 'setClients', interval: 10_000 } },
+      { at: SECOND, action: { type: 'clientRequest', client: 1, operation, to: null } },
+    ],
+  });
+  expect(linesOf(diagramOf(trace, 2 * SECOND)).join()).toMatch(/more entries.*ok: x←tea.*more entries/);
+});
+
+test('a write that starts above a fold ends above it, and the fold names the requests still in flight', () => {
+  const clients = { ...defaultRunConfig().clients, count: 2, interval: 10_000 };
+  const trace = createTrace(emptyRun('raft', 1, 5, { clients }));
+  const lines = linesOf(diagramOf(trace, SECOND));
+  const indexes = (pattern: RegExp) => new Set(lines.flatMap((line) => pattern.exec(line)?.[0].match(/#\d+/g) ?? []));
+  expect(indexes(/AppendEntries.*/)).toEqual(new Set(['#1', '#2', '#3']));
+  expect(indexes(/commits.*/)).toEqual(indexes(/AppendEntries.*/));
+  expect(lines.slice(-2)).toEqual([
+    'S4: sends “ok: x←7 (client 2)” to Client',
+    'S4 commits 14 more entries. No result yet for z?',
+  ]);
+  const silent = { ...en.diagram, fold: { ...en.diagram.fold, waiting: () => '' } };
+  expect(findFalseRows(diagramOf(trace, SECOND, false, silent), trace)).toEqual([
+    expect.stringContaining('hidden request'),
+  ]);
+});
+
+test('a duel of proposers is folded, and every ballot is counted', async () => {
+  const trace = await traceOf('paxos/duel');
+  const lines = linesOf(diagramOf(trace, SECOND));
+  const ballots = transitionsBetween(trace, -1, SECOND).filter(({ rules }) => rules.includes('prepare'));
+  const drawn = lines.filter((line) => line.includes('starts ballot'));
+  expect(lines.length).toBeLessThan(30);
+  expect(lines.at(-1)).toContain(`S1 and S5 start ${ballots.length - drawn.length} more ballots`);
+});
+
+test('a safety violation has a row below its cause', async () => {
+  const trace = await traceOf('figure-8-unsafe');
+  const violations = findViolations(trace.run as Run, SECOND);
+  const planned = planSequence(new SequenceReader(trace, en.diagram), SECOND, undefined, violations);
+  expect(linesOf(sequenceAt(planned, SECOND)).join('\n')).toContain(
+    'S5: becomes leader, term 5\nSafety violation: a leader is missing a committed entry',
+  );
+  expect(linesOf(sequenceAt(planned, violations[0].at - 1)).join()).not.toContain('Safety');
 });
 
 test('a range starts by saying how things stand', async () => {

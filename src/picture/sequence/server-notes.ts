@@ -2,7 +2,7 @@
 import { entriesBetween, entryAt, highestValueOnQuorum, isQuorum } from '../../engine/cluster-model';
 import { type AnyCluster, type AnyTransition, isLinkCut } from '../../engine/sim';
 import * as change from '../../engine/trace/explain/detect-server-changes';
-import { entriesLabel, indexRangeLabel, valuesLabel } from './message-labels';
+import { entriesLabel, indexRangeLabel, lastIndexIn, valuesLabel } from './message-labels';
 import type { Lifeline, SequenceNote, SequenceWording } from './sequence-types';
 
 const isCampaigning = ({ role }: Lifeline) => role === 'candidate' || role === 'precandidate';
@@ -67,6 +67,8 @@ function roleNotes(step: AnyTransition, before: Lifeline, after: Lifeline, { kit
   const reacts = step.events.length > 0 || before.role !== after.role || newTerm !== null;
   if (change.leaderSteppedDown(step)) notes.push({ kind: 'plain', text: note.stepsDown(newTerm) });
   else if (isTimer && before.role !== 'leader' && reacts) notes.push({ kind: 'timeout', text: note.timesOut });
+  else if ('ballot' in before && 'ballot' in after && Number(after.ballot) > Number(before.ballot))
+    notes.push({ kind: 'ballot', text: note.ballot(Number(after.ballot)) });
   else if (newTerm !== null && step.flight === null && after.role !== 'leader') {
     // A recording may have no message that explains the new term.
     const stands = after.role === 'candidate';
@@ -133,12 +135,12 @@ function logNotes(step: AnyTransition, wording: SequenceWording): SequenceNote[]
 /** Why a leader can't commit, if it has heard from a majority or from every server that it can reach. */
 function commitObstacle(step: AnyTransition, cluster: AnyCluster, wording: SequenceWording): string | null {
   const { server, after, rules } = step;
-  if (server === null || step.recorded || step.kind !== 'deliver' || after?.role !== 'leader') return null;
+  if (server === null || step.recorded || after?.role !== 'leader') return null;
   const { log, configuration, commitIndex } = after;
   if (log === undefined || configuration === undefined || commitIndex === log.index) return null;
   const { hosts, network } = cluster;
   const matches = () => wording.kit.viewOf(hosts[server - 1], cluster, step.at).matchIndex ?? [];
-  if (rules.includes('holdBackOldTerm')) {
+  if (step.kind === 'deliver' && rules.includes('holdBackOldTerm')) {
     const entry = entryAt(log, highestValueOnQuorum(configuration, matches()));
     const isOld = entry !== null && entry.index > (commitIndex ?? 0) && entry.term < after.currentTerm;
     // An earlier leader may have committed the entry without this leader knowing.
@@ -155,5 +157,10 @@ function commitObstacle(step: AnyTransition, cluster: AnyCluster, wording: Seque
   const matchIndex = matches();
   const acks = voters.filter((id) => id === server || matchIndex[id] >= log.index);
   if (isQuorum(configuration, acks) || reachable.some((id) => !acks.includes(id))) return null;
+  // A leader that's alone gets no replies, so its note follows the request instead.
+  const isDue = acks.some((id) => id !== server)
+    ? step.kind === 'deliver'
+    : step.events.some((event) => event.type === 'send' && lastIndexIn(event.flight.packet, wording) === log.index);
+  if (!isDue) return null;
   return wording.texts.note.stuck(entriesLabel([log], wording), acks.length, voters.length);
 }

@@ -48,6 +48,8 @@ function isTrueLabel(
     case 'RequestVoteResponse':
     case 'PreVoteResponse':
     case 'AppendEntriesResponse':
+      if ('success' in packet && packet.success && request?.type === 'AppendEntries')
+        return label.startsWith('ok') && number === (request.entries.length > 0 ? packet.matchIndex : undefined);
       if ('success' in packet ? packet.success : packet.voteGranted) return /^(yes|ok)/.test(label);
       if (!label.startsWith('no') || !after || !request || !('term' in request)) return label === 'no';
       if (label.includes('voted for')) return after.votedFor === number && number !== packet.to;
@@ -140,6 +142,19 @@ function isTrueBand(text: string, trace: Trace, time: number): boolean {
   );
 }
 
+/** Whether a fold's text mentions exactly those of its requests that have no result by its end. */
+function namesWaiting(text: string, folded: readonly Flight[], all: readonly Flight[], end: number): boolean {
+  const waiting = new Map<string, string>();
+  for (const { packet } of folded)
+    if (packet.type === 'ClientRequest')
+      waiting.set(`${packet.from} ${packet.command.serial}`, formatOperation(packet.command.operation));
+  for (const { packet, sentAt } of all)
+    if (packet.type === 'ClientResponse' && packet.answer.type === 'done' && sentAt <= end)
+      waiting.delete(`${packet.to} ${packet.serial}`);
+  const named = text.split('No result yet for ')[1] ?? '';
+  return named === `${waiting.size} requests` || named.replace(/,? and /, ', ') === [...waiting.values()].join(', ');
+}
+
 export function findFalseRows({ rows, until }: Sequence, trace: Trace): string[] {
   const steps = transitionsBetween(trace, -1, until) as readonly AnyTransition[] as readonly Transition[];
   const launched = steps.flatMap(({ events }) =>
@@ -147,29 +162,52 @@ export function findFalseRows({ rows, until }: Sequence, trace: Trace): string[]
   );
   const flights = new Map(launched.map((flight) => [flight.key, flight]));
   const packets = new Map(launched.map(({ packet }) => [packet.id, packet]));
-  const delivered = new Set(steps.map(({ kind, flight }) => kind === 'deliver' && flight?.key));
+  const delivered = new Map(steps.map((step) => [step.kind === 'deliver' && step.flight?.key, step]));
   const isRaft = trace.kit.hasRoles;
   const errors: string[] = [];
   const latest: number[] = [];
   const sent = new Set<number>();
   const shown = new Set<number>();
+  const unsent = new Set(
+    rows.flatMap(({ events }) =>
+      events.flatMap((event) => (event.type === 'send' ? flights.get(event.arrow.key)!.packet.id : [])),
+    ),
+  );
   const counted = { commits: 0, timeouts: 0 };
-  for (const { events, band, fold, isOpen, from } of rows) {
+  for (const { events, band, fold, isOpen, stubs, from, to } of rows) {
     if (band && !fold && !isTrueBand(band.text, trace, from)) errors.push(`false band at ${from}: ${band.text}`);
     if (band && fold?.kind === 'repeats' && !isOpen) {
       for (const { step } of fold.events) shown.add(step.seq);
+      const folded = fold.events.flatMap((event) => (event.type === 'send' && flights.get(event.arrow.key)) || []);
+      if (!namesWaiting(band.text, folded, launched, to)) errors.push(`hidden request at ${from}: ${band.text}`);
       for (const [, count] of band.text.matchAll(/commits (\d+)/g)) counted.commits += Number(count);
       counted.timeouts += Number(/out (\d+)/.exec(band.text)?.[1] ?? 0);
     }
+    for (const { key, to: receiver, request, label } of stubs ?? [])
+      if (!request && (delivered.get(key)?.seq ?? Infinity) < latest[receiver])
+        errors.push(`arrived earlier at ${from}: ${label}`);
     for (const event of events) {
       const step = steps[event.step.seq - 1];
       const text = event.type === 'note' ? event.text : event.arrow.label;
       const check = (holds: boolean, what: string) => holds || errors.push(`${what} at ${step.at}: ${text}`);
       check(step.seq >= (latest[event.column] ?? 0), 'out of order');
-      latest[event.column] = step.seq;
+      latest[event.column] = Math.max(step.seq, latest[event.column] ?? 0);
       shown.add(step.seq);
       if (event.type === 'note') {
         check(event.column === (step.server ?? 0) && (!isRaft || isTrueNote(text, step, steps)), 'false note');
+        const carriesEntry = ({ packet, sentAt }: Flight) =>
+          packet.type === 'AppendEntries' &&
+          packet.from === step.server &&
+          packet.term === step.after?.currentTerm &&
+          sentAt <= step.at &&
+          !unsent.has(packet.id) &&
+          packet.entries.at(-1)?.index === numbersIn(text)[0];
+        if (text.startsWith('can’t commit')) check(launched.some(carriesEntry), 'not replicated yet');
+        if (text.startsWith('starts ballot'))
+          check(
+            step.after !== null && 'ballot' in step.after && step.after.ballot === numbersIn(text)[0],
+            'false note',
+          );
         if (text.startsWith('commits')) counted.commits += step.after!.commitIndex - step.before!.commitIndex;
         if (text === 'times out' && step.after?.role.endsWith('candidate')) counted.timeouts++;
         continue;
@@ -179,6 +217,8 @@ export function findFalseRows({ rows, until }: Sequence, trace: Trace): string[]
       const { packet } = flight;
       if (event.type === 'send') {
         sent.add(key);
+        unsent.delete(packet.id);
+        check(!('re' in packet && unsent.has(packet.re)), 'reply above its request');
         check(
           flight.sentAt === step.at && event.column === (packet.type === 'ClientRequest' ? 0 : packet.from),
           'wrong sender',

@@ -1,9 +1,8 @@
 import { useCallback, useMemo, useState } from 'react';
 import { drawSequence } from '../../figure/draw-sequence';
-import { formatInstant } from '../../i18n';
 import { sequenceRange } from '../../picture/sequence/build-sequence';
 import { MAX_MERMAID_LENGTH, mermaidText } from '../../picture/sequence/mermaid-text';
-import { describeRow } from '../../picture/sequence/row-texts';
+import { describeRow, rowTimes, timeLabel } from '../../picture/sequence/row-texts';
 import type { Sequence } from '../../picture/sequence/sequence-types';
 import { useAppState } from '../../store';
 import { SegmentedControl, SelectField } from '../../ui';
@@ -13,17 +12,18 @@ import { useRulesOffText } from './useRulesOffText';
 
 /** Exports a range of the sequence diagram's rows as an image or as Mermaid text. */
 export function SequenceExport({ sequence }: { readonly sequence: Sequence }) {
-  const { rows, until } = sequence;
+  const { rows } = sequence;
+  const times = rowTimes(sequence);
   const texts = sequence.texts.export;
   const [format, setFormat] = useState('image');
   const [[first, last], setRange] = useState([0, rows.length - 1]);
   const range = useMemo(() => sequenceRange(sequence, first, last), [sequence, first, last]);
   const trace = useAppState(({ session }) => session.trace);
-  const warning = useRulesOffText()(trace, Math.min(until, rows[last].to));
+  const warning = useRulesOffText()(trace, times[last]);
   const draw = useCallback((look: PageLook) => drawSequence(range, look, warning), [range, warning]);
   const choices = rows.map((row, i) => ({
     value: `${i}`,
-    label: `${formatInstant(row.from)} · ${describeRow(row, sequence)}`,
+    label: `${timeLabel(row, times[i], sequence)} · ${describeRow(row, sequence)}`,
   }));
   const formats = [
     { value: 'image', label: texts.image },

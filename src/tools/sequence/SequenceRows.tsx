@@ -2,8 +2,7 @@ import '../../picture/primitives/symbols.css';
 import '../../picture/sequence/sequence-figure.css';
 import './sequence.css';
 import { type KeyboardEvent, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { formatInstant } from '../../i18n';
-import { describeRow, keyOf } from '../../picture/sequence/row-texts';
+import { describeRow, keyOf, timeLabel } from '../../picture/sequence/row-texts';
 import { NAMES_HEIGHT, SequenceFigure, SequenceNames } from '../../picture/sequence/SequenceFigure';
 import { layOutSequence, sequenceGrid } from '../../picture/sequence/sequence-layout';
 import { Button, useSize } from '../../ui';
@@ -26,7 +25,7 @@ const MOVES: Readonly<Record<string, number>> = {
 export const SequenceView = () => <SequenceRows {...useSequence()} />;
 
 /** The scrolling diagram. Its rows are also a list box, for keyboards and screen readers. */
-export function SequenceRows({ sequence, current, select, activate, showEarlier }: LiveSequence) {
+export function SequenceRows({ sequence, times, current, select, activate, showEarlier }: LiveSequence) {
   const { texts, columns, rows, since } = sequence;
   const id = useId();
   const box = useRef<HTMLDivElement>(null);
@@ -88,7 +87,7 @@ export function SequenceRows({ sequence, current, select, activate, showEarlier 
               key={row.key}
               id={`${id}-${i}`}
               role="option"
-              aria-label={texts.parts([describeRow(row, sequence), formatInstant(row.from), ...hint])}
+              aria-label={texts.parts([describeRow(row, sequence), timeLabel(row, times[i], sequence), ...hint])}
               aria-selected={i === current}
               aria-posinset={i + 1}
               aria-setsize={rows.length}

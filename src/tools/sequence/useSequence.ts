@@ -2,8 +2,11 @@ import { useMemo, useState, useSyncExternalStore } from 'react';
 import type { Microseconds } from '../../engine/sim';
 import { SEQUENCE_TEXTS, useTexts } from '../../i18n';
 import { LOOKAHEAD, planSequence, sequenceAt } from '../../picture/sequence/build-sequence';
+import { rowTimes } from '../../picture/sequence/row-texts';
 import { SequenceReader } from '../../picture/sequence/sequence-reader';
 import type { Sequence, SequenceRow } from '../../picture/sequence/sequence-types';
+import { raftGroupLetter } from '../../picture/stage/group-columns';
+import { violationsOf } from '../../steps/safety-status';
 import { useAppState, useAppStore } from '../../store';
 import { readingClock } from './reading-clock';
 
@@ -16,7 +19,7 @@ function momentsOf({ rows }: Sequence): Float64Array {
   for (const { from, to, events, fold } of rows) {
     moments.push(from, to);
     for (const event of fold?.events ?? events) {
-      if (fold === undefined || event.type === 'note') moments.push(event.at);
+      if (fold === undefined || event.type === 'note' || event.arrow.call) moments.push(event.at);
       if (event.type === 'send' && event.arrow.loss && event.arrow.ended) moments.push(event.arrow.ended.at);
     }
   }
@@ -30,6 +33,9 @@ export function useSequence() {
   const store = useAppStore();
   const texts = useTexts(SEQUENCE_TEXTS);
   const trace = useAppState(({ session }) => session.trace);
+  const group = useAppState(({ session }) =>
+    (session.run.config.groups ?? 1) > 1 ? raftGroupLetter(session.group) : undefined,
+  );
   const fresh = {
     trace,
     opened: [] as readonly string[],
@@ -58,13 +64,18 @@ export function useSequence() {
   );
   const until = useAtTime(() => Math.min(trace.source.known, Math.ceil(seen() / stride) * stride));
   const reader = useMemo(() => new SequenceReader(trace, texts, keyframe), [trace, texts, keyframe]);
-  const planned = useMemo(() => planSequence(reader, until, (key) => opened.includes(key)), [reader, until, opened]);
+  const violationCount = useAtTime(() => violationsOf(trace).length);
+  const planned = useMemo(() => {
+    const violations = violationsOf(reader.trace).slice(0, violationCount);
+    return { ...planSequence(reader, until, (key) => opened.includes(key), violations), group };
+  }, [reader, until, opened, violationCount, group]);
   const moments = useMemo(() => momentsOf(planned), [planned]);
   const shownUntil = useAtTime(() => {
     const time = seen();
     return moments.findLast((at) => at <= time) ?? planned.since;
   });
   const sequence = useMemo(() => sequenceAt(planned, shownUntil), [planned, shownUntil]);
+  const times = useMemo(() => rowTimes(sequence), [sequence]);
   const current = useAtTime(() => {
     const time = now();
     const isCurrent = ({ key, from }: SequenceRow) => (picked?.to === time ? key === picked.key : from <= time);
@@ -78,13 +89,15 @@ export function useSequence() {
     store.pause();
     store.seek(row.to);
   };
+  const select = (row: SequenceRow) => goTo({ ...row, to: times[sequence.rows.indexOf(row)] });
   return {
     sequence,
+    times,
     current,
-    select: (row: SequenceRow) => goTo(row),
+    select,
     /** Goes to a row, and expands or collapses it if it's a fold. */
     activate: (row: SequenceRow) => {
-      if (row.fold === undefined) goTo(row);
+      if (row.fold === undefined) select(row);
       else
         goTo(
           { ...row, to: row.from },

@@ -7,11 +7,21 @@ const { list } = commonPhrases;
 const more = (count: number, one: string, many: string): string =>
   `${formatNumber(count)} more ${count === 1 ? one : many}`;
 
+const VIOLATIONS: Readonly<Record<string, string>> = {
+  electionSafety: 'two leaders were elected in the same term',
+  leaderAppendOnly: 'a leader overwrote its own log',
+  logMatching: 'two logs have the same index and term but don’t match',
+  leaderCompleteness: 'a leader is missing a committed entry',
+  stateMachineSafety: 'different commands were applied at the same index',
+  linearizability: 'the clients’ results aren’t linearizable',
+};
+
 export const sequenceDiagramTexts = {
   title: 'Sequence diagram',
   close: 'Close',
   empty: 'Nothing has happened yet. Select Play to start.',
   earlier: (time: number): string => `Show what happened before ${formatInstant(time)}`,
+  by: (time: number): string => `by ${formatInstant(time)}`,
   client: 'Client',
   parts: commonPhrases.parts,
   labeled: commonPhrases.labeled,
@@ -45,6 +55,7 @@ export const sequenceDiagramTexts = {
     duplicate: 'duplicate',
     lost: 'lost',
     earlier: 'sent earlier',
+    stub: 'arrives later',
     inFlight: 'in flight',
     sends: (label: string, to: readonly string[]): string => `sends “${label}” to ${list(to)}`,
     receives: (label: string, from: string): string => `receives “${label}” from ${from}`,
@@ -58,6 +69,7 @@ export const sequenceDiagramTexts = {
     wiped: 'loses its disk',
     timesOut: 'times out',
     stands: (term: number): string => `starts an election in term ${term}`,
+    ballot: (ballot: number): string => `starts ballot ${ballot}`,
     adopts: (term: number): string => `moves to term ${term}`,
     votes: (candidate: string): string => `votes for ${candidate}`,
     share: (count: number, all: number): string => `${count} of ${all}`,
@@ -88,6 +100,8 @@ export const sequenceDiagramTexts = {
     cut: 'Link cut',
     repaired: 'Link repaired',
     rules: 'The rules or options change',
+    group: (letter: string): string => `Raft group ${letter}`,
+    violation: (property: string): string => ['Safety violation', VIOLATIONS[property]].filter(Boolean).join(': '),
     added: (server: string): string => `${server} starts up`,
     leader: (server: string, term: number | null): string =>
       `${server} is the leader${term === null ? '' : ` in term ${term}`}`,
@@ -105,6 +119,10 @@ export const sequenceDiagramTexts = {
     decides: (server: string, count: number): string => `${server} makes ${more(count, 'decision', 'decisions')}`,
     timeouts: (servers: readonly string[], count: number): string =>
       `${list(servers)} ${servers.length === 1 ? 'times' : 'time'} out ${more(count, 'time', 'times')}`,
+    ballots: (servers: readonly string[], count: number): string =>
+      `${list(servers)} ${servers.length === 1 ? 'starts' : 'start'} ${more(count, 'ballot', 'ballots')}`,
+    waiting: (operations: readonly string[]): string => `No result yet for ${list(operations)}`,
+    requests: (count: number): string => `${formatNumber(count)} requests`,
     unelected: (timeouts: string): string => `${timeouts} without winning an election`,
     expand: 'press Enter to expand',
     collapse: 'press Enter to collapse',

@@ -4,11 +4,21 @@ import { commonPhrases } from '../core/common-phrases';
 
 const { list } = commonPhrases;
 
+const VIOLATIONS: Readonly<Record<string, string>> = {
+  electionSafety: '同一任期选出了两个领导者',
+  leaderAppendOnly: '领导者覆盖了自己的日志',
+  logMatching: '索引和任期相同，日志却不同',
+  leaderCompleteness: '领导者缺少已提交的条目',
+  stateMachineSafety: '同一索引处应用了不同的命令',
+  linearizability: '客户端得到的结果不满足线性一致性',
+};
+
 export const sequenceDiagramTexts: typeof en = {
   title: '时序图',
   close: '关闭',
   empty: '还没有任何事件。点击“播放”开始。',
   earlier: (time) => `显示 ${formatInstant(time)}之前的事件`,
+  by: (time) => `不晚于 ${formatInstant(time)}`,
   client: '客户端',
   parts: commonPhrases.parts,
   labeled: commonPhrases.labeled,
@@ -42,6 +52,7 @@ export const sequenceDiagramTexts: typeof en = {
     duplicate: '重复',
     lost: '丢失',
     earlier: '此前发出',
+    stub: '稍后到达',
     inFlight: '传输中',
     sends: (label, to) => `向 ${list(to)} 发送“${label}”`,
     receives: (label, from) => `收到 ${from} 发来的“${label}”`,
@@ -55,6 +66,7 @@ export const sequenceDiagramTexts: typeof en = {
     wiped: '磁盘数据丢失',
     timesOut: '超时',
     stands: (term) => `发起任期 ${term} 的选举`,
+    ballot: (ballot) => `用编号 ${ballot} 发起提案`,
     adopts: (term) => `进入任期 ${term}`,
     votes: (candidate) => `投票给 ${candidate}`,
     share: (count, all) => `${count}/${all}`,
@@ -82,6 +94,8 @@ export const sequenceDiagramTexts: typeof en = {
     cut: '链路中断',
     repaired: '链路恢复',
     rules: '规则或选项已更改',
+    group: (letter) => `Raft ${letter} 组`,
+    violation: (property) => ['安全性被破坏', VIOLATIONS[property]].filter(Boolean).join('：'),
     added: (server) => `${server} 启动`,
     leader: (server, term) => `${server} 是${term === null ? '' : `任期 ${term} 的`}领导者`,
     down: (server) => `${server} 已宕机`,
@@ -97,6 +111,9 @@ export const sequenceDiagramTexts: typeof en = {
     commits: (server, count) => `${server} 又提交了 ${formatNumber(count)} 个条目`,
     decides: (server, count) => `${server} 又做出了 ${formatNumber(count)} 个决定`,
     timeouts: (servers, count) => `${list(servers)} 又超时了 ${formatNumber(count)} 次`,
+    ballots: (servers, count) => `${list(servers)} 又发起了 ${formatNumber(count)} 轮提案`,
+    waiting: (operations) => `尚无结果：${list(operations)}`,
+    requests: (count) => `${formatNumber(count)} 个请求`,
     unelected: (timeouts) => `${timeouts}，仍未当选`,
     expand: '按 Enter 键展开',
     collapse: '按 Enter 键折叠',
