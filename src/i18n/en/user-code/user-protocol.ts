@@ -78,7 +78,7 @@ export const userProtocolTexts = {
   fromLink: 'This code came with the link. It won’t run until you press a button.',
   /** Shown in the sandbox before code from a link runs. */
   brings: 'This run includes custom code',
-  allow: 'Someone wrote their own code for these servers. It runs in isolation from the rest of the page.',
+  allow: 'These servers use custom code. It runs in isolation from the rest of the page.',
   run: 'Run the code',
   read: 'Read it first',
   edit: 'Edit the code',

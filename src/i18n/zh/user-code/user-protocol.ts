@@ -69,7 +69,7 @@ export const userProtocolTexts: typeof en = {
   changed: '代码已修改，要重新运行才会在集群中生效。',
   fromLink: '这段代码来自链接，按下按钮才会运行。',
   brings: '这次运行自带代码',
-  allow: '节点怎么行动，是别人自己写的代码决定的。代码运行时与本页隔离。',
+  allow: '这些节点使用自定义代码。代码运行时与本页隔离。',
   run: '运行代码',
   read: '先看代码',
   edit: '修改代码',
