@@ -10,7 +10,7 @@ import type { ActionRefusalReason } from '../engine/trace/action-refusal-reasons
 import type { Breakpoint, BreakpointHit } from '../engine/trace/breakpoints';
 import type { Trace } from '../engine/trace/trace-types';
 import type { Language, UnreadableFileCause } from '../i18n';
-import type { RunningServer } from '../picture/stage/stage-view';
+import type { StageView } from '../picture/stage/stage-view';
 
 export interface AppState {
   readonly session: RunSession;
@@ -140,8 +140,8 @@ export interface ViewState {
   readonly sideView: SideView | null;
   /** A line for the Algorithm pane to highlight at time `at`, instead of the one that it would choose itself. */
   readonly line: { readonly id: string; readonly at: Microseconds } | null;
-  /** The server whose step is shown in the Algorithm pane, so that the stage can mark it. */
-  readonly running: RunningServer | null;
+  /** How the stage should draw the step that the Algorithm pane shows. */
+  readonly stepPicture: StageView | null;
   /**
    * What the page asks the reader to try, or null. While it's set, an action starts playback, unless the reader paused
    * it or is acting on messages in a paused run.

@@ -152,7 +152,8 @@ const COMMANDS = {
     patchAppState(core, 'view', { line });
     syncAddressBar(core);
   },
-  markRunning: (core: StoreInternals, running: ViewState['running']) => patchAppState(core, 'view', { running }),
+  setStepPicture: (core: StoreInternals, stepPicture: ViewState['stepPicture']) =>
+    patchAppState(core, 'view', { stepPicture }),
   /** Sets the task that the page asks the reader to do. Null clears it. */
   setTask: (core: StoreInternals, task: string | null) => patchAppState(core, 'view', { task }),
   notify: (core: StoreInternals, content: NoticeContent) => showNotice(core, content),

@@ -108,7 +108,7 @@ export function createStoreInternals(
         report: null,
         sideView: null,
         line: null,
-        running: null,
+        stepPicture: null,
         task: null,
         comparedTo: null,
         comparedFirst: false,

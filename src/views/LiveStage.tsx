@@ -1,8 +1,8 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { AnyRun } from '../engine/sim';
 import { useTexts } from '../i18n';
 import { Stage, type StageProps } from '../picture/stage/Stage';
-import type { Arrangement, StageAnimation, StageView } from '../picture/stage/stage-view';
+import type { StageAnimation, StageView } from '../picture/stage/stage-view';
 import type { Step } from '../steps/step';
 import type { StepPlayer } from '../steps/step-player';
 import { pictureOfRun, stageAnimationOf, viewOfStep } from '../steps/step-stage';
@@ -56,14 +56,14 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
   const isAway = !isOwnCluster || (motion === null && time !== step?.time);
   const view = { ...own, ...(isAway && { subject: undefined, focus: null, notice: undefined }), ...changesAt(step) };
   useShareView({ trace, view });
-  const glide = useGlide(view.arrangement, !player && !reducedMotion);
+  const glide = useGlide(view, !player && !reducedMotion);
   let animation: StageAnimation | null = null;
   if (player && motion !== null) {
     const { from, ...rest } = stageAnimationOf(motion, player.steps, trace);
     animation = { ...rest, from: { ...from, view: { ...from.view, ...changesAt(motion.from) } } };
   } else if (glide !== null) {
     animation = {
-      from: { trace, time, view: { ...view, arrangement: glide.from } },
+      from: { trace, time, view: glide.from },
       until: time,
       lead: glide.lead,
       settle: 1,
@@ -87,11 +87,16 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
   );
 }
 
-/** Animates the change from the previous arrangement to this one. Returns null when the animation is over. */
-function useGlide(arrangement: Arrangement, isWanted: boolean) {
+/** Animates the change to another arrangement, or to the parts that a line of code needs. Returns null once it's over. */
+function useGlide(view: StageView, isWanted: boolean) {
   const { animate } = useAppStore();
-  const [glide, setGlide] = useState({ from: arrangement, to: arrangement, lead: 1 });
-  if (glide.to !== arrangement) setGlide({ from: glide.to, to: arrangement, lead: isWanted ? 0 : 1 });
+  const layout = String([view.arrangement, view.running && view.without]);
+  const shown = useRef(view);
+  useEffect(() => {
+    shown.current = view;
+  });
+  const [glide, setGlide] = useState({ from: view, to: layout, lead: 1 });
+  if (glide.to !== layout) setGlide({ from: shown.current, to: layout, lead: isWanted ? 0 : 1 });
   const isMoving = glide.lead < 1;
   useEffect(() => {
     if (!isMoving) return;

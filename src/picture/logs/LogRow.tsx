@@ -8,7 +8,7 @@ import { MarkShape, tabWidth } from '../marks/MarkShape';
 import type { EntryMark } from '../marks/mark-types';
 import { MIN_FONT } from '../marks/sizes';
 import { termColorClassName } from '../primitives/canvas-styles';
-import { configurationEntryLabel, logCommandLabel, withoutDefaultKey } from './entry-labels';
+import { configurationEntryLabel, logCommandLabel, shortTerm, withoutDefaultKey } from './entry-labels';
 import { configurationBefore, entryAtIndex, entryStorageStatus } from './log-lookup';
 import { CELL_GAP, columnEntries, type LogColumn, type LogTableLayout, logRowY } from './log-table-layout';
 
@@ -71,7 +71,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         entry={entry}
         layout={layout}
         firstVoters={props.firstVoters}
-        beginsRun={i === first || states[i - 1]?.note !== state.note}
+        tab={layout.hasCommands && (i === first || states[i - 1]?.note !== state.note) ? tabOf(state.note, props) : ''}
         isCommitted={!isContradicted && entry.index <= props.committedUpTo}
         durable={entry.index <= props.durable}
       />
@@ -117,11 +117,8 @@ function ServerName({ id, role, status, term, apart, log, commitIndex, match, ne
 
 interface LogCellProps extends StoredStateView {
   entry: Entry;
-  /**
-   * Whether this entry starts a run of entries with the same note, which in Raft is the term. Only the first in a run
-   * gets a tab.
-   */
-  beginsRun: boolean;
+  /** The text on the entry's tab. It's empty except where a run of entries from one term begins. */
+  tab: string;
   /** Whether the entry is committed, even if this server does not know that. */
   isCommitted: boolean;
   durable: boolean;
@@ -133,14 +130,15 @@ interface LogCellProps extends StoredStateView {
  * The text on an entry's tab, which is the entry's note if that contains a number, such as a term. Other notes wouldn't
  * fit, and the cell's style already shows them.
  */
-export const tabOf = (note: string): string => (/\d/.test(note) ? note : '');
+export const tabOf = (note: string, { stored }: Pick<ServerFacts, 'stored'>): string =>
+  !/\d/.test(note) ? '' : stored === null ? shortTerm(note) : note;
 
 /**
  * One entry, showing its command if there's room. In Raft, a narrow cell shows the term instead. It's memoized, because
  * there are many cells.
  */
 const LogCell = memo(function LogCell(props: LogCellProps) {
-  const { entry, note, look, beginsRun, isCommitted, durable, layout, firstVoters } = props;
+  const { entry, note, look, tab, isCommitted, durable, layout, firstVoters } = props;
   const texts = useTexts().tables.log;
   const members = entry.command.type === 'configuration' ? entry.command.configuration : null;
   const whole =
@@ -148,7 +146,6 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
       ? logCommandLabel(entry.command, texts.noop)
       : configurationEntryLabel(members, configurationBefore(entry, firstVoters));
   const short = withoutDefaultKey(whole);
-  const tab = layout.hasCommands && beginsRun ? tabOf(note) : '';
   const room = layout.cellWidth - tabWidth(tab) - 2;
   // When the value is a word, always omit the default key, so that short and long words look alike.
   const wordings = layout.hasCommands ? [/←\p{L}{2}/u.test(whole) ? short : whole, short] : [];
@@ -185,7 +182,7 @@ function LogSnapshot({ last, columns, layout }: { last: Entry; columns: number; 
   const wordings = isUnknown
     ? [description, '?']
     : [texts.snapshotCell(last.index, true), texts.snapshotCell(last.index, false), String(last.index)];
-  const tab = !isUnknown && (layout.hasCommands || columns > 2) ? String(last.term) : '';
+  const tab = !isUnknown && (layout.hasCommands || columns > 2) ? shortTerm(last.term) : '';
   return (
     <td
       colSpan={columns}

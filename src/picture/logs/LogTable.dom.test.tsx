@@ -198,8 +198,8 @@ test('words look alike, whatever their length and the room', () => {
 
 test('a snapshot is one block over the entries that it replaced', () => {
   const cells = cellsOf('install-snapshot', 800, 3);
-  expect(cells[0]).toMatchInlineSnapshot(`"snapshot through entry 6, from term 1 | 1snapshot to 6"`);
-  expect(cells[1]).toMatchInlineSnapshot(`"entry 7, term 1, x←9, committed | 1x←9"`);
+  expect(cells[0]).toMatchInlineSnapshot(`"snapshot through entry 6, from term 1 | T1snapshot to 6"`);
+  expect(cells[1]).toMatchInlineSnapshot(`"entry 7, term 1, x←9, committed | T1x←9"`);
 });
 
 test('configuration entries show who was added or removed', () => {
@@ -268,7 +268,7 @@ test.each([
 test('a run of entries names its term once', () => {
   const box = show(logTable({ ...at(runOfScenario('figure-7'), 0), width: 900 }));
   const tabs = box.querySelectorAll('tbody tr')[4].querySelectorAll('.entry__term');
-  expect([...tabs].map((tab) => tab.textContent)).toEqual(['1', '4', '5', '6', '7']);
+  expect([...tabs].map((tab) => tab.textContent)).toEqual(['T1', 'T4', 'T5', 'T6', 'T7']);
 });
 
 test('differences are outlined as far as a log reaches, and a cut is a line between rows', () => {

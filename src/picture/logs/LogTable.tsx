@@ -190,7 +190,7 @@ function widestCell({ servers }: Frame, floor: number): number {
       entry = entry.previous
     ) {
       const command = withoutDefaultKey(logCommandLabel(entry.command, ''));
-      const tab = tabOf(entryStorageStatus(server, entry).note);
+      const tab = tabOf(entryStorageStatus(server, entry).note, server);
       widest = Math.max(widest, tabWidth(tab) + estimateTextWidth(command, 13) + 4);
     }
   }

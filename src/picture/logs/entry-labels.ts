@@ -64,3 +64,6 @@ export function logCommandLabel(command: Command, noop: string): string {
       return `${operation.key}:${operation.expected ?? '∅'}→${operation.value}`;
   }
 }
+
+/** A term in a tight space. A bare number beside a command would be read as an index. */
+export const shortTerm = (term: number | string): string => `T${term}`;

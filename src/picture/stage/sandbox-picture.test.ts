@@ -78,3 +78,15 @@ test('the running server is framed, and its message sits between it and the send
   expect(apart('running message', 'server 2')).toBeLessThan(apart('running message', 'server 5'));
   expect(apart('running message', 'server 5')).toBeLessThan(apart('server 2', 'server 5'));
 });
+
+test('a term on a tab is never a bare number, and a no-op is explained', () => {
+  const trace = createTrace(createRaftRun(3, defaultRunConfig(5)));
+  const marks = marksOf({ trace, time: 600 * MILLISECOND, view });
+  expect(marks.filter((mark) => mark.type === 'entry' && mark.tab === texts.chip(1))).toHaveLength(5);
+  expect(marks).toContainEqual(expect.objectContaining({ text: texts.verdicts.noopMeans[0] }));
+  const busy = loaded(3);
+  const tabs = range(300, 1200, 50).flatMap((at) =>
+    marksOf({ trace: busy, time: at * MILLISECOND, view }).flatMap((mark) => (mark.type === 'entry' && mark.tab) || []),
+  );
+  expect(new Set(tabs)).toEqual(new Set([texts.chip(1), 'T1']));
+});

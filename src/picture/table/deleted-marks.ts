@@ -82,13 +82,15 @@ function marksOf(
   const isFault = (entry: Entry) => isHarm(scene, server, entry, at);
   const pushed = clamp(scene.effect(at) * 1.3);
   const hasRoom = height >= MIN_HEIGHT;
+  const afterLog = hasRoom ? [] : placesAfterLog(scene, id, gone, logs);
   const cells = gone.map((entry): EntryMark => {
     const column = scene.columnOf(entry) ?? 0;
     const from = { ...scene.slot(id, column), width: scene.columns.width(column), height: logs.cellHeight };
-    const to = { width: from.width * FALLEN.width, height: Math.max(height, MIN_HEIGHT) };
+    const aside = afterLog.find((place) => place.entry === entry);
+    const to = aside ?? { x: from.x, y, width: from.width * FALLEN.width, height: Math.max(height, MIN_HEIGHT) };
     const box = {
-      x: from.x,
-      y: mix(from.y, y, pushed),
+      x: mix(from.x, to.x, pushed),
+      y: mix(from.y, to.y, pushed),
       width: mix(from.width, to.width, pushed),
       height: mix(from.height, to.height, pushed),
     };
@@ -98,7 +100,7 @@ function marksOf(
       look: isFault(entry) ? 'lost' : 'deleted',
       layer: LAYER.messages,
       degrees: -FALLEN.degrees * Math.min(1, MAX_WIDTH_AT_FULL_TILT / to.width) * pushed,
-      opacity: hasRoom ? 1 : 1 - pushed,
+      opacity: hasRoom || aside ? 1 : 1 - pushed,
     };
   });
   const { verdicts } = scene.texts;
@@ -127,7 +129,7 @@ function marksOf(
   const wordings = isAmbiguous ? [verdicts.deletedBy(scene.nameOf(id)), word] : [word];
   const places = hasRoom
     ? wordings.flatMap((text) => placesBeside(scene, fallen, text, y, outward))
-    : [wordAfterLog(scene, id, [named, brief])];
+    : [wordAfterLog(scene, id, [named, afterLog.length > 0 ? word : brief], afterLog.at(-1)?.right)];
   const place = places.find(({ text }) => text !== '');
   const said = place ? [textMark({ ...words, text: place.text }, place.x, place.y, place.font)] : [];
   // A label left of the deleted entries could seem to describe a surviving entry, so add an arrow.
@@ -160,7 +162,7 @@ function placeBesideRow(
 ) {
   const { layout, viewBox } = scene;
   const { y, free = 1 } = layout.seats[id - 1].log;
-  const usual = cellHeight * FALLEN.height;
+  const usual = Math.max(cellHeight * FALLEN.height, scene.view.deletedAt ? MIN_HEIGHT : 0);
   if (table === null) return { y: y + free * ((cellHeight + usual) / 2 + 2 * MARGIN), height: usual };
   const { line } = layout.sizes;
   const sender = senderAt(scene, id, at);
@@ -179,7 +181,10 @@ function placeBesideRow(
     const height = isTaken ? 0 : Math.max(leastHeight, Math.min(usual, room - 2 * MARGIN));
     const isCut = scene.cuts.some(({ a }) => side * (a.y - edge) > 0 && side * (a.y - edge) < table.gap);
     const isClipped = isOuter && room < height;
-    const worth = isClipped ? 0 : Math.min(height, (leastHeight || usual * 0.8) / (isCut ? 2 : 1));
+    const worth =
+      isClipped || (scene.view.deletedAt && height < MIN_HEIGHT)
+        ? 0
+        : Math.min(height, (leastHeight || usual * 0.8) / (isCut ? 2 : 1));
     return { y: edge + side * (skipped + Math.min(room, height + 3 * MARGIN) / 2), height, worth };
   });
   return greatest(places, ({ worth }) => worth) ?? places[0];
@@ -213,10 +218,29 @@ function placesBeside(
   });
 }
 
-/** When the rows are too close together to draw a deleted entry, a label after the log reports it instead. */
-function wordAfterLog(scene: StageScene, id: ServerId, wordings: readonly string[]) {
+/**
+ * When the rows are too close together to draw deleted entries between them, those that a narration may mention go after
+ * the log, as many as fit.
+ */
+function placesAfterLog(scene: StageScene, id: ServerId, gone: readonly Entry[], { cellHeight }: LogsLayout) {
+  if (!scene.view.isNarrated && scene.view.deletedAt === undefined) return [];
   const { note: font } = scene.layout.sizes;
-  const { x, y } = scene.endOf(id);
+  const limit = scene.limitOfRow(id) - estimateTextWidth(scene.texts.verdicts.changes.deleted, font) - MARGIN;
+  const writes = gone.filter(({ command }) => command.type === 'client');
+  let { x: right, y } = scene.endOf(id);
+  return (writes.length > 0 ? writes : gone).flatMap((entry) => {
+    const width = estimateTextWidth(scene.labelOf(entry), font) + 2 * MARGIN;
+    right += 1.5 * MARGIN + width;
+    return right > limit
+      ? []
+      : { entry, x: right - width / 2, y, right, width, height: Math.min(cellHeight, 1.6 * font) };
+  });
+}
+
+/** The label for a deletion, when the rows are too close together to have it between them. */
+function wordAfterLog(scene: StageScene, id: ServerId, wordings: readonly string[], x = scene.endOf(id).x) {
+  const { note: font } = scene.layout.sizes;
+  const { y } = scene.endOf(id);
   const text = firstThatFits(wordings, scene.limitOfRow(id) - x - MARGIN, font);
   return { text, font, y, x: x + MARGIN + estimateTextWidth(text, font) / 2 };
 }

@@ -20,6 +20,9 @@ const SAMPLES = 20;
 /** How many of the newest entries to try to keep readable when the reader sends the requests. */
 const RECENT_ENTRIES = 6;
 
+/** If rows are less than `gap` pixels apart, a deleted entry and its label need `width` ems after the log. */
+const DELETED = { gap: 28, width: 9 };
+
 /** Beyond this many entries, individual cells are hard to count and don't fit on a phone. */
 const MAX_COUNTABLE = 20;
 
@@ -39,13 +42,18 @@ function keptColumns(scene: StageInstant, logs: readonly Log[], last: number): n
   const named = (scene.view.subject?.cells ?? []).flatMap(({ servers: [id], from, to }) =>
     range(to, Math.max(from - 1, to - 12), -1).map((index) => scene.columnAt(logs[id - 1] ?? logs[0], index)),
   );
+  const deleted = scene.frame.servers.flatMap(({ id }) =>
+    scene.view.deletedAt === undefined
+      ? []
+      : (scene.deletionAt(id)?.entries.map((one) => scene.columnOf(one) ?? 0) ?? []),
+  );
   const partings = logs.flatMap((log, i) =>
     logs.slice(i + 1).flatMap((other) => {
       const shared = log === other ? log.index : lastMatchingIndex(log, other);
       return shared < Math.min(log.index, other.index) ? scene.columnAt(log, shared) + 1 : [];
     }),
   );
-  return [...named.slice(0, 1), last, ...partings, ...named];
+  return [...(scene.view.running ? named : named.slice(0, 1)), ...deleted, last, ...partings, ...named];
 }
 
 function widthOfColumn(
@@ -54,6 +62,7 @@ function widthOfColumn(
   servers: readonly ServerView[],
   column: number,
   isCrowded: boolean,
+  spellsTerms: boolean,
 ): number {
   const { frame, texts } = scene;
   const { note } = layout.sizes;
@@ -75,7 +84,10 @@ function widthOfColumn(
       entry.previous === null ||
       entry.previous.index === server.base ||
       scene.headOf(server, entry.previous).termNumber !== termNumber;
-    const tab = begins && !layout.logs?.table?.hasTermsAbove ? tabWidth(termNumber) : 0;
+    const tab =
+      begins && !layout.logs?.table?.hasTermsAbove
+        ? tabWidth(scene.termLabelsOf(server, entry).at(spellsTerms ? 0 : -1))
+        : 0;
     return Math.min(estimateTextWidth(label, note), MAX_COMMAND * note) + tab + 2;
   });
   return Math.max(max(widths) ?? 0, estimateTextWidth(String(column), note)) + 9;
@@ -98,20 +110,26 @@ function spansBefore(scene: StageInstant, layout: StageLayout, instant: Microsec
     });
     const last = Math.max(frame.firstIndex - 1, ...logs.map((log) => scene.columnAt(log, log.index)));
     const kept = keptColumns(scene, logs, last);
-    const spansIf = (isCrowded: boolean) =>
+    const { note } = layout.sizes;
+    const isTight = (layout.logs?.table?.gap ?? Infinity) < DELETED.gap;
+    const forDeleted =
+      scene.view.deletedAt && isTight ? Math.min(DELETED.width * note, (layout.logs?.width ?? 0) / 2) : 0;
+    const spansIf = (isCrowded: boolean, spellsTerms = false) =>
       columnSpans({
         first: frame.firstIndex,
         last,
         kept,
-        widthOf: (column) => widthOfColumn(scene, layout, servers, column, isCrowded),
+        widthOf: (column) => widthOfColumn(scene, layout, servers, column, isCrowded, spellsTerms),
         room: layout.logs?.width ?? 0,
-        spare: layout.logs?.spare ?? 0,
+        spare: Math.max(layout.logs?.spare ?? 0, forDeleted),
         usual: layout.logs?.column ?? 0,
         // Widen the newest entries only if indexes are shown. Without indexes, the older entries need room for their
         // count.
         recent: scene.view.expectsClient && scene.shows('indexes') ? RECENT_ENTRIES : 0,
-        narrow: layout.sizes.note * 1.5,
+        narrow: note * 1.5,
       });
+    const spelled = spansIf(false, true);
+    if (spelled.every(({ isWide }) => isWide)) return spelled;
     const spans = spansIf(false);
     const isBlankChange = (column: number) =>
       !spans.find(({ to }) => column <= to)?.isWide &&

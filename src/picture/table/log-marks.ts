@@ -50,7 +50,9 @@ export function logMarks(scene: StageScene): Mark[] {
     ...rows,
     ...slotMarks(scene, logs),
     ...named,
-    ...(logs.table === null ? [] : [...indexMarks(scene, logs.table), ...pointerMarks(scene)]),
+    ...(logs.table === null
+      ? []
+      : [...indexMarks(scene, logs.table), ...noopKey(scene, rows, logs.width, logs.table), ...pointerMarks(scene)]),
   ];
 }
 
@@ -115,7 +117,10 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
     const box = { ...scene.slot(id, from, to), width: scene.columns.width(from, to), height: cellHeight };
     // Label the term only once for consecutive entries, either above the first entry or on a tab attached to it.
     const begins = termNumber !== '' && termNumber !== heads[i - 1]?.termNumber;
-    const tab = begins && !table?.hasTermsAbove ? termNumber : undefined;
+    const terms = scene.termLabelsOf(server, entry);
+    const forTab = box.width - estimateTextWidth(scene.labelOf(entry), sizes.note) - 4;
+    const tab =
+      begins && !table?.hasTermsAbove ? (terms.find((one) => tabWidth(one) <= forTab) ?? terms.at(-1)) : undefined;
     const isCounted = countsOlderEntries(scene) && isThin(scene, from);
     const command = isCounted
       ? { label: firstThatFits(scene.texts.verdicts.older(to + 1 - from), box.width, sizes.note), font: sizes.note }
@@ -127,7 +132,10 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
     const words =
       command === null && isBare
         ? termIn(to === from || (begins && tab) ? termNumber : '', box, sizes)
-        : { ...command, tab: tabWidth(tab) <= box.width ? tab : undefined };
+        : {
+            ...command,
+            tab: tab && [tab, ...(scene.view.isNarrated ? [] : [termNumber])].find((one) => tabWidth(one) <= box.width),
+          };
     const cell = landing(scene, id, entry, {
       ...mark,
       ...box,
@@ -142,7 +150,7 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
     const run = scene.columns.width(from, pieces[(next < 0 ? pieces.length : next) - 1].to);
     const font = scene.view.subject !== undefined && table.gap >= 3.5 * sizes.line ? sizes.cause : sizes.note;
     const text = firstThatFits(
-      [isTerse(scene) && !(i === 0 && id === table.rows[0]) ? '' : termText, termNumber],
+      [isTerse(scene) && !(i === 0 && id === table.rows[0]) ? '' : termText, ...terms.slice(1), termNumber],
       run,
       font,
     );
@@ -378,6 +386,24 @@ function indexMarks(scene: StageScene, { head }: TableLayout): Mark[] {
     return text === '' ? [] : textMark({ key: `indexes from ${from}`, text, look: 'quiet' }, x, y, font);
   });
   return [...numbers, ...ranges];
+}
+
+/** Says what a no-op is, to the right of the indexes, until the logs grow into that space. Lessons use a caption. */
+function noopKey(scene: StageScene, cells: readonly Mark[], width: number, { head, rows }: TableLayout): Mark[] {
+  const { view, layout, texts, columns } = scene;
+  const { noop, noopMeans } = texts.verdicts;
+  if (
+    !view.isNarrated ||
+    layout.arrangement !== 'ring' ||
+    !cells.some((cell) => cell.type === 'entry' && cell.label === noop)
+  )
+    return [];
+  const { log, values } = layout.seats[rows[0] - 1];
+  const { note: font } = layout.sizes;
+  const last = Math.ceil(scene.longestLog);
+  const right = values?.right ?? log.x + width;
+  const text = firstThatFits(noopMeans, right - log.x - columns.left(last + 1), font);
+  return text ? [textMark({ key: 'no-op key', text, look: 'plain' }, right, log.y - head, font, 'end')] : [];
 }
 
 /** The runs of columns that are too thin to draw one by one. */

@@ -1,5 +1,6 @@
 /** During playback, a sentence stays long enough to be read, unless it may have become false. */
 import { formatOperation } from '../../engine/sim/operation-text';
+import { truncatedEntriesOf } from '../../engine/trace/explain/detect-server-changes';
 import type { Frame } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { NarratedSituation } from './narrated-situation';
@@ -60,8 +61,14 @@ const LASTING: readonly Kind[] = [
   'changed',
 ];
 
-function mayStay({ told, servers }: HeldSentence, frame: Frame): boolean {
-  if (told === null) return false;
+/** Whether a sentence explains a deletion or a lost crown, which the picture shows only briefly. */
+const isUrgent = ({ situation }: NarratedSituation): boolean =>
+  situation.type === 'event'
+    ? truncatedEntriesOf(situation.transition) !== null
+    : ['lostWrite', 'overwriting', 'deposed', 'disrupted'].includes(situation.type);
+
+function mayStay({ told, servers }: HeldSentence, present: NarratedSituation | null, frame: Frame): boolean {
+  if (told === null || (present !== null && isUrgent(present))) return false;
   const { situation } = told;
   if (OF_ACTIONS.includes(situation.type)) return true;
   if (servers !== serversIn(frame)) return false;
@@ -87,7 +94,8 @@ export function holdSentence(
   const action = readersLastAction(trace, frame.time);
   const servers = serversIn(frame);
   if (held?.trace === trace && held.action === action) {
-    if (held.told === present ? held.servers === servers : now < held.until && mayStay(held, frame)) return held;
+    if (held.told === present ? held.servers === servers : now < held.until && mayStay(held, present, frame))
+      return held;
   }
   const until =
     held !== null && held.told?.says === present?.says ? held.until : now + glanceTimeOf(present?.says ?? '');

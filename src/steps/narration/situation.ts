@@ -3,6 +3,7 @@ import { isMember } from '../../engine/cluster-model';
 import type { Message } from '../../engine/raft';
 import type { Microseconds, Transition } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
+import { leaderSteppedDown, truncatedEntriesOf } from '../../engine/trace/explain/detect-server-changes';
 import { type ExplanationTopic, TOPIC_HOLD_DURATIONS } from '../../engine/trace/explain/topic-priorities';
 import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
 import type { Frame } from '../../engine/trace/frame-types';
@@ -46,10 +47,16 @@ const REQUESTS: readonly ActionKind[] = ['clientRequest', 'retryRequest'];
 const RETURNS: readonly ActionKind[] = ['restart', 'resume', 'rejoin', 'repair', 'heal', 'release'];
 const FAULTS: readonly ActionKind[] = [...RETURNS, 'crash', 'pause', 'partition', 'isolate', 'cut'];
 
-/** The failure or repair that the reader has just caused, if any. */
+/** The failure or repair that the reader has just caused, until a server deletes entries or a repair deposes a leader. */
 function freshFault(trace: Trace, frame: Frame): ActionOfRun | undefined {
   const last = readersLastAction(trace, frame.time);
-  return last && last.at >= newsSince(trace, frame, FIRST) && FAULTS.includes(last.action.type) ? last : undefined;
+  if (!last || last.at < newsSince(trace, frame, FIRST) || !FAULTS.includes(last.action.type)) return undefined;
+  const isOvertaken = transitionsBetween(trace, last.at, frame.time).some(
+    (one) =>
+      one.kind === 'deliver' &&
+      (truncatedEntriesOf(one) || (RETURNS.includes(last.action.type) && leaderSteppedDown(one))),
+  );
+  return isOvertaken ? undefined : last;
 }
 
 /** The situation for a failure or repair that the reader has just caused, which nothing else can override. */

@@ -1,11 +1,11 @@
 import { useCallback } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { transitionAt } from '../../engine/trace/trace-operations';
-import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
+import { EXPLANATION_TEXTS, type Language, useTexts } from '../../i18n';
 import { useAppState, useFrameSelector } from '../../store';
 import { type LazyPlaceholder, lazyComponent } from '../../store/loading/lazy-component';
 import type { ExplanationPaneProps } from './ExplanationPane';
-import type { HeadlineProps } from './Headline';
+import type { HeadlineProps, NarratedDeletionProps } from './Headline';
 import { leaderAtStart } from './leader-at-start';
 
 const Box: LazyPlaceholder<ExplanationPaneProps> = ({ brief = false, children }) => {
@@ -36,8 +36,16 @@ export const LazyExplanationPane = lazyComponent<ExplanationPaneProps>(
   Box,
 );
 
+const loadHeadline = async (language: Language) =>
+  (await Promise.all([import('./Headline'), EXPLANATION_TEXTS.load(language)]))[0];
+
 /** Loads `Headline` and its texts on demand. */
 export const LazyHeadline = lazyComponent<HeadlineProps>(
-  async (language) => (await Promise.all([import('./Headline'), EXPLANATION_TEXTS.load(language)]))[0].Headline,
+  async (language) => (await loadHeadline(language)).Headline,
   ({ children }) => <Box brief>{children}</Box>,
+);
+
+export const LazyNarratedDeletion = lazyComponent<NarratedDeletionProps>(
+  async (language) => (await loadHeadline(language)).NarratedDeletion,
+  () => null,
 );

@@ -40,7 +40,10 @@ function opacityOf(scene: StageScene, labeledChange: LabeledChange): number {
   const end = min([...changes, ...replacing], (one) => one.at) ?? Infinity;
   if (kind === 'refuses')
     return scene.during(at, Math.min(end, at + EVENT_LABEL_DURATION, scene.endOfRefusal(server, at)));
-  return scene.during(at, Math.min(end, scene.view.subject ? Infinity : at + EVENT_LABEL_DURATION));
+  return scene.during(
+    at,
+    Math.min(end, scene.view.subject || scene.view.deletedAt ? Infinity : at + EVENT_LABEL_DURATION),
+  );
 }
 
 const wordOf = (scene: StageScene, { kind }: LabeledChange): string =>

@@ -9,6 +9,10 @@ function wayOf(scene: StageScene, { server, from, client = 0 }: RunningServer): 
   const { layout, clients } = scene;
   if (from !== undefined) return scene.isSeated(from) ? layout.wayBetween(from, server) : undefined;
   const place = layout.clients[clients.indexOf(client)];
+  const { x, y } = layout.seats[server - 1];
+  // From below the rows, a straight arrow would cross the other servers.
+  if (place && place.x > x - layout.r - layout.lane && layout.arrangement === 'rows')
+    return { a: { x: place.x, y: place.y - layout.sizes.line }, control: { x: 0, y }, b: { x: x - layout.r - 4, y } };
   return place && layout.wayOfClient(place, server, true);
 }
 
@@ -43,6 +47,15 @@ export function runningMarks(scene: StageScene): Mark[] {
   return [
     frame,
     { ...shown, type: 'path', key: 'running way', look: 'taken', x: 0, y: 0, d },
-    { ...at, ...letter, type: 'pill', key: 'running message', look: 'handled', layer: LAYER.messages, opacity: 1 },
+    {
+      ...at,
+      x: Math.max(at.x, size / 2 + 1),
+      ...letter,
+      type: 'pill',
+      key: 'running message',
+      look: 'handled',
+      layer: LAYER.messages,
+      opacity: 1,
+    },
   ];
 }

@@ -142,3 +142,7 @@ function eventsOf(id: ServerId, { time, servers, eventHighlights }: Frame): Serv
 /** An earlier frame, cached because going back means simulating from a keyframe. */
 export const stillAt = (trace: Trace, time: Microseconds): Frame =>
   remember(trace, `frame ${time}`, () => frameAt(trace, time));
+
+/** An earlier history, cached for the same reason. */
+export const historyAt = (trace: Trace, time: Microseconds): RecentHistory =>
+  remember(trace, `history at ${time}`, () => recentHistory(trace, time));

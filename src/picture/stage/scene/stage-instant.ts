@@ -10,7 +10,7 @@ import { EVENT_HIGHLIGHT_DURATION, type Frame, type ServerView } from '../../../
 import type { ProtocolKit } from '../../../engine/trace/protocol-kit';
 import type { StepSubject } from '../../../engine/trace/step-subject';
 import type { Trace } from '../../../engine/trace/trace-types';
-import { configurationEntryLabel, logCommandLabel } from '../../logs/entry-labels';
+import { configurationEntryLabel, logCommandLabel, shortTerm } from '../../logs/entry-labels';
 import { configurationBefore, entryAtIndex, entryStorageStatus } from '../../logs/log-lookup';
 import { originalOf } from '../../logs/retries';
 import type { Size } from '../../primitives/geometry';
@@ -18,7 +18,7 @@ import type { StageTexts } from '../stage-types';
 import type { StageMoment, StagePart, StageView } from '../stage-view';
 import type { StageSelectionTarget } from './decision-to-show';
 import { CHANGE_STAYS, type Detail, effectAt, type SceneProgress } from './effects';
-import { type RecentHistory, recentHistory, type ServerEvent } from './recent-history';
+import { historyAt, type RecentHistory, recentHistory, type ServerEvent } from './recent-history';
 import { remember } from './remember';
 import { historyKnownTo } from './veil';
 
@@ -45,8 +45,8 @@ export interface Deletion {
   readonly opacity: number;
 }
 
-/** How long a deleted entry stays visible in a lesson step: slightly less than the time that frames keep events. */
-const DELETED_IN_STEP: Microseconds = EVENT_HIGHLIGHT_DURATION - 10 * MILLISECOND;
+/** How long a deleted entry stays visible beside a caption: slightly less than the time that frames keep events. */
+const DELETED_WITH_CAPTION: Microseconds = EVENT_HIGHLIGHT_DURATION - 10 * MILLISECOND;
 
 /** The parts of the picture that the state diagram doesn't show. */
 const NOT_AMONG_ROLES: readonly StagePart[] = ['logs', 'values', 'messages', 'tallies', 'client'];
@@ -180,11 +180,15 @@ export class StageInstant {
   }
 
   deletionAt(id: ServerId): Deletion | null {
-    const event = this.events('truncate', id).at(-1);
+    const { deletedAt, isNarrated } = this.view;
+    const then = deletedAt === undefined || deletedAt > this.time ? null : historyAt(this.trace, deletedAt);
+    const explained = then?.events[id - 1]?.findLast((one) => one.type === 'truncate');
+    const event = this.events('truncate', id).at(-1) ?? explained;
     const entries = event?.entries.filter((entry) => !this.isLeftOut(entry)) ?? [];
     const after = this.view.subject === undefined ? undefined : this.view.playedFrom;
     if (event === undefined || entries.length === 0 || event.at <= (after ?? -1)) return null;
-    const opacity = 1 - this.effect(event.at + (after === undefined ? CHANGE_STAYS : DELETED_IN_STEP));
+    const stays = after === undefined && !isNarrated ? CHANGE_STAYS : DELETED_WITH_CAPTION;
+    const opacity = explained ? 1 : 1 - this.effect(event.at + stays);
     return opacity === 0 ? null : { at: event.at, entries, opacity };
   }
 
@@ -255,6 +259,12 @@ export class StageInstant {
     const { note } = entryStorageStatus(holder, entry);
     if (!this.shows('terms') || !this.shows('indexes') || !/\d/.test(note)) return { termText: '', termNumber: '' };
     return { termText: holder.stored === null ? this.texts.chip(entry.term) : note, termNumber: note };
+  }
+
+  /** The ways to label an entry's term, longest first. */
+  termLabelsOf(holder: ServerView, entry: Entry): string[] {
+    const { termText, termNumber } = this.headOf(holder, entry);
+    return termText === termNumber || this.subject.serials ? [termNumber] : [termText, shortTerm(termNumber)];
   }
 
   labelOf(entry: Entry): string {

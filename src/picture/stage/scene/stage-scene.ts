@@ -143,6 +143,11 @@ function labeledChangesOf({ trace, view, time, frame, progress }: StageInstant):
     return view.playedFrom === undefined
       ? []
       : labeledChangesBetween(trace, view.playedFrom, progress.until ?? time, view);
+  // A leader deletes entries only after it has stepped down, so that's part of the explanation.
+  if (view.deletedAt !== undefined)
+    return labeledChangesBetween(trace, view.deletedAt - 2 * EVENT_LABEL_DURATION, view.deletedAt, view).filter(
+      ({ kind }) => kind === 'stepsDown',
+    );
   const recent = view.isDrawnAsStep
     ? labeledChangesBetween(trace, frame.time - 2 * EVENT_LABEL_DURATION, frame.time, view)
     : [];

@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { decisiveLine } from '../../engine/listing/decisive-line';
+import { adjacentNews } from '../../engine/listing/find-steps';
+import { compileScenario } from '../../engine/scenario-text';
+import { frameAt } from '../../engine/trace/frame-at';
+import { createTrace } from '../../engine/trace/trace-operations';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { stagePicture } from '../../picture/stage/stage-picture';
+import { pictureOfStep } from './step-picture';
+
+const texts = loadAllTextsSync('en').stage;
+
+/** The picture above the pane on a phone, the first time that Next lights this line. */
+function pictureAt(scenario: string, line: string) {
+  const compiled = compileScenario(scenario);
+  if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
+  const trace = createTrace(compiled.value.run);
+  let step = adjacentNews(trace, 0, 1, null);
+  while (step && decisiveLine(step)?.id !== line) step = adjacentNews(trace, step.transition.at, 1, null);
+  if (!step) throw new Error(`${line} never runs`);
+  const time = step.transition.at;
+  const longestLog = Math.max(...frameAt(trace, time).servers.map(({ log }) => log.index));
+  const view = { ...pictureOfStep(step, { isLit: true, longestLog, isNarrow: true }), isNarrated: true };
+  const { marks, layout } = stagePicture({ trace, time, view }, null, { size: { width: 390, height: 220 }, texts });
+  const entries = marks.filter((mark) => mark.type === 'entry');
+  return { layout, entries };
+}
+
+const LONG = `1 ${'3 '.repeat(24)}`;
+
+test('a line about votes gives the ring the whole stage', () => {
+  const { layout, entries } = pictureAt('S1: 1\nS2: 1\nS3: 1\nS1 times out', 'grantVote');
+  expect([layout.arrangement, entries]).toEqual(['ring', []]);
+});
+
+test('a vote that depends on the logs shows both last entries, however old', () => {
+  const { layout, entries } = pictureAt(`S1: 1 3 3\nS2: ${LONG}\nS3: ${LONG}\nS1 times out`, 'upToDate');
+  expect(layout.arrangement).toBe('rows');
+  for (const cell of ['1 3', '2 25'])
+    expect(entries.find((mark) => mark.cell === cell)).toMatchObject({ count: 1, label: '3' });
+});
+
+test.each([3, 5])('a deleted entry stays in the picture among %i servers', (count) => {
+  const logs = ['1 3 3', '1 2', '1 3 3', '1 3 3', '1 3 3'].slice(0, count).map((log, i) => `S${i + 1}: ${log}`);
+  const { entries } = pictureAt(`${logs.join('\n')}\nS1 times out`, 'deleteConflict');
+  expect(entries.filter(({ look }) => look === 'deleted')).toMatchObject([{ term: 2, opacity: 1 }]);
+});
