@@ -187,6 +187,9 @@ function commitMarks(scene: StageScene, server: ServerView): Mark[] {
   return marks.map((mark) => (mark.x < x ? { ...mark, y: bar.y + scene.layout.sizes.line * 0.7 } : mark));
 }
 
+/** The space that a label leaves for a cell's outline. */
+const OUTLINE_CLEARANCE = 5;
+
 /**
  * Labels an applied duplicate command as skipped or applied twice. In a step that shows what goes wrong, the same write
  * under a new serial number also counts as applied twice.
@@ -194,6 +197,9 @@ function commitMarks(scene: StageScene, server: ServerView): Mark[] {
 function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): Mark[] {
   const isHarmful = scene.view.subject !== undefined && scene.frame.options.off.includes('noDedup');
   if (!scene.subject.serials && !isHarmful) return [];
+  const { sizes, logs, seating } = scene.layout;
+  const isTight = (logs?.table?.gap ?? Infinity) < sizes.note + 2 * OUTLINE_CLEARANCE;
+  const rowsBelow = seating.slice(seating.indexOf(id) + 1).map((other) => scene.frame.servers[other - 1]);
   const { skipped, appliedTwice } = scene.texts.verdicts;
   const applied = entriesBetween(log, scene.columns.shown[0], lastApplied).flatMap(({ command, index }) =>
     command.type === 'client' ? { ...command, index, write: JSON.stringify(command.operation) } : [],
@@ -205,14 +211,16 @@ function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): 
       ? scene.frame.options.off.includes('noDedup')
       : scene.view.isHarm && earlier.some((one) => one.write === write);
     if (!isRetry && !isTwice) return [];
+    // If the label doesn't fit between the rows, only the lowest row that applied the entry gets one.
+    if (isTight && rowsBelow.some((other) => other?.lastApplied >= index)) return [];
     const { x, y } = below(scene, id, index);
     const words = {
       key: `skipped ${id} ${index}`,
       text: isTwice ? appliedTwice : skipped,
       look: isTwice ? 'fault' : 'strong',
     } as const;
-    const { sizes, logs } = scene.layout;
     const font = (logs?.table?.gap ?? 0) >= 3 * sizes.line ? sizes.cause : sizes.note;
-    return { ...textMark(words, x, y, font), layer: LAYER.messages };
+    const clear = scene.slot(id, index).y + ((logs?.cellHeight ?? 0) + font) / 2 + OUTLINE_CLEARANCE;
+    return { ...textMark(words, x, Math.max(y, clear), font), layer: LAYER.messages };
   });
 }
