@@ -12,7 +12,7 @@ const wordsAt = async (chapter: string, step: string) => wordsOf(await marksAt(c
 
 test('a step draws its claim in place of the latest verdict', async () => {
   expect(await wordsAt('election-restriction', 'wins')).toEqual(
-    expect.arrayContaining([card.hold(card.entries(3, 3)), card.votedFor(3), card.inBoth([2, 3])]),
+    expect.arrayContaining([card.hold(card.entries(3, 3)), card.votedFor(3), card.inBothMajorities([2, 3])]),
   );
   expect(await wordsAt('earlier-terms', 'd')).toContain(card.comparison(5, 2, 'term', '3 > 2'));
   const few = (await wordsAt('partition', 'few')).join(' | ');

@@ -118,8 +118,11 @@ export interface PillMark extends MarkBase, Size {
 /** One voter's slot in a tally, positioned relative to the tally's center. */
 export interface StripSeat extends Point {
   readonly id: ServerId;
-  /** `twice` means that the server also voted for another winner of the same term. */
-  readonly vote: 'open' | 'yes' | 'no' | 'twice';
+  /**
+   * `twice` means that the server also voted for another winner of the same term. A `supposed` seat belongs to a
+   * majority that a step only imagines.
+   */
+  readonly vote: 'open' | 'yes' | 'no' | 'twice' | 'supposed';
   /**
    * The voter's name, or only its last character if the whole name doesn't fit. Empty if there's no room or no need for
    * it.

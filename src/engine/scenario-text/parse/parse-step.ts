@@ -155,8 +155,11 @@ function claimOf(topics: readonly string[], servers: readonly ServerId[], index?
     return server && index ? { type: 'copies', server, index } : needs('S1, entry 2, copies');
   }
   if (topics.includes('overlap')) {
-    return others.length === 1 && index
-      ? { type: 'overlap', of: [{ server, index }, { candidate: others[0] }] }
+    return others.length === 1 && index !== 0
+      ? {
+          type: 'overlap',
+          of: [index === undefined ? { candidate: server } : { server, index }, { candidate: others[0] }],
+        }
       : needs('S1 S3, entry 2, overlap');
   }
   if (topics.includes('last entries')) {

@@ -337,7 +337,12 @@ export const decisionCardTexts = {
   confirmed: 'acks',
   votedFor: (id: number): string => `voted for ${server(id)}`,
   inBoth: (ids: readonly number[]): string => `${servers(ids)} ${ids.length === 1 ? 'is' : 'are'} in both`,
+  inBothMajorities: (ids: readonly number[]): string => `Both majorities include ${servers(ids)}`,
   mustOverlap: (ids: readonly number[]): string => `The majorities must overlap, for example at ${servers(ids)}`,
+  /** The title of a majority that's only supposed. `id` is null if there's no actual candidate. */
+  wouldNeed: (id: number | null): string => `${id === null ? 'a rival' : server(id)} would need`,
+  alreadyVoted: (ids: readonly number[]): string => `But ${servers(ids)} already voted in this term`,
+  votedNo: (ids: readonly number[], id: number): string => `But ${servers(ids)} voted against ${server(id)}`,
   commitsHidden: 'This picture doesn’t show which entries are committed',
   disagree: 'The servers disagree',
   /** Describes two majorities that share as few servers as possible. */

@@ -299,7 +299,11 @@ export const decisionCardTexts: DecisionCardTexts = {
   confirmed: '已确认',
   votedFor: (id) => `投给了 ${server(id)}`,
   inBoth: (ids) => `${ids.map(server).join('、')}：两边都有`,
+  inBothMajorities: (ids) => `两个多数派里都有 ${ids.map(server).join('、')}`,
   mustOverlap: (ids) => `两个多数派必有交集，比如 ${ids.map(server).join('、')}`,
+  wouldNeed: (id) => `${id === null ? '对手' : `${server(id)} `}当选需要`,
+  alreadyVoted: (ids) => `但 ${ids.map(server).join('、')} 在这个任期已经投过票`,
+  votedNo: (ids, id) => `但 ${ids.map(server).join('、')} 拒绝给 ${server(id)} 投票`,
   commitsHidden: '这张图不区分条目是否已提交',
   disagree: '节点之间不一致',
   atLeastInBoth: (ids) =>

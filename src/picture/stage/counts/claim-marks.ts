@@ -16,9 +16,9 @@ import { type LabelPlace, labelMarks, type Statement } from '../../marks/label';
 import type { Mark } from '../../marks/mark-types';
 import { outlineMarks } from '../../table/log-marks';
 import type { StageScene } from '../scene/stage-scene';
-import { largeCountMarks, placeOfCounts } from './ring-count';
+import { largeCountMarks, overlapMarks, placeOfCounts } from './ring-count';
 import { sharedRowMarks, stripsBesideRows } from './row-counts';
-import { type Count, countStatements } from './strip-marks';
+import { type Count, countStatements, isMajority } from './strip-marks';
 
 type Counted = Omit<Count, 'key' | 'opacity'>;
 
@@ -86,47 +86,82 @@ function apart([one, other]: readonly Counted[]): Counted[] {
   return [first, filled(other, grantedVotersIn(first.rows[0]))];
 }
 
-/**
- * The votes that a candidate would still need if every server without the entry voted for it, chosen from the running
- * servers that have the entry.
- */
-function neededHolders({ frame }: StageScene, counted: readonly Counted[]): ServerId[] {
-  const [holders, votes] = [false, true].map(
-    (kind) => counted.find(({ isElection = false }) => isElection === kind)?.rows[0],
-  );
-  if (holders === undefined || votes === undefined) return [];
-  const ids = grantedVotersIn(holders);
-  const missing = votes.majority - votes.voters.filter((id) => !ids.includes(id)).length;
-  return missing > 0 ? ids.filter((id) => frame.servers[id - 1].status !== 'crashed').slice(-missing) : [];
+/** Whether all of these servers really voted for a server, or all acknowledged its last entry. */
+function hasBacked({ frame }: StageScene, ids: readonly ServerId[], server: ServerId): boolean {
+  const { votes, matchIndex, log } = frame.servers[server - 1];
+  return ids.every((id) => votes?.[id - 1] === 'granted') || ids.every((id) => (matchIndex?.[id] ?? -1) >= log.index);
 }
 
 /** A claim's tallies, its sentences below the picture, and the servers that two majorities share. */
-function contentOf(scene: StageScene, claim: StepClaim): { counted: Counted[]; notes: string[]; shared?: ServerId[] } {
+interface ClaimContent {
+  readonly counted: readonly Counted[];
+  /** The two majorities to draw instead of `counted` if the ring's hub has room. */
+  readonly inHub?: readonly Counted[];
+  readonly notes: readonly string[];
+  readonly shared?: readonly ServerId[];
+}
+
+const agreedIn = ({ rows }: Counted) => rows.flatMap(grantedVotersIn);
+const inBoth = ([one, other]: readonly Counted[]) =>
+  agreedIn(one).filter((id) => other && agreedIn(other).includes(id));
+const byName = (counted: readonly Counted[]) => counted.map((one) => ({ ...one, isByName: true }));
+
+/**
+ * Two groups and the servers that they share. If they share none yet, this supposes that every server outside the first
+ * group votes for the candidate, and picks the rest of its majority from the first group's running servers.
+ */
+function overlapOf(scene: StageScene, { of }: Extract<StepClaim, { type: 'overlap' }>): ClaimContent {
   const { verdicts } = scene.texts;
-  const agreedIn = ({ rows }: Counted) => rows.flatMap(grantedVotersIn);
-  const inBoth = ([one, other]: readonly Counted[]) =>
-    agreedIn(one).filter((id) => other && agreedIn(other).includes(id));
-  const byName = (counted: readonly Counted[]) => counted.map((one) => ({ ...one, isByName: true }));
+  const { servers } = scene.frame;
+  const counted = byName(
+    of.map((side) => ('index' in side ? holdersOf(scene, side) : votersOf(scene, side.candidate))),
+  );
+  const both = inBoth(counted);
+  if (both.length > 0) {
+    const areMajorities = counted.every(({ rows }) => rows.every(isMajority));
+    const note = areMajorities ? verdicts.inBothMajorities(both) : verdicts.inBoth(both);
+    return { counted, inHub: counted, notes: [note], shared: both };
+  }
+
+  const [first, second] = counted;
+  const [row] = second.rows;
+  const outside = row.voters.filter((id) => !agreedIn(first).includes(id));
+  const missing = row.majority - outside.length;
+  const shared = agreedIn(first)
+    .filter((id) => row.voters.includes(id) && servers[id - 1].status !== 'crashed')
+    .slice(-missing);
+  if (missing <= 0 || shared.length < missing || !('candidate' in of[1])) return { counted, notes: [] };
+
+  const candidate = servers[of[1].candidate - 1];
+  const supposed = [...outside, ...shared];
+  const answerOf = (id: ServerId) => row.votes[row.voters.indexOf(id)];
+  const isSameElection = 'candidate' in of[0] && servers[of[0].candidate - 1].term === candidate.term;
+  const obstacle = isSameElection
+    ? verdicts.alreadyVoted(shared)
+    : shared.every((id) => answerOf(id) === 'refused') && verdicts.votedNo(shared, candidate.id);
+  const title = verdicts.wouldNeed(candidate.votes === null ? null : candidate.id);
+  const unanswered = supposed.filter((id) => !['granted', 'refused'].includes(answerOf(id)));
+  return {
+    counted: [first, { ...second, supposed: unanswered }],
+    inHub: [first, { ...second, supposed, title }],
+    notes: [verdicts.mustOverlap(shared), ...(obstacle ? [obstacle] : [])],
+    shared,
+  };
+}
+
+function contentOf(scene: StageScene, claim: StepClaim): ClaimContent {
+  const { verdicts } = scene.texts;
   switch (claim.type) {
     case 'copies':
       return { counted: [holdersOf(scene, claim)], notes: [] };
-    case 'overlap': {
-      const counted = claim.of.map((side) =>
-        'index' in side ? holdersOf(scene, side) : votersOf(scene, side.candidate),
-      );
-      const both = inBoth(counted);
-      if (both.length > 0) return { counted: byName(counted), notes: [verdicts.inBoth(both)], shared: both };
-      const needed = neededHolders(scene, counted);
-      return {
-        counted: byName(counted),
-        notes: needed.length === 0 ? [] : [verdicts.mustOverlap(needed)],
-        shared: needed,
-      };
-    }
+    case 'overlap':
+      return overlapOf(scene, claim);
     case 'members': {
       const counted = claim.of.flatMap((id) => membersOf(scene, id, claim));
       if (claim.count === undefined && claim.of.length === 2 && counted.length === 2) {
-        const majorities = apart(counted);
+        const majorities = apart(counted).map((one, i) =>
+          hasBacked(scene, agreedIn(one), claim.of[i]) ? one : { ...one, supposed: agreedIn(one) },
+        );
         return { counted: majorities, notes: [verdicts.atLeastInBoth(inBoth(majorities))], shared: inBoth(majorities) };
       }
       // Different servers count different things, so their tallies aren't added up.
@@ -160,8 +195,10 @@ export function claimMarks(scene: StageScene, note: LabelPlace | null): Mark[] {
   const { layout, frame } = scene;
   const opacity = scene.progress.claimed;
   if (claim === undefined || opacity === 0) return [];
-  const { counted, notes, shared = [] } = contentOf(scene, claim);
-  const counts = counted.map((one, i): Count => ({ ...one, key: `claim ${i}`, opacity: 1 }));
+  const { counted, inHub, notes, shared = [] } = contentOf(scene, claim);
+  const keyed = (one: Counted, i: number): Count => ({ ...one, key: `claim ${i}`, opacity: 1 });
+  const overlap = inHub && overlapMarks(scene, inHub.map(keyed), shared);
+  const counts = overlap ? [] : counted.map(keyed);
   const said = notes.map(
     (text, i): Statement => ({
       parts: [
@@ -176,7 +213,7 @@ export function claimMarks(scene: StageScene, note: LabelPlace | null): Mark[] {
   const compared = claim.type === 'lastEntries' ? [claim.server, ...claim.others] : [];
   return [
     ...(place === null ? stripsBesideRows(scene, counts) : largeCountMarks(scene, counts[0], place)),
-    ...sharedRowMarks(scene, shared, counts.length),
+    ...(overlap ?? sharedRowMarks(scene, shared, counts.length)),
     ...labelMarks(place === 'below' ? null : note, [...inLine, ...said], layout.sizes),
     ...compared.flatMap((server) =>
       outlineMarks(scene, 'claim outline', { server, index: frame.servers[server - 1].log.index }, 'named'),

@@ -1,16 +1,17 @@
-/** When a step is about one majority, its tally is drawn large, either in the ring's hub or below the ring. */
+/** When a step is about one or two majorities, their tallies are drawn large, either in the ring's hub or below the ring. */
 
-import { max } from 'd3';
+import { max, sort } from 'd3';
+import type { ServerId } from '../../../engine/cluster-model';
 import { clamp } from '../../../engine/utils';
 import { faded } from '../../marks/blend-marks';
 import { textMark } from '../../marks/label';
-import { LAYER, type Mark } from '../../marks/mark-types';
+import { LAYER, type Mark, type StripMark } from '../../marks/mark-types';
 import { MAX_SERVERS_AROUND_COUNT } from '../layout/layout-needs';
 import { isRoutine } from '../scene/emphasis';
 import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
 import { isDrawnAsStep } from '../stage-view';
-import { type Count, isMajority, lengthOfStrip, shareOf, stripInLine } from './strip-marks';
+import { type Count, isMajority, lengthOfStrip, seatOf, shareOf, stripInLine, stripOf } from './strip-marks';
 import { talliesOf } from './tallies';
 
 /**
@@ -25,6 +26,10 @@ const LEAST_GAIN = 1.3;
 const SHARE_OF_WORDS = 0.48;
 /** The usual width of a tally's text, in ems. */
 const WIDTH_OF_WORDS = 10;
+/** How far each of two strips is from the hub's center, as a share of its height. */
+const HALF_OFFSET = 0.62;
+/** The space between a shared server's seats and the frame around them. */
+const FRAME_MARGIN = 3;
 
 const seatRadiusBelow = ({ layout: { sizes, size, note }, viewBox }: StageScene, seats: number): number =>
   Math.min(
@@ -84,24 +89,66 @@ export function talliesAtEnd(scene: StageScene): readonly Count[] {
   return isDrawnAsStep(scene.view) ? remember(end, 'tallies', read) : [];
 }
 
-/** The votes of one of two candidates, in the upper or lower half of the hub. */
-export function rivalCountMarks(scene: StageScene, count: Count, isUpper: boolean): readonly Mark[] {
-  const { hub, sizes } = scene.layout;
-  const { verdicts } = scene.texts;
-  const [row] = count.rows;
+/** Places a strip in the upper or lower half of the hub, with its text on the outer side. */
+function inHalfOfHub({ layout: { hub, sizes } }: StageScene, strip: StripMark, text: string, isUpper: boolean): Mark[] {
   if (hub === null) return [];
-  const key = `${count.key} @rival`;
-  const strip = stripInLine(scene, { ...count, key }, 0, seatRadius(scene, row.voters.length) * SHARE.rival);
   const side = isUpper ? -1 : 1;
-  const y = hub.y + side * strip.height * 0.62;
-  const text = verdicts.withReason(count.longTitle ?? count.title, shareOf(scene, count, row));
+  const y = hub.y + side * strip.height * HALF_OFFSET;
   const words = textMark(
-    { key: `${key} words`, text, look: 'strong' },
+    { key: `${strip.key} words`, text, look: 'strong' },
     hub.x,
     y + side * (strip.height / 2 + sizes.line * 0.7),
     sizes.note,
   );
-  return faded([{ ...strip, x: hub.x, y, layer: LAYER.bodies }, words], count.opacity);
+  return [{ ...strip, x: hub.x, y, layer: LAYER.bodies }, words];
+}
+
+/** The votes of one of two candidates. */
+export function rivalCountMarks(scene: StageScene, count: Count, isUpper: boolean): readonly Mark[] {
+  const [row] = count.rows;
+  const key = `${count.key} @rival`;
+  const strip = stripInLine(scene, { ...count, key }, 0, seatRadius(scene, row.voters.length) * SHARE.rival);
+  const text = scene.texts.verdicts.withReason(count.longTitle ?? count.title, shareOf(scene, count, row));
+  return faded(inHalfOfHub(scene, strip, text, isUpper), count.opacity);
+}
+
+/**
+ * Two majorities in the hub, with a column for each server and a frame around the columns that are filled in both. Null
+ * if the hub has no room for them.
+ */
+export function overlapMarks(scene: StageScene, counts: readonly Count[], shared: readonly ServerId[]): Mark[] | null {
+  const { hub, sizes, arrangement } = scene.layout;
+  const ids = sort(new Set(counts.flatMap(({ rows }) => rows[0].voters)));
+  const r = seatRadius(scene, ids.length);
+  if (hub === null || arrangement !== 'ring' || r < sizes.seat || !isHubFree(scene)) return null;
+  if (counts.some(({ rows }) => rows.length > 1)) return null;
+  const pitch = 2 * r + 2 * FRAME_MARGIN;
+  const offsetOf = (id: ServerId) => (ids.indexOf(id) - (ids.length - 1) / 2) * pitch;
+  const strips = counts.flatMap((count, i) => {
+    const [row] = count.rows;
+    const seats = row.voters.map((id) => ({
+      ...seatOf(scene, { ...count, isByName: false }, row, id, r),
+      x: offsetOf(id),
+      y: 0,
+    }));
+    const size = { width: ids.length * pitch, height: 2 * r };
+    return inHalfOfHub(scene, { ...stripOf(count, 0), ...size, x: 0, y: 0, r, seats }, count.title, i === 0);
+  });
+  const frames = shared.map(
+    (id): Mark => ({
+      type: 'box',
+      key: `shared column ${id}`,
+      layer: LAYER.bodies,
+      look: 'shared',
+      x: hub.x + offsetOf(id),
+      y: hub.y,
+      width: pitch,
+      height: pitch + 4 * r * HALF_OFFSET,
+      r: r / 2,
+      opacity: 1,
+    }),
+  );
+  return [...strips, ...frames];
 }
 
 /** Draws a large tally, with its title, its seats, and whether they're a majority. */

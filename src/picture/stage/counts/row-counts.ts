@@ -7,6 +7,7 @@ import { faded } from '../../marks/blend-marks';
 import { firstThatFits } from '../../marks/fit-text';
 import { labelMarks, type Statement, type Words } from '../../marks/label';
 import { LAYER, type Mark, type StripMark } from '../../marks/mark-types';
+import { MIN_FONT } from '../../marks/sizes';
 import type { StageScene } from '../scene/stage-scene';
 import { type Count, isMajority, seatOf, shareOf, stripOf } from './strip-marks';
 
@@ -52,6 +53,7 @@ function stripOnRows(scene: StageScene, count: Count, half: number, { x, width, 
   const isRoster = count.isByName && grantedVotersIn(row).length === 0;
   const seats = voters.map((id) => ({
     ...seatOf(scene, count, row, id, isRoster ? r : 0),
+    ...(count.supposed?.includes(id) && r > MIN_FONT / 2 && { name: '?' }),
     x: 0,
     y: layout.seats[id - 1].y - y,
   }));

@@ -29,6 +29,8 @@ export interface Count {
   readonly isByName?: boolean;
   /** The servers that voted for another winner of the same term. */
   readonly twice?: readonly ServerId[];
+  /** The servers that are drawn as part of an imagined majority, whatever they really did. */
+  readonly supposed?: readonly ServerId[];
   readonly opacity: number;
 }
 
@@ -37,7 +39,12 @@ const MAX_SEATS_IN_LINE = 5;
 
 export const isMajority = (row: VoteTallyRow) => grantedVotersIn(row).length >= row.majority;
 
-function voteOf({ twice = [] }: Count, { voters, votes }: VoteTallyRow, id: ServerId): StripSeat['vote'] {
+function voteOf(
+  { twice = [], supposed = [] }: Count,
+  { voters, votes }: VoteTallyRow,
+  id: ServerId,
+): StripSeat['vote'] {
+  if (supposed.includes(id)) return 'supposed';
   const vote = votes[voters.indexOf(id)];
   return vote === 'granted' ? (twice.includes(id) ? 'twice' : 'yes') : vote === 'refused' ? 'no' : 'open';
 }
@@ -49,8 +56,8 @@ export const shareOf = ({ texts }: StageScene, { share }: Count, row: VoteTallyR
   share ?? texts.verdicts.ofAll(grantedVotersIn(row).length, row.voters.length);
 
 /** The smallest seat that has room for a whole name, and the smallest that has room for its last character. */
-const MIN_RADIUS_FOR = { name: 14, character: MIN_FONT / 2 + 1 };
-const ORDER_OF_SEATS: readonly StripSeat['vote'][] = ['yes', 'twice', 'open', 'no'];
+const MIN_RADIUS_FOR = { name: MIN_FONT, character: MIN_FONT / 2 + 1 };
+const ORDER_OF_SEATS: readonly StripSeat['vote'][] = ['yes', 'twice', 'supposed', 'open', 'no'];
 
 export function seatOf(scene: StageScene, count: Count, row: VoteTallyRow, id: ServerId, r: number) {
   const vote = voteOf(count, row, id);

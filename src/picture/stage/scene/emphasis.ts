@@ -64,6 +64,8 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
     const { flight, end, waits } = journey;
     if (since === undefined || view.isQuestion || waits === 'link' || scene.selects(flight.key)) return true;
     if (subject.messages === false || (isRoutine(scene, journey) && !subject.heartbeats)) return false;
+    // Two majorities fill the ring's hub, so a resting message would cover their titles.
+    if (claim?.type === 'overlap' && view.arrangement === 'ring' && !subject.messages) return false;
     if (subject.messages || isUncountedVote(scene, journey)) return true;
     if (isOvertaken(scene, journey)) return false;
     const { from, to } = flight.packet;
@@ -110,11 +112,18 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
     return best?.one === journey ? alike.length : 0;
   };
   const rest = progress.since === progress.until ? 1 : progress.settle;
+  // A message that was lost before this step, out of the reader's sight, would look like a new one.
+  const wasLostUnseen = ({ flight, end }: Journey) =>
+    end?.isLost === true && end.at <= progress.since && progress.wasDrawn?.(flight.key) === false;
 
   return {
     message,
     speaksFor,
-    atRest: (journey) => (coversDeletion(scene, journey) ? 0 : rest === 0 || isShownAtRest(journey) ? 1 : 1 - rest),
+    atRest: (journey) => {
+      if (coversDeletion(scene, journey)) return 0;
+      const hidden = wasLostUnseen(journey) ? 1 : rest;
+      return hidden === 0 || isShownAtRest(journey) ? 1 : 1 - hidden;
+    },
     hasWords: ({ flight }) =>
       view.subject === undefined
         ? underWayAt(flight.sentAt) <= MAX_WORDED
