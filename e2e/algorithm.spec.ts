@@ -48,13 +48,25 @@ test('a line has a switch and a story, which leads back to the same step', async
   await expect(litLine(page).locator('del')).toBeVisible();
   await litLine(page).getByRole('link', { name: en.dialogs.rules.seeItBreak }).click();
   await expect(page.locator('.excerpt [data-off]')).toBeVisible();
-  await goTo(page, '#story=failure-commit-old-term&cue=figure-8');
+  await goTo(page, '#story=failure-commit-old-term&cue=client-misled');
   await page.getByRole('button', { name: en.failures.replay }).click();
   await expect(page.locator('.excerpt [data-off]')).toHaveCount(0);
-  await goTo(page, '#story=failure-commit-old-term&cue=checks-term-safe');
+  await goTo(page, '#story=failure-commit-old-term&cue=protected');
   await page.getByText(en.tour.backToAlgorithm).click();
   await expect(litLine(page)).toHaveAttribute('data-line', 'commitOwnTerm');
   await expect(litLine(page).getByRole('switch')).not.toBeChecked();
+});
+
+test('a story that was opened from Play leads back to the list, even after a reload', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#games');
+  await page.getByRole('link', { name: en.pages.failures }).click();
+  await page.getByRole('link', { name: en.failures.stories.voteTwice.title }).click();
+  await page.getByRole('slider').press('End');
+  await expect(page).toHaveURL(/cue=vote-once-safe/);
+  await page.reload();
+  await page.getByText(en.tour.backTo(en.pages.failures)).last().click();
+  await expect(page).toHaveURL(/#failures$/);
 });
 
 for (const [width, height] of [

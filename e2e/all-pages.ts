@@ -14,6 +14,7 @@ export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: 
   home: [['#home', `.hero ${STAGE}`]],
   learn: [['#learn', '.contents__picture .stage-svg']],
   notFound: [['#no-such-page', 'main h1']],
+  failures: [['#failures', 'a[href^="#story=failure-"]']],
   games: [['#games', 'a[href^="#puzzle="]']],
   reference: [['#reference', 'a[href="#story=paxos"]']],
   story: randomSample(CHAPTERS, 3).map(({ id }) => [`#story=${id}`, '.tour__sentence']),

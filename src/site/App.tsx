@@ -238,6 +238,8 @@ function PageOf({ route }: { readonly route: Route }) {
       return <PAGES.notFound />;
     case 'games':
       return <PAGES.games />;
+    case 'failures':
+      return <PAGES.failures />;
     case 'reference':
       return <PAGES.reference />;
     case 'story':

@@ -8,6 +8,7 @@ import {
   EMBED_BUILDER_TEXTS,
   EXAMPLE_TEXTS,
   EXPLANATION_TEXTS,
+  FAILURE_TEXTS,
   FIGURE_TEXTS,
   INSPECTOR_TEXTS,
   LAB_TEXTS,
@@ -68,6 +69,7 @@ export const PAGE_IMPORTS = {
   notFound: page(async () => (await import('./shell/NotFoundPage')).NotFoundPage),
   story: page(async () => (await import('./chapters/StoryPage')).StoryPage),
   games: page(async () => (await import('./games/GamesPage')).GamesPage, [PROGRESS_TEXTS, PUZZLE_TEXTS]),
+  failures: page(async () => (await import('./failures/FailuresPage')).FailuresPage, [FAILURE_TEXTS]),
   reference: page(
     async () => (await import('./reference/ReferencePage')).ReferencePage,
     [PROGRESS_TEXTS, CHAPTER_LIST_TEXTS],

@@ -9,8 +9,8 @@ export interface ChapterLink {
   /** An encoded run that contains a custom lesson. `chapter` is then `own`. */
   readonly run?: string;
   /**
-   * Where the reader came from: `quiz`, `lookup`, or `STORY/STEP` for a back link. A detour doesn't move their saved
-   * place.
+   * Where the reader came from: `quiz`, `lookup`, or, for a back link, `failures` or `STORY/STEP`. A detour doesn't
+   * move their saved place.
    */
   readonly from?: string;
   /** The Raft group that is shown, if not the first. */
@@ -67,6 +67,8 @@ export type Route =
   | { readonly page: 'notFound' }
   /** The Play section. `#play` itself is the sandbox. */
   | { readonly page: 'games' }
+  /** The list of the "See it break" stories. */
+  | { readonly page: 'failures' }
   | { readonly page: 'reference' }
   | ({ readonly page: 'story' } & ChapterLink)
   /** `question` is the question to show, or null for the list. */
@@ -127,7 +129,8 @@ const SANDBOX_PARAMETERS = ['play', 'algorithm', 'run', 'scenario', 'servers', '
 export function parseRoute(hash: string): Route | null {
   const text = hash.startsWith('#') ? hash.slice(1) : hash;
   if (text === '' || text === 'home') return { page: 'home', run: null };
-  if (text === 'learn' || text === 'games' || text === 'reference' || text === 'levels') return { page: text };
+  if (text === 'learn' || text === 'games' || text === 'reference' || text === 'levels' || text === 'failures')
+    return { page: text };
   if (text === 'teach') return { page: 'teach', lecture: null };
   if (text === 'questions') return { page: 'questions', question: null };
   if (/^embed(&|$)/.test(text)) return { page: 'embed', link: text === 'embed' ? null : `#${text.slice(6)}` };

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { FAILURE_OUTLINES, type FailureRule } from '../../content/failure-stories';
+import { FAILURE_RULES } from '../../content/failure-stories';
 import { failureStoryId } from '../../content/tours/catalog';
 import { findViolations } from '../../engine/invariants';
 import { LINE_SWITCHES } from '../../engine/listing/line-switches';
@@ -11,7 +11,6 @@ import type { Step } from '../../steps/step';
 import { narratedStep } from '../../steps/turns';
 import { loadFailureStory } from './assemble-failure';
 
-const RULES = Object.keys(FAILURE_OUTLINES) as FailureRule[];
 const runOf = ({ run }: Step) => run as Run;
 
 /** Whether safety has been violated, or every running server has tried and failed to become the leader. */
@@ -25,11 +24,11 @@ function isDamaged(step: Step): boolean {
 }
 
 test('every switch of the pseudocode has a story', () => {
-  expect(RULES.toSorted()).toEqual(Object.values(LINE_SWITCHES).flat().toSorted());
+  expect(FAILURE_RULES.toSorted()).toEqual(Object.values(LINE_SWITCHES).flat().toSorted());
 });
 
 describe.each(LANGUAGES)('in %s', (language) => {
-  test.each(RULES)(
+  test.each(FAILURE_RULES)(
     'the story of %s stops on its line before the damage, which the line then prevents',
     async (rule) => {
       const { steps } = (await loadFailureStory(language, failureStoryId(rule)))!;

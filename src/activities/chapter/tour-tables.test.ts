@@ -5,7 +5,13 @@ import { crownHeight } from '../../picture/marks/sizes';
 import { distance } from '../../picture/primitives/geometry';
 import { withRules } from '../../steps/parts';
 import { viewOfStep } from '../../steps/step-stage';
-import { LAPTOP_STAGE, PHONE_STAGE, stepsOfChapter, stillOfChapter } from '../../testing/pictures/chapter-films';
+import {
+  LAPTOP_STAGE,
+  PHONE_STAGE,
+  stepsOfChapter,
+  stillOfChapter,
+  wordsOf,
+} from '../../testing/pictures/chapter-films';
 
 const matching = (marks: readonly Mark[], pattern: RegExp) => marks.filter(({ key }) => pattern.test(key));
 
@@ -53,6 +59,34 @@ describe.each([LAPTOP_STAGE, PHONE_STAGE])('at a width of $width', (size) => {
   test('the row that two majorities share is highlighted', async () => {
     const marks = await marksAt('tour-2', 'overlap');
     expect(matching(marks, /^shared row/)).toMatchObject([{ y: matching(marks, /^server 3$/)[0].y }]);
+  });
+
+  test.each([
+    ['tour', 'only-one', ['yes yes open', 'open supposed supposed']],
+    ['tour', 'never', ['yes yes open', 'open supposed supposed']],
+    ['45-minutes-core', 'tour-wins', ['yes yes open', 'open yes yes']],
+  ])('%s/%s frames S2 in two majorities and fills only the real seats', async (story, step, votes) => {
+    const marks = await marksAt(story, step);
+    expect(marks.filter(({ flight }) => flight !== undefined)).toEqual([]);
+    const strips = marks.filter((mark) => mark.type === 'strip');
+    expect(strips.map(({ seats }) => seats.map(({ vote }) => vote).join(' '))).toEqual(votes);
+    for (const { x, seats } of strips) expect(matching(marks, /^shared/)).toMatchObject([{ x: x + seats[1].x }]);
+  });
+
+  test('the story of an unchecked commit stops on a request with one entry and a higher leaderCommit', async () => {
+    const marks = await marksAt('failure-commit-no-min', 'line');
+    expect(wordsOf(marks.filter(({ flight }) => flight !== undefined))).toEqual(['jam', expect.stringMatching(/ 2$/)]);
+  });
+
+  test.each([
+    ['client-told', /✓ done/],
+    ['client-misled', /done but lost/],
+    ['checks-term-safe', /waiting/],
+    ['client-waits', /waiting/],
+    ['protected', /✓ done/],
+  ])('at %s in the story of an old entry, the client shows %s', async (step, status) => {
+    const marks = await marksAt('failure-commit-old-term', step);
+    expect(wordsOf(matching(marks, /^(result|request) 1\b/)).join(' ')).toMatch(status);
   });
 
   test('a vote request outlines the two last entries', async () => {
@@ -148,4 +182,9 @@ test('a part closes with the picture of its rule, not with its last quiz', async
   );
   expect(closing.run).toBe(shown.run);
   expect(closing.time).toBe(shown.time);
+});
+
+test('tightly packed rows get one label for a duplicate command, below the last row', async () => {
+  const { marks } = await stillOfChapter('tour-3', 'twice', {}, { width: 420, height: 220 });
+  expect(matching(marks, /^skipped/)).toMatchObject([{ key: 'skipped 3 3' }]);
 });

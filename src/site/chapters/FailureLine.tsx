@@ -5,6 +5,9 @@ import type { Step } from '../../steps/step';
 import { ListingExcerpt } from '../../tools/algorithm/ListingExcerpt';
 import { excerptRows } from '../../tools/algorithm/listing-rows';
 
+/** The lines that define a variable that a rule's own line uses. */
+const DEFINITIONS: Readonly<Record<string, readonly string[]>> = { commitNoMin: ['acknowledge'] };
+
 /** Shows the pseudocode for the rule that a failure story is about, with the rule on or off to match the step's run. */
 export function FailureLine({ step: { code, run } }: { readonly step: Step }) {
   const texts = useTexts(LISTING_TEXTS);
@@ -12,5 +15,6 @@ export function FailureLine({ step: { code, run } }: { readonly step: Step }) {
   const { rule, isLit } = code;
   const lines = Object.keys(LINE_SWITCHES).filter((id) => LINE_SWITCHES[id].includes(rule));
   const listing = listingFor({ noop: true, off: run.config.options.off.includes(rule) ? [rule] : [] });
-  return <ListingExcerpt rows={excerptRows(texts, lines, listing)} isLit={isLit} />;
+  const rows = excerptRows(texts, [...(DEFINITIONS[rule] ?? []), ...lines], listing);
+  return <ListingExcerpt rows={rows} lit={isLit ? lines : []} />;
 }

@@ -40,8 +40,9 @@ export function waysAfterPart(part: CoursePart, words: Words): { readonly end: W
   return { end, skip: { label: texts.skipTo(title), address } };
 }
 
-/** Links back to the step that the reader came from; undefined if there isn't one. */
+/** Links back to the step or list that the reader came from; undefined if there isn't one. */
 export function wayBackTo(from: string | undefined, words: Words): WayOn | undefined {
+  if (from === 'failures') return { label: words.texts.backTo(words.pages.failures), address: '#failures' };
   const title = from && titleAt(from, words);
   return title ? { label: words.texts.backTo(title), address: placeAddress(from) } : undefined;
 }

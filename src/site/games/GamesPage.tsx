@@ -1,4 +1,4 @@
-/** The Play section: the sandbox, the algorithm, the editor, and the puzzles. */
+/** The Play section: the sandbox, the algorithm, the editor, the failure stories, the levels, and the puzzles. */
 import './games.css';
 import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
 import { useProgressValue } from '../../activities/progress/progress-store';
@@ -44,6 +44,18 @@ export function GamesPage() {
             title={app.tools.names.algorithm}
           >
             {pages.cards.algorithm}
+          </PictureCard>
+          <PictureCard
+            href="#failures"
+            pictures={PART_THUMBNAILS}
+            id="tour-2/on-majority"
+            heading="h2"
+            title={pages.failures}
+          >
+            {games.failures}
+          </PictureCard>
+          <PictureCard href="#levels" pictures={PART_THUMBNAILS} id="tour/raft" heading="h2" title={games.levels.title}>
+            {games.levels.about}
           </PictureCard>
           <PictureCard href="#example" pictures={PART_THUMBNAILS} id="tour/lacks" heading="h2" title={pages.example}>
             {games.example}

@@ -59,6 +59,7 @@ const ROUTES = {
   learn: '#learn',
   games: '#games',
   reference: '#reference',
+  failures: '#failures',
   levels: '#levels',
   server: '#server',
   teach: '#teach #teach=1',

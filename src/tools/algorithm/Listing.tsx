@@ -1,6 +1,7 @@
 import './listing.css';
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import type { ListingTexts } from '../../i18n';
+import { type LinePart, lineChanges } from './line-changes';
 import { type ListingRow, listingBlocks } from './listing-rows';
 
 interface ListingProps {
@@ -50,17 +51,21 @@ export function Notation({ texts }: Pick<ListingProps, 'texts'>) {
   );
 }
 
-/** A line's text. If a rule switch has changed it, the correct text is struck out. */
+/** A line's text. If a rule switch has changed it, only the words that no longer apply are struck out. */
 export function LineCode({ row: { line, text, replaced } }: { readonly row: ListingRow }) {
-  const code = <Keywords text={text} />;
+  const whole = !line.changedBy?.length ? 'kept' : line.isOff ? 'del' : 'ins';
+  const parts: LinePart[] =
+    replaced && !line.isOff ? lineChanges(replaced, text) : [{ change: whole, text: replaced ?? text }];
   return (
     <span className="listing__code" translate="no">
-      {replaced && (
-        <del>
-          <Keywords text={replaced} />
-        </del>
-      )}
-      {!line.changedBy?.length ? code : line.isOff ? <del>{code}</del> : <ins>{code}</ins>}
+      {parts.map(({ change, text }, i) => {
+        const Tag = change === 'kept' ? Fragment : change;
+        return (
+          <Tag key={text + String(i)}>
+            <Keywords text={text} />
+          </Tag>
+        );
+      })}
     </span>
   );
 }

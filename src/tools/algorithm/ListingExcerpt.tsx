@@ -4,19 +4,24 @@ import type { ListingRow } from './listing-rows';
 
 interface ListingExcerptProps {
   readonly rows: readonly ListingRow[];
-  /** Whether to highlight the lines, because the caption is about them. */
-  readonly isLit?: boolean;
+  /** The IDs of the lines to highlight, because the caption is about them. */
+  readonly lit?: readonly string[];
   readonly link?: { readonly address: string; readonly label: string };
   readonly target?: '_blank';
 }
 
 /** A few lines of the pseudocode, shown beside the text that they implement. */
-export function ListingExcerpt({ rows, isLit = false, link, target }: ListingExcerptProps) {
+export function ListingExcerpt({ rows, lit = [], link, target }: ListingExcerptProps) {
   return (
-    <div className={isLit ? 'excerpt is-lit' : 'excerpt'}>
+    <div className="excerpt">
       <ol>
         {rows.map((row) => (
-          <li key={row.line.id} data-depth={row.depth} data-off={row.line.changedBy ? '' : undefined}>
+          <li
+            key={row.line.id}
+            className={lit.includes(row.line.id) ? 'is-lit' : undefined}
+            data-depth={row.depth}
+            data-off={row.line.changedBy ? '' : undefined}
+          >
             <span className="listing__number">{row.number}</span>
             <LineCode row={row} />
           </li>

@@ -20,6 +20,8 @@ export interface ListingRow {
 
 const NUMBERS = new Map(flatten(LISTING).map(({ line }, i) => [line.id, String(i + 1)]));
 
+const daggerOf = ({ isChoice }: AnyLine) => (isChoice ? '\u00a0†' : '');
+
 /** The rows of each block, starting with its heading. */
 export function listingBlocks(texts: ListingTexts, listing = LISTING): ListingRow[][] {
   const { lines, reasons }: Record<'lines' | 'reasons', Record<string, string>> = texts;
@@ -28,8 +30,8 @@ export function listingBlocks(texts: ListingTexts, listing = LISTING): ListingRo
       line,
       depth,
       number: NUMBERS.get(line.id) ?? '+',
-      text: `${lines[line.variant ?? line.id]}${line.isChoice ? '\u00a0†' : ''}`,
-      replaced: line.variant && lines[line.id],
+      text: lines[line.variant ?? line.id] + daggerOf(line),
+      replaced: line.variant && lines[line.id] + daggerOf(line),
       reason: reasons[line.id],
       section: articleSectionOf(line.id, heading.id),
     })),

@@ -15,7 +15,7 @@ const canEmbed = () => globalThis.location?.protocol !== 'file:';
 
 export const siteSections = (): readonly Section[] => [
   { id: 'learn', below: ['story', 'quiz'] },
-  { id: 'games', below: ['play', 'puzzle', 'example'] },
+  { id: 'games', below: ['play', 'puzzle', 'example', 'failures', 'levels'] },
   { id: 'reference', below: ['summary', 'questions', 'lab', 'write'] },
   { id: 'teach' },
   ...(canEmbed() ? [{ id: 'embed' } as const] : []),

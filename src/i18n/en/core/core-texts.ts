@@ -13,6 +13,7 @@ export const pageTexts = {
   home: 'Home',
   learn: 'Learn',
   games: 'Play',
+  failures: 'See it break',
   reference: 'Reference',
   article: { whole: 'Read it as an article', section: 'Read more in the article' },
   play: 'Sandbox',

@@ -1,6 +1,8 @@
 /** The stories behind "See it break." Most of their captions come from lessons, as `content/failure-stories.ts` lists. */
 interface FailureText {
   readonly title: string;
+  /** What goes wrong, for the list of stories. */
+  readonly outcome: string;
   /** The caption for the step at which the story stops to show the disabled line of pseudocode. */
   readonly stop: string;
   /** Captions in place of those that make sense only in their own lesson, by the step's name. */
@@ -10,10 +12,13 @@ interface FailureText {
 const stories = <Rule extends string>(all: Record<Rule, FailureText>) => all;
 
 export const failureTexts = {
+  about:
+    'Each story changes one line of Raft, shows what goes wrong, and then replays with the correct line. The easiest ones come first.',
   replay: 'Replay with the line on',
   stories: stories({
     countStaleReplies: {
       title: 'Counting an old vote',
+      outcome: 'A late reply elects a second leader.',
       stop: 'S2’s old vote is about to arrive. This line would make S1 ignore it, because it’s from term 1.',
       captions: {
         'stale-vote': 'Suppose servers act on replies from earlier terms. Messages from S2 to S1 are very slow.',
@@ -21,15 +26,18 @@ export const failureTexts = {
     },
     voteTwice: {
       title: 'Voting twice',
+      outcome: 'One term gets two leaders.',
       stop: 'S2 has already voted for S1 in term 1, so this line would make it turn S3 down.',
     },
     noElectionRestriction: {
       title: 'Voting for any log',
+      outcome: 'The new leader is missing a committed entry.',
       stop: 'S3’s log is behind S2’s, so this line would make S2 vote no.',
     },
     lengthOnly: {
       title: 'Comparing only length',
-      stop: 'S1 is about to ask for votes. The crossed-out line compares the last terms first, so S3 would vote no.',
+      outcome: 'A long but outdated log wins.',
+      stop: 'S1 is about to ask for votes. The correct line compares the last terms first, so S3 would vote no.',
       captions: {
         longest:
           'Suppose voters simply prefer the longer log. S1’s is the longest, but its last two entries, from term 1, never committed.',
@@ -38,11 +46,13 @@ export const failureTexts = {
     },
     lastTermOnly: {
       title: 'Comparing only terms',
-      stop: 'The crossed-out line breaks that tie by length. S3’s log is shorter, so S2 would vote no.',
+      outcome: 'A shorter log wins and erases a write.',
+      stop: 'The correct line breaks that tie by length. S3’s log is shorter, so S2 would vote no.',
     },
     termAndLength: {
       title: 'Requiring a longer log too',
-      stop: 'S3 will ask next. Its log ends in a later term, so the crossed-out line would give it S1’s vote.',
+      outcome: 'Nobody can win an election.',
+      stop: 'S3 will ask next. Its log ends in a later term, so the correct line would give it S1’s vote.',
       captions: {
         'log-comparison':
           'Suppose voters also turn down every shorter log. Each entry shows its term. S1’s log is longer, but S3’s ends in a later term.',
@@ -51,28 +61,34 @@ export const failureTexts = {
     },
     noTruncate: {
       title: 'Keeping a conflicting entry',
+      outcome: 'Servers apply different commands.',
       stop: 'S1’s entry 2 is from a different term than the leader’s, so this line would delete it.',
     },
     commitNoMin: {
       title: 'Committing an unchecked entry',
-      stop: 'The next request will prove only that entry 1 matches, so the crossed-out line would commit no further.',
+      outcome: 'A follower applies a leftover entry.',
+      stop: 'This request carries only entry 1. So “match”, the last index where S1 knows that the logs agree, will be 1.',
     },
     commitOldTerm: {
       title: 'Committing an old entry',
-      stop: 'S1’s entry 2 is from term 1, and S1 is in term 3. The crossed-out line wouldn’t commit it by counting replicas.',
+      outcome: 'A write is lost although a majority stored it.',
+      stop: 'S1’s entry 2 is from term 1, and S1 is in term 3. The crossed-out condition would keep S1 from committing it.',
       captions: { 'rival-returns': 'S1 crashes, and S3 restarts. S3 loses its first election, so it will try again.' },
     },
     noPersistVote: {
       title: 'Forgetting a vote',
-      stop: 'S2’s vote is only in its memory. The crossed-out line would have written it to disk before S2 replied.',
+      outcome: 'A server restarts and votes again.',
+      stop: 'S2’s vote is only in its memory. The correct line would have written it to disk before S2 replied.',
       captions: { grants: 'S1 starts an election. It can reach only S2, which votes for it.' },
     },
     noPersistTerm: {
       title: 'Forgetting the term',
-      stop: 'S2 is in term 2, but its disk doesn’t say so. The crossed-out line would have written the term before S2 voted.',
+      outcome: 'A server obeys a leader that was replaced.',
+      stop: 'S2 is in term 2, but its disk doesn’t say so. The correct line would have written the term before S2 voted.',
     },
     ackBeforeFsync: {
       title: 'Replying before the disk is done',
+      outcome: 'A crash erases an acknowledged entry.',
       stop: 'This line would have held that acknowledgment until the entry was on S2’s disk.',
     },
   }),

@@ -95,6 +95,8 @@ export const progressTexts = {
     order: 'From easiest to hardest',
     statuses: { solved: 'solved', hinted: 'solved with hints' },
     play: 'Crash servers, partition the network, and rewind time.',
+    failures: 'Twelve short stories show what goes wrong when one line of Raft changes.',
+    levels: { title: 'Be a server', about: 'Make one server’s decisions yourself, level by level.' },
     puzzles: 'One of Raft’s rules is off, and you control the network. Can you break the cluster?',
     example: 'Enter logs from an exam, or make up your own. See who can win an election and which entries are safe.',
   },

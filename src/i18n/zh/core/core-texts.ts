@@ -15,6 +15,7 @@ const pages: typeof enPages = {
   home: '首页',
   learn: '学习',
   games: '动手',
+  failures: '看它如何出错',
   reference: '查阅',
   article: { whole: '阅读文章版', section: '到文章里细读' },
   play: '沙盒',

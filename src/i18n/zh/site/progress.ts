@@ -43,6 +43,8 @@ export const progressTexts: typeof en = {
     order: '由易到难',
     statuses: { solved: '已解出', hinted: '借助提示解出' },
     play: '让节点宕机，把网络切断，再倒带重来。',
+    failures: '十二个小故事：改动 Raft 的一行，会出什么问题？',
+    levels: { title: '你来当节点', about: '由你替一个节点做决定，一关一关地闯。' },
     puzzles: '少了一条规则，网络由你掌控。找出会出事的走法。',
     example: '输入各节点的日志，考题里的也行。看看谁能当选，哪些条目丢不了。',
   },

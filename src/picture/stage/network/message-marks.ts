@@ -176,7 +176,7 @@ function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel
   if (carried !== null && isRows) {
     const parts = partsInColumns(scene, journey, carried.request, carried.entries);
     // The arrow points at the entry that is checked, if one is.
-    const { x } = parts.find(({ type }) => type === 'pill') ?? parts[0];
+    const { x } = parts.find(({ key }) => key.startsWith('check ')) ?? parts[0];
     const isTaken = journey.end?.isLost === false && !wasRefused(journey);
     // The message's entries fade out as the stored ones appear in their place.
     const opacity = isTaken && journey.end ? 1 - Math.min(1, 4 * scene.effect(journey.end.at)) : 1;

@@ -153,6 +153,10 @@ export function comparesLogs(scene: StageScene, journey: Journey, message: Messa
   return (isNamed || scene.selects(journey.flight.key)) && speaks(scene, journey) && !repeatsEarlier(scene, journey);
 }
 
+/** Whether a request's leaderCommit reaches an entry in the follower's log that the request doesn't cover. */
+const commitsUnchecked = ({ frame }: StageScene, { flight }: Journey, request: Append): boolean =>
+  request.index + request.entries.length < Math.min(request.commitIndex, frame.servers[flight.packet.to - 1].log.index);
+
 /**
  * Draws an AppendEntries request in the row layout. One box holds its consistency check and its entries, aligned with
  * their log columns. Positions are absolute.
@@ -186,6 +190,12 @@ export function partsInColumns(
     parts.unshift({ ...check, x, height: Math.min(check.height, Math.max(heightInGap(scene), sizes.note + 4)) });
   }
   if (cells.length === 0) return parts;
+  if (scene.view.subject !== undefined && commitsUnchecked(scene, journey, request)) {
+    const { x, width, height } = cells[cells.length - 1];
+    const words = [texts.commit(request.commitIndex)];
+    const commit = pillMark(`leaderCommit ${key}`, { look: 'ask', term: sender.term }, words, layout.sizes);
+    parts.push({ ...commit, x: x + width / 2 + CHIP_MARGIN + commit.width / 2, height });
+  }
   const [first, last] = [parts[0], parts[parts.length - 1]];
   const margin = clamp(((layout.logs?.table?.gap ?? 0) - last.height) / 2 - 2, 0, CHIP_MARGIN + 1);
   const [left, right] = [first.x - first.width / 2 - 2 * margin, last.x + last.width / 2 + 2 * margin];
