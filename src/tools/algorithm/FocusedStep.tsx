@@ -106,8 +106,6 @@ function FocusedLine({ row, step, paused, lit, selection }: FocusedLineProps) {
   const isSelected = selection.id === line.id;
   const rule = rulesOffAt(row)[0] ?? LINE_SWITCHES[line.id]?.[0];
   const isUnused = line.isOff && !line.changedBy?.length;
-  // "false" goes right after the condition, because at the end of the line it would look like the switch's label.
-  const [condition, action] = isFalse && !line.changedBy?.length ? row.text.split(/([:：].*)/) : [row.text];
   return (
     <li
       data-line={line.id}
@@ -121,11 +119,8 @@ function FocusedLine({ row, step, paused, lit, selection }: FocusedLineProps) {
         <button type="button" aria-expanded={isSelected} onClick={() => selection.select(isSelected ? null : line.id)}>
           <span className="listing__number">{number}</span>
           <span className="focus__text">
-            <LineCode row={{ ...row, text: condition }} />
-            {(isUnused || isFalse) && (
-              <span className="focus__result">{isUnused ? words.noopOff : words.values.false}</span>
-            )}
-            {action && <LineCode row={{ ...row, text: action }} />}
+            <LineCode row={row} />{' '}
+            {(isUnused || isFalse) && <span className="focus__result">{isUnused ? words.noopOff : words.notMet}</span>}
           </span>
           {(lit || isSelected) && <Icon name="chevron" size={12} />}
         </button>

@@ -180,6 +180,8 @@ export const algorithmTexts = {
   ran: 'ran',
   lineSwitch: (number: string) => `Line ${number}`,
   needed: 'With the correct line, this step would have gone differently.',
+  /** Follows a line whose condition was false. The word "false" would read as code, or as the switch's label. */
+  notMet: 'not met',
   noopOff: 'not used in this run',
   stopNext: 'Stop here next time',
   showLast: 'Go to the last time',

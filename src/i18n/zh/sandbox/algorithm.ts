@@ -135,6 +135,7 @@ export const algorithmTexts: typeof en = {
   ran: '已执行',
   lineSwitch: (number) => `第 ${number} 行`,
   needed: '如果这一行照常执行，这一步的结果就会不同。',
+  notMet: '条件不成立',
   noopOff: '本次运行未启用',
   stopNext: '下次执行到这里时暂停',
   showLast: '回到上次执行时',
