@@ -163,8 +163,8 @@ test.describe('on a phone', () => {
     await expect(page.locator('.slot')).toContainText(
       en.situationSentences.lostWrite(facts({ writes: ['x←8'], retried: [], by: 3, isMinority: true }), true),
     );
-    // Seeking doesn't pause, so the outcome of the heal has to finish playing first.
-    await expect(button(page, en.app.transport.play)).toBeVisible();
+    // Seeking doesn't pause, and the run keeps playing after the heal.
+    await button(page, en.app.transport.pause).tap();
     await page
       .getByRole('button', {
         name: inOrder(en.tables.timeline.mark(facts({ kind: 'cut', at: 200_000, others: 0, said: undefined }))),
