@@ -122,6 +122,12 @@ test('a custom experiment can be shared as a link', async ({ page }) => {
   await expect(page).toHaveURL(/#run=/);
 });
 
+test('a phone shows the whole plot on the first screen', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#lab=figure-16');
+  await expect(page.locator('.plot__svg')).toBeInViewport({ ratio: 1 });
+});
+
 test('axe finds nothing in the lab in any theme', async ({ page }) => {
   await presetSettings(page, { theme: 'light' });
   await page.goto('./#lab');

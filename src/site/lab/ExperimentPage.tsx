@@ -43,7 +43,7 @@ export function ExperimentPage({ preset, address }: { readonly preset: Experimen
   const busy = state.status === 'running' || state.status === 'paused';
   const { title, about } = texts.experiments[experiment.id];
   return (
-    <main className="lab-page">
+    <main className={startsItself ? 'lab-page lab-page--automatic' : 'lab-page'}>
       <div className="lab-page__side sections">
         <p>
           <BackToListLink href="#lab">{texts.all}</BackToListLink>
