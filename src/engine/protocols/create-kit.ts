@@ -102,6 +102,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
         promisedNumber: definition.promisedNumberOf?.(host) ?? null,
       };
     },
+    exportedFieldsOf: definition.exportedFieldsOf,
     stateOf: (host) => definition.stateOf(host),
     fieldsOf: definition.fieldsOf,
     labelOf: definition.labelOf,

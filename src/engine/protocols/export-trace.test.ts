@@ -15,6 +15,7 @@ interface Line {
   readonly node?: string;
   readonly id?: string;
   readonly value?: string;
+  readonly msg?: { readonly chosen?: readonly object[] };
   readonly status?: string;
   readonly state?: Readonly<Record<string, unknown>>;
 }
@@ -24,6 +25,11 @@ function linesOf(run: AnyRun): Line[] {
   createProtocolTraceExporter(protocolKitOf(run), run, (line) => lines.push(JSON.parse(line)))(5 * SECOND);
   return lines;
 }
+
+test('Paxos exports a chosen value without the ballot that colors it', () => {
+  const chosen = linesOf(chaosProtocolRun('paxos', 7, 5, 5 * SECOND)).flatMap(({ msg }) => msg?.chosen ?? []);
+  expect([...new Set(chosen.map((one) => Object.keys(one).join()))]).toEqual(['slot,value']);
+});
 
 describe.each(NON_RAFT_PROTOCOL_IDS)('the trace of %s', (id: NonRaftProtocolId) => {
   test('names its format and protocol first', () => {

@@ -70,7 +70,7 @@ export function createProtocolTraceExporter(
     }
     if (transition.action !== null) for (const line of network.changes(cluster)) put({ t, ...line });
     for (const event of transition.events) {
-      const line = eventLine(event, host);
+      const line = eventLine(kit, event, host);
       if (line !== null) put({ t, ...line });
     }
   };
@@ -109,6 +109,7 @@ function firstLine({ kind, flight, action, before, after }: AnyTransition): Json
 }
 
 function eventLine(
+  kit: ProtocolKit,
   event: TransitionEvent<AnyProtocolTypes>,
   host: ServerHost<AnyProtocolTypes> | null,
 ): JsonFields | null {
@@ -121,7 +122,7 @@ function eventLine(
       return {
         node: exportedServerId(from),
         kind: 'send',
-        msg: { ...fields, from: exportedServerId(from), to: exportedServerId(to) },
+        msg: { ...fields, ...kit.exportedFieldsOf?.(packet), from: exportedServerId(from), to: exportedServerId(to) },
       };
     }
     case 'lose':

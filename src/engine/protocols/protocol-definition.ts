@@ -88,6 +88,8 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
    * timer.
    */
   awaits?(host: ServerHost<P>, cluster: SimulatedCluster<P>): readonly ServerId[];
+  /** Replacements for the fields of a message that hold something only the picture needs, for exported traces. */
+  exportedFieldsOf?(message: P['message']): Readonly<Record<string, unknown>>;
   /** A server's state as exported traces show it. Embeds report the same fields, with `id` and `status`. */
   stateOf(host: ServerHost<P>): Readonly<Record<string, unknown>>;
   /** The actions that only this protocol has. */

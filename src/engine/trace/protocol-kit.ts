@@ -63,6 +63,8 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   fieldsOf(message: P['message']): readonly MessageField[];
   /** Whether a message hardly affects its receiver. It sets `MessageView.minor`. */
   isMinor?(message: P['message'], receiver: ServerHost<P>, cluster: SimulatedCluster<P>): boolean;
+  /** Replacements for the fields of a message that hold something only the picture needs, for exported traces. */
+  exportedFieldsOf?(message: P['message']): Readonly<Record<string, unknown>>;
   /** A server's state as exported traces, the inspector, and embeds report it. Raft has its own formats instead. */
   stateOf?(host: ServerHost<P>): Readonly<Record<string, unknown>>;
   /** Loads the safety monitor, lazily if it is large. */

@@ -102,6 +102,7 @@ test('another protocol speaks neither of roles and terms nor of a commit index',
   expect(tables.log.row(2, 'candidate', 3, 1)).toBe('S2');
   const cell = { index: 1, term: 25, command: 'x=5', note: '25', committed: false, durable: true };
   expect(tables.log.cell(cell)).toBe('x=5, 25');
+  expect(tables.log.cell({ ...cell, committed: true })).toBe(`x=5, 25, ${nonRaftProtocolTexts.legend.committed}`);
   const does = stage.says({ state: 'promised', numbers: [25] });
   expect(stage.describe(2, does, 25, [stage.isolated])).toMatchInlineSnapshot(`"S2, promised 25, isolated"`);
 });
@@ -122,7 +123,7 @@ test('what a server has promised has a column of its own, and an entry has the c
   // The log of the crashed S4 ends before the columns that are shown.
   expect(rows[3].querySelector('.log-gap')?.textContent).toBe('…15');
   expect(rows[2].querySelector('.is-open')?.classList).toContain(termColorClassName(23));
-  expect(rows[2].querySelector('.log-cell:not(.is-open)')?.classList).toContain(termColorClassName(0));
+  expect(rows[2].querySelector('.log-cell:not(.is-open)')?.classList).toContain(termColorClassName(23));
 });
 
 test('long logs have only as many cells as columns, and keys scroll them', () => {

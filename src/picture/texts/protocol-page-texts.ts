@@ -2,6 +2,7 @@
 import {
   CLIENT_TEXTS,
   DIALOG_TEXTS,
+  EXPLANATION_TEXTS,
   NOTICE_TEXTS,
   PLAYBACK_TOOL_TEXTS,
   type ProtocolTextOverrides,
@@ -19,7 +20,9 @@ function insteadOf(words: ProtocolTexts, protocol: string): ReadonlyMap<unknown,
   const of = <Said>(say: (scene: (typeof scenes)[number][1]) => Said) =>
     Object.fromEntries(scenes.map(([id, scene]) => [id, say(scene)]));
   const doubts = words.doubts[protocol] ?? '';
+  const tally = words.tallyMeanings[protocol];
   return new Map<unknown, object>([
+    [EXPLANATION_TEXTS, tally === undefined ? {} : { marks: { strip: () => tally } }],
     [CLIENT_TEXTS, { toAnybody: words.receivers[protocol], more: words.writing.more }],
     [SCENARIO_CLIMAX_TEXTS, of(({ see, tryIt }) => ({ sees: see, tries: tryIt }))],
     [
@@ -82,7 +85,11 @@ export function protocolPageTexts(texts: Texts, words: ProtocolTexts, protocol: 
         ...tables.log,
         title: words.disks,
         row: (id) => common.server(id),
-        cell: ({ command, note }) => common.parts([command, words.diskNotes[note] ?? note].filter(Boolean)),
+        cell: ({ command, note, committed }) => {
+          const status =
+            note in words.diskNotes ? [words.diskNotes[note]] : [note, committed ? words.legend.committed : ''];
+          return common.parts([command, ...status].filter(Boolean));
+        },
         // A narrow cell omits the note, because its style already shows the entry's status.
         narrowCell: (_, command) => command,
       },

@@ -11,6 +11,7 @@ import { createPaxosChecks } from './safety-checks';
 import {
   type AcceptedProposal,
   bootPaxosServer,
+  type ChosenProposal,
   type ChosenValue,
   EMPTY_PAXOS_DISK,
   formatSlotValue,
@@ -18,7 +19,6 @@ import {
   PAXOS_MODES,
   PAXOS_RULE_SWITCHES,
   type PaxosMessage,
-  type PaxosProposal,
   type PaxosServer,
   type PaxosServerSummary,
   type PaxosTypes,
@@ -67,6 +67,8 @@ const PAXOS_DEFINITION: ProtocolDefinition<PaxosTypes> = {
     Ask: 'prevote',
   },
   awaits: awaitedBy,
+  exportedFieldsOf: (message) =>
+    'chosen' in message ? { chosen: message.chosen.map(({ slot, value }) => ({ slot, value })) } : {},
   stateOf: ({ server }) => ({
     phase: server.phase,
     ballot: server.ballot,
@@ -97,18 +99,13 @@ function awaitedBy({ server }: ServerHost<PaxosTypes>, { hosts }: SimulatedClust
   return all.filter((id) => !answered.includes(id) && !refusals.includes(id));
 }
 
-/** A chosen value is shown without its ballot number, which no longer matters. */
-const chosenCell = ({ slot, value }: PaxosProposal): DisplayLogCell => ({
+const acceptedCell = ({ ballot, slot, value }: AcceptedProposal): DisplayLogCell => ({
   column: slot,
   text: formatSlotValue(value),
-  note: 'chosen',
-  look: 'sure',
-});
-const acceptedCell = ({ ballot, ...proposal }: AcceptedProposal): DisplayLogCell => ({
-  ...chosenCell(proposal),
   note: String(ballot),
   look: 'open',
 });
+const chosenCell = (proposal: ChosenProposal): DisplayLogCell => ({ ...acceptedCell(proposal), look: 'sure' });
 const chosenLog = createDisplayLogConverter<ChosenValue>(chosenCell);
 
 function labelOf(message: PaxosMessage): MessageLabel {

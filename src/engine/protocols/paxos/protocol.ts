@@ -10,6 +10,7 @@ import {
   type BallotNumber,
   ballotAbove,
   bootPaxosServer,
+  type ChosenProposal,
   chosenValuesFrom,
   formatSlotValue,
   isSameSlotValue,
@@ -19,7 +20,6 @@ import {
   type PaxosDisk,
   type PaxosMessage,
   type PaxosPrepare,
-  type PaxosProposal,
   type PaxosRefusal,
   type PaxosServer,
   type PaxosServerSummary,
@@ -227,7 +227,7 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
     if (!this.isMajority(more.acceptedBy.length)) return;
     if (!knows(server, slot)) this.world.rule('choose');
     server.running = server.running.filter((one) => one !== more);
-    const chosen = [{ slot, value: running.value }];
+    const chosen = [{ ballot, slot, value: running.value }];
     this.learnAll(host, chosen);
     for (const to of this.others(host)) this.world.send({ type: 'Learn', id: 0, from: host.id, to, chosen });
     if (server.phase === 'proposing' && server.running.length === 0) this.rest(host);
@@ -281,7 +281,7 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
 
   // Learners.
 
-  private learnAll(host: Node, chosen: readonly PaxosProposal[]): void {
+  private learnAll(host: Node, chosen: readonly ChosenProposal[]): void {
     for (const one of chosen) this.learn(host, one);
     const { server } = host;
     for (;;) {
@@ -293,18 +293,18 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
     this.waitForOthers(host);
   }
 
-  private learn(host: Node, { slot, value }: PaxosProposal): void {
+  private learn(host: Node, { ballot, slot, value }: ChosenProposal): void {
     const { server } = host;
     if (knows(server, slot)) return;
     this.world.rule('learn');
     this.world.emit({ type: 'decide', id: String(slot), value: formatSlotValue(value) });
-    server.early = [...server.early, { slot, value }];
+    server.early = [...server.early, { ballot, slot, value }];
   }
 
   /** Appends the next chosen value to the log and applies it. */
-  private append(host: Node, { slot, value }: PaxosProposal): void {
+  private append(host: Node, { ballot, slot, value }: ChosenProposal): void {
     const { server } = host;
-    server.chosen = { slot, value, previous: server.chosen };
+    server.chosen = { ballot, slot, value, previous: server.chosen };
     server.accepted = server.accepted.filter((one) => one.slot > slot);
     if (value !== null) {
       this.carryOut(server, value, slot);

@@ -43,8 +43,11 @@ export interface AcceptedProposal extends PaxosProposal {
   readonly ballot: BallotNumber;
 }
 
+/** The protocol never reads a chosen value's ballot. It's kept so that the value doesn't lose its color. */
+export type ChosenProposal = AcceptedProposal;
+
 /** A chosen value, in a linked list that has no gaps from slot 1 on. Successive states can share most of the list. */
-export interface ChosenValue extends PaxosProposal {
+export interface ChosenValue extends ChosenProposal {
   readonly previous: ChosenValue | null;
 }
 
@@ -67,7 +70,7 @@ export interface PromiseResponse extends Envelope {
   readonly ballot: BallotNumber;
   readonly accepted: readonly AcceptedProposal[];
   /** Values that are known to be chosen. */
-  readonly chosen: readonly PaxosProposal[];
+  readonly chosen: readonly ChosenProposal[];
 }
 
 /** Phase 2: "Accept this value." */
@@ -91,7 +94,7 @@ export interface PaxosRefusal extends Envelope {
 /** "These values are chosen." */
 interface Learn extends Envelope {
   readonly type: 'Learn';
-  readonly chosen: readonly PaxosProposal[];
+  readonly chosen: readonly ChosenProposal[];
 }
 
 /** "I'm still the leader, and I know the chosen values up to slot `last`." */
@@ -150,7 +153,7 @@ export interface PaxosDisk {
   readonly accepted: readonly AcceptedProposal[];
   readonly chosen: ChosenValue | null;
   /** Chosen values that can't be added to `chosen` yet, because an earlier slot is missing. */
-  readonly early: readonly PaxosProposal[];
+  readonly early: readonly ChosenProposal[];
   readonly values: Readonly<Record<string, string>>;
   /** The requests that took effect, kept for deduplication until their clients stop retrying them. */
   readonly done: readonly CompletedRequest[];
@@ -173,7 +176,7 @@ export interface PaxosServer {
   promised: BallotNumber;
   accepted: readonly AcceptedProposal[];
   chosen: ChosenValue | null;
-  early: readonly PaxosProposal[];
+  early: readonly ChosenProposal[];
   values: Readonly<Record<string, string>>;
   done: readonly CompletedRequest[];
   // The proposer, which forgets everything in a crash.
@@ -226,10 +229,10 @@ export const bootPaxosServer = (_id: ServerId, durable: PaxosDisk, clock: number
 export const lastChosenSlot = ({ chosen }: Pick<PaxosServer, 'chosen'>): number => chosen?.slot ?? 0;
 
 /** The chosen values from a slot on, in order. */
-export function chosenValuesFrom(chosen: ChosenValue | null, slot: number): PaxosProposal[] {
-  const found: PaxosProposal[] = [];
+export function chosenValuesFrom(chosen: ChosenValue | null, slot: number): ChosenProposal[] {
+  const found: ChosenProposal[] = [];
   for (let one = chosen; one !== null && one.slot >= slot; one = one.previous) {
-    found.push({ slot: one.slot, value: one.value });
+    found.push({ ballot: one.ballot, slot: one.slot, value: one.value });
   }
   return found.reverse();
 }

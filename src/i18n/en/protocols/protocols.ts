@@ -29,6 +29,10 @@ export const nonRaftProtocolTexts = {
     zab: { cell: '1.2', numbered: 'Its zxid: epoch 1, second write' },
     'viewstamped-replication': { cell: '0.2', numbered: 'Its viewstamp: view 0, second request' },
   } as Readonly<Record<string, { readonly cell: string; readonly numbered: string }>>,
+  /** What a tally means, for the protocols in which a majority isn't enough. */
+  tallyMeanings: {
+    'two-phase-commit': 'Each circle is one participant. The write commits only if all of them vote yes.',
+  } as Readonly<Record<string, string>>,
   decided: 'a decision is reached',
   becomes: 'is',
   roles: {
@@ -98,7 +102,6 @@ export const nonRaftProtocolTexts = {
     prepared: 'prepared',
     commit: 'done',
     abort: 'aborted',
-    chosen: 'chosen',
   } as Readonly<Record<string, string>>,
   why: 'What just happened',
   promises: {

@@ -17,6 +17,7 @@ export const nonRaftProtocolTexts: typeof english = {
     zab: { cell: '1.2', numbered: 'zxid：纪元 1 的第二次写入' },
     'viewstamped-replication': { cell: '0.2', numbered: 'viewstamp：视图 0，第二个请求' },
   },
+  tallyMeanings: { 'two-phase-commit': '每个圆圈代表一个参与者。只有全部赞成，写入才能提交。' },
   decided: '有了决定',
   becomes: '进入',
   roles: {
@@ -72,7 +73,7 @@ export const nonRaftProtocolTexts: typeof english = {
     lanePaused: '卡住了',
   },
   disks: '各节点存了什么',
-  diskNotes: { begin: '已询问', prepared: '已准备', commit: '已提交', abort: '已中止', chosen: '已选定' },
+  diskNotes: { begin: '已询问', prepared: '已准备', commit: '已提交', abort: '已中止' },
   why: '刚刚发生了什么',
   promises: {
     agreement: promise('一致性', '任何两个节点都不会得出不同的结论。', '两个节点得出了不同的结论'),
