@@ -37,9 +37,12 @@ const RULES_THAT_COUNT: readonly (RuleId | undefined)[] = [
   'changeMember',
 ];
 
+const hasHappened = ({ run, instant }: ChallengeInstance, type: 'restart' | 'changeMembers'): boolean =>
+  run.actions.some(({ at, action }) => at <= instant && action.type === type);
+
 /** The parts of the picture that a question needs. */
 function pictureOf({ id, logs, client, situation }: PosedChallenge): StepPicture {
-  const { run, facts, rule, notes } = situation;
+  const { run, instant, facts, rule, notes } = situation;
   const stated = Object.values(facts);
   const named = [...new Set(stated.flatMap((fact) => ('servers' in fact ? fact.servers : [])))];
   const hasOnlyWrites = run.actions.every(
@@ -48,13 +51,15 @@ function pictureOf({ id, logs, client, situation }: PosedChallenge): StepPicture
   const keys = !protocolKitOf(run).hasRoles || !hasOnlyWrites || stated.some((fact) => 'text' in fact);
   // The first tour doesn't show indexes or empty entries.
   const indexes = coreTopicOf(id)?.challenges[id].chapter !== TOURS[0].id || 'entry' in facts;
+  const isTimeoutForced = run.actions.some(({ at, action }) => at >= instant && action.type === 'expireTimer');
   const needs = {
     logs,
     client,
     keys,
     indexes,
     values: client && keys,
-    timers: notes?.type === 'timers' || !(logs || client),
+    // A server that's made to time out may have the fullest ring of all.
+    timers: notes?.type === 'timers' || !(logs || client || isTimeoutForced),
   };
   const unneeded = (Object.keys(needs) as (keyof typeof needs)[]).filter((part) => !needs[part]);
   const servers = situation.drawn ?? (RULES_OF_A_PAIR.includes(rule) && named.length === 2 ? named : null);
@@ -63,6 +68,7 @@ function pictureOf({ id, logs, client, situation }: PosedChallenge): StepPicture
     without: [...unneeded, 'verdicts', 'clock'],
     focus: servers && { servers, client: client && situation.drawn !== undefined },
     hidesIdleLinks: true,
+    showsVotes: !logs && hasHappened(situation, 'restart'),
     showsNext: 'nextIndex' in facts,
   };
 }
@@ -90,11 +96,8 @@ function idleMessagesAt(step: Step): number[] {
   return journeys.filter((one) => !told.includes(one)).map(({ flight }) => flight.key);
 }
 
-/** Whether the picture needs tallies, which show the configuration and who a restarted server voted for. */
-const needsCounts = ({ logs, situation: { run, instant } }: PosedChallenge): boolean =>
-  run.actions.some(
-    ({ at, action: { type } }) => at <= instant && (type === 'changeMembers' || (type === 'restart' && !logs)),
-  );
+/** Whether the picture needs tallies, which show the configuration. */
+const needsCounts = ({ situation }: PosedChallenge): boolean => hasHappened(situation, 'changeMembers');
 
 export function questionStep(posed: PosedChallenge): Step {
   const { run, instant } = posed.situation;
@@ -114,7 +117,8 @@ const LONGEST_WITH_MESSAGES = 2 * SECOND;
 export function outcomeSteps(posed: PosedChallenge, { run: played, from, until }: RunSegment): [Step, Step] {
   const picture = pictureOf(posed);
   const run = drawnRun(played, picture);
-  const hidden: StagePart[] = needsCounts(posed) || RULES_THAT_COUNT.includes(posed.situation.rule) ? [] : ['tallies'];
+  const hidden: StagePart[] =
+    needsCounts(posed) || picture.showsVotes || RULES_THAT_COUNT.includes(posed.situation.rule) ? [] : ['tallies'];
   if (until - from > LONGEST_WITH_MESSAGES) hidden.push('messages');
   const question = questionStep(posed);
   const last = {

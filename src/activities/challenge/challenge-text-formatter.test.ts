@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
 import { CHALLENGES, challengeInstanceOf } from '../../content/challenges';
+import { actionsOfType } from '../../engine/trace/actions-of-type';
+import { frameAt } from '../../engine/trace/frame-at';
+import { createTrace } from '../../engine/trace/trace-operations';
 import { CHALLENGE_LIST_TEXTS, loadChallengeTexts } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { ANY, en, endingWith, matching, startingWith } from '../../testing/wording';
@@ -42,4 +45,18 @@ test.each([
   ['S2 won.', 'S2 won.'],
 ])('the first sentence of "%s" is "%s"', (text, first) => {
   expect(firstSentenceOf(text)).toBe(first);
+});
+
+test.each(CHALLENGES)('$id says so if a server that’s drawn crashed is going to restart', async (entry) => {
+  const words = (await loadChallengeTexts('en', entry.topic))[entry.id];
+  const contents = await CHALLENGE_LIST_TEXTS.load('en');
+  for (const variant of [1, 2, 3]) {
+    const situation = challengeInstanceOf(await entry.load(), variant);
+    const { run, instant, play } = situation;
+    const restarting = actionsOfType(play.run, 'restart').filter(({ at }) => instant < at && at <= play.until);
+    const isDown = (id: number) => frameAt(createTrace(run), instant).servers[id - 1].status === 'crashed';
+    if (!restarting.some(({ action }) => isDown(action.server))) continue;
+    const { question } = createChallengeTextFormatter(situation, words, contents, loadAllTextsSync('en'));
+    expect(question).toMatch(/restart/);
+  }
 });

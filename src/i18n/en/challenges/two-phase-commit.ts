@@ -40,8 +40,9 @@ export const challengeTexts = {
   },
   'back-again': {
     ask: {
-      early: '{first} was cut off and crashed while the votes on {value} were coming in. Now it restarts.',
-      late: '{first} crashed after collecting all the votes on {value}, and now it restarts. On its disk, a solid cell means “commit” and a dashed one means undecided.',
+      early:
+        '{first} was cut off and crashed while the votes on {value} were coming in. Now it restarts and reconnects.',
+      late: '{first} crashed after collecting all the votes on {value}, and now it restarts and reconnects. On its disk, a solid cell means “commit” and a dashed one means undecided.',
     },
     parts: { says: 'What does {first} tell the others' },
     words: { stored: 'Commit', dropped: 'Abort', again: 'Vote again' },

@@ -3,7 +3,7 @@ import type { ProtocolChallengeTexts } from '../../challenge-text-loaders';
 export const challengeTexts = {
   'who-leads': {
     ask: {
-      ask: 'The leader, {old}, has crashed. {away} missed {value} while it was down, but it’s back in time to vote.',
+      ask: 'The leader, {old}, has crashed. {away} missed {value} while down but came back in time to vote.',
     },
     parts: { leader: 'Who will be the next leader' },
     why: {
