@@ -29,6 +29,12 @@ const PARTS_OF_SYMBOL: Readonly<Record<TeachablePictureSymbol, readonly StagePar
   term: ['terms', 'verdicts'],
 };
 
+const wordCrashesAsShutdowns: StepPicture['wording'] = ({ verdicts, ...texts }) => ({
+  ...texts,
+  crashed: verdicts.shutdown.stopped,
+  verdicts: { ...verdicts, changes: { ...verdicts.changes, crashes: verdicts.shutdown.stops } },
+});
+
 /** Chooses what the stage shows for a step. `words` is left empty, and `stepsOfChapter` adds the localized labels. */
 export function pictureOfChapterStep(chapter: Chapter, { step, act, index }: LocatedStep): StepPicture {
   const stage = step.stage ?? chapter.stage;
@@ -36,18 +42,23 @@ export function pictureOfChapterStep(chapter: Chapter, { step, act, index }: Loc
   const usual = pictureOfRun(runOfChapterAct(chapter, act).run, chapter.logs);
   const unintroduced = unintroducedSymbolsAt(chapter, index);
   const isRows = stage === undefined ? usual.arrangement === 'rows' : stage !== 'ring';
+  const { hidesCommands, stopsGracefully } = chapter.acts[act];
   return {
     arrangement: isRows ? 'rows' : 'ring',
     focus: step.focus,
     isChosen: hasLogs && step.without !== undefined,
     keepsHues: !unintroduced.includes('term'),
     showsNext: stage === 'next',
+    hidesCommands,
+    wording: stopsGracefully ? wordCrashesAsShutdowns : undefined,
     words: chapter.words ? {} : undefined,
     without: [
       ...unintroduced.flatMap((symbol) => PARTS_OF_SYMBOL[symbol]),
       ...(hasLogs ? [] : (['logs', 'values'] as const)),
       ...(hasLogs || chapter.client || step.about?.client ? [] : (['client'] as const)),
       ...(chapter.words ? (['indexes', 'keys'] as const) : []),
+      ...(hidesCommands ? (['values'] as const) : []),
+      ...(chapter.without ?? []),
       ...(step.without ?? []),
     ],
   };

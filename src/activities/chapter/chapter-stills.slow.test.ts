@@ -7,7 +7,7 @@ import {
   STAGED_CHAPTER_IDS,
   stillsOfChapter,
 } from '../../testing/pictures/chapter-films';
-import { findCoveredMarks, findHiddenLabels } from '../../testing/pictures/find-covered-marks';
+import { findCoveredMarks, findHiddenLabels, findStruckCaptions } from '../../testing/pictures/find-covered-marks';
 import { findFalseCounts } from '../../testing/pictures/find-false-counts';
 import { findMiscounts } from '../../testing/pictures/find-miscounts';
 
@@ -25,6 +25,7 @@ describe.each(STAGED_CHAPTER_IDS)('%s', (id) => {
           [
             ...findCoveredMarks(still),
             ...findHiddenLabels(still.marks),
+            ...findStruckCaptions(still.marks),
             ...findFalseCounts(still.marks),
             ...findMiscounts(still.sentence, language, still.marks),
           ].map((fault) => `${still.id} at ${size.width}: ${fault}`),

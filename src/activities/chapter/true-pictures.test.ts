@@ -15,11 +15,14 @@ import {
   filmOf,
   LAPTOP_STAGE,
   PHONE_STAGE,
+  stillOfChapter,
   stillsOfChapter,
   stillsOfTour,
   wordsOf,
 } from '../../testing/pictures/chapter-films';
+import { findStruckCaptions } from '../../testing/pictures/find-covered-marks';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
+import { en } from '../../testing/wording';
 import { writeHandleBox } from '../board/write-handle-box';
 
 const { stage: texts } = loadAllTextsSync('en');
@@ -111,12 +114,47 @@ test('where commits are hidden, no entry looks or sounds committed or uncommitte
   expect(describeMarks(still, { texts }).logs[0].cells).toMatchObject(Array(2).fill({ state: null }));
 });
 
-test.each([304, PHONE_STAGE.width])('at a width of %i, each entry of Figure 7 shows its own term', async (width) => {
-  for (const { id, marks } of await stillsOfChapter('repairing-logs', 'en', { ...PHONE_STAGE, width }))
-    expect(wordsOf(marks.filter(({ key }) => key.startsWith('cell 1 '))).join(' '), id).toMatch(/^1 1 1 4 4 5 5 6 6 6/);
-});
+test.each([304, PHONE_STAGE.width, LAPTOP_STAGE.width])(
+  'at a width of %i, each entry of Figure 7 shows its own term',
+  async (width) => {
+    for (const { id, marks } of await stillsOfChapter('repairing-logs', 'en', { ...PHONE_STAGE, width }))
+      expect(wordsOf(marks.filter(({ key }) => key.startsWith('cell 1 '))).join(' '), id).toMatch(
+        /^1 1 1 4 4 5 5 6 6 6/,
+      );
+  },
+);
 
 test('a step never merges the entries of a short log, even if their commands don’t fit', () => {
   const marks = lastMarksOf([`S1:${' 1:x←marmalade'.repeat(8)}`, 'S2:', 'S3:', '> Eight.'], PHONE_STAGE);
   expect(marks.filter(({ key }) => key.startsWith('cell 1 '))).toHaveLength(8);
+});
+
+test('two-phase commit’s tally speaks of neither an election nor a majority', async () => {
+  const words = (await stillsOfChapter('two-phase-commit', 'en')).flatMap(({ marks }) => wordsOf(marks));
+  expect(words.join()).not.toMatch(/majority|voted for/);
+  expect(words).toEqual(expect.arrayContaining(['4 of 4: unanimous', '1 of 4: not unanimous']));
+});
+
+test('in Paxos, a chosen value keeps its ballot’s color, in the logs and in messages', async () => {
+  const { marks } = await stillOfChapter('paxos', 'slots');
+  expect(new Set(marks.flatMap((mark) => (mark.type === 'entry' ? mark.term : [])))).toEqual(new Set([14]));
+});
+
+const { changes, counts, ofAll } = en.decisionCard;
+
+test.each([
+  ['repairing-logs', 'probe', counts.votes],
+  ['election-restriction', 'older', 'x←1'],
+  ['earlier-terms', 'e-own', ofAll(1, 5)],
+  ['staying-calm', 'ignore', changes.refuses],
+  ['replacing-servers', 'last', en.stage.crashed],
+])('%s/%s doesn’t say “%s”', async (chapter, step, text) => {
+  expect(wordsOf((await stillOfChapter(chapter, step)).marks)).not.toContain(text);
+});
+
+test('a commit bar stays above a caption that runs under the log', async () => {
+  const { marks } = await stillOfChapter('members', 'joint-commit');
+  expect(findStruckCaptions(marks)).toEqual([]);
+  const lowered = marks.map((mark) => (mark.type === 'commitBar' ? { ...mark, y: mark.y + 8 } : mark));
+  expect(findStruckCaptions(lowered)).not.toEqual([]);
 });

@@ -35,6 +35,8 @@ export interface Chapter {
    * introduces them.
    */
   readonly knows?: readonly TeachablePictureSymbol[];
+  /** The parts of the picture that every step leaves out. */
+  readonly without?: readonly StagePart[];
   /** The chapter's runs, in order. */
   readonly acts: readonly ChapterAct[];
 }
@@ -44,6 +46,10 @@ export interface ChapterAct {
   readonly scenario: ActRun;
   /** Runs of other protocols with the same failure, shown side by side. */
   readonly sideBySide?: readonly SideBySideRun[];
+  /** Whether cells show their terms instead of their commands, as in Figure 7. */
+  readonly hidesCommands?: boolean;
+  /** Whether the run's crashes stand for graceful shutdowns, which the simulator doesn't distinguish. */
+  readonly stopsGracefully?: boolean;
   readonly steps: readonly ChapterStep[];
 }
 

@@ -88,7 +88,11 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'wait-for-all': (at) => at.server(1).commitIndex === 2 && at.log(3).length === 1,
   'different-logs': (at) => at.log(1).join() === '1,1' && at.log(2).join() === '1,2',
   'deposed-tail': (at) => at.log(1).join() === '1,2,2' && at.log(2).join() === '1,2,2',
-  'late-append': (at) => at.log(2).length === 3 && at.transition.flight?.packet.type === 'AppendEntries',
+  'late-append': (at) =>
+    at.log(2).length === 3 &&
+    at
+      .flights('AppendEntries', { to: 2 })
+      .some(({ packet }) => packet.type === 'AppendEntries' && packet.prevLogIndex + packet.entries.length === 2),
   // S1 has already repaired S7's log.
   'faster-back-up': (at) => at.log(7).join() === at.log(1).join() && at.time < ms(100),
   'two-checks': (at) => at.flights('RequestVote', { from: 1 }).length > 0,

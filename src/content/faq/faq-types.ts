@@ -1,4 +1,6 @@
 import type { RuleSwitch } from '../../engine/raft';
+import type { Microseconds } from '../../engine/sim';
+import type { ChapterAct, ChapterStep } from '../chapters/chapter-types';
 import type { SummaryLineId } from '../summary/summary-lines';
 
 /** A question that people ask about Raft, as data. Its texts are in `i18n`, under the same ID. */
@@ -40,10 +42,14 @@ export interface ChapterStepRef {
   readonly from?: string;
 }
 
-export type FaqIllustration =
-  | ChapterStepRef
-  /** The moment that a scenario is about. */
-  | { readonly scenario: string };
+/** The moment that a scenario is about, and what its picture needs to back up the caption. */
+interface ScenarioMoment extends Pick<ChapterStep, 'about' | 'stage' | 'without'>, Pick<ChapterAct, 'hidesCommands'> {
+  readonly scenario: string;
+  /** How long before that moment to stop, so that the message that causes it is still in flight. */
+  readonly earlier?: Microseconds;
+}
+
+export type FaqIllustration = ChapterStepRef | ScenarioMoment;
 
 /** A page of third-party documentation. */
 interface Reference {

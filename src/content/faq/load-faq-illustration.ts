@@ -19,9 +19,11 @@ export async function loadFaqIllustration(at: FaqIllustration): Promise<LoadedFa
     const scenario = findScenario(at.scenario);
     const found = scenario === null ? null : findScenarioClimaxTransition(scenario);
     assert(scenario !== null && found !== null, `the scenario ${at.scenario} has a climax`);
-    const step = { id: at.scenario, when: () => true, section: '', holds: () => true };
-    const chapter = { id: at.scenario, logs: true, client: false, acts: [{ scenario, steps: [step] }] };
-    return { chapter, position: { step, index: 0, act: 0, time: found.at, since: found.at, seq: found.seq } };
+    const { about, stage, without, hidesCommands, earlier = 0 } = at;
+    const time = found.at - earlier;
+    const step = { id: at.scenario, when: () => true, section: '', holds: () => true, about, stage, without };
+    const chapter = { id: at.scenario, logs: true, client: false, acts: [{ scenario, hidesCommands, steps: [step] }] };
+    return { chapter, position: { step, index: 0, act: 0, time, since: time, seq: found.seq } };
   }
   const entry = findChapter(at.chapter, at.stepId);
   assert(entry !== null, `there is a chapter ${at.chapter}`);

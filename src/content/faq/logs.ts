@@ -48,7 +48,12 @@ export const logFaq: FaqTopic = {
     {
       id: 'three-indexes',
       article: 'log-repair',
-      at: { scenario: 'three-indexes' },
+      at: {
+        scenario: 'three-indexes',
+        stage: 'next',
+        about: { servers: [2, 3, 5], commitIndex: true, nextIndex: true, matchIndex: true },
+        without: ['client', 'values', 'tallies', 'verdicts'],
+      },
       next: [
         'story=consistency-check',
         'question=committed-or-applied',
@@ -77,13 +82,23 @@ export const logFaq: FaqTopic = {
     {
       id: 'late-append',
       article: 'log-repair',
-      at: { scenario: 'stale-append' },
+      at: {
+        scenario: 'stale-append',
+        earlier: 1,
+        about: { servers: [2], messages: true },
+        without: ['client', 'tallies'],
+      },
       next: ['scenario=break-overTruncate', 'story=consistency-check', 'challenge=repeated-network'],
     },
     {
       id: 'faster-back-up',
       article: 'in-production',
-      at: { scenario: 'figure-7-hint' },
+      at: {
+        scenario: 'figure-7-hint',
+        hidesCommands: true,
+        about: { servers: [7] },
+        without: ['client', 'tallies', 'values'],
+      },
       next: ['story=repairing-logs', 'scenario=figure-7', 'lab=recovery', 'challenge=wrong-next-index'],
     },
     {

@@ -63,6 +63,8 @@ export interface StepSubject {
   readonly commitIndex?: boolean;
   /** Shows the leader's nextIndex for each follower. */
   readonly nextIndex?: boolean;
+  /** Gives matchIndex its own label beside nextIndex, even when it's 0. */
+  readonly matchIndex?: boolean;
   /** The key whose value to highlight, instead of the ones that have just changed. */
   readonly key?: string;
   /** Shows each command's client serial number. */

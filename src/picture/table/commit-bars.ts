@@ -15,9 +15,11 @@ function showsCommitBars(scene: StageScene): boolean {
 /** The distance from the bottom of a cell to the middle of the commit bar, or 0 if the bars are hidden. */
 export function dropOfBar(scene: StageScene): number {
   const { logs, sizes } = scene.layout;
-  const { gap = sizes.line, hasTermsAbove = false } = logs?.table ?? {};
+  const { gap = sizes.line, hasTermsAbove = false, roomForBar = Infinity } = logs?.table ?? {};
+  // A labeled bar needs its full drop, or its label would touch the cells.
+  const room = scene.subject.commitIndex ? Infinity : roomForBar;
   // Outside a step, the bar stays close to its log to leave room for pointers.
-  const most = scene.view.subject === undefined ? 3 : sizes.line / 2;
+  const most = scene.view.subject === undefined ? 3 : Math.min(sizes.line / 2, room);
   return showsCommitBars(scene) ? clamp((gap - (hasTermsAbove ? sizes.note : 0)) * 0.4 - 0.8, 0, most) : 0;
 }
 
@@ -27,6 +29,8 @@ export function commitBarsOf(scene: StageScene, server: ServerView): CommitBarMa
   const isUnknown = scene.isVeiled && id !== view.you;
   // A crashed Raft server has lost its commitIndex.
   if (!showsCommitBars(scene) || isUnknown || (status === 'crashed' && stored === null)) return [];
+  // The labels of the leader's pointers need the space under its followers' logs.
+  if (subject.matchIndex && server.role !== 'leader') return [];
   if (log.index === 0 && !subject.commitIndex) return [];
   const drop = dropOfBar(scene);
   const commits = stored === null ? scene.events('commit', id) : [];

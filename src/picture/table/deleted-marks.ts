@@ -106,8 +106,9 @@ function marksOf(
   const { verdicts } = scene.texts;
   const lost = gone.find(isFault);
   const word = lost === undefined ? verdicts.changes.deleted : isGone(lost) ? verdicts.lost : verdicts.deletedCopy;
-  const labels = gone.map((entry) => scene.labelOf(entry)).join(', ');
-  const named = verdicts.withReason(lost ? scene.labelOf(lost) : labels, word);
+  const nameOf = (entry: Entry) => (scene.view.hidesCommands ? String(entry.term) : scene.labelOf(entry));
+  const labels = gone.map(nameOf).join(', ');
+  const named = verdicts.withReason(lost ? nameOf(lost) : labels, word);
   const all = verdicts.withReason(labels, verdicts.changes.deleted);
   const says = `${scene.nameOf(id)}, ${named}${lost && gone.length > 1 ? `; ${all}` : ''}`;
   // When the step also shows an election win, routine log repair is secondary.

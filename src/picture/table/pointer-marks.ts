@@ -25,7 +25,7 @@ export function pointerMarks(scene: StageScene): Mark[] {
 }
 
 function below(scene: StageScene, id: ServerId, index: number): Point {
-  const { x, y } = scene.slot(id, Math.max(index, scene.frame.firstIndex - 0.5));
+  const { x, y } = index < scene.frame.firstIndex ? scene.layout.seats[id - 1].log : scene.slot(id, index);
   const { logs, sizes } = scene.layout;
   const { gap = 0, hasTermsAbove = false } = logs?.table ?? {};
   // Between tightly packed rows, a pointer would seem to belong to the next log, or cover its term.
@@ -139,11 +139,12 @@ function progressMarks(scene: StageScene): Mark[] {
     const key = `${id} in ${leader.term}`;
     const marks = [
       ...(hasNext ? [pointer(scene, `nextIndex ${key} ${next}`, below(scene, id, next), 'pointer', term)] : []),
-      ...(match > 0
+      ...(match > 0 || subject.matchIndex
         ? [pointer(scene, `matchIndex ${key} ${match}`, below(scene, id, match), 'filled-pointer', term)]
         : []),
     ];
     if (marks.length === 0) return [];
+    if (subject.matchIndex) return [...marks, ...labelsOfBoth(scene, id, next, match, term)];
     const short = match > 0 ? [`matchIndex = ${match}`, 'matchIndex'] : [`nextIndex = ${next}`, 'nextIndex'];
     const wordings = hasNext
       ? [texts.verdicts.progress(id, next, match), ...short]
@@ -167,6 +168,23 @@ function progressMarks(scene: StageScene): Mark[] {
       subject.nextIndex && match === 0 && hasCloseRows(scene) && firstThatFits(wordings, right, layout.sizes.note);
     return [...marks, ...(isWorded ? wordsBeside(scene, id, words, brief ? [brief] : wordings, marks) : [])];
   });
+}
+
+/** Labels both of a follower's pointers. The label of matchIndex goes between them if it fits, or else on the left. */
+function labelsOfBoth(scene: StageScene, id: ServerId, next: number, match: number, term: number): Mark[] {
+  const { note: font } = scene.layout.sizes;
+  const [atMatch, atNext] = [below(scene, id, match), below(scene, id, next)];
+  const label = (text: string, { x, y }: Point, side: 1 | -1) =>
+    textMark(
+      { key: `progress ${id} ${text} @${side}`, text, look: 'term', term },
+      x + 10 * side,
+      y,
+      font,
+      side > 0 ? 'start' : 'end',
+    );
+  const matched = `matchIndex = ${match}`;
+  const fitsBetween = estimateTextWidth(matched, font) + 16 <= atNext.x - atMatch.x;
+  return [label(matched, atMatch, fitsBetween ? 1 : -1), label(`nextIndex = ${next}`, atNext, 1)];
 }
 
 /** Labels a server's commit bar, but only in a step about commitIndex. */

@@ -22,6 +22,8 @@ const WIDTH_FOR_CLIENTS = 600;
 const PHONE_WIDTH = 450;
 /** The margin between rows, in pixels. */
 const MARGIN = 2;
+/** The least space between a log and a caption that runs under it, which is where the commit bar goes. */
+const ROOM_FOR_BAR = 3;
 /** If a lesson's logs are longer than this, commands are shown only if they all fit. */
 const MAX_ENTRIES_WITH_WORDS = 8;
 /** The smallest radius that a server shrinks to in order to fit a caption below it. */
@@ -146,13 +148,15 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   );
   const [x, end] = [left - indent - r, left + columns + widthOfMachines];
 
+  const hasWordsUnderLog = hasLineBelow && needs.caption > 0;
+  const captionTop = hasWordsUnderLog ? Math.max(r, cellHeight / 2 + ROOM_FOR_BAR) : r;
   const seats = byServer(seating, (row) => {
     const y = yOf(row);
     const belowDisc: LabelPlace = {
       left: Math.max(2, x - r - font),
       right: end + words,
       x,
-      y: y + r + font * 0.65,
+      y: y + captionTop + font * 0.65,
       lines: 1,
       grows: 'down',
     };
@@ -168,13 +172,15 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   });
   // A lesson's long logs show commands only if they all fit. Otherwise, the cells show only their terms, as in Figure
   // 7.
-  const hasCommands = (entries ?? 0) <= MAX_ENTRIES_WITH_WORDS || column >= needs.command * font + 14;
+  const hasCommands =
+    !needs.hidesCommands && ((entries ?? 0) <= MAX_ENTRIES_WITH_WORDS || column >= needs.command * font + 14);
   const table = {
     rows: seating,
     gap,
     hasTermsAbove: hasTermsAbove && hasCommands,
     head,
     names: null,
+    roomForBar: hasWordsUnderLog ? (captionTop - cellHeight / 2) * 0.8 : undefined,
     strips: { left: end + words, width: strips, lines },
   };
   const clientX = Math.max(sizes.clientLabel / 2, x - r - lane - sizes.clientLabel / 2);

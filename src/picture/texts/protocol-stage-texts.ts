@@ -13,6 +13,7 @@ export function protocolStageTexts(
   const says: Texts['stage']['says'] = ({ state, numbers }) => words.states[state]?.(numbers) ?? '';
   const statesWith = (number: number) => Object.values(words.states).map((say) => say([number, 5, 3]));
   const { app, common, stage } = texts;
+  const tally = words.tallies[protocol];
   return {
     ...texts,
     protocolOverrides: {
@@ -33,7 +34,12 @@ export function protocolStageTexts(
       pausedRole: () => words.status.paused,
       describe: (id: number, state: string, _: number | null, rest: readonly string[]) =>
         common.parts([common.server(id), state, ...rest]),
-      verdicts: { ...stage.verdicts, messageLabels: words.messageLabels },
+      verdicts: {
+        ...stage.verdicts,
+        ...tally,
+        counts: { ...stage.verdicts.counts, ...tally?.counts },
+        messageLabels: words.messageLabels,
+      },
       message: words.messageMarks,
       describeMessage: ({ message }) => describeMessage(message),
       chip: (number: number) => (number === 0 ? '' : (words.numbers[protocol]?.(number) ?? '')),

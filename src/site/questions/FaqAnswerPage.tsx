@@ -7,6 +7,7 @@ import { openAsLectureOrHandout } from '../../store/address/open-as-lecture';
 import { storePlayback } from '../../store/playback/store-playback';
 import { listedAddressOf } from '../../store/texts/listed-chapters';
 import { Button, Icon } from '../../ui';
+import { DisabledRulesNote } from '../../views/DisabledRulesNote';
 import { LiveStage } from '../../views/LiveStage';
 import { RaftGroupChooser } from '../../views/raft/RaftGroupChooser';
 import { useRaftGroups } from '../../views/raft/useRaftGroups';
@@ -57,6 +58,7 @@ export function FaqAnswerPage({ found, safeWay, ...answered }: AnswerPageProps) 
       <p className="question__caption" style={isAtMoment ? undefined : { visibility: 'hidden' }}>
         {moments[shown].step.sentence.text}
       </p>
+      <DisabledRulesNote className="narration__modified" />
       <div className="question__stage">
         <RaftGroupChooser groups={states} />
         <LiveStage player={player} view={AS_ANSWER} />

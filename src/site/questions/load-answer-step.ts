@@ -52,11 +52,15 @@ async function loadSingleStep(language: Language, at: FaqIllustration): Promise<
   const step: Step = {
     ...rest,
     sentence: plainSentence(fillCaptionPlaceholders(template, facts, common)),
-    // A chapter hides the marks that it hasn't introduced yet. An answer shows them, but hidden logs stay hidden.
+    // A chapter hides the marks that it hasn't introduced yet. An answer shows them, but other hidden parts stay hidden.
     picture: picture && {
       ...picture,
       words: undefined,
-      without: picture.without?.includes('logs') ? ['logs', 'values'] : [],
+      without: [
+        ...(picture.without?.includes('logs') ? (['logs', 'values'] as const) : []),
+        ...(chapter.without ?? []),
+        ...(position.step.without ?? []),
+      ],
     },
   };
   return { step, steps: [], release: () => step };

@@ -91,6 +91,17 @@ export function findCoveredMarks({ marks, viewBox, cuts }: Pick<StagePicture, 'm
   });
 }
 
+/** Finds the captions of servers that a commit bar strikes through. */
+export function findStruckCaptions(marks: readonly Mark[]): string[] {
+  const bars = marks.flatMap((mark) =>
+    mark.type === 'commitBar' && mark.opacity > 0.3 ? { ...mark, y: mark.y - 1.5, height: 3 } : [],
+  );
+  return marks
+    .filter(({ key }) => /^(state|standing|waits|note) /.test(key))
+    .flatMap(shapesOf)
+    .flatMap((shape) => (bars.some((bar) => touches(shape, bar)) ? `a commit bar crosses ${shape.key}` : []));
+}
+
 /** Checks that when a step is at rest, no message hides a server's label and no caption is truncated. */
 export function findHiddenLabels(marks: readonly Mark[]): string[] {
   const messages = marks.filter(({ layer, opacity }) => layer === LAYER.messages && opacity > 0.8);

@@ -107,7 +107,7 @@ export const chapter: Chapter = {
         defineStep('forgotten', on.action('crash', 3), '§5.6', {
           question: 'lying-disk',
           facts: () => ({ dead: fact.servers(3) }),
-          about: { servers: [3], disk: true },
+          about: { servers: [3], disk: true, claim: { type: 'copies', server: 1, index: 1 } },
           holds: (at) => at.log(3).length === 0 && at.server(1).commitIndex === 1,
           point: serverHighlightTarget(3),
         }),

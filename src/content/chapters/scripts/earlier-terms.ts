@@ -18,7 +18,7 @@ export const chapter: Chapter = {
         defineStep('a', on.append(2, 2), '§5.4.2, Figure 8', {
           part: 'a',
           facts: (at) => ({ holders: fact.servers(...at.holders(2, 2)), entry: fact.number(2) }),
-          about: { servers: [1, 2], cells: [logCells([1, 2], 2)] },
+          about: { servers: [1, 2], cells: [logCells([1, 2], 2)], claim: { type: 'copies', server: 1, index: 2 } },
           holds: (at) => at.holders(2, 2).join() === '1,2' && at.leaders.join() === '1' && at.term === 2,
           point: serverHighlightTarget(1),
         }),
@@ -108,11 +108,13 @@ export const chapter: Chapter = {
         defineStep('d-gone', on.rule('truncateConflict', 2), '§5.3, Figure 8', {
           facts: () => ({ entry: fact.number(2), old: fact.number(2), fresh: fact.number(3) }),
           about: { servers: [2, 5], cells: [logCells([2, 5], 2)] },
+          without: ['tallies'],
           holds: (at) => at.log(2).join() === '1,3' && at.transition.before?.log.term === 2,
           point: serverHighlightTarget(2),
         }),
         defineStep('d-all', on.rule('truncateConflict', 3), '§5.4.2, Figure 8', {
           about: { servers: [3], cells: [logCells([3, 5], 2)] },
+          without: ['tallies'],
           holds: (at) => at.holders(2, 2).join() === '1' && at.ids.every((id) => commit(at, id) === 0),
           point: serverHighlightTarget(3),
         }),
@@ -138,7 +140,11 @@ export const chapter: Chapter = {
         }),
         defineStep('e-own', on.append(3, 3), '§5.4.2, Figure 8', {
           facts: (at) => ({ entry: fact.number(3), holders: fact.servers(...at.holders(3, 4)) }),
-          about: { servers: [1, 2, 3], cells: [logCells([1, 2, 3], 3)] },
+          about: {
+            servers: [1, 2, 3],
+            cells: [logCells([1, 2, 3], 3)],
+            claim: { type: 'copies', server: 1, index: 3 },
+          },
           holds: (at) => at.holders(3, 4).join() === '1,2,3' && commit(at, 1) === 0,
           point: serverHighlightTarget(3),
         }),
@@ -205,6 +211,7 @@ export const chapter: Chapter = {
         defineStep('off-gone', on.rule('truncateConflict', 3), '§5.4.2', {
           facts: () => ({ entry: fact.number(2), dead: fact.servers(1) }),
           about: { servers: [1, 5, 3], cells: [logCells([1, 3], 2)] },
+          without: ['tallies'],
           holds: (at) => at.log(3).join() === '1,3' && at.crashed.join() === '1',
           point: serverHighlightTarget(3),
         }),

@@ -19,6 +19,7 @@ export const chapter: Chapter = {
           part: 'short',
           facts: (at) => ({ dead: fact.servers(5), last: last(at, 5) }),
           about: { servers: [5], cells: [logCells([5], 1)] },
+          without: ['tallies'],
           holds: (at) => at.crashed.join() === '5' && at.log(5).length === 1,
           point: serverHighlightTarget(5),
         }),
@@ -96,6 +97,7 @@ export const chapter: Chapter = {
         defineStep('even', on.rule('grantVote', 5), '§5.4.1', {
           facts: () => ({ candidate: fact.servers(3) }),
           about: { servers: [5, 3], cells: [logCells([3], 3), logCells([5], 1)] },
+          without: ['tallies'],
           holds: (at) => at.server(5).votedFor === 3 && at.log(3).length > at.log(5).length,
           point: serverHighlightTarget(5),
         }),
@@ -118,6 +120,7 @@ export const chapter: Chapter = {
     },
     {
       scenario: figure7Scenario,
+      hidesCommands: true,
       steps: [
         defineStep('compare', on.send('RequestVote', 1), '§5.4.1, Figure 7', {
           part: 'compare',
@@ -129,12 +132,14 @@ export const chapter: Chapter = {
         defineStep('longer', on.rule('refuseStaleLog', 4), '§5.4.1', {
           facts: (at) => ({ lastTerm: lastTerm(at, 4), own: last(at, 4), theirs: last(at, 1) }),
           about: { servers: [4], cells: [logCells([1], 10), logCells([4], 11)] },
+          without: ['tallies'],
           holds: (at) => at.log(4).at(-1) === at.log(1).at(-1) && at.log(4).length > at.log(1).length,
           point: serverHighlightTarget(4),
         }),
         defineStep('newer', on.rule('refuseStaleLog', 5), '§5.4.1', {
           facts: (at) => ({ candidate: fact.servers(1), own: lastTerm(at, 5), theirs: lastTerm(at, 1) }),
           about: { servers: [5, 1], cells: [logCells([1], 10), logCells([5], 12)] },
+          without: ['tallies'],
           holds: (at) => (at.log(5).at(-1) ?? 0) > (at.log(1).at(-1) ?? 0),
           point: serverHighlightTarget(5),
         }),
@@ -146,6 +151,7 @@ export const chapter: Chapter = {
             theirTerm: lastTerm(at, 1),
           }),
           about: { servers: [7], cells: [logCells([1], 10), logCells([7], 11)] },
+          without: ['tallies'],
           holds: (at) => at.log(7).length > at.log(1).length && at.server(7).votedFor === 1,
           point: serverHighlightTarget(7),
         }),

@@ -259,7 +259,7 @@ export const chapter: Chapter = {
         defineStep('early-add', on.append(2, 5), 'D§4.1', {
           part: 'early',
           facts: (at) => ({ holders: fact.servers(...at.holders(2, 1)), fresh: fact.servers(5) }),
-          about: { servers: [1, 5], cells: [logCells([1, 5], 2)] },
+          about: { servers: [1, 5], cells: [logCells([1, 5], 2)], claim: { type: 'copies', server: 1, index: 2 } },
           holds: (at) =>
             isOff(at, 'configBeforeNoop') && voters(at, 1).length === 5 && at.holders(2, 1).join() === '1,5',
           point: serverHighlightTarget(1),
@@ -272,7 +272,7 @@ export const chapter: Chapter = {
         }),
         defineStep('early-remove', on.rule('changeMember', 2), 'D§4.1', {
           facts: () => ({ gone: fact.servers(1) }),
-          about: { servers: [2, 1], cells: [logCells([2], 3)] },
+          about: { servers: [2, 1], cells: [logCells([2], 3)], claim: { type: 'members', of: [2] } },
           holds: (at) =>
             at.server(2).commitIndex < 2 && voters(at, 2).join() === '2,3,4' && isOff(at, 'configBeforeNoop'),
           point: serverHighlightTarget(2),

@@ -258,6 +258,7 @@ export const chapter: Chapter = {
           question: 'follower-reads',
           facts: (at) => ({ value: x(at, 4), entry: fact.number(at.server(4).lastApplied) }),
           about: { servers: [4], client: true },
+          without: ['tallies'],
           holds: (at) => at.value(4, 'x') === '2' && at.server(4).lastApplied === 3 && at.server(4).role === 'follower',
           point: serverHighlightTarget(4),
         }),

@@ -18,6 +18,7 @@ export const chapter: Chapter = {
   acts: [
     {
       scenario: figure7Scenario,
+      hidesCommands: true,
       steps: [
         defineStep('logs', on.start, '§5.3, Figure 7', {
           part: 'diverged',
@@ -51,6 +52,7 @@ export const chapter: Chapter = {
             prevTerm: fact.number(probe(at)?.prevLogTerm ?? 0),
           }),
           about: { messages: true, cells: [logCells([1], 10)], heartbeats: true },
+          without: ['tallies'],
           holds: (at) => at.flights('AppendEntries').length === 6 && probe(at)?.prevLogIndex === 10,
         }),
         defineStep('refused', on.rule('failConsistencyCheck', 7), '§5.3', {

@@ -45,7 +45,7 @@ export const chapter: Chapter = {
         }),
         defineStep('stuck', on.rule('acceptCommand', 1), 'D§4.1', {
           question: 'replace-member',
-          about: { servers: [1] },
+          about: { servers: [1], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => at.server(1).commitIndex < at.server(1).log.index && running(at) < at.majority,
           point: serverHighlightTarget(1),
         }),
@@ -79,6 +79,7 @@ export const chapter: Chapter = {
     },
     {
       scenario: allMembersLeaveScenario,
+      stopsGracefully: true,
       steps: [
         defineStep('leaves', on.commit(3, 1), 'D§4.1', {
           part: 'leave',

@@ -18,6 +18,8 @@ export const chapter: Chapter = {
   id: 'slow-disks',
   logs: true,
   client: false,
+  // No caption mentions an index, and the disk's long label needs the space between the rows.
+  without: ['indexes'],
   acts: [
     {
       scenario: slowDiskScenario,

@@ -89,6 +89,7 @@ export const chapter: Chapter = {
             entry: fact.number(at.server(2).log.index),
           }),
           about: { servers: [2], cells: [logCells([2], 6, 7)] },
+          without: ['tallies'],
           holds: (at) => at.server(2).lastApplied === 6 && at.value(2, 'x') === '5' && held(at, 2) === 1,
           point: serverHighlightTarget(2),
         }),

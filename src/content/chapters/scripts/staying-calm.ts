@@ -121,7 +121,7 @@ export const chapter: Chapter = {
           part: 'removed',
           facts: () => ({ gone: fact.servers(4) }),
           stage: 'logs',
-          about: { servers: [4, 1], claim: { type: 'members', of: [1, 4] } },
+          about: { servers: [4, 1], claim: { type: 'members', of: [1] } },
           holds: (at) =>
             at.server(1).configuration.voters.length === 3 && at.server(4).configuration.voters.length === 4,
           point: serverHighlightTarget(4),

@@ -14,7 +14,7 @@ const granted = ({ votes }: VoteTallyRow): number => votes.filter((vote) => vote
 
 const entries = (from: number, to: number): string => (from === to ? `entry ${to}` : `entries ${from}–${to}`);
 
-function decided({ question, answer, asker }: DecisionView): string {
+function decided({ question, answer, asker, evidence }: DecisionView): string {
   const isYes = answer === 'yes';
   const other = server(asker ?? 0);
   switch (question.type) {
@@ -24,6 +24,7 @@ function decided({ question, answer, asker }: DecisionView): string {
       return isYes ? `wins term ${question.term}` : 'hasn’t won';
     case 'vote':
       if (question.isPreVote) return `${isYes ? 'would' : 'wouldn’t'} vote for ${other}`;
+      if (evidence?.type === 'hearsLeader') return `ignores ${other}’s request`;
       return isYes ? `votes for ${server(question.candidate)}` : `denies ${other} its vote`;
     case 'append':
       if (question.to < question.from) return `${isYes ? 'accepts' : 'rejects'} ${other}’s heartbeat`;
@@ -161,7 +162,7 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
     case 'notLeader':
       return 'I’m not the leader';
     case 'noQuorum':
-      return 'I can’t reach a majority';
+      return 'I can’t hear from a majority';
     case 'handsOver':
       return 'I’m transferring leadership';
     case 'told':
@@ -245,6 +246,8 @@ export const decisionCardTexts = {
     restarts: 'restarts',
     timesOut: 'times out',
   },
+  /** Replace the labels of a crash when a server is shut down on purpose. */
+  shutdown: { stops: 'stops', stopped: 'Stopped' },
   network: { splits: 'The network is partitioned', heals: 'The network heals' },
   /** Labels for the arrows of the state diagram. */
   causes: {
@@ -274,6 +277,8 @@ export const decisionCardTexts = {
     answers: 'replies',
   },
   running: 'running',
+  countedBy: (what: string, id: number): string => `${what} counted by ${server(id)}`,
+  stillWaiting: 'still waiting',
   stillLeader: 'still leader',
   ofAll: (count: number, all: number): string => `${count} of ${all}`,
   majority: (isReached: boolean): string => (isReached ? 'a majority' : 'no majority'),
@@ -363,7 +368,7 @@ export const decisionCardTexts = {
   /** The long and short labels for older entries that don't have room to show their commands. */
   older: (count: number): string[] => [`${count} earlier`, `+${count}`],
   client: 'Client',
-  clientRedirect: (id: number | null): string => (id === null ? 'no leader' : `ask ${server(id)}`),
+  clientRedirect: (id: number | null): string => (id === null ? 'try later' : `ask ${server(id)}`),
 };
 
 export type DecisionCardTexts = typeof decisionCardTexts;

@@ -31,7 +31,7 @@ export const faqTexts = {
     ask: 'What is State Machine Safety?',
     answer:
       'Once a server has applied an entry at some index, no other server ever applies a different one there. As a result, all servers execute the same commands in the same order and end up with the same data. The other four properties exist to guarantee this one.',
-    tryIt: 'Crash the leader and write something else. Do all the running servers still agree on x?',
+    tryIt: 'Crash the leader and write something else. Do all the running servers still agree on the value?',
     also: 'state machine safety, safety, figure 3',
   },
   'request-vote': {

@@ -16,7 +16,7 @@ export const faqTexts = {
   malice: {
     ask: 'What if someone takes over a server or forges messages?',
     answer:
-      'Raft doesn’t protect you from that, because it assumes that servers may crash but never lie. A single server that votes twice can create two leaders in the same term, as shown here. Keep attackers out with TLS and certificates, or use a Byzantine fault-tolerant protocol such as PBFT, which needs four servers to tolerate one liar.',
+      'Raft doesn’t protect you from that, because it assumes that servers may crash but never lie. Here, two servers vote twice and both win the same term, but even one such server can create two leaders. Keep attackers out with TLS and certificates, or use a Byzantine fault-tolerant protocol such as PBFT, which needs four servers to tolerate one liar.',
     tryIt: 'Open Rules, turn this rule back on, and replay the run.',
     also: 'byzantine fault, malicious, hacker, attacker, security, evil server, pbft, bft, forged messages, blockchain, lying node, untrusted, compromised',
   },

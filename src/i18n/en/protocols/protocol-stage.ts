@@ -4,6 +4,10 @@ import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { ProtocolId } from '../../../engine/protocols/protocol-definition';
 import type { DecisionCardTexts } from '../core/decision-cards';
 
+type TallyTexts = Partial<Pick<DecisionCardTexts, 'majority' | 'needs'>> & {
+  readonly counts: Partial<DecisionCardTexts['counts']>;
+};
+
 export const nonRaftStageTexts = {
   names: {
     raft: 'Raft',
@@ -23,6 +27,15 @@ export const nonRaftStageTexts = {
   } as Readonly<Record<string, (n: number) => string>>,
   /** The heading of the table's column that shows what servers have promised. */
   pledges: { paxos: 'promised', zab: 'its epoch' } as Readonly<Record<string, string>>,
+  /** Each protocol's wording of its tallies, where Raft's doesn't fit. */
+  tallies: {
+    'two-phase-commit': {
+      counts: { votes: 'yes votes' },
+      majority: (isReached) => (isReached ? 'unanimous' : 'not unanimous'),
+      needs: () => 'needs every vote',
+    },
+    paxos: { counts: { copies: 'accepts' } },
+  } as Readonly<Record<string, TallyTexts | undefined>>,
   messageMarks: {
     vote: 'Request',
     granted: 'Yes',
@@ -85,7 +98,7 @@ export const nonRaftStageTexts = {
     primary: () => 'primary',
     backup: (n) => `backs up S${n[0]}`,
     coordinator: () => 'coordinator',
-    counting: (n) => `${n[0]} of ${n[1]} voted yes`,
+    counting: (n) => `has ${n[0]} of ${n[1]} votes`,
     writingCommit: () => 'writes “commit”',
     tellingCommit: () => 'says “commit”',
     tellingAbort: () => 'aborting',

@@ -15,7 +15,7 @@ export const chapterCaptions = {
       say: '{actor} keeps asking for votes, but a majority of {all} is {majority}. The second server only made an outage more likely.',
     },
     many: {
-      say: 'With {all} servers, {leader} sends each write to {others} followers and waits until {majority} have it. Adding servers doesn’t make it faster.',
+      say: 'With {all} servers, {leader} sends each write to {others} followers and waits until {majority} servers have it. Adding servers doesn’t make it faster.',
       ask: 'Ask what a larger cluster costs. It needs more messages and disks, and a majority takes longer to reach.',
     },
     withstands: {
@@ -26,7 +26,7 @@ export const chapterCaptions = {
       ask: 'Ask what could make a server lie in a real cluster, such as a bug or an attacker with the keys.',
     },
     liar: {
-      say: 'Now {both} are both leaders in term {term}. TLS helps keep attackers out. Tolerating {liars} liar takes a protocol like PBFT and {need} servers.',
+      say: 'Now {both} have each voted twice, and both lead term {term}. TLS helps keep attackers out. Tolerating {liars} liar takes a protocol like PBFT and {need} servers.',
     },
     promised: {
       say: 'Disks can lie too. {other} says that it has stored the entry, and {leader} commits it. But {other}’s disk hasn’t finished the write.',

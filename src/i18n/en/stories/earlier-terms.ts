@@ -49,7 +49,7 @@ export const chapterCaptions = {
       say: '{actor} has to match {leader}’s log. It deletes its entry {entry} from term {old} and replaces it with the one from term {fresh}.',
     },
     'd-all': {
-      say: '{actor} deletes it too. The entry was on a majority, and now it’s gone. That’s still safe, because it was never committed.',
+      say: '{actor} deletes it too. The entry was on a majority, and now no running server has it. That’s still safe, because it was never committed.',
     },
     again: {
       say: 'Let’s go back to (c). Entry {entry}, from term {old}, is on {holders} but isn’t committed. What would make it safe?',

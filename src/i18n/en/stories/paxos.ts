@@ -20,7 +20,7 @@ export const chapterCaptions = {
     },
     promise: { say: 'They promise. From now on, they’ll reject any ballot below {number}.' },
     propose: {
-      say: 'A majority has promised, and none of them has accepted a value yet. In the second phase, called accept, {asks} asks them to accept x=5.',
+      say: 'A majority has promised, and none of them reported an earlier value. In the second phase, called accept, {asks} asks them to accept x=5.',
     },
     chosen: {
       say: 'x=5 was chosen the moment the third server accepted it, even before S1 knew. Nothing can change it now.',
@@ -44,7 +44,7 @@ export const chapterCaptions = {
       ask: 'Let it run without comment until someone asks when it will end.',
     },
     duel: {
-      say: 'We’re at ballot {number}, and still nothing is chosen. Every server is following the rules, but this could go on forever.',
+      say: 'We’re at ballot {number}, and still nothing is chosen. Paxos is still safe, but if both keep retrying right away, this could go on forever.',
     },
     patience: {
       say: 'The fix is for a preempted proposer to wait a random time. {winner} finishes its round while the other one waits.',

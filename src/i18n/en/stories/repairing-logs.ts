@@ -7,7 +7,7 @@ export const chapterCaptions = {
   },
   steps: {
     logs: {
-      say: 'These logs come from Figure 7 of the paper. Compared with {first}, {short} are missing entries, {long} have extra ones, and {other} have conflicting ones.',
+      say: 'In Figure 7 of the paper, cells show terms. Compared with {first}, {short} are missing entries, {long} have extra ones, and {other} have conflicting ones.',
       ask: 'Give the class a minute to find the missing, extra, and conflicting entries. Then ask how each could have happened.',
     },
     leader: {

@@ -24,18 +24,18 @@ export const chapterCaptions = {
       say: 'S1 restarts. It never recorded a decision, so it aborts the write. Nothing was lost except time.',
     },
     splits: {
-      say: 'The network splits into groups of {few} and {many}, with the leader on the smaller side. Now a client writes x=2. Where will it end up?',
+      say: 'The network splits into groups of {few} and {many}, with the leader on the smaller side. A client is about to write x=2. Where will it end up?',
       next: 'Let’s see',
       ask: 'Ask which side they would send their write to. Then ask how a client could know.',
     },
     'both-sides': {
-      say: 'The larger sides have new leaders. An old one may not know yet, but without a majority it can’t do a thing.',
+      say: 'Except in two-phase commit, the larger side elects a new leader. An old one may not know yet, but without a majority it can’t commit anything.',
     },
     through: {
       say: 'Three of the writes succeed. Two-phase commit rejects its write, because it needs every server and can’t reach them all.',
     },
     heals: {
-      say: 'The network heals. The old leaders step down and catch up. No acknowledged write is lost.',
+      say: 'The network heals. In Paxos, Zab, and Raft, the old leaders rejoin as followers and catch up. No acknowledged write is lost.',
     },
     gone: {
       say: 'Now {gone} of the five servers are down. Which protocols can still accept writes?',

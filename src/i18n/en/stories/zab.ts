@@ -15,7 +15,7 @@ export const chapterCaptions = {
     proposed: {
       say: '{leader} gives it the ID (or zxid) {number}, as the first write of the epoch, and sends it to the followers to store in zxid order. This is Zab’s broadcast phase.',
     },
-    committed: { say: 'A majority has it on disk, so {leader} commits it and every server applies it.' },
+    committed: { say: 'A majority has it on disk, so {leader} commits it and tells the followers to apply it.' },
     crash: {
       say: 'Now the leader, {dead}, crashes. {missed} has been down the whole time and missed x=5, but it’s about to restart. Who should be the next leader?',
       ask: 'Ask for a show of hands: S4, which has the higher ID, or S3, which has stored more?',

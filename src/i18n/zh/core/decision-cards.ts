@@ -11,7 +11,7 @@ const granted = ({ votes }: VoteTallyRow): number => votes.filter((vote) => vote
 
 const entries = (from: number, to: number): string => (from === to ? `条目 ${to}` : `条目 ${from}–${to}`);
 
-function decided({ question, answer, asker }: DecisionView): string {
+function decided({ question, answer, asker, evidence }: DecisionView): string {
   const isYes = answer === 'yes';
   const other = server(asker ?? 0);
   switch (question.type) {
@@ -21,6 +21,7 @@ function decided({ question, answer, asker }: DecisionView): string {
       return isYes ? `在任期 ${question.term} 当选` : '尚未当选';
     case 'vote':
       if (question.isPreVote) return `${isYes ? '愿意' : '不愿'}投给 ${other}`;
+      if (evidence?.type === 'hearsLeader') return `不理会 ${other} 的请求`;
       return isYes ? `投给 ${server(question.candidate)}` : `不投给 ${other}`;
     case 'append':
       if (question.to < question.from) return `${isYes ? '接受' : '拒绝'} ${other} 的心跳`;
@@ -222,6 +223,7 @@ export const decisionCardTexts: DecisionCardTexts = {
     restarts: '重启',
     timesOut: '超时',
   },
+  shutdown: { stops: '停机', stopped: '已停机' },
   network: { splits: '网络分区了', heals: '网络恢复了' },
   causes: {
     timesOut: '超时',
@@ -243,11 +245,13 @@ export const decisionCardTexts: DecisionCardTexts = {
     prevotes: '预投票',
     copies: '副本',
     promises: '承诺',
-    calls: '要求更换',
+    calls: '更换请求',
     logs: '日志',
     answers: '答复',
   },
   running: '在运行',
+  countedBy: (what, id) => `${server(id)} 收到的${what}`,
+  stillWaiting: '仍在等待',
   stillLeader: '仍是领导者',
   ofAll: (count, all) => `${count}/${all}`,
   majority: (isReached) => (isReached ? '已过半' : '不过半'),
@@ -319,5 +323,5 @@ export const decisionCardTexts: DecisionCardTexts = {
   retry: (command) => [`${command} 重试`, '重试'],
   older: (count) => [`更早的 ${count} 条`, `+${count}`],
   client: '客户端',
-  clientRedirect: (id) => (id === null ? '没有领导者' : `去找 ${server(id)}`),
+  clientRedirect: (id) => (id === null ? '稍后再试' : `去找 ${server(id)}`),
 };

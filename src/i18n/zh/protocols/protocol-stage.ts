@@ -17,6 +17,14 @@ export const nonRaftStageTexts: typeof english = {
     own: (n) => `任期 ${n}`,
   },
   pledges: { paxos: '已承诺', zab: '所在纪元' },
+  tallies: {
+    'two-phase-commit': {
+      counts: { votes: '赞成票' },
+      majority: (isReached) => (isReached ? '全票通过' : '未获全票'),
+      needs: () => '需要全票',
+    },
+    paxos: { counts: { copies: '接受回复' } },
+  },
   messageMarks: {
     vote: '提问',
     granted: '同意',
@@ -78,7 +86,7 @@ export const nonRaftStageTexts: typeof english = {
     primary: () => '主节点',
     backup: (n) => `S${n[0]} 的副本`,
     coordinator: () => '协调者',
-    counting: (n) => `${n[0]}/${n[1]} 票赞成`,
+    counting: (n) => `收到 ${n[0]}/${n[1]} 票`,
     writingCommit: () => '正在写盘',
     tellingCommit: () => '通知提交',
     tellingAbort: () => '通知中止',

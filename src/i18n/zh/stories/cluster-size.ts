@@ -17,7 +17,7 @@ export const chapterCaptions: typeof en = {
       say: '{actor} 一再参选，但{all}个节点的多数派就是{majority}个。多出来的节点，只是多了一处可能出故障的地方。',
     },
     many: {
-      say: '有{all}个节点时，{leader} 要把每次写入发给另外{others}个，等{majority}个存下才算提交。节点多了并不会更快。',
+      say: '有{all}个节点时，{leader} 要把每次写入发给另外{others}个，等{majority}个存下（含自己）才算提交。节点多了并不会更快。',
       ask: '问听众：集群变大有什么代价？更多消息，更多磁盘，更慢的多数派。',
     },
     withstands: {
@@ -28,7 +28,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：在真实的集群里，什么会让节点说谎？比如程序缺陷，或者拿到密钥的攻击者。',
     },
     liar: {
-      say: '{both} 都成了任期 {term} 的领导者。TLS 有助于挡住攻击者；要容忍{liars}个说谎的节点，PBFT 需要{need}个节点。',
+      say: '{both} 重复投票，都成了任期 {term} 的领导者。TLS 有助于挡住攻击者；要容忍{liars}个说谎的节点，PBFT 需要{need}个节点。',
     },
     promised: { say: '磁盘也会说谎。{other} 说条目已存下，{leader} 就提交了。其实 {other} 的磁盘还在写。' },
     forgotten: {

@@ -43,7 +43,9 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：是哪一票造成的？那一票没有投错：最后一个条目的任期大的较新。',
     },
     'd-gone': { say: '{actor} 只能以 {leader} 的日志为准：任期 {old} 的条目 {entry} 被删除，换成任期 {fresh} 的。' },
-    'd-all': { say: '{actor} 也删除了它。这个条目曾经复制到了多数派，现在却没了。这仍然是安全的，因为它从未提交。' },
+    'd-all': {
+      say: '{actor} 也删除了它。这个条目曾经复制到了多数派，现在运行中的节点却都没有它了。这仍然是安全的，因为它从未提交。',
+    },
     again: { say: '回到 (c)：任期 {old} 的条目 {entry} 在 {holders} 上，但还没有提交。怎样才能让它安全？' },
     'e-own': { say: '(e) 这一次，{leader} 自己任期 {leaderTerm} 的条目送到了：{holders} 都有条目 {entry}。' },
     e: { say: '条目 {own} 属于领导者自己的任期，复制到多数派就提交了。它前面的条目 {old} 也随之提交。' },

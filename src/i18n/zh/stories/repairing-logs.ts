@@ -9,7 +9,7 @@ export const chapterCaptions: typeof en = {
   },
   steps: {
     logs: {
-      say: '这些日志来自论文的图 7。与 {first} 相比，{short} 缺条目，{long} 多条目，{other} 的条目有冲突。',
+      say: '这是论文的图 7，格内是任期。与 {first} 相比，{short} 缺条目，{long} 多条目，{other} 的条目有冲突。',
       ask: '给听众一分钟看日志：谁缺条目，谁多条目，谁的有冲突？再问怎么会变成这样。',
     },
     leader: {

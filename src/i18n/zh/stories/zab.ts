@@ -15,7 +15,7 @@ export const chapterCaptions: typeof en = {
     proposed: {
       say: '这是本纪元的第一次写入，{leader} 给它分配事务 ID（zxid）{number}，发给跟随者按序保存。这是 ZAB 的广播阶段。',
     },
-    committed: { say: '多数派已经存进磁盘。{leader} 提交它，每个节点随后应用。' },
+    committed: { say: '多数派已经存进磁盘。{leader} 提交它，并通知跟随者应用。' },
     crash: {
       say: '这时领导者 {dead} 宕机了。{missed} 之前一直宕机，漏掉了 x=5，马上就回来。该由谁来领导？',
       ask: '请听众举手：选节点 ID 更大的 S4，还是数据更多的 S3？',

@@ -16,7 +16,7 @@ import { commitmentOf } from '../../table/entry-marks';
 import { LINGER } from '../scene/effects';
 import type { Journey } from '../scene/recent-history';
 import type { StageScene } from '../scene/stage-scene';
-import type { Count } from './strip-marks';
+import { type Count, isMajority } from './strip-marks';
 
 /** How long a decided count stays visible after its last change. */
 const COUNT_STAYS = 45 * MILLISECOND;
@@ -65,13 +65,16 @@ export function talliesOf(scene: StageScene): Count[] {
     const { terms, rows, of } = count;
     const { verdicts } = scene.texts;
     const title = titleOf(scene, server, question, count);
-    const needs = scene.kit.hasRoles || answer !== 'open' ? undefined : verdicts.needs(rows[0].majority);
+    // A majority isn't always enough. A recovering replica also waits for the primary's reply, for example.
+    const missing = isMajority(rows[0]) ? verdicts.stillWaiting : verdicts.needs(rows[0].majority);
+    const needs = scene.kit.hasRoles || answer !== 'open' ? undefined : missing;
     return {
       key: `tally ${server.id} ${of}${'index' in question ? ` ${question.index}` : ''}`,
       owner: server.id,
       term: scene.hueOf(server.term),
       title,
-      ...(of === 'votes' && { longTitle: verdicts.votedFor(server.id) }),
+      ...(server.votes === null && { longTitle: verdicts.countedBy(title, server.id) }),
+      ...(of === 'votes' && question.type !== 'transaction' && { longTitle: verdicts.votedFor(server.id) }),
       ...(question.type === 'commit' && {
         longTitle: verdicts.confirmedTo(title, server.id),
         basis: verdicts.confirmed,

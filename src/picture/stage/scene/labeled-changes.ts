@@ -148,7 +148,8 @@ function decisiveChangesIn({ kit }: Trace, transition: AnyTransition, view: Serv
   if (truncatedEntriesOf(transition) !== null) changes.push({ kind: 'deleted' });
   const decision = kit.decisionOf?.(transition, view);
   const isRefusal = decision?.answer === 'no' && ['vote', 'append'].includes(decision.question.type);
-  return isRefusal && changes.length === 0
+  const isIgnored = transition.rules.includes('ignoreWhileLed');
+  return isRefusal && !isIgnored && changes.length === 0
     ? [{ kind: 'refuses', isMismatch: decision.evidence?.type === 'slot' }]
     : changes;
 }
