@@ -16,7 +16,7 @@ export const chapterCaptions: typeof en = {
     alone: {
       say: '{actor} 一再参选，却永远选不上：{all}个节点中要有{majority}票。Raft 自己解决不了，只能由人来恢复。',
     },
-    repaired: { say: '第一种办法是修好另外两个节点中的一个。{leader} 的磁盘上还有那次写入，它当选了，什么也没丢。' },
+    repaired: { say: '第一种办法是修好一个宕机的节点。{leader} 的磁盘上还有那次写入，它当选了，什么也没丢。' },
     kept: { say: 'x 是 {value}，和客户端当初得知的一样。应当先试这个办法，因为只有它能保证不丢数据。' },
     survivor: { say: '磁盘都救不回来？那就用剩下的数据建一个新集群。{leader} 是唯一的成员，自己一票就能当选。' },
     lacks: {
