@@ -14,7 +14,7 @@ describe('Legend', () => {
       </TextsProvider>,
     );
     for (const text of Object.values(texts.legend)) {
-      if (typeof text === 'string' && text !== texts.legend.title) expect(html).toContain(text);
+      if (typeof text === 'string') expect(html).toContain(text);
     }
     expect(html).not.toContain('role="button"');
     expect(html).not.toContain('data-live');

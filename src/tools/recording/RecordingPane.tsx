@@ -36,8 +36,8 @@ export function RecordingPane() {
   const isLed = trace.spans.some((spans) => spans.some(({ role }) => role === 'leader'));
   const isRenamed = nodes.some((node, i) => node !== serverName(i + 1));
   return (
-    <section className="client recording" aria-label={words.title}>
-      <div className="client__head row apart">
+    <section className="recording" aria-label={words.title}>
+      <div className="recording__head row apart">
         <h2>{words.title}</h2>
         {isOfReport ? (
           <Button onClick={() => store.showReport({ ...opened, isOpen: true })}>{words.report}</Button>

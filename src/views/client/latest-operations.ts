@@ -1,39 +1,16 @@
 /** The latest operations of all clients, with their results. */
 
-import { highestValueOnQuorum, type ServerId } from '../../engine/cluster-model';
+import { highestValueOnQuorum } from '../../engine/cluster-model';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { logIndexOfOperation } from '../../engine/trace/operation-index';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import { hasMajority, talksTo } from '../../engine/trace/reach';
+import type { OperationTextParams } from '../../i18n/en/sandbox/client';
 import { formatOperation } from '../../store/texts/operation-text';
 
-export interface OperationRow {
+export interface OperationRow extends OperationTextParams {
   readonly key: string;
   readonly command: string;
-  readonly outcome:
-    | 'ok'
-    | 'fail'
-    | 'read'
-    | 'unknown'
-    /** The client gave up on a read. */
-    | 'unread'
-    | 'waiting'
-    | 'older'
-    | 'reading'
-    | 'stuck'
-    | 'answering'
-    | 'unheard'
-    | 'deleted'
-    | 'down'
-    | 'awaits'
-    | 'asked'
-    | 'sent';
-  readonly target: ServerId;
-  readonly index: number;
-  readonly value: string | null;
-  /** The duration of a finished operation, in virtual microseconds; 0 while it is running. */
-  readonly age: number;
-  readonly attempts: number;
   /** The key and the start of an answered read that bypassed the log, which may be stale. */
   readonly readKey?: string;
   readonly readAt?: number;

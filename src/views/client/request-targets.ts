@@ -3,6 +3,7 @@ import { useCallback } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
 import { CLIENT_TEXTS, useTexts } from '../../i18n';
+import type { ClientTexts } from '../../i18n/text-bundles';
 import { defaultRequestReceiver, useAppState, useFrameSelector } from '../../store';
 
 /** The automatic target, which means that the reader hasn't chosen a server. */
@@ -11,18 +12,11 @@ export const AUTOMATIC_REQUEST_TARGET = '0';
 export const requestTargetOf = (value: string): ServerId | null =>
   value === AUTOMATIC_REQUEST_TARGET ? null : Number(value);
 
-interface Words {
-  readonly toAnybody: string;
-  readonly toLast: (id: ServerId) => string;
-  readonly toCrashed: (id: ServerId) => string;
-  readonly toLeader: (id: ServerId) => string;
-}
-
 /**
  * Says which server the client will try next, if that's known. The client's idea of the leader may be stale after an
  * election.
  */
-export function expectedReceiverText(frame: Frame, client: number, words: Words): string {
+export function expectedReceiverText(frame: Frame, client: number, words: ClientTexts): string {
   const leader = defaultRequestReceiver(frame, client);
   if (leader !== null) return words.toLeader(leader);
   const last = frame.clients[client - 1]?.leader ?? null;

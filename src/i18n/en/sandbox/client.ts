@@ -11,6 +11,7 @@ export interface OperationTextParams {
     | 'fail'
     | 'read'
     | 'unknown'
+    /** The client gave up on a read. */
     | 'unread'
     | 'waiting'
     | 'older'

@@ -11,7 +11,6 @@ import { ruleSwitchTexts } from './rule-switches';
 /** The legend of all marks. */
 
 export const legendTexts = {
-  title: 'What the symbols mean',
   servers: 'Servers (the color shows the term)',
   follower: 'Follower: pale. The ring is its election timer, and a full ring is the longest timeout',
   precandidate: 'Pre-candidate: dashed crown. It checks whether it could win before starting an election',

@@ -127,7 +127,6 @@ S1 times out
   afterStep: (step: number) => `After step ${step}`,
   atEnd: 'At the end',
   chapter: 'From a chapter',
-  chooseChapter: 'Chapter',
   whole: 'All steps',
   addMarked: (count: number) => (count === 0 ? 'Choose steps' : `Add ${steps(count)}`),
   chooseChallenge: 'Challenge',

@@ -34,7 +34,6 @@ const search: typeof enSearch = {
 };
 
 const legend: typeof en = {
-  title: '图例',
   servers: '节点：颜色代表任期',
   follower: '跟随者：颜色较淡。边缘的弧是选举定时器，一整圈是最长的超时',
   precandidate: '预候选人：只是先问问，所以王冠是虚线',

@@ -119,7 +119,6 @@ S1 times out
   afterStep: (step: number) => `第 ${step} 步之后`,
   atEnd: '最后',
   chapter: '从章节里选',
-  chooseChapter: '章节',
   whole: '全部步骤',
   addMarked: (count: number) => (count === 0 ? '请选择步骤' : `添加 ${steps(count)}`),
   chooseChallenge: '挑战',
