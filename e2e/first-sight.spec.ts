@@ -180,8 +180,6 @@ for (const viewport of [
       await write(old, 'x ← 2');
       await write(leaders.find((id) => id !== old) ?? 0, 'x ← 7');
       await expect(sentence).toContainText(narration('committed', { write: 'x←7', isByRules: true }));
-      // On a phone, the picture needs the panel's room to label every entry.
-      await page.keyboard.press('Escape');
       // The old leader still has one follower.
       await expect(page.locator('[data-cell]', { hasText: 'x←2' })).toHaveCount(2);
       await press(en.app.few.heal);

@@ -23,7 +23,7 @@ test.use({ drawers: ['timeline'] });
 /** Sends a request to a server with the sandbox's form. */
 async function ask(page: Page, id: number, operation: string): Promise<void> {
   const client = await openSendForm(page);
-  await client.getByRole('combobox', { name: en.client.target }).selectOption(en.client.toServer(id));
+  await client.getByRole('combobox', { name: en.client.target }).selectOption(String(id));
   await client.getByRole('textbox', { name: en.client.operation }).fill(operation);
   await client.getByRole('button', { name: en.client.send }).click();
   await expect(client.getByRole('textbox', { name: en.client.operation })).toHaveValue('');

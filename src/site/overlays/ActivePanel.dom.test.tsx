@@ -56,6 +56,22 @@ test('a panel closes if the next protocol has no use for it', async () => {
   await vi.waitFor(() => expect(store.getState().view.panel).toBeNull());
 });
 
+test('the members panel marks unsent edits, and asks for a leader only once there are some', async () => {
+  const { now, add, remove, unstarted, noLeader } = en.dialogs.members;
+  const labels = () => [...host.querySelectorAll('.members span')].map(({ textContent }) => textContent);
+  store.showPanel('members');
+  await vi.waitFor(() => expect(labels()).toEqual([...Array(5).fill(now), unstarted, unstarted]), 20_000);
+  expect(host.textContent).not.toContain(noLeader);
+  for (const [i, label] of [
+    [0, remove],
+    [5, add],
+  ] as const) {
+    host.querySelectorAll<HTMLElement>('.member')[i].click();
+    await vi.waitFor(() => expect(labels()[i]).toBe(label));
+  }
+  expect(host.textContent).toContain(noLeader);
+});
+
 test('where one value is chosen once, the load of clients leads to a cluster that takes many', async () => {
   await loadProtocol('paxos');
   const run = emptyRun('paxos', 7, 3);

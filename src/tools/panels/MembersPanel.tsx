@@ -61,7 +61,7 @@ export function MembersPanel() {
         </Button>
       </div>
       <p className="field__fault" aria-live="polite">
-        {leader === 0 ? words.noLeader : why && refusals[why]({ server: leader })}
+        {leader === 0 && changes > 0 ? words.noLeader : why && refusals[why]({ server: leader })}
       </p>
       {(changes > 0 || state.next !== null) && (
         <>
@@ -90,6 +90,7 @@ function Member({ id, state, votes, onToggle }: MemberProps) {
   const words = useTexts(DIALOG_TEXTS).members;
   const { server } = useTexts().common;
   const isIn = isMember({ voters: state.voters, next: state.next }, id);
+  const isEdited = votes !== (state.next ?? state.voters).includes(id);
   const now = isIn
     ? words.now
     : state.newcomers.includes(id)
@@ -102,7 +103,7 @@ function Member({ id, state, votes, onToggle }: MemberProps) {
       <button type="button" className="member" aria-pressed={votes} aria-label={words.votes(id)} onClick={onToggle}>
         {server(id)}
       </button>
-      <span>{now}</span>
+      <span>{isEdited ? words[votes ? 'add' : 'remove'] : now}</span>
     </li>
   );
 }

@@ -1,7 +1,7 @@
 import { useEffect, useSyncExternalStore } from 'react';
 import { LIVENESS_RULES, type LivenessRule } from '../../engine/raft';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { Button } from '../../ui';
+import { Button, scrollIntoViewRef } from '../../ui';
 import { ruleCostStore } from './rule-cost-store';
 
 const isLivenessRule = (rule: string): rule is LivenessRule => (LIVENESS_RULES as readonly string[]).includes(rule);
@@ -23,7 +23,7 @@ function Measurement({ rule, name }: { readonly rule: LivenessRule; readonly nam
           {words.measure}
         </Button>
       ) : null}
-      {state.phase === 'measuring' ? <p>{words.measuring(state.done, state.of)}</p> : null}
+      {state.phase === 'measuring' ? <p ref={scrollIntoViewRef}>{words.measuring(state.done, state.of)}</p> : null}
       <div role="status">
         {state.phase === 'failed' ? <p className="field__fault">{words.measureFailed(state.reason)}</p> : null}
         {state.phase === 'done' ? (

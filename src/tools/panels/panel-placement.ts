@@ -1,6 +1,6 @@
 import type { PanelId } from '../../store';
 
-const DIALOGS: readonly PanelId[] = ['help', 'legend', 'traceFormat', 'palette'];
+const DIALOGS: readonly PanelId[] = ['help', 'traceFormat', 'palette'];
 
 /** Whether a panel covers the page. Other panels appear beside the cluster, which stays usable. */
 export const isModalPanel = (panel: PanelId): boolean => DIALOGS.includes(panel);
@@ -16,6 +16,7 @@ const DOCKED: readonly PanelId[] = [
   'safety',
   'stops',
   'branches',
+  'legend',
 ];
 
 /** Whether a panel changes or follows the picture, and so has to share a phone's screen with it. */

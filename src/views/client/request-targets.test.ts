@@ -5,13 +5,13 @@ import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { clientTexts as words } from '../../i18n/en/sandbox/client';
 import { en } from '../../testing/wording';
-import { expectedReceiverText } from './request-targets';
+import { targetLabels } from './request-targets';
 
 /**
- * The text that names a request's receiver, before and after `action` happens to the first leader. That leader has
+ * The labels of a request's targets, before and after `action` happens to the first leader. That leader has
  * already answered one write.
  */
-function toldAfter(action: Action): string[] {
+function labelsAfter(action: Action): string[][] {
   const write: Action = {
     type: 'clientRequest',
     client: 1,
@@ -20,8 +20,16 @@ function toldAfter(action: Action): string[] {
   };
   const run = withRecordedAction(emptyRun('viewstamped-replication', 1, 3), 10 * MILLISECOND, write);
   const trace = createTrace(withRecordedAction(run, 200 * MILLISECOND, action));
-  return [0, 199, 250, 900].map((at) => expectedReceiverText(frameAt(trace, at * MILLISECOND), 1, words));
+  return [0, 199, 250, 900].map((at) => targetLabels(frameAt(trace, at * MILLISECOND), 1, words));
 }
+
+const toldAfter = (action: Action) => labelsAfter(action).map(([automatic]) => automatic);
+
+test('two leaders are told apart', () => {
+  const [, before, , after] = labelsAfter({ type: 'isolate', server: 1 });
+  expect(before.slice(1)).toEqual([1, 2, 3].map(words.toServer));
+  expect(after.slice(1)).toEqual([words.toOldLeader(1), words.toNewLeader(2), words.toServer(3)]);
+});
 
 test('clients know only who answered them, and readers see who leads', () => {
   expect(toldAfter({ type: 'isolate', server: 1 })).toEqual([

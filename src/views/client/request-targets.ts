@@ -1,10 +1,9 @@
-/** The targets of a client request: automatic, or a specific server. */
-import { useCallback } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
 import { CLIENT_TEXTS, useTexts } from '../../i18n';
 import type { ClientTexts } from '../../i18n/text-bundles';
 import { defaultRequestReceiver, useAppState, useFrameSelector } from '../../store';
+import { shallowEqual } from '../../store/shallow-equal';
 
 /** The automatic target, which means that the reader hasn't chosen a server. */
 export const AUTOMATIC_REQUEST_TARGET = '0';
@@ -16,7 +15,7 @@ export const requestTargetOf = (value: string): ServerId | null =>
  * Says which server the client will try next, if that's known. The client's idea of the leader may be stale after an
  * election.
  */
-export function expectedReceiverText(frame: Frame, client: number, words: ClientTexts): string {
+function expectedReceiverText(frame: Frame, client: number, words: ClientTexts): string {
   const leader = defaultRequestReceiver(frame, client);
   if (leader !== null) return words.toLeader(leader);
   const last = frame.clients[client - 1]?.leader ?? null;
@@ -26,15 +25,20 @@ export function expectedReceiverText(frame: Frame, client: number, words: Client
   return role === 'leader' ? words.toLast(last) : words.toAnybody;
 }
 
+/** The labels of the automatic target and of each server. */
+export function targetLabels(frame: Frame, client: number, words: ClientTexts): string[] {
+  const leaders = frame.servers.filter(({ role, status }) => role === 'leader' && status !== 'crashed');
+  const servers = frame.servers.map((one) => {
+    if (!leaders.includes(one)) return words.toServer(one.id);
+    if (leaders.some(({ term }) => term > one.term)) return words.toOldLeader(one.id);
+    return leaders.some(({ term }) => term < one.term) ? words.toNewLeader(one.id) : words.toServer(one.id);
+  });
+  return [expectedReceiverText(frame, client, words), ...servers];
+}
+
 export function useRequestTargets() {
   const texts = useTexts(CLIENT_TEXTS);
   const client = useAppState(({ session }) => session.client);
-  const free = useFrameSelector(
-    useCallback((frame: Frame) => expectedReceiverText(frame, client, texts), [client, texts]),
-  );
-  const count = useFrameSelector(useCallback((frame: Frame) => frame.servers.length, []));
-  return [
-    { value: AUTOMATIC_REQUEST_TARGET, label: free },
-    ...Array.from({ length: count }, (_, i) => ({ value: String(i + 1), label: texts.toServer(i + 1) })),
-  ];
+  const labels = useFrameSelector((frame) => targetLabels(frame, client, texts), shallowEqual);
+  return labels.map((label, id) => ({ value: String(id), label }));
 }

@@ -94,7 +94,7 @@ export const uiCommandTexts = words({
   lecture: { label: 'Lecture' },
   fullScreen: { label: 'Full screen' },
   settings: { label: 'Settings…' },
-  help: { label: 'Keyboard shortcuts' },
+  help: { label: 'Help and keyboard shortcuts' },
   palette: { label: 'Search…' },
   close: { label: 'Close' },
 

@@ -86,6 +86,8 @@ export const clientTexts = {
   toLast: (id: number) => `To ${server(id)} again`,
   toCrashed: (id: number) => `To ${server(id)}, which is down`,
   toLeader: (id: number) => `To ${server(id)}, the leader`,
+  toOldLeader: (id: number) => `To ${server(id)} (old leader)`,
+  toNewLeader: (id: number) => `To ${server(id)} (new leader)`,
   toServer: (id: number) => `To ${server(id)}`,
   operation: 'Operation',
   /** Shows an operation the way the reader would type it, such as "x? stale". */

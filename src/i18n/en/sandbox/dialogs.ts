@@ -190,6 +190,8 @@ export const dialogTexts = {
     unstarted: 'new',
     learner: 'learner',
     spare: 'out',
+    add: 'add',
+    remove: 'remove',
     old: 'Old configuration',
     new: 'New configuration',
     majority: (ids: readonly number[], majority: number): string =>

@@ -89,7 +89,7 @@ export const uiCommandTexts: typeof enActions = {
   lecture: { label: '讲课' },
   fullScreen: { label: '全屏' },
   settings: { label: '设置…' },
-  help: { label: '快捷键' },
+  help: { label: '帮助与快捷键' },
   palette: { label: '搜索…' },
   close: { label: '关闭' },
 

@@ -54,6 +54,8 @@ export const clientTexts: typeof en = {
   toLast: (id) => `仍发给 ${server(id)}`,
   toCrashed: (id) => `发给宕机的 ${server(id)}`,
   toLeader: (id) => `发给领导者 ${server(id)}`,
+  toOldLeader: (id) => `发给旧领导者 ${server(id)}`,
+  toNewLeader: (id) => `发给新领导者 ${server(id)}`,
   toServer: (id) => `发给 ${server(id)}`,
   operation: '操作',
   written: formatOperation,

@@ -173,6 +173,8 @@ export const dialogTexts: typeof english = {
     unstarted: '新节点',
     learner: '学习者',
     spare: '非成员',
+    add: '待加入',
+    remove: '待移除',
     old: '旧配置',
     new: '新配置',
     majority: (ids, majority) => `${servers(ids)}：${ids.length} 取 ${majority}`,
