@@ -109,10 +109,10 @@ function Content({ panel, onClose }: ContentProps): ReactNode {
       return <LazyAskPanel />;
     case 'legend':
       return (
-        <>
+        <div className="legend">
           <StageLegend texts={{ ...stage, legend }} examples={protocolOverrides?.examples?.(kit)} />
           <TimelineLegend />
-        </>
+        </div>
       );
     case 'help':
       return <HelpPanel />;
