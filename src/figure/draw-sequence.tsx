@@ -10,12 +10,14 @@ import { USUAL_WIDTH } from './figure-content';
 
 const MARGIN = 8;
 const LEADING = 17;
+/** The names at the top of a tall image scroll out of view, so they're repeated about once per screen. */
+const NAMES_EVERY = 700;
 
 export function drawSequence(sequence: Sequence, options: Omit<DrawingOptions, 'texts'>, warning = ''): Drawing {
   const { width = Math.max(USUAL_WIDTH, 90 * sequence.columns.length) } = options;
   // An expanded fold's row is only there to collapse it again.
   const rows = sequence.rows.filter(({ isOpen }) => !isOpen);
-  const layout = layOutSequence({ ...sequence, rows }, sequenceGrid(width - MARGIN, sequence.columns));
+  const layout = layOutSequence({ ...sequence, rows }, sequenceGrid(width - MARGIN, sequence.columns), NAMES_EVERY);
   const linesOf = (text: string, fill: string) =>
     text ? wrapText(text, width - 2 * MARGIN, 12).map((line) => ({ line, fill })) : [];
   const footer = [...linesOf(warning, 'var(--fault)'), ...linesOf(keyOf(sequence), 'var(--ink-3)')];

@@ -11,13 +11,25 @@ function outcomeOf({ loss, sent, ended, reply }: SequenceArrow, slow: Microsecon
   return reply?.positive === false ? reply.label : '';
 }
 
+const acknowledgesEntries = ({ request, positive, loss }: SequenceArrow): boolean =>
+  request?.lastIndex !== undefined && positive === true && loss === undefined;
+
 /** The exchanges that have to be drawn, because they have an effect or go differently than the last one on a link. */
 function newsworthyExchanges(events: readonly SequenceEvent[], slow: Microseconds): Set<number> {
   const news = new Set<number>();
   const latest = new Map<string, { label: string; outcome: string }>();
+  const firstAcks = new Map<string, SequenceArrow[]>();
   let noted = 0;
   for (const event of events) {
     if (event.type === 'note') noted = event.step.seq;
+    if (event.type === 'end' && acknowledgesEntries(event.arrow)) {
+      // A commit needs its whole majority above it, including any follower that answered a retry first.
+      const { from, to, term, label, matters } = event.arrow;
+      const subject = `${to} ${term} ${label}`;
+      const acks = firstAcks.get(subject) ?? [];
+      if (!acks.some((ack) => ack.from === from)) firstAcks.set(subject, [...acks, event.arrow]);
+      if (matters) for (const ack of acks) news.add(ack.exchange);
+    }
     if (event.type !== 'send') continue;
     const { arrow } = event;
     const { from, to, label, decided, exchange, isHeartbeat } = arrow;
@@ -38,14 +50,42 @@ function newsworthyExchanges(events: readonly SequenceEvent[], slow: Microsecond
   return news;
 }
 
+/** A heartbeat right after a write sends its entries again. Only each follower's first reply is worth drawing. */
+function redundantArrows(
+  events: readonly SequenceEvent[],
+  news: ReadonlySet<number>,
+  slow: Microseconds,
+): Set<SequenceArrow> {
+  const redundant = new Set<SequenceArrow>();
+  const acknowledgedAt = new Map<string, Microseconds>();
+  for (const event of events) {
+    if (event.type !== 'end') continue;
+    const { request, from, term, label, matters, exchange } = event.arrow;
+    if (request === undefined || !acknowledgesEntries(event.arrow) || !news.has(exchange)) continue;
+    const subject = `${from} ${term} ${request.label} ${label}`;
+    const isRepeat = request.sent.at < (acknowledgedAt.get(subject) ?? 0);
+    if (!isRepeat) acknowledgedAt.set(subject, event.at);
+    else if (!matters && event.at - request.sent.at <= slow) {
+      redundant.add(event.arrow);
+      if (!request.matters) redundant.add(request);
+    }
+  }
+  return redundant;
+}
+
 /** One fold for each series of routine exchanges that nothing else interrupts. */
 export function routineFolds(events: readonly SequenceEvent[], slow: Microseconds): SequenceFold[] {
   const news = newsworthyExchanges(events, slow);
+  const redundant = redundantArrows(events, news, slow);
   const folds: (SequenceFold & { to: Microseconds })[] = [];
   const byExchange = new Map<number, SequenceFold>();
   let isInterrupted = true;
   for (const event of events) {
-    if (event.type === 'note' || event.type === 'band' || news.has(event.arrow.exchange)) {
+    if (
+      event.type === 'note' ||
+      event.type === 'band' ||
+      (news.has(event.arrow.exchange) && !redundant.has(event.arrow))
+    ) {
       isInterrupted = true;
       continue;
     }

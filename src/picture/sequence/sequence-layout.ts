@@ -1,5 +1,5 @@
 /** Places the columns, rows, and labels of a sequence diagram, in pixels. */
-import { wrapText } from '../marks/fit-text';
+import { fitName, wrapText } from '../marks/fit-text';
 import { type Box, estimateTextWidth } from '../primitives/geometry';
 import { arrowsSentIn, endsIn } from './arrange-rows';
 import { statesOf } from './build-sequence';
@@ -180,15 +180,30 @@ function measure(row: SequenceRow, grid: SequenceGrid, sequence: Sequence): RowL
   return { labels, above, below: Math.max(4, ...labels.map(({ y, height }) => y + height)) + margin };
 }
 
-export function layOutSequence(sequence: Sequence, grid: SequenceGrid): SequenceLayout {
+function withNamesAbove({ labels, above, below }: RowLabels, grid: SequenceGrid, sequence: Sequence): RowLabels {
+  const names = sequence.columns.map((id) => {
+    const name = fitName(sequence.nameOf(id), grid.pitch - 4, grid.font);
+    const label = labelAt(grid, name, grid.x(id), grid.pitch, { look: 'minor', anchor: 'middle', term: 0 });
+    return { ...label, y: -above - label.height - 4 };
+  });
+  return { labels: [...names, ...labels], above: 6 - names[0].y, below };
+}
+
+/** @param namesEvery how many pixels apart to repeat the names of the columns */
+export function layOutSequence(sequence: Sequence, grid: SequenceGrid, namesEvery = Infinity): SequenceLayout {
   const states = statesOf(sequence);
   const bent = new Map<SequenceArrow, { start?: PlacedRow; end?: PlacedRow }>();
   let bottom = 6;
+  let namedAt = 0;
   let clock = -1000;
   const rows = sequence.rows.map((row, i) => {
-    const size = grid.measured.get(row) ?? measure(row, grid, sequence);
+    let size = grid.measured.get(row) ?? measure(row, grid, sequence);
     grid.measured.set(row, size);
     const top = bottom;
+    if (top - namedAt >= namesEvery) {
+      size = withNamesAbove(size, grid, sequence);
+      namedAt = top;
+    }
     bottom += size.above + size.below;
     // Rows on different servers may be out of time order, so a row gets a time only if it's the latest so far.
     const isTimed = !row.fold && (row.band !== undefined || row.events[0].type === 'note') && row.from >= clock + 1000;

@@ -97,7 +97,7 @@ test('the checker notices wrong words, a wrong order, and missing rows', async (
 
 test.each([
   ['split-vote', 'S4: got only 2 of 5 votes'],
-  ['split-vote', 'S2 and S4 time out 2 more times without winning an election'],
+  ['split-vote', 'S2 and S4 time out 2 more times in total without winning an election'],
   ['figure-8', 'S1: #2 x←2 is on a majority, but not committed, because it’s from term 2'],
   ['two-leaders', 'S1: can’t commit #4 x←7 with 2 of 5 acks'],
 ])('%s makes its point', async (name, point) => {
@@ -114,6 +114,23 @@ test.each<[Action, RegExp]>([
   expect(folded.join()).toMatch(summary);
   expect(folded.length).toBeLessThan(40);
   expect(diagramOf(trace, 3 * SECOND, true).rows.length).toBeGreaterThan(100);
+});
+
+test.each([4, 5])('a write that races a heartbeat shows each follower’s first acknowledgment, seed %i', (seed) => {
+  const operation = { type: 'put', key: 'x', value: '8' } as const;
+  const actions = [{ at: 525_000, action: { type: 'clientRequest', client: 1, operation, to: null } }] as const;
+  const run = { ...emptyRun('raft', seed, 5), actions };
+  const sequence = diagramOf(createTrace(run), SECOND);
+  expect(linesOf(sequence).join().match(/ok #2/g)).toHaveLength(4);
+  const [aboveCommit] = mermaidText(sequence).split('commits #35;2');
+  expect(aboveCommit.match(/-->>S\d: ok #35;2/g)).toHaveLength(2);
+  expectTrue(run, SECOND);
+});
+
+test('a tall image repeats the names of its columns', async () => {
+  const sequence = diagramOf(await traceOf('figure-8'), SECOND);
+  const { rows } = layOutSequence(sequence, sequenceGrid(680, sequence.columns), 1000);
+  expect(rows.filter(({ labels }) => labels.some(({ lines }) => lines[0] === 'S3'))).toHaveLength(2);
 });
 
 test('a split vote has no bent arrows', async () => {

@@ -118,7 +118,7 @@ export const sequenceDiagramTexts = {
     commits: (server: string, count: number): string => `${server} commits ${more(count, 'entry', 'entries')}`,
     decides: (server: string, count: number): string => `${server} makes ${more(count, 'decision', 'decisions')}`,
     timeouts: (servers: readonly string[], count: number): string =>
-      `${list(servers)} ${servers.length === 1 ? 'times' : 'time'} out ${more(count, 'time', 'times')}`,
+      `${list(servers)} ${servers.length === 1 ? 'times' : 'time'} out ${more(count, 'time', 'times')}${servers.length === 1 ? '' : ' in total'}`,
     ballots: (servers: readonly string[], count: number): string =>
       `${list(servers)} ${servers.length === 1 ? 'starts' : 'start'} ${more(count, 'ballot', 'ballots')}`,
     waiting: (operations: readonly string[]): string => `No result yet for ${list(operations)}`,

@@ -110,7 +110,8 @@ export const sequenceDiagramTexts: typeof en = {
     pending: '更多消息',
     commits: (server, count) => `${server} 又提交了 ${formatNumber(count)} 个条目`,
     decides: (server, count) => `${server} 又做出了 ${formatNumber(count)} 个决定`,
-    timeouts: (servers, count) => `${list(servers)} 又超时了 ${formatNumber(count)} 次`,
+    timeouts: (servers, count) =>
+      `${list(servers)} ${servers.length === 1 ? '' : '总共'}又超时了 ${formatNumber(count)} 次`,
     ballots: (servers, count) => `${list(servers)} 又发起了 ${formatNumber(count)} 轮提案`,
     waiting: (operations) => `尚无结果：${list(operations)}`,
     requests: (count) => `${formatNumber(count)} 个请求`,
