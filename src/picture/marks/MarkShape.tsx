@@ -176,6 +176,16 @@ export function ServerValue({ mark }: Of<ServerMark>) {
 /** The width of the tab that holds an entry's term. */
 export const tabWidth = (tab: string | undefined): number => (tab ? estimateTextWidth(tab, MIN_FONT) + 7 : 0);
 
+/** A diagonal across an entry, with a gap that keeps its command readable. */
+function strikePath({ width, height, label, font, tab }: EntryMark): string {
+  const tabbed = label === '' ? 0 : tabWidth(tab);
+  const x = (width - tabbed) / 2 - 1;
+  const y = height / 2 - 1;
+  const gap = label === '' ? 0 : Math.min((estimateTextWidth(label, font) / 2 + 2) / x, font / 2 / y, 0.6);
+  const at = (share: number) => `${tenth(tabbed / 2 + share * x)} ${tenth(-share * y)}`;
+  return `M${at(-1)}L${at(-gap)}M${at(gap)}L${at(1)}`;
+}
+
 function Entry({ mark }: Of<EntryMark>) {
   const { look, label, font, tab, solid, count = 1, degrees } = mark;
   const box = rectOf(mark, cornerOfCell(mark));
@@ -214,7 +224,7 @@ function Entry({ mark }: Of<EntryMark>) {
           {label}
         </text>
       )}
-      {isDeleted && <path className="entry__strike" d={`M${box.x + 4} 1.5L${-box.x - 4} -1.5`} />}
+      {isDeleted && <path className="entry__strike" d={strikePath(mark)} />}
     </g>
   );
 }
