@@ -83,6 +83,12 @@ for (const [width, height] of [
       await nextLights(page, id);
       for (const part of [page.locator('.stage'), litLine(page), button(page, en.algorithm.next)])
         await expect(part).toBeInViewport({ ratio: 0.97 });
+      const cutOff = await page.locator('.focus__code').evaluate((box) => {
+        const edge = box.getBoundingClientRect().top;
+        const lines = [...box.querySelectorAll('li')].map((line) => line.getBoundingClientRect());
+        return lines.filter(({ top, bottom }) => top < edge - 1 && bottom > edge + 1).length;
+      });
+      expect(cutOff, `lines cut off above ${id}`).toBe(0);
       places.add(JSON.stringify(await page.locator('.focus__variables').boundingBox()));
     }
     expect(places.size).toBe(1);

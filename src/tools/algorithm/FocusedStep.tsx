@@ -11,7 +11,7 @@ import { LineDetails } from './LineDetails';
 import { LineSwitch, rulesOffAt } from './LineSwitch';
 import { LineCode } from './Listing';
 import { type ListingRow, listingBlocks } from './listing-rows';
-import { reveal } from './reveal';
+import { revealFromLineStart } from './reveal';
 import { MessageFields, ServerVariables } from './StepValues';
 import { eventOf, litLineOf } from './step-reason';
 import type { LineSelection } from './useSelectedLine';
@@ -46,8 +46,7 @@ export function FocusedStep({ listing, step, instead, isPlaying, selection }: Fo
   const code = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the same line may have a longer reason in the next step.
   useLayoutEffect(() => {
-    if (code.current !== null) code.current.scrollTop = 0;
-    reveal(code.current, `[data-line="${shown}"]`);
+    revealFromLineStart(code.current, `[data-line="${shown}"]`);
   }, [shown, lit]);
   const paused = isPlaying ? null : step;
   return (
