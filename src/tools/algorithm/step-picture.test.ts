@@ -10,8 +10,8 @@ import { pictureOfStep } from './step-picture';
 
 const texts = loadAllTextsSync('en').stage;
 
-/** The picture above the pane on a phone, the first time that Next lights this line. */
-function pictureAt(scenario: string, line: string) {
+/** The picture that goes with the pane, the first time that Next lights this line. */
+function pictureAt(scenario: string, line: string, isNarrow = true) {
   const compiled = compileScenario(scenario);
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
   const trace = createTrace(compiled.value.run);
@@ -20,10 +20,11 @@ function pictureAt(scenario: string, line: string) {
   if (!step) throw new Error(`${line} never runs`);
   const time = step.transition.at;
   const longestLog = Math.max(...frameAt(trace, time).servers.map(({ log }) => log.index));
-  const view = { ...pictureOfStep(step, { isLit: true, longestLog, isNarrow: true }), isNarrated: true };
-  const { marks, layout } = stagePicture({ trace, time, view }, null, { size: { width: 390, height: 220 }, texts });
+  const view = { ...pictureOfStep(step, { isLit: true, longestLog, isNarrow }), isNarrated: true };
+  const size = isNarrow ? { width: 390, height: 220 } : { width: 720, height: 600 };
+  const { marks, layout } = stagePicture({ trace, time, view }, null, { size, texts });
   const entries = marks.filter((mark) => mark.type === 'entry');
-  return { layout, entries };
+  return { layout, entries, marks };
 }
 
 const LONG = `1 ${'3 '.repeat(24)}`;
@@ -44,4 +45,11 @@ test.each([3, 5])('a deleted entry stays in the picture among %i servers', (coun
   const logs = ['1 3 3', '1 2', '1 3 3', '1 3 3', '1 3 3'].slice(0, count).map((log, i) => `S${i + 1}: ${log}`);
   const { entries } = pictureAt(`${logs.join('\n')}\nS1 times out`, 'deleteConflict');
   expect(entries.filter(({ look }) => look === 'deleted')).toMatchObject([{ term: 2, opacity: 1 }]);
+});
+
+test('a line about a new leader’s first entry counts acknowledgments instead of votes', () => {
+  const { marks } = pictureAt('3 servers\nwith no-op\nslow disk 2 ms\nS1 times out', 'appendMissing', false);
+  const counted = marks.flatMap(({ key }) => /^tally 1 (\w+)/.exec(key)?.[1] ?? []);
+  expect(counted).not.toEqual([]);
+  expect(counted).not.toContain('votes');
 });

@@ -225,7 +225,7 @@ const CLAIMS: readonly (readonly [RegExp, (seen: Seen, n: number[], text: string
       same(n, now.id, storing(n[3]), size, n[3]) && 2 * n[1] <= size && now.commitIndex < n[3],
   ],
   [
-    /^\d of \d servers have stored entry \d+, and it’s from S.’s current term, so S. commits it( and everything before it)?\./,
+    /^\d of \d servers have acknowledged entry \d+, and it’s from S.’s current term, so S. commits it( and everything before it)?\./,
     ({ old, now, is, storing, size }, n) =>
       same(n, storing(n[2]), size, now.commitIndex, now.id, now.id) &&
       2 * n[0] > size &&

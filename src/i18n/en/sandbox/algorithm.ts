@@ -74,7 +74,7 @@ const reasons: LineSentences = {
     `As far as ${me} knows, only ${count} of ${servers} servers store entry ${index}. That’s not a majority, so it can’t commit yet.`,
   commitOwnTerm: ({ me, term, servers, committed, onMajority: entry }) =>
     committed.to >= committed.from
-      ? `${entry.count} of ${servers} servers have stored entry ${entry.index}, and it’s from ${me}’s current term, so ${me} commits it${committed.from < committed.to ? ' and everything before it' : ''}.`
+      ? `${entry.count} of ${servers} servers have acknowledged entry ${entry.index}, and it’s from ${me}’s current term, so ${me} commits it${committed.from < committed.to ? ' and everything before it' : ''}.`
       : `A majority has stored entry ${entry.index}, but it’s from term ${entry.term}, and ${me} is in term ${term}. Counting replicas can’t commit an older entry.`,
 };
 

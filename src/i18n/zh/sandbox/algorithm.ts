@@ -32,7 +32,7 @@ const reasons: LineSentences = {
     `据 ${me} 所知，${servers} 个节点中只有 ${count} 个存有条目 ${index}，不够多数派，所以还不能提交。`,
   commitOwnTerm: ({ me, term, servers, committed, onMajority: entry }) =>
     committed.to >= committed.from
-      ? `${servers} 个节点中有 ${entry.count} 个存下了条目 ${entry.index}，它又属于当前任期，所以 ${me} 提交了它${committed.from < committed.to ? '和它之前的所有条目' : ''}。`
+      ? `${servers} 个节点中有 ${entry.count} 个确认了条目 ${entry.index}，它又属于当前任期，所以 ${me} 提交了它${committed.from < committed.to ? '和它之前的所有条目' : ''}。`
       : `多数派存下了条目 ${entry.index}，但它属于任期 ${entry.term}，而 ${me} 已在任期 ${term}。以前任期的条目不能靠数副本来提交。`,
 };
 

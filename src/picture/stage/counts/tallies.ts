@@ -175,7 +175,9 @@ function raftCount(
       ({ asker, question, answer, at }) => asker === id && question.type === 'append' && answer === 'no' && at > won.at,
     );
     const opacity = 1 - scene.effect(Math.min(won.at + COUNT_STAYS, refused?.at ?? Infinity));
-    if (!hasAcks && !isOver && opacity > 0) return { decision: election, opacity };
+    // Beside a line of code about entries, the votes would be mistaken for acknowledgments.
+    const isAboutEntries = countsCopies && scene.view.running !== undefined;
+    if (!hasAcks && !isOver && !isAboutEntries && opacity > 0) return { decision: election, opacity };
   }
   if (!countsCopies || index <= server.base || (scene.view.isQuestion && configuration.next === null)) return null;
   // A server that starts the run as leader shows no tally until a follower has responded.
