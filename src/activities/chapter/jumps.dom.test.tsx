@@ -16,7 +16,11 @@ enableReactAct();
 
 test('a jump between clusters of different sizes never shows a step with the other cluster', async () => {
   await SCREEN_READER_TEXTS.load('en');
-  const steps = await stepsOfChapter('staying-calm');
+  // The claim names S4, which the smaller cluster doesn't have.
+  const about = { claim: { type: 'members', of: [1, 4] } } as const;
+  const steps = (await stepsOfChapter('staying-calm')).map((step) =>
+    step.id === 'removed' ? { ...step, about } : step,
+  );
   const large = steps.findIndex(({ id }) => id === 'removed');
   const small = steps.findIndex(({ run }) => run.config.servers < steps[large].run.config.servers);
   const { store } = createFakeEnvironment();

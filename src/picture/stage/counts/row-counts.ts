@@ -101,8 +101,9 @@ function marksOfHalf(
   const isLarge = scene.view.subject !== undefined;
   const font = isLarge && count.share === undefined && width >= sizes.word * 5 ? sizes.cause : undefined;
   const isReached = isLarge && isMajority(row) && count.remark === undefined;
+  const title = count.longTitle ?? count.title;
   return [
-    { ...strip, layer: LAYER.ground, says: verdicts.withReason(count.longTitle ?? count.title, agreed.join(' ')) },
+    { ...strip, layer: LAYER.ground, says: agreed.length === 0 ? title : verdicts.withReason(title, agreed.join(' ')) },
     ...words('up', [
       say('half', count.rows.length > 1 ? verdicts.halves[half] : '', 'plain', 2),
       say('title', isNarrow && owner !== '' ? '' : count.title, 'plain', 1),
