@@ -16,6 +16,7 @@ const DOCKED: readonly PanelId[] = [
   'safety',
   'stops',
   'branches',
+  'bookmarks',
   'legend',
 ];
 
