@@ -64,7 +64,9 @@ function Both({ compared }: { readonly compared: ComparedBranch }) {
 /** Both tables show the same columns, starting where the logs diverge. */
 function columnsOf(a: Frame, b: Frame, differences: readonly ServerDifference[]) {
   const last = Math.max(longestLogIndex(a), longestLogIndex(b));
-  return { from: Math.min(last, ...differences.map(({ entries }) => entries?.[0] ?? last)), last };
+  // A crash resets a server's commitIndex, so differences in what's committed would always start at entry 1.
+  const diverged = differences.filter(({ facets }) => facets.includes('log'));
+  return { from: Math.min(last, ...diverged.map(({ entries }) => entries?.[0] ?? last)), last };
 }
 
 interface HalfProps {
