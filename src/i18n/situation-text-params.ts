@@ -53,6 +53,10 @@ interface SituationFacts {
   };
   /** Followers that keep starting elections on the far side of a partition. */
   termClimbs: { readonly servers: readonly ServerId[] };
+  /** Followers on the far side of a partition that only ask for pre-votes. */
+  termStays: { readonly servers: readonly ServerId[] };
+  /** Removed servers whose elections don't disturb the leader, because Sticky leader is on. */
+  ignored: { readonly servers: readonly ServerId[]; readonly leader: ServerId };
   /** A follower is back from a partition with a higher term, which the leader hasn't heard about yet. */
   returning: { readonly server: ServerId; readonly term: Term; readonly leader: ServerId };
   disrupted: { readonly server: ServerId; readonly leader: ServerId; readonly remedy?: Action };

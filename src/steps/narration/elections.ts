@@ -162,13 +162,19 @@ function refusalOfStaleLog(trace: Trace, frame: Frame, stale: ServerView, since:
   )?.at;
 }
 
+/** Whether Sticky leader protects the working leader from this server, which a committed change has removed. */
+export function isShutOut(frame: Frame, { id }: ServerView): boolean {
+  const leader = isOptionOn(frame.options as RaftOptions, 'stickyLeader') ? ableLeaderOf(frame) : undefined;
+  return leader !== undefined && leader.configurationIndex <= leader.commitIndex && !isMember(leader.configuration, id);
+}
+
 /**
  * The election in the newest term among the servers that can reach a majority. Null if there's none, or if a working
  * leader's term is at least that high.
  */
 export function election(trace: Trace, frame: Frame): Situation | null {
   if (!frame.servers.some(({ role }) => role.endsWith('candidate'))) return null;
-  const able = frame.servers.filter((one) => reachesMajority(frame, one));
+  const able = frame.servers.filter((one) => reachesMajority(frame, one) && !isShutOut(frame, one));
   const term = Math.max(...able.map((one) => one.term));
   const asking = able.filter((one) => one.role.endsWith('candidate') && one.term === term);
   if (asking.length === 0 || term <= (ableLeaderOf(frame)?.term ?? -1)) return null;

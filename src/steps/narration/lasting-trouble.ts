@@ -26,6 +26,8 @@ const SYMPTOMS: readonly Usual['type'][] = [
   'heartbeats',
   'stream',
   'away',
+  'termStays',
+  'ignored',
   'brokenLink',
   'catchingUp',
   'copying',

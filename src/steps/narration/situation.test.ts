@@ -155,6 +155,21 @@ test('candidates in a minority are no split vote', () => {
   expect(typesOf(trace, 200, 3000)).toEqual(['cutOff', 'away', 'termClimbs']);
 });
 
+test('PreVote gets the credit when an isolated server stays in its term', () => {
+  const options = { ...defaultRunConfig().options, preVote: true };
+  const trace = ledTrace([100, { type: 'setOptions', options }], [200, { type: 'isolate', server: 4 }]);
+  expect(typesOf(trace, 200, 1200)).toEqual(['cutOff', 'away', 'termStays']);
+});
+
+test('Sticky leader gets the credit even if one removed server denies the other its vote', () => {
+  const link = decodeRun('AfqoZ-7QYH__6vpH0vS9SxyA5Mc');
+  assert(link.ok, 'the link can be read');
+  const run = link.value as Run;
+  const action = { type: 'setOptions', options: { ...run.config.options, stickyLeader: true } } as const;
+  const trace = createTrace({ ...run, actions: [...run.actions, { at: 1045 * MILLISECOND, action }] });
+  expect(typesOf(trace, 1200, 2000)).toEqual(['ignored']);
+});
+
 test('a write is lost once it is overwritten, and not before', () => {
   const trace = ledTrace(...CUT, write(400, 1), [9000, { type: 'heal' }], crash(12_000, 5));
   expect(said(trace, 8999)).toMatchInlineSnapshot(

@@ -1,11 +1,13 @@
 /** Describes the cluster's overall state, apart from any activity: who the leader is, and who can reach whom. */
 import { isMember, isQuorum, type ServerId } from '../../engine/cluster-model';
+import { isOptionOn } from '../../engine/protocols/raft/effective-options';
+import type { RaftOptions } from '../../engine/raft';
 import { isLinkCut } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { ableLeaderOf, isUp, leadersOf, reachesMajority, talksTo } from '../../engine/trace/reach';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
-import { firstSpan, lastReigns } from './elections';
+import { firstSpan, isShutOut, lastReigns } from './elections';
 
 /** Describes a cluster that has no working majority, several leaders, or a leader that's cut off. Otherwise null. */
 export function withoutOneLeader(trace: Trace, frame: Frame): Situation | null {
@@ -47,12 +49,19 @@ export function routine(trace: Trace, frame: Frame): Situation {
   }
   const followers = frame.servers.filter((one) => one !== leader && isMember(leader.configuration, one.id));
   const away = followers.filter((one) => !(isUp(one) && talksTo(frame, one.id, leader.id)));
-  const climbing = away.filter((one) => isUp(one) && one.term > leader.term && !reachesMajority(frame, one));
+  const stranded = away.filter((one) => isUp(one) && !reachesMajority(frame, one));
+  const climbing = stranded.filter(({ term }) => term > leader.term);
   if (climbing.some(({ role }) => role === 'candidate') && !frame.options.preVote)
     return { type: 'termClimbs', servers: climbing.map(({ id }) => id) };
+  if (stranded.some(({ role }) => role === 'precandidate') && isOptionOn(frame.options as RaftOptions, 'preVote'))
+    return { type: 'termStays', servers: stranded.map(({ id }) => id) };
   const how = (['crashed', 'paused'] as const).find((one) => away.every(({ status }) => status === one));
   if (away.length > 0)
     return { type: 'away', servers: away.map(({ id }) => id), how: how ?? 'unreachable', leader: leader.id };
+  const ignored = frame.servers.filter(
+    (one) => one.role === 'candidate' && isUp(one) && talksTo(frame, one.id, leader.id) && isShutOut(frame, one),
+  );
+  if (ignored.length > 0) return { type: 'ignored', servers: ignored.map(({ id }) => id), leader: leader.id };
   const decidedAt = firstSpan(trace, leader, 'leader')?.from;
   if (followers.length === 0) return { type: 'alone', leader: leader.id, decidedAt };
   const isBusy = frame.clients.some(({ interval }) => interval > 0);

@@ -1,7 +1,7 @@
 /** Checks every sentence against what happened in its run. The checks are in `src/testing/narration`. */
 import { describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../../content/scenarios';
-import { MILLISECOND as MS, type Run, SECOND } from '../../engine/sim';
+import { defaultRunConfig, MILLISECOND as MS, type Run, SECOND } from '../../engine/sim';
 import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
 import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Situation } from '../../i18n/situation-text-params';
@@ -80,6 +80,19 @@ test('every claim about an event is checked, and is true', () => {
     }
   }
   expect([...unchecked]).toEqual([]);
+});
+
+test.each([
+  [200.001, 90, 'between S1 and S2'],
+  [200.001, 40, 'from S2 to S1'],
+  [250, 90, 'from S2 to S1'],
+])('if the way back is slowed at %d ms to %i ms, the sentence says “%s”', (at, latency, phrase) => {
+  const taking = (time: number) => ({ ...defaultRunConfig().network, latency: { min: time * MS, max: time * MS } });
+  const trace = ledTrace(
+    [200, { type: 'setLink', from: 1, to: 2, quality: taking(90) }],
+    [at, { type: 'setLink', from: 2, to: 1, quality: taking(latency) }],
+  );
+  expect(narrationAt(trace, (at + 1) * MS).says).toContain(phrase);
 });
 
 type Case = keyof typeof HARD_CASES;

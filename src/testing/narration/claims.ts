@@ -212,6 +212,16 @@ const SITUATIONS: { readonly [Type in Situation['type']]: (facts: Of<Type>, past
     'they hold elections': servers.some((id) => serverOf(past, id).role === 'candidate'),
     'each one raises the term': !past.now.options.preVote,
   }),
+  termStays: ({ servers }, past) => ({
+    'they are cut off': servers.every((id) => runs(past.now, id) && !hasQuorum(past.now, id)),
+    'they ask for pre-votes': servers.some((id) => serverOf(past, id).role === 'precandidate'),
+    'PreVote is on': past.now.options.preVote,
+  }),
+  ignored: ({ servers, leader }, past) => ({
+    'they were removed': servers.every((id) => !votersOf(serverOf(past, leader).configuration).includes(id)),
+    'they ask for votes': servers.every((id) => serverOf(past, id).role === 'candidate'),
+    'the option protects the leader': past.now.options.stickyLeader && leads(past, leader),
+  }),
   returning: ({ server, term, leader }, past) => ({
     'it is back': cameBackAhead(past, server, leader) && answers(past.now, leader, server),
     'in this term': serverOf(past, server).currentTerm === term,

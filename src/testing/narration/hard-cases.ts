@@ -5,7 +5,7 @@
 import { type Action, defaultRunConfig } from '../../engine/sim';
 import type { ActionAt } from '../runs/led-trace';
 
-const { network, timing } = defaultRunConfig();
+const { network, options, timing } = defaultRunConfig();
 
 const crash = (at: number, server: number): ActionAt => [at, { type: 'crash', server }];
 const restart = (at: number, server: number): ActionAt => [at, { type: 'restart', server }];
@@ -150,6 +150,11 @@ export const RARE_RUNS: Record<string, ActionAt[]> = {
   oneWayLinks: [crash(150, 4), crash(151, 5), ...cutTo(1, 2), [210, { type: 'cut', from: 2, to: 3 }]],
   threeSides: [[200, { type: 'partition', groups: [[1, 2], [3]] }]],
   oneLeaves: [keepOnly(200, 1, 2, 3, 4)],
+  twoAreIgnored: [
+    [100, { type: 'setOptions', options: { ...options, stickyLeader: true } }],
+    keepOnly(200, 1, 2, 3, 4),
+    keepOnly(300, 1, 2, 3),
+  ],
   allButOneLeave: [5, 4, 3, 2].flatMap((id, i) => [
     keepOnly(100 + 100 * i, ...[1, 2, 3, 4].slice(0, id - 1)),
     crash(170 + 100 * i, id),

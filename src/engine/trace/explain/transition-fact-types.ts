@@ -83,6 +83,8 @@ export interface TransitionFacts {
   readonly command: string;
   /** Whether the operation that a client starts or finishes is an increment, such as x++. */
   readonly isIncrement: boolean;
+  /** Whether an action on a link completes the same change in both directions. */
+  readonly isBothWays: boolean;
   /** The key of a read. For a read through the log, it's set only in the client's own transitions. */
   readonly key: string;
   readonly message: Packet['type'];
@@ -193,6 +195,7 @@ export const EMPTY_TRANSITION_FACTS: TransitionFacts = {
   client: 0,
   command: '',
   isIncrement: false,
+  isBothWays: false,
   key: '',
   message: 'AppendEntries',
   heartbeat: false,

@@ -4,6 +4,7 @@ import { isHeartbeat, mayLoseWritesWithout } from '../../raft';
 import {
   hostsWithElectionTimer,
   MILLISECOND,
+  type Microseconds,
   type Packet,
   type Run,
   type SimulatedCluster,
@@ -109,7 +110,7 @@ function leaderIn(packet: Extract<Packet, { type: 'ClientResponse' }>): ServerId
 }
 
 function actionFacts(
-  { action, before, events }: Transition,
+  { at, action, before, events }: Transition,
   cluster: SimulatedCluster,
   run: Run | null,
 ): PartialTransitionFacts {
@@ -135,7 +136,9 @@ function actionFacts(
     case 'setNetwork':
       return { quality: action.quality };
     case 'setLink':
-      return { server: action.from, other: action.to, quality: action.quality };
+      return { server: action.from, other: action.to, quality: action.quality, isBothWays: isBothWays(run, at) };
+    case 'repair':
+      return { server: action.from, other: action.to, isBothWays: isBothWays(run, at) };
     case 'setTiming':
       return { timing: action.timing };
     case 'setDisk':
@@ -168,6 +171,14 @@ function actionFacts(
     default:
       return 'from' in action ? { server: action.from, other: action.to } : {};
   }
+}
+
+/** One command changes both directions of a link with two actions in a row. This detects the second one. */
+function isBothWays(run: Run | null, time: Microseconds): boolean {
+  const [first, second] = run?.actions.filter(({ at }) => time - MILLISECOND < at && at <= time).slice(-2) ?? [];
+  if (second === undefined || !('from' in first.action)) return false;
+  const reversed = { ...first.action, from: first.action.to, to: first.action.from };
+  return JSON.stringify(reversed) === JSON.stringify(second.action);
 }
 
 /** The reason to give if a request to this server had no effect. */

@@ -72,6 +72,10 @@ export const reasonTexts: ReasonTexts = {
   away: () => 'A leader needs only a majority of the voters to commit, so it doesn’t wait for the rest.',
   termClimbs: () =>
     'A server that gets no heartbeats times out and starts a new term. It can’t win without a majority, so it times out again.',
+  termStays: () =>
+    'With PreVote, a server starts a new term only after a majority says it could win. A server that’s cut off never gets those answers.',
+  ignored: () =>
+    'A removed server gets no heartbeats, so it keeps starting elections. Servers that have a working leader ignore its requests and don’t adopt its term.',
   returning: () => `Every election starts a new term, even if nobody wins it. ${STEPS_DOWN}`,
   disrupted: () => 'With PreVote, a server doesn’t increase its term while it’s cut off.',
   catchingUp: () => REPAIRS,

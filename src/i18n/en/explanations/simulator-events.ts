@@ -24,6 +24,8 @@ const you = (facts: TransitionFacts): string => party(facts.other);
 const message = (facts: TransitionFacts): string =>
   facts.heartbeat ? commonPhrases.heartbeat : commonPhrases.message[facts.message];
 const way = (facts: TransitionFacts): string => `from ${me(facts)} to ${you(facts)}`;
+const ways = (facts: TransitionFacts): string =>
+  facts.isBothWays ? `between ${you(facts)} and ${me(facts)}` : way(facts);
 
 const REASONS = {
   cut: 'the link is cut',
@@ -147,8 +149,8 @@ export const simulatorEventExplanations = {
   ),
   repair: words(
     (f) => `Can ${me(f)} reach ${you(f)}?`,
-    (f) => `The link ${way(f)} works again.`,
-    (f) => `The link ${way(f)} was repaired`,
+    (f) => `The link ${ways(f)} works again.`,
+    (f) => `The link ${ways(f)} was repaired`,
   ),
   heal: words(
     () => 'Which servers can reach each other?',
@@ -171,10 +173,10 @@ export const simulatorEventExplanations = {
     ({ quality: { latency, loss } }) => `Messages now take ${range(latency)}, and ${part(loss)} are lost`,
   ),
   setLink: words(
-    (f) => `What are the conditions on the link ${way(f)} now?`,
-    (f) => `Messages ${way(f)} ${travel(f)}`,
+    (f) => `What are the conditions on the link ${ways(f)} now?`,
+    (f) => `Messages ${ways(f)} ${travel(f)}`,
     (f) =>
-      `Messages ${way(f)} now take ${range(f.quality.latency)}${f.quality.loss > 0 ? `, and ${part(f.quality.loss)} are lost` : ''}`,
+      `Messages ${ways(f)} now take ${range(f.quality.latency)}${f.quality.loss > 0 ? `, and ${part(f.quality.loss)} are lost` : ''}`,
   ),
   drop: words(
     () => 'What happened to the message?',

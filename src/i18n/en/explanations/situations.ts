@@ -85,6 +85,9 @@ export const situationSentences: SituationTexts['sentences'] = {
   stream: ({ leader }) => `${server(leader)} is the leader and replicates each write to the followers.`,
   away: ({ servers: ids, how, leader }) => `${few(ids)} ${AWAY[how]}, but ${server(leader)} still has a majority.`,
   termClimbs: ({ servers: ids }) => `${few(ids)} cut off. Each failed election pushes the term higher.`,
+  termStays: ({ servers: ids }) => `${few(ids)} cut off, but PreVote keeps the term from rising.`,
+  ignored: ({ servers: ids, leader }) =>
+    `${few(ids, 'was', 'were')} removed. With “${booleanOptionNames.stickyLeader}” on, ${server(leader)} ignores ${ids.length === 1 ? 'its' : 'their'} vote requests.`,
   returning: ({ server: id, term, leader }) =>
     `${server(id)} is back in term ${term}, which puts it ahead of the leader, ${server(leader)}.`,
   disrupted: ({ server: id, leader }) =>

@@ -25,6 +25,8 @@ const you = (facts: TransitionFacts): string => party(facts.other);
 const message = (facts: TransitionFacts): string =>
   facts.heartbeat ? commonPhrases.heartbeat : commonPhrases.message[facts.message];
 const way = (facts: TransitionFacts): string => `${me(facts)} 到 ${you(facts)} 的链路`;
+const ways = (facts: TransitionFacts): string =>
+  facts.isBothWays ? `${you(facts)} 和 ${me(facts)} 之间` : `${me(facts)} 到 ${you(facts)} `;
 
 const REASONS = {
   cut: '链路已切断',
@@ -136,8 +138,8 @@ export const simulatorEventExplanations: typeof en = {
   ),
   repair: words(
     (f) => `${me(f)} 能把消息送到 ${you(f)} 吗？`,
-    (f) => `${way(f)}恢复畅通。`,
-    (f) => `${way(f)}恢复畅通`,
+    (f) => `${ways(f)}的链路恢复畅通。`,
+    (f) => `${ways(f)}的链路恢复畅通`,
   ),
   heal: words(
     () => '谁能与谁通信？',
@@ -160,10 +162,10 @@ export const simulatorEventExplanations: typeof en = {
     ({ quality: { latency, loss } }) => `消息现在要走 ${range(latency)}，丢失 ${formatPercent(loss)}`,
   ),
   setLink: words(
-    (f) => `${way(f)}现在状况如何？`,
-    (f) => `从 ${me(f)} 到 ${you(f)} 的消息${travel(f)}`,
+    (f) => `${ways(f)}的链路现在状况如何？`,
+    (f) => `${ways(f)}的消息${travel(f)}`,
     (f) =>
-      `${me(f)} 到 ${you(f)} 的消息现在要走 ${range(f.quality.latency)}${f.quality.loss > 0 ? `，丢失 ${formatPercent(f.quality.loss)}` : ''}`,
+      `${ways(f)}的消息现在要走 ${range(f.quality.latency)}${f.quality.loss > 0 ? `，丢失 ${formatPercent(f.quality.loss)}` : ''}`,
   ),
   drop: words(
     () => '这条消息怎么了？',

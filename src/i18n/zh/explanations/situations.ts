@@ -81,6 +81,9 @@ export const situationSentences: SituationTexts['sentences'] = {
   stream: ({ leader }) => `${server(leader)} 是领导者，把每次写入都复制给跟随者。`,
   away: ({ servers: ids, how, leader }) => `${few(ids)}${AWAY[how]}，不过 ${server(leader)} 仍有多数派。`,
   termClimbs: ({ servers: ids }) => `${few(ids)}被隔离了。每次选举失败，任期都会再涨一次。`,
+  termStays: ({ servers: ids }) => `${few(ids)}被隔离了，但有了 PreVote，任期不会上涨。`,
+  ignored: ({ servers: ids, leader }) =>
+    `${few(ids)}已被移除。有了“${booleanOptionNames.stickyLeader}”，${server(leader)} 不受干扰。`,
   returning: ({ server: id, term, leader }) =>
     `${server(id)} 带着任期 ${term} 回来了，比领导者 ${server(leader)} 的还高。`,
   disrupted: ({ server: id, leader }) => `${server(id)} 带着更高的任期回来，迫使领导者 ${server(leader)} 退位。`,
