@@ -84,7 +84,12 @@ function logNotes(step: AnyTransition, wording: SequenceWording): SequenceNote[]
   const texts = wording.texts.note;
   const notes: SequenceNote[] = [];
   const deleted = change.truncatedEntriesOf(step)?.lost ?? wording.kit.deletedIn?.(step) ?? [];
-  if (deleted.length > 0) notes.push({ kind: 'fault', text: texts.deletes(entriesLabel(deleted, wording)) });
+  if (deleted.length > 0) {
+    const [{ term, command }] = deleted;
+    // Only its term tells a no-op from the one that replaces it.
+    const needsTerm = wording.kit.hasRoles && command.type === 'noop' && deleted.at(-1)?.term === term;
+    notes.push({ kind: 'fault', text: texts.deletes(entriesLabel(deleted, wording), needsTerm ? term : null) });
+  }
   // A recording may have no message that brings an entry.
   const added = step.recorded && step.flight === null ? change.appendedIndexRange(step) : null;
   const appended = added && after?.log ? entriesBetween(after.log, added.from, added.to) : [];

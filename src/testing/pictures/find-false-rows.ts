@@ -111,6 +111,7 @@ function isTrueNote(
   if (text.startsWith('deletes'))
     return (
       namesEntries(text, before.log, numbers[0], before.log.index) &&
+      (!text.includes('from term') || before.log.term === numbers.at(-1)) &&
       entryAt(after.log, numbers[0]) !== entryAt(before.log, numbers[0])
     );
   if (text.startsWith('becomes')) return after.role === 'leader' && numbers[0] === after.currentTerm;

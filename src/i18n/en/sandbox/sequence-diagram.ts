@@ -80,7 +80,8 @@ export const sequenceDiagramTexts = {
     wins: (term: number | null): string => (term === null ? 'becomes the leader' : `becomes leader, term ${term}`),
     stepsDown: (term: number | null): string => (term === null ? 'steps down' : `sees term ${term} and steps down`),
     appends: (entries: string): string => `appends ${entries}`,
-    deletes: (entries: string): string => `deletes ${entries}`,
+    deletes: (entries: string, term: number | null): string =>
+      `deletes ${entries}${term === null ? '' : ` from term ${term}`}`,
     commits: (entries: string): string => `commits ${entries}`,
     stuck: (entry: string, acks: number, all: number): string => `can’t commit ${entry} with ${acks} of ${all} acks`,
     heldBack: (entry: string, term: number): string =>

@@ -75,7 +75,7 @@ export const sequenceDiagramTexts: typeof en = {
     wins: (term) => (term === null ? '成为领导者' : `成为领导者，任期 ${term}`),
     stepsDown: (term) => (term === null ? '退位' : `发现任期 ${term}，退位`),
     appends: (entries) => `追加 ${entries}`,
-    deletes: (entries) => `删除 ${entries}`,
+    deletes: (entries, term) => `删除${term === null ? '' : `任期 ${term} 的`} ${entries}`,
     commits: (entries) => `提交 ${entries}`,
     stuck: (entry, acks, all) => `无法提交 ${entry}：${all} 个节点中只有 ${acks} 个确认`,
     heldBack: (entry, term) => `${entry} 已复制到多数节点，但它来自任期 ${term}，所以还不能提交`,
