@@ -310,12 +310,11 @@ export function openRecording(
   startSession(core, { run: trace.run, trace, scenario: null }, undoStackWithCurrent(core));
   const violation = violationBetween(trace, 0, trace.source.end);
   movePlayheadTo(core.playhead, mistakes[0]?.at ?? violation?.at ?? time);
-  showNotice(
-    core,
-    violation === null || mistakes.length > 0
-      ? { type: 'opened', name: trace.source.origin?.name ?? null }
-      : { type: 'broken', violation },
-  );
+  const { name = null, format } = trace.source.origin ?? {};
+  if (violation !== null && mistakes.length === 0) showNotice(core, { type: 'broken', violation });
+  // The reader asked to see this moment of the logs, and a notice would cover it on a phone.
+  else if (format === 'logs') patchAppState(core, 'view', { notice: null });
+  else showNotice(core, { type: 'opened', name });
   syncAfterSeek(core);
 }
 

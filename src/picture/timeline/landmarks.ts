@@ -19,7 +19,9 @@ function around<Item extends { readonly at: number }>(all: readonly Item[], axis
 export function placeLandmarks({ run, marks }: Trace, axis: TimeAxis, known: number): PlacedTimelineMarker[] {
   const actions = around(run.actions, axis, known).map(({ at, action }): TimelineMarker => {
     const moment = marks[byTime.left(marks, at)];
-    const { type = 'action', server = null, term = null } = moment?.at === at ? moment : {};
+    // In a recording, a server can start without having been seen to stop, which leaves no key moment.
+    const plain = action.type === 'restart' ? { ...action, term: null } : undefined;
+    const { type = 'action', server = null, term = null } = moment?.at === at ? moment : (plain ?? {});
     return { kind: action.type === 'cut' ? 'link' : type, at, server, term, from: 0, to: 0 };
   });
   const leaders = around(marks, axis, known).flatMap(({ type: kind, at, server, term }) =>

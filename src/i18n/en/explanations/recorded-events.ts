@@ -61,7 +61,7 @@ export const recordedEventExplanations = {
   ),
   sawAppend: words(
     (f) => `What is new in ${me(f)}’s log?`,
-    (f) => `${me(f)} now has ${entries(f)}.`,
+    (f) => `By now, ${me(f)} has ${entries(f)}.`,
     (f) => `${me(f)} appended ${entries(f)}`,
   ),
   sawTerm: words(

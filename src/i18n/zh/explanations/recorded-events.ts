@@ -61,7 +61,7 @@ export const recordedEventExplanations: typeof english = {
   ),
   sawAppend: words(
     (f) => `${me(f)} 的日志多了什么？`,
-    (f) => `${me(f)} 现在有了${entries(f)}。`,
+    (f) => `此时 ${me(f)} 已有${entries(f)}。`,
     (f) => `${me(f)} 追加了${entries(f)}`,
   ),
   sawTerm: words(
