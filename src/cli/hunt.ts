@@ -65,7 +65,8 @@ const MOVES_PER_ROUND = 20_000;
 
 const PROTOCOLS: readonly string[] = BUILT_IN_PROTOCOL_IDS;
 
-const UNCHECKED = 'The linearizability check skips local (stale) reads and may miss a violation when many operations on one key overlap.';
+const UNCHECKED =
+  'The linearizability check skips local (stale) reads and may miss a violation when many operations on one key overlap.';
 
 const HELP = `
 Looks for a run that breaks a safety property and prints a link to it. Exits with status 1 if it finds one.

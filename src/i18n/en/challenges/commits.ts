@@ -25,10 +25,10 @@ export const challengeTexts = {
   'figure-8': {
     ask: {
       overwritten:
-        'Entry {entry}, from term {old}, is on {holders} servers. Next, {leader} crashes before replicating more. Then {last} restarts and times out first.',
+        'Entry {entry}, from term {old}, is on {holders} servers. Next, {leader} crashes before replicating a new entry. Then {last} restarts and times out first.',
       committed:
         'Entry {entry}, from term {old}, is on {holders} servers. Next, {leader} replicates a new entry to a majority and crashes. Then {last} restarts and times out first.',
-      off: 'With one rule disabled, any majority commits an entry. Entry {entry} is on {holders} servers. Next, {leader} crashes before replicating more. Then {last} restarts and times out first.',
+      off: 'With one rule disabled, any majority commits an entry. Entry {entry} is on {holders} servers. Next, {leader} crashes before replicating a new entry. Then {last} restarts and times out first.',
     },
     parts: {
       committed: 'Does {leader} consider entry {entry} committed right now',

@@ -74,7 +74,7 @@ export const chapterCaptions = {
     through: {
       'two-phase-commit': 'Aborts every write until the network heals.',
       paxos: 'Continues on the larger side.',
-      zab: 'Continues. The old leader has stepped down.',
+      zab: 'Continues. The old leader is now a candidate.',
       raft: 'Continues. The old leader can’t commit.',
     },
     nobody: {

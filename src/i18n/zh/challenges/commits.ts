@@ -26,10 +26,10 @@ export const challengeTexts: typeof en = {
   'figure-8': {
     ask: {
       overwritten:
-        '任期 {old} 的条目 {entry} 在{holders}个节点上。接着领导者 {leader} 没再复制任何条目就宕机了，随后 {last} 重启并最先参选。',
+        '任期 {old} 的条目 {entry} 在{holders}个节点上。接着领导者 {leader} 还没把新条目复制出去就宕机了，随后 {last} 重启并最先参选。',
       committed:
         '任期 {old} 的条目 {entry} 在{holders}个节点上。接着 {leader} 把新条目复制到多数派后宕机，随后 {last} 重启并最先参选。',
-      off: '有一条规则被关闭：旧条目也数副本。条目 {entry} 在{holders}个节点上。接着 {leader} 没再复制任何条目就宕机了，随后 {last} 重启并最先参选。',
+      off: '有一条规则被关闭：旧条目也数副本。条目 {entry} 在{holders}个节点上。接着 {leader} 还没把新条目复制出去就宕机了，随后 {last} 重启并最先参选。',
     },
     parts: { committed: '{leader} 此刻认为条目 {entry} 已提交吗', survives: '它最终还在多数派上吗' },
     why: {

@@ -57,7 +57,7 @@ export const chapterCaptions: typeof en = {
     through: {
       'two-phase-commit': '网络恢复之前，写入一律中止。',
       paxos: '在节点多的一边继续工作。',
-      zab: '继续工作。旧领导者已经退位。',
+      zab: '继续工作。旧领导者已退位，正在参选。',
       raft: '继续工作。旧领导者什么也提交不了。',
     },
     nobody: {
