@@ -52,6 +52,7 @@ function labeledStage(texts: StageTexts, labels: Labels): StageTexts {
   const role = { leader, follower, candidate, precandidate: `${candidate}?` };
   return {
     ...texts,
+    labels,
     role,
     crashed,
     partition: (sides) => sides.map(names).join(' | '),
