@@ -218,7 +218,7 @@ describe('JSON', () => {
     expect(codeOf('{')).toBe('notJson');
     expect(codeOf('[]')).toBe('invalid');
     expect(codeOf('{"version":3}')).toBe('newer');
-    expect(codeOf('['.repeat(1_000_000))).toBe('notJson');
+    expect(codeOf('['.repeat(1_000_000))).toBe('tooDeep');
     expect(codeOf('{"version":1,"__proto__":{"seed":1}}')).toBe('invalid');
     expect(codeOf('{"version":1,"config":{"__proto__":{"servers":4}}}')).toBe('invalid');
   });
