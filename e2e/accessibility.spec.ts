@@ -201,6 +201,8 @@ test.describe('on a phone', () => {
     await page.locator('.server-card').getByRole('button', { name: en.app.few.more }).click();
     await page.getByRole('menuitem', { name: en.commands.inspector.label }).click();
     await expect(page.getByRole('dialog', { name: en.panels.panels.inspector })).toBeVisible();
+    // Axe mistakes a link to a `#` route for a skip link while it's scrolled out of view.
+    await page.getByRole('dialog').locator('.citation').scrollIntoViewIfNeeded();
     await check(page, 'the inspector');
   });
 });
