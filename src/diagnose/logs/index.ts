@@ -6,7 +6,12 @@ export { createArchiveUnpacker, type UnpackedTextSink } from './parse/unpack-arc
 export { buildLogReport, type LogReport } from './report/build-report';
 export { type ReportCaveat, reportCaveats } from './report/caveats';
 export type { EvidenceLines, LogFilePosition, LogLineReference } from './report/evidence-lines';
-export { groupFindingsByHeading, leadershipAsFinding, type ReportFinding } from './report/findings';
+export {
+  groupFindingsByHeading,
+  leadershipAsFinding,
+  mergeWarningsByMessage,
+  type ReportFinding,
+} from './report/findings';
 export type { RaftGroupReport } from './report/group-report';
 export { recordingAroundLine } from './report/log-excerpt-to-recording';
 export { type QuotedLogLine, QuotedLogLineReader } from './report/quoted-line-reader';

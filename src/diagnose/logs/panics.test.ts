@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { lectureFromJson } from '../../engine/share/lecture-file';
 import { runFromJson } from '../../engine/share/run-json';
 import { decodeRecording } from '../recordings';
-import { buildLogReport, LogFileReader, reportCaveats } from '.';
+import { buildLogReport, LogFileReader, mergeWarningsByMessage, reportCaveats } from '.';
 
 const ELECTION = '[2027-03-09T22:00:01.000Z INFO  raft::raft] became leader at term 3, raft_id: 11, term: 3';
 const CALM = Array(40).fill('[2027-03-09T23:00:00.000Z INFO  actix_web] GET /healthz 200');
@@ -31,6 +31,13 @@ test.each([
   ["db-1  | thread 'main' panicked at src/wal.rs:7:9:", 'db-2  | ready', 'db-1  | bad page'],
   [inDocker("thread 'main' panicked at src/wal.rs:7:9:"), inDocker('bad page')],
   [`[${TIME} ERROR qdrant::startup] Panic occurred in file src/wal.rs at line 7: bad page`],
+  [JSON.stringify({ timestamp: TIME, level: 'ERROR', fields: { message: 'Panic occurred in file a.rs: bad page' } })],
+  ["thread 'main' panicked at C:\\My Code\\wal.rs:7:9:", 'bad page'],
+  ["thread 'main' panicked at src/wal.rs:7:9:", '', 'bad page'],
+  ['fatal runtime error: bad page'],
+  ['SIGBUS: bad page'],
+  ['E270309 22:30:00.000000 1 util/log/logcrash/crash_reporting.go:188 [n1] 5 +panic: bad page'],
+  [JSON.stringify({ level: 'panic', ts: TIME, msg: '', reason: 'bad page' })],
 ])('a panic is shown with its reason: %s', (...lines) => {
   expect(messagesOf(...lines)).toEqual([expect.stringContaining('bad page')]);
 });
@@ -55,6 +62,25 @@ test('a line that only mentions panics is not one', () => {
 test('the message of a JSON record leaves out its other fields', () => {
   const record = { level: 'fatal', ts: TIME, caller: 'wal.go:7', msg: 'cannot sync', error: 'disk full' };
   expect(messagesOf(JSON.stringify(record))).toEqual(['cannot sync: disk full']);
+  expect(messagesOf(`${TIME} ${JSON.stringify(record)}`)).toEqual(['cannot sync: disk full']);
+});
+
+test('a JSON record keeps its level and time when its message mentions another time', () => {
+  const message = 'certificate expired at 2026-01-01T00:00:00.000Z';
+  for (const record of [
+    { level: 'fatal', ts: TIME, msg: message },
+    { '@level': 'fatal', '@timestamp': TIME, '@message': message },
+  ])
+    expect(reportWith(JSON.stringify(record)).findings).toMatchObject([{ message, at: Date.parse(TIME) }]);
+});
+
+test('records that differ only in their folded fields are merged, with all of their lines', () => {
+  const record = (msg: string, peer: string) => JSON.stringify({ level: 'fatal', ts: TIME, msg, peer });
+  const { findings } = reportWith(record('no route', 'a'), record('no disk', 'a'), record('no route', 'b'));
+  expect(mergeWarningsByMessage(findings)).toMatchObject([
+    { message: 'no route', times: 2, proof: [{ line: 42 }, { line: 44 }] },
+    { message: 'no disk', times: 1 },
+  ]);
 });
 
 const WIPED = 'to_commit 50 is out of range [last_index 0], raft_id: 11';

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import {
   groupFindingsByHeading,
   leadershipAsFinding,
+  mergeWarningsByMessage,
   type QuotedLogLine,
   type RaftGroupReport,
   type ReportFinding,
@@ -26,7 +27,7 @@ export function LogReportDialog({ opened }: { readonly opened: OpenedLogReport }
   const group = report.groups[chosen] ?? report.groups[0];
   const isOne = report.groups.length < 2;
   const { notable, warnings } = groupFindingsByHeading(
-    report.findings.filter((one) => isOne || one.group === null || one.group === group.name),
+    mergeWarningsByMessage(report.findings).filter((one) => isOne || one.group === null || one.group === group.name),
   );
   const copy = () =>
     navigator.clipboard?.writeText(reportToMarkdown(report, group, words)).then(

@@ -38,7 +38,7 @@ const SIGNS = [
   .map(quoted)
   .join('|');
 /** Since Rust 1.73, a panic's first line ends after its location. */
-const RUST_PANIC_HEADING = /\bpanicked at \S+:\d+:\s*$/;
+const RUST_PANIC_HEADING = /\bpanicked at .{1,500}:\d+:\s*$/;
 const HAS_SIGN = new RegExp(SIGNS);
 
 /** Warnings logged near these facts are kept. */
@@ -192,13 +192,14 @@ export class LogFileReader implements UnpackedTextSink {
       }
       const hasSign = HAS_SIGN.test(record);
       for (const one of this.containers.read(record)) {
-        if (one.from === this.panic?.from) this.finishPanic(file, one.message ?? one.text);
+        const message = one.message ?? one.text;
+        if (one.from === this.panic?.from && message !== '') this.finishPanic(file, message);
         const at = one.stamp === null ? null : this.calendar.timeOf(one.stamp);
         this.lastAt = at ?? this.lastAt;
         if (at !== null && (hasSign || one.stamp?.lacks !== 'date')) noteTime(file, number, at);
         const says = hasSign ? this.sentence(one, at, file, number) : null;
         const severity = logSeverityOf(one.text);
-        if (RUST_PANIC_HEADING.test(one.message ?? one.text)) {
+        if (RUST_PANIC_HEADING.test(message)) {
           this.finishPanic(file);
           this.panic = { ...one, line: number };
           continue;

@@ -68,6 +68,8 @@ const NAME_PREFIXES: readonly RegExp[] = [
 /** The prefixes added by container runtimes ("… stdout F …"), and by journald and syslog (time, host, and program). */
 const TIMESTAMP_PREFIXES: readonly RegExp[] = [
   /^\S+ std(?:out|err) [FP] ()/,
+  // The time that `kubectl logs --timestamps` puts before a JSON record.
+  /^\d{4}-\d\d-\d\dT\S+ (?=\{")()/,
   /^(?:<\d+>\d? ?)?(?:\w{3} )?(?:\w{3} +\d{1,2} (?:\d{4} )?[\d:.]+|\d{4}-\d\d-\d\d[T ][\d:.,]+(?: ?(?:Z|UTC|[A-Z]{3,4}|[+-]\d\d:?\d\d))?|1\d{9}\.\d+) ([\w.-]+) [\w.@/-]+(?:\[\d+\]:|:| \d+ - -) /,
 ];
 
@@ -180,8 +182,10 @@ export class LogLineUnwrapper {
       return within.length > 0 ? within : [{ text: JSON.stringify(value), stamp, from }];
     }
     const lines = this.inner(plain(textOf(fields.get(key))), null, from);
+    // In a record that the program wrote itself, a time in the message is only something that the message mentions.
+    const isFromProgram = stamp !== null && ((key === 'msg' && fields.has('level')) || fields.has('@level'));
     return lines.map((line) => {
-      if (line.stamp !== null) return { ...line, stamp: preferredTimestamp(line.stamp, stamp) };
+      if (line.stamp !== null && !isFromProgram) return { ...line, stamp: preferredTimestamp(line.stamp, stamp) };
       let { text } = line;
       for (const [name, field] of Object.entries(value)) {
         if (name.toLowerCase() !== key && name.toLowerCase() !== time)

@@ -35,13 +35,14 @@ export interface ReportedWarning extends LogFilePosition {
 }
 
 /** A regular expression that prefilters for lines with a severity of warning or worse. */
-export const SEVERITY_PATTERN = String.raw`WARN|ERR|FATAL|PANIC|CRIT|[Ww]arn|[Ee]rr(?:or)? ?[\]>"\\\t]|(?:=|level"?: ?)[Ee]rr|[Ff]atal|[Pp]anic|[Cc]rit| [WEC] \| |[WEF]\d{4}(?:\d\d)? \d\d:`;
+export const SEVERITY_PATTERN = String.raw`WARN|ERR|FATAL|PANIC|CRIT|[Ww]arn|[Ee]rr(?:or)? ?[\]>"\\\t]|(?:=|level"?: ?)[Ee]rr|[Ff]atal|[Pp]anic|[Cc]rit|SIG[A-Z]+: | [WEC] \| |[WEF]\d{4}(?:\d\d)? \d\d:`;
 
 const LEVELS = 'trace|debug|info(?:rmation)?|notice|warn(?:ing)?|err(?:or)?|crit(?:ical)?|fatal|d?panic';
 /** The first pattern that matches gives the level. */
 const LEVEL_PATTERNS: readonly RegExp[] = [
-  /^(?:\[?\d[\d/:.,+TZ -]{5,40}\]?\s)?(panic|fatal)(?: error)?: /,
+  /^(?:\[?\d[\d/:.,+TZ -]{5,40}\]?\s)?(panic|fatal|SIG(?:SEGV|BUS|ILL|ABRT))(?:(?: runtime)? error)?: /,
   /\bthread '[^']*' (?:\(\d+\) )?(panic)ked at /,
+  /\b(Panic) occurred in file /,
   new RegExp(String.raw`\blevel"?[=:] ?"?(${LEVELS})\b`, 'i'),
   /(?:^| )([DINWEC]) \| /,
   /(?:^|\s)([IWEF])\d{4}(?:\d\d)? \d\d:/,
@@ -56,10 +57,13 @@ const SEVERITIES: Readonly<Record<string, LogSeverity>> = {
   c: 'fatal',
   f: 'fatal',
   p: 'fatal',
+  // A signal, such as SIGBUS.
+  s: 'fatal',
 };
 
 /** Some loggers have no level above error, so only the message says that an error is fatal. */
-const SAYS_FATAL = /(?<!non-|non |not a )\bfatal (?:fault|error|exception)|\bpanic(?: occurred|ked at)\b/i;
+const SAYS_FATAL =
+  /(?<!non-|non |not a )\bfatal (?:fault|error|exception)|\bpanic(?:(?: has)? occurred|ked at)\b| \+panic: /i;
 
 export function logSeverityOf(text: string): LogSeverity | null {
   for (const pattern of LEVEL_PATTERNS) {
@@ -105,7 +109,7 @@ export class WarningCollector {
     const warning = {
       severity,
       text: copyOf(text),
-      message: copyOf(shortened(message)),
+      message: copyOf(shortened(message) || text),
       key,
       line,
       at,

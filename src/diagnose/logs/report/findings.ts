@@ -130,6 +130,17 @@ export function groupFindingsByHeading(
   };
 }
 
+/** Merges warnings that would look the same when only their messages are shown. */
+export function mergeWarningsByMessage(findings: readonly ReportFinding[]): ReportFinding[] {
+  const alike = groupBy(findings, (one) => (one.type === 'warning' ? `${one.severity} ${one.message}` : one));
+  return [...alike.values()].map(([first, ...rest]) => {
+    if (first.type !== 'warning') return first;
+    const times = rest.reduce((sum, one) => sum + (one.type === 'warning' ? one.times : 0), first.times);
+    const proof = toEvidenceLines(first, ...rest, ...[first, ...rest].flatMap((one) => one.proof));
+    return { ...first, times, proof };
+  });
+}
+
 /** The ways that a leadership can end without anyone asking for it. */
 const UNREQUESTED_ENDS: ReadonlySet<LeadershipPeriod['end']> = new Set([
   'lostQuorum',
