@@ -20,6 +20,12 @@ test('two-phase commit waits for its coordinator, and a link keeps what was done
   ).toHaveCount(4);
   expect(await accessibilityViolations(page)).toEqual([]);
 
+  // The build has no preview page to link to.
+  await runPaletteCommand(page, en.commands.share.label);
+  await expect(page.getByRole('textbox', { name: en.panels.share.address, exact: true })).toBeVisible();
+  await expect(page.getByRole('textbox', { name: en.panels.share.preview })).toHaveCount(0);
+  await page.keyboard.press('Escape');
+
   await page.getByRole('button', { name: `S1, ${en.protocolStage.status.crashed}` }).click();
   await page.getByRole('button', { name: en.app.few.restart(1) }).click();
   await page.getByRole('button', { name: en.app.transport.play, exact: true }).first().click();

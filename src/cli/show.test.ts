@@ -40,3 +40,7 @@ test('a link to a built-in scenario gives its run', async () => {
     expect.stringContaining('unknown scenario'),
   ]);
 });
+
+test.each(['figure-8.html', 'figure-8.zh.html'])('so does its preview link, %s', async (page) => {
+  expect(await show(`https://example.org/raft/s/${page}`)).toEqual(await show('#scenario=figure-8'));
+});

@@ -29,8 +29,13 @@ export function linkFragmentOf(text: string): string | null {
   if (line.length > RUN_LIMITS.link + ADDRESS || /[\s"]/.test(line)) return null;
   const at = line.indexOf('#');
   if (at >= 0) return line.slice(at + 1);
+  const scenario = PREVIEW_PAGE.exec(line)?.[1];
+  if (scenario !== undefined) return `scenario=${scenario}`;
   return FIELD.test(line) ? line : null;
 }
+
+/** A scenario's link with a preview image, which has no fragment and redirects to `#scenario=`. */
+const PREVIEW_PAGE = /^https?:\/\/.*\/s\/([\w-]+)(?:\.[a-z]{2})?\.html$/;
 
 const FIELD = /(?:^|#)(?:run|scenario|seed|servers|protocol)=/;
 

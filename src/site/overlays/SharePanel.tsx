@@ -84,12 +84,12 @@ const LazyOtherWays = lazyComponent<OtherWaysToShareProps>(
 /** Preview pages exist only on the hosted site. */
 const IS_HOSTED = import.meta.env.PROD && import.meta.env.MODE !== 'single' && location.protocol.startsWith('http');
 
-/** A link that other sites can preview with a picture. Only scenarios have one. */
+/** A link that other sites can preview with a picture. Only Raft's scenarios, whose names have no prefix, have one. */
 function PreviewLink() {
   const { share } = useTexts(DIALOG_TEXTS).app;
   const { language } = useTexts();
   const scenario = useAppState((state) => state.session.scenario);
-  if (scenario === null || !IS_HOSTED) return null;
+  if (scenario === null || scenario.includes('/') || !IS_HOSTED) return null;
   const page = `s/${scenario}${languageSuffix(language)}.html`;
   return (
     <>
