@@ -16,6 +16,7 @@ import { isTerse } from '../stage/layout/layout-needs';
 import type { LogsLayout, TableLayout } from '../stage/layout/stage-layout';
 import type { LogCellPosition } from '../stage/scene/decision-to-show';
 import type { StageScene } from '../stage/scene/stage-scene';
+import { isInBlindSpot } from '../stage/scene/veil';
 import { commitBarsOf } from './commit-bars';
 import { commandIn, entryMark, labelOfEntry, termIn } from './entry-marks';
 import { isCountable, snapshotsOf } from './log-columns';
@@ -321,7 +322,10 @@ function rowMarks(
   const room = 2 * (left - x) - 8;
   const text = fitName(scene.nameOf(id), room, font);
   const name: Mark =
-    role === 'leader' && status !== 'crashed' && scene.shows('roles')
+    role === 'leader' &&
+    status !== 'crashed' &&
+    scene.shows('roles') &&
+    !isInBlindSpot(scene.trace, id, 'state', scene.time)
       ? {
           type: 'pill',
           key: `leading row ${id}`,

@@ -31,7 +31,8 @@ export interface MessageLine {
   readonly reach: number;
   /** The lane above the partition line that stopped the message, or 0 if none did. */
   readonly rail: number;
-  readonly fate: 'flying' | 'arrived' | 'lost';
+  /** In a cluster's log files, a message without a logged reply may still have arrived, so its fate is unknown. */
+  readonly fate: 'flying' | 'arrived' | 'lost' | 'unknown';
 }
 
 /** State kept while reading transitions in order. */
@@ -93,7 +94,8 @@ function finish(
   const whole = Math.max(1, flight.arrivesAt - flight.sentAt);
   const reach = Math.min(1, Math.max(0, (at - flight.sentAt) / whole));
   // A message delivered early by the reader ends now.
-  done(fate === 'arrived' ? { ...line, end: at, reach: 1, fate } : { ...line, reach, fate });
+  if (fate === 'arrived') done({ ...line, end: at, reach: 1, fate });
+  else done({ ...line, reach, fate: trace.source.origin?.format === 'logs' ? 'unknown' : fate });
 }
 
 function lineOf(trace: Trace, tracker: MessageLineTracker, flight: Flight): MessageLine | null {

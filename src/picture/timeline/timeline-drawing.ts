@@ -152,7 +152,8 @@ export function drawMessageLine(
   pen.lineTo(x, y);
   pen.stroke();
   pen.setLineDash([]);
-  if (line.fate !== 'lost' && !isHeartbeat && !line.response) drawArrowHead(pen, x - x1, y - y1, x, y, bold);
+  const isCutShort = line.fate === 'lost' || line.fate === 'unknown';
+  if (!isCutShort && !isHeartbeat && !line.response) drawArrowHead(pen, x - x1, y - y1, x, y, bold);
   if (line.fate === 'lost' && !isHeartbeat) drawCross(pen, palette, x, y);
 }
 

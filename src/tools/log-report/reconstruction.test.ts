@@ -1,16 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { recordingAroundLine } from '../../diagnose/logs';
 import { traceOfRecording } from '../../diagnose/recordings';
-import { extendTrace } from '../../engine/trace/trace-operations';
+import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
+import { extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { stagePicture } from '../../picture/stage/stage-picture';
+import { createMessageLineTracker, trackMessageLines } from '../../picture/timeline/message-lines';
 import { LAPTOP_STAGE } from '../../testing/pictures/chapter-films';
 import { loadScenario, type MemberLog, reportOn, SCENARIOS } from '../../testing/real-clusters/recorded-logs';
 
 const english = loadAllTextsSync('en');
 
 /** The picture at the start of each leadership in a report. */
-function electionsIn(logs: readonly MemberLog[]) {
+function electionsIn(logs: readonly MemberLog[], arrangement: 'rows' | 'ring' = 'rows') {
   const [group] = reportOn(logs).groups;
   return group.leaderships.map((leadership) => {
     const excerpt = recordingAroundLine(group, leadership);
@@ -18,12 +20,12 @@ function electionsIn(logs: readonly MemberLog[]) {
     const { recording } = excerpt.decoded;
     const trace = traceOfRecording(recording, 'logs', null, null, excerpt.blindSpots);
     extendTrace(trace, trace.source.end);
-    const moment = { trace, time: excerpt.at, view: { arrangement: 'rows' as const } };
+    const moment = { trace, time: excerpt.at, view: { arrangement } };
     const { marks } = stagePicture(moment, null, { size: LAPTOP_STAGE, texts: english.stage });
     const discs = marks.flatMap((mark) =>
       mark.type === 'server' ? { ...mark, node: recording.nodes[mark.id - 1] } : [],
     );
-    return { leadership, marks, discs };
+    return { leadership, marks, discs, trace, transitions: transitionsBetween(trace, 0, trace.source.end) };
   });
 }
 
@@ -56,5 +58,20 @@ describe('a picture reconstructed from log files', () => {
     const bands = marks.filter((mark) => mark.type === 'box' && mark.look === 'veil');
     expect(bands.map(({ key }) => key).sort()).toEqual(['veil 1', 'veil 1 start', 'veil 2 start', 'veil 3 start']);
     expect(marks.filter(({ key }) => key.startsWith('lost'))).toEqual([]);
+  });
+
+  test('doesn’t mark a silent server as the leader in the log table, or its messages as lost on the timeline', () => {
+    const { marks, trace, transitions } = electionsIn(loadScenario('etcd/kill-json').logs, 'ring')[1];
+    expect(marks.map(({ key }) => key).filter((key) => key.startsWith('leading row'))).toEqual(['leading row 3']);
+    const tracker = createMessageLineTracker();
+    const fates = new Set<string>();
+    for (const one of transitions) trackMessageLines(tracker, trace, one, ({ fate }) => fates.add(fate));
+    expect(fates).toEqual(new Set(['arrived', 'unknown']));
+  });
+
+  test('doesn’t use the simulator’s explanation of a crash, which says that the disk is safe', () => {
+    const [{ transitions }] = electionsIn(loadScenario('etcd/wiped-json').logs);
+    const crashes = transitions.filter(({ action }) => action?.type === 'crash');
+    expect(new Set(crashes.map(explanationTopicOf))).toEqual(new Set(['sawCrash']));
   });
 });

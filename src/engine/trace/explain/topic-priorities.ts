@@ -14,6 +14,7 @@ export type RecordingExplanationTopic =
   | 'sawAppend'
   | 'sawTerm'
   | 'sawSnapshot'
+  | 'sawCrash'
   | 'sawRestart'
   | 'sawReceive'
   | 'sawTick';
@@ -251,6 +252,7 @@ export const TOPIC_HOLD_DURATIONS: { readonly [T in ExplanationTopic]?: Microsec
   sawAppend: 40_000,
   sawTerm: 20_000,
   sawSnapshot: 60_000,
+  sawCrash: 120_000,
   sawRestart: 100_000,
   appendEntries: 0,
   // The duration is negative because this is routine, and should be the headline only if there's nothing else to say.

@@ -28,6 +28,7 @@ export function explanationTopicOf(transition: Transition): ExplanationTopic {
   if (action !== null) {
     // An action on another group, or on a server that does not exist, changes nothing.
     if (action.type === 'inGroup' || ('server' in action && server === null)) return 'quiet';
+    if (transition.recorded && action.type === 'crash') return 'sawCrash';
     return transition.recorded && action.type === 'restart' ? 'sawRestart' : topicOfAction(action.type, rules);
   }
   if (transition.recorded && transition.client === null) return topicOfRecorded(transition);

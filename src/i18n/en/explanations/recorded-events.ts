@@ -74,6 +74,11 @@ export const recordedEventExplanations = {
     (f) => `A snapshot replaces ${me(f)}’s log through entry ${f.base}.`,
     (f) => `${me(f)} has a snapshot up to entry ${f.base}`,
   ),
+  sawCrash: words(
+    (f) => `What happened to ${me(f)}?`,
+    (f) => `${me(f)} has stopped running.`,
+    (f) => `${me(f)} went down`,
+  ),
   sawRestart: words(
     (f) => `What does ${me(f)} remember?`,
     (f) => `${me(f)} has restarted in term ${f.term}.`,

@@ -74,6 +74,11 @@ export const recordedEventExplanations: typeof english = {
     (f) => `快照代替了 ${me(f)} 到 ${f.base} 为止的条目。`,
     (f) => `${me(f)} 有了到条目 ${f.base} 为止的快照`,
   ),
+  sawCrash: words(
+    (f) => `${me(f)} 怎么了？`,
+    (f) => `${me(f)} 停止运行了。`,
+    (f) => `${me(f)} 停止运行`,
+  ),
   sawRestart: words(
     (f) => `${me(f)} 还知道什么？`,
     (f) => `${me(f)} 回来了，处于任期 ${f.term}。`,
