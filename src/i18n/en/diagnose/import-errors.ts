@@ -83,7 +83,7 @@ export const recordingImportTexts = {
   badge: (name: string | null): string => `Recording: ${name ?? 'pasted text'}`,
   intro: (format: 'trace' | 'logs', name: string | null, lines: number): string =>
     format === 'logs'
-      ? `This view is reconstructed from ${name ?? 'the pasted text'} and shows only what the logs reveal. A server marked “?” logged nothing at this point, so it may be down. You can watch it but not change it.`
+      ? `This view is reconstructed from ${name ?? 'the pasted text'} and shows only what the logs reveal. You can watch it but not change it. A server marked “?” logged nothing at this point, so it may be down.`
       : `${name ?? 'The pasted text'} is a ${lines}-line recording in the raft-trace/1 format. You can watch it but not change it.`,
   /** Lists which recorded node each server stands for, starting with S1. */
   nodes: (nodes: readonly string[]): string => nodes.map((node, i) => `${server(i + 1)} = ${node}`).join(', '),

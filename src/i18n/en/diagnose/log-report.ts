@@ -277,7 +277,7 @@ const SLOW: Readonly<Record<Trouble, (server: string) => string>> = {
 };
 
 const READABLE =
-  'logs from etcd, Consul, Nomad, Vault, rqlite, CockroachDB, TiKV, Hyperledger Fabric, Kafka (KRaft), RabbitMQ, and ClickHouse Keeper, as well as raft-trace/1 recordings';
+  'logs from etcd, Consul, Nomad, Vault, rqlite, CockroachDB, TiKV, Qdrant, Hyperledger Fabric, Kafka (KRaft), RabbitMQ, and ClickHouse Keeper, as well as raft-trace/1 recordings';
 
 function aboutProgram({ name, protocol, ask, flag }: OtherProgram): string {
   if (flag !== undefined) return `It doesn’t record elections unless ${name} runs with ${flag}.`;
@@ -303,7 +303,7 @@ function refusal(file: string, f: UnreadableFileCause): string {
     case 'ownWords':
       return `${name} mentions leaders or elections, but its format isn’t supported. Raftarium can read ${READABLE}. Your own program can write a recording with a few lines of code (see docs/guides/trace.md).`;
     case 'noRaft':
-      return `No Raft log lines were recognized in ${name}. Raftarium can read ${READABLE}.`;
+      return `No Raft log lines were recognized in ${file || 'the text'}. Raftarium can read ${READABLE}.`;
     case 'tooDeep':
       return `${name} has JSON that’s nested more than ${MAX_JSON_DEPTH} levels deep, so those lines were skipped.`;
     case 'packed':

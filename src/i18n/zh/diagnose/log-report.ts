@@ -225,7 +225,7 @@ const SLOW: Readonly<Record<Trouble, string>> = {
 };
 
 const READABLE =
-  '可以读取 etcd、Consul、Nomad、Vault、rqlite、CockroachDB、TiKV、Hyperledger Fabric、Kafka（KRaft）、RabbitMQ 和 ClickHouse Keeper 的日志，以及 raft-trace/1 格式的记录';
+  '可以读取 etcd、Consul、Nomad、Vault、rqlite、CockroachDB、TiKV、Qdrant、Hyperledger Fabric、Kafka（KRaft）、RabbitMQ 和 ClickHouse Keeper 的日志，以及 raft-trace/1 格式的记录';
 
 function aboutProgram({ name, protocol, ask, flag }: Program): string {
   if (flag !== undefined) return `${name} 只有加上 ${flag} 运行，才会记录选举。`;
