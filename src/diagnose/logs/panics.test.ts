@@ -55,6 +55,28 @@ test('a panic is shown from a file that has nothing else', () => {
   expect(buildLogReport(reader).findings).toMatchObject([{ file: 1, message: 'panic: bad page' }]);
 });
 
+test.each([
+  ['panic: bad page', [{ servers: ['11'] }]],
+  [`[${TIME} ERROR qdrant] bad page`, []],
+])('a log without an election gets a report only if it has a fatal error: %s', (line, groups) => {
+  const reader = new LogFileReader();
+  reader.open('follower.log');
+  reader.feed(`${ELECTION.replace('leader', 'follower')}\n${line}`);
+  reader.close();
+  expect(buildLogReport(reader)).toMatchObject({ groups, findings: [{ message: line }] });
+});
+
+test('a JSON record with a nested message keeps its level and module', () => {
+  const record = (level: string, target: string, message: string) =>
+    JSON.stringify({ timestamp: TIME, level, fields: { message, 'log.line': 7 }, target });
+  const { groups, findings } = reportWith(
+    record('WARN', 'qdrant::consensus', 'no route'),
+    record('INFO', 'raft::raft', 'became leader at term 4, raft_id: 11, term: 4'),
+  );
+  expect(groups[0].leaderships).toMatchObject([{ term: 3 }, { server: '11', term: 4 }]);
+  expect(findings).toContainEqual(expect.objectContaining({ severity: 'warning', message: 'no route' }));
+});
+
 test('a line that only mentions panics is not one', () => {
   expect(messagesOf(`[${TIME} INFO  qdrant] abort on panic: false`)).toEqual([]);
 });
@@ -88,6 +110,7 @@ test.each([
   `[${TIME} ERROR qdrant::startup] Panic occurred in file src/raft_log.rs at line 2: ${WIPED}`,
   `thread 'consensus' panicked at '${WIPED}', src/raft_log.rs:2:9`,
   `thread 'consensus' panicked at src/raft_log.rs:2:9:\n${WIPED}`,
+  "thread 'consensus' panicked at src/raft_log.rs:2:9:\nto_commit 50 is out of range [last_index 0]",
 ])('a wiped disk is diagnosed from its panic: %s', (line) => {
   expect(reportWith(line).findings).toContainEqual(expect.objectContaining({ type: 'lostData', server: '11' }));
 });

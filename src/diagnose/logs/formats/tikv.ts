@@ -109,8 +109,9 @@ export const tikvLogFormat: ServerLogFormat = {
     const old = /\[region (\d+)\] (\d+) /.exec(text);
     const group = old?.[1] ?? parseLogField(text, 'region_id');
     const me = old?.[2] ?? parseLogField(text, 'raft_id');
-    // A panic isn't logged under the library's name.
-    if (me === null || (group === null && !/raft::raft|commit \d+ is out of range/.test(text))) return null;
+    // A panic isn't logged under the library's name, and it may not name the server.
+    if (/(?:to_|hs\.)commit \d+ is out of range/.test(text)) return { group, me: me ?? undefined };
+    if (me === null || (group === null && !text.includes('raft::raft'))) return null;
     return { group, me, text: old === null ? text.replace(/\["|raft::raft[\]:] /, `$&${me} `) : text };
   },
 };

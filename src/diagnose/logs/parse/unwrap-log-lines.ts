@@ -178,6 +178,13 @@ export class LogLineUnwrapper {
     const stamp = preferredTimestamp(time === undefined ? null : parseTimestamp(String(fields.get(time))), before);
     const from = writer ?? writerIn(fields);
     if (key === undefined) {
+      const { level, target } = value;
+      // Rust's tracing library nests the message in `fields`, apart from its level and module.
+      if (typeof level === 'string' && typeof target === 'string' && isRecord(value.fields))
+        return this.records(value.fields, stamp, from).map((line) => ({
+          ...line,
+          text: `${level} ${target}: ${line.text}`,
+        }));
       const within = [...fields.values()].flatMap((one) => this.records(one, stamp, from));
       return within.length > 0 ? within : [{ text: JSON.stringify(value), stamp, from }];
     }

@@ -82,7 +82,10 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     order,
     found.some(({ leaderships }) => leaderships.length > 0),
   );
-  const groups = found.length > 0 || notices.length === 0 ? found : [groupOfNotices(notices, servers)];
+  const groups =
+    found.length > 0
+      ? found
+      : placeholderGroups(notices.length > 0 ? notices : linesAroundFatalErrors(files, order, servers), servers);
   const times = groups.flatMap(({ first, last }) => (first === null || last === null ? [] : [first, last]));
   const writers = [
     ...order.happenings.flatMap(({ writer }) => (writer === UNKNOWN_LOG_WRITER ? [] : writer)),
@@ -152,16 +155,30 @@ const hasReportableEvents = ({
 }: RaftGroupReport): boolean =>
   program === 'trace' || leaderships.length + elections + searches.length + removals.length + losses.length > 0;
 
-/** Builds a placeholder group for logs in which only notices were recognized. */
-function groupOfNotices(notices: readonly ReportedNotice[], servers: ServerIdentities): RaftGroupReport {
-  const writers = notices.flatMap(({ server }) => server || []);
-  const group = { program: notices[0].program, name: null, runs: [[]], isCounted: false, servers: writers };
-  const span = logTimeSpan(notices.flatMap(({ at }) => at ?? []));
-  return {
-    ...buildRaftGroupReport(group, servers, { broken: [], mistakes: [], unclear: [] }),
-    ...span,
-    logsEnd: span.last,
-  };
+type RecognizedLine = Pick<ReportedNotice, 'program' | 'server' | 'at'>;
+
+/** A fatal error deserves a report even if the Raft lines around it show no election. */
+function linesAroundFatalErrors(
+  files: readonly ParsedLogFile[],
+  { happenings }: LoggedEventOrder,
+  servers: ServerIdentities,
+): RecognizedLine[] {
+  if (!files.some(({ warnings }) => warnings.all.some(({ severity }) => severity === 'fatal'))) return [];
+  return happenings.map(({ program, writer, at }) => ({
+    program,
+    server: writer === UNKNOWN_LOG_WRITER ? '' : servers.name(writer),
+    at,
+  }));
+}
+
+/** Builds a placeholder group for logs that have only notices or fatal errors to report. */
+function placeholderGroups(lines: readonly RecognizedLine[], servers: ServerIdentities): RaftGroupReport[] {
+  if (lines.length === 0) return [];
+  const writers = [...new Set(lines.flatMap(({ server }) => server || []))];
+  const group = { program: lines[0].program, name: null, runs: [[]], isCounted: false, servers: writers };
+  const span = logTimeSpan(lines.flatMap(({ at }) => at ?? []));
+  const report = buildRaftGroupReport(group, servers, { broken: [], mistakes: [], unclear: [] });
+  return [{ ...report, ...span, logsEnd: span.last }];
 }
 
 function recordedGroups(files: readonly ParsedLogFile[], servers: ServerIdentities): RaftGroupReport[] {
