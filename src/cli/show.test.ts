@@ -41,6 +41,16 @@ test('a link to a built-in scenario gives its run', async () => {
   ]);
 });
 
-test.each(['figure-8.html', 'figure-8.zh.html'])('so does its preview link, %s', async (page) => {
-  expect(await show(`https://example.org/raft/s/${page}`)).toEqual(await show('#scenario=figure-8'));
+test.each(['s/figure-8.html', 's/figure-8.zh.html?from=chat', 'embed.html?lang=zh&scenario=figure-8'])(
+  'so does its preview or embed link, %s',
+  async (page) => {
+    expect(await show(`https://example.org/raft/${page}`)).toEqual(await show('#scenario=figure-8'));
+  },
+);
+
+test('a link to another page is not mistaken for a missing file', async () => {
+  expect(await show('https://example.org/c/tour-1.html')).toEqual([
+    2,
+    expect.stringContaining("isn't a link to a run"),
+  ]);
 });

@@ -195,6 +195,7 @@ const unknownProtocol = (id: string) => errorResult(`unknown protocol "${id}"; $
 /** The link itself or the file's contents, and how error messages should refer to it. */
 export function readLinkOrFile(given: string, linkName: string): Result<{ text: string; name: string }> {
   if (linkFragmentOf(given) !== null && !existsSync(given)) return okResult({ text: given, name: linkName });
+  if (/^https?:\/\//.test(given)) return errorResult(`${given} isn't a link to a run or a scenario`);
   const file = readTextFile(given);
   return file.ok ? okResult({ text: file.value, name: given }) : file;
 }

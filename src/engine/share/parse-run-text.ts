@@ -31,11 +31,14 @@ export function linkFragmentOf(text: string): string | null {
   if (at >= 0) return line.slice(at + 1);
   const scenario = PREVIEW_PAGE.exec(line)?.[1];
   if (scenario !== undefined) return `scenario=${scenario}`;
-  return FIELD.test(line) ? line : null;
+  return FIELD.test(line) ? line : (EMBED_QUERY.exec(line)?.[1] ?? null);
 }
 
 /** A scenario's link with a preview image, which has no fragment and redirects to `#scenario=`. */
-const PREVIEW_PAGE = /^https?:\/\/.*\/s\/([\w-]+)(?:\.[a-z]{2})?\.html$/;
+const PREVIEW_PAGE = /^https?:\/\/.*\/s\/([\w-]+)(?:\.[a-z]{2})?\.html(?:\?|$)/;
+
+/** An embed also takes its parameters after a `?`. */
+const EMBED_QUERY = /(?:^|\/)embed(?:\.html)?\?(.+)/;
 
 const FIELD = /(?:^|#)(?:run|scenario|seed|servers|protocol)=/;
 
