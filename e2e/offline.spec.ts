@@ -323,6 +323,16 @@ test.describe('with the service worker', () => {
     await expect(page.getByText(offline.ready)).toBeVisible();
   });
 
+  test('Teach also refills a cache that was emptied during the first download', async ({ page, site }) => {
+    await writeServiceWorker(site.folder, NEVER);
+    await page.goto(`${site.host.url}#learn`);
+    await expect.poll(() => page.evaluate(() => caches.keys())).toHaveLength(1);
+    await page.evaluate(async () => caches.delete((await caches.keys())[0]));
+    await page.goto(`${site.host.url}#teach`);
+    await expect(page.getByText(en.teach.offline.ready)).toBeVisible();
+    expect(await page.evaluate(async () => (await caches.match('own-code.html'))?.ok)).toBe(true);
+  });
+
   test('a first visit spaces out its downloads until the Teach page is opened', async ({ page, site }) => {
     await writeServiceWorker(site.folder, { delayMs: 0, intervalMs: 1000 });
     const saved = () =>

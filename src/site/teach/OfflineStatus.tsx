@@ -30,8 +30,8 @@ async function saveSite(): Promise<Status> {
   if (installing) {
     installing.postMessage('hurry');
     await new Promise((done) => installing.addEventListener('statechange', done, { once: true }));
-    if (installing.state !== 'redundant') return 'ready';
   }
+  // Check even a new worker's cache, since another site may have emptied it during the download.
   const worker = registration.waiting ?? registration.active;
   if (!worker) return 'failed';
   const { port1, port2 } = new MessageChannel();
