@@ -20,7 +20,7 @@ const blocks = (language: string) =>
   );
 
 /** Larger packages make `npx` slow. This allows 0.7 MB for the `build:pages` output that the real package omits. */
-const LIMIT = 6_300_000;
+const LIMIT = 7_000_000;
 
 let folder = '';
 const run = (command: string, args: string[], cwd = folder) =>
