@@ -13,7 +13,7 @@ export interface Period {
 const FRESH_MS = 1000;
 
 const ELECTIONS: ReadonlySet<LogFactKind> = new Set(['timedOut', 'probed', 'stood', 'led', 'lostLeader']);
-const EXITS: ReadonlySet<LogFactKind> = new Set(['stopped', 'crashed', 'lostData']);
+export const EXITS: ReadonlySet<LogFactKind> = new Set(['stopped', 'crashed', 'lostData']);
 
 /** Facts that prove that a server was running, even when another server logged them. */
 const ACTS: ReadonlySet<LogFactKind> = new Set([
@@ -29,7 +29,7 @@ const ACTS: ReadonlySet<LogFactKind> = new Set([
 type TimedEvent = LoggedEvent & { readonly at: number };
 
 /** Clocks may disagree, so an event is never dated before the one that it follows. */
-function timed(run: readonly LoggedEvent[]): TimedEvent[] {
+export function timedEventsOf(run: readonly LoggedEvent[]): TimedEvent[] {
   let latest = -Infinity;
   return run.flatMap((event) => {
     if (event.at === null) return [];
@@ -51,8 +51,7 @@ export const isSignOfLife = (
  * A healthy cluster logs nothing either, so silence only makes a server's state unknown if it comes before the server's
  * first line, follows its exit, ends in a restart, or lasts through an election.
  */
-export function silencesOf(run: readonly LoggedEvent[], isServer: (id: string) => boolean): Period[] {
-  const events = timed(run);
+export function silencesOf(events: readonly TimedEvent[], isServer: (id: string) => boolean): Period[] {
   if (events.length === 0) return [];
   const signs = events.filter((event) => isSignOfLife(event, isServer));
   const elections = events.filter(({ kind }) => ELECTIONS.has(kind));
@@ -71,8 +70,8 @@ export function silencesOf(run: readonly LoggedEvent[], isServer: (id: string) =
 }
 
 /** The periods in which a server's Raft log may have grown past the last entry that a line mentioned. */
-export function unknownLogEndsOf(run: readonly LoggedEvent[], isServer: (id: string) => boolean): Period[] {
-  const mentions = timed(run).filter(({ isOwn, last, server }) => isOwn && last !== null && isServer(server));
+export function unknownLogEndsOf(events: readonly TimedEvent[], isServer: (id: string) => boolean): Period[] {
+  const mentions = events.filter(({ isOwn, last, server }) => isOwn && last !== null && isServer(server));
   return [-Infinity, ...mentions.map(({ at }) => at + FRESH_MS)]
     .map((from, i) => ({ from, to: mentions[i]?.at ?? Infinity }))
     .filter(({ from, to }) => from < to);

@@ -6,7 +6,7 @@ import { createRecordingDecoder, type RecordingDecodeResult } from '../../record
 import type { LeadershipPeriod } from '../analysis/leadership-periods';
 import type { LoggedEvent } from '../analysis/logged-event';
 import type { LogFactKind, LoggedLastEntry } from '../parse/log-facts';
-import { isSignOfLife, type Period, silencesOf, unknownLogEndsOf } from './blind-spots';
+import { EXITS, isSignOfLife, type Period, silencesOf, timedEventsOf, unknownLogEndsOf } from './blind-spots';
 import type { LogFilePosition } from './evidence-lines';
 import type { RaftGroupReport } from './group-report';
 
@@ -60,7 +60,8 @@ export function recordingAroundLine(
     .slice(0, MAX_SERVERS)
     .sort();
   const leaderships = group.leaderships.filter((one) => runs[one.run] === run);
-  const periodsOf = (find: typeof silencesOf) => nodes.map((node) => find(run, (id) => call(id) === node));
+  const timed = timedEventsOf(run);
+  const periodsOf = (find: typeof silencesOf) => nodes.map((node) => find(timed, (id) => call(id) === node));
   const silences = periodsOf(silencesOf);
   const spotsOf = (part: BlindSpot['part'], periods: readonly Period[][]) =>
     periods.flatMap((own, i) =>
@@ -180,7 +181,7 @@ class Writer {
     }
     if (kind === 'heard' || kind === 'rumoured') this.hear(one, t);
     const log = isOwn && last !== null ? this.log(node, last) : {};
-    if (kind === 'stopped' || kind === 'crashed' || kind === 'lostData') this.line(t, node, 'crash');
+    if (EXITS.has(kind)) this.line(t, node, 'crash');
     else if (kind === 'began') {
       const memory = term === null ? {} : this.remember(node, term);
       const commitIndex = last?.commit ?? 0;
