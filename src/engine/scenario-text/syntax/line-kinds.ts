@@ -5,6 +5,7 @@
 import { WORD_PLACEHOLDER } from './lesson-words';
 
 export const INVISIBLE = String.raw`[\u00ad\u200b\u200e\u200f\u2060\ufeff]`;
+const INDENTATION = new RegExp(String.raw`^(?:\s|${INVISIBLE})+`);
 
 /**
  * The characters that count as list bullets. The last two are the private-use characters that bullets pasted from
@@ -23,10 +24,7 @@ export const LIST_MARK = new RegExp(
  * it may be a sentence.
  */
 export function withUsualMarks(typed: string): string {
-  const line = typed
-    .replace(new RegExp(String.raw`^(?:\s|${INVISIBLE})+`), '')
-    .trimEnd()
-    .replaceAll('｛word｝', WORD_PLACEHOLDER);
+  const line = typed.replace(INDENTATION, '').trimEnd().replaceAll('｛word｝', WORD_PLACEHOLDER);
   const item = line.replace(LIST_MARK, '');
   if (/^[?？]/.test(item)) return `?${item.slice(1)}`;
   const sentence = /^(?:\\?>|[＞》〉﹥≫]|[»›](?=\s))(.*)/.exec(item);

@@ -28,9 +28,11 @@ const ANY_QUOTES = new RegExp(
 const inStraightQuotes = (text: string): string =>
   new RegExp(`^${QUOTED}$`).test(text) ? text : quote(text[0] === '«' ? text.slice(1, -1).trim() : text.slice(1, -1));
 
+const ALL_INVISIBLE = new RegExp(INVISIBLE, 'g');
+
 const inAscii = (text: string): string =>
   text
-    .replace(new RegExp(INVISIBLE, 'g'), '')
+    .replace(ALL_INVISIBLE, '')
     .replace(/[！-～]/g, (wide) => String.fromCharCode(wide.charCodeAt(0) - 0xfee0))
     .replace(/、/g, ',')
     .replace(/[‐‑−]/g, '-')
