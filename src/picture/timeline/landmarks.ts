@@ -15,6 +15,14 @@ function around<Item extends { readonly at: number }>(all: readonly Item[], axis
   return all.slice(Math.max(0, byTime.left(all, axis.from) - NEARBY), end);
 }
 
+/** A real server logs several lines as it starts, within about this many microseconds. */
+const STARTUP = 5_000_000;
+
+const repeatsStart = ({ kind, at, server, term }: TimelineMarker, all: readonly TimelineMarker[]) =>
+  kind === 'restart' &&
+  term === null &&
+  all.some((one) => one.kind === kind && one.server === server && one.at < at && at - one.at < STARTUP);
+
 /** Places the actions and new leaders up to the time `known`, from left to right. */
 export function placeLandmarks({ run, marks }: Trace, axis: TimeAxis, known: number): PlacedTimelineMarker[] {
   const actions = around(run.actions, axis, known).map(({ at, action }): TimelineMarker => {
@@ -27,7 +35,7 @@ export function placeLandmarks({ run, marks }: Trace, axis: TimeAxis, known: num
   const leaders = around(marks, axis, known).flatMap(({ type: kind, at, server, term }) =>
     kind === 'leader' ? { kind, at, server, term, from: 0, to: 0 } : [],
   );
-  const rows = [actions.filter(({ kind }) => kind !== 'leader'), leaders];
+  const rows = [actions.filter((mark) => mark.kind !== 'leader' && !repeatsStart(mark, actions)), leaders];
   return sort(
     rows.flatMap((row) => placeRow(row, axis, known)),
     ({ x }) => x,

@@ -5,9 +5,11 @@ import { explanationTopicOf } from '../../engine/trace/explain/transition-topics
 import { extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { stagePicture } from '../../picture/stage/stage-picture';
+import { placeLandmarks } from '../../picture/timeline/landmarks';
 import { createMessageLineTracker, trackMessageLines } from '../../picture/timeline/message-lines';
 import { LAPTOP_STAGE } from '../../testing/pictures/chapter-films';
 import { loadScenario, type MemberLog, reportOn, SCENARIOS } from '../../testing/real-clusters/recorded-logs';
+import { en } from '../../testing/wording';
 
 const english = loadAllTextsSync('en');
 
@@ -25,7 +27,7 @@ function electionsIn(logs: readonly MemberLog[], arrangement: 'rows' | 'ring' = 
     const discs = marks.flatMap((mark) =>
       mark.type === 'server' ? { ...mark, node: recording.nodes[mark.id - 1] } : [],
     );
-    return { leadership, marks, discs, trace, transitions: transitionsBetween(trace, 0, trace.source.end) };
+    return { leadership, marks, discs, ...moment, transitions: transitionsBetween(trace, 0, trace.source.end) };
   });
 }
 
@@ -67,6 +69,14 @@ describe('a picture reconstructed from log files', () => {
     const fates = new Set<string>();
     for (const one of transitions) trackMessageLines(tracker, trace, one, ({ fate }) => fates.add(fate));
     expect(fates).toEqual(new Set(['arrived', 'unknown']));
+  });
+
+  test('marks each server’s first start once, and doesn’t call it a restart', () => {
+    const [{ trace, time }] = electionsIn(loadScenario('etcd/kill-json').logs);
+    const labels = placeLandmarks(trace, { from: 0, to: time, left: 0, right: 1000 }, time)
+      .filter(({ mark }) => mark.kind !== 'leader')
+      .map(({ mark }) => en.tables.timeline.mark({ ...mark, others: 0 }).split(': ')[1]);
+    expect(labels.sort()).toEqual(['S1 starts up', 'S2 starts up', 'S3 starts up']);
   });
 
   test('doesn’t use the simulator’s explanation of a crash, which says that the disk is safe', () => {

@@ -62,7 +62,8 @@ const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextPa
     case 'crash':
       return `${somebody(id)} crashes`;
     case 'restart':
-      return `${somebody(id)} restarts`;
+      // The term is missing if a recording never showed the server stopping, so this may be its first start.
+      return `${somebody(id)} ${term === null ? 'starts up' : 'restarts'}`;
     case 'pause':
       return `${somebody(id)} pauses`;
     case 'resume':

@@ -81,8 +81,8 @@ export const recordedEventExplanations = {
   ),
   sawRestart: words(
     (f) => `What does ${me(f)} remember?`,
-    (f) => `${me(f)} has restarted in term ${f.term}.`,
-    (f) => `${me(f)} restarted`,
+    (f) => `${me(f)} has started up in term ${f.term}.`,
+    (f) => `${me(f)} started up`,
   ),
   sawTick: words(
     (f) => `What is ${me(f)} doing?`,

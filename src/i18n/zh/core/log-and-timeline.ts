@@ -28,7 +28,7 @@ const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextPa
     case 'crash':
       return `${somebody(id)} 宕机`;
     case 'restart':
-      return `${somebody(id)} 重启`;
+      return `${somebody(id)} ${term === null ? '启动' : '重启'}`;
     case 'pause':
       return `${somebody(id)} 暂停`;
     case 'resume':

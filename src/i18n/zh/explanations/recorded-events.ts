@@ -81,8 +81,8 @@ export const recordedEventExplanations: typeof english = {
   ),
   sawRestart: words(
     (f) => `${me(f)} 还知道什么？`,
-    (f) => `${me(f)} 回来了，处于任期 ${f.term}。`,
-    (f) => `${me(f)} 重启`,
+    (f) => `${me(f)} 已启动，处于任期 ${f.term}。`,
+    (f) => `${me(f)} 启动`,
   ),
   sawTick: words(
     (f) => `${me(f)} 在做什么？`,
