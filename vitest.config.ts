@@ -1,4 +1,5 @@
 import { randomInt } from 'node:crypto';
+import { setFlagsFromString } from 'node:v8';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 import { PREACT_ALIAS, SITE_URL_DEFINE } from './src/build/build-options.ts';
@@ -18,6 +19,9 @@ export default defineConfig(({ mode }) => {
   // Projects do not inherit the mode.
   if (mode === 'full') process.env.RAFTARIUM_FULL = '1';
   if (mode === 'golden') process.env.RAFTARIUM_GOLDEN = 'write';
+  // Short tests rarely repay the time that V8 spends on inlining, and its compiler competes with the workers for cores.
+  // Threads can't take V8's flags in `execArgv`.
+  if (mode !== 'full') setFlagsFromString('--no-turbo-inlining');
   return {
     define: SITE_URL_DEFINE,
     plugins: [react()],
