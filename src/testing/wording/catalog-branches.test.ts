@@ -65,7 +65,8 @@ type Say = (...values: readonly unknown[]) => unknown;
 const CATALOGS = import.meta.glob<Catalog>('../../i18n/{en,zh}/**/*.ts');
 
 /** The narrator's claims check its facts but not its words, so these are printed even if they have only one wording. */
-const NARRATION = /^(?:explanationTexts\.(?:situations|troubles)|reasonTexts|lectureTexts\.whatIf)\./;
+const NARRATION =
+  /^(?:explanationTexts\.(?:situations|troubles)|figureTexts\.situations|reasonTexts|lectureTexts\.whatIf)\./;
 
 /**
  * Arguments that a function's type allows but its callers never pass. Each pattern matches the function's name followed
