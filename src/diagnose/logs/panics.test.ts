@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { lectureFromJson } from '../../engine/share/lecture-file';
 import { runFromJson } from '../../engine/share/run-json';
 import { decodeRecording } from '../recordings';
-import { buildLogReport, LogFileReader, mergeWarningsByMessage, reportCaveats } from '.';
+import { buildLogReport, explainEmptyReport, LogFileReader, mergeWarningsByMessage, reportCaveats } from '.';
 
 const ELECTION = '[2027-03-09T22:00:01.000Z INFO  raft::raft] became leader at term 3, raft_id: 11, term: 3';
 const CALM = Array(40).fill('[2027-03-09T23:00:00.000Z INFO  actix_web] GET /healthz 200');
@@ -103,6 +103,17 @@ test('records that differ only in their folded fields are merged, with all of th
     { message: 'no route', times: 2, proof: [{ line: 42 }, { line: 44 }] },
     { message: 'no disk', times: 1 },
   ]);
+});
+
+test('a panic during startup is quoted, although there’s no Raft event to report', () => {
+  const reader = new LogFileReader();
+  reader.open('server.log');
+  reader.feed(`${TIME} INFO storage: Loading raft state\nthread 'main' panicked at src/wal.rs:7:9:\nbad page\n`);
+  reader.close();
+  expect(explainEmptyReport(buildLogReport(reader).files)).toEqual({
+    name: 'server.log',
+    kind: { type: 'fatalError', line: 2, message: expect.stringContaining('bad page') },
+  });
 });
 
 const WIPED = 'to_commit 50 is out of range [last_index 0], raft_id: 11';

@@ -7,6 +7,8 @@ export type UnsupportedFileKind =
   /** A log from a supported program that contains no elections. */
   | { readonly type: 'noElection'; readonly program: string }
   | { readonly type: 'program'; readonly program: OtherProgram }
+  /** A log from a server that failed before it logged any Raft event. */
+  | { readonly type: 'fatalError'; readonly line: number; readonly message: string }
   /** A recording with an error. */
   | { readonly type: 'recording'; readonly problem: RecordingParseError };
 
@@ -111,5 +113,11 @@ export function explainEmptyReport(files: readonly ParsedLogFile[]): {
 } {
   const kinds = files.map((file) => ({ name: file.name, kind: detectFileKind(file) }));
   const found = ORDER.flatMap((type) => kinds.filter(({ kind }) => kind.type === type));
+  if (found[0]?.kind.type === 'noElection' || found[0]?.kind.type === 'quiet') {
+    for (const { name, warnings } of files) {
+      const fatal = warnings.all.findLast(({ severity }) => severity === 'fatal');
+      if (fatal) return { name, kind: { type: 'fatalError', line: fatal.line, message: fatal.message } };
+    }
+  }
   return found[0] ?? { name: files[0]?.name ?? '', kind: { type: 'empty' } };
 }

@@ -300,6 +300,8 @@ function refusal(file: string, f: UnreadableFileCause): string {
       return `${name} seems to be a log from ${f.program}, but no leader or candidate was found in it. Include more lines, starting before the problem began.`;
     case 'quiet':
       return `${name} mentions Raft, but no leader or candidate was found in it. Include more lines, starting before the problem began.`;
+    case 'fatalError':
+      return `${name} shows no leader or candidate, but line ${f.line} has a fatal error: ${f.message}`;
     case 'ownWords':
       return `${name} mentions leaders or elections, but its format isn’t supported. Raftarium can read ${READABLE}. Your own program can write a recording with a few lines of code (see docs/guides/trace.md).`;
     case 'noRaft':

@@ -248,6 +248,8 @@ function refusal(file: string, f: UnreadableFileCause): string {
       return `${name} 看起来是 ${f.program} 的日志，但没有识别出领导者或候选人。请多保存一些内容，从出问题之前开始。`;
     case 'quiet':
       return `${name} 与 Raft 有关，但没有识别出领导者或候选人。请多保存一些内容，从出问题之前开始。`;
+    case 'fatalError':
+      return `${name} 里没有识别出领导者或候选人，但第 ${f.line} 行有致命错误：${f.message}`;
     case 'ownWords':
       return `${name} 提到了领导者或选举，但措辞无法识别。${READABLE}。自己的程序只需几行代码就能写出这种记录，见 docs/guides/trace.md。`;
     case 'noRaft':
