@@ -16,11 +16,15 @@ const LIMITS = {
   '#story=tour': [410, 22],
   '#story=leader-election': [390, 23],
   '#question=two-leaders': [420, 29],
+  '#learn': [310, 23],
+  '#teach': [330, 26],
   '#play': [485, 30],
   'embed.html?scenario=split-vote': [325, 19],
 };
 
 for (const [address, [limit, maxFiles]] of Object.entries(LIMITS)) {
+  const isList = ['#learn', '#teach'].includes(address);
+  const content = isList ? 'main h1' : '[data-server="1"]';
   test(`${address} weighs at most ${limit} kB in ${maxFiles} files`, async ({ page }) => {
     // Data saver mode keeps the home page from prefetching the tour.
     await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
@@ -30,19 +34,20 @@ for (const [address, [limit, maxFiles]] of Object.entries(LIMITS)) {
       if (/\.(html|js|css)$/.test(file) && !file.includes('/worker-')) files.add(file);
     });
     await page.goto(`./${address}`, { waitUntil: 'networkidle' });
-    await expect(page.locator('[data-server="1"]')).toBeVisible();
+    await expect(page.locator(content)).toBeVisible();
     const weight = kilobytes([...files].map(gzipped));
     console.log(`${address}: ${weight} kB in ${files.size} files`);
     expect(weight).toBeLessThanOrEqual(limit);
     expect(files.size).toBeLessThanOrEqual(maxFiles);
   });
 
+  if (isList) continue;
   // If this fails, a group in `src/build/chunk-groups.ts` that loads after the first render has taken a module that the
   // first render needs. List that module in an earlier group.
   test(`${address} shows its cluster before the late chunks`, async ({ page }) => {
     await delayRequests(page, chunkNamed('(links|background|log-table|logs|explain|controls|safety)'));
     await page.goto(`./${address}`, { waitUntil: 'commit' });
-    await expect(page.locator('[data-server="1"]')).toBeVisible();
+    await expect(page.locator(content)).toBeVisible();
   });
 }
 
