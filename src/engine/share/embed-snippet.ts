@@ -235,7 +235,7 @@ function hugo(parts: SnippetParts): string {
   const { width, height, title } = parts;
   const source = parts.base + embedRelativeUrl(parts.options);
   return [
-    '<!-- layouts/_shortcodes/raftarium.html -->',
+    '<!-- layouts/shortcodes/raftarium.html -->',
     '<iframe src="{{ .Get "src" | safeURL }}" title="{{ .Get "title" }}" width="{{ .Get "width" }}" height="{{ .Get "height" }}"',
     '  style="width:{{ .Get "width" }}px;max-width:100%;aspect-ratio:{{ .Get "width" }}/{{ .Get "height" }};height:auto;min-height:{{ .Get "min-height" | safeCSS }};border:0"',
     '  loading="lazy" allow="fullscreen; screen-wake-lock"></iframe>',
