@@ -81,7 +81,7 @@ export const recordedEventExplanations = {
   ),
   sawRestart: words(
     (f) => `What does ${me(f)} remember?`,
-    (f) => `${me(f)} has started up in term ${f.term}.`,
+    (f) => `${me(f)} has started up.`,
     (f) => `${me(f)} started up`,
   ),
   sawTick: words(

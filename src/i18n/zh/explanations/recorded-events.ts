@@ -81,7 +81,7 @@ export const recordedEventExplanations: typeof english = {
   ),
   sawRestart: words(
     (f) => `${me(f)} 还知道什么？`,
-    (f) => `${me(f)} 已启动，处于任期 ${f.term}。`,
+    (f) => `${me(f)} 已启动。`,
     (f) => `${me(f)} 启动`,
   ),
   sawTick: words(
