@@ -254,3 +254,12 @@ test('a log that states only a cause opens as a report', async ({ page }) => {
   await expect(report.getByRole('button', { name: en.logReport.page.stage })).toHaveCount(0);
   await expect(page.getByText(en.recordingImport.badge('kv-1.log'))).toHaveCount(0);
 });
+
+test('a pasted panic is shown, although nothing in it is about Raft', async ({ page }) => {
+  await openAt(page, quietRun(8, 4), 500);
+  await waitForPaint(page);
+  await page.keyboard.press('Shift+O');
+  await page.getByRole('textbox', { name: en.panels.open.text }).fill('panic: page 4 already freed');
+  await page.getByRole('button', { name: en.panels.open.go, exact: true }).click();
+  await expect(page.getByRole('dialog', { name: en.logReport.page.title })).toContainText('page 4 already freed');
+});

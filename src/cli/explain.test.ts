@@ -7,9 +7,9 @@ const LOG = [
   '2027-03-09 22:00:09.000 W | raft: a stepped down to follower since quorum is not active',
 ];
 
-const explain = (...flags: string[]): string =>
-  spawnSync(process.execPath, ['src/cli/run.mjs', 'explain', '-', ...flags], {
-    input: LOG.join('\n'),
+const explain = (flag: string, log = LOG): string =>
+  spawnSync(process.execPath, ['src/cli/run.mjs', 'explain', '-', flag], {
+    input: log.join('\n'),
     encoding: 'utf8',
   }).stdout;
 
@@ -26,6 +26,19 @@ test('--json names the lines of each finding, and lists warnings apart', () => {
     findings: [{ lines: [1, 3].map((line) => ({ file, line })) }],
     warnings: [{ lines: [{ file, line: 2 }] }],
   });
+}, 60_000);
+
+test('a panic is shown even if nothing else is recognized', () => {
+  const what = 'Fatal error: panic: bad page';
+  expect(explain('--lines', ['panic: bad page'])).toContain(`${what} (line 1)`);
+  expect(JSON.parse(explain('--json', ['panic: bad page']))).toMatchObject({
+    findings: [{ what }],
+    problem: expect.stringContaining('No Raft log lines'),
+  });
+}, 60_000);
+
+test('deeply nested JSON is refused with the limit, whatever it contains', () => {
+  expect(explain('--lines', ['['.repeat(9000)])).toContain('more than 100 levels');
 }, 60_000);
 
 test('a path through a file is refused in one sentence', () => {

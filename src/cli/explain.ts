@@ -63,7 +63,7 @@ export async function main(argv: string[]): Promise<number> {
     proof.map(({ file, line }) => ({ file: report.files[file].name, line, text: texts.get(`${file} ${line}`) }));
   const output = new BufferedStdout();
   if (isJson) output.line(JSON.stringify(jsonOf(report, problem, linesOf), null, 2));
-  else for (const line of problem === null ? textOf(report, linesOf) : [problem]) output.line(printable(line));
+  else for (const line of textOf(report, problem, linesOf)) output.line(printable(line));
   output.flush();
   return problem === null ? 0 : 1;
 }
@@ -131,7 +131,7 @@ function* piecesOf(path: string, piped: Map<string, Uint8Array[]> | null): Gener
   }
 }
 
-/** The reason why there is nothing to report. */
+/** The reason why there is nothing to report about Raft. */
 function problemOf({ files }: LogReport): string {
   const { name, kind } = explainEmptyReport(files);
   if (files.length === 0) return words.refusal('The folder', { type: 'empty' });
@@ -199,7 +199,7 @@ function bugLinkOf(finding: ReportFinding): string[] {
   return address === null ? [] : [`    ${words.page.realBug}: ${localSiteUrl()}${address}`];
 }
 
-function textOf(report: LogReport, linesOf: LinesOf): string[] {
+function textOf(report: LogReport, problem: string | null, linesOf: LinesOf): string[] {
   const { groups, findings, files } = report;
   const placeOf = (file: string, line: number): string => `${files.length > 1 ? `${file}, ` : ''}line ${line}`;
   const sentence = (finding: ReportFinding, prefix: string): string[] => [
@@ -230,8 +230,10 @@ function textOf(report: LogReport, linesOf: LinesOf): string[] {
   ]);
   const open = reportCaveats(report);
   const { notable, warnings } = groupFindingsByHeading(findings);
+  const standsOut = section(words.page.findings, notable, MAX_FINDINGS);
+  if (problem !== null) return [...standsOut, problem];
   return [
-    ...section(words.page.findings, notable, MAX_FINDINGS),
+    ...standsOut,
     ...led,
     ...section(words.page.warnings, warnings, MAX_WARNINGS),
     ...(open.length > 0 ? [words.page.open] : []),

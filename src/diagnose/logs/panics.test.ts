@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { lectureFromJson } from '../../engine/share/lecture-file';
 import { runFromJson } from '../../engine/share/run-json';
 import { decodeRecording } from '../recordings';
-import { buildLogReport, explainEmptyReport, LogFileReader, mergeWarningsByMessage, reportCaveats } from '.';
+import { buildLogReport, LogFileReader, mergeWarningsByMessage, reportCaveats } from '.';
 
 const ELECTION = '[2027-03-09T22:00:01.000Z INFO  raft::raft] became leader at term 3, raft_id: 11, term: 3';
 const CALM = Array(40).fill('[2027-03-09T23:00:00.000Z INFO  actix_web] GET /healthz 200');
@@ -105,15 +105,31 @@ test('records that differ only in their folded fields are merged, with all of th
   ]);
 });
 
-test('a panic during startup is quoted, although there’s no Raft event to report', () => {
+test('every file’s panic is shown with its date and time zone, even if no file mentions Raft', () => {
   const reader = new LogFileReader();
-  reader.open('server.log');
-  reader.feed(`${TIME} INFO storage: Loading raft state\nthread 'main' panicked at src/wal.rs:7:9:\nbad page\n`);
+  for (const reason of ['bad page', 'disk full']) {
+    reader.open(reason);
+    reader.feed(`2027-03-09T22:30:00.000+02:00 starting\npanic: ${reason}\n`);
+  }
   reader.close();
-  expect(explainEmptyReport(buildLogReport(reader).files)).toEqual({
-    name: 'server.log',
-    kind: { type: 'fatalError', line: 2, message: expect.stringContaining('bad page') },
+  const report = buildLogReport(reader);
+  expect(report).toMatchObject({
+    lacks: 'nothing',
+    zone: 7_200_000,
+    findings: [{ message: 'panic: bad page' }, { message: 'panic: disk full' }],
   });
+  expect(reportCaveats(report)).toEqual([{ type: 'noRaft', files: ['bad page', 'disk full'] }]);
+});
+
+test.each([[[`${TIME} ready`, '', 'panic: bad page']], [[`${TIME} ready\n\npanic: bad page`]]])(
+  'a panic without a timestamp has the time of the line before it: %j',
+  (chunks) => expect(reportWith(...chunks).findings).toMatchObject([{ at: Date.parse(TIME) }]),
+);
+
+test('a message leaves out the timestamps before its lines', () => {
+  expect(messagesOf(`${TIME} thread 'main' panicked at a.rs:7:9:`, `${TIME} `, `${TIME} bad page`)).toEqual([
+    "thread 'main' panicked at a.rs:7:9: bad page",
+  ]);
 });
 
 const WIPED = 'to_commit 50 is out of range [last_index 0], raft_id: 11';

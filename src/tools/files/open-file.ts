@@ -98,8 +98,12 @@ async function textOf(file: Blob): Promise<string> {
 function mayBeLog(head: string): boolean {
   if (head.startsWith('PK') || head.startsWith('\u001f')) return true;
   const isRun = /^\s*\{\s*"version"|^\s*\S*#\w+=|^\s*run=/.test(head) || jsonDamageOf(head) !== null;
-  // A log usually has several lines, but an exported one may be a single long line.
-  return !looksLikeRecording(head) && !isRun && /\S[^\r\n]*[\r\n]\s*\S|^\s*\[|^\s*\S[\s\S]{999}/.test(head);
+  // A log usually has several lines, but an export may be a single long line, and a panic a short one.
+  return (
+    !looksLikeRecording(head) &&
+    !isRun &&
+    /\S[^\r\n]*[\r\n]\s*\S|^\s*\[|^\s*\S[\s\S]{999}|\b(?:panic|fatal)/i.test(head)
+  );
 }
 
 /** The URL hash of the run that a non-Raft protocol's trace names, or null for any other file. */

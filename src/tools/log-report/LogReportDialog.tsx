@@ -13,7 +13,7 @@ import { type OpenedLogReport, useAppStore } from '../../store';
 import { Button, Dialog, Icon, PanelBody, SelectField } from '../../ui';
 import { bugOfMistake } from '../../views/why/bug-of-mistake';
 import { exampleScenarioFor } from '../../views/why/example-scenarios';
-import { reportToMarkdown } from './markdown';
+import { groupSummary, reportToMarkdown } from './markdown';
 import { readQuotedLines, showFindingOnStage } from './read-logs';
 import './report.css';
 
@@ -24,10 +24,12 @@ export function LogReportDialog({ opened }: { readonly opened: OpenedLogReport }
   const { report } = opened;
   const [chosen, setChosen] = useState(0);
   const [copied, setCopied] = useState(false);
-  const group = report.groups[chosen] ?? report.groups[0];
+  const group = report.groups.at(chosen) ?? report.groups.at(0);
+  const leaderships = group?.leaderships ?? [];
+  const caveats = reportCaveats(report);
   const isOne = report.groups.length < 2;
   const { notable, warnings } = groupFindingsByHeading(
-    mergeWarningsByMessage(report.findings).filter((one) => isOne || one.group === null || one.group === group.name),
+    mergeWarningsByMessage(report.findings).filter((one) => isOne || one.group === null || one.group === group?.name),
   );
   const copy = () =>
     navigator.clipboard?.writeText(reportToMarkdown(report, group, words)).then(
@@ -39,13 +41,7 @@ export function LogReportDialog({ opened }: { readonly opened: OpenedLogReport }
     <Dialog title={words.page.title} closeLabel={words.page.close} onClose={close} shape="wide">
       <PanelBody label={words.page.title}>
         <div className="report">
-          <p>
-            {words.page.about(
-              group.servers,
-              formatLogTimestamp(report, group.first),
-              formatLogTimestamp(report, group.logsEnd),
-            )}
-          </p>
+          {group && <p>{groupSummary(report, group, words)}</p>}
           <p className="quiet">{words.page.here}</p>
           <div className="report__tools">
             {isOne ? null : (
@@ -62,19 +58,19 @@ export function LogReportDialog({ opened }: { readonly opened: OpenedLogReport }
           </div>
           {notable.length === 0 ? null : <h3>{words.page.findings}</h3>}
           <Rows opened={opened} group={group} words={words} findings={notable} />
-          {group.leaderships.length === 0 ? null : <h3>{words.page.leaders}</h3>}
+          {leaderships.length === 0 ? null : <h3>{words.page.leaders}</h3>}
           <Rows
             opened={opened}
             group={group}
             words={words}
-            findings={group.leaderships.map(leadershipAsFinding)}
-            times={group.leaderships.map(({ at }) => at)}
+            findings={leaderships.map(leadershipAsFinding)}
+            times={leaderships.map(({ at }) => at)}
           />
           {warnings.length === 0 ? null : <h3>{words.page.warnings}</h3>}
           <Rows opened={opened} group={group} words={words} findings={warnings} />
-          <h3>{words.page.open}</h3>
+          {caveats.length === 0 ? null : <h3>{words.page.open}</h3>}
           <ul>
-            {reportCaveats(report).map((remark) => (
+            {caveats.map((remark) => (
               <li key={words.open(remark)}>{words.open(remark)}</li>
             ))}
           </ul>
@@ -86,7 +82,7 @@ export function LogReportDialog({ opened }: { readonly opened: OpenedLogReport }
 
 interface RowsProps {
   readonly opened: OpenedLogReport;
-  readonly group: RaftGroupReport;
+  readonly group: RaftGroupReport | undefined;
   readonly words: LogReportTexts;
   readonly findings: readonly ReportFinding[];
   /** The time to show for each finding instead of its own. A leader's term is listed by its start, not its end. */
@@ -103,7 +99,7 @@ function Rows({ findings, times, ...rest }: RowsProps) {
       <ol className="report__rows stack">
         {findings.slice(0, most).map((finding, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: reports are immutable, and sentences may repeat.
-          <Row key={`${rest.group.name} ${i}`} finding={finding} began={times?.[i] ?? finding.at} {...rest} />
+          <Row key={`${rest.group?.name} ${i}`} finding={finding} began={times?.[i] ?? finding.at} {...rest} />
         ))}
       </ol>
       {findings.length > most ? (
@@ -123,7 +119,7 @@ interface RowProps extends Omit<RowsProps, 'findings' | 'times'> {
 function Row({ finding, began, opened, group, words }: RowProps) {
   const store = useAppStore();
   const [lines, setLines] = useState<readonly QuotedLogLine[]>([]);
-  const [isVague, setVague] = useState(group.happenings.every((run) => run.length === 0));
+  const [isVague, setVague] = useState(!group?.happenings.some((run) => run.length > 0));
   const { file, line } = finding;
   const example = exampleScenarioFor(finding);
   const bug = finding.type === 'mistake' ? bugOfMistake(finding.mistake) : null;
@@ -134,6 +130,7 @@ function Row({ finding, began, opened, group, words }: RowProps) {
     else readQuotedLines(opened.files, finding.proof).then(setLines, () => setLines([]));
   };
   const show = () => {
+    if (group === undefined) return;
     const used = new Set(group.happenings.flat().map((event) => event.file));
     const names = opened.report.files.filter((_, i) => used.has(i)).map(({ name }) => name);
     const name = (names.length > 3 ? [...names.slice(0, 3), '…'] : names).join(', ');

@@ -9,7 +9,10 @@ import {
 } from '../../diagnose/logs';
 import { formatLogTimestamp, type LogReportTexts } from '../../i18n';
 
-export function reportToMarkdown(report: LogReport, group: RaftGroupReport, words: LogReportTexts): string {
+export const groupSummary = (report: LogReport, group: RaftGroupReport, words: LogReportTexts): string =>
+  words.page.about(group.servers, formatLogTimestamp(report, group.first), formatLogTimestamp(report, group.logsEnd));
+
+export function reportToMarkdown(report: LogReport, group: RaftGroupReport | undefined, words: LogReportTexts): string {
   const { files, findings, groups } = report;
   const sentence = (finding: ReportFinding): string => {
     // Quote a log's text as code, so that it isn't interpreted as Markdown.
@@ -18,18 +21,17 @@ export function reportToMarkdown(report: LogReport, group: RaftGroupReport, word
     const lines = finding.proof.map(({ file, line }) => words.page.line(files[file].name, line));
     return `${words.finding(quoted)} (${lines.join('; ')})`;
   };
-  const isOf = (name: string | null) => groups.length < 2 || name === null || name === group.name;
+  const isOf = (name: string | null) => groups.length < 2 || name === null || name === group?.name;
   const { notable, warnings } = groupFindingsByHeading(findings.filter((one) => isOf(one.group)));
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : ['', `### ${title}`, '', ...lines.map((line) => `- ${line}`)];
   return [
-    `## ${words.page.title}${group.name === null ? '' : ` – ${group.name}`}`,
-    '',
-    words.page.about(group.servers, formatLogTimestamp(report, group.first), formatLogTimestamp(report, group.logsEnd)),
+    `## ${words.page.title}${group?.name ? ` – ${group.name}` : ''}`,
+    ...(group ? ['', groupSummary(report, group, words)] : []),
     ...section(words.page.findings, notable.map(sentence)),
     ...section(
       words.page.leaders,
-      group.leaderships.map((one) =>
+      (group?.leaderships ?? []).map((one) =>
         `${formatLogTimestamp(report, one.at)} ${sentence(leadershipAsFinding(one))}`.trim(),
       ),
     ),

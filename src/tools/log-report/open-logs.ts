@@ -1,7 +1,7 @@
 /**
  * Opens log files as a report. A single file with one Raft group may also be opened on the stage, behind the report.
  */
-import { explainEmptyReport } from '../../diagnose/logs';
+import { explainEmptyReport, groupFindingsByHeading } from '../../diagnose/logs';
 import type { AppStore } from '../../store';
 import { readLogFiles, showFindingOnStage } from './read-logs';
 
@@ -13,10 +13,11 @@ export async function openLogFiles(store: AppStore, files: readonly File[]): Pro
   if (group === undefined) {
     const { name, kind } = explainEmptyReport(report.files);
     if (kind.type === 'recording') return null;
-    store.notify({ type: 'noLog', name, what: kind });
-    return false;
-  }
-  if (report.files.length === 1) {
+    if (groupFindingsByHeading(report.findings).notable.length === 0) {
+      store.notify({ type: 'noLog', name, what: kind });
+      return false;
+    }
+  } else if (report.files.length === 1) {
     if (group.program === 'trace') return null;
     const spot = report.findings.find(({ type }) => type !== 'warning') ?? group.leaderships[0];
     if (report.groups.length === 1 && spot !== undefined) showFindingOnStage(store, group, spot, files[0].name, true);

@@ -6,7 +6,7 @@ import { SERVER_LOG_FORMATS } from '../formats';
 import { isNotice, type LinePatternMeaning, parseLogLine } from '../formats/log-format';
 import { LogFactCollector, type LogFactKind } from './log-facts';
 import { splitJoinedRecords } from './split-joined-records';
-import { TimestampCompleter } from './timestamps';
+import { type LogTimestamp, TimestampCompleter, withoutLeadingTimestamps } from './timestamps';
 import type { UnpackedTextSink, UnreadableFileReason } from './unpack-archives';
 import { LogLineUnwrapper, type UnwrappedLogLine } from './unwrap-log-lines';
 import { logSeverityOf, SEVERITY_PATTERN, WarningCollector } from './warning-collector';
@@ -39,6 +39,7 @@ const SIGNS = [
   .join('|');
 /** Since Rust 1.73, a panic's first line ends after its location. */
 const RUST_PANIC_HEADING = /\bpanicked at .{1,500}:\d+:\s*$/;
+const MAY_BE_PANIC = /panic|fatal|SIG[A-Z]+: /;
 const HAS_SIGN = new RegExp(SIGNS);
 
 /** Warnings logged near these facts are kept. */
@@ -61,7 +62,7 @@ export interface ParsedLogFile {
   /** How many lines yielded a new fact or a notice. Repeated facts, trouble, and recordings don't count. */
   raftLines: number;
   /** The newest line that was read, which may have nothing to do with Raft. */
-  latest: { readonly line: number; readonly at: number } | null;
+  latest: { readonly line: number; readonly at: number; readonly stamp: LogTimestamp } | null;
   readonly warnings: WarningCollector;
   sample: string;
   /** Why all or part of the file couldn't be read, or null if it could. */
@@ -82,7 +83,7 @@ export class LogFileReader implements UnpackedTextSink {
   /** The time of the last line that had a timestamp. It's used for panics, which don't have one. */
   private lastAt: number | null = null;
   /** The first line of a Rust panic, until the next line supplies its message. */
-  private panic: (UnwrappedLogLine & { readonly line: number }) | null = null;
+  private panic: { readonly from: string | null; readonly heading: string; readonly line: number } | null = null;
   /** Reads the rest of the file once a recording begins. */
   private runs: MultiRunRecordingReader | null = null;
 
@@ -158,6 +159,9 @@ export class LogFileReader implements UnpackedTextSink {
         this.rest = '';
         return;
       }
+      // A panic takes its time from the line before it, which the prefilter may have skipped.
+      if (MAY_BE_PANIC.test(raw))
+        this.date(lastLineOf(text.slice(0, begin).trimEnd()) || (this.edges[1]?.raw ?? ''), file, file.lines);
       this.line(raw, file, file.lines + 1);
       signs.lastIndex = end + 1;
     }
@@ -167,7 +171,7 @@ export class LogFileReader implements UnpackedTextSink {
     const breaksIn = (blank: string) => blank.split('\n').length - 1;
     const first = { raw: whole.split('\n', 1)[0], line: before + 1 + breaksIn(text.slice(0, text.search(/\S/))) };
     const last = {
-      raw: whole.slice(whole.lastIndexOf('\n') + 1),
+      raw: lastLineOf(whole),
       line: file.lines + 1 - breaksIn(text.slice(text.trimEnd().length)),
     };
     this.edges = [this.edges[0] ?? first, last];
@@ -180,7 +184,14 @@ export class LogFileReader implements UnpackedTextSink {
   private date(raw: string, file: ParsedLogFile, line: number): void {
     if (raw.length > MAX_REPARSED_LINE_CHARS) return;
     for (const { stamp } of splitJoinedRecords(raw).flatMap((record) => this.containers.read(record)))
-      if (stamp !== null && stamp.lacks !== 'date') noteTime(file, line, this.calendar.timeOf(stamp));
+      if (stamp !== null && stamp.lacks !== 'date') this.noteTime(stamp, file, line);
+  }
+
+  private noteTime(stamp: LogTimestamp, file: ParsedLogFile, line: number, hasSign = false): number {
+    const at = this.calendar.timeOf(stamp);
+    this.lastAt = at;
+    if ((hasSign || stamp.lacks !== 'date') && at >= (file.latest?.at ?? at)) file.latest = { line, at, stamp };
+    return at;
   }
 
   private line(raw: string, file: ParsedLogFile, number: number): void {
@@ -192,36 +203,28 @@ export class LogFileReader implements UnpackedTextSink {
       }
       const hasSign = HAS_SIGN.test(record);
       for (const one of this.containers.read(record)) {
-        const message = one.message ?? one.text;
+        const message = one.message ?? withoutLeadingTimestamps(one.text);
         if (one.from === this.panic?.from && message !== '') this.finishPanic(file, message);
-        const at = one.stamp === null ? null : this.calendar.timeOf(one.stamp);
-        this.lastAt = at ?? this.lastAt;
-        if (at !== null && (hasSign || one.stamp?.lacks !== 'date')) noteTime(file, number, at);
+        const at = one.stamp === null ? null : this.noteTime(one.stamp, file, number, hasSign);
         const says = hasSign ? this.sentence(one, at, file, number) : null;
         const severity = logSeverityOf(one.text);
         if (RUST_PANIC_HEADING.test(message)) {
           this.finishPanic(file);
-          this.panic = { ...one, line: number };
+          this.panic = { from: one.from, heading: message.trim(), line: number };
           continue;
         }
         // Keep errors even if they were recognized, because their details may name the cause and their writer may never
         // be identified.
         if (severity !== null && (says === null || isNotice(says) || severity !== 'warning'))
-          file.warnings.add(
-            severity,
-            one.json || one.text,
-            number,
-            severity === 'fatal' ? this.lastAt : at,
-            one.message,
-          );
+          file.warnings.add(severity, one.json || one.text, number, severity === 'fatal' ? this.lastAt : at, message);
       }
     }
   }
 
   private finishPanic({ warnings }: ParsedLogFile, reason = ''): void {
     if (this.panic === null) return;
-    const { text, message = text, line } = this.panic;
-    warnings.add('fatal', `${message.trim()} ${reason}`, line, this.lastAt);
+    const text = `${this.panic.heading} ${reason}`;
+    warnings.add('fatal', text, this.panic.line, this.lastAt, text);
     this.panic = null;
   }
 
@@ -244,11 +247,9 @@ export class LogFileReader implements UnpackedTextSink {
   }
 }
 
+const lastLineOf = (text: string): string => text.slice(text.lastIndexOf('\n') + 1);
+
 function newFile(name: string, unread: UnreadableFileReason | null): ParsedLogFile {
   const warnings = new WarningCollector();
   return { name, lines: 0, raftLines: 0, latest: null, warnings, sample: '', unread, recorded: null };
-}
-
-function noteTime(file: ParsedLogFile, line: number, at: number): void {
-  if (file.latest === null || at >= file.latest.at) file.latest = { line, at };
 }

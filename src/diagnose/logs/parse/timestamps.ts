@@ -58,6 +58,10 @@ export function parseTimestamp(line: string): LogTimestamp | null {
   return best ?? rareStamp(text);
 }
 
+const LEADING_TIMESTAMPS = new RegExp(String.raw`^(?:(?:${NUMERIC_DATE_TIME.source})(?:\s+|$))+`);
+
+export const withoutLeadingTimestamps = (line: string): string => line.replace(LEADING_TIMESTAMPS, '');
+
 function rareStamp(text: string): LogTimestamp | null {
   const counted = UNIX_TIME.exec(text);
   if (counted !== null) {

@@ -17,7 +17,7 @@ export interface LoggedWarning {
   readonly severity: LogSeverity;
   /** The first of the lines. */
   readonly text: string;
-  /** The readable part of `text`, which may be JSON. */
+  /** The readable part of `text`, without its timestamp or JSON fields. */
   readonly message: string;
   readonly key: string;
   readonly line: number;
@@ -33,6 +33,8 @@ export interface ReportedWarning extends LogFilePosition {
   readonly times: number;
   readonly proof: EvidenceLines;
 }
+
+export const isFatalError = ({ severity }: Pick<LoggedWarning, 'severity'>): boolean => severity === 'fatal';
 
 /** A regular expression that prefilters for lines with a severity of warning or worse. */
 export const SEVERITY_PATTERN = String.raw`WARN|ERR|FATAL|PANIC|CRIT|[Ww]arn|[Ee]rr(?:or)? ?[\]>"\\\t]|(?:=|level"?: ?)[Ee]rr|[Ff]atal|[Pp]anic|[Cc]rit|SIG[A-Z]+: | [WEC] \| |[WEF]\d{4}(?:\d\d)? \d\d:`;
@@ -95,7 +97,7 @@ export class WarningCollector {
   private readonly bursts = new Map<string, LoggedWarning>();
   private changeAt: number | null = null;
 
-  add(severity: LogSeverity, whole: string, line: number, at: number | null, message = whole): void {
+  add(severity: LogSeverity, whole: string, line: number, at: number | null, message: string): void {
     const text = shortened(whole);
     // The key that merges repeats ignores numbers, except IP addresses, which tell servers apart.
     const key = text

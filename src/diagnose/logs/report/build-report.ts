@@ -14,7 +14,7 @@ import { type LoggedRaftGroup, splitIntoRaftGroups } from '../analysis/split-raf
 import type { LogFactCollector } from '../parse/log-facts';
 import type { LogFileReader, ParsedLogFile } from '../parse/log-reader';
 import type { LogTimestamp } from '../parse/timestamps';
-import { warningsNearLeaderChanges } from '../parse/warning-collector';
+import { isFatalError, warningsNearLeaderChanges } from '../parse/warning-collector';
 import { type LogFilePosition, logFilePositionOf, toEvidenceLines } from './evidence-lines';
 import { type ReportFinding, reportFindings } from './findings';
 import { buildRaftGroupReport, logTimeSpan, type RaftGroupReport, raftGroupSafetyVerdicts } from './group-report';
@@ -23,6 +23,7 @@ import { unusedEvents } from './unused-events';
 
 export interface LogReport {
   readonly files: readonly ParsedLogFile[];
+  /** Empty if the logs show nothing about Raft. The findings still include their fatal errors. */
   readonly groups: readonly RaftGroupReport[];
   readonly findings: readonly ReportFinding[];
   readonly first: number | null;
@@ -82,10 +83,9 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     order,
     found.some(({ leaderships }) => leaderships.length > 0),
   );
-  const groups =
-    found.length > 0
-      ? found
-      : placeholderGroups(notices.length > 0 ? notices : linesAroundFatalErrors(files, order, servers), servers);
+  const hasFatalError = files.some(({ warnings }) => warnings.all.some(isFatalError));
+  const lines = notices.length === 0 && hasFatalError ? recognizedLines(order, servers) : notices;
+  const groups = found.length > 0 ? found : placeholderGroups(lines, servers);
   const times = groups.flatMap(({ first, last }) => (first === null || last === null ? [] : [first, last]));
   const writers = [
     ...order.happenings.flatMap(({ writer }) => (writer === UNKNOWN_LOG_WRITER ? [] : writer)),
@@ -101,7 +101,10 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
   const unnamed = [
     ...new Set([...writers, ...noticers].filter(isUnknownWriterId).map((server) => servers.name(server))),
   ];
-  const zones = new Set(evidence.sections.filter(({ first }) => first !== null).map(({ zone }) => zone));
+  const timed = evidence.sections.filter(({ first }) => first !== null);
+  const stamps =
+    timed.length > 0 ? timed : files.flatMap(({ latest, recorded }) => (recorded ? [] : (latest?.stamp ?? [])));
+  const zones = new Set(stamps.map(({ zone }) => zone));
   const isMixed = evidence.facts.some(
     (fact) => (fact.server ?? servers.writer(fact.section, fact.program, fact.group, fact)) === null,
   );
@@ -112,9 +115,9 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     unnamed.length === 0 &&
     new Set(evidence.facts.map(({ section }) => section.file)).size === files.length &&
     evidence.sections.every((section) => section.from === null || recognized.has(logStreamKey(section)));
-  const lacks = evidence.sections.some((one) => one.lacks === 'nothing')
+  const lacks = stamps.some((one) => one.lacks === 'nothing')
     ? 'nothing'
-    : (evidence.sections[0]?.lacks ?? (times.every((time) => time < YEAR_MS) ? 'date' : 'nothing'));
+    : (stamps[0]?.lacks ?? (times.every((time) => time < YEAR_MS) ? 'date' : 'nothing'));
   return {
     files,
     groups,
@@ -157,13 +160,7 @@ const hasReportableEvents = ({
 
 type RecognizedLine = Pick<ReportedNotice, 'program' | 'server' | 'at'>;
 
-/** A fatal error deserves a report even if the Raft lines around it show no election. */
-function linesAroundFatalErrors(
-  files: readonly ParsedLogFile[],
-  { happenings }: LoggedEventOrder,
-  servers: ServerIdentities,
-): RecognizedLine[] {
-  if (!files.some(({ warnings }) => warnings.all.some(({ severity }) => severity === 'fatal'))) return [];
+function recognizedLines({ happenings }: LoggedEventOrder, servers: ServerIdentities): RecognizedLine[] {
   return happenings.map(({ program, writer, at }) => ({
     program,
     server: writer === UNKNOWN_LOG_WRITER ? '' : servers.name(writer),
@@ -231,8 +228,8 @@ function warningsOf(
     if (section !== undefined)
       return [{ file, warnings: warnings.all, end: latest, timeOf: (at: number) => order.timeOf(section, at) }];
     // Standard error, where panics go, is often saved to a file of its own.
-    const fatal = warnings.all.filter(({ severity }) => severity === 'fatal');
-    return groups.length === 0 ? [] : [{ file, warnings: fatal, end: latest, timeOf: (at: number) => at }];
+    const fatal = warnings.all.filter(isFatalError);
+    return [{ file, warnings: fatal, end: latest, timeOf: (at: number) => at }];
   });
   return warningsNearLeaderChanges(read, changes).map((one) => ({ type: 'warning', group: null, ...one }));
 }

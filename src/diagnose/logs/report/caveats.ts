@@ -26,7 +26,7 @@ export type ReportCaveat =
     }
   | { readonly type: 'noEntries'; readonly isLab: boolean }
   | { readonly type: 'passedOver'; readonly lines: number }
-  /** Files that have no lines about Raft, when other files do. */
+  /** Files that have no lines about Raft. */
   | { readonly type: 'noRaft'; readonly files: readonly string[] }
   | { readonly type: 'unread'; readonly file: string; readonly why: UnsupportedFileKind };
 
@@ -45,6 +45,7 @@ function holdsEntries(run: RecordingDecodeResult): boolean {
 
 export function reportCaveats(report: LogReport): ReportCaveat[] {
   const { groups, findings, files, silent, unnamed, ledAlone, isMixed, assumesOneWriter, lacks, first } = report;
+  if (groups.length === 0) return unreadFileCaveats(files);
   const remarks: ReportCaveat[] = [];
   for (const { runs, program, unclear } of groups) {
     if (unclear.length > 0) remarks.push({ type: 'mixed', ...unclear[0] });
@@ -68,7 +69,8 @@ export function reportCaveats(report: LogReport): ReportCaveat[] {
     if (first === null) remarks.push({ type: 'noTimes' });
     else if (lacks !== 'nothing') remarks.push({ type: lacks === 'year' ? 'noYear' : 'noDate' });
     if (groups.some(({ isCounted }) => isCounted)) remarks.push({ type: 'noTerms' });
-    remarks.push({ type: 'electionsOnly' });
+    if (groups.some(({ leaderships, elections }) => leaderships.length + elections > 0))
+      remarks.push({ type: 'electionsOnly' });
   }
   const recorded = files.flatMap((file) => file.recorded?.runs ?? []);
   const recordings = groups.filter(({ program }) => program === 'trace');
@@ -79,7 +81,11 @@ export function reportCaveats(report: LogReport): ReportCaveat[] {
   if (recorded.some((run) => run.ok && !run.recording.isWhole)) remarks.push({ type: 'lacksLines' });
   const skipped = files.reduce((sum, { recorded }) => sum + (recorded?.skipped ?? 0), 0);
   if (skipped > 0) remarks.push({ type: 'passedOver', lines: skipped });
-  const unread = files.filter((file) => file.unread !== null || !isRead(file));
+  return [...remarks, ...unreadFileCaveats(files.filter((file) => file.unread !== null || !isRead(file)))];
+}
+
+function unreadFileCaveats(unread: readonly ParsedLogFile[]): ReportCaveat[] {
+  const remarks: ReportCaveat[] = [];
   const silentFiles = unread.filter((file) => detectFileKind(file).type === 'noRaft');
   if (silentFiles.length > 0) remarks.push({ type: 'noRaft', files: silentFiles.map(({ name }) => name) });
   for (const file of unread.filter((one) => !silentFiles.includes(one))) {

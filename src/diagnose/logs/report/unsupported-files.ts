@@ -1,4 +1,5 @@
 /** Classifies a file without election events, so that the report can say what to supply instead. */
+import { isJsonTooDeep } from '../../../engine/utils';
 import { decodeRecording, type RecordingParseError } from '../../recordings';
 import type { ParsedLogFile } from '../parse/log-reader';
 
@@ -7,8 +8,6 @@ export type UnsupportedFileKind =
   /** A log from a supported program that contains no elections. */
   | { readonly type: 'noElection'; readonly program: string }
   | { readonly type: 'program'; readonly program: OtherProgram }
-  /** A log from a server that failed before it logged any Raft event. */
-  | { readonly type: 'fatalError'; readonly line: number; readonly message: string }
   /** A recording with an error. */
   | { readonly type: 'recording'; readonly problem: RecordingParseError };
 
@@ -88,6 +87,7 @@ export function detectFileKind({ sample, unread, recorded, raftLines }: ParsedLo
     const decoded = decodeRecording(sample.slice(0, sample.lastIndexOf('\n') + 1) || sample);
     if (!decoded.ok) return { type: 'recording', problem: decoded.problem };
   }
+  if (/^\s*[[{]/.test(sample) && isJsonTooDeep(sample.split('\n', 1)[0])) return { type: 'tooDeep' };
   const words = new Set([...sample.matchAll(RAFT_WORDS)].map(([word]) => word.toLowerCase()));
   return { type: words.size > 2 ? 'ownWords' : RAFT.test(sample) ? 'quiet' : 'noRaft' };
 }
@@ -113,11 +113,5 @@ export function explainEmptyReport(files: readonly ParsedLogFile[]): {
 } {
   const kinds = files.map((file) => ({ name: file.name, kind: detectFileKind(file) }));
   const found = ORDER.flatMap((type) => kinds.filter(({ kind }) => kind.type === type));
-  if (found[0]?.kind.type === 'noElection' || found[0]?.kind.type === 'quiet') {
-    for (const { name, warnings } of files) {
-      const fatal = warnings.all.findLast(({ severity }) => severity === 'fatal');
-      if (fatal) return { name, kind: { type: 'fatalError', line: fatal.line, message: fatal.message } };
-    }
-  }
   return found[0] ?? { name: files[0]?.name ?? '', kind: { type: 'empty' } };
 }

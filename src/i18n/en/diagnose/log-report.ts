@@ -297,11 +297,9 @@ function refusal(file: string, f: UnreadableFileCause): string {
     case 'program':
       return `${name} is a log from ${f.program.name}. ${aboutProgram(f.program)}`;
     case 'noElection':
-      return `${name} seems to be a log from ${f.program}, but no leader or candidate was found in it. Include more lines, starting before the problem began.`;
+      return `${name} seems to be a log from ${f.program}, but no leader or candidate was found in it. To see elections, include more lines, starting before the problem began.`;
     case 'quiet':
-      return `${name} mentions Raft, but no leader or candidate was found in it. Include more lines, starting before the problem began.`;
-    case 'fatalError':
-      return `${name} shows no leader or candidate, but line ${f.line} has a fatal error: ${f.message}`;
+      return `${name} mentions Raft, but no leader or candidate was found in it. To see elections, include more lines, starting before the problem began.`;
     case 'ownWords':
       return `${name} mentions leaders or elections, but its format isn’t supported. Raftarium can read ${READABLE}. Your own program can write a recording with a few lines of code (see docs/guides/trace.md).`;
     case 'noRaft':
@@ -367,8 +365,8 @@ function open(f: ReportCaveat): string {
       return `${count(f.lines, 'line is', 'lines are')} not part of the recording.`;
     case 'noRaft':
       return f.files.length > 3
-        ? `${formatNumber(f.files.length)} other files contain no recognizable Raft log lines.`
-        : `No Raft log lines were recognized in ${list(f.files)}.`;
+        ? `${formatNumber(f.files.length)} files contain no recognizable Raft log lines.`
+        : `No Raft log lines were recognized in ${list(f.files) || 'the text'}.`;
     case 'unread':
       return f.why.type === 'recording'
         ? `${f.file} is a recording that cannot be read. Open it by itself to see why.`

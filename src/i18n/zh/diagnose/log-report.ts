@@ -240,32 +240,30 @@ function aboutProgram({ name, protocol, ask, flag }: Program): string {
 
 function refusal(file: string, f: UnreadableFileCause): string {
   // Pasted text has no name.
-  const name = file === '' ? '这段文字' : file;
+  const name = file === '' ? '这段文字' : `${file} `;
   switch (f.type) {
     case 'program':
-      return `${name} 是 ${f.program.name} 的日志。${aboutProgram(f.program)}`;
+      return `${name}是 ${f.program.name} 的日志。${aboutProgram(f.program)}`;
     case 'noElection':
-      return `${name} 看起来是 ${f.program} 的日志，但没有识别出领导者或候选人。请多保存一些内容，从出问题之前开始。`;
+      return `${name}看起来是 ${f.program} 的日志，但没有识别出领导者或候选人。要分析选举，请多保存一些内容，从出问题之前开始。`;
     case 'quiet':
-      return `${name} 与 Raft 有关，但没有识别出领导者或候选人。请多保存一些内容，从出问题之前开始。`;
-    case 'fatalError':
-      return `${name} 里没有识别出领导者或候选人，但第 ${f.line} 行有致命错误：${f.message}`;
+      return `${name}与 Raft 有关，但没有识别出领导者或候选人。要分析选举，请多保存一些内容，从出问题之前开始。`;
     case 'ownWords':
-      return `${name} 提到了领导者或选举，但措辞无法识别。${READABLE}。自己的程序只需几行代码就能写出这种记录，见 docs/guides/trace.md。`;
+      return `${name}提到了领导者或选举，但措辞无法识别。${READABLE}。自己的程序只需几行代码就能写出这种记录，见 docs/guides/trace.md。`;
     case 'noRaft':
-      return `${name} 里没有识别出与 Raft 有关的行。${READABLE}。`;
+      return `${name}里没有识别出与 Raft 有关的行。${READABLE}。`;
     case 'tooDeep':
-      return `${name} 中有嵌套超过 ${MAX_JSON_DEPTH} 层的 JSON，已跳过这些行。`;
+      return `${name}中有嵌套超过 ${MAX_JSON_DEPTH} 层的 JSON，已跳过这些行。`;
     case 'packed':
-      return `无法解压 ${name}，请先自行解压。gzip、zip 和 tar 可以直接读取。`;
+      return `无法解压 ${name.trim()}，请先自行解压。gzip、zip 和 tar 可以直接读取。`;
     case 'binary':
-      return `${name} 不是文本。${READABLE}。`;
+      return `${name}不是文本。${READABLE}。`;
     case 'broken':
-      return `压缩文件 ${name} 的结尾缺失或损坏。`;
+      return `压缩文件 ${name}的结尾缺失或损坏。`;
     case 'empty':
-      return `${name} 是空文件。`;
+      return `${name}是空文件。`;
     case 'recording':
-      return `${name}：${f.text}。`;
+      return `${name.trim()}：${f.text}。`;
   }
 }
 
@@ -318,8 +316,8 @@ function open(f: ReportCaveat): string {
       return `${formatNumber(f.lines)} 行不属于记录。`;
     case 'noRaft':
       return f.files.length > 3
-        ? `另有 ${formatNumber(f.files.length)} 个文件没有识别出 Raft 的内容。`
-        : `${list(f.files)} 里没有识别出与 Raft 有关的行。`;
+        ? `有 ${formatNumber(f.files.length)} 个文件没有识别出 Raft 的内容。`
+        : `${f.files[0] === '' ? '这段文字' : `${list(f.files)} `}里没有识别出与 Raft 有关的行。`;
     case 'unread':
       return f.why.type === 'recording' ? `记录 ${f.file} 无法读取，单独打开它可以看到原因。` : refusal(f.file, f.why);
   }
