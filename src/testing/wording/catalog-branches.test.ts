@@ -145,7 +145,11 @@ function branchesOf(
     const hasNewWords = addsAny(words);
     // An empty list or name puts different words next to each other without changing the wording.
     const isOdd = choices === EMPTY_LISTS || drawn.fields.some(({ path, value }) => path === changed && isEmpty(value));
+    // In narration, a flag that only removes or recombines words still makes another sentence.
+    const isFlag = drawn.fields.some(({ path, value }) => path === changed && typeof (value ?? false) === 'boolean');
+    if (isFlag && NARRATION.test(name)) pairs.push(words.join(' '));
     const isNew = texts[0] !== null && (isOdd ? hasNewWords : addsAny(pairs));
+    seen.add(words.join(' '));
     const fields = isNew ? describeFields(drawn.fields) : before;
     const label = fields?.filter((field) => !before?.includes(field)).join(' ');
     if (isNew)
