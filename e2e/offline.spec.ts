@@ -113,6 +113,8 @@ test('one file contains the whole page: pictures, story, lab and all languages, 
 interface StaticHost {
   readonly url: string;
   reachable: boolean;
+  /** Accepts requests but never answers them, like bad Wi-Fi. */
+  hangs: boolean;
   /** Edits pages and redirects `book.html` to `book`, as Netlify and Cloudflare Pages can. */
   editsPages: boolean;
   /** The error status to send instead of a file, by its path. */
@@ -147,12 +149,14 @@ async function hostOf(folder: string): Promise<StaticHost> {
   const host = {
     url: '',
     reachable: true,
+    hangs: false,
     editsPages: false,
     failures: new Map<string, number>(),
     requests: [] as string[],
     close: () => server.close(),
   };
   const server: Server = createServer((request, response) => {
+    if (host.hangs) return;
     if (!host.reachable) return void request.socket.destroy();
     const { pathname, search } = new URL(request.url ?? '', host.url);
     if (host.editsPages && pathname.endsWith('.html'))
@@ -243,6 +247,18 @@ test.describe('with the service worker', () => {
     host.reachable = false;
     await page.reload();
     await expect(page.getByText(offline.ready)).toBeVisible();
+  });
+
+  test('the saved site starts when the network hangs instead of failing', async ({ page, site: { host } }) => {
+    await page.goto(`${host.url}#teach`);
+    await expect(page.getByText(en.teach.offline.ready)).toBeVisible();
+    await expect.poll(() => isKept(page)).toBe(true);
+    await page.goto('about:blank');
+    host.hangs = true;
+    await page.goto(host.url, { waitUntil: 'commit' });
+    await expect(page.getByRole('button', { name: inState('leader') })).toHaveCount(1);
+    await page.evaluate('location.hash = "#teach"');
+    await expect(page.getByText(en.teach.offline.ready)).toBeVisible();
   });
 
   test('on a host that edits pages, the site works offline and a new build reaches a returning visitor', async ({

@@ -7,7 +7,7 @@ import { insertAfter } from './content-security-policy.ts';
 
 /** Matches the files that aren't cached, because the site doesn't need them offline. */
 const NOT_CACHED =
-  /^\.vite\/|^(?:book-)?sw\.js$|^raftarium\.html$|^(?:old-browser|redirect|figure)\.js$|^article\.|^(?:[cqs]|first|oembed|preview)\/|^(?:pages\.css|sitemap\.xml)$|\.png$|\.map$/;
+  /^\.vite\/|^(?:book-)?sw\.js$|^raftarium\.html$|^(?:redirect|figure)\.js$|^article\.|^(?:[cqs]|first|oembed|preview)\/|^(?:pages\.css|sitemap\.xml)$|\.png$|\.map$/;
 
 type PrecacheEntry = readonly [path: string, digest: string];
 

@@ -10,7 +10,11 @@ export function canWorkOffline(): boolean {
 
 /** Starts caching the site, or resumes after a failure. Null if the browser refuses or the host is unreachable. */
 export async function registerServiceWorker(): Promise<ServiceWorkerRegistration | null> {
-  const registration = await navigator.serviceWorker.register('./sw.js').catch(() => null);
+  const { serviceWorker } = navigator;
+  const { href } = new URL('sw.js', document.baseURI);
+  const known = await serviceWorker.getRegistration().catch(() => null);
+  // Registering again would wait for any check for updates, which can hang on a bad network.
+  const registration = known?.active?.scriptURL === href ? known : await serviceWorker.register(href).catch(() => null);
   if (!registration) return null;
   keepAlive(registration.installing);
   registration.addEventListener('updatefound', () => keepAlive(registration.installing));

@@ -20,12 +20,19 @@ export function OfflineStatus() {
   );
 }
 
+/** Bad Wi-Fi can leave the check for a new version unanswered for minutes. */
+const UPDATE_TIMEOUT_MS = 10_000;
+
 /** Caches the site, or whatever is missing from an earlier visit, and reports the result. */
 async function saveSite(): Promise<Status> {
   const registration = await registerServiceWorker();
   if (registration === null) return 'failed';
   // The host only has the files of its latest build.
-  if (registration.active && !registration.installing) await registration.update().catch(() => undefined);
+  if (registration.active && !registration.installing)
+    await Promise.race([
+      registration.update().catch(() => undefined),
+      new Promise((done) => setTimeout(done, UPDATE_TIMEOUT_MS)),
+    ]);
   const { installing } = registration;
   if (installing) {
     installing.postMessage('hurry');
