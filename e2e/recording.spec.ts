@@ -255,11 +255,17 @@ test('a log that states only a cause opens as a report', async ({ page }) => {
   await expect(page.getByText(en.recordingImport.badge('kv-1.log'))).toHaveCount(0);
 });
 
-test('a pasted panic is shown, although nothing in it is about Raft', async ({ page }) => {
+test('a pasted panic gets a report that can be reopened, although nothing in it is about Raft', async ({ page }) => {
   await openAt(page, quietRun(8, 4), 500);
   await waitForPaint(page);
   await page.keyboard.press('Shift+O');
   await page.getByRole('textbox', { name: en.panels.open.text }).fill('panic: page 4 already freed');
   await page.getByRole('button', { name: en.panels.open.go, exact: true }).click();
-  await expect(page.getByRole('dialog', { name: en.logReport.page.title })).toContainText('page 4 already freed');
+  const report = page.getByRole('dialog', { name: en.logReport.page.title });
+  await expect(report).toContainText('page 4 already freed');
+  await page.keyboard.press('Escape');
+  await expect(report).toBeHidden();
+  await page.keyboard.press('Shift+O');
+  await page.getByRole('button', { name: en.panels.open.report }).click();
+  await expect(report).toContainText('page 4 already freed');
 });

@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { useAppStore } from '../../store';
+import { useAppState, useAppStore } from '../../store';
 import { Button, Icon } from '../../ui';
 import { openFiles, openPastedText } from '../files/open-file';
 
@@ -9,6 +9,7 @@ export function OpenRunPanel({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
   const { actions } = useTexts();
   const texts = useTexts(DIALOG_TEXTS).app.open;
+  const report = useAppState((state) => state.view.report);
   const chooser = useRef<HTMLInputElement>(null);
   const [text, setText] = useState('');
   const closeIf = (opened: boolean) => {
@@ -41,6 +42,16 @@ export function OpenRunPanel({ onClose }: { readonly onClose: () => void }) {
       <Button variant="primary" icon={<Icon name="open" />} onClick={() => chooser.current?.click()}>
         {texts.choose}
       </Button>
+      {report && (
+        <Button
+          onClick={() => {
+            onClose();
+            store.showReport({ ...report, isOpen: true });
+          }}
+        >
+          {texts.report}
+        </Button>
+      )}
       <Button onClick={() => store.showPanel('traceFormat')}>{actions.traceFormat.label}</Button>
       <label className="field">
         <span className="field__label">{texts.text}</span>

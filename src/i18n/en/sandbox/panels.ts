@@ -151,6 +151,7 @@ export const toolPanelTexts = {
     choose: 'Choose a file…',
     text: 'Or paste a link, the contents of a file, or a table such as S1: 1 1 2',
     go: 'Open',
+    report: 'Reopen the last log report',
   },
 
   goTo: { time: 'Time', go: 'Go' },

@@ -146,6 +146,7 @@ export const toolPanelTexts: typeof en = {
     choose: '选择文件…',
     text: '也可以粘贴链接、这类文件的内容，或形如 S1: 1 1 2 的日志表',
     go: '打开',
+    report: '重新打开上一份日志报告',
   },
 
   goTo: { time: '时间', go: '跳转' },
