@@ -228,14 +228,13 @@ function textOf(report: LogReport, problem: string | null, linesOf: LinesOf): st
       ),
     '',
   ]);
-  const open = reportCaveats(report);
+  const open = problem === null ? reportCaveats(report) : [];
   const { notable, warnings } = groupFindingsByHeading(findings);
-  const standsOut = section(words.page.findings, notable, MAX_FINDINGS);
-  if (problem !== null) return [...standsOut, problem];
   return [
-    ...standsOut,
+    ...section(words.page.findings, notable, MAX_FINDINGS),
     ...led,
     ...section(words.page.warnings, warnings, MAX_WARNINGS),
+    ...(problem === null ? [] : [problem]),
     ...(open.length > 0 ? [words.page.open] : []),
     ...open.map((one) => `  ${words.open(one)}`),
   ];

@@ -132,6 +132,25 @@ test('a message leaves out the timestamps before its lines', () => {
   ]);
 });
 
+test.each(['22:30:00.100Z', '23:30:00.100+0100'])('a panic’s syslog time is converted to match %s', (time) => {
+  const { findings } = reportWith(
+    `Mar  9 23:30:00 db1 consul[7]: 2027-03-09T${time} [INFO]  agent: Synced node info`,
+    'Mar  9 23:40:00 db1 consul[7]: panic: bad page',
+  );
+  expect(findings).toMatchObject([{ at: Date.parse('2027-03-09T22:40:00Z') }]);
+});
+
+test.each([
+  ['agent: Error starting agent: invalid database', 1],
+  ['webshop: no such product', 0],
+])('an error in a log without Raft events is shown only if a server wrote it: %s', (message, count) => {
+  const reader = new LogFileReader();
+  reader.open('server.log');
+  reader.feed(`${TIME} [ERROR] ${message}\n`);
+  reader.close();
+  expect(buildLogReport(reader).findings).toHaveLength(count);
+});
+
 const WIPED = 'to_commit 50 is out of range [last_index 0], raft_id: 11';
 test.each([
   `[${TIME} ERROR qdrant::startup] Panic occurred in file src/raft_log.rs at line 2: ${WIPED}`,

@@ -1,7 +1,7 @@
 /**
  * Opens log files as a report. A single file with one Raft group may also be opened on the stage, behind the report.
  */
-import { explainEmptyReport, groupFindingsByHeading } from '../../diagnose/logs';
+import { explainEmptyReport } from '../../diagnose/logs';
 import type { AppStore } from '../../store';
 import { readLogFiles, showFindingOnStage } from './read-logs';
 
@@ -13,7 +13,7 @@ export async function openLogFiles(store: AppStore, files: readonly File[]): Pro
   if (group === undefined) {
     const { name, kind } = explainEmptyReport(report.files);
     if (kind.type === 'recording') return null;
-    if (groupFindingsByHeading(report.findings).notable.length === 0) {
+    if (!report.findings.some(({ type }) => type === 'warning')) {
       store.notify({ type: 'noLog', name, what: kind });
       return false;
     }

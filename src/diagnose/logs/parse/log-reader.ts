@@ -125,7 +125,7 @@ export class LogFileReader implements UnpackedTextSink {
     if (file !== undefined) this.finishPanic(file);
     if (file !== undefined && this.runs !== null) file.recorded = this.runs.end();
     this.runs = null;
-    if (file !== undefined && file.raftLines > 0) for (const { raw, line } of this.edges) this.date(raw, file, line);
+    if (file !== undefined) for (const { raw, line } of this.edges) this.date(raw, file, line);
     this.edges = [];
   }
 

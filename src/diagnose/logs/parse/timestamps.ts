@@ -154,3 +154,31 @@ export class TimestampCompleter {
     return time;
   }
 }
+
+const SYSLOG_TIME = /^\w{3} +\d{1,2} [\d:]{8}/;
+/** Every time zone's offset is a multiple of this. */
+const QUARTER_HOUR_MS = 900_000;
+const MAX_SYSLOG_DELAY_MS = 5000;
+
+/**
+ * Syslog and journald start each line with the host's time, without its zone. Lines that also have the program's own
+ * timestamp reveal the offset for those that don't, such as panics.
+ */
+export class SyslogClock {
+  private offset = 0;
+  private zone = 0;
+
+  correct(line: string, stamp: LogTimestamp): LogTimestamp {
+    const prefix = SYSLOG_TIME.exec(line);
+    const local = prefix && parseTimestamp(prefix[0]);
+    if (local === null) return stamp;
+    const difference = withYear(stamp.ms, PLACEHOLDER_YEAR) - local.ms;
+    const offset = Math.round(difference / QUARTER_HOUR_MS) * QUARTER_HOUR_MS;
+    if (stamp.lacks === 'year' && offset === 0) return { ...stamp, ms: stamp.ms + this.offset, zone: this.zone };
+    if (stamp.lacks === 'nothing' && Math.abs(offset) < DAY_MS && Math.abs(difference - offset) < MAX_SYSLOG_DELAY_MS) {
+      this.offset = offset;
+      this.zone = stamp.zone;
+    }
+    return stamp;
+  }
+}

@@ -4,7 +4,7 @@
  */
 import { COLOR_CODES } from '../../../engine/share/text-damage';
 import { isRecord, parseJson } from '../../../engine/utils';
-import { type LogTimestamp, parseTimestamp } from './timestamps';
+import { type LogTimestamp, parseTimestamp, SyslogClock } from './timestamps';
 
 export interface UnwrappedLogLine {
   /** The line as the program wrote it, without color codes. The fields of a JSON object are appended as name=value. */
@@ -98,6 +98,7 @@ export function logFileStem(file: string, isNumbered = false): string {
 
 /** Strips the wrappers (prefixes, JSON, table columns) from the lines of one file. */
 export class LogLineUnwrapper {
+  private readonly syslog = new SyslogClock();
   private columns: Columns | null = null;
   /** Maps the prefixes seen so far to their writers, because stern also prefixes a message's continuation lines. */
   private readonly known = new Map<string, string>();
@@ -110,7 +111,11 @@ export class LogLineUnwrapper {
   /** Extracts the program's log lines from one line of the file. */
   read(raw: string): readonly UnwrappedLogLine[] {
     const row = this.columns === null ? null : cellsIn(raw, this.columns.between);
-    if (row === null || row.length < 2) return this.inner(plain(raw), null, null);
+    if (row === null || row.length < 2)
+      return this.inner(plain(raw), null, null).map((line) => ({
+        ...line,
+        stamp: line.stamp && this.syslog.correct(raw, line.stamp),
+      }));
     return this.records(Object.fromEntries(row.map((cell, i) => [this.columns?.names[i] ?? i, cell])), null, null);
   }
 

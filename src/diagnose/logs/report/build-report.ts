@@ -19,11 +19,12 @@ import { type LogFilePosition, logFilePositionOf, toEvidenceLines } from './evid
 import { type ReportFinding, reportFindings } from './findings';
 import { buildRaftGroupReport, logTimeSpan, type RaftGroupReport, raftGroupSafetyVerdicts } from './group-report';
 import { type ReportedNotice, reportNotices } from './notices';
+import { detectFileKind } from './unsupported-files';
 import { unusedEvents } from './unused-events';
 
 export interface LogReport {
   readonly files: readonly ParsedLogFile[];
-  /** Empty if the logs show nothing about Raft. The findings still include their fatal errors. */
+  /** Empty if the logs show nothing about Raft. The findings still include their errors. */
   readonly groups: readonly RaftGroupReport[];
   readonly findings: readonly ReportFinding[];
   readonly first: number | null;
@@ -227,9 +228,12 @@ function warningsOf(
     const section = raftLines > 0 ? evidence.sections.find((one) => one.file === file) : undefined;
     if (section !== undefined)
       return [{ file, warnings: warnings.all, end: latest, timeOf: (at: number) => order.timeOf(section, at) }];
-    // Standard error, where panics go, is often saved to a file of its own.
-    const fatal = warnings.all.filter(isFatalError);
-    return [{ file, warnings: fatal, end: latest, timeOf: (at: number) => at }];
+    // A server that fails to start logs no Raft events, and panics are often saved to a file of their own.
+    const errors = warnings.all.filter(({ severity }) => severity !== 'warning');
+    const isFromServer = errors.length > 0 && ['noElection', 'quiet'].includes(detectFileKind(files[file]).type);
+    return [
+      { file, warnings: isFromServer ? errors : errors.filter(isFatalError), end: latest, timeOf: (at: number) => at },
+    ];
   });
   return warningsNearLeaderChanges(read, changes).map((one) => ({ type: 'warning', group: null, ...one }));
 }
