@@ -269,3 +269,15 @@ test('a pasted panic gets a report that can be reopened, although nothing in it 
   await page.getByRole('button', { name: en.panels.open.report }).click();
   await expect(report).toContainText('page 4 already freed');
 });
+
+for (const companion of ['', 'started'])
+  test(`a log opens next to a file that only says “${companion}”`, async ({ page }) => {
+    await openAt(page, quietRun(8, 4), 500);
+    await waitForPaint(page);
+    await page.keyboard.press('Shift+O');
+    const files = Object.entries({ 'stdout.log': companion, 'stderr.log': ETCD });
+    await page
+      .locator('input[type="file"]')
+      .setInputFiles(files.map(([name, text]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })));
+    await expect(page.getByRole('dialog', { name: en.logReport.page.title })).toContainText(led('1', 2));
+  });

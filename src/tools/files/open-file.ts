@@ -41,9 +41,10 @@ export async function openFiles(store: AppStore, given: readonly File[]): Promis
   const link = linkOfTrace(heads[0]);
   if (link !== null) return store.importRun(link, file.name);
   if (another === undefined && (await openScenarioFile(file))) return true;
-  const logs = files.filter((_, i) => mayBeLog(heads[i]));
-  // Read only the likely logs, because a dropped folder may hold other files too.
-  const isReport = logs.length > 1 || another === undefined ? await openReport(store, logs) : null;
+  // Next to a log, a short file is a log too, unless the folder also holds runs, recordings, or scenarios.
+  const areAllLogs = heads.some(mayBeLog) && !heads.some(isRunOrRecording) && !files.some(isNamedAsScenario);
+  const logs = files.filter((_, i) => (areAllLogs ? heads[i] !== '' : mayBeLog(heads[i])));
+  const isReport = areAllLogs || logs.length > 1 || another === undefined ? await openReport(store, logs) : null;
   if (isReport !== null) return isReport;
   const isOpen = await openFile(store, file, heads[0]);
   if (isOpen && another !== undefined) store.notify({ type: 'oneFile', name: file.name });
@@ -53,8 +54,10 @@ export async function openFiles(store: AppStore, given: readonly File[]): Promis
 /** The most bytes to read as a scenario. A larger `.raft` file is truncated. */
 const SCENARIO_FILE_MOST = 100_000;
 
+const isNamedAsScenario = ({ name }: File): boolean => /\.raft$/i.test(name);
+
 async function openScenarioFile(file: File): Promise<boolean> {
-  const isNamed = /\.raft$/i.test(file.name);
+  const isNamed = isNamedAsScenario(file);
   if (!isNamed && file.size > SCENARIO_FILE_MOST) return false;
   const text = await textOf(file.slice(0, SCENARIO_FILE_MOST)).catch(() => null);
   return text !== null && openScenario(text, isNamed);
@@ -97,14 +100,12 @@ async function textOf(file: Blob): Promise<string> {
  */
 function mayBeLog(head: string): boolean {
   if (head.startsWith('PK') || head.startsWith('\u001f')) return true;
-  const isRun = /^\s*\{\s*"version"|^\s*\S*#\w+=|^\s*run=/.test(head) || jsonDamageOf(head) !== null;
   // A log usually has several lines, but an export may be a single long line, and a panic a short one.
-  return (
-    !looksLikeRecording(head) &&
-    !isRun &&
-    /\S[^\r\n]*[\r\n]\s*\S|^\s*\[|^\s*\S[\s\S]{999}|\b(?:panic|fatal)/i.test(head)
-  );
+  return !isRunOrRecording(head) && /\S[^\r\n]*[\r\n]\s*\S|^\s*\[|^\s*\S[\s\S]{999}|\b(?:panic|fatal)/i.test(head);
 }
+
+const isRunOrRecording = (head: string): boolean =>
+  /^\s*\{\s*"version"|^\s*\S*#\w+=|^\s*run=/.test(head) || jsonDamageOf(head) !== null || looksLikeRecording(head);
 
 /** The URL hash of the run that a non-Raft protocol's trace names, or null for any other file. */
 export function linkOfTrace(head: string): string | null {
