@@ -52,7 +52,9 @@ test('a panic is shown from a file that has nothing else', () => {
     reader.feed(text);
   }
   reader.close();
-  expect(buildLogReport(reader).findings).toMatchObject([{ file: 1, message: 'panic: bad page' }]);
+  expect(buildLogReport(reader).findings).toMatchObject([
+    { file: 1, sources: ['server.err'], message: 'panic: bad page' },
+  ]);
 });
 
 test.each([
@@ -149,6 +151,11 @@ test.each([
   reader.feed(`${TIME} [ERROR] ${message}\n`);
   reader.close();
   expect(buildLogReport(reader).findings).toHaveLength(count);
+});
+
+test('a panic names every container that had it', () => {
+  const { findings } = reportWith('db-2  | panic: bad page', 'db-3  | panic: bad page', 'db-2  | panic: bad page');
+  expect(findings).toMatchObject([{ times: 3, sources: ['db-2', 'db-3'] }]);
 });
 
 const WIPED = 'to_commit 50 is out of range [last_index 0], raft_id: 11';

@@ -216,7 +216,14 @@ export class LogFileReader implements UnpackedTextSink {
         // Keep errors even if they were recognized, because their details may name the cause and their writer may never
         // be identified.
         if (severity !== null && (says === null || isNotice(says) || severity !== 'warning'))
-          file.warnings.add(severity, one.json || one.text, number, severity === 'fatal' ? this.lastAt : at, message);
+          file.warnings.add(
+            severity,
+            one.json || one.text,
+            number,
+            severity === 'fatal' ? this.lastAt : at,
+            message,
+            one.from,
+          );
       }
     }
   }
@@ -224,7 +231,7 @@ export class LogFileReader implements UnpackedTextSink {
   private finishPanic({ warnings }: ParsedLogFile, reason = ''): void {
     if (this.panic === null) return;
     const text = `${this.panic.heading} ${reason}`;
-    warnings.add('fatal', text, this.panic.line, this.lastAt, text);
+    warnings.add('fatal', text, this.panic.line, this.lastAt, text, this.panic.from);
     this.panic = null;
   }
 

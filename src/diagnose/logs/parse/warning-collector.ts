@@ -19,6 +19,8 @@ export interface LoggedWarning {
   readonly text: string;
   /** The readable part of `text`, without its timestamp or JSON fields. */
   readonly message: string;
+  /** The container, pod, or host that the line came from, if it says. */
+  readonly from: string | null;
   readonly key: string;
   readonly line: number;
   readonly at: number | null;
@@ -30,6 +32,8 @@ export interface ReportedWarning extends LogFilePosition {
   readonly severity: LogSeverity;
   readonly text: string;
   readonly message: string;
+  /** The containers, pods, hosts, or files that a fatal error came from. */
+  readonly sources: readonly string[];
   readonly times: number;
   readonly proof: EvidenceLines;
 }
@@ -97,13 +101,21 @@ export class WarningCollector {
   private readonly bursts = new Map<string, LoggedWarning>();
   private changeAt: number | null = null;
 
-  add(severity: LogSeverity, whole: string, line: number, at: number | null, message: string): void {
+  add(
+    severity: LogSeverity,
+    whole: string,
+    line: number,
+    at: number | null,
+    message: string,
+    from: string | null,
+  ): void {
     const text = shortened(whole);
     // The key that merges repeats ignores numbers, except IP addresses, which tell servers apart.
     const key = text
       .replace(/(\d+\.\d+\.\d+\.\d+)|[\d.]+/g, (_, address) => address ?? '#')
       .slice(0, MAX_TEXT_CHARS / 2);
-    const burst = this.bursts.get(key);
+    const burstKey = severity === 'fatal' ? `${from} ${key}` : key;
+    const burst = this.bursts.get(burstKey);
     if (burst !== undefined && isWithin(burst.at, at, BURST_MS)) {
       Object.assign(burst, { lastLine: line, times: burst.times + 1 });
       return;
@@ -112,6 +124,7 @@ export class WarningCollector {
       severity,
       text: copyOf(text),
       message: copyOf(shortened(message) || text),
+      from: from && copyOf(from),
       key,
       line,
       at,
@@ -119,7 +132,7 @@ export class WarningCollector {
       times: 1,
     };
     if (this.bursts.size > MAX_RECENT) this.bursts.clear();
-    this.bursts.set(key, warning);
+    this.bursts.set(burstKey, warning);
     // Keep the first lines too, because they're the latest ones if the log is sorted newest first.
     const isKept =
       line <= LAST_LINES || severity === 'fatal' || isWithin(this.changeAt ?? Number.NaN, at, KEEP_WINDOW_MS);
@@ -151,6 +164,7 @@ const isWithin = (a: number | null, b: number | null, most: number): boolean =>
 
 export interface FileWarnings {
   readonly file: number;
+  readonly name: string;
   readonly warnings: readonly LoggedWarning[];
   /** The file's newest line. */
   readonly end: { readonly line: number; readonly at: number } | null;
@@ -175,14 +189,15 @@ export function warningsNearLeaderChanges(
       at === null ? Number.NaN : times[countLeadingMatches(times, (time) => time < at - WINDOW_AFTER_MS)] - at;
     return next <= WINDOW_BEFORE_MS ? Math.abs(next) : Number.POSITIVE_INFINITY;
   };
-  const near = files.flatMap(({ file, warnings, end, timeOf }) =>
+  const near = files.flatMap(({ file, name, warnings, end, timeOf }) =>
     warnings.flatMap((one) => {
       const at = one.at === null ? null : timeOf(one.at);
+      const from = one.from ?? (files.length > 1 ? name : null);
       const isLast =
         end === null ||
         (one.at !== null && Math.abs(end.line - one.lastLine) < LAST_LINES) ||
         (one.at !== null && one.severity === 'error' && end.at - one.at <= WINDOW_BEFORE_MS);
-      return one.severity === 'fatal' || isLast || distance(at) <= WINDOW_BEFORE_MS ? [{ ...one, file, at }] : [];
+      return one.severity === 'fatal' || isLast || distance(at) <= WINDOW_BEFORE_MS ? [{ ...one, file, from, at }] : [];
     }),
   );
   const rank = ({ severity, at }: Pick<ReportedWarning, 'severity' | 'at'>) =>
@@ -193,7 +208,18 @@ export function warningsNearLeaderChanges(
       const { severity, text, message, file, line, at } = first;
       const lines = limitEvidenceLines(all).flatMap((one) => [one, { file: one.file, line: one.lastLine }]);
       const count = all.reduce((sum, one) => sum + one.times, 0);
-      return { severity, text, message, times: count, file, line, at, proof: toEvidenceLines(first, ...lines) };
+      const sources = [...new Set(all.filter(isFatalError).flatMap(({ from }) => from ?? []))];
+      return {
+        severity,
+        text,
+        message,
+        sources,
+        times: count,
+        file,
+        line,
+        at,
+        proof: toEvidenceLines(first, ...lines),
+      };
     })
     .sort((a, b) => rank(a) - rank(b))
     .slice(0, MAX_SHOWN);

@@ -224,15 +224,21 @@ function warningsOf(
     // A quick, successful election, such as a cluster's first, is no reason to show warnings.
     ...searches.flatMap(({ at, isWon, lasted }) => (isWon && (lasted ?? 0) < NOTICEABLE_OUTAGE_MS ? [] : (at ?? []))),
   ]);
-  const read = files.flatMap(({ warnings, latest, raftLines }, file) => {
+  const read = files.flatMap(({ name, warnings, latest, raftLines }, file) => {
     const section = raftLines > 0 ? evidence.sections.find((one) => one.file === file) : undefined;
     if (section !== undefined)
-      return [{ file, warnings: warnings.all, end: latest, timeOf: (at: number) => order.timeOf(section, at) }];
+      return [{ file, name, warnings: warnings.all, end: latest, timeOf: (at: number) => order.timeOf(section, at) }];
     // A server that fails to start logs no Raft events, and panics are often saved to a file of their own.
     const errors = warnings.all.filter(({ severity }) => severity !== 'warning');
     const isFromServer = errors.length > 0 && ['noElection', 'quiet'].includes(detectFileKind(files[file]).type);
     return [
-      { file, warnings: isFromServer ? errors : errors.filter(isFatalError), end: latest, timeOf: (at: number) => at },
+      {
+        file,
+        name,
+        warnings: isFromServer ? errors : errors.filter(isFatalError),
+        end: latest,
+        timeOf: (at: number) => at,
+      },
     ];
   });
   return warningsNearLeaderChanges(read, changes).map((one) => ({ type: 'warning', group: null, ...one }));

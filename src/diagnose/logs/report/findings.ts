@@ -137,7 +137,8 @@ export function mergeWarningsByMessage(findings: readonly ReportFinding[]): Repo
     if (first.type !== 'warning') return first;
     const times = rest.reduce((sum, one) => sum + (one.type === 'warning' ? one.times : 0), first.times);
     const proof = toEvidenceLines(first, ...rest, ...[first, ...rest].flatMap((one) => one.proof));
-    return { ...first, times, proof };
+    const sources = new Set([first, ...rest].flatMap((one) => (one.type === 'warning' ? one.sources : [])));
+    return { ...first, times, proof, sources: [...sources] };
   });
 }
 

@@ -252,7 +252,7 @@ function finding(f: ReportFinding): string {
     case 'lostData':
       return `${f.server || 'A server'} has lost stored data or is using the wrong data directory, and it crashed at least ${times(f.times)} as a result. Restarting won’t help. If the data is gone and the other servers have a leader, remove it from the cluster, empty its data directory, and add it as a new member.`;
     case 'warning':
-      return `${SEVERITIES[f.severity]}${f.times === 1 ? '' : `, ${times(f.times)}`}: ${f.text}`;
+      return `${SEVERITIES[f.severity]}${f.sources.length === 0 ? '' : ` in ${some(f.sources)}`}${f.times === 1 ? '' : `, ${times(f.times)}`}: ${f.text}`;
     case 'slow':
       return `${SLOW[f.trouble](f.server || 'a server').replace(/^a server/, 'A server')}${f.worst === 0 ? '' : `, up to ${span(f.worst)}`}, according to ${count(f.times, 'line', 'lines')}.`;
     case 'clock':

@@ -200,7 +200,7 @@ function finding(f: ReportFinding): string {
     case 'lostData':
       return `${f.server ? `${f.server} ` : '某个节点'}丢失了已经保存的数据，或者用错了数据目录，因此至少崩溃了 ${f.times} 次。重启没有用。如果数据确已丢失，而其余节点仍有领导者，请把它移出集群，清空数据目录，再作为新成员加入。`;
     case 'warning':
-      return `${SEVERITIES[f.severity]}${f.times === 1 ? '' : `（${formatNumber(f.times)} 次）`}：${f.text}`;
+      return `${f.sources.length === 0 ? '' : `${some(f.sources, '处')}出现`}${SEVERITIES[f.severity]}${f.times === 1 ? '' : `（${formatNumber(f.times)} 次）`}：${f.text}`;
     case 'slow':
       return `${f.server || '某个节点'}：有 ${formatNumber(f.times)} 行提到${SLOW[f.trouble]}${f.worst === 0 ? '' : `，最长 ${span(f.worst)}`}。`;
     case 'clock':
