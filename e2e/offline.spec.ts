@@ -249,6 +249,20 @@ test.describe('with the service worker', () => {
     await expect(page.getByText(offline.ready)).toBeVisible();
   });
 
+  test('an open Teach page checks the cache again when the reader returns to its tab', async ({
+    page,
+    site: { host },
+  }) => {
+    await page.goto(`${host.url}#teach`);
+    await expect(page.getByText(en.teach.offline.ready)).toBeVisible();
+    host.reachable = false;
+    await page.evaluate(async () => {
+      for (const name of await caches.keys()) await caches.delete(name);
+      document.dispatchEvent(new Event('visibilitychange'));
+    });
+    await expect(page.getByText(en.teach.offline.failed)).toBeVisible();
+  });
+
   test('the saved site starts when the network hangs instead of failing', async ({ page, site: { host } }) => {
     await page.goto(`${host.url}#teach`);
     await expect(page.getByText(en.teach.offline.ready)).toBeVisible();

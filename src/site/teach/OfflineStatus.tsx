@@ -12,6 +12,15 @@ export function OfflineStatus() {
   useEffect(() => {
     if (status === 'saving') void saveSite().then(setStatus);
   }, [status]);
+  useEffect(() => {
+    if (status !== 'ready') return;
+    // A site in another tab may have emptied the cache in the meantime.
+    const checkAgain = () => {
+      if (!document.hidden) setStatus('saving');
+    };
+    document.addEventListener('visibilitychange', checkAgain);
+    return () => document.removeEventListener('visibilitychange', checkAgain);
+  }, [status]);
   if (status === null) return null;
   return (
     <p aria-live="polite">
