@@ -158,6 +158,20 @@ test('a panic names every container that had it', () => {
   expect(findings).toMatchObject([{ times: 3, sources: ['db-2', 'db-3'] }]);
 });
 
+test.each([
+  'memory allocation of 8589934592 bytes failed',
+  'Out of memory: Killed process 12 (etcd)',
+  'etcd.service: Main process exited, code=killed, status=9/KILL',
+])('a killed process counts as a fatal error: %s', (line) => {
+  expect(messagesOf(line)).toEqual([line]);
+});
+
+test('Kafka’s fatal fault includes the next line only if it’s an exception', () => {
+  const fault = '[2027-03-09 22:30:00,000] ERROR Encountered fatal fault: I/O failed (kafka.Handler)';
+  expect(messagesOf(fault, 'java.io.IOException: disk full')).toEqual([`${fault} java.io.IOException: disk full`]);
+  expect(messagesOf(fault)).toEqual([fault]);
+});
+
 const WIPED = 'to_commit 50 is out of range [last_index 0], raft_id: 11';
 test.each([
   `[${TIME} ERROR qdrant::startup] Panic occurred in file src/raft_log.rs at line 2: ${WIPED}`,

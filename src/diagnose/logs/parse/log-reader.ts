@@ -39,7 +39,10 @@ const SIGNS = [
   .join('|');
 /** Since Rust 1.73, a panic's first line ends after its location. */
 const RUST_PANIC_HEADING = /\bpanicked at .{1,500}:\d+:\s*$/;
-const MAY_BE_PANIC = /panic|fatal|SIG[A-Z]+: /;
+/** Kafka logs the exception behind a fatal error on the next line. */
+const JAVA_FAULT_HEADING = /\bERROR .*\bfatal (?:fault|exception).*\([\w.$]+\)\s*$/;
+const JAVA_EXCEPTION = /^[\w.$]+(?:Exception|Error)\b/;
+const MAY_BE_PANIC = /panic|fatal|memory allocation|SIG[A-Z]+: /;
 const HAS_SIGN = new RegExp(SIGNS);
 
 /** Warnings logged near these facts are kept. */
@@ -82,8 +85,13 @@ export class LogFileReader implements UnpackedTextSink {
   private edges: readonly { readonly raw: string; readonly line: number }[] = [];
   /** The time of the last line that had a timestamp. It's used for panics, which don't have one. */
   private lastAt: number | null = null;
-  /** The first line of a Rust panic, until the next line supplies its message. */
-  private panic: { readonly from: string | null; readonly heading: string; readonly line: number } | null = null;
+  /** The first line of a Rust panic or a Java fault, until the next line supplies its message. */
+  private panic: {
+    readonly from: string | null;
+    readonly heading: string;
+    readonly isJava: boolean;
+    readonly line: number;
+  } | null = null;
   /** Reads the rest of the file once a recording begins. */
   private runs: MultiRunRecordingReader | null = null;
 
@@ -208,9 +216,10 @@ export class LogFileReader implements UnpackedTextSink {
         const at = one.stamp === null ? null : this.noteTime(one.stamp, file, number, hasSign);
         const says = hasSign ? this.sentence(one, at, file, number) : null;
         const severity = logSeverityOf(one.text);
-        if (RUST_PANIC_HEADING.test(message)) {
+        const isJava = severity === 'fatal' && JAVA_FAULT_HEADING.test(message);
+        if (isJava || RUST_PANIC_HEADING.test(message)) {
           this.finishPanic(file);
-          this.panic = { from: one.from, heading: message.trim(), line: number };
+          this.panic = { from: one.from, heading: message.trim(), line: number, isJava };
           continue;
         }
         // Keep errors even if they were recognized, because their details may name the cause and their writer may never
@@ -230,8 +239,9 @@ export class LogFileReader implements UnpackedTextSink {
 
   private finishPanic({ warnings }: ParsedLogFile, reason = ''): void {
     if (this.panic === null) return;
-    const text = `${this.panic.heading} ${reason}`;
-    warnings.add('fatal', text, this.panic.line, this.lastAt, text, this.panic.from);
+    const { heading, isJava, line, from } = this.panic;
+    const text = isJava && !JAVA_EXCEPTION.test(reason) ? heading : `${heading} ${reason}`;
+    warnings.add('fatal', text, line, this.lastAt, text, from);
     this.panic = null;
   }
 

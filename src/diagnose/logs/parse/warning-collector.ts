@@ -40,8 +40,12 @@ export interface ReportedWarning extends LogFilePosition {
 
 export const isFatalError = ({ severity }: Pick<LoggedWarning, 'severity'>): boolean => severity === 'fatal';
 
+/** How Rust, the kernel, and systemd report a process that ran out of memory or was killed. These lines have no level. */
+const KILLED =
+  /memory allocation of \d+ bytes failed|of memory: Killed process |Main process exited, code=(?:dumped|killed, status=9\b)/;
+
 /** A regular expression that prefilters for lines with a severity of warning or worse. */
-export const SEVERITY_PATTERN = String.raw`WARN|ERR|FATAL|PANIC|CRIT|[Ww]arn|[Ee]rr(?:or)? ?[\]>"\\\t]|(?:=|level"?: ?)[Ee]rr|[Ff]atal|[Pp]anic|[Cc]rit|SIG[A-Z]+: | [WEC] \| |[WEF]\d{4}(?:\d\d)? \d\d:`;
+export const SEVERITY_PATTERN = String.raw`WARN|ERR|FATAL|PANIC|CRIT|[Ww]arn|[Ee]rr(?:or)? ?[\]>"\\\t]|(?:=|level"?: ?)[Ee]rr|[Ff]atal|[Pp]anic|[Cc]rit|SIG[A-Z]+: | [WEC] \| |[WEF]\d{4}(?:\d\d)? \d\d:|${KILLED.source}`;
 
 const LEVELS = 'trace|debug|info(?:rmation)?|notice|warn(?:ing)?|err(?:or)?|crit(?:ical)?|fatal|d?panic';
 /** The first pattern that matches gives the level. */
@@ -78,7 +82,7 @@ export function logSeverityOf(text: string): LogSeverity | null {
     const severity = SEVERITIES[level.replace('dpanic', 'panic')[0]] ?? null;
     return severity === 'error' && SAYS_FATAL.test(text) ? 'fatal' : severity;
   }
-  return null;
+  return KILLED.test(text) ? 'fatal' : null;
 }
 
 /** Warnings within this window around a change of leader are shown. */
