@@ -281,3 +281,17 @@ for (const companion of ['', 'started'])
       .setInputFiles(files.map(([name, text]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })));
     await expect(page.getByRole('dialog', { name: en.logReport.page.title })).toContainText(led('1', 2));
   });
+
+test('a quiet stretch of a log doesn’t deny its leader, and a panic isn’t offered as a picture', async ({ page }) => {
+  await openAt(page, quietRun(8, 4), 500);
+  await waitForPaint(page);
+  await page.keyboard.press('Shift+O');
+  const log = `${ETCD}\n2020-06-21 12:30:00.000 E | wal: disk full\npanic: bad page`;
+  await page.getByRole('textbox', { name: en.panels.open.text }).fill(log);
+  await page.getByRole('button', { name: en.panels.open.go, exact: true }).click();
+  const row = (hasText: string) => page.getByRole('listitem').filter({ hasText });
+  await expect(row('bad page').getByRole('button')).toHaveText([en.logReport.page.proof(1)]);
+  await row('disk full').getByRole('button', { name: en.logReport.page.stage }).click();
+  await expect(serverLocator(page, 1)).toHaveAccessibleName(serverLabel(1, 'leader', 2));
+  await expect(page.locator('.why__sentence')).toHaveText(en.explanation.pane.nothingRecorded);
+});

@@ -123,7 +123,8 @@ function Row({ finding, began, opened, group, words }: RowProps) {
   const { file, line } = finding;
   const example = exampleScenarioFor(finding);
   const bug = finding.type === 'mistake' ? bugOfMistake(finding.mistake) : null;
-  const moment = finding.at ?? began;
+  // The stage doesn't draw fatal errors, so it would show a healthy server.
+  const moment = finding.type === 'warning' && finding.severity === 'fatal' ? null : (finding.at ?? began);
   const time = formatLogTimestamp(opened.report, began);
   const look = () => {
     if (lines.length > 0) setLines([]);

@@ -54,12 +54,13 @@ export function ExplanationPane({ brief = false, after }: ExplanationPaneProps) 
   const words = useTexts(EXPLANATION_TEXTS).pane;
   const server = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
   const leader = useAppState(({ session }) => leaderAtStart(session.trace));
+  const isRecording = useAppState(({ session }) => session.trace.source.origin !== null);
+  const opening = isRecording ? words.nothingRecorded : leader === 0 ? texts.app.quiet : words.led(leader);
   const latest = useExplanation(server);
   const message = useMessageNarration();
   // A selected message is explained instead of the latest event.
   const explanation = message === null ? latest : null;
-  const { question, why: sentence } = message ??
-    explanation ?? { question: words.quietQuestion, why: leader === 0 ? texts.app.quiet : words.led(leader) };
+  const { question, why: sentence } = message ?? explanation ?? { question: words.quietQuestion, why: opening };
   const section = explanation?.section == null ? null : <Citation {...explanation} />;
   const wrongAt = useWrongInstant();
   if (brief && wrongAt !== null) return <LazyRecordingFinding at={wrongAt} />;

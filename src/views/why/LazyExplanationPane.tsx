@@ -14,7 +14,11 @@ const Box: LazyPlaceholder<ExplanationPaneProps> = ({ brief = false, children })
   // Before the first event of a run that starts without a leader, the text is fixed, so it can be shown while the
   // explanations load.
   const isQuiet = useFrameSelector(
-    useCallback(({ time }: Frame) => leaderAtStart(trace) === 0 && transitionAt(trace, time) === null, [trace]),
+    useCallback(
+      ({ time }: Frame) =>
+        trace.source.origin === null && leaderAtStart(trace) === 0 && transitionAt(trace, time) === null,
+      [trace],
+    ),
   );
   return (
     <section className={brief ? 'why why--brief' : 'why'} aria-label={brief ? texts.app.regions.why : undefined}>

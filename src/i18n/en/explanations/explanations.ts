@@ -27,6 +27,8 @@ export const explanationTexts = {
     stream: ({ server, hasDecisions }: { readonly server: number; readonly hasDecisions: boolean }) =>
       `${serverName(server)} is the leader and replicates each request to the followers.${hasDecisions ? '' : ' Once a request is committed, it can’t be lost.'}`,
     led: (server: number) => `${serverName(server)} is the leader. Its heartbeats reset the followers’ timers.`,
+    /** A recording can begin with a leader in place, and may not show timers or heartbeats. */
+    nothingRecorded: 'This recording has no event to explain yet.',
     sentence: (words: string): string => `${words}.`,
     causes: 'What led to this',
     /** Punctuates a title so that a sentence can follow it on the same line. */
