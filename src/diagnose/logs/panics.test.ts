@@ -172,6 +172,14 @@ test('Kafka’s fatal fault includes the next line only if it’s an exception',
   expect(messagesOf(fault)).toEqual([fault]);
 });
 
+test('interleaved panics keep their own reasons', () => {
+  const heading = "thread 'main' panicked at a.rs:7:9:";
+  expect(messagesOf(`db-1 | ${heading}`, `db-2 | ${heading}`, 'db-1 | disk full', 'db-2 | bad page')).toEqual([
+    `${heading} disk full`,
+    `${heading} bad page`,
+  ]);
+});
+
 const WIPED = 'to_commit 50 is out of range [last_index 0], raft_id: 11';
 test.each([
   `[${TIME} ERROR qdrant::startup] Panic occurred in file src/raft_log.rs at line 2: ${WIPED}`,

@@ -85,13 +85,11 @@ export class LogFileReader implements UnpackedTextSink {
   private edges: readonly { readonly raw: string; readonly line: number }[] = [];
   /** The time of the last line that had a timestamp. It's used for panics, which don't have one. */
   private lastAt: number | null = null;
-  /** The first line of a Rust panic or a Java fault, until the next line supplies its message. */
-  private panic: {
-    readonly from: string | null;
-    readonly heading: string;
-    readonly isJava: boolean;
-    readonly line: number;
-  } | null = null;
+  /** For each source, the first line of a Rust panic or a Java fault, until its next line supplies its message. */
+  private readonly panics = new Map<
+    string | null,
+    { heading: string; isJava: boolean; line: number; at: number | null }
+  >();
   /** Reads the rest of the file once a recording begins. */
   private runs: MultiRunRecordingReader | null = null;
 
@@ -130,7 +128,7 @@ export class LogFileReader implements UnpackedTextSink {
     const { rest } = this;
     this.rest = '';
     if (file !== undefined && rest !== '') this.read(`${rest}\n`, file);
-    if (file !== undefined) this.finishPanic(file);
+    if (file !== undefined) for (const from of this.panics.keys()) this.finishPanic(file, from);
     if (file !== undefined && this.runs !== null) file.recorded = this.runs.end();
     this.runs = null;
     if (file !== undefined) for (const { raw, line } of this.edges) this.date(raw, file, line);
@@ -152,7 +150,7 @@ export class LogFileReader implements UnpackedTextSink {
       for (const one of text.split('\n', HEADER_SEARCH_LINES)) this.containers.head(one);
     signs.lastIndex = 0;
     const find = () =>
-      this.panic !== null && signs.lastIndex < text.length ? signs.lastIndex : signs.exec(text)?.index;
+      this.panics.size > 0 && signs.lastIndex < text.length ? signs.lastIndex : signs.exec(text)?.index;
     for (let found = find(); found !== undefined; found = find()) {
       const begin = found === 0 ? 0 : text.lastIndexOf('\n', found - 1) + 1;
       for (let next = text.indexOf('\n', line); next >= 0 && next < begin; next = text.indexOf('\n', line)) {
@@ -212,14 +210,14 @@ export class LogFileReader implements UnpackedTextSink {
       const hasSign = HAS_SIGN.test(record);
       for (const one of this.containers.read(record)) {
         const message = one.message ?? withoutLeadingTimestamps(one.text);
-        if (one.from === this.panic?.from && message !== '') this.finishPanic(file, message);
+        const isRust = RUST_PANIC_HEADING.test(message);
+        if (message !== '') this.finishPanic(file, one.from, isRust ? '' : message);
         const at = one.stamp === null ? null : this.noteTime(one.stamp, file, number, hasSign);
         const says = hasSign ? this.sentence(one, at, file, number) : null;
         const severity = logSeverityOf(one.text);
         const isJava = severity === 'fatal' && JAVA_FAULT_HEADING.test(message);
-        if (isJava || RUST_PANIC_HEADING.test(message)) {
-          this.finishPanic(file);
-          this.panic = { from: one.from, heading: message.trim(), line: number, isJava };
+        if (isJava || isRust) {
+          this.panics.set(one.from, { heading: message.trim(), line: number, at: this.lastAt, isJava });
           continue;
         }
         // Keep errors even if they were recognized, because their details may name the cause and their writer may never
@@ -237,12 +235,13 @@ export class LogFileReader implements UnpackedTextSink {
     }
   }
 
-  private finishPanic({ warnings }: ParsedLogFile, reason = ''): void {
-    if (this.panic === null) return;
-    const { heading, isJava, line, from } = this.panic;
+  private finishPanic({ warnings }: ParsedLogFile, from: string | null, reason = ''): void {
+    const panic = this.panics.get(from);
+    if (panic === undefined) return;
+    const { heading, isJava, line, at } = panic;
     const text = isJava && !JAVA_EXCEPTION.test(reason) ? heading : `${heading} ${reason}`;
-    warnings.add('fatal', text, line, this.lastAt, text, from);
-    this.panic = null;
+    warnings.add('fatal', text, line, at, text, from);
+    this.panics.delete(from);
   }
 
   /** Collects the facts in a line. Returns the meaning of the pattern that matched, or null if none did. */
