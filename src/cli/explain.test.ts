@@ -30,7 +30,9 @@ test('--json names the lines of each finding, and lists warnings apart', () => {
 
 test('a panic is shown even if nothing else is recognized', () => {
   const what = 'Fatal error: panic: bad page';
-  expect(explain('--lines', ['panic: bad page'])).toContain(`${what} (line 1)`);
+  expect(explain('--lines', ['2027-03-09T22:00:00Z stderr F panic: bad page'])).toContain(
+    `2027-03-09 22:00:00.000  ${what} (line 1)`,
+  );
   expect(JSON.parse(explain('--json', ['panic: bad page']))).toMatchObject({
     findings: [{ what }],
     problem: expect.stringContaining('No Raft log lines'),

@@ -209,23 +209,25 @@ function textOf(report: LogReport, problem: string | null, linesOf: LinesOf): st
     ),
     ...bugLinkOf(finding),
   ];
+  const timePrefix = (at: number | null): string => (at === null ? '' : `${formatLogTimestamp(report, at)}  `);
+  // A panic's own text has no timestamp.
+  const item = (one: ReportFinding): string[] =>
+    one.type === 'warning' && one.severity === 'fatal'
+      ? sentence({ ...one, text: one.message }, timePrefix(one.at))
+      : sentence(one, one.group === null ? '' : `${one.group}: `);
   const section = (title: string, all: readonly ReportFinding[], most: number): string[] =>
     all.length === 0
       ? []
       : [
           title,
-          ...all.slice(0, most).flatMap((one) => sentence(one, one.group === null ? '' : `${one.group}: `)),
+          ...all.slice(0, most).flatMap(item),
           ...(all.length > most ? [`  and ${all.length - most} more (use --json to see them all)`] : []),
           '',
         ];
   const led = groups.flatMap(({ name, servers, leaderships }) => [
     `${name === null ? 'Servers' : `${name}, servers`}: ${servers.join(', ')}`,
     ...(leaderships.length > MAX_LEADERS ? [`  ${leaderships.length - MAX_LEADERS} earlier leaders not shown`] : []),
-    ...leaderships
-      .slice(-MAX_LEADERS)
-      .flatMap((one) =>
-        sentence(leadershipAsFinding(one), one.at === null ? '' : `${formatLogTimestamp(report, one.at)}  `),
-      ),
+    ...leaderships.slice(-MAX_LEADERS).flatMap((one) => sentence(leadershipAsFinding(one), timePrefix(one.at))),
     '',
   ]);
   const open = problem === null ? reportCaveats(report) : [];

@@ -19,7 +19,9 @@ export function reportToMarkdown(report: LogReport, group: RaftGroupReport | und
     const quoted =
       finding.type === 'warning' ? { ...finding, text: `\`${finding.text.replaceAll('`', "'")}\`` } : finding;
     const lines = finding.proof.map(({ file, line }) => words.page.line(files[file].name, line));
-    return `${words.finding(quoted)} (${lines.join('; ')})`;
+    const time =
+      finding.type === 'warning' && finding.severity === 'fatal' ? formatLogTimestamp(report, finding.at) : '';
+    return `${time} ${words.finding(quoted)} (${lines.join('; ')})`.trim();
   };
   const isOf = (name: string | null) => groups.length < 2 || name === null || name === group?.name;
   const { notable, warnings } = groupFindingsByHeading(findings.filter((one) => isOf(one.group)));
