@@ -226,8 +226,9 @@ export async function letSecondsPass(page: Page, seconds: number): Promise<void>
     const before = page.url();
     await page.keyboard.press('l');
     await expect.poll(() => page.url()).not.toBe(before);
+    // An action that's waiting for a leader is performed in the next frame, which has to come before the next second.
+    await waitForPaint(page);
   }
-  await waitForPaint(page);
 }
 
 /** Plays in real time, without slowing down for interesting events. */
