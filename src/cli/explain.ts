@@ -6,6 +6,7 @@ import {
   createArchiveUnpacker,
   explainEmptyReport,
   groupFindingsByHeading,
+  isFatalFinding,
   LogFileReader,
   type LogReport,
   leadershipAsFinding,
@@ -212,7 +213,7 @@ function textOf(report: LogReport, problem: string | null, linesOf: LinesOf): st
   const timePrefix = (at: number | null): string => (at === null ? '' : `${formatLogTimestamp(report, at)}  `);
   // A panic's own text has no timestamp.
   const item = (one: ReportFinding): string[] =>
-    one.type === 'warning' && one.severity === 'fatal'
+    isFatalFinding(one)
       ? sentence({ ...one, text: one.message }, timePrefix(one.at))
       : sentence(one, one.group === null ? '' : `${one.group}: `);
   const section = (title: string, all: readonly ReportFinding[], most: number): string[] =>

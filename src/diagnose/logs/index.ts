@@ -8,6 +8,7 @@ export { type ReportCaveat, reportCaveats } from './report/caveats';
 export type { EvidenceLines, LogFilePosition, LogLineReference } from './report/evidence-lines';
 export {
   groupFindingsByHeading,
+  isFatalFinding,
   leadershipAsFinding,
   mergeWarningsByMessage,
   type ReportFinding,

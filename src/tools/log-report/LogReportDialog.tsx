@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import {
   groupFindingsByHeading,
+  isFatalFinding,
   leadershipAsFinding,
   mergeWarningsByMessage,
   type QuotedLogLine,
@@ -124,7 +125,7 @@ function Row({ finding, began, opened, group, words }: RowProps) {
   const example = exampleScenarioFor(finding);
   const bug = finding.type === 'mistake' ? bugOfMistake(finding.mistake) : null;
   // The stage doesn't draw fatal errors, so it would show a healthy server.
-  const moment = finding.type === 'warning' && finding.severity === 'fatal' ? null : (finding.at ?? began);
+  const moment = isFatalFinding(finding) ? null : (finding.at ?? began);
   const time = formatLogTimestamp(opened.report, began);
   const look = () => {
     if (lines.length > 0) setLines([]);

@@ -1,6 +1,7 @@
 /** Formats the report as Markdown, to paste into an incident report, for example. */
 import {
   groupFindingsByHeading,
+  isFatalFinding,
   type LogReport,
   leadershipAsFinding,
   type RaftGroupReport,
@@ -19,8 +20,7 @@ export function reportToMarkdown(report: LogReport, group: RaftGroupReport | und
     const quoted =
       finding.type === 'warning' ? { ...finding, text: `\`${finding.text.replaceAll('`', "'")}\`` } : finding;
     const lines = finding.proof.map(({ file, line }) => words.page.line(files[file].name, line));
-    const time =
-      finding.type === 'warning' && finding.severity === 'fatal' ? formatLogTimestamp(report, finding.at) : '';
+    const time = isFatalFinding(finding) ? formatLogTimestamp(report, finding.at) : '';
     return `${time} ${words.finding(quoted)} (${lines.join('; ')})`.trim();
   };
   const isOf = (name: string | null) => groups.length < 2 || name === null || name === group?.name;

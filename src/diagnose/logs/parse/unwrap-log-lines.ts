@@ -112,10 +112,10 @@ export class LogLineUnwrapper {
   read(raw: string): readonly UnwrappedLogLine[] {
     const row = this.columns === null ? null : cellsIn(raw, this.columns.between);
     if (row === null || row.length < 2)
-      return this.inner(plain(raw), null, null).map((line) => ({
-        ...line,
-        stamp: line.stamp && this.syslog.correct(raw, line.stamp),
-      }));
+      return this.inner(plain(raw), null, null).map((line) => {
+        const stamp = line.stamp && this.syslog.correct(raw, line.stamp);
+        return stamp === line.stamp ? line : { ...line, stamp };
+      });
     return this.records(Object.fromEntries(row.map((cell, i) => [this.columns?.names[i] ?? i, cell])), null, null);
   }
 

@@ -84,8 +84,9 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     order,
     found.some(({ leaderships }) => leaderships.length > 0),
   );
-  const hasFatalError = files.some(({ warnings }) => warnings.all.some(isFatalError));
-  const lines = notices.length === 0 && hasFatalError ? recognizedLines(order, servers) : notices;
+  const hasOnlyFatalErrors =
+    found.length === 0 && notices.length === 0 && files.some(({ warnings }) => warnings.all.some(isFatalError));
+  const lines = hasOnlyFatalErrors ? recognizedLines(order, servers) : notices;
   const groups = found.length > 0 ? found : placeholderGroups(lines, servers);
   const times = groups.flatMap(({ first, last }) => (first === null || last === null ? [] : [first, last]));
   const writers = [

@@ -130,6 +130,11 @@ export function groupFindingsByHeading(
   };
 }
 
+export const isFatalFinding = (
+  finding: ReportFinding,
+): finding is ReportFinding & { type: 'warning'; severity: 'fatal' } =>
+  finding.type === 'warning' && finding.severity === 'fatal';
+
 /** Merges warnings that would look the same when only their messages are shown. */
 export function mergeWarningsByMessage(findings: readonly ReportFinding[]): ReportFinding[] {
   const alike = groupBy(findings, (one) => (one.type === 'warning' ? `${one.severity} ${one.message}` : one));
