@@ -1,5 +1,6 @@
 import './steps.css';
 import { type ReactNode, useMemo } from 'react';
+import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { EXPLANATION_TEXTS, formatInstant, useTexts } from '../../i18n';
 import { recordingMistakes, useAppState, useAppStore, useThrottledSnapshot, violationsOf } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
@@ -54,7 +55,7 @@ export function ExplanationPane({ brief = false, after }: ExplanationPaneProps) 
   const words = useTexts(EXPLANATION_TEXTS).pane;
   const server = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
   const leader = useAppState(({ session }) => leaderAtStart(session.trace));
-  const isRecording = useAppState(({ session }) => session.trace.source.origin !== null);
+  const isRecording = useAppState(({ session }) => isImportedRecording(session.trace));
   const opening = isRecording ? words.nothingRecorded : leader === 0 ? texts.app.quiet : words.led(leader);
   const latest = useExplanation(server);
   const message = useMessageNarration();

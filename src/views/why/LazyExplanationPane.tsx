@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
-import { transitionAt } from '../../engine/trace/trace-operations';
+import { isImportedRecording, transitionAt } from '../../engine/trace/trace-operations';
 import { EXPLANATION_TEXTS, type Language, useTexts } from '../../i18n';
 import { useAppState, useFrameSelector } from '../../store';
 import { type LazyPlaceholder, lazyComponent } from '../../store/loading/lazy-component';
@@ -16,7 +16,7 @@ const Box: LazyPlaceholder<ExplanationPaneProps> = ({ brief = false, children })
   const isQuiet = useFrameSelector(
     useCallback(
       ({ time }: Frame) =>
-        trace.source.origin === null && leaderAtStart(trace) === 0 && transitionAt(trace, time) === null,
+        !isImportedRecording(trace) && leaderAtStart(trace) === 0 && transitionAt(trace, time) === null,
       [trace],
     ),
   );

@@ -28,7 +28,7 @@ export const explanationTexts = {
       `${serverName(server)} is the leader and replicates each request to the followers.${hasDecisions ? '' : ' Once a request is committed, it can’t be lost.'}`,
     led: (server: number) => `${serverName(server)} is the leader. Its heartbeats reset the followers’ timers.`,
     /** A recording can begin with a leader in place, and may not show timers or heartbeats. */
-    nothingRecorded: 'This recording has no event to explain yet.',
+    nothingRecorded: 'There’s no event to explain here yet.',
     sentence: (words: string): string => `${words}.`,
     causes: 'What led to this',
     /** Punctuates a title so that a sentence can follow it on the same line. */

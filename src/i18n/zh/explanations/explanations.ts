@@ -24,7 +24,7 @@ export const explanationTexts: typeof en = {
     stream: ({ server, hasDecisions }) =>
       `${serverName(server)} 是领导者，把每个请求复制给其他节点。${hasDecisions ? '' : '请求一旦提交，就不会丢失。'}`,
     led: (server) => `${serverName(server)} 是领导者，它的心跳会重置其他节点的定时器。`,
-    nothingRecorded: '到目前为止，这段记录里还没有可以解释的事件。',
+    nothingRecorded: '这里暂时还没有可以解释的事件。',
     sentence: (words) => `${words}。`,
     causes: '来龙去脉',
     before: (title) => `${title}${title.endsWith('？') ? '' : '。'}`,
