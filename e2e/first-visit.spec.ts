@@ -451,3 +451,27 @@ for (const [what, address, sign] of [
     expect(new Set(faults.splice(0))).toEqual(new Set(['console: Failed to load resource: net::ERR_FAILED']));
   });
 }
+
+for (const [before, isOnline] of [
+  ['#learn', true],
+  ['#seed=3', false],
+] as const) {
+  test(`a link that’s followed just before ${before} first renders isn’t lost`, async ({ page, faults }) => {
+    // React schedules its first render with a message, so holding that message lets the navigation come first.
+    await page.addInitScript(() => {
+      const { postMessage } = MessagePort.prototype;
+      MessagePort.prototype.postMessage = function (message: unknown) {
+        MessagePort.prototype.postMessage = postMessage;
+        addEventListener('hashchange', () => this.postMessage(message), { once: true });
+        location.hash = '#scenario=figure-8';
+      };
+    });
+    if (!isOnline) await page.route(/assets\/linkable-scenarios-.*\.js/, (route) => route.abort());
+    await page.goto(`./${before}`);
+    if (isOnline) await expect(page.locator('#root .head__run')).toContainText(en.scenarioNames['figure-8']);
+    else {
+      await expect(page.getByText(en.app.missing.text)).toBeVisible();
+      expect(new Set(faults.splice(0))).toEqual(new Set(['console: Failed to load resource: net::ERR_FAILED']));
+    }
+  });
+}

@@ -52,22 +52,24 @@ interface AppProps {
   readonly stores: PageStores;
   /** The texts of the initial language. */
   readonly texts: Texts;
-  /** False if the scenarios, protocol, or link codec that the URL needs failed to load. */
-  readonly isReadable: boolean;
+  /** Null if the scenarios, protocol, or link codec that the URL needs failed to load. */
+  readonly initialRoute: Route | null;
+  /** Stops listening for navigation, and returns the one that came after `initialRoute` was read, if any. */
+  readonly takeNavigation: () => HashChangeEvent | null;
 }
 
 /** Loads what the first render needs: the page that the URL names, and the texts for the chosen language. */
 export async function preloadApp(): Promise<AppProps> {
   // Read the hash now, before the store overwrites it with a link to the current run.
   const { hash } = window.location;
-  let hasMoved = false;
-  const onMove = () => {
-    hasMoved = true;
+  let navigation: HashChangeEvent | null = null;
+  const onMove = (event: HashChangeEvent) => {
+    navigation = event;
   };
   window.addEventListener('hashchange', onMove);
-  let isReadable = await preloadForAddress(hash);
+  let initialRoute = await loadRoute(hash);
   const stores = createPageStores();
-  const route = isReadable ? (parseRoute(hash) ?? NOT_FOUND) : HOME;
+  const route = initialRoute ?? HOME;
   const store = stores.enter(route);
   const language = negotiateLanguage(store.getState().settings.language, preferredLanguages());
   if (hash.startsWith('#play&file=')) {
@@ -78,12 +80,22 @@ export async function preloadApp(): Promise<AppProps> {
   }
   const [texts] = await Promise.all([loadTexts(language), loadPage(route, hash, language)]);
   // The user may have navigated while the page was loading.
-  while (hasMoved) {
-    hasMoved = false;
-    isReadable = await preloadForAddress(window.location.hash);
+  while (navigation !== null) {
+    navigation = null;
+    initialRoute = await loadRoute(window.location.hash);
   }
-  window.removeEventListener('hashchange', onMove);
-  return { stores, texts, isReadable };
+  // React renders in a later task, so keep listening until `useRoute` takes over.
+  const takeNavigation = () => {
+    window.removeEventListener('hashchange', onMove);
+    const taken = navigation;
+    navigation = null;
+    return taken;
+  };
+  return { stores, texts, initialRoute, takeNavigation };
+}
+
+async function loadRoute(hash: string): Promise<Route | null> {
+  return (await preloadForAddress(hash)) ? (parseRoute(hash) ?? NOT_FOUND) : null;
 }
 
 /** Preloads a page. It never rejects, because the page itself retries and reports any failure. */
@@ -94,8 +106,9 @@ async function loadPage(route: Route, hash: string, language: Language): Promise
 const HOME: Route = { page: 'home', run: null };
 
 /** Renders the page that the URL names, with that page's store. */
-export function App({ stores, texts, isReadable }: AppProps) {
-  const [found, rereadRoute] = useRoute(texts.language, isReadable);
+export function App(props: AppProps) {
+  const { stores, texts } = props;
+  const [found, rereadRoute] = useRoute(props);
   // Fall back to the home page, whose store doesn't overwrite the URL.
   const route = found ?? HOME;
   const store = useMemo(() => stores.enter(route), [stores, route]);
@@ -134,8 +147,8 @@ function useTourPrefetch(leadsThere: boolean): void {
 const OLD_PAGE_STAYS_MS = 250;
 
 /** Returns the route and a function to refresh it. The route is null if `preloadForAddress` failed for the URL. */
-function useRoute(language: Language, isReadable: boolean): [Route | null, () => void] {
-  const [route, setRoute] = useState(() => (isReadable ? (parseRoute(window.location.hash) ?? NOT_FOUND) : null));
+function useRoute({ texts: { language }, initialRoute, takeNavigation }: AppProps): [Route | null, () => void] {
+  const [route, setRoute] = useState(initialRoute);
   useEffect(() => {
     let wanted: Route | null = null;
     const onHashChange = ({ oldURL }: HashChangeEvent) => {
@@ -156,8 +169,10 @@ function useRoute(language: Language, isReadable: boolean): [Route | null, () =>
       void Promise.all([preloadForAddress(hash), ready]).then(([isRead]) => enter(isRead ? next : null));
     };
     window.addEventListener('hashchange', onHashChange);
+    const missed = takeNavigation();
+    if (missed !== null) onHashChange(missed);
     return () => window.removeEventListener('hashchange', onHashChange);
-  }, [language]);
+  }, [language, takeNavigation]);
   // Pages update their step in the URL without firing `hashchange`, so the stored route can be stale.
   return [route, () => setRoute(route && (parseRoute(currentHash()) ?? route))];
 }
