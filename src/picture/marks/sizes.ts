@@ -81,6 +81,9 @@ const SMALL: Sizes = {
 
 export const sizesFor = ({ width, height }: Size): Sizes => (width >= 700 && height >= 380 ? LARGE : SMALL);
 
+/** A narrower column has no room for a command such as x←1. */
+export const MIN_COLUMN = SMALL.column;
+
 /** The smallest font size on the stage. */
 export const MIN_FONT = 12;
 

@@ -4,7 +4,7 @@
  */
 import type { ServerId } from '../../engine/cluster-model';
 import { boxOfDisc, boxOfLabel } from '../marks/mark-box';
-import { MARGIN_OF_DISC, sizesFor } from '../marks/sizes';
+import { MARGIN_OF_DISC, MIN_COLUMN, sizesFor } from '../marks/sizes';
 import { type Box, boxAround } from '../primitives/geometry';
 import {
   byServer,
@@ -26,8 +26,9 @@ export function ringLayout(needs: LayoutNeeds): StageLayout {
   const sizes = sizesFor(needs);
   const { note, height } = noteAndHeight(needs, sizes);
   const own = logsAtServers(needs, sizes);
-  const { zone, box } = divideStage(needs, sizes, height, entries !== 0 && own === null);
-  const table = box && tableBesideRing(needs, sizes, box);
+  const { zone, box, scale = 1 } = divideStage(needs, sizes, height, entries !== 0 && own === null);
+  const column = Math.max(MIN_COLUMN, scale * sizes.column);
+  const table = box && tableBesideRing(needs, { ...sizes, column, cell: (sizes.cell * column) / sizes.column }, box);
   const room = roomBesideClients(needs, zone, sizes);
   const { ring, labels } = largestRing(room, needs, sizes, own);
   const cellHeight = cellHeightIn(ring, sizes);

@@ -90,3 +90,13 @@ test('a term on a tab is never a bare number, and a no-op is explained', () => {
   );
   expect(new Set(tabs)).toEqual(new Set([texts.chip(1), 'T1']));
 });
+
+test('beside the sequence diagram on a laptop, the logs shrink so that the ring gets its share', () => {
+  const layoutAt = (width: number) =>
+    stagePicture({ trace: loaded(1), time: 900 * MILLISECOND, view }, null, { size: { width, height: 516 }, texts })
+      .layout;
+  const { seats, r, logs } = layoutAt(720);
+  const xs = seats.map(({ x }) => x);
+  expect(Math.max(...xs) - Math.min(...xs) + 2 * r).toBeGreaterThan(logs!.width);
+  expect(logs!.column).toBeLessThan(layoutAt(1300).logs!.column);
+});
