@@ -38,7 +38,12 @@ test('the sequence diagram: a link, the keyboard, a fold, the exports, and a pho
   await page.getByRole('button', { name: texts.export.open }).click();
   await page.getByRole('radio', { name: 'Mermaid' }).press('Space');
   await expect(page.getByRole('textbox', { name: 'Mermaid' })).toHaveValue(new RegExp(texts.band.group('β')));
+  await page.setViewportSize({ width: 640, height: 400 });
+  await expect(page.locator('.stage-svg')).toHaveCount(0);
+  await expect(page.getByRole('textbox', { name: 'Mermaid' })).toBeVisible();
   await page.keyboard.press('Escape');
+  await expect(page.locator('.sandbox__words')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.sandbox__words')).toHaveText(/S\d/);
 
   await page.setViewportSize({ width: 390, height: 664 });
   await expect(page.locator('.stage-svg')).toHaveCount(0);

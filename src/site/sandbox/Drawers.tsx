@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { createContext, type ReactNode, useContext, useState } from 'react';
 import { ALGORITHM_TEXTS, DIALOG_TEXTS, EXPLANATION_TEXTS, LISTING_TEXTS, SEQUENCE_TEXTS, useTexts } from '../../i18n';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { useFocusableScroll } from '../../ui';
@@ -10,11 +10,34 @@ function Loading({ children }: { readonly children: ReactNode }) {
   return children ?? <p className="loading__word quiet">{loading}</p>;
 }
 
-export const Diagram = lazyComponent<object>(
+const DiagramPane = lazyComponent<{ readonly onExport: () => void }>(
   async (language) =>
     (await Promise.all([import('../../tools/sequence/SequencePane'), SEQUENCE_TEXTS.load(language)]))[0].SequencePane,
   Loading,
 );
+
+const ExportDialog = lazyComponent<{ readonly onClose: () => void }>(
+  async () => (await import('../../tools/sequence/SequenceExportDialog')).SequenceExportDialog,
+  () => null,
+);
+
+const ExportContext = createContext<(isOpen: boolean) => void>(() => undefined);
+
+/** Holds the diagram's export dialog, which has to stay open when a change of layout moves the diagram. */
+export function DiagramExport({ children }: { readonly children: ReactNode }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <ExportContext.Provider value={setOpen}>
+      {children}
+      {isOpen && <ExportDialog onClose={() => setOpen(false)} />}
+    </ExportContext.Provider>
+  );
+}
+
+export function Diagram() {
+  const setOpen = useContext(ExportContext);
+  return <DiagramPane onExport={() => setOpen(true)} />;
+}
 
 const Algorithm = lazyComponent<object>(async (language) => {
   const texts = [ALGORITHM_TEXTS, LISTING_TEXTS, DIALOG_TEXTS, EXPLANATION_TEXTS].map((bundle) =>

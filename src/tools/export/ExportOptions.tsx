@@ -175,7 +175,7 @@ function Pictures() {
 }
 
 const SequenceDialog = lazyComponent<{ readonly onClose: () => void }>(
-  async () => (await import('../sequence/SequenceExportDialog')).RunExportDialog,
+  async () => (await import('../sequence/SequenceExportDialog')).SequenceExportDialog,
 );
 
 function SequenceOffer() {

@@ -3,18 +3,15 @@ import type { Sequence } from '../../picture/sequence/sequence-types';
 import { useAppState } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { Button, Dialog, PanelBody } from '../../ui';
-import { type LiveSequence, useSequence } from './useSequence';
+import { useSequence } from './useSequence';
 
 const Export = lazyComponent<{ readonly sequence: Sequence }>(
   async () => (await import('../export/SequenceExport')).SequenceExport,
 );
 
-interface ExportDialogProps {
-  readonly live: LiveSequence;
-  readonly onClose: () => void;
-}
-
-export function SequenceExportDialog({ live: { sequence, readEarlier }, onClose }: ExportDialogProps) {
+/** Exports the page's run, whether or not the diagram is open. */
+export function SequenceExportDialog({ onClose }: { readonly onClose: () => void }) {
+  const { sequence, readEarlier } = useSequence();
   const { texts, rows, since } = sequence;
   const trace = useAppState(({ session }) => session.trace);
   const [exported] = useState(trace);
@@ -36,9 +33,4 @@ export function SequenceExportDialog({ live: { sequence, readEarlier }, onClose 
       </Dialog>
     </div>
   );
-}
-
-/** Exports the page's run, even if the diagram isn't open. */
-export function RunExportDialog({ onClose }: Pick<ExportDialogProps, 'onClose'>) {
-  return <SequenceExportDialog live={useSequence()} onClose={onClose} />;
 }

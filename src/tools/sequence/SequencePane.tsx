@@ -1,19 +1,16 @@
-import { useState } from 'react';
 import { useAppStore } from '../../store';
 import { Button, Icon, IconButton } from '../../ui';
-import { SequenceExportDialog } from './SequenceExportDialog';
 import { SequenceRows } from './SequenceRows';
 import { useSequence } from './useSequence';
 
 /** The sandbox's sequence diagram. */
-export function SequencePane() {
+export function SequencePane({ onExport }: { readonly onExport: () => void }) {
   const store = useAppStore();
   const live = useSequence();
   const { texts, rows } = live.sequence;
-  const [isExporting, setExporting] = useState(false);
   const openExport = () => {
     store.pause();
-    setExporting(true);
+    onExport();
   };
   return (
     <section className="sequence" aria-label={texts.title}>
@@ -30,7 +27,6 @@ export function SequencePane() {
         />
       </header>
       <SequenceRows {...live} />
-      {isExporting && <SequenceExportDialog live={live} onClose={() => setExporting(false)} />}
     </section>
   );
 }

@@ -1,4 +1,4 @@
-import { useMemo, useState, useSyncExternalStore } from 'react';
+import { useMemo, useSyncExternalStore } from 'react';
 import type { Microseconds } from '../../engine/sim';
 import { SEQUENCE_TEXTS, useTexts } from '../../i18n';
 import { LOOKAHEAD, planSequence, sequenceAt } from '../../picture/sequence/build-sequence';
@@ -9,9 +9,7 @@ import { raftGroupLetter } from '../../picture/stage/group-columns';
 import { violationsOf } from '../../steps/safety-status';
 import { useAppState, useAppStore } from '../../store';
 import { readingClock } from './reading-clock';
-
-/** How many earlier transitions are read at first. It bounds the cost of a frame, however long the run is. */
-const HISTORY = 4000;
+import { HISTORY, type SequenceChoices, useSequenceChoices } from './sequence-choices';
 
 /** The times at which the diagram changes, in order. */
 function momentsOf({ rows }: Sequence): Float64Array {
@@ -36,16 +34,7 @@ export function useSequence() {
   const group = useAppState(({ session }) =>
     (session.run.config.groups ?? 1) > 1 ? raftGroupLetter(session.group) : undefined,
   );
-  const fresh = {
-    trace,
-    opened: [] as readonly string[],
-    history: HISTORY,
-    since: 0,
-    seen: 0,
-    picked: null as SequenceRow | null,
-  };
-  const [saved, save] = useState(fresh);
-  const choices = saved.trace === trace ? saved : { ...fresh, opened: saved.opened };
+  const [choices, save] = useSequenceChoices(trace);
   const { opened, history, picked } = choices;
   const { now, subscribe } = useMemo(() => readingClock(store), [store]);
   const useAtTime = <T>(read: () => T) => useSyncExternalStore(subscribe, read);
@@ -84,7 +73,7 @@ export function useSequence() {
 
   const readEarlier = () =>
     save({ ...choices, picked: null, seen: seen(), since: sequence.since, history: history + 4 * HISTORY });
-  const goTo = (row: SequenceRow, changes?: Partial<typeof fresh>) => {
+  const goTo = (row: SequenceRow, changes?: Partial<SequenceChoices>) => {
     save({ ...choices, picked: row, seen: seen(), since: sequence.since, ...changes });
     store.pause();
     store.seek(row.to);
