@@ -103,7 +103,7 @@ function spareArrows(events: readonly SequenceEvent[], slow: Microseconds): Set<
       return;
     }
     if (!matters && (!positive || settled.has(exchange))) spare.add(event.arrow);
-    if (events[i + 1]?.type === 'note' && events[i + 1].step === event.step) settled.add(exchange);
+    if (events[i + 1]?.type === 'note' && events[i + 1].transition === event.transition) settled.add(exchange);
   });
   return spare;
 }
@@ -115,7 +115,9 @@ function takeWhile(queue: readonly ColumnEvent[] | undefined, test: (event: Colu
 
 function canShareRow(a: ColumnEvent, b: ColumnEvent): boolean {
   if (a.type === 'note' && b.type === 'note')
-    return a.text === b.text && (a.step.kind === 'deliver' || a.kind === 'defeat' || Math.abs(a.at - b.at) < 1000);
+    return (
+      a.text === b.text && (a.transition.kind === 'deliver' || a.kind === 'defeat' || Math.abs(a.at - b.at) < 1000)
+    );
   if (a.type === 'send' && b.type === 'send')
     return a.arrow.exchange === b.arrow.exchange && !a.arrow.request === !b.arrow.request;
   return a.type === b.type;
@@ -131,13 +133,13 @@ function nextRow(
   const ready = queues
     .flatMap((queue) =>
       queue[0]?.type === 'send'
-        ? takeWhile(queue, ({ type, step }) => type === 'send' && step === queue[0].step)
+        ? takeWhile(queue, ({ type, transition }) => type === 'send' && transition === queue[0].transition)
         : queue.slice(0, 1),
     )
     .filter((event) => event.type !== 'end' || !unsent.has(event.arrow))
-    .sort((a, b) => a.step.seq - b.step.seq);
+    .sort((a, b) => a.transition.seq - b.transition.seq);
   if (ready.length === 0) return undefined;
-  const near = ready.filter(({ step }) => step.at - ready[0].step.at <= slow);
+  const near = ready.filter(({ transition }) => transition.at - ready[0].transition.at <= slow);
   const plans = near.flatMap((first): RowPlan | [] => {
     const same = near.filter((event) => canShareRow(event, first));
     if (same[0] !== first) return [];
@@ -159,23 +161,42 @@ function nextRow(
     return { first, events: [...same.filter((_, i) => !bent.includes(sent[i])), ...level], bent: [] };
   });
   const [oldest] = plans;
-  const limit = Math.max(oldest.first.step.seq, ...oldest.bent.map(({ ended }) => ended?.seq ?? 0));
-  const timely = plans.filter(({ first }) => first.step.seq <= limit);
-  const notesAt = ({ first }: RowPlan) => takeWhile(queues[first.column], ({ type }) => type === 'note').length;
-  const effects = plans.filter(({ first }) => first.type === 'note' && first.step.kind === 'deliver');
-  const isReplyNext = oldest.first.type === 'send' && oldest.first.arrow.request !== undefined;
-  // A rival candidate's timeout goes above the request that came too late to prevent it.
-  const late = arrowsSentIn(oldest.events).filter((arrow) => spare.has(arrow) && !arrow.request);
-  const isRival = ({ first }: RowPlan) => first.type === 'note' && late.some(({ to }) => to === first.column);
-  // First say what the latest messages did. Then take the oldest row, unless another might make its arrows level.
-  // If two messages cross, one of them has to bend.
-  return (
-    effects.sort((a, b) => notesAt(b) - notesAt(a))[0] ??
-    plans.find(isRival) ??
-    plans.find(({ first }) => isReplyNext && first.type === 'end') ??
-    timely.find(({ bent }) => bent.length === 0) ??
-    timely.find(({ bent }) => bent[0].request === undefined) ??
-    timely.find(({ first }) => plans.some(({ bent }) => bent.some(({ to }) => to === first.column))) ??
-    oldest
-  );
+  const limit = Math.max(oldest.first.transition.seq, ...oldest.bent.map(({ ended }) => ended?.seq ?? 0));
+  const choice = { plans, oldest, timely: plans.filter(({ first }) => first.transition.seq <= limit), queues, spare };
+  for (const prefer of Object.values(PREFERENCES)) {
+    const plan = prefer(choice);
+    if (plan !== undefined) return plan;
+  }
+  return oldest;
 }
+
+interface RowChoice {
+  /** Oldest first. */
+  readonly plans: readonly RowPlan[];
+  readonly oldest: RowPlan;
+  /** The plans that start before the oldest plan's arrows have arrived, and so might make those arrows level. */
+  readonly timely: readonly RowPlan[];
+  readonly queues: readonly ColumnEvent[][];
+  readonly spare: ReadonlySet<SequenceArrow>;
+}
+
+/** The reasons to draw another row before the oldest one, strongest first. */
+const PREFERENCES: Readonly<Record<string, (choice: RowChoice) => RowPlan | undefined>> = {
+  /** What a message did goes right below it. The server with the most notes goes first, so that equal notes line up. */
+  effectOfMessage: ({ plans, queues }) => {
+    const notesAt = ({ first }: RowPlan) => takeWhile(queues[first.column], ({ type }) => type === 'note').length;
+    const effects = plans.filter(({ first }) => first.type === 'note' && first.transition.kind === 'deliver');
+    return effects.sort((a, b) => notesAt(b) - notesAt(a))[0];
+  },
+  /** A rival candidate's timeout goes above the request that came too late to prevent it. */
+  rivalTimeout: ({ plans, oldest, spare }) => {
+    const late = arrowsSentIn(oldest.events).filter((arrow) => spare.has(arrow) && !arrow.request);
+    return plans.find(({ first }) => first.type === 'note' && late.some(({ to }) => to === first.column));
+  },
+  /** A late request arrives before the others are answered, so that all the replies can share a row. */
+  arrivalBeforeReply: ({ plans, oldest: { first: next } }) =>
+    next.type === 'send' && next.arrow.request ? plans.find(({ first }) => first.type === 'end') : undefined,
+  levelArrows: ({ timely }) => timely.find(({ bent }) => bent.length === 0),
+  /** If two messages cross, one has to bend. A request is easier to follow, because it has a name. */
+  bentRequest: ({ timely }) => timely.find(({ bent }) => bent[0] && bent[0].request === undefined),
+};

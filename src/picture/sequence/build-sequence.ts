@@ -34,10 +34,10 @@ export function planSequence(
   const { slow, wording, start, since, trace } = reader;
   const events = [...reader.events];
   const alarms = violations.flatMap(({ at, seq, property }) => {
-    const place = events.findLastIndex(({ step }) => step.seq <= seq);
+    const place = events.findLastIndex(({ transition }) => transition.seq <= seq);
     if (place < 0) return [];
     const text = wording.texts.band.violation(wording.kit.hasRoles ? property : '');
-    const band: BandEvent = { type: 'band', kind: 'fault', text, at, step: events[place].step };
+    const band: BandEvent = { type: 'band', kind: 'fault', text, at, transition: events[place].transition };
     events.splice(place + 1, 0, band);
     return band;
   });
@@ -123,9 +123,9 @@ export function statesOf({ rows, start, until }: Sequence): SequenceState[] {
     const folded = row.fold?.kind === 'repeats' && !row.isOpen ? row.fold.events : null;
     const end = folded === null ? until : Math.min(until, rows[i + 1]?.from ?? until);
     for (const event of folded ?? row.events) {
-      const { column, step } = event;
-      const { before, after, seq } = step;
-      if (step.server !== column || after === null || event.at > end || seq < latest[column]) continue;
+      const { column, transition } = event;
+      const { before, after, seq } = transition;
+      if (transition.server !== column || after === null || event.at > end || seq < latest[column]) continue;
       // A lifeline changes at the note that says so, not at the message or the vote count just above it.
       if (event.type === 'end' && (before?.role === 'leader') !== (after.role === 'leader')) continue;
       if (event.type === 'note' && event.kind === 'defeat' && after.role !== 'follower') continue;

@@ -16,7 +16,7 @@ function eventsToKeep(events: readonly SequenceEvent[]): Set<SequenceEvent> {
   const wonTerms = new Set<number | undefined>();
   let hasRequest = false;
   for (const event of events.toReversed()) {
-    const { after, kind } = event.step;
+    const { after, kind } = event.transition;
     if (isTurningPoint(event)) hasRequest = false;
     if (event.type === 'send' && event.column === CLIENTS && kind === 'action' && !hasRequest) {
       hasRequest = true;
@@ -44,7 +44,7 @@ function findSeries(events: readonly SequenceEvent[]) {
   const askedAt = new Map<AnyTransition, number>();
   for (const event of events.toReversed())
     if (event.type === 'send' && event.arrow.call && event.arrow.positive)
-      askedAt.set(event.step, event.arrow.call.askedAt);
+      askedAt.set(event.transition, event.arrow.call.askedAt);
   const finishing = new Set<AnyTransition>();
   const shown = new Set<string>();
   let repeats: NoteEvent[] = [];
@@ -52,8 +52,8 @@ function findSeries(events: readonly SequenceEvent[]) {
   const endSeries = (next: number) => {
     repeats = repeats.filter(({ at }) => at < next);
     // A write that's already in flight above the fold is drawn to its end.
-    while ((askedAt.get(repeats[0]?.step) ?? Infinity) <= previous) {
-      finishing.add(repeats[0].step);
+    while ((askedAt.get(repeats[0]?.transition) ?? Infinity) <= previous) {
+      finishing.add(repeats[0].transition);
       repeats.shift();
     }
     if (repeats.length >= MIN_REPEATS) {
@@ -104,14 +104,14 @@ export function repeatFolds(events: readonly SequenceEvent[]): SequenceFold[] {
   const deliveries = new Map<AnyTransition, SequenceFold | undefined>();
   for (const event of events) {
     if (event.type === 'band') continue;
-    if (event.type === 'note' ? finishing.has(event.step) : event.arrow.call && finishing.has(event.arrow.sent))
+    if (event.type === 'note' ? finishing.has(event.transition) : event.arrow.call && finishing.has(event.arrow.sent))
       continue;
     let fold: SequenceFold | undefined;
     if (event.type !== 'note') fold = byExchange.get(event.arrow.exchange);
     else if (event.kind === 'defeat') fold = elections.get(event.column);
-    else if (event.kind === 'minor' && deliveries.has(event.step)) fold = deliveries.get(event.step);
-    else if (!isTurningPoint(event)) fold = seriesAt(event.step);
-    if (event.type === 'end' && event.arrow.matters) deliveries.set(event.step, fold);
+    else if (event.kind === 'minor' && deliveries.has(event.transition)) fold = deliveries.get(event.transition);
+    else if (!isTurningPoint(event)) fold = seriesAt(event.transition);
+    if (event.type === 'end' && event.arrow.matters) deliveries.set(event.transition, fold);
     if (event.type === 'note' && event.kind === 'timeout') elections.set(event.column, fold);
     fold?.events.push(event);
   }

@@ -21,7 +21,7 @@ function newsworthyExchanges(events: readonly SequenceEvent[], slow: Microsecond
   const firstAcks = new Map<string, SequenceArrow[]>();
   let noted = 0;
   for (const event of events) {
-    if (event.type === 'note') noted = event.step.seq;
+    if (event.type === 'note') noted = event.transition.seq;
     if (event.type === 'end' && acknowledgesEntries(event.arrow)) {
       // A commit needs its whole majority above it, including any follower that answered a retry first.
       const { from, to, term, label, matters } = event.arrow;

@@ -137,7 +137,7 @@ function labelsOf(row: SequenceRow, grid: SequenceGrid, { texts, nameOf }: Seque
       return beside(label, from, way, room, 'reply', row.stubs?.includes(arrow) && arrow.positive ? 0 : term);
     });
   return events.flatMap((event) => {
-    const { column, step } = event;
+    const { column, transition } = event;
     if (event.type === 'note') {
       const gaps = events
         .filter((other) => other !== event)
@@ -152,7 +152,7 @@ function labelsOf(row: SequenceRow, grid: SequenceGrid, { texts, nameOf }: Seque
       return labelAt(grid, event.text, x(column), room, {
         look: event.kind,
         anchor: 'middle',
-        term: step.after?.currentTerm ?? 0,
+        term: transition.after?.currentTerm ?? 0,
       });
     }
     const { from, term, loss, request, positive } = event.arrow;

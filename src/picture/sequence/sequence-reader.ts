@@ -54,7 +54,7 @@ export class SequenceReader {
   slow: Microseconds = 0;
 
   private readonly cluster: AnyCluster;
-  private readonly notesOn: (step: AnyTransition) => SequenceNote[];
+  private readonly notesOn: (transition: AnyTransition) => SequenceNote[];
   private readonly byFlight = new Map<number | undefined, SequenceArrow>();
   private readonly byPacket = new Map<unknown, SequenceArrow>();
   private readonly calls = new Map<string, SequenceCall>();
@@ -82,50 +82,50 @@ export class SequenceReader {
 
   readTo(time: Microseconds): void {
     const { source } = this.trace;
-    source.advance(this.cluster, Math.min(time, source.end, source.known), (step) => this.read(step));
+    source.advance(this.cluster, Math.min(time, source.end, source.known), (transition) => this.read(transition));
   }
 
-  private read(step: AnyTransition): void {
-    const { at, before, after } = step;
+  private read(transition: AnyTransition): void {
+    const { at, before, after } = transition;
     this.slow = Math.max(this.slow, 3 * this.cluster.network.quality.latency.max);
-    if (step.action !== null || (step.recorded && step.flight === null)) this.readBands(step);
-    const arrived = step.kind === 'deliver' ? this.byFlight.get(step.flight?.key) : undefined;
-    const notes = this.notesOn(step);
+    if (transition.action !== null || (transition.recorded && transition.flight === null)) this.readBands(transition);
+    const arrived = transition.kind === 'deliver' ? this.byFlight.get(transition.flight?.key) : undefined;
+    const notes = this.notesOn(transition);
     if (arrived !== undefined) {
-      arrived.ended = step;
+      arrived.ended = transition;
       arrived.matters = notes.length > 0 || WATCHED.some((field) => before?.[field] !== after?.[field]);
-      this.events.push({ type: 'end', column: arrived.to, step, at, arrow: arrived });
+      this.events.push({ type: 'end', column: arrived.to, transition, at, arrow: arrived });
     }
     const addNote = (note: SequenceNote) =>
-      this.events.push({ type: 'note', column: step.server ?? CLIENTS, step, at, ...note });
+      this.events.push({ type: 'note', column: transition.server ?? CLIENTS, transition, at, ...note });
     for (const note of notes) if (note.kind !== 'stuck') addNote(note);
     // A recording doesn't say when a disk write starts.
-    if (step.recorded && step.kind !== 'diskWrite') this.writes.set(step.server, step);
+    if (transition.recorded && transition.kind !== 'diskWrite') this.writes.set(transition.server, transition);
     const exchanges = new Map<string, number>();
-    for (const event of step.events) {
-      if (event.type === 'send') this.readSend(step, event.flight, exchanges);
-      else if (event.type === 'duplicate') this.readDuplicate(step, event.flight);
-      else if (event.type === 'write') this.writes.set(step.server, step);
+    for (const event of transition.events) {
+      if (event.type === 'send') this.readSend(transition, event.flight, exchanges);
+      else if (event.type === 'duplicate') this.readDuplicate(transition, event.flight);
+      else if (event.type === 'write') this.writes.set(transition.server, transition);
       else if (event.type === 'return' && event.status === 'unknown') {
         const text = this.wording.texts.note.givesUp(formatOperation(event.operation));
-        this.events.push({ type: 'note', column: CLIENTS, step, at, kind: 'stuck', text });
+        this.events.push({ type: 'note', column: CLIENTS, transition, at, kind: 'stuck', text });
       } else if (event.type === 'lose') {
         const arrow = this.byFlight.get(event.flight.key);
         if (arrow === undefined) continue;
-        arrow.ended = step;
+        arrow.ended = transition;
         arrow.loss = event.reason;
-        if (!arrow.isDoomed) this.events.push({ type: 'end', column: arrow.to, step, at, arrow });
+        if (!arrow.isDoomed) this.events.push({ type: 'end', column: arrow.to, transition, at, arrow });
       }
     }
     // A leader tries to replicate an entry before it turns out to be stuck.
     for (const note of notes) if (note.kind === 'stuck') addNote(note);
   }
 
-  private readBands(step: AnyTransition): void {
+  private readBands(transition: AnyTransition): void {
     const { events, wording, latestChange } = this;
     const links = connectivityOf(this.cluster);
-    const common = { type: 'band', step, at: step.at, links, kind: 'plain' } as const;
-    if (step.action?.type === 'setOptions') events.push({ ...common, text: wording.texts.band.rules });
+    const common = { type: 'band', transition, at: transition.at, links, kind: 'plain' } as const;
+    if (transition.action?.type === 'setOptions') events.push({ ...common, text: wording.texts.band.rules });
     if (links.sides.length > this.links.sides.length)
       events.push({ ...common, text: wording.texts.band.added(wording.nameOf(links.sides.length)) });
     let before = this.links;
@@ -134,7 +134,7 @@ export class SequenceReader {
     if (latestChange !== null && latestChange.band === events.at(-1)) {
       // A network that heals in quick stages gets one band, as long as nothing happens in between.
       const isHealing = onlyReconnects(latestChange.before, before) && onlyReconnects(before, links);
-      if (step.at - latestChange.band.at < (isHealing ? this.slow : SAME_MOMENT)) {
+      if (transition.at - latestChange.band.at < (isHealing ? this.slow : SAME_MOMENT)) {
         before = latestChange.before;
         events.pop();
       }
@@ -147,27 +147,27 @@ export class SequenceReader {
 
   /** @param exchanges the exchanges that this transition has started so far, by their labels */
   private readSend(
-    step: AnyTransition,
+    transition: AnyTransition,
     { key, packet, dropReason }: Flight<AnyProtocolTypes>,
     exchanges: Map<string, number>,
   ): void {
-    const decided = step.kind === 'diskWrite' ? (this.writes.get(step.server) ?? step) : step;
+    const decided = transition.kind === 'diskWrite' ? (this.writes.get(transition.server) ?? transition) : transition;
     const look = isServerToServerPacket(packet) ? this.wording.kit.appearanceOf(packet) : null;
     const from = packet.type === 'ClientRequest' ? CLIENTS : packet.from;
     const to = packet.type === 'ClientResponse' ? CLIENTS : packet.to;
     const isHeartbeat = look?.mark === 'heartbeat';
     const positive = 'answer' in packet ? packet.answer.type === 'done' : (look?.positive ?? null);
     const cause =
-      step.recorded && 're' in packet ? this.byPacket.get(packet.re) : this.byFlight.get(decided.flight?.key);
+      transition.recorded && 're' in packet ? this.byPacket.get(packet.re) : this.byFlight.get(decided.flight?.key);
     const isReply = cause?.from === to && !cause.request && (positive !== null || (isHeartbeat && cause.isHeartbeat));
     const request = isReply ? cause : undefined;
-    const call = look === null ? this.callOf(packet as ClientRequest | ClientResponse, step.at) : undefined;
+    const call = look === null ? this.callOf(packet as ClientRequest | ClientResponse, transition.at) : undefined;
     const label =
       look === null
         ? clientMessageLabel(packet as ClientRequest | ClientResponse, call?.operation, this.wording)
         : serverMessageLabel(packet, decided, request?.lastIndex, this.wording);
     const exchange = request?.exchange ?? exchanges.get(label) ?? key;
-    const term = look === null ? 0 : (step.after?.currentTerm ?? 0);
+    const term = look === null ? 0 : (transition.after?.currentTerm ?? 0);
     const isDoomed = dropReason !== null;
     const { type } = packet;
     const arrow: SequenceArrow = {
@@ -177,7 +177,7 @@ export class SequenceReader {
       type,
       label,
       term,
-      sent: step,
+      sent: transition,
       decided,
       exchange,
       request,
@@ -192,7 +192,7 @@ export class SequenceReader {
     if (cause !== undefined && !isReply && from !== CLIENTS) cause.matters = true;
     this.byFlight.set(key, arrow);
     this.byPacket.set(packet.id, arrow);
-    this.events.push({ type: 'send', column: from, step, at: step.at, arrow });
+    this.events.push({ type: 'send', column: from, transition, at: transition.at, arrow });
   }
 
   private callOf(packet: ClientRequest | ClientResponse, at: Microseconds): SequenceCall | undefined {

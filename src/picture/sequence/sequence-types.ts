@@ -60,7 +60,7 @@ export interface SequenceNote {
 
 interface Occurrence {
   readonly column: number;
-  readonly step: AnyTransition;
+  readonly transition: AnyTransition;
   readonly at: Microseconds;
 }
 

@@ -72,13 +72,15 @@ function isTrueLabel(
 function isTrueNote(
   text: string,
   { server, seq, before, after, kind, action }: Transition,
-  steps: readonly Transition[],
+  transitions: readonly Transition[],
 ): boolean {
   if (before === null || after === null) return text.startsWith('gives up');
   const numbers = numbersIn(text);
-  const own = steps.filter((step) => step.seq <= seq && step.server === server);
+  const own = transitions.filter((transition) => transition.seq <= seq && transition.server === server);
   // A server that forgets its term can reach the same term twice, and only the replies since then count.
-  const received = own.slice(own.findLastIndex((step) => step.before?.currentTerm !== before.currentTerm) + 1);
+  const received = own.slice(
+    own.findLastIndex((transition) => transition.before?.currentTerm !== before.currentTerm) + 1,
+  );
   /** How many voters, counting this server, have sent it a matching reply in its term. */
   const backers = (matches: (packet: Flight['packet']) => boolean) =>
     before.configuration.voters.filter(
@@ -157,13 +159,15 @@ function namesWaiting(text: string, folded: readonly Flight[], all: readonly Fli
 }
 
 export function findFalseRows({ rows, until }: Sequence, trace: Trace): string[] {
-  const steps = transitionsBetween(trace, -1, until) as readonly AnyTransition[] as readonly Transition[];
-  const launched = steps.flatMap(({ events }) =>
+  const transitions = transitionsBetween(trace, -1, until) as readonly AnyTransition[] as readonly Transition[];
+  const launched = transitions.flatMap(({ events }) =>
     events.flatMap((event) => (event.type === 'send' || event.type === 'duplicate' ? event.flight : [])),
   );
   const flights = new Map(launched.map((flight) => [flight.key, flight]));
   const packets = new Map(launched.map(({ packet }) => [packet.id, packet]));
-  const delivered = new Map(steps.map((step) => [step.kind === 'deliver' && step.flight?.key, step]));
+  const delivered = new Map(
+    transitions.map((transition) => [transition.kind === 'deliver' && transition.flight?.key, transition]),
+  );
   const isRaft = trace.kit.hasRoles;
   const errors: string[] = [];
   const latest: number[] = [];
@@ -178,7 +182,7 @@ export function findFalseRows({ rows, until }: Sequence, trace: Trace): string[]
   for (const { events, band, fold, isOpen, stubs, from, to } of rows) {
     if (band && !fold && !isTrueBand(band.text, trace, from)) errors.push(`false band at ${from}: ${band.text}`);
     if (band && fold?.kind === 'repeats' && !isOpen) {
-      for (const { step } of fold.events) shown.add(step.seq);
+      for (const { transition } of fold.events) shown.add(transition.seq);
       const folded = fold.events.flatMap((event) => (event.type === 'send' && flights.get(event.arrow.key)) || []);
       if (!namesWaiting(band.text, folded, launched, to)) errors.push(`hidden request at ${from}: ${band.text}`);
       for (const [, count] of band.text.matchAll(/commits (\d+)/g)) counted.commits += Number(count);
@@ -188,29 +192,33 @@ export function findFalseRows({ rows, until }: Sequence, trace: Trace): string[]
       if (!request && (delivered.get(key)?.seq ?? Infinity) < latest[receiver])
         errors.push(`arrived earlier at ${from}: ${label}`);
     for (const event of events) {
-      const step = steps[event.step.seq - 1];
+      const transition = transitions[event.transition.seq - 1];
       const text = event.type === 'note' ? event.text : event.arrow.label;
-      const check = (holds: boolean, what: string) => holds || errors.push(`${what} at ${step.at}: ${text}`);
-      check(step.seq >= (latest[event.column] ?? 0), 'out of order');
-      latest[event.column] = Math.max(step.seq, latest[event.column] ?? 0);
-      shown.add(step.seq);
+      const check = (holds: boolean, what: string) => holds || errors.push(`${what} at ${transition.at}: ${text}`);
+      check(transition.seq >= (latest[event.column] ?? 0), 'out of order');
+      latest[event.column] = Math.max(transition.seq, latest[event.column] ?? 0);
+      shown.add(transition.seq);
       if (event.type === 'note') {
-        check(event.column === (step.server ?? 0) && (!isRaft || isTrueNote(text, step, steps)), 'false note');
+        check(
+          event.column === (transition.server ?? 0) && (!isRaft || isTrueNote(text, transition, transitions)),
+          'false note',
+        );
         const carriesEntry = ({ packet, sentAt }: Flight) =>
           packet.type === 'AppendEntries' &&
-          packet.from === step.server &&
-          packet.term === step.after?.currentTerm &&
-          sentAt <= step.at &&
+          packet.from === transition.server &&
+          packet.term === transition.after?.currentTerm &&
+          sentAt <= transition.at &&
           !unsent.has(packet.id) &&
           packet.entries.at(-1)?.index === numbersIn(text)[0];
         if (text.startsWith('can’t commit')) check(launched.some(carriesEntry), 'not replicated yet');
         if (text.startsWith('starts ballot'))
           check(
-            step.after !== null && 'ballot' in step.after && step.after.ballot === numbersIn(text)[0],
+            transition.after !== null && 'ballot' in transition.after && transition.after.ballot === numbersIn(text)[0],
             'false note',
           );
-        if (text.startsWith('commits')) counted.commits += step.after!.commitIndex - step.before!.commitIndex;
-        if (text === 'times out' && step.after?.role.endsWith('candidate')) counted.timeouts++;
+        if (text.startsWith('commits'))
+          counted.commits += transition.after!.commitIndex - transition.before!.commitIndex;
+        if (text === 'times out' && transition.after?.role.endsWith('candidate')) counted.timeouts++;
         continue;
       }
       const { key, loss } = event.arrow;
@@ -221,20 +229,26 @@ export function findFalseRows({ rows, until }: Sequence, trace: Trace): string[]
         unsent.delete(packet.id);
         check(!('re' in packet && unsent.has(packet.re)), 'reply above its request');
         check(
-          flight.sentAt === step.at && event.column === (packet.type === 'ClientRequest' ? 0 : packet.from),
+          flight.sentAt === transition.at && event.column === (packet.type === 'ClientRequest' ? 0 : packet.from),
           'wrong sender',
         );
         check(event.arrow.to === (packet.type === 'ClientResponse' ? 0 : packet.to), 'wrong receiver');
         check(!loss || !delivered.has(key), 'not lost');
         const request = 're' in packet ? packets.get(packet.re) : undefined;
-        check((!isRaft && /^(heartbeat|yes|no)/.test(text)) || isTrueLabel(text, flight, step, request), 'false label');
+        check(
+          (!isRaft && /^(heartbeat|yes|no)/.test(text)) || isTrueLabel(text, flight, transition, request),
+          'false label',
+        );
       } else {
-        const isLost = step.events.some((one) => one.type === 'lose' && one.flight.key === key);
-        check(sent.has(key) && (loss ? isLost : step.kind === 'deliver' && step.flight?.key === key), 'wrong end');
+        const isLost = transition.events.some((one) => one.type === 'lose' && one.flight.key === key);
+        check(
+          sent.has(key) && (loss ? isLost : transition.kind === 'deliver' && transition.flight?.key === key),
+          'wrong end',
+        );
       }
     }
   }
-  for (const { seq, at, before, after, kind, action, events } of steps) {
+  for (const { seq, at, before, after, kind, action, events } of transitions) {
     if (before === null || after === null) continue;
     for (const field of ['status', 'role', 'currentTerm', 'votedFor', 'log'] as const)
       if (before[field] !== after[field] && !shown.has(seq)) errors.push(`hidden change at ${at}: ${field}`);
