@@ -121,7 +121,7 @@ test('a citation leads to its line, which plays with and without its rule; rules
     'true',
   );
   await page.getByRole('button', { name: startingWith(en.summary.lines['one-vote'].name) }).click();
-  const said = page.locator('.summary__figure figcaption [aria-live]');
+  const said = page.locator('.summary__figure .figure__caption');
   await expect(said).toHaveText(en.summary.figures['one-vote'][0]);
   await page.getByRole('button', { name: en.summary.whatIfNot }).click();
   await expect(said).toContainText(en.summary.without.voteTwice);

@@ -11,7 +11,7 @@ import { axeSource } from './hosts/serve.ts';
 const figureOf = (page: Page, name: string) => page.getByRole('figure', { name });
 const button = (figure: Locator, name: string) => figure.getByRole('button', { name, exact: true });
 const leaders = (figure: Locator) => figure.locator(`.hit[aria-label*=", ${en.stage.role.leader.toLowerCase()},"]`);
-const sentence = (figure: Locator) => figure.locator('figcaption [aria-live] p');
+const sentence = (figure: Locator) => figure.locator('.figure__caption p');
 const fillOf = (mark: Locator) => mark.first().evaluate((one) => getComputedStyle(one).fill);
 const heightOf = async (one: Locator) => (await one.boundingBox())?.height;
 
@@ -54,7 +54,7 @@ test('the article is read with keys, words, a button and scrolling, under a stri
     'aria-label',
     matching(...[2, 3, 4, 5].map((id) => describeServer(id, 'leader', 2))),
   );
-  await expect(crash.locator('[aria-live]')).toContainText(describeServer(1, 'crashed'));
+  await expect(crash.locator('p.figure__unseen')).toContainText(describeServer(1, 'crashed'));
 
   const cut = figureOf(page, 'A broken network');
   const read = (step: number) =>
@@ -69,7 +69,7 @@ test('the article is read with keys, words, a button and scrolling, under a stri
 
   const question = figureOf(page, 'The longest log');
   await button(question, 'Yes').click();
-  await expect(question.locator('figcaption [aria-live]')).toContainText(en.figure.wrong);
+  await expect(question.locator('.figure__caption')).toContainText(en.figure.wrong);
 
   expect(await heightOf(page.locator('main'))).toBe(height);
   expect(asked.filter((name) => name !== 'icon.svg').sort()).toEqual(['article.css', 'article.html', 'figure.js']);

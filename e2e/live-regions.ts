@@ -1,4 +1,4 @@
-/** What a screen reader announces by itself: changes of live regions, as defined by ARIA. */
+/** What a screen reader announces by itself: changes of live regions, without their controls, as in Orca. */
 import type { Page } from '@playwright/test';
 
 /** Records the announcements on every page opened from now on. */
@@ -19,8 +19,13 @@ function record(): void {
     const isByRole = ['status', 'alert'].includes(region.getAttribute('role') ?? '');
     return (region.getAttribute('aria-atomic') ?? String(isByRole)) === 'true';
   };
-  const textOf = (node: Node) => (node instanceof HTMLElement ? node.innerText : (node.textContent ?? ''));
-  new MutationObserver((changes) => {
+  const textOf = (node: Node): string => {
+    if (!(node instanceof Element)) return node.textContent ?? '';
+    if (node.matches('button, input, select, [role="button"], [hidden], [aria-hidden="true"]')) return '';
+    const text = [...node.childNodes].map(textOf).join('');
+    return getComputedStyle(node).display === 'inline' ? text : ` ${text} `;
+  };
+  const observer = new MutationObserver((changes) => {
     const regions = new Map<Element, Set<Node>>();
     for (const { type, target, addedNodes } of changes) {
       const at = target instanceof Element ? target : target.parentElement;
@@ -37,5 +42,13 @@ function record(): void {
       const text = whole.map(textOf).join(' ').replaceAll(/\s+/g, ' ').trim();
       if (text !== '') said.push(text);
     }
-  }).observe(document, { childList: true, characterData: true, subtree: true });
+  });
+  const observe = (root: Node) => observer.observe(root, { childList: true, characterData: true, subtree: true });
+  observe(document);
+  const { attachShadow } = Element.prototype;
+  Element.prototype.attachShadow = function (options) {
+    const root = attachShadow.call(this, options);
+    observe(root);
+    return root;
+  };
 }

@@ -136,7 +136,7 @@ test('the snippets for figures work in Markdown, without delaying or moving the 
 
   await expectFigure(page, [await code.textContent(), ...prose].join('\n\n'));
   await page.locator('[data-raft-step]').click();
-  await expect(page.locator('figcaption [aria-live]')).toHaveText('1 < 2 & 3');
+  await expect(page.locator('.figure__caption')).toHaveText('1 < 2 & 3');
   await expectFigure(page, live);
   await page.setViewportSize({ width: 360, height: 664 });
   await expectFigure(page, live);

@@ -3,6 +3,7 @@ import type { ScenarioFigureTexts } from '../i18n/figure-texts';
 import { SentenceText } from '../steps/SentenceText';
 import type { Step } from '../steps/step';
 import { stepsBehindTurn } from '../steps/turns';
+import { announceChangesRef } from '../ui/announcer';
 import { onSingleClick } from '../ui/single-click';
 
 interface FigureCaptionProps {
@@ -30,7 +31,7 @@ export function FigureCaption({ steps, step, isLive, texts, ...turn }: FigureCap
           <StepWords step={other} texts={texts} />
         </div>
       ))}
-      <div aria-live={isLive ? 'polite' : 'off'}>
+      <div className="figure__caption" ref={isLive ? announceChangesRef : undefined}>
         <StepWords key={step.id} step={step} texts={texts} {...(step.question?.turn && turn)} />
       </div>
     </figcaption>

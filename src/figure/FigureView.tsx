@@ -20,6 +20,7 @@ import { browserAnimationFrames } from '../steps/animation-clock';
 import type { TextStep } from '../steps/scenario-steps';
 import { ruleOffNoteOf, stillOfStep } from '../steps/step-stage';
 import { violationAt } from '../steps/violation-at';
+import { announceChangesRef } from '../ui/announcer';
 import { useSize } from '../ui/useSize';
 import { FigureButtons } from './FigureButtons';
 import { FigureCaption } from './FigureCaption';
@@ -161,7 +162,10 @@ function PlayerFigure({ player, texts, title = null, language, ...site }: Player
         texts={texts}
         isSteppedByDeck={isSteppedByDeck}
       />
-      <p className={refusal === null ? 'figure__unseen' : 'figure__words'} aria-live={isLooping ? 'off' : 'polite'}>
+      <p
+        className={refusal === null ? 'figure__unseen' : 'figure__words'}
+        ref={isLooping ? undefined : announceChangesRef}
+      >
         {refusal === null ? told : texts.errors.problem(refusal)}
       </p>
       <div className="figure__sheet" />

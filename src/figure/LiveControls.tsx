@@ -5,6 +5,7 @@ import { leaderOrCandidate } from '../engine/trace/reach';
 import type { ScenarioFigureTexts } from '../i18n/figure-texts';
 import { clusterActionsAt } from '../steps/cluster-actions';
 import { type HeldSentence, holdSentence } from '../steps/narration/hold-sentence';
+import { announceRef } from '../ui/announcer';
 import { Button } from './Button';
 import type { FigurePlayer } from './figure-player';
 import { nextWrite } from './live-cluster';
@@ -70,7 +71,7 @@ function Narration({ player, texts, frame }: LiveControlsProps & { readonly fram
   // Don't interrupt a screen reader with announcements until the user has interacted with the cluster.
   const hasActed = step !== player.steps[0];
   return (
-    <p className="live__narration" part="caption" aria-live={hasActed ? 'polite' : 'off'}>
+    <p className="live__narration" part="caption" ref={hasActed ? announceRef : undefined}>
       {held.current.told?.says}
     </p>
   );

@@ -17,7 +17,6 @@ import {
 } from '../engine/sim';
 import { ACTION_REFUSAL_REASONS } from '../engine/trace/action-refusal-reasons';
 import { explainTransition, type TransitionExplanation } from '../engine/trace/explain/explain-transition';
-import { addToAnnouncement, EMPTY_ANNOUNCEMENT } from '../engine/trace/explain/screen-reader-announcements';
 import { transitionFacts } from '../engine/trace/explain/transition-facts';
 import { explanationTopicOf, mostNotableTransition } from '../engine/trace/explain/transition-topics';
 import { clusterAt, createTrace, transitionsBetween } from '../engine/trace/trace-operations';
@@ -110,16 +109,6 @@ function headlines(trace: RaftTrace, until: number): TransitionExplanation[] {
   return [...found.values()];
 }
 
-/** The announcements of a period, at most one every 75 ms. */
-function announcements(texts: AllTexts, trace: RaftTrace, until: number): string[] {
-  const lines: string[] = [];
-  for (let time = 0; time < until; time += 75 * MS) {
-    const announcement = addToAnnouncement(EMPTY_ANNOUNCEMENT, transitionsBetween(trace, time, time + 75 * MS));
-    if (announcement !== EMPTY_ANNOUNCEMENT) lines.push(`${time / MS} ms ${texts.announce(announcement)}`);
-  }
-  return lines;
-}
-
 group.each(languages)('%s', (language, texts) => {
   const isInLanguage = (sentence: string) => isClean(sentence) && (language === 'zh-CN') === CHINESE.test(sentence);
 
@@ -153,10 +142,6 @@ group.each(languages)('%s', (language, texts) => {
     expectGolden(`words/rules-${language}`, lines.join('\n'));
   });
 
-  test('announcements of an eventful run read like this', () => {
-    expectGolden(`words/announcements-${language}`, announcements(texts, eventful, 2500 * MS).join('\n'));
-  });
-
   test('runs beyond Figure 2 read like this', () => {
     const lines = beyond.flatMap(({ name, trace, until }) => [
       `== ${name}`,
@@ -166,13 +151,12 @@ group.each(languages)('%s', (language, texts) => {
     expectGolden(`words/beyond-${language}`, lines.join('\n'));
   });
 
-  test('descriptions and announcements of runs beyond Figure 2 read like this', () => {
+  test('descriptions of runs beyond Figure 2 read like this', () => {
     const lines = beyond.flatMap(({ name, trace, until }) => [
       `== ${name}`,
       ...[0.2, 0.35, 0.8]
         .map((part) => Math.round((until / MS) * part))
         .flatMap((at) => [`${at} ms`, ...described(trace, at)]),
-      ...announcements(texts, trace, until),
     ]);
     for (const line of lines) expect(line).toSatisfy(isClean);
     expectGolden(`words/told-${language}`, lines.join('\n'));

@@ -10,6 +10,7 @@ import { longestLogUntil, pictureOfRun, viewOfStep } from '../steps/step-stage';
 import { useAppState } from '../store';
 import { lazyComponent } from '../store/loading/lazy-component';
 import { Button, Icon, IconButton, useSize } from '../ui';
+import { announceRef } from '../ui/announcer';
 import { DisabledRulesNote } from '../views/DisabledRulesNote';
 import { LiveStage } from '../views/LiveStage';
 import { CurrentViolationBadge } from '../views/safety/CurrentViolationBadge';
@@ -139,7 +140,7 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
           <Caption quiet={quiet} />
         </div>
       ) : (
-        <div className="slide__body" aria-live={quiet ? undefined : 'polite'}>
+        <div className="slide__body" ref={quiet ? undefined : announceRef}>
           <TextSlide step={step} />
         </div>
       )}
@@ -183,7 +184,7 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
       data-length={
         isWhy ? whyLength : lengthOf([step?.sentence.text, step?.asks?.text, ...(step?.lines ?? [])].join(' '))
       }
-      aria-live={quiet ? undefined : 'polite'}
+      ref={quiet ? undefined : announceRef}
     >
       {(move !== null || isWhy) && <SlideTask task={task} />}
       {move !== null ? (

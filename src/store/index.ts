@@ -37,7 +37,6 @@ export {
 } from './new-cluster-run';
 export { lastActionOutcomeTime } from './playback/last-action-outcome-time';
 export { isClimaxTaskPending } from './playback/playback';
-export { ANNOUNCE_INTERVAL_MS, useAnnouncement } from './playback/screen-reader-announcer';
 export { seekSynchronously } from './playback/seek-synchronously';
 export type { RaftGroupState } from './raft-groups';
 export { recordingMistakes } from './session-actions';

@@ -4,7 +4,6 @@ import { createRaftRun } from '../engine/sim';
 import { enableReactAct } from '../testing/react-act';
 import { createStrictRoot } from '../testing/strict-root';
 import { createFakeEnvironment } from './fake-environment';
-import { useAnnouncement } from './playback/screen-reader-announcer';
 import { StoreProvider, useAppState, useFrameSelector } from './store-hooks';
 
 enableReactAct();
@@ -17,9 +16,8 @@ test('a component re-renders only when its part of the state or frame changes', 
   function Probe() {
     const leader = useFrameSelector((frame) => frame.servers.find(({ role }) => role === 'leader')?.id ?? 0);
     const playing = useAppState((state) => state.playback.playing);
-    const said = useAnnouncement();
     useEffect(() => void seen.push(`${leader} ${playing}`));
-    return said === null ? 'silence' : 'said';
+    return null;
   }
   const host = document.createElement('div');
   const root = createStrictRoot(host);
@@ -35,8 +33,6 @@ test('a component re-renders only when its part of the state or frame changes', 
     page.pass(16);
   });
   expect(seen.at(-1)).toMatch(/^[1-5] false$/);
-  // The hook is silent while paused, because `StepAnnouncer` then announces each step.
-  expect(host.textContent).toBe('silence');
   const count = seen.length;
   await act(() => store.play());
   expect(seen.at(-1)).toMatch(/true$/);

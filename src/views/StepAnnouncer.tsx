@@ -1,50 +1,24 @@
-import { type ReactNode, useCallback, useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { transitionAt } from '../engine/trace/trace-operations';
-import { CLIENT_TEXTS, SCREEN_READER_TEXTS, useTexts } from '../i18n';
+import { SCREEN_READER_TEXTS, useTexts } from '../i18n';
 import { leaderWhoseIndexesAreShown } from '../picture/primitives/geometry';
 import { useAppStore } from '../store';
+import { announce } from '../ui/announcer';
 import { useLatest } from '../ui/useLatest';
-import { operationRowForDisplay } from './client/latest-operations';
-import { userOperations } from './client/user-operations';
 import { loadNarrator } from './explain/load-narrator';
 
 /** Steps within this many milliseconds, as with a held key, are announced as one. */
 const DEBOUNCE_MS = 200;
-/** How many of the user's latest operations to watch for results. */
-const OPERATIONS = 8;
-/** The outcomes of an operation that a screen reader announces. */
-const ANNOUNCED_OUTCOMES = ['ok', 'fail', 'read', 'unknown', 'unread', 'stuck', 'down', 'awaits'];
 
-/** Tells screen readers what happened after each step, and the results of the operations that the user sent. */
-export function StepAnnouncer() {
-  const step = useStepWords();
-  const answer = useAnswerWords();
-  return (
-    <>
-      <p className="unseen" aria-live="polite">
-        {step}
-      </p>
-      <p className="unseen" aria-live="polite">
-        {answer}
-      </p>
-    </>
-  );
-}
-
-/** Wraps each announcement in a new element, because screen readers otherwise skip a text that repeats. */
-function useAnnouncement(): readonly [ReactNode, (text: string) => void] {
-  const [{ text, count }, setAnnouncement] = useState({ text: '', count: 0 });
-  const announce = useCallback((text: string) => setAnnouncement(({ count }) => ({ text, count: count + 1 })), []);
-  return [<span key={count}>{text}</span>, announce];
-}
-
-/** The announcement that playback has started or, while it's paused, of what's happening at the play head. */
-function useStepWords(): ReactNode {
+/**
+ * Tells screen readers that playback has started or stopped, and which event each step lands on. The caption can't do
+ * that, because it describes the situation, which most events don't change.
+ */
+export function StepAnnouncer({ hasCaption }: { readonly hasCaption: boolean }) {
   const store = useAppStore();
   const { tables, language } = useTexts();
   const { now } = tables.timeline;
   const spoken = useTexts(SCREEN_READER_TEXTS);
-  const [announcement, announce] = useAnnouncement();
   const words = async (wasPlaying: boolean): Promise<string> => {
     const { session, playback } = store.getState();
     const time = store.time();
@@ -69,9 +43,11 @@ function useStepWords(): ReactNode {
     const speak = () => {
       const state = store.getState();
       const wasPlaying = before.playback.playing;
-      const isOther =
-        wasPlaying !== state.playback.playing ||
-        (!wasPlaying && (before.playback.time !== state.playback.time || before.session.run !== state.session.run));
+      const hasActed = before.session.run !== state.session.run;
+      const hasMoved =
+        wasPlaying !== state.playback.playing || (!wasPlaying && before.playback.time !== state.playback.time);
+      // The caption already says what the reader's action did.
+      const isOther = hasActed ? !hasCaption : hasMoved;
       before = state;
       // A focused slider announces its own value.
       if (isOther && document.activeElement?.role !== 'slider') {
@@ -91,35 +67,6 @@ function useStepWords(): ReactNode {
       clearTimeout(timer);
       stop();
     };
-  }, [store, announce]);
-  return announcement;
-}
-
-/**
- * Announces the results of the user's latest operations, during playback or when playback stops on one. While the user
- * steps through the run, each event is announced anyway.
- */
-function useAnswerWords(): ReactNode {
-  const store = useAppStore();
-  const { outcome } = useTexts(CLIENT_TEXTS);
-  const { answered } = useTexts(SCREEN_READER_TEXTS);
-  const [announcement, announce] = useAnnouncement();
-  const latest = useLatest({ outcome, answered });
-  useEffect(() => {
-    let known = new Map<string, string>();
-    return store.subscribeTransition((frame) => {
-      const { session, playback } = store.getState();
-      const rows = userOperations(session.trace, frame, OPERATIONS).map((row) =>
-        operationRowForDisplay(row, session.trace.kit),
-      );
-      const news = rows.filter((row) => ANNOUNCED_OUTCOMES.includes(row.outcome) && known.get(row.key) !== row.outcome);
-      known = new Map(rows.map(({ key, outcome: now }) => [key, now]));
-      const { playing, climax } = playback;
-      const isWatched = playing || (climax?.hasTriedSuggestion && climax.at === frame.time);
-      if (!isWatched || news.length === 0) return false;
-      announce(news.map((row) => latest.current.answered(row.command, latest.current.outcome(row))).join(' '));
-      return true;
-    });
-  }, [store, announce]);
-  return announcement;
+  }, [store, hasCaption]);
+  return null;
 }

@@ -5,6 +5,7 @@ import '../reader/reader.css';
 import './board.css';
 import type { ReactNode } from 'react';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
+import { announceRef } from '../../ui/announcer';
 
 interface BoardSceneProps {
   /** Whether one of Raft's rules is turned off. */
@@ -37,10 +38,10 @@ export function BoardScene({ isNotRaft, task, stage, moves, hasList, sentence, i
         {moves}
       </div>
       <section id="narration" className="tour__words" aria-label={pages.story.narration} tabIndex={-1}>
-        <p className="tour__sentence board__sentence" aria-live={isBusy ? 'off' : 'polite'} aria-atomic="true">
+        <p className="tour__sentence board__sentence" ref={isBusy ? undefined : announceRef}>
           <span>{sentence}</span>
         </p>
-        <div className="tour__hand board__hand" aria-live="polite">
+        <div className="tour__hand board__hand" ref={announceRef}>
           {children}
         </div>
       </section>

@@ -6,6 +6,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
 import { Button, Icon, IconButton, MenuButton, type MenuItem, onSingleClick } from '../../ui';
+import { announceRef } from '../../ui/announcer';
 import { DisabledRulesNote } from '../../views/DisabledRulesNote';
 
 export interface ExerciseAction {
@@ -53,10 +54,10 @@ export function ExerciseScene({ exercise }: { readonly exercise: ExerciseView })
         <DisabledRulesNote className="tour__off" />
       </div>
       <section id="narration" className="tour__words" aria-label={pages.story.narration} tabIndex={-1}>
-        <p className="tour__sentence is-long" data-longest={longest} aria-live="polite" aria-atomic="true">
+        <p className="tour__sentence is-long" data-longest={longest} ref={announceRef}>
           <span>{sentence}</span>
         </p>
-        <div className="tour__hand" role="status">
+        <div className="tour__hand" ref={announceRef}>
           {aside}
         </div>
       </section>

@@ -12,6 +12,7 @@ import type { Step } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { MAX_WORD_LENGTH } from '../../store/stored-keys';
+import { announceRef } from '../../ui/announcer';
 import { DisabledRulesNote } from '../../views/DisabledRulesNote';
 import { LiveStage, type LiveStageProps } from '../../views/LiveStage';
 import { usePointing } from '../../views/usePointing';
@@ -98,12 +99,7 @@ export function LessonScene(props: LessonSceneProps) {
       )}
       <section id="narration" className="tour__words" aria-label={pages.story.narration} tabIndex={-1}>
         {above}
-        <p
-          className={`tour__sentence${isLong ? ' is-long' : ''}`}
-          data-longest={longest}
-          aria-live="polite"
-          aria-atomic="true"
-        >
+        <p className={`tour__sentence${isLong ? ' is-long' : ''}`} data-longest={longest} ref={announceRef}>
           <span key={id} className={question?.sentence ? 'tour__preamble' : undefined}>
             {explains && pointed ? (
               <MarkSentence mark={pointed} without={step.picture?.without} usual={usual} />

@@ -4,6 +4,7 @@ import { stageHeightOf } from '../../figure/figure-content';
 import { figureTextsIn } from '../../i18n/figure-texts';
 import type { TextStep } from '../../steps/scenario-steps';
 import { ruleOffNoteOf } from '../../steps/step-stage';
+import { announceChangesRef } from '../../ui/announcer';
 import { Button } from '../../ui/Button';
 import { Icon } from '../../ui/icons';
 import { ArticleStage } from './ArticleStage';
@@ -116,7 +117,7 @@ export function StepsFigure({ scenes, rule, language, words }: StepsFigureProps)
         <span className="article__count" aria-hidden="true">{`${index + 1} / ${steps.length}`}</span>
       </div>
       <figcaption className="article__caption" data-longest={longest}>
-        <span aria-live="polite">{index === rest ? caption : steps[index].sentence.text}</span>
+        <span ref={announceChangesRef}>{index === rest ? caption : steps[index].sentence.text}</span>
       </figcaption>
       {rule && (
         <div className="article__fallback article__other">

@@ -33,6 +33,7 @@ import { navigate } from '../../store/address/url-writer';
 import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
 import { storePlayback } from '../../store/playback/store-playback';
 import { Button, Icon, onSingleClick } from '../../ui';
+import { announceChangesRef } from '../../ui/announcer';
 import { useLatest } from '../../ui/useLatest';
 import { LiveStage } from '../../views/LiveStage';
 import { CurrentViolationBadge } from '../../views/safety/CurrentViolationBadge';
@@ -231,7 +232,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
             <b>{scenario.title}</b>
           </div>
         )}
-        <p className="example__sentence" aria-live="polite" lang={lesson.language ?? undefined}>
+        <p className="example__sentence" ref={announceChangesRef} lang={lesson.language ?? undefined}>
           <SentenceText sentence={sentence} target="_blank" />
         </p>
         <StepQuestion player={player} />

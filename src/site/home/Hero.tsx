@@ -13,6 +13,7 @@ import { navigate } from '../../store/address/url-writer';
 import { TOUR_ADDRESS } from '../../store/route';
 import { hasProgress, storeWord } from '../../store/stored-keys';
 import { Button, Icon, IconButton } from '../../ui';
+import { announceRef } from '../../ui/announcer';
 import { LiveStage, type LiveStageProps } from '../../views/LiveStage';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { ArticleLink } from '../shell/ArticleLink';
@@ -209,7 +210,7 @@ function Cluster({ stays, isShared, onAct, children }: ClusterProps) {
         <LiveStage view={VIEW} selection={null} onSelect={select} overlay={overlay} />
       </div>
       {/* The demo never ends, so it would keep interrupting a screen reader. */}
-      <p className="hero__say" aria-live={demo.isRunning ? 'off' : 'polite'}>
+      <p className="hero__say" ref={demo.isRunning ? undefined : announceRef}>
         {sentence}
       </p>
       <div className="hero__next">

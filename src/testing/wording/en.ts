@@ -65,7 +65,6 @@ export { answerTexts as answer } from '../../i18n/en/scenario-text/answers';
 export { exampleTexts as example } from '../../i18n/en/scenario-text/example';
 export { refusalTexts as refusal } from '../../i18n/en/scenario-text/scenario-errors';
 export { stepQuestionTexts as stepQuestion } from '../../i18n/en/scenario-text/step-question';
-export { announcementSentence } from '../../i18n/en/screen-reader/announcements';
 export { screenReaderTexts as screenReader } from '../../i18n/en/screen-reader/screen-reader';
 export { homePageTexts as home } from '../../i18n/en/site/home';
 export { labTexts as lab } from '../../i18n/en/site/lab';

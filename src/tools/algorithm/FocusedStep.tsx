@@ -6,6 +6,7 @@ import type { ListingStep } from '../../engine/listing/listing-step';
 import { ALGORITHM_TEXTS, EXPLANATION_TEXTS, LISTING_TEXTS, serverName, useTexts } from '../../i18n';
 import { useAppState } from '../../store';
 import { Icon } from '../../ui';
+import { announceRef } from '../../ui/announcer';
 import { FailureLink } from './FailureLink';
 import { LineDetails } from './LineDetails';
 import { LineSwitch, rulesOffAt } from './LineSwitch';
@@ -51,7 +52,7 @@ export function FocusedStep({ listing, step, instead, isPlaying, selection }: Fo
   const paused = isPlaying ? null : step;
   return (
     <div className={`focus${selection.id === null ? '' : ' has-details'}`}>
-      <div className="focus__event" aria-live={isPlaying ? 'off' : 'polite'} aria-atomic="true">
+      <div className="focus__event" ref={isPlaying ? undefined : announceRef}>
         {step && lit ? (
           <p>
             <b className="focus__server">{serverName(step.after.id)}</b> {eventOf(step, words)}

@@ -1,27 +1,28 @@
 import { memo, useDeferredValue, useEffect, useMemo, useState } from 'react';
 import type { Violation } from '../../engine/invariants/safety-property';
-import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
-import { SCREEN_READER_TEXTS, useTexts } from '../../i18n';
+import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
 import { describeMarks } from '../../picture/stage/describe-marks';
 import type { StageMoment } from '../../picture/stage/stage-view';
-import { useAnnouncement, useAppState, useAppStore, useLatestViolation } from '../../store';
+import { useAppState, useAppStore, useLatestViolation } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { ProtocolTextsProvider } from '../../store/texts/ProtocolTextsProvider';
+import { announceRef } from '../../ui/announcer';
 import { useSettled } from '../../ui/useSettled';
 import { EventSounds } from './EventSounds';
 import { SpokenStage } from './SpokenStage';
 import { momentOf, useShownView } from './shown-view';
 
-const SpokenRounds = lazyComponent(
-  async () => (await import('../explain/ProtocolRoundAnnouncer')).ProtocolRoundAnnouncer,
+const Headline = lazyComponent<object>(
+  async (language) => (await Promise.all([import('../why/Headline'), EXPLANATION_TEXTS.load(language)]))[0].Headline,
+  () => null,
 );
 
 export interface ScreenReaderProps {
-  /** Whether to announce events as well as describe the cluster. */
+  /** Whether to narrate playback. Set it where no caption on the screen does. */
   readonly announces: boolean;
 }
 
-/** A description of the cluster for screen readers, and announcements of events. */
+/** Describes the cluster for screen readers. */
 export function ScreenReaderText({ announces }: ScreenReaderProps) {
   const protocol = useAppState(({ session }) => session.trace.kit.id);
   return (
@@ -30,7 +31,7 @@ export function ScreenReaderText({ announces }: ScreenReaderProps) {
       <ProtocolTextsProvider protocol={protocol}>
         <Description key={protocol} />
       </ProtocolTextsProvider>
-      {announces ? <Announcer /> : null}
+      {announces ? <UnseenNarration /> : null}
       {useAppState((state) => state.settings.sound) ? <EventSounds /> : null}
     </>
   );
@@ -96,18 +97,14 @@ const DescribedMoment = memo(
   },
 );
 
-/** A polite live region, updated at most every 1.5 seconds. */
-function Announcer() {
-  const inRounds = useAppState(({ session }) => isNarratedInRounds(session.trace.kit));
+/** Speaks the sentence that the sandbox's caption would show. */
+function UnseenNarration() {
+  const isPlaying = useAppState(({ playback }) => playback.playing);
   return (
-    <p className="unseen" aria-live="polite">
-      {inRounds ? <SpokenRounds /> : <Events />}
-    </p>
+    isPlaying && (
+      <div hidden ref={announceRef}>
+        <Headline />
+      </div>
+    )
   );
-}
-
-function Events() {
-  const words = useTexts(SCREEN_READER_TEXTS);
-  const announcement = useAnnouncement();
-  return announcement === null ? '' : words.announce(announcement);
 }

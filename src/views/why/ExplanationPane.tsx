@@ -73,7 +73,11 @@ export function ExplanationPane({ brief = false, after }: ExplanationPaneProps) 
           <span key={sentence}>{sentence}</span>
           {(message ?? explanation) !== null && after}
         </p>
-        {!after && section !== null && <p className="why__section">{section}</p>}
+        {!after && section !== null && (
+          <p className="why__section" data-unspoken>
+            {section}
+          </p>
+        )}
       </section>
     );
   }
@@ -116,7 +120,7 @@ function CauseChain({ explanation }: { readonly explanation: NarratedEvent }) {
   return (
     <>
       {section === null ? null : (
-        <p className="why__section">
+        <p className="why__section" data-unspoken>
           <Citation {...explanation} />
         </p>
       )}

@@ -3,6 +3,7 @@ import { BOARD_TEXTS, EMBED_TEXTS, PUZZLE_TEXTS, STEP_QUESTION_TEXTS, TOUR_TEXTS
 import { useNarratedStep } from '../../../steps/usePlayer';
 import { useAppState, useLatestViolation } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
+import { announceChangesRef } from '../../../ui/announcer';
 import { DisabledRulesNote } from '../../../views/DisabledRulesNote';
 import { LiveStage } from '../../../views/LiveStage';
 import { useDocumentSettings } from '../../../views/layout/document-hooks';
@@ -135,7 +136,7 @@ function RunView({ scale, className = '', ...story }: StoryParts & { readonly sc
       {story.controls || <EmbedControlBar />}
       {story.wayBack}
       <LectureButton />
-      <ScreenReaderText announces={!story.words || isSilent} />
+      <ScreenReaderText announces={isSilent || !(scene || hasStage || hasWhy || turned)} />
     </main>
   );
 }
@@ -184,11 +185,11 @@ function Caption({ brief, isSilent, words }: StoryParts & { readonly brief: bool
   const bookmarks = useEmbedModel().isUntouched() && content.story === null ? player : null;
   const step = useNarratedStep(player);
   const voice = step?.voice;
+  // An embed that started playing by itself must not talk over the page around it.
+  const isQuiet = playing && !words && !navigator.userActivation?.hasBeenActive;
   const explanation = brief ? <LazyHeadline /> : <LazyExplanationPane />;
   return (
-    // Outside a story, the live region is off during playback, when the text changes constantly. Important events are
-    // announced separately.
-    <section className="embed__text" aria-label={texts.narration} aria-live={playing && !words ? 'off' : 'polite'}>
+    <section className="embed__text" aria-label={texts.narration} ref={isQuiet ? undefined : announceChangesRef}>
       <Faults />
       <DisabledRulesNote className="embed__fault" step={step} />
       {(!words || isSilent) && !voice?.isForeign && broken !== null ? <Broken violation={broken} /> : null}

@@ -1,12 +1,10 @@
 /** Texts for screen readers: the cluster in words, and announcements. */
 import { formatInstant } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
-import { announcementSentence } from './announcements';
 
 const { server } = commonPhrases;
 
 export const screenReaderTexts = {
-  announce: announcementSentence,
   /** The logs of the picture, as a table. */
   logs: {
     name: 'What each server stores',
@@ -25,6 +23,4 @@ export const screenReaderTexts = {
   /** `what` has no final period and doesn't have to name the server. `id` is 0 if no server is involved. */
   happened: (time: number, id: number, what: string): string =>
     `${formatInstant(time)}${id === 0 || what.includes(server(id)) ? '' : `, ${server(id)}`}: ${what}.`,
-  /** The outcome of an operation that the reader sent. */
-  answered: (command: string, outcome: string): string => `${command}: ${outcome}.`,
 };

@@ -1,12 +1,10 @@
 import type { screenReaderTexts as en } from '../../en/screen-reader/screen-reader';
 import { commonPhrases } from '../core/common-phrases';
 import { formatInstant } from '../core/format-times';
-import { announcementSentence } from './announcements';
 
 const { server } = commonPhrases;
 
 export const screenReaderTexts: typeof en = {
-  announce: announcementSentence,
   logs: {
     name: '各节点存下的内容',
     states: {
@@ -23,5 +21,4 @@ export const screenReaderTexts: typeof en = {
   pausedWhen: (what) => `已暂停。${what}`,
   happened: (time, id, what) =>
     `${formatInstant(time)}${id === 0 || what.includes(server(id)) ? '' : `，${server(id)}`}：${what}。`,
-  answered: (command, outcome) => `${command}：${outcome}。`,
 };
