@@ -60,7 +60,7 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
   const step = page.getByRole('slider');
   const count = Number(await step.getAttribute('aria-valuemax'));
   expect(count).toBeGreaterThan(4);
-  await takeAnnouncements(page);
+  await heardUntil(page, matching(await page.locator('.tour__sentence').innerText()));
   const next = page.locator('.controls__next');
   await next.focus();
   for (let i = 2; i <= count; i++) {
