@@ -35,7 +35,11 @@ function createAnnouncer(): Announcer {
     isBusy = news.length > 0;
     if (!isBusy) return;
     region.lang = news[0].language ?? document.documentElement.lang;
-    region.replaceChildren([...new Set(news.flatMap(({ lines }) => lines))].reduce(joinSentences));
+    // When the caption is an event's sentence, stepping to that event gives the same sentence with its time.
+    const isRepeated = (line: string, own: readonly string[]) =>
+      news.some(({ lines }) => lines !== own && lines.some((other) => other !== line && other.endsWith(line)));
+    const unsaid = news.flatMap(({ lines }) => lines.filter((line) => !isRepeated(line, lines)));
+    region.replaceChildren([...new Set(unsaid)].reduce(joinSentences));
     clearTimeout(clearing);
     clearing = setTimeout(() => region.replaceChildren(), CLEAR_MS);
     setTimeout(speak, ANNOUNCE_INTERVAL_MS);
