@@ -199,4 +199,7 @@ const PREFERENCES: Readonly<Record<string, (choice: RowChoice) => RowPlan | unde
   levelArrows: ({ timely }) => timely.find(({ bent }) => bent.length === 0),
   /** If two messages cross, one has to bend. A request is easier to follow, because it has a name. */
   bentRequest: ({ timely }) => timely.find(({ bent }) => bent[0] && bent[0].request === undefined),
+  /** If only replies are left, the one to bend is one whose sender keeps other arrows waiting. */
+  blockingSender: ({ timely, plans }) =>
+    timely.find(({ first }) => plans.some(({ bent }) => bent.some(({ to }) => to === first.column))),
 };
