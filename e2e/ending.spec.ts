@@ -28,8 +28,7 @@ test('the main button leads through the test and its mistakes to the end, and la
     Object.fromEntries(COURSE.map(({ key }) => [key, today.getTime()])),
   );
   await page.goto('./#learn');
-  await follow(matching(en.pages.summary));
-  await follow(en.summary.test);
+  await follow(en.progress.course.test);
   for (let number = 1; number <= 10; number++) {
     await expect(heading).toHaveText(en.worksheet.quiz.step(number, 10));
     await expect(answersIn(page).last()).toBeInViewport({ ratio: 1 });

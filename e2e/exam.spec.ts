@@ -41,8 +41,7 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
   await page.getByRole('button', { name: en.partitionChapter.steps.down.predict.options[0] }).click();
   await expect(page.getByText(en.stepQuestion.right)).toBeVisible();
   await page.goto('./#story=tour-3&cue=swap-closing');
-  await page.getByRole('link', { name: en.tour.skipTo(en.pages.summary) }).click();
-  await page.getByRole('link', { name: en.summary.test, exact: true }).click();
+  await page.getByRole('button', { name: en.tour.test, exact: true }).click();
   const heading = page.getByRole('heading', { level: 1 });
   for (let question = 1; question <= 10; question++) {
     await expect(heading).toHaveText(en.worksheet.quiz.step(question, 10));

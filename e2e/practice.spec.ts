@@ -130,7 +130,7 @@ test('a student writes an explanation, grades it, and moves it to another device
   await page.goto(`./#story=tour&cue=${TOUR_OUTLINE.find(({ key }) => key === 'tour/kept')?.steps.at(-2)}`);
   await page.locator('#root .controls__next').tap();
   await expect(page).toHaveURL(/cue=end$/);
-  await chooseFromMenu(page, en.tour.exercises, en.tour.explainIt, titleOf('tour/server'));
+  await chooseFromMenu(page, en.tour.explore, en.tour.explainIt, titleOf('tour/server'));
   const field = page.getByRole('textbox', { name: lineOf('tour/server', 'exercise') });
   await field.fill('A <b>crashed</b> server misses writes.');
   await expect(page.getByRole('checkbox')).toHaveCount(0);

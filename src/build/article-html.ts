@@ -86,7 +86,7 @@ async function renderSection({ markdown, part }: ArticleSection, language: Langu
   const [exercise = writtenKeyOf(part)] = part.exercises;
   return `<p class="article__links"><span>${escapeHtml(words.inPaper(section))}</span>
 ${link(inSite(language, stepAddress(part.key)), words.stepThrough)}
-${link(inSite(language, exerciseAddress(exercise, placeAfter(part))), exercise.startsWith('puzzle/') ? words.puzzle : words.exercise)}</p>
+${link(inSite(language, exerciseAddress(exercise, placeAfter(part) ?? 'summary')), exercise.startsWith('puzzle/') ? words.puzzle : words.exercise)}</p>
 ${html.replace(RULE_BOX, () => box)}`;
 }
 

@@ -28,7 +28,7 @@ export const CORE_TOPICS: readonly CoreTopic[] = [
       'legal-logs': step('tour-2', 'chain'),
       'possible-followers': step('tour-2', 'log-matching'),
       'wrong-next-index': step('tour-2', 'steps-back'),
-      'repeated-network': step('tour-2', 'only-conflict'),
+      'repeated-network': step('tour-2', 'turn-delete-2-answer'),
     },
   },
   {

@@ -49,6 +49,6 @@ test('more text takes longer to read', () => {
   expect(readingMinutesOf([{ ...part, words: part.words + 900 }])).toBe(readingMinutesOf([part]) + 5);
 });
 
-test('each part leads to the very next one, and the last leads to the summary', () => {
-  expect(COURSE.map(placeAfter)).toEqual([...COURSE.slice(1).map(({ key }) => key), 'summary']);
+test('each part leads to the very next one, and the last leads to none', () => {
+  expect(COURSE.map(placeAfter)).toEqual([...COURSE.slice(1).map(({ key }) => key), undefined]);
 });

@@ -13,7 +13,7 @@ interface PartPlan {
    * tour.
    */
   readonly line?: SummaryLineId;
-  /** The main exercise, if there is one, as `puzzle/ID`, `challenge/ID` or `written`. */
+  /** The main exercise, if there is one, as `puzzle/ID`. */
   readonly exercises?: readonly [] | readonly [string];
   /** Optional exercises, as `puzzle/ID` or `challenge/ID`. */
   readonly offered?: readonly string[];
@@ -60,7 +60,6 @@ const PLANS = {
     anchor: 'consistency-check',
     thumbnail: ['check', 1, 2],
     line: 'check',
-    exercises: ['written'],
     offered: [...challenges('possible-followers'), ...puzzles('just-append')],
   },
   'tour-2/repair': {
@@ -69,7 +68,7 @@ const PLANS = {
     line: 'conflict',
     offered: challenges('legal-logs', 'wrong-next-index', 'repeated-network'),
     deeper: ['repairing-logs', 'logs'],
-    asides: ['append-only'],
+    asides: ['append-only', 'piece', 'commit-cap', 'delete-all', 'overtakes', 'deletes-word', 'only-conflict'],
   },
   'tour-2/longest': {
     anchor: 'election-restriction',
@@ -90,9 +89,8 @@ const PLANS = {
     anchor: 'leader-completeness',
     thumbnail: ['overlap'],
     line: 'leader-completeness',
-    exercises: ['written'],
     offered: [...challenges('safe-to-apply'), ...puzzles('old-leader')],
-    asides: ['slow-confirmation', 'replaced', 'late-commit'],
+    asides: ['voted-first', 'gap-in-proof', 'slow-confirmation', 'replaced', 'late-commit', 'older-term'],
     afterAsides: challenges('deposed-leader'),
   },
   'tour-2/disk': {
@@ -136,7 +134,6 @@ const PLANS = {
     anchor: 'membership-changes',
     thumbnail: ['two-majorities'],
     line: 'joint',
-    exercises: ['written'],
     offered: [...challenges('joint-majority'), ...puzzles('raft')],
     deeper: ['members', 'one-learn'],
     asides: [
@@ -171,7 +168,7 @@ export const COURSE: readonly CoursePart[] = TOUR_OUTLINE.map((outlined, i) => {
     ...plan,
     key,
     number: i + 1,
-    exercises: exercises.map((one) => (one === 'written' ? writtenKeyOf({ key }) : one)),
+    exercises,
     asides,
     ending: plan.line ? `${outlined.steps[0]}-closing` : endsTour ? outlined.steps.at(-1) : undefined,
   };
@@ -191,8 +188,8 @@ export const partEndingAt = (place: string | undefined): CoursePart | undefined 
 export const isAside = (tour: string, stepId: string | null): boolean =>
   partWithStep(tour, stepId)?.asides.includes(stepId ?? '') === true;
 
-/** What comes after a part: the next part's key, or `summary` at the end of the course. */
-export const placeAfter = ({ number }: CoursePart): string => COURSE.at(number)?.key ?? 'summary';
+/** The next part's key. After the last part comes the test. */
+export const placeAfter = ({ number }: CoursePart): string | undefined => COURSE.at(number)?.key;
 
 /** The estimated time to look at a picture or answer a question (`turn`). The first tour's pictures are simpler. */
 const SECONDS = { firstTourPicture: 5, picture: 9, turn: 10 };

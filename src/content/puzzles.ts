@@ -12,7 +12,7 @@ export const PUZZLES = [
   { id: 'anybody-leads', taughtAt: 'tour/never' },
   { id: 'half', taughtAt: 'tour/commits' },
   { id: 'forgotten-vote', taughtAt: 'tour-2/voted-for' },
-  { id: 'old-leader', taughtAt: 'tour-2/older-term' },
+  { id: 'old-leader', taughtAt: 'tour-2/voter' },
   { id: 'last-term-only', taughtAt: 'tour-2/length' },
   { id: 'wiped-disk', taughtAt: 'tour-2/disk-first' },
   { id: 'stale-read', taughtAt: 'tour-3/asks-first' },

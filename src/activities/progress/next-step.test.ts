@@ -34,12 +34,12 @@ function next(numbers: readonly number[], stops: readonly string[], answers: Sav
   }).address;
 }
 
-test('the path leads through the parts, the summary, the test, and its mistakes to the puzzles', () => {
+test('the path leads through the parts, the test, and its mistakes to the puzzles', () => {
   expect(next([], [])).toBe('#story=tour');
   expect(next([1], ['tour/timer'])).toBe('#story=tour&cue=timer');
   expect(next(range(1, 8), ['tour/end'])).toBe('#story=tour-2&cue=entries');
   expect(next(range(1, 10), ['tour/end', 'tour-2/index'])).toBe('#story=tour-2&cue=repair');
-  expect(next(range(1, 20), ['tour-3/end'])).toBe('#summary');
+  expect(next(range(1, 20), ['tour-3/end'])).toBe('#quiz=core');
   expect(next(range(1, 20), ['tour-3/end'], answer({}, selfTest(0, {}).slice(0, 4)))).toBe('#quiz=core');
   const tested = answer({}, selfTest(0, {}), ['long-log', 'stale-read']);
   expect(currentSelfTest(tested)).toEqual(selfTest(1, {}));

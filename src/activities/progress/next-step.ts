@@ -1,4 +1,4 @@
-/** The reader's path: the parts of the course, the summary, the test, and a review of the missed questions. */
+/** The reader's path: the parts of the course, the test, and a review of the missed questions. */
 
 import {
   answerTo,
@@ -11,11 +11,11 @@ import { SELF_TESTS } from '../../content/challenges/variant-numbers';
 import { quizReviewAddress } from '../../content/challenges/worksheet-items';
 import { COURSE, type CoursePart, partWithStep } from '../../content/course';
 import { isTour, TOURS } from '../../content/tours/catalog';
-import { chapterAddress, SELF_TEST_ADDRESS, stepAddress, summaryAddress } from '../../store/route';
+import { chapterAddress, SELF_TEST_ADDRESS, stepAddress } from '../../store/route';
 import type { Progress } from './progress';
 
 export type NextStep = { readonly address: string } & (
-  | { readonly type: 'begin' | 'summary' | 'review' | 'finished' }
+  | { readonly type: 'begin' | 'firstTest' | 'review' | 'finished' }
   | { readonly type: 'part'; readonly part: CoursePart }
   | { readonly type: 'test'; readonly answered: number }
 );
@@ -36,7 +36,7 @@ export function nextStepOf({ reading, answers, practice }: Omit<Progress, 'puzzl
   // Skipped parts aren't suggested until after the test.
   const part = unread.find(({ number }) => number > (here?.number ?? 0)) ?? (tests > 0 ? unread.at(0) : undefined);
   if (part !== undefined) return { type: 'part', part, address: stepAddress(part.key) };
-  if (tests === 0) return { type: 'summary', address: summaryAddress() };
+  if (tests === 0) return { type: 'firstTest', address: SELF_TEST_ADDRESS };
   const questions = selfTest(tests - 1, answers);
   const missed = nextToReview(questions, answers);
   return missed

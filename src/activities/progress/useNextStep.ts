@@ -6,8 +6,8 @@ import { quizInProgress } from './quiz-score';
 
 /** The label and URL of the button that takes the reader to their next step in the course. */
 export function useNextStep(): { readonly label: string; readonly address: string } {
-  const { language, pages } = useTexts();
-  const words = useTexts(PROGRESS_TEXTS).next;
+  const { language } = useTexts();
+  const { next: words, course } = useTexts(PROGRESS_TEXTS);
   const progress = useProgress();
   const next = quizInProgress(progress.answers) ?? nextStepOf(progress);
   const labelOf = () => {
@@ -16,8 +16,8 @@ export function useNextStep(): { readonly label: string; readonly address: strin
         return words.begin;
       case 'part':
         return words.goOn(titleOfPart(next.part, language));
-      case 'summary':
-        return words.goOn(pages.summary);
+      case 'firstTest':
+        return course.test;
       case 'test':
         return words.finishTest(next.answered + 1);
       case 'review':

@@ -12,10 +12,12 @@ export interface ExerciseMenuProps {
   readonly exercises: readonly string[];
   /** The step to return to after an exercise, as `STORY/STEP`. */
   readonly from: string;
+  /** Links to further reading, which come before the exercises. */
+  readonly reading?: readonly MenuItem[];
 }
 
 /** A menu of the optional exercises for a part or chapter. */
-export function ExerciseMenu({ exercises, from }: ExerciseMenuProps) {
+export function ExerciseMenu({ exercises, from, reading = [] }: ExerciseMenuProps) {
   const { language } = useTexts();
   const texts = useTexts(TOUR_TEXTS);
   const challenges: Readonly<Record<string, string>> = useTexts(CHALLENGE_LIST_TEXTS).titles;
@@ -28,6 +30,8 @@ export function ExerciseMenu({ exercises, from }: ExerciseMenuProps) {
   const items = (): MenuItem[] => {
     const written = ofKind('written', (id) => titleOfPart(findPart(id)!, language));
     return [
+      ...reading,
+      ...(reading.length > 0 ? [{ type: 'rule' } as const] : []),
       ...ofKind('challenge', (id) => texts.predict(challenges[id])),
       ...ofKind('puzzle', (id) => texts.puzzle(puzzleTitleOf(puzzles[id]))),
       ...(written.length > 1
@@ -35,9 +39,10 @@ export function ExerciseMenu({ exercises, from }: ExerciseMenuProps) {
         : written.map((item) => ({ ...item, label: texts.explainIt }))),
     ];
   };
+  const label = reading.length > 0 ? texts.explore : texts.exercises;
   return (
-    <MenuButton className="button button--plain" label={texts.exercises} items={items}>
-      {texts.exercises}
+    <MenuButton className="button button--plain" label={label} items={items}>
+      {label}
     </MenuButton>
   );
 }

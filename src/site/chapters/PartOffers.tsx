@@ -1,39 +1,52 @@
 import { COURSE, type CoursePart, writtenKeyOf } from '../../content/course';
 import { type ChapterListTexts, TOUR_TEXTS, useTexts } from '../../i18n';
-import { chapterAddress } from '../../store/route';
+import { chapterAddress, summaryAddress } from '../../store/route';
+import { articleAddress, hasArticle } from '../../store/texts/article-address';
 import { CHAPTER_SUBJECTS } from '../../store/texts/listed-chapters';
-import { ArticleLink } from '../shell/ArticleLink';
+import { linkItem } from '../shell/site-menu';
 import { ExerciseMenu } from './ExerciseMenu';
+import type { WayOn } from './story-end';
 
 export interface PartOffersProps {
   readonly part: CoursePart;
   readonly contents: ChapterListTexts;
+  /** The link that skips the part's puzzle, if it's shown here. */
+  readonly skip?: WayOn;
 }
 
-/** The secondary links at the end of a part, next to its primary button. */
-export function PartOffers({ part, contents }: PartOffersProps) {
+/** The end of a part offers one link and one menu, besides its primary button. */
+export function PartOffers({ part, contents, skip }: PartOffersProps) {
+  const { language, pages } = useTexts();
   const texts = useTexts(TOUR_TEXTS);
-  const { tour, number, ending, deeper, asides, exercises, offered = [] } = part;
+  const { tour, number, ending, line, deeper, asides, offered = [] } = part;
   const from = `${tour}/${ending}`;
   const untold = COURSE.slice(COURSE.findLastIndex((one) => one.number < number && one.ending) + 1, number);
-  const written = untold.map(writtenKeyOf).filter((key) => !exercises.includes(key));
+  const [first, ...others] = [
+    skip,
+    asides.length > 0 && {
+      label: texts.asides[part.key],
+      address: chapterAddress({ chapter: tour, stepId: asides[0], from }),
+    },
+    hasArticle() && { label: pages.article.section, address: articleAddress(language, untold[0].anchor) },
+    deeper &&
+      CHAPTER_SUBJECTS.deeper.includes(deeper[0]) && {
+        label: texts.deeper(contents[deeper[0]].title),
+        address: chapterAddress({ chapter: deeper[0], stepId: `${deeper[1]}-opening`, from }),
+      },
+    line && { label: texts.inSummary(pages.summary), address: summaryAddress(line) },
+  ].flatMap((link) => link || []);
   return (
     <>
-      <ArticleLink className="button button--plain" anchor={untold[0].anchor} />
-      {deeper && CHAPTER_SUBJECTS.deeper.includes(deeper[0]) && (
-        <a
-          className="button button--plain"
-          href={chapterAddress({ chapter: deeper[0], stepId: `${deeper[1]}-opening`, from })}
-        >
-          {texts.deeper(contents[deeper[0]].title)}
+      {first && (
+        <a className="button button--plain" href={first.address}>
+          {first.label}
         </a>
       )}
-      {asides.length > 0 && (
-        <a className="button button--plain" href={chapterAddress({ chapter: tour, stepId: asides[0], from })}>
-          {texts.asides[part.key]}
-        </a>
-      )}
-      <ExerciseMenu exercises={[...offered, ...written]} from={from} />
+      <ExerciseMenu
+        exercises={[...offered, ...untold.map(writtenKeyOf)]}
+        from={from}
+        reading={others.map(({ label, address }) => linkItem(address, label, address))}
+      />
     </>
   );
 }

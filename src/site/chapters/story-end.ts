@@ -4,7 +4,7 @@ import { type CoursePart, findPart, partEndingAt, placeAfter } from '../../conte
 import { isFailureStory } from '../../content/tours/catalog';
 import type { ChapterListTexts, Texts } from '../../i18n';
 import type { tourTexts } from '../../i18n/en/site/tour';
-import { algorithmToReturnTo, explainAddress, placeAddress, puzzleAddress, stepAddress } from '../../store/route';
+import { algorithmToReturnTo, placeAddress, puzzleAddress, SELF_TEST_ADDRESS, stepAddress } from '../../store/route';
 import { CHAPTER_SUBJECTS, REPLACED_CHAPTERS } from '../../store/texts/listed-chapters';
 import { titleOfPart } from '../../store/texts/part-title';
 
@@ -26,18 +26,18 @@ function titleAt(place: string, { language, pages, contents }: Words): string | 
   return place === 'summary' ? pages.summary : Object.hasOwn(contents, story) ? contents[story].title : undefined;
 }
 
-/** Links to the part's first exercise, with an option to skip it. Without an exercise, continues through the course. */
+/** Links to the part's puzzle, with an option to skip it. Without one, continues to the next part or to the test. */
 export function waysAfterPart(part: CoursePart, words: Words): { readonly end: WayOn; readonly skip?: WayOn } {
   const { texts } = words;
   const from = placeAfter(part);
+  if (from === undefined) return { end: { label: texts.test, address: SELF_TEST_ADDRESS } };
   const [title, address] = [titleAt(from, words) ?? '', placeAddress(from)];
-  const [kind, id] = part.exercises.at(0)?.split('/') ?? [];
-  if (kind === undefined) return { end: { label: texts.nextPart(title), address } };
-  const end =
-    kind === 'puzzle'
-      ? { label: texts.breakIt, address: puzzleAddress({ puzzle: id, from }) }
-      : { label: texts.explainIt, address: explainAddress(part.key, from) };
-  return { end, skip: { label: texts.skipTo(title), address } };
+  const puzzle = part.exercises.at(0)?.split('/')[1];
+  if (puzzle === undefined) return { end: { label: texts.nextPart(title), address } };
+  return {
+    end: { label: texts.breakIt, address: puzzleAddress({ puzzle, from }) },
+    skip: { label: texts.skipTo(title), address },
+  };
 }
 
 /** Links back to the step or list that the reader came from; undefined if there isn't one. */

@@ -58,7 +58,7 @@ const cases: Readonly<Record<string, readonly [says: string, asks: string] | und
 
 /** Subtitles for the items on the Reference page whose titles aren't enough. */
 const notes: Readonly<Record<string, string | undefined>> = {
-  summary: 'The paper’s Figure 2, plus a glossary',
+  summary: 'All the rules, plus a glossary',
   article: 'One illustrated page to read, search, or print',
   logs: 'Open log files to see why the leader changed',
   debug: 'Find the message that broke a rule',
@@ -85,7 +85,7 @@ export const progressTexts = {
     minutes: (minutes: number) => `${minutes} min`,
     read: 'read',
     atTheEnd: 'At the end',
-    summary: 'Review the paper’s Figure 2 in plain English, then test yourself with ten questions.',
+    summary: 'All the rules together, to review before or after the test.',
     anyTime: 'Anytime',
     begun: 'Chapters you’ve started:',
   },

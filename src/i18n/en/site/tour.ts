@@ -1,7 +1,7 @@
 const asides: Readonly<Record<string, string>> = {
-  'tour-2/repair': 'Aside: leaders never delete their entries',
-  'tour-2/completeness': 'Aside: two close calls',
-  'tour-3/swap': 'Aside: overlapping changes and removing the leader',
+  'tour-2/repair': 'Aside: two traps in log repair',
+  'tour-2/completeness': 'Aside: close calls',
+  'tour-3/swap': 'Aside: three harder changes',
 };
 
 /** The opening caption for each chapter that a reader can open from the end of a course part. */
@@ -32,7 +32,9 @@ export const tourTexts = {
   explainIt: 'Explain it',
   nextPart: (title: string) => `Next: ${title}`,
   skipTo: (title: string) => `Skip to “${title}”`,
-  figure2: 'Figure 2 of the paper, in plain English',
+  test: 'Test yourself',
+  explore: 'Explore more',
+  inSummary: (title: string) => `This rule in “${title}”`,
   deeper: (title: string) => `Go deeper: “${title}”`,
   openings,
   asides,

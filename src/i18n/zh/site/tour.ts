@@ -9,7 +9,9 @@ export const tourTexts: typeof english = {
   explainIt: '你来解释',
   nextPart: (title) => `继续：${title}`,
   skipTo: (title) => `直接看“${title}”`,
-  figure2: '论文图 2 的大白话版',
+  test: '自测',
+  explore: '延伸内容',
+  inSummary: (title) => `在“${title}”里看这条规则`,
   deeper: (title) => `深入了解“${title}”`,
   openings: {
     'replicated-state': '三个节点已经存了两个词。为什么它们最后记住的总是同一个？',
@@ -23,8 +25,8 @@ export const tourTexts: typeof english = {
     members: '很多系统一次只换一个节点。这样更简单，但也有陷阱。',
   },
   asides: {
-    'tour-2/repair': '补充：领导者从不删除',
-    'tour-2/completeness': '补充：两种险情',
+    'tour-2/repair': '补充：修复日志的两个陷阱',
+    'tour-2/completeness': '补充：几种险情',
     'tour-3/swap': '补充：连续变更与领导者退出',
   },
   exercises: '练习',
