@@ -15,7 +15,7 @@ export const CENTRAL_MOMENTS: Readonly<Record<string, readonly string[]>> = {
     'second-try steps-back conflict',
     'request-vote last-term restriction',
     'counted rival-returns rival-wins figure-8',
-    'first-without overlap fails',
+    'overlap early-vote voter',
     'votes forgets two-leaders',
   ],
   'tour-3': [

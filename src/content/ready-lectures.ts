@@ -74,7 +74,7 @@ const proof: TourSection = {
   tour: 'tour-2',
   parts: ['completeness'],
   slides:
-    'completeness late-copy first-without assumption overlap voter still-has fails winner later-terms passed-on no-first through-later leader-completeness',
+    'completeness late-copy first-without assumption overlap early-vote+voter other-leader+still-has fails winner later-terms passed-on no-first through-later leader-completeness',
   notes: 'assumption voter',
 };
 const disk: TourSection = {
@@ -126,6 +126,22 @@ const members: TourSection = {
 };
 
 const withoutOptional = (section: TourSection) => ({ ...section, slides: section.slides.replace(/ \S+\?/g, '') });
+
+const coreProof: TourSection = {
+  ...proof,
+  minutes: 9,
+  slides: proof.slides.replace(/(first-without|through-later) /g, '$1+'),
+  omitsRule: true,
+};
+const coreAfterProof: readonly LectureSection[] = [
+  disk,
+  { ...withoutOptional(retries), minutes: 7, omitsPoll: 'retry' },
+  reads,
+  { ...withoutOptional(timeouts), minutes: 7 },
+  { ...snapshots, omitsPoll: 'behind' },
+  { ...withoutOptional(members), minutes: 10 },
+  { minutes: 3, text: 'one-server' },
+];
 
 export const LECTURE_OUTLINES: Readonly<Record<LectureEdition, readonly LectureSection[]>> = {
   '45-minutes-core': [
@@ -253,23 +269,12 @@ export const LECTURE_OUTLINES: Readonly<Record<LectureEdition, readonly LectureS
     { minutes: 1, text: 'figure-3' },
     { ...persistence, minutes: 2 },
   ],
-  'second-lecture-core': [
-    {
-      ...proof,
-      minutes: 9,
-      slides:
-        'completeness late-copy first-without+assumption overlap voter still-has fails winner later-terms passed-on no-first through-later+leader-completeness',
-      omitsRule: true,
-    },
+  'second-lecture-core-2': [
     { minutes: 2, text: 'proof-outline' },
-    disk,
-    { ...withoutOptional(retries), minutes: 7, omitsPoll: 'retry' },
-    reads,
-    { ...withoutOptional(timeouts), minutes: 7 },
-    { ...snapshots, omitsPoll: 'behind' },
-    { ...withoutOptional(members), minutes: 10 },
-    { minutes: 3, text: 'one-server' },
+    { ...coreProof, slides: coreProof.slides.replace('early-vote+', 'early-vote ') },
+    ...coreAfterProof,
   ],
+  'second-lecture-core': [coreProof, { minutes: 2, text: 'proof-outline' }, ...coreAfterProof],
   'second-lecture-short': [proof, disk, retries, reads, timeouts, snapshots, members].map(withoutOptional),
   'second-lecture': [
     { ...proof, minutes: 11 },

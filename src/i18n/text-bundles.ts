@@ -36,6 +36,7 @@ import type { levelTexts } from './en/site/levels';
 import type { linkPreviewTexts } from './en/site/link-previews';
 import type { newVersionTexts } from './en/site/new-version';
 import type { progressTexts } from './en/site/progress';
+import type { proofTexts } from './en/site/proof';
 import type { summaryTexts } from './en/site/summary';
 import type { tourTexts } from './en/site/tour';
 import type { classPollTexts } from './en/teaching/class-poll';
@@ -250,6 +251,10 @@ export const SCENARIO_EXAMPLES = lazyTextBundle(
 /** Questions and answers about a table of logs, such as who can be elected and which entries are safe. */
 export const ANSWER_TEXTS = lazyTextBundle(
   import.meta.glob<typeof answerTexts>('./*/scenario-text/answers.ts', { import: 'answerTexts' }),
+);
+
+export const PROOF_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof proofTexts>('./*/site/proof.ts', { import: 'proofTexts' }),
 );
 
 /** The texts that surround the captions of a tour, a chapter, or a lesson. */

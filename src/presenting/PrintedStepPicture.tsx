@@ -19,6 +19,8 @@ const Results = lazy(async () => ({
   default: (await import('../activities/chapter/side-by-side/ProtocolComparisonResults')).ProtocolComparisonResults,
 }));
 
+const ProofList = lazy(async () => ({ default: (await import('../views/proof/ProofList')).ProofList }));
+
 /** A static picture of the stage, or one frame of a video. */
 export type StepStill = Pick<StageProps, 'trace' | 'time' | 'view' | 'animation' | 'groups'>;
 
@@ -45,12 +47,8 @@ export const PrintedStepPicture = (props: PrintedStepPictureProps) => (
   </ProtocolTextsProvider>
 );
 
-function Picture({
-  step,
-  still,
-  width = WIDTH,
-  height = Math.round(width * HEIGHT_BY_WIDTH),
-}: PrintedStepPictureProps) {
+function Picture({ step, still, width = WIDTH, ...given }: PrintedStepPictureProps) {
+  const { height = Math.round(width * HEIGHT_BY_WIDTH) } = given;
   const { stage } = useTexts();
   if (step.heading !== undefined) return step.heading && step.sentence.text ? <h2>{step.heading}</h2> : null;
   if (!showsStage(step)) {
@@ -63,6 +61,22 @@ function Picture({
   const broken = step.showsFaults && step.voice ? violationAt(still.trace, still.time) : null;
   const note = step.showsFaults && ruleOffNoteOf(step, stage);
   const scale = Math.min(1, width / LEAST_WIDTH, still.view.arrangement === 'roles' ? height / ROLES_HEIGHT : 1);
+  // The proof's list makes the picture taller, so a picture with a fixed height leaves it out.
+  if (step.proof && given.height === undefined) {
+    const size = { width: width / scale, height: height / scale };
+    return (
+      <div className="handout__picture" aria-hidden="true" inert>
+        <div style={{ ...size, height: size.height + PROOF_HEIGHT, zoom: scale }}>
+          <ProofList
+            step={step}
+            proof={step.proof}
+            from={still.time < step.time ? { ...step, time: still.time } : undefined}
+            stage={<StageDrawing {...still} texts={stage} size={size} />}
+          />
+        </div>
+      </div>
+    );
+  }
   return (
     <div className="handout__picture" aria-hidden="true" inert>
       <StageDrawing
@@ -79,6 +93,7 @@ function Picture({
 
 /** The height of the line below a picture that says that a rule is off. */
 const NOTE_HEIGHT = 18;
+const PROOF_HEIGHT = 160;
 
 /**
  * @param steps all the steps of the lecture

@@ -42,18 +42,20 @@ export function stepSaying<S extends Step>({ type, id, title, text, at, shown = 
     invites: undefined,
     next: undefined,
     usualWord: undefined,
+    playsFrom: undefined,
+    proof: undefined,
   };
 }
 
 type StepMaker<S extends Step> = (sentence: PartSentence<S>) => S;
 
 /**
- * The step whose picture illustrates a part that ends with an interactive question. That question covers only one case,
+ * The step whose picture illustrates a part with interactive questions. They come last and each covers only one case,
  * so this picks the part's last key step (`isKey`) in which all of Raft's rules are on.
  */
 function illustrationOf<S extends Step>({ steps }: Part<S>): S | undefined {
   const isQuiz = (i: number) => Boolean(steps[i].question?.turn ?? steps[i - 1]?.question?.turn);
-  if (!isQuiz(steps.length - 1)) return undefined;
+  if (!steps.some((_, i) => isQuiz(i))) return undefined;
   const told = steps.filter(({ run, question }, i) => !isQuiz(i) && !question && run.config.options.off.length === 0);
   return told.findLast(({ isKey }) => isKey);
 }

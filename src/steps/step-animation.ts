@@ -28,6 +28,8 @@ const TO_HARM = { leadMs: 400, settleMs: 1400 };
 const TO_MACHINES = { leadMs: 400, settleMs: 900 };
 /** This lead is long enough to read the notice that a different cluster follows. */
 const TO_NEW_CLUSTER = { leadMs: 1300, settleMs: 200 };
+/** This lead is long enough to see the cluster go back to an earlier state. */
+const TO_RETRY = { leadMs: 1000, settleMs: 300 };
 const BACKWARD = { leadMs: 200, settleMs: 200 };
 const REWIND_MS = 500;
 /**
@@ -137,10 +139,15 @@ const hasFigure = (...steps: Step[]) => steps.some(({ figure }) => figure != nul
  *
  * @param start the play head's time, or null if a different run is on the stage
  */
-export function planAnimation<S extends Step>(from: S, to: S, start = startOf(from, to)): StepAnimation<S> {
+export function planAnimation<S extends Step>(
+  from: S,
+  to: S,
+  start = startOf(from, to) ?? to.playsFrom ?? null,
+): StepAnimation<S> {
   if (start === null || start >= to.time || hasFigure(from, to)) return planCut(from, to);
   const segments = pacingSegmentsOf(to.run, to.group ?? 1, start, to.time, to.about);
-  return animationOf(from, to, start, segments, timingOf(from, to), holdsOf(to, start));
+  const timing = from.run !== to.run && start === to.playsFrom ? TO_RETRY : timingOf(from, to);
+  return animationOf(from, to, start, segments, timing, holdsOf(to, start));
 }
 
 /** Quickly plays backward to a step, or cuts to it if the run can't be rewound to it. */

@@ -188,6 +188,9 @@ export function createStepPlayer<S extends Step>(
   const planTo = (goal: number, plan: typeof planAnimation) =>
     plan(steps[position.index], steps[goal], playback.isOnStage(steps[goal].run) ? playback.time() : null);
   const go = (goal: number, plan: typeof planAnimation) => {
+    const { run, playsFrom } = steps[goal];
+    if (plan === planAnimation && playsFrom !== undefined && !playback.isOnStage(run))
+      playback.show({ ...steps[goal], time: playsFrom });
     const next = playback.isMotionReduced() ? planCut(steps[position.index], steps[goal]) : planTo(goal, plan);
     if (next.segments.length === 0) return arrive(goal, next);
     playback.turnTo?.(next.to);

@@ -70,10 +70,11 @@ function likenessOf(step: Step): readonly string[] {
 
 /**
  * Whether two steps show different clusters. They do not if the second run continues the first, or begins with the
- * terms and logs that the first has reached. A single server may also turn into several copies of itself.
+ * terms and logs that the first has reached. A single server may also turn into several copies of itself, and the proof
+ * tries all of its ways on one cluster.
  */
 export function isNewCluster(from: Step, to: Step): boolean {
-  if (from.run === to.run) return false;
+  if (from.run === to.run || (from.proof && to.proof)) return false;
   const isTurn = from.picture?.you !== undefined && to.picture?.you !== undefined;
   if (sharedUntil(from.run, to.run) >= (isTurn ? 0 : from.time)) return false;
   const [fewer, more] = [from, to].map(likenessOf).sort((a, b) => a.length - b.length);
@@ -95,8 +96,9 @@ function noticeOf(step: Step, steps: readonly Step[]): StageView['notice'] {
   return isFinale || step.isSequel ? undefined : 'newExample';
 }
 
-/** The previous step's time, if this step continues its run. */
+/** The time that a step plays from, which is the previous step's time if this step continues its run. */
 function playedFrom(step: Step, steps: readonly Step[]): Microseconds | undefined {
+  if (step.playsFrom !== undefined) return step.playsFrom;
   const before = steps[steps.findIndex(({ id, run }) => id === step.id && run === step.run) - 1];
   const goesOn = before !== undefined && before.time < step.time && sharedUntil(before.run, step.run) >= before.time;
   return goesOn ? before.time : undefined;
@@ -172,6 +174,7 @@ export function stageAnimationOf(
   const before = { trace: isSameRun ? trace : traceOfStep(from), time: from.time, view: viewOfStep(from, steps) };
   return {
     from: before,
+    since: to.playsFrom,
     until: to.time,
     lead,
     settle,

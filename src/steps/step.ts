@@ -1,6 +1,7 @@
 /** The lesson step format shared by pages, embeds, lectures, phones, slides, handouts, videos, and figures. */
 
 import type { Chapter, ChapterFigure, LocatedStep, SideBySideRun } from '../content/chapters';
+import type { ProofWay } from '../content/proof';
 import type { RuleSwitch } from '../engine/raft';
 import type { Lesson, QuestionOption, Sentence, StepDetails } from '../engine/scenario-text';
 import type { AnyRun, Microseconds } from '../engine/sim';
@@ -49,6 +50,17 @@ export interface TurnState {
   readonly detour: number | null;
 }
 
+/** How far the proof of Leader Completeness has come at a step. */
+export interface ProofProgress {
+  readonly phase: 'dare' | 'assumption' | 'trying' | 'cases' | 'proved';
+  /** The way that this step tries. */
+  readonly way?: ProofWay;
+  /** The ways that are crossed off once this step has played, in the order that they were tried. */
+  readonly failed: readonly ProofWay[];
+  /** The committed entry's word. */
+  readonly word: string;
+}
+
 /** A lesson's language, and its author's replacements for the built-in labels. */
 export interface Voice {
   readonly language?: string;
@@ -82,6 +94,10 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly standsAt?: string;
   /** Whether the step continues the story in a new run, in which case it isn't announced as a new example. */
   readonly isSequel?: boolean;
+  /** The time to play this step's run from if the previous step has another run. By default, the player cuts to it. */
+  readonly playsFrom?: Microseconds;
+  /** Set if the step shows the proof's list of ways. */
+  readonly proof?: ProofProgress;
   /** What the instructor says in addition to the sentence. Unlike other notes, it's meant for the audience. */
   readonly speech?: string;
   /** Speaker notes for the instructor. */

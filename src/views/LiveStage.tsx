@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { use, useEffect, useRef, useState } from 'react';
 import type { AnyRun } from '../engine/sim';
 import { useTexts } from '../i18n';
 import { Stage, type StageProps } from '../picture/stage/Stage';
@@ -9,6 +9,7 @@ import { pictureOfRun, stageAnimationOf, viewOfStep } from '../steps/step-stage'
 import { useNarratedStep } from '../steps/usePlayer';
 import { useAppState, useAppStore, useLatestViolation } from '../store';
 import { useReducedMotion } from './layout/document-hooks';
+import { LazyProofList, PickWayContext } from './proof/lazy-proof-list';
 import { useShareView } from './screen-reader/shown-view';
 import { useStagePlayhead } from './useStagePlayhead';
 
@@ -38,6 +39,7 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
   const selection = useAppState(({ view }) => view.selection);
   const paused = useAppState(({ playback }) => !playback.playing);
   const reducedMotion = useReducedMotion();
+  const onPick = use(PickWayContext);
   const broken = useLatestViolation();
   const { trace, time, motion: planned, detail } = useStagePlayhead(player);
   const narratedStep = useNarratedStep(player);
@@ -69,7 +71,7 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
       settle: 1,
     };
   } else if (!paused) animation = { from: { trace, time: restedAt, view }, lead: 1, settle: 0 };
-  return (
+  const stage = (
     <Stage
       onSelect={store.select}
       groups={store.groupTraces()}
@@ -85,6 +87,9 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
       {...handlers}
     />
   );
+  if (step?.proof === undefined) return stage;
+  const from = motion !== null && time < step.time ? motion.from : undefined;
+  return <LazyProofList step={step} proof={step.proof} from={from} onPick={onPick} stage={stage} />;
 }
 
 /** Animates the change to another arrangement, or to the parts that a line of code needs. Returns null once it's over. */

@@ -7,12 +7,13 @@ import {
   type TourSection,
   tourSectionsOf,
 } from '../../content/ready-lectures';
-import { defaultEditionOf, type LectureEdition, readyLectureOf } from '../../content/tours/catalog';
+import { isCoreEdition, type LectureEdition, readyLectureOf } from '../../content/tours/catalog';
 import type { CompiledScenario, Lesson, ScenarioStep } from '../../engine/scenario-text';
 import { parseSentence } from '../../engine/scenario-text/syntax/sentences';
 import { CHAPTER_LIST_TEXTS, type Language, READY_LECTURE_TEXTS } from '../../i18n';
 import type { ListSlideText, ReadyLectureText } from '../../i18n/en/teaching/ready-lecture';
 import { storyOfLesson } from '../../steps/lesson-story';
+import { withProof } from '../../steps/proof-steps';
 import { wordingWith } from '../../steps/readers-word';
 import type { DeckList, Step, Story } from '../../steps/step';
 import { COMPILED_TOURS } from './load-lesson';
@@ -26,7 +27,7 @@ export async function loadReadyLecture(language: Language, edition: LectureEditi
     CHAPTER_LIST_TEXTS.load(language),
     ...sections.map(({ tour }) => COMPILED_TOURS.load(language, tour)),
   ]);
-  const script = edition === defaultEditionOf(id) ? text.script : {};
+  const script = isCoreEdition(edition) ? text.script : {};
   const captionOf = (slide: string) =>
     script[slide]?.[0] ?? (edition === id ? undefined : text.shortCaptions[slide]) ?? text.captions[slide];
   const scenes = sections.flatMap((section, i) => scenesOfSection(section, tours[i], text, captionOf));
@@ -46,7 +47,7 @@ export async function loadReadyLecture(language: Language, edition: LectureEditi
       };
     });
   };
-  const { steps, lesson, ...story } = storyOfLesson(assembled, edition);
+  const { steps, lesson, ...story } = withProof(storyOfLesson(assembled, edition), assembled.word ?? '');
   return {
     ...story,
     steps: completed(steps),

@@ -1,8 +1,10 @@
 /** Loads the lessons that come with Raftarium, such as the tours and the practice questions. */
+import { PROOF } from '../../content/proof';
 import type { Lesson } from '../../engine/scenario-text';
 import { type Language, languageFolder } from '../../i18n/language';
 import { createLazyCache } from '../../i18n/lazy-cache';
 import { storyOfLesson } from '../../steps/lesson-story';
+import { withProof } from '../../steps/proof-steps';
 import type { Story } from '../../steps/step';
 
 /**
@@ -21,6 +23,10 @@ export const COMPILED_TOURS = createLazyCache(async (language, id = ''): Promise
   return typeof file === 'string' ? (await import('../../content/tours/compile-tour')).compileTour(file) : file;
 });
 
-const TOURS = createLazyCache(async (language, id = '') => storyOfLesson(await COMPILED_TOURS.load(language, id), id));
+const TOURS = createLazyCache(async (language, id = '') => {
+  const lesson = await COMPILED_TOURS.load(language, id);
+  const story = storyOfLesson(lesson, id);
+  return id === PROOF.tour ? withProof(story, lesson.word ?? '') : story;
+});
 
 export const loadTour = (language: Language, id: string): Promise<Story> => TOURS.load(language, id);

@@ -158,7 +158,7 @@ describe.each([LAPTOP_STAGE, PHONE_STAGE])('at a width of $width', (size) => {
   });
 
   test('a step without a tally draws nothing in its place, and its logs stay wide', async () => {
-    const marks = await marksAt('tour-2', 'winner');
+    const marks = await marksAt('tour-2', 'own-term');
     expect(matching(marks, /^row 1 slot/)).toHaveLength(1);
     expect(spanOf(marks, /^row 1 slot/).right - spanOf(marks, /^cell 1 1 /).left).toBeGreaterThan(size.width * 0.4);
   });

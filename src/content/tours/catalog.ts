@@ -25,7 +25,7 @@ export type ReadyLectureId = (typeof READY_LECTURES)[number];
  */
 const EDITIONS = {
   '45-minutes': ['45-minutes-core', '45-minutes-short', '45-minutes'],
-  'second-lecture': ['second-lecture-core', 'second-lecture-short', 'second-lecture'],
+  'second-lecture': ['second-lecture-core-2', 'second-lecture-core', 'second-lecture-short', 'second-lecture'],
 } as const satisfies Record<ReadyLectureId, readonly string[]>;
 
 export type LectureEdition = (typeof EDITIONS)[ReadyLectureId][number];
@@ -33,6 +33,9 @@ export type LectureEdition = (typeof EDITIONS)[ReadyLectureId][number];
 export const editionsOf = (id: ReadyLectureId): readonly LectureEdition[] => EDITIONS[id];
 
 export const defaultEditionOf = (id: ReadyLectureId): LectureEdition => EDITIONS[id][0];
+
+/** A core edition has one sentence on each slide, and a script for the instructor to say. */
+export const isCoreEdition = (edition: LectureEdition): boolean => edition.includes('-core');
 
 export const LECTURE_EDITIONS = READY_LECTURES.flatMap(editionsOf);
 

@@ -99,10 +99,10 @@ const stacked = (marks: readonly Mark[]): Mark[] =>
 
 function progressOf(
   moment: StageMoment,
-  { from, until, settle, hold }: StageAnimation,
+  { from, since: start, until, settle, hold }: StageAnimation,
   before?: StagePicture,
 ): SceneProgress {
-  const since = from.trace === moment.trace ? Math.min(from.time, until ?? from.time) : (until ?? from.time);
+  const since = from.trace === moment.trace ? Math.min(from.time, until ?? from.time) : (start ?? until ?? from.time);
   // The step's conclusion (`claim`) fades in after the animation, unless the previous step already showed it.
   const claim = moment.view.subject?.claim;
   const isClaimed = claim === undefined || claimKey(moment.view.subject) === claimKey(from.view.subject);

@@ -20,7 +20,7 @@ function brokenJointsIn(all: readonly SlideStep[]): string[] {
     if (before.run === slide.run) return slide.time < before.time ? fault('time goes back') : [];
     const { text } = slide.sentence;
     return [
-      slide.time !== stepsOfScene(slide)[0].at && fault('another cluster, from its middle'),
+      (slide.playsFrom ?? slide.time) > stepsOfScene(slide)[0].at && fault('another cluster, from its middle'),
       isRuleOff(before) && before.time !== stepsOfScene(before).at(-1)?.at && fault('the harm is not shown'),
       isRuleOff(before) && !isRuleOff(slide) && !text.includes('Raft') && fault('the rule returns unannounced'),
       !isRuleOff(before) &&

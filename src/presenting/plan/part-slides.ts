@@ -42,17 +42,18 @@ export async function withDeck(
   language: Language,
 ): Promise<LecturePlan> {
   const { optionalNote } = await LECTURE_TEXTS.load(language);
-  const [{ part, minutes, ...first }, ...rest] = steps.map(
+  const slides = steps.map(
     (step): SlideStep => ({
       ...step,
       isSummarized: true,
       ...(optional.includes(step.id) && { isOptional: true, notes: `${optionalNote}\n${step.notes}`.trim() }),
     }),
   );
-  const cover = { ...slide('title', title, subtitle), part, minutes, teaching: { rule: first.teaching?.rule } };
   const listsBefore = (id?: string) => lists.filter(({ section }) => section?.before === id).map(listSlideOf);
-  const body = rest.flatMap((step) => [...listsBefore(step.id), step]);
-  return { title, steps: [cover, first, ...body, ...listsBefore()], home: '#teach' };
+  // The title slide starts the first section.
+  const [{ part, minutes, ...first }, ...rest] = slides.flatMap((step) => [...listsBefore(step.id), step]);
+  const cover = { ...slide('title', title, subtitle), part, minutes, teaching: { rule: first.teaching?.rule } };
+  return { title, steps: [cover, first, ...rest, ...listsBefore()], home: '#teach' };
 }
 
 /**

@@ -27,6 +27,7 @@ import { storedWord, storeWord } from '../../store/stored-keys';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
+import { LazyProofList, PickWayContext } from '../../views/proof/lazy-proof-list';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { usePageSitting } from '../activity/page-sitting';
 import { PreloadSandboxContext } from '../shell/sandbox-preload';
@@ -45,6 +46,7 @@ import {
 import { type Reading, readingOf, stepsToRead } from './reading';
 import { StoryHeader } from './StoryHeader';
 import { wayAfterChapter, wayAfterLesson, wayBackTo, waysAfterPart } from './story-end';
+import { usePickWay, useStepsInPickedOrder } from './useProofOrder';
 import { useSavedPlace } from './useSavedPlace';
 
 interface StoryReaderProps {
@@ -69,16 +71,18 @@ function Steps(props: StoryReaderProps & { readonly reading: Reading }) {
   const { openings } = useTexts(TOUR_TEXTS);
   const [word, setWord] = useState(storedWord);
   const [reading] = useState(props.reading);
-  const steps = useMemo(
+  const written = useMemo(
     () => stepsToRead(reading, story, stepsWithWord(story, word), openings),
     [reading, story, word, openings],
   );
-  const wanted = link.stepId === null ? 0 : steps.findIndex(({ id }) => id === link.stepId);
   const sitting = usePageSitting(`story/${story.id ?? hashText(link.run ?? '')}`, link);
+  const steps = useStepsInPickedOrder(sitting, written);
+  const wanted = indexOfLink(link, steps);
   const player = usePlayer(() =>
     createStepPlayer(storePlayback(store), steps, resumedTurn(sitting, steps, Math.max(0, wanted))),
   );
   useLayoutEffect(() => player?.retell(steps), [player, steps]);
+  const pickWay = usePickWay(sitting, steps, player);
   const onWord = (typed: string) => {
     setWord(typed);
     storeWord(typed);
@@ -86,11 +90,16 @@ function Steps(props: StoryReaderProps & { readonly reading: Reading }) {
   return (
     player && (
       <SittingContext value={sitting}>
-        <PlayedStory {...props} player={player} wanted={wanted} word={word} onWord={onWord} />
+        <PickWayContext value={pickWay}>
+          <PlayedStory {...props} player={player} wanted={wanted} word={word} onWord={onWord} />
+        </PickWayContext>
       </SittingContext>
     )
   );
 }
+
+const indexOfLink = ({ stepId }: ChapterLink, steps: readonly Step[]) =>
+  stepId === null ? 0 : steps.findIndex(({ id }) => id === stepId);
 
 interface PlayedStoryProps extends StoryReaderProps {
   readonly reading: Reading;
@@ -106,7 +115,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   const texts = useTexts(TOUR_TEXTS);
   const layout = usePageLayout();
   const autoplay = useAutoplay(player);
-  const index = narratedStepIndex(usePositionInAddress(link, player, wanted));
+  const index = narratedStepIndex(usePositionInAddress(link, player));
   const step = player.steps[index];
   const here = { ...link, stepId: story.id === null ? step.id : (step.standsAt ?? step.id), from: undefined };
   const words = { language, pages, texts, contents };
@@ -140,6 +149,10 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   usePreloadedEnding(
     player.steps.slice(index, index + 4).flatMap(({ id }) => partEndingAt(`${story.id}/${id}`) ?? [])[0],
   );
+  const isProofNear = player.steps.slice(index, index + 4).some(({ proof }) => proof);
+  useEffect(() => {
+    if (isProofNear) LazyProofList.load(language).catch(() => undefined);
+  }, [isProofNear, language]);
   useSavedTurn(
     useSitting(),
     player,
@@ -196,8 +209,9 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
             </a>
           )}
           {isLookedUp && !wayBack && <LazyNextStepLink className="button" />}
-          {endedPart && <PartOffers part={endedPart} contents={contents} />}
-          {isNarrow && skip}
+          {endedPart && (
+            <PartOffers part={endedPart} contents={contents} skip={isNarrow ? afterPart?.skip : undefined} />
+          )}
           {challenges.length > 0 && (
             <ExerciseMenu exercises={challenges} from={(wayBack && link.from) ?? `${story.id}/${step.id}`} />
           )}
@@ -225,13 +239,14 @@ function challengesAfter({ id }: Story, reading: Reading): readonly string[] {
   return (ids ?? []).map((challenge) => `challenge/${challenge}`);
 }
 
-function usePositionInAddress(link: ChapterLink, player: StepPlayer, wanted: number) {
+function usePositionInAddress(link: ChapterLink, player: StepPlayer) {
   const { chapter, run, from } = link;
   const position = useSyncExternalStore(player.subscribe, player.position);
   const [firstLink] = useState(link);
   useEffect(() => {
+    const wanted = indexOfLink(link, player.steps);
     if (link !== firstLink && wanted >= 0 && wanted !== player.position().index) player.goTo(wanted);
-  }, [link, firstLink, wanted, player]);
+  }, [link, firstLink, player]);
   useEffect(() => {
     const stepId = player.steps[position.index].id;
     replaceUrl(chapterAddress({ chapter, run, stepId, from }));

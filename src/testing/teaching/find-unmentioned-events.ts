@@ -3,7 +3,7 @@ import type { Language } from '../../i18n';
 import { labeledChangesBetween } from '../../picture/stage/scene/labeled-changes';
 import { traceOfStep } from '../../steps/step-stage';
 import type { PlayedStep } from './played-steps';
-import { eventsDuring } from './step-events';
+import { eventsDuring, startOfPlay } from './step-events';
 
 /** The ways that captions mention each event. Add to them when you find a better wording. */
 const MENTIONS: Readonly<Record<string, Readonly<Record<Language, RegExp>>>> = {
@@ -28,7 +28,7 @@ export function findUnmentionedEvents(played: PlayedStep, language: Language): s
   // After a wrong choice, the reader already knows that their own server said no.
   const chooser = step.picture?.isHarm ? before.picture?.you : undefined;
   const happened = {
-    'a “says no” label': labeledChangesBetween(traceOfStep(step), before.time, time, picture).some(
+    'a “says no” label': labeledChangesBetween(traceOfStep(step), startOfPlay(played), time, picture).some(
       ({ kind, server }) => kind === 'refuses' && server !== chooser,
     ),
     'an election that the winner loses first':

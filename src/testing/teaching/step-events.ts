@@ -20,11 +20,16 @@ interface StepEvent {
   readonly detail: string;
 }
 
-export function eventsDuring({ before, step }: PlayedStep): StepEvent[] {
-  if (before.run !== step.run || before.time >= step.time) return [];
+/** When a step starts playing. If the player cuts to it, that's the step's own time. */
+export const startOfPlay = ({ before, step }: PlayedStep) =>
+  step.playsFrom ?? (before.run === step.run ? before.time : step.time);
+
+export function eventsDuring(played: PlayedStep): StepEvent[] {
+  const [{ step }, start] = [played, startOfPlay(played)];
+  if (start >= step.time) return [];
   const trace = traceOfStep(step);
   const { servers } = frameAt(trace, step.time);
-  return transitionsBetween(trace, before.time, step.time).flatMap((transition) => {
+  return transitionsBetween(trace, start, step.time).flatMap((transition) => {
     const { server } = transition;
     if (server === null) return [];
     const decision = trace.kit.decisionOf?.(transition, servers[server - 1]) ?? null;

@@ -71,6 +71,7 @@ export { labTexts as lab } from '../../i18n/en/site/lab';
 export { levelTexts as levels } from '../../i18n/en/site/levels';
 export { newVersionTexts as newVersion } from '../../i18n/en/site/new-version';
 export { progressTexts as progress } from '../../i18n/en/site/progress';
+export { proofTexts as proof } from '../../i18n/en/site/proof';
 export { siteSearchTexts as search } from '../../i18n/en/site/search';
 export { summaryTexts as summary } from '../../i18n/en/site/summary';
 export { tourTexts as tour } from '../../i18n/en/site/tour';

@@ -11,7 +11,7 @@ export interface ListSlideText {
 export interface ReadyLectureText {
   readonly subtitle: string;
   /**
-   * Captions and speaker notes for the slides of the default edition, by slide ID. These captions take priority over
+   * Captions and speaker notes for the slides of the core editions, by slide ID. These captions take priority over
    * the ones below.
    */
   readonly script: Readonly<Record<string, readonly [caption: string, speech: string] | undefined>>;
@@ -402,27 +402,31 @@ const second: ReadyLectureText = {
   script: {
     'tour-2-completeness': [
       'S1 created “{word}” in term 2 and committed it in that same term.',
-      'We’ll show by contradiction that every later leader has it.',
+      'We’ll try to elect a later leader without it, and see every attempt fail.',
     ],
     'tour-2-late-copy': [
-      'S1 crashes before “{word}” reaches S4 or S5.',
-      'The copy for S5 is still in flight, which will matter in a moment.',
+      'The last copy gets lost, so S4 and S5 are missing “{word}”.',
+      'We control the network and the timers.',
     ],
     'tour-2-assumption': [
-      'Suppose S4 is going to be the **first** later leader without “{word}”.',
-      'Picking the first one lets us assume that every leader from term 2 until then has the entry.',
+      'Try to make S4 the **first** later leader without “{word}”.',
+      'If there’s any such leader, one has the lowest term. So every earlier leader from term 2 on has the entry.',
     ],
     'tour-2-overlap': [
-      'Majorities overlap, so S4 needs a vote from a server that accepted “{word}”.',
-      'S4 and S5 have only two votes. Say the third comes from S3.',
+      'Without the three servers that committed “{word}”, S4 gets only two votes.',
+      'Majorities overlap, so S4 needs one of them. Say it’s S3.',
+    ],
+    'tour-2-early-vote': [
+      'If S3 votes before its copy arrives, S4 wins without “{word}”.',
+      'Ask the class whether that counts.',
     ],
     'tour-2-voter': [
-      'S3 must have accepted the entry **before** voting, or it would have rejected it, as S5 does here.',
-      'Voting moved S5 to term 3, so S1’s request from term 2 comes too late.',
+      'Once S3 has helped elect S4, it rejects “{word}”, so S1 can’t commit it.',
+      'The vote moved S3 to term 3. A copy counts toward the commit only if it arrives before the vote.',
     ],
     'tour-2-still-has': [
-      'S3 still has “{word}” when it votes.',
-      'Only a leader without the entry could make S3 delete it, and we assumed that there hasn’t been one.',
+      'Even if we elect another leader first, S3 keeps “{word}”.',
+      'Only a leader without the entry could make S3 delete it, and S4 would be the first.',
     ],
     'tour-2-fails': [
       'S3 votes no, because S4’s log is less up-to-date than its own.',
@@ -430,22 +434,22 @@ const second: ReadyLectureText = {
     ],
     'tour-2-winner': [
       'A log that ends in the **same term** as S3’s and is at least as long has “{word}”.',
-      'That’s the first of two ways to get S3’s vote. Both logs are prefixes of one leader’s log.',
+      'Both logs are prefixes of one leader’s log.',
     ],
     'tour-2-later-terms': [
-      'S4’s log could also end in a **higher term**, if S2 wins on its second try and sends it “cake”.',
-      'That’s the second way. Only a leader after term 2 can create such an entry.',
+      'To end in a **higher term**, S4 needs an entry from a new leader, like “cake”.',
+      'That’s the only other way to be as up-to-date as S3.',
     ],
     'tour-2-passed-on': [
       'S4 can’t get “cake” without getting “{word}” too.',
-      'By our assumption, S2 has “{word}”. By Log Matching, S4 has everything that comes before “cake” in S2’s log.',
+      'S2 is an earlier leader, so it has “{word}”, and Log Matching does the rest.',
     ],
     'tour-2-no-first': [
-      'Either way, S4 wins only if it has “{word}”.',
-      'That’s our contradiction. No leader can be the first without the entry.',
+      'S3 has to vote before it gets “{word}”, after losing it, or while it has it.',
+      'All three fail, so no leader can be the first without the entry.',
     ],
     'tour-2-leader-completeness': [
-      'Every leader has all the entries committed in earlier terms (**Leader Completeness**).',
+      'Any server that wins has every entry committed in an earlier term (**Leader Completeness**).',
       'That includes “milk”, which committed along with “{word}”, because any log with “{word}” has the entries before it.',
     ],
     'tour-2-disk': [
@@ -676,7 +680,12 @@ const second: ReadyLectureText = {
       'Adding just one server needs no joint entry, because the majorities always overlap. The leader must first commit any previous change and an entry from its own term.',
     ],
   },
-  captions: {},
+  captions: {
+    'tour-2-voter':
+      'If S3 votes before its copy arrives, S4 wins. But S3 then rejects “{word}” from term 2, so S1 can’t commit it.',
+    'tour-2-still-has':
+      'You elect S2 first, but its “honey” goes after “{word}”. Only a leader without “{word}” could make S3 delete it, and S4 would be the first.',
+  },
   shortCaptions: {},
   sectionTitles: {},
   textSections: [

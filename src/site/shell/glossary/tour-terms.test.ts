@@ -5,7 +5,18 @@ import { GLOSSARY_TEXTS } from '../../../i18n/faq-text-loaders';
 import { markGlossaryTerms } from './find-terms';
 
 /** These steps have bold text that isn't a glossary term, such as a word that's only emphasized. */
-const STRESSED = ['users', 'random', 'never', 'commits', 'kept', 'first-without', 'voter', 'both'];
+const STRESSED = [
+  'users',
+  'random',
+  'never',
+  'commits',
+  'kept',
+  'first-without',
+  'voter',
+  'winner',
+  'later-terms',
+  'both',
+];
 
 test.each(['en', 'zh-CN'])('in %s, each term that a tour sets in bold opens its line', async (language) => {
   const glossary = await GLOSSARY_TEXTS.load(language);

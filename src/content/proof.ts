@@ -1,0 +1,26 @@
+/**
+ * The proof of Leader Completeness, as a dare: elect the first leader that's missing a committed entry. The reader
+ * tries four ways in any order. The steps are in the second tour, where each way is a scene of its own.
+ * A skipped step starts each scene, and the next step plays from there.
+ */
+export const PROOF = {
+  tour: 'tour-2',
+  dare: 'first-without',
+  /** The step that says what "first" lets us assume. The reader picks the first way here. */
+  assumption: 'assumption',
+  ways: {
+    avoid: ['overlap'],
+    early: ['early-vote', 'voter'],
+    delete: ['other-leader', 'still-has'],
+    upToDate: ['fails', 'winner', 'later-terms', 'passed-on'],
+  },
+  /** The step that shows that the ways cover every election. */
+  cases: 'no-first',
+  conclusion: ['through-later', 'leader-completeness'],
+  /** The committed entry. */
+  entry: { index: 2, term: 2 },
+} as const;
+
+export type ProofWay = keyof typeof PROOF.ways;
+
+export const PROOF_WAYS = Object.keys(PROOF.ways) as readonly ProofWay[];

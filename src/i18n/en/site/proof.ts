@@ -1,0 +1,33 @@
+/** The list that stays on screen during the proof of Leader Completeness. */
+export const proofTexts = {
+  name: 'The proof so far',
+  goal: (word: string) => `Elect the first leader without the committed “${word}”`,
+  impossible: (word: string) => `No later leader can be missing “${word}”`,
+  earlierLeaders: 'All earlier leaders have it:',
+  allLeaders: 'Every leader has it:',
+  cases: 'Every election is one of these cases:',
+  /** What the reader tries, why it fails, and which elections it covers. */
+  ways: {
+    avoid: { attempt: 'Win without S1, S2, or S3', reason: 'majorities overlap', covers: 'no vote from those three' },
+    early: {
+      attempt: 'Get S3’s vote before it arrives',
+      reason: 'then it isn’t committed',
+      covers: 'S3 votes before getting it',
+    },
+    delete: { attempt: 'Make S3 delete it', reason: 'no earlier leader would', covers: 'S3 votes after losing it' },
+    upToDate: {
+      attempt: 'Look as up-to-date as S3',
+      reason: 'any such log has it',
+      covers: 'S3 votes while it has it',
+    },
+  },
+  /** The same rows as whole sentences, for screen readers. */
+  spoken: {
+    leaders: (lead: string, leaders: readonly { name: string; term: number }[]) =>
+      `${lead} ${leaders.map(({ name, term }) => `${name} in term ${term}`).join(', ')}.`,
+    untried: (attempt: string) => `${attempt}. This hasn’t been tried yet.`,
+    trying: (attempt: string) => `${attempt}. This is being tried now.`,
+    failed: (attempt: string, reason: string) => `${attempt}. This fails because ${reason}.`,
+    covers: (attempt: string, covers: string) => `${attempt}. This failed, which rules out the case “${covers}.”`,
+  },
+};
