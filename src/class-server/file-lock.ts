@@ -60,6 +60,8 @@ export async function lockFile(path: string): Promise<FileLock | { readonly hold
   };
 }
 
+export const isFileLocked = async (path: string): Promise<boolean> => (await askHolder(socketOf(path).name)) !== null;
+
 /** Reads the holder's description. Resolves to null if no process is listening. */
 const askHolder = (name: string): Promise<string | null> =>
   new Promise((done) => {

@@ -15,8 +15,18 @@ import {
 } from './event-log';
 import { requireOptional } from './optional-package';
 
-const CLASS_KEY = 'raftarium:class';
-const expiration = { type: 'EX', value: CLASS_IDLE_EXPIRY_SECONDS } as const;
+/** The key of a class's secrets, which is also the prefix of its other keys, and how long they outlive its processes. */
+interface Place {
+  readonly key: string;
+  readonly seconds: number;
+}
+
+const CLASS: Place = { key: 'raftarium:class', seconds: CLASS_IDLE_EXPIRY_SECONDS };
+
+/** A rehearsal has its own keys, so that its invented votes stay out of the real class. */
+const REHEARSAL: Place = { key: 'raftarium:rehearsal', seconds: 20 };
+
+const expirationOf = ({ seconds }: Place) => ({ type: 'EX', value: seconds }) as const;
 
 /** The timeout of a blocking read, and the delay before reconnecting. */
 const BLOCKING_READ_MS = 5000;
@@ -27,6 +37,15 @@ const PRESENCE_SECONDS = 15;
 
 /** Loads the Redis client on demand, because most classes don't need it and it's as large as the rest of the CLI. */
 const loadRedisClient = () => requireOptional<typeof import('@redis/client')>('@redis/client');
+
+/** Says what the installed client can't do, or returns null. Version 5.0 ignores `socketTimeout`. */
+export function redisClientWarning(
+  { version } = requireOptional<{ readonly version: string }>('@redis/client/package.json'),
+): string | null {
+  return version.startsWith('5.0.')
+    ? `Warning: @redis/client ${version} can't detect a Redis server that stops responding, so the class would freeze without a warning instead of reconnecting. To fix that, run: npm install @redis/client@latest`
+    : null;
+}
 
 async function connect(url: string) {
   const { createClient } = loadRedisClient();
@@ -46,21 +65,26 @@ function disconnect(client: Client): void {
 interface RedisOptions {
   /** Whether to start a new class even if the database already has one. */
   readonly isNew: boolean;
+  readonly isRehearsal?: boolean;
   readonly warn: (text: string) => void;
   readonly presenceSeconds?: number;
 }
 
 /** Joins the class in a Redis database, or starts one. Rejects if Redis is unreachable. */
-export async function createRedisClassLog(url: string, options: RedisOptions): Promise<ClassEventLog> {
+export async function createRedisClassLog(
+  url: string,
+  options: RedisOptions,
+): Promise<ClassEventLog & { readonly hasJoined: boolean }> {
+  const place = options.isRehearsal ? REHEARSAL : CLASS;
   const first = await connect(url);
   try {
-    await first.set(CLASS_KEY, JSON.stringify(newClassSecrets('online')), {
-      expiration,
+    const created = await first.set(place.key, JSON.stringify(newClassSecrets('online')), {
+      expiration: expirationOf(place),
       ...(!options.isNew && { condition: 'NX' }),
     });
-    const log = new RedisLog(url, JSON.parse((await first.get(CLASS_KEY)) ?? ''), options);
+    const log = new RedisLog(url, place, JSON.parse((await first.get(place.key)) ?? ''), options);
     await log.connect();
-    return log;
+    return Object.assign(log, { hasJoined: created === null });
   } finally {
     disconnect(first);
   }
@@ -70,6 +94,7 @@ class RedisLog implements ClassEventLog {
   readonly code: string;
   readonly key: string;
   private readonly url: string;
+  private readonly place: Place;
   private readonly warn: RedisOptions['warn'];
   private readonly stream: string;
   private readonly secrets: string;
@@ -95,13 +120,19 @@ class RedisLog implements ClassEventLog {
   private isReplaced = false;
   private isClosed = false;
 
-  constructor(url: string, { code, key }: ClassSecrets, { warn, presenceSeconds = PRESENCE_SECONDS }: RedisOptions) {
+  constructor(
+    url: string,
+    place: Place,
+    { code, key }: ClassSecrets,
+    { warn, presenceSeconds = PRESENCE_SECONDS }: RedisOptions,
+  ) {
     this.presenceSeconds = presenceSeconds;
     this.code = code;
     this.key = key;
     this.url = url;
+    this.place = place;
     this.warn = warn;
-    this.stream = `${CLASS_KEY}:${code}`;
+    this.stream = `${place.key}:${code}`;
     this.secrets = JSON.stringify({ code, key });
   }
 
@@ -115,10 +146,11 @@ class RedisLog implements ClassEventLog {
       const restore = writer.multi();
       for (const [by, event] of lost) restore.xAdd(this.stream, '*', { by, event });
       // A class with history replaces one that another process started in the emptied database.
-      restore.set(CLASS_KEY, this.secrets, { expiration, ...(lost.length === 0 && { condition: 'NX' }) });
+      const expiration = expirationOf(this.place);
+      restore.set(this.place.key, this.secrets, { expiration, ...(lost.length === 0 && { condition: 'NX' }) });
       this.process = randomUUID();
       restore.set(this.presenceKey(this.process), '', { expiration: { type: 'EX', value: this.presenceSeconds } });
-      await restore.expire(this.stream, CLASS_IDLE_EXPIRY_SECONDS).exec();
+      await restore.expire(this.stream, this.place.seconds).exec();
       this.lastRead = '0';
       this.receive(entries);
       this.clients = { writer, reader: await connect(this.url) };
@@ -185,9 +217,9 @@ class RedisLog implements ClassEventLog {
   /** Keeps the class from expiring. Rejects if the database was emptied. */
   private async renew(writer: Client): Promise<void> {
     const [secrets] = await Promise.all([
-      writer.get(CLASS_KEY),
-      writer.expire(CLASS_KEY, CLASS_IDLE_EXPIRY_SECONDS),
-      writer.expire(this.stream, CLASS_IDLE_EXPIRY_SECONDS),
+      writer.get(this.place.key),
+      writer.expire(this.place.key, this.place.seconds),
+      writer.expire(this.stream, this.place.seconds),
     ]);
     if (secrets === null) throw new Error('its database is empty');
     if (secrets === this.secrets || this.isReplaced) return;
