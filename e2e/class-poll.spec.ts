@@ -1,4 +1,5 @@
 /** A question that the class answers by phone. */
+import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { en, slideCaptionOf, turnOf } from '../src/testing/wording';
 import { test } from './class-fixture.ts';
@@ -48,5 +49,57 @@ test('the class’s wrong answer is named, played once, and undone, and phones f
   await bothTell('PageUp', slideCaptionOf('tour-lacks'));
   await bothTell('PageDown', slideCaptionOf('tour-refused'));
   await phone.close();
+  await context.close();
+});
+
+test('a second section gets its own vote, with a student who wanders off and an outage', async ({
+  browser,
+  classServer: { forPhones, forYou, stop },
+}) => {
+  const { answered, earlier, desk, questionOpen, answerNow, own, waiting, hands, show, ask } = en.classPoll;
+  const context = await browser.newContext({ serviceWorkers: 'block', reducedMotion: 'reduce' });
+  const projector = await context.newPage();
+  const bars = projector.locator('.class-poll__bars');
+  const lecture = new URL('#lecture=45-minutes&cue=tour-lacks', forYou).href;
+  await projector.goto(forYou);
+  await expect(projector.getByText(desk.phones(0))).toBeVisible();
+  const phone = await browser.newPage({ serviceWorkers: 'block', viewport: { width: 390, height: 664 } });
+  const option = phone.getByRole('button', { name: `A. ${turnOf('tour/lacks').wrong}` });
+  await phone.goto(forPhones.toUpperCase());
+  await projector.goto(lecture);
+  await phone.getByRole('link', { name: own }).click();
+  await projector.getByRole('button', { name: ask }).click();
+  await expect(phone.getByText(questionOpen)).toBeVisible();
+  await phone.getByRole('link', { name: answerNow, exact: true }).click();
+  await option.click();
+  await expect(projector.getByText(answered(1, 1))).toBeVisible();
+  await projector.getByRole('link', { name: en.lecture.leave }).press('Enter');
+  await expect(phone.getByText(waiting)).toBeVisible();
+
+  await projector.goto(lecture);
+  await expect(projector.getByText(earlier.onSlide(1))).toBeVisible();
+  await expect(bars).toHaveCount(0);
+  await projector.keyboard.press('PageDown');
+  await expect(projector.getByText(answered(0, 1))).toBeVisible();
+  await option.click();
+  await phone.getByText(en.classPoll.sent).waitFor();
+  await phone.close();
+  const other = await context.newPage();
+  await other.goto(forYou);
+  await expect(other.getByText(desk.phones(0))).toBeVisible();
+  await expect(other.getByText(earlier.held(1))).toBeVisible();
+  await expect(projector.getByText(answered(1, 1))).toBeVisible();
+  const download = other.waitForEvent('download');
+  await other.getByRole('button', { name: desk.save }).click();
+  expect(readFileSync(await (await download).path(), 'utf8').match(/\d(?=\r\n)/g)).toEqual(['1', '2']);
+  await other.close();
+
+  stop();
+  await expect(projector.getByRole('button', { name: hands })).toBeVisible();
+  await expect(bars).toHaveCount(0);
+  await projector.getByRole('button', { name: hands }).click();
+  await projector.getByRole('spinbutton').first().fill('17');
+  await projector.getByRole('button', { name: show }).click();
+  await expect(bars).toContainText('17');
   await context.close();
 });

@@ -10,6 +10,7 @@ import {
   type ActivePollQuestion,
   isPhoneName,
   isPhoneServerId,
+  isSittingChange,
   parsePhoneDisplayState,
   parsePollQuestion,
   pollRoundKey,
@@ -18,7 +19,10 @@ import { type ClassRoomEvent, ClassRoomModel } from './class-room';
 import { CLASS_IDLE_EXPIRY_SECONDS, type ClassSecrets, newClassSecrets } from './event-log';
 import { fileErrorMessage } from './file-errors';
 
-export const CLASS_FILE_FORMAT = 'raftarium-class/1';
+export const CLASS_FILE_FORMAT = 'raftarium-class/2';
+
+/** Version 1 has no `sitting` events, so it reads as a class with one sitting. */
+const READABLE_FORMATS: readonly unknown[] = ['raftarium-class/1', CLASS_FILE_FORMAT];
 
 export interface ClassFile extends ClassSecrets {
   readonly path: string;
@@ -74,7 +78,9 @@ export function readClassFile(path: string): Result<ClassFile> {
   }
   const lines = parseLines(bytes.toString('utf8'));
   const header = lines.findLast((line) => line.header !== null)?.header;
-  const isNewer = /"format":"raftarium-class\/(?!1")\d+"/.test(lines[0]?.text ?? '');
+  // Each start appends a header, so a newer version may have continued an older file.
+  const formats = lines.map(({ text }) => /"format":"(raftarium-class\/\d+)"/.exec(text)?.[1] ?? CLASS_FILE_FORMAT);
+  const isNewer = formats.some((format) => !READABLE_FORMATS.includes(format));
   if (isNewer || (!header && lines.every(({ event }) => event === null)))
     return errorResult(`${path} is not a class in the format ${CLASS_FILE_FORMAT}`);
   const { events, saved, lost } = recoverEvents(lines);
@@ -135,7 +141,7 @@ function parseRecord(text: string): Record<string, unknown> {
 }
 
 const parseHeader = ({ format, code, key, port }: Record<string, unknown>): Header | null =>
-  format === CLASS_FILE_FORMAT && typeof code === 'string' && typeof key === 'string' && isPort(port)
+  READABLE_FORMATS.includes(format) && typeof code === 'string' && typeof key === 'string' && isPort(port)
     ? { code, key, port }
     : null;
 
@@ -143,8 +149,9 @@ const isPort = (value: unknown): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= 65_535;
 
 function parseEvent(value: Record<string, unknown>): ClassRoomEvent | null {
-  const { type, phone, connection, server, ballot } = value;
+  const { type, phone, connection, server, ballot, change } = value;
   if (type === 'restart') return { type };
+  if (type === 'sitting') return isSittingChange(change) ? { type, change } : null;
   if (type === 'steer') {
     const steering = parsePhoneDisplayState(value.steering);
     return steering && { type, steering };
@@ -172,8 +179,8 @@ function salvageHeader(text: string, path: string) {
 }
 
 /**
- * Replays the readable events. Only accepted votes were written, so if one is not accepted now, the line that asked its
- * question or that connected its phone is lost. That event is then reconstructed.
+ * Replays the readable events. Only accepted votes were written, so if one is not accepted now, the line that began its
+ * sitting, asked its question, or connected its phone is lost. That event is then reconstructed.
  */
 function recoverEvents(lines: readonly Line[]) {
   const room = new ClassRoomModel();
@@ -183,6 +190,8 @@ function recoverEvents(lines: readonly Line[]) {
   let gap: { readonly question: ActivePollQuestion | null; readonly answered: ReadonlySet<string> } | null = null;
   let answered = new Set<string>();
   let lost = 0;
+  /** The number that the file gives the current sitting. */
+  let sitting = 1;
   for (const [i, line] of lines.entries()) {
     const { event } = line;
     if (isDamaged(line) && !line.text.includes('"phone"'))
@@ -190,18 +199,23 @@ function recoverEvents(lines: readonly Line[]) {
     if (event?.type === 'steer') [gap, answered] = [null, new Set()];
     if (event?.type !== 'vote') {
       if (event !== null) apply(event);
+      sitting = Math.max(sitting, room.sittingNumber);
       continue;
     }
     const { phone } = event;
     const question = event.question ?? gap?.question ?? null;
+    if ((question?.sitting ?? 1) > sitting) apply({ type: 'sitting', change: 'new' });
+    sitting = Math.max(sitting, question?.sitting ?? 1);
     const asked = room.steering.question;
     if (question !== null && !(asked?.isOpen && pollRoundKey(asked) === pollRoundKey(question)))
       apply({ type: 'steer', steering: { question: { ...question, isOpen: true }, look: null } });
-    if (!room.accepts(event))
+    // If all of a sitting's answers are lost, the later sittings have lower numbers than their votes say.
+    const vote = { ...event, question: event.question && (room.steering.question ?? undefined) };
+    if (!room.accepts(vote))
       apply({ type: 'join', phone, connection: '', server: room.steering.question?.server ?? 0 });
     // An answer to an unknown question must not replace the same phone's answer to the previous one.
     const isDoubtful = question === null && gap?.answered.has(phone);
-    if (isDoubtful || !apply(event)) lost += 1;
+    if (isDoubtful || !apply(vote)) lost += 1;
     answered.add(phone);
   }
   return { events, saved: room.answerCount(), lost };

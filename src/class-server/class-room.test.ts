@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { SittingChange } from '../presenting/sync/class-messages';
 import { ClassRoomModel, MAX_PHONES } from './class-room';
 
 const question = { id: 'healing.2', parts: [3, 5], round: 1, isOpen: true, isShown: false };
@@ -11,6 +12,7 @@ const leave = (room: ClassRoomModel, n: number, connection = 'a') =>
 const vote = (room: ClassRoomModel, n: number, ballot: unknown) =>
   room.applyEvent({ type: 'vote', phone: phone(n), ballot });
 const steer = (room: ClassRoomModel, steering: unknown) => room.applyEvent({ type: 'steer', steering });
+const change = (room: ClassRoomModel, how: SittingChange) => room.applyEvent({ type: 'sitting', change: how });
 
 function roomWith(phones: number): ClassRoomModel {
   const room = new ClassRoomModel();
@@ -26,6 +28,7 @@ test('counts one ballot a phone, the latest, in each round', () => {
   expect(vote(room, 1, [[1], [4]])).toBe(true);
   const first = {
     answered: 2,
+    phones: 3,
     tally: [
       [0, 1, 1],
       [0, 0, 0, 0, 1],
@@ -38,6 +41,7 @@ test('counts one ballot a phone, the latest, in each round', () => {
     first,
     {
       answered: 1,
+      phones: 3,
       tally: [
         [0, 1, 0],
         [1, 0, 0, 0, 0],
@@ -45,10 +49,10 @@ test('counts one ballot a phone, the latest, in each round', () => {
     },
   ]);
   expect(room.csv().split('\r\n')).toEqual([
-    'question,round,phone,answer',
-    'healing.2,1,1,2|5',
-    'healing.2,1,2,3|',
-    'healing.2,2,3,2|1',
+    'question,round,phone,answer,class',
+    'healing.2,1,1,2|5,1',
+    'healing.2,1,2,3|,1',
+    'healing.2,2,3,2|1,1',
     '',
   ]);
 });
@@ -127,14 +131,85 @@ test('a phone that leaves frees its place', () => {
   expect(join(room, 0)).toBe(true);
 });
 
-test('more answers than phones are reported, but not phones that leave after the vote', () => {
+test('phones that lock after answering still count, and raise no suspicion', () => {
+  const room = roomWith(200);
+  for (let n = 1; n <= 151; n++) vote(room, n, [[0], []]);
+  for (let n = 1; n <= 70; n++) leave(room, n);
+  expect(room.count()).toMatchObject({
+    phones: 130,
+    votes: { 'healing.2': [{ answered: 151, phones: 200 }] },
+    surplus: null,
+  });
+});
+
+test('phones that wake up one at a time raise no suspicion', () => {
+  const room = roomWith(30);
+  for (let n = 1; n <= 30; n++) leave(room, n);
+  steer(room, { question: { ...question, round: 2 }, look: null });
+  for (let n = 1; n <= 20; n++) expect([join(room, n), vote(room, n, [[1], []]), leave(room, n)]).not.toContain(false);
+  expect(room.count()).toMatchObject({ votes: { 'healing.2': [{}, { answered: 20, phones: 20 }] }, surplus: null });
+});
+
+test('a series of new names that each vote and leave is reported', () => {
   const room = roomWith(30);
   for (let n = 1; n <= 30; n++) vote(room, n, [[0], []]);
-  leave(room, 30);
-  expect(room.count().surplus).toBeNull();
   for (let n = 31; n <= 40; n++) expect([join(room, n), vote(room, n, [[1], []]), leave(room, n)]).not.toContain(false);
-  expect(room.count().surplus).toEqual({ answers: 40, phones: 29 });
+  expect(room.count().surplus).toEqual({ answers: 40, phones: 31 });
   steer(room, { question: { ...question, isOpen: false }, look: null });
   for (let n = 1; n <= 20; n++) leave(room, n);
-  expect(room.count().surplus).toEqual({ answers: 40, phones: 29 });
+  expect(room.count().surplus).toEqual({ answers: 40, phones: 31 });
+});
+
+/** A room in which all phones have answered, and the lecture has moved on. */
+function roomAfterVote(phones: number): ClassRoomModel {
+  const room = roomWith(phones);
+  for (let n = 1; n <= phones; n++) vote(room, n, [[0], []]);
+  steer(room, { question: null, look: '#run=x' });
+  return room;
+}
+
+test('a new sitting starts without answers, and the CSV keeps both', () => {
+  const room = roomAfterVote(1);
+  change(room, 'new');
+  change(room, 'new');
+  expect(room.count().sitting).toEqual({ number: 2, answers: 0, status: 'running' });
+  expect(room.count().votes).toEqual({});
+  steer(room, { question, look: null });
+  // This vote is for the same question and round, but in the first sitting.
+  expect(room.applyEvent({ type: 'vote', phone: phone(1), ballot: [[1], []], question })).toBe(false);
+  vote(room, 1, [[2], []]);
+  expect(room.csv().split('\r\n').slice(1, -1)).toEqual(['healing.2,1,1,1|,1', 'healing.2,1,1,3|,2']);
+});
+
+test.each([
+  [['restart'], 'resumed'],
+  [['restart', 'exit'], 'running'],
+  [['exit', 'restart'], 'running'],
+  [['stop', 'restart'], 'ended'],
+  [['stop', 'restart', 'exit', 'restart'], 'ended'],
+  [['stop', 'restart', 'continue'], 'resumed'],
+] as const)('after %j, a sitting is %s', (events, status) => {
+  const room = roomAfterVote(2);
+  for (const event of events) event === 'restart' ? room.applyEvent({ type: event }) : change(room, event);
+  expect(room.count().sitting).toEqual({ number: 1, answers: 2, status });
+});
+
+test.each([
+  ['a class after a trial', 3, 0, 40, 'ended'],
+  ['the second section', 40, 35, 30, 'ended'],
+  ['a few latecomers while all other phones are locked', 40, 40, 3, 'running'],
+  ['many latecomers', 40, 0, 30, 'running'],
+])('%s', (_, voters, gone, newcomers, status) => {
+  const room = roomAfterVote(voters);
+  for (let n = 1; n <= gone; n++) leave(room, n);
+  for (let n = 1; n <= newcomers; n++) join(room, voters + n);
+  expect(room.count().sitting.status).toBe(status);
+  change(room, 'continue');
+  expect(room.count().sitting.status).toBe('resumed');
+});
+
+test('exiting the lecture closes its poll', () => {
+  const room = roomWith(1);
+  change(room, 'exit');
+  expect([vote(room, 1, [[0], []]), room.steering.question]).toEqual([false, null]);
 });

@@ -1,22 +1,21 @@
 /** The state of a class, such as who's connected, what's being asked, and who chose what. It has no network code. */
 import {
   type ActivePollQuestion,
+  type ClassSitting,
   type CustomPollWording,
   MAX_CLASS_SERVERS,
   type PhoneDisplayState,
   type PollBallot,
   type PollCounts,
-  type PollRoundResult,
   parsePhoneDisplayState,
   parsePollBallot,
   pollRoundKey,
+  type SittingChange,
 } from '../presenting/sync/class-messages';
+import { PollRound } from './poll-round';
 
 /** Once this many phones are connected, new ones are rejected. */
 export const MAX_PHONES = 5000;
-
-/** There may be slightly more answers than connected phones, because some phones go to sleep after answering. */
-const PLAUSIBLE_ANSWERS_PER_PHONE = 1.1;
 
 /**
  * An event in a class. `connection` distinguishes a phone's connections, and `server` is the Raft server whose role the
@@ -31,28 +30,44 @@ export type ClassRoomEvent =
    */
   | { readonly type: 'vote'; readonly phone: string; readonly ballot: unknown; readonly question?: ActivePollQuestion }
   | { readonly type: 'steer'; readonly steering: unknown }
+  | { readonly type: 'sitting'; readonly change: SittingChange }
   /** The class server has restarted, so no phone is connected. */
   | { readonly type: 'restart' };
 
 type Vote = Extract<ClassRoomEvent, { type: 'vote' }>;
 
-/** The answers to one question. */
+/** The answers to one question in one sitting. */
 interface Poll {
   readonly question: ActivePollQuestion;
-  /** A custom question's text, which includes the right answer once that has been revealed. */
-  readonly wording: CustomPollWording | undefined;
-  /** Each round's ballots, keyed by the number that `numbers` gives each phone. */
-  readonly rounds: Map<number, PollBallot>[];
+  readonly rounds: PollRound[];
 }
 
+const NOTHING_SHOWN: PhoneDisplayState = { question: null, look: null };
+
+const ballotsOf = (polls: ReadonlyMap<string, Poll>) =>
+  [...polls.values()].flatMap(({ rounds }) => rounds.map(({ ballots }) => ballots));
+
+const answersIn = (polls: ReadonlyMap<string, Poll>): number =>
+  ballotsOf(polls).reduce((sum, { size }) => sum + size, 0);
+
 export class ClassRoomModel {
-  steering: PhoneDisplayState = { question: null, look: null };
+  steering = NOTHING_SHOWN;
   /** The latest connection of each connected phone. */
-  private readonly open = new Map<string, { readonly connection: string; readonly server: number }>();
+  private readonly open = new Map<
+    string,
+    { readonly connection: string; readonly server: number; readonly number: number }
+  >();
   /** Each phone's number, counting from 1 in the order in which they joined. */
   private readonly numbers = new Map<string, number>();
-  private readonly polls = new Map<string, Poll>();
-  private phonesAtClose = 0;
+  /** The polls of the current sitting, by the question's ID. */
+  private polls = new Map<string, Poll>();
+  private readonly sittings = [this.polls];
+  /** The texts of custom questions, which include the right answer once that has been revealed. */
+  private readonly wordings = new Map<string, CustomPollWording>();
+  private status: ClassSitting['status'] = 'running';
+  private isPresenting = false;
+  /** How many phones had ever joined when a poll was last open. Phones with higher numbers are newcomers. */
+  private audience = 0;
 
   /** Applies an event, and returns whether it was accepted. The same events in the same order give equal rooms. */
   applyEvent(event: ClassRoomEvent): boolean {
@@ -65,8 +80,12 @@ export class ClassRoomModel {
         return this.vote(event);
       case 'steer':
         return this.applyInstruction(event.steering);
+      case 'sitting':
+        this.changeSitting(event.change);
+        return true;
       case 'restart':
         this.open.clear();
+        if (this.isPresenting && this.status === 'running') this.status = 'resumed';
         return true;
     }
   }
@@ -80,6 +99,7 @@ export class ClassRoomModel {
       case 'join':
         return this.hasPlace(event.phone);
       case 'leave':
+      case 'sitting':
       case 'restart':
         return true;
       case 'vote':
@@ -94,15 +114,36 @@ export class ClassRoomModel {
     return this.numbers.has(phone);
   }
 
+  isConnected(phone: string): boolean {
+    return this.open.has(phone);
+  }
+
+  get sittingNumber(): number {
+    return this.sittings.length;
+  }
+
   private hasPlace(phone: string): boolean {
     return this.open.has(phone) || this.open.size < MAX_PHONES;
   }
 
   private join({ phone, connection, server }: Extract<ClassRoomEvent, { type: 'join' }>): boolean {
     if (!this.hasPlace(phone)) return false;
-    if (!this.numbers.has(phone)) this.numbers.set(phone, this.numbers.size + 1);
-    this.open.set(phone, { connection, server });
+    const number = this.numbers.get(phone) ?? this.numbers.size + 1;
+    this.numbers.set(phone, number);
+    this.open.set(phone, { connection, server, number });
+    this.takeAttendance([number]);
     return true;
+  }
+
+  private currentRound(): PollRound | undefined {
+    const { question } = this.steering;
+    return question === null ? undefined : this.polls.get(question.id)?.rounds[question.round - 1];
+  }
+
+  private takeAttendance(phones: readonly number[]): void {
+    if (!this.steering.question?.isOpen) return;
+    this.audience = this.numbers.size;
+    this.currentRound()?.see(phones, { connected: this.open.size, known: this.numbers.size });
   }
 
   /** Disconnects a phone, unless it has already reconnected. */
@@ -114,17 +155,48 @@ export class ClassRoomModel {
   private applyInstruction(value: unknown): boolean {
     const next = parsePhoneDisplayState(value);
     if (next === null) return false;
-    if (this.steering.question?.isOpen) this.phonesAtClose = this.open.size;
-    this.steering = next;
-    const { question } = next;
-    if (question !== null) {
-      const known = this.polls.get(question.id);
-      const rounds = known?.question.parts.join() === question.parts.join() ? known.rounds : [];
-      while (rounds.length < question.round) rounds.push(new Map());
-      const wording = question.wording && { ...known?.wording, ...question.wording };
-      this.polls.set(question.id, { question, rounds, wording });
-    }
+    const sitting = this.sittingNumber > 1 ? this.sittingNumber : undefined;
+    const question = next.question && { ...next.question, sitting };
+    this.steering = { ...next, question };
+    this.isPresenting = true;
+    if (question === null) return true;
+    const known = this.polls.get(question.id);
+    const rounds = known?.question.parts.join() === question.parts.join() ? known.rounds : [];
+    while (rounds.length < question.round) rounds.push(new PollRound());
+    this.polls.set(question.id, { question, rounds });
+    if (question.wording) this.wordings.set(question.id, { ...this.wordings.get(question.id), ...question.wording });
+    this.takeAttendance([...this.open.values()].map(({ number }) => number));
     return true;
+  }
+
+  private changeSitting(change: SittingChange): void {
+    const hasAnswers = answersIn(this.polls) > 0;
+    if (change === 'new') {
+      // A sitting without answers is still new, so a repeated request changes nothing.
+      if (!hasAnswers) return;
+      this.polls = new Map();
+      this.sittings.push(this.polls);
+      this.status = 'running';
+      if (this.steering.question !== null) this.steering = NOTHING_SHOWN;
+    } else if (change === 'continue') {
+      this.status = 'resumed';
+      this.audience = this.numbers.size;
+    } else {
+      this.steering = NOTHING_SHOWN;
+      this.isPresenting = false;
+      this.status = hasAnswers && (change === 'stop' || this.status === 'ended') ? 'ended' : 'running';
+    }
+  }
+
+  /**
+   * Whether other students have taken the place of those who answered. A few latecomers don't count as a new audience,
+   * even while everyone else's phone is locked.
+   */
+  private hasNewAudience(): boolean {
+    const newcomers = this.numbers.size - this.audience;
+    const stayed = [...this.open.values()].filter(({ number }) => number <= this.audience).length;
+    const voters = Math.max(0, ...ballotsOf(this.polls).map(({ size }) => size));
+    return voters > 0 && newcomers > stayed && 2 * newcomers >= voters;
   }
 
   /** The vote's ballot, or null if it's invalid or this phone may not answer right now. */
@@ -139,11 +211,10 @@ export class ClassRoomModel {
 
   /** Counts a ballot, replacing any earlier one from the same phone in this round. Returns whether it was accepted. */
   private vote(vote: Vote): boolean {
-    const { question } = this.steering;
     const number = this.numbers.get(vote.phone);
     const ballot = this.ballotOf(vote);
-    if (question === null || number === undefined || ballot === null) return false;
-    this.polls.get(question.id)?.rounds[question.round - 1].set(number, ballot);
+    if (number === undefined || ballot === null) return false;
+    this.currentRound()?.ballots.set(number, ballot);
     return true;
   }
 
@@ -152,49 +223,46 @@ export class ClassRoomModel {
     const kept = [...this.polls.values()].filter(
       ({ question }) => question.server === undefined || question.id === this.steering.question?.id,
     );
-    const votes = Object.fromEntries(kept.map(({ question, rounds }) => [question.id, rounds.map(voteOf(question))]));
+    const votes = Object.fromEntries(
+      kept.map(({ question, rounds }) => [question.id, rounds.map((round) => round.result(question))]),
+    );
     const players = [...this.open.values()].map(({ server }) => server);
     const groups = Array.from(
       { length: MAX_CLASS_SERVERS },
       (_, i) => players.filter((server) => server === i + 1).length,
     );
-    const own = kept.flatMap(({ question, wording }) =>
-      wording === undefined ? [] : [[question.id, wording] as const],
-    );
-    const wordings = own.length === 0 ? {} : { wordings: Object.fromEntries(own) };
-    return { phones: this.open.size, groups, votes, ...wordings, surplus: this.surplus() };
+    return {
+      phones: this.open.size,
+      groups,
+      sitting: {
+        number: this.sittingNumber,
+        answers: answersIn(this.polls),
+        status: this.hasNewAudience() ? 'ended' : this.status,
+      },
+      votes,
+      ...(this.wordings.size > 0 && { wordings: Object.fromEntries(this.wordings) }),
+      surplus: this.currentRound()?.surplus() ?? null,
+    };
   }
 
-  private surplus(): PollCounts['surplus'] {
-    const { question } = this.steering;
-    if (question === null) return null;
-    const answers = this.polls.get(question.id)?.rounds[question.round - 1].size ?? 0;
-    const phones = question.isOpen ? this.open.size : Math.max(this.open.size, this.phonesAtClose);
-    return answers > phones * PLAUSIBLE_ANSWERS_PER_PHONE ? { answers, phones } : null;
-  }
-
+  /** The number of answers in all sittings. */
   answerCount(): number {
-    return [...this.polls.values()].flatMap(({ rounds }) => rounds).reduce((sum, { size }) => sum + size, 0);
+    return this.sittings.reduce((sum, polls) => sum + answersIn(polls), 0);
   }
 
-  /** All votes as CSV. In an answer, `|` separates the parts of the question, and options are numbered from 1. */
+  /**
+   * All votes as CSV. In an answer, `|` separates the parts of the question, and options are numbered from 1. The last
+   * column is the number of the sitting.
+   */
   csv(): string {
     const places = (ballot: PollBallot) => ballot.map((chosen) => chosen.map((place) => place + 1).join(' ')).join('|');
-    const rows = [...this.polls].flatMap(([id, { rounds }]) =>
-      rounds.flatMap((ballots, i) =>
-        [...ballots].map(([phone, ballot]) => [id, i + 1, phone, places(ballot)].join(',')),
+    const rows = this.sittings.flatMap((polls, sitting) =>
+      [...polls].flatMap(([id, { rounds }]) =>
+        rounds.flatMap(({ ballots }, i) =>
+          [...ballots].map(([phone, ballot]) => [id, i + 1, phone, places(ballot), sitting + 1].join(',')),
+        ),
       ),
     );
-    return ['question,round,phone,answer', ...rows, ''].join('\r\n');
+    return ['question,round,phone,answer,class', ...rows, ''].join('\r\n');
   }
 }
-
-const voteOf =
-  ({ parts }: ActivePollQuestion) =>
-  (ballots: ReadonlyMap<number, PollBallot>): PollRoundResult => {
-    const tally = parts.map((choices) => Array.from({ length: choices }, () => 0));
-    for (const ballot of ballots.values()) {
-      for (const [part, places] of ballot.entries()) for (const place of places) tally[part][place] += 1;
-    }
-    return { answered: ballots.size, tally };
-  };

@@ -1,5 +1,6 @@
 import {
   appendFileSync,
+  copyFileSync,
   mkdtempSync,
   readFileSync,
   rmSync,
@@ -73,7 +74,37 @@ test('a class goes on after a crash in the middle of a line', async () => {
   expect(second.log).toMatchObject({ code: 'code', key: 'key' });
   expect(second.room.count().phones).toBe(0);
   await second.vote('two', 2);
-  expect(reopen(path).room.csv()).toBe('question,round,phone,answer\r\nhealing.2,1,1,1\r\nhealing.2,1,2,3\r\n');
+  expect(reopen(path).room.csv()).toBe(
+    'question,round,phone,answer,class\r\nhealing.2,1,1,1,1\r\nhealing.2,1,2,3,1\r\n',
+  );
+});
+
+test('a clean stop ends the sitting, but a crash does not', async () => {
+  const [crashed, stopped] = [await classOfTwoRounds(), await classOfTwoRounds()];
+  stopped.log.close();
+  expect([crashed, stopped].map(({ path }) => reopen(path).room.count().sitting.status)).toEqual(['resumed', 'ended']);
+});
+
+test('a version 1 file is the first sitting, and a later version is refused', async () => {
+  const path = join(newFolder(), 'class.jsonl');
+  copyFileSync(join(import.meta.dirname, '../testing/released/class.jsonl'), path);
+  const { log, ask, vote } = reopen(path);
+  await log.append({ type: 'sitting', change: 'new' });
+  await ask();
+  await vote('one', 2);
+  const { room, damage } = reopen(path);
+  expect([room.csv().split('\r\n').slice(1, -1), damage]).toEqual([['healing.2,1,1,2,1', 'healing.2,1,1,3,2'], []]);
+  appendFileSync(path, '{"format":"raftarium-class/3","code":"code","key":"key","port":7238}\n');
+  expect(readClassFile(path).ok).toBe(false);
+});
+
+test('sittings stay apart if the line between them is damaged', async () => {
+  const { path, log, room, ask, vote } = await classOfTwoRounds();
+  await log.append({ type: 'sitting', change: 'new' });
+  await ask();
+  await vote('one', 0);
+  writeFileSync(path, readFileSync(path, 'utf8').replace('"change":"new"', '\0'));
+  expect(reopen(path).room.csv()).toBe(room.csv());
 });
 
 test('only classes of the last twelve hours are resumed, the latest first', () => {

@@ -74,6 +74,8 @@ export function createFileClassLog(
     isDurable: () => isDurable,
     close: () => {
       clearInterval(timer);
+      // This line tells a clean stop from a crash.
+      append({ type: 'sitting', change: 'stop' });
       flush();
     },
   };

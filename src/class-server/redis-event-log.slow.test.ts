@@ -42,13 +42,14 @@ const command = (port: string, ...words: string[]): string =>
   execFileSync('redis-cli', ['-h', '127.0.0.1', '-p', port, ...words], { encoding: 'utf8' }).trim();
 
 /** One of the server processes that share a class. */
-async function joinClass(port: string, isNew = false) {
+async function joinClass(port: string, isNew = false, isRehearsal = false) {
   const warn = vi.fn();
-  const log = await createRedisClassLog(`redis://127.0.0.1:${port}`, { isNew, warn, presenceSeconds: 3 });
+  const log = await createRedisClassLog(`redis://127.0.0.1:${port}`, { isNew, isRehearsal, warn, presenceSeconds: 3 });
   const base = await startTestClassRoom(log);
   const [desk, room] = [`${base}/class/${log.key}`, `${base}/class/${log.code}`];
   return {
     code: log.code,
+    hasJoined: log.hasJoined,
     warn,
     close: log.close,
     counted: await listenToEventStream<ServerToLecturerMessage>(`${desk}/count`),
@@ -82,7 +83,22 @@ describe.skipIf(!hasRedis)('a class in Redis', { timeout: 60_000 }, () => {
     expect(one.warn.mock.calls.map(([text]) => text.slice(0, 13))).toEqual(['Redis is away', 'Redis is back']);
     const late = await joinClass(port);
     expect(late.code).toBe(one.code);
-    expect(await late.answers()).toEqual(['healing.2,1,1,1', 'healing.2,1,2,2']);
+    expect(await late.answers()).toEqual(['healing.2,1,1,1,1', 'healing.2,1,2,2,1']);
+  });
+
+  test('is untouched by a rehearsal, whose keys soon expire', async () => {
+    const port = await freePort();
+    await startRedis(port);
+    const real = await joinClass(port);
+    const rehearsal = await joinClass(port, true, true);
+    await rehearsal.enter('invented');
+    await rehearsal.ask();
+    expect(await rehearsal.vote('invented', 0)).toBe(204);
+    const late = await joinClass(port);
+    expect([real.hasJoined, rehearsal.hasJoined, late.hasJoined]).toEqual([false, false, true]);
+    expect([late.code, await late.answers()]).toEqual([real.code, []]);
+    const ttl = Number(command(port, 'TTL', `raftarium:rehearsal:${rehearsal.code}`));
+    expect(ttl > 0 && ttl <= 20).toBe(true);
   });
 
   test('forgets the phones of a process that has died', async () => {
@@ -124,7 +140,7 @@ describe.skipIf(!hasRedis)('a class in Redis', { timeout: 60_000 }, () => {
     command(port, 'FLUSHALL');
     await first.counted(({ isRedisDown }) => isRedisDown);
     await first.counted(({ isRedisDown }) => !isRedisDown);
-    expect(await (await joinClass(port)).answers()).toEqual(['healing.2,1,1,3']);
+    expect(await (await joinClass(port)).answers()).toEqual(['healing.2,1,1,3,1']);
 
     expect((await joinClass(port, true)).code).not.toBe(first.code);
     await first.ask();

@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { PhoneDisplayState, PollCounts } from '../presenting/sync/class-messages';
+import type { PolledState } from '../presenting/sync/server-sent-events';
 import {
   listenToEventStream,
   postJson,
@@ -8,6 +9,7 @@ import {
   testPhoneName,
 } from '../testing/class-server-test-helpers';
 import { createMemoryClassLog } from './event-log';
+import { POLL_GRACE_MS } from './request-handler';
 
 const newLog = () => createMemoryClassLog({ code: 'room-code', key: 'desk-key' });
 
@@ -32,6 +34,50 @@ test('phones follow what the lecturer asks, and their votes are counted', async 
   expect(last).toMatchObject({ phones: 3, votes: { 'healing.2': [{ answered: 3, tally: [[1, 0, 2]] }] } });
   const table = await fetch(`${base}/class/desk-key/answers.csv`);
   expect((await table.text()).split('\r\n')).toHaveLength(5);
+});
+
+test.each(['ROOM-CODE', 'Room-code/', 'room-code/index.html'])('/%s leads to the class', async (path) => {
+  const typed = `${await startTestClassRoom(newLog())}/${path}`;
+  const target = (await fetch(typed, { redirect: 'manual' })).headers.get('Location') ?? '';
+  expect(new URL(target, typed).href).toBe(new URL('/#class=room-code', typed).href);
+});
+
+test('a phone that polls hears of a question, votes, and leaves once it stops polling', async () => {
+  const log = newLog();
+  const passed: string[] = [];
+  const append: typeof log.append = (event) => {
+    passed.push(event.type);
+    return log.append(event);
+  };
+  const base = await startTestClassRoom({ ...log, append });
+  const phone = testPhoneName('one');
+  const poll = async (seen: string): Promise<PolledState<PhoneDisplayState>> =>
+    (await fetch(`${base}/class/room-code/steering?phone=${phone}&seen=${seen}`)).json();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+  onTestFinished(() => void vi.useRealTimers());
+  const first = await poll('');
+  expect(first.message.question).toBeNull();
+  const second = poll(first.version);
+  await postJson(`${base}/class/desk-key/steer`, { question, look: null });
+  expect((await second).message.question).toEqual(question);
+  expect(await postJson(`${base}/class/room-code/vote`, { phone, ballot: [[0]] })).toBe(204);
+  await vi.advanceTimersByTimeAsync(POLL_GRACE_MS);
+  expect(passed).toEqual(['join', 'steer', 'vote', 'leave']);
+});
+
+test('only the instructor starts a new class, and the phones stay in it', async () => {
+  const base = await startTestClassRoom(newLog());
+  const phone = testPhoneName('one');
+  const heard = await listenToEventStream<PhoneDisplayState>(`${base}/class/room-code/steering?phone=${phone}`);
+  await postJson(`${base}/class/desk-key/steer`, { question, look: null });
+  await heard((steering) => steering.question !== null);
+  await postJson(`${base}/class/room-code/vote`, { phone, ballot: [[0]] });
+  expect(await postJson(`${base}/class/room-code/sitting`, 'new')).toBe(404);
+  expect(await postJson(`${base}/class/desk-key/sitting`, 'other')).toBe(400);
+  expect(await postJson(`${base}/class/desk-key/sitting`, 'new')).toBe(200);
+  expect((await heard()).question).toBeNull();
+  await postJson(`${base}/class/desk-key/steer`, { question, look: null });
+  expect((await heard()).question).toEqual({ ...question, sitting: 2 });
 });
 
 test('what does not count is not passed on to other processes', async () => {

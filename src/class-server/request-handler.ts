@@ -6,14 +6,15 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import {
   isPhoneName,
   isPhoneServerId,
+  isSittingChange,
   pollRoundKey,
   type ServerToLecturerMessage,
   type StorageTrouble,
 } from '../presenting/sync/class-messages';
-import { SSE_KEEPALIVE_MS } from '../presenting/sync/server-sent-events';
 import { type ClassRoomEvent, ClassRoomModel } from './class-room';
 import type { ClassEventLog } from './event-log';
 import { createRateLimit } from './rate-limit';
+import { createStateFeed } from './state-feed';
 
 /** The size limits for request bodies, for a phone's vote and for the instructor's command. */
 const MAX_VOTE_BYTES = 1000;
@@ -21,6 +22,16 @@ const MAX_CONTROL_BYTES = 30_000;
 
 /** The minimum time between two votes from a phone, and between two updates of the instructor's counts. */
 const THROTTLE_MS = 150;
+
+/** How long a phone that polls counts as connected between two requests. */
+export const POLL_GRACE_MS = 10_000;
+
+/** The presence of a phone that polls, which lasts for many requests. */
+interface Visit {
+  readonly connection: string;
+  requests: number;
+  expiry?: ReturnType<typeof setTimeout>;
+}
 
 /**
  * The rate limit for new phones from one network address. A whole lecture hall may share an address and join at once.
@@ -47,71 +58,87 @@ export function createClassRequestHandler(
 ): ClassRoom {
   const admitsNewName = createRateLimit(newNames.burst, newNames.perSecond);
   const room = new ClassRoomModel();
-  const phones = new Set<ServerResponse>();
-  const desks = new Set<ServerResponse>();
+  const visits = new Map<string, Visit>();
   const votedAt = new Map<string, number>();
   let forPhones = '';
   let isCounting = false;
   let isSaved = true;
   let trouble: StorageTrouble | null = null;
-  const keepAlive = setInterval(() => {
-    for (const one of [...phones, ...desks]) one.write(':\n\n');
-  }, SSE_KEEPALIVE_MS);
-  keepAlive.unref();
 
+  const sittingId = () => `${code}.${room.sittingNumber}`;
   const counted = (): ServerToLecturerMessage => ({
     ...room.count(),
     steering: room.steering,
+    sittingId: sittingId(),
     address: forPhones,
     isRedisDown: trouble === 'redisAway',
     trouble,
   });
+  const phones = createStateFeed(() => room.steering);
+  const desks = createStateFeed(counted);
   /** Votes arrive in bursts, so the counts are throttled. */
   const count = () => {
     if (isCounting) return;
     isCounting = true;
     setTimeout(() => {
       isCounting = false;
-      const text = messageOf(counted());
-      for (const desk of desks) desk.write(text);
+      desks.publish();
     }, THROTTLE_MS);
   };
 
   const onEvent = (event: ClassRoomEvent) => {
+    const shown = room.steering;
     const counts = room.applyEvent(event);
     if (event.type === 'vote' && counts) isSaved = false;
-    if (event.type === 'steer' && counts) {
-      const text = messageOf(room.steering);
-      for (const phone of phones) phone.write(text);
-    }
+    if (room.steering !== shown) phones.publish();
     count();
     return counts;
   };
   follow(onEvent, (found) => {
     trouble = found;
     // Closing the streams makes the phones show that they are offline. They reconnect by themselves.
-    if (trouble === 'redisAway') {
-      for (const phone of phones) phone.end();
-      phones.clear();
-    }
+    if (trouble === 'redisAway') phones.disconnect();
     count();
   });
 
   /** Appends an event only if it's valid, because invalid ones could fill a database that several processes share. */
   const tell = async (event: ClassRoomEvent) => room.accepts(event) && append(event);
 
+  // `append` rejects while the log is unavailable. The phone is already gone, so there's nobody to tell.
+  const leave = (phone: string, connection: string) =>
+    void append({ type: 'leave', phone, connection }).catch(() => undefined);
+
+  /** Keeps a phone that polls in the room. Returns the function to call when its request ends. */
+  const extendVisit = (phone: string, connection: string) => {
+    const known = visits.get(phone);
+    const visit = known?.connection === connection ? known : { connection, requests: 0 };
+    visits.set(phone, visit);
+    visit.requests += 1;
+    clearTimeout(visit.expiry);
+    return () => {
+      visit.requests -= 1;
+      if (visit.requests > 0) return;
+      visit.expiry = setTimeout(() => {
+        if (visits.get(phone) === visit) visits.delete(phone);
+        leave(phone, connection);
+      }, POLL_GRACE_MS).unref();
+    };
+  };
+
   const listen = async (request: IncomingMessage, response: ServerResponse) => {
-    const fields = new URL(request.url ?? '', 'http://room').searchParams;
+    const fields = queryOf(request);
     const phone = fields.get('phone');
     const server = Number(fields.get('server') ?? 0);
-    const connection = randomUUID();
+    const seen = fields.get('seen');
     if (!isPhoneName(phone) || !isPhoneServerId(server) || trouble === 'redisAway') return refuse(response, 503);
-    const isAdmitted = room.knows(phone) || admitsNewName(clientAddress(request, forPhones));
-    if (!isAdmitted || !(await tell({ type: 'join', phone, connection, server }))) return refuse(response, 429);
-    open(response, phones, room.steering, () => {
-      // `append` rejects while the log is unavailable. The phone is already gone, so there's nobody to tell.
-      append({ type: 'leave', phone, connection }).catch(() => undefined);
-    });
+    // A phone's first poll always joins, because it replaces a stream that's about to close.
+    const visit = seen && room.isConnected(phone) ? visits.get(phone) : undefined;
+    const connection = visit?.connection ?? randomUUID();
+    if (visit === undefined) {
+      const isAdmitted = room.knows(phone) || admitsNewName(clientAddress(request, forPhones));
+      if (!isAdmitted || !(await tell({ type: 'join', phone, connection, server }))) return refuse(response, 429);
+    }
+    phones.serve(response, seen, seen === null ? () => leave(phone, connection) : extendVisit(phone, connection));
   };
 
   const vote = async (request: IncomingMessage, response: ServerResponse) => {
@@ -134,11 +161,19 @@ export function createClassRequestHandler(
     response.writeHead(204).end();
   };
 
+  /** Answers with the ID of the sitting after the change. */
+  const changeSitting = async (request: IncomingMessage, response: ServerResponse) => {
+    const change = await bodyOf(request, MAX_CONTROL_BYTES);
+    if (!isSittingChange(change) || !(await tell({ type: 'sitting', change }))) return refuse(response, 400);
+    response.writeHead(200, { 'Content-Type': 'text/plain' }).end(sittingId());
+  };
+
   const ROUTES: Readonly<Record<string, (request: IncomingMessage, response: ServerResponse) => unknown>> = {
     [`GET /class/${code}/steering`]: listen,
     [`POST /class/${code}/vote`]: vote,
-    [`GET /class/${key}/count`]: (_, response) => open(response, desks, counted()),
+    [`GET /class/${key}/count`]: (request, response) => desks.serve(response, queryOf(request).get('seen')),
     [`POST /class/${key}/steer`]: steer,
+    [`POST /class/${key}/sitting`]: changeSitting,
     [`GET /class/${key}/lecture.json`]: (_, response) =>
       lecture === undefined
         ? refuse(response, 404)
@@ -160,8 +195,10 @@ export function createClassRequestHandler(
     },
     hasUnsaved: () => !isSaved,
     handler: (path, request, response) => {
-      if (path === `/${code}`) {
-        response.writeHead(302, { Location: `./#class=${code}` }).end();
+      // Students type the code, and their keyboards add capitals. A final slash may have become `/index.html` by now.
+      const [, typed, slash] = /^\/([^/]+)(\/(?:index\.html)?)?$/.exec(path) ?? [];
+      if (typed?.toLowerCase() === code.toLowerCase()) {
+        response.writeHead(302, { Location: `${slash === undefined ? '.' : '..'}/#class=${code}` }).end();
         return true;
       }
       if (!path.startsWith('/class/')) return false;
@@ -174,21 +211,7 @@ export function createClassRequestHandler(
   };
 }
 
-const messageOf = (value: unknown): string => `data: ${JSON.stringify(value)}\n\n`;
-
-function open(response: ServerResponse, all: Set<ServerResponse>, first: unknown, onEnd = () => {}): void {
-  // Keeps nginx from buffering the event stream.
-  response.writeHead(200, { 'Content-Type': 'text/event-stream', 'X-Accel-Buffering': 'no' });
-  response.write(`retry: 1000\n${messageOf(first)}`);
-  all.add(response);
-  const end = () => {
-    all.delete(response);
-    onEnd();
-  };
-  // The phone may have disconnected while we waited for Redis.
-  if (response.destroyed) end();
-  else response.on('close', end);
-}
+const queryOf = ({ url = '' }: IncomingMessage) => new URL(url, 'http://room').searchParams;
 
 function refuse(response: ServerResponse, status: number): void {
   if (!response.headersSent) response.writeHead(status).end();

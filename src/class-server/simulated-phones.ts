@@ -1,58 +1,136 @@
-/** Phones that answer by themselves, to rehearse a class and to see how many a computer can serve. */
+/**
+ * Phones that answer by themselves, to rehearse a class and to see how many a computer can serve. They connect and vote
+ * with the same code as real phones.
+ */
+import { randomBytes } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type PhoneDisplayState, pollRoundKey, type ServerToLecturerMessage } from '../presenting/sync/class-messages';
-import { readServerSentEvents } from '../presenting/sync/server-sent-events';
+import { deliverVote } from '../presenting/sync/deliver-vote';
+import { subscribeToEventStream } from '../presenting/sync/server-sent-events';
+import type { ClassSecrets } from './event-log';
 
 /** The longest that a simulated student takes to answer, in milliseconds. */
 const THINKING_TIME_MS = 5000;
 
-/** Calls `onMessage` with each event of a stream, until the server ends it. */
-async function follow<Message>(address: string, onMessage: (message: Message) => void): Promise<void> {
-  await readServerSentEvents(await fetch(address), onMessage);
+/** Phones join one after another, or opening all their connections would keep this process too busy to serve them. */
+const JOIN_INTERVAL_MS = 5;
+
+const CHECK_TIMEOUT_MS = 10_000;
+const CHECK_AGAIN_MS = 2000;
+
+interface Rehearsal extends ClassSecrets {
+  /** The site's URL as students get it, with a final slash. */
+  readonly site: string;
+  readonly phones: number;
+  readonly report: (text: string) => void;
+  readonly thinkingTimeMs?: number;
 }
 
 /**
- * Starts the phones. Once all of them have answered a round, prints how long it took their taps to reach the
- * instructor's bar chart.
+ * Starts the phones. Once all of them have answered a round, reports how long it took their taps to reach the
+ * instructor's bar chart. Returns a function that stops them.
  */
-export function simulatePhones(server: string, code: string, key: string, phones: number): void {
-  /** For each round of voting, the times at which answers were sent. The server counts them in about the same order. */
-  const sent = new Map<string, number[]>();
-  const waits = new Map<string, number[]>();
-  const nameOf = ({ question }: PhoneDisplayState) => pollRoundKey(question) ?? '';
-  const listIn = (all: Map<string, number[]>, name: string): number[] => {
-    const list = all.get(name) ?? [];
-    all.set(name, list);
-    return list;
+export function simulatePhones(rehearsal: Rehearsal): () => void {
+  const { site, key, phones, report } = rehearsal;
+  const timing = createTiming(phones, report);
+  const clients: { close(): void }[] = [];
+  let isOver = false;
+  let [joined, polling] = [0, 0];
+  const onJoin = (isPolling: boolean) => {
+    joined += 1;
+    if (isPolling) polling += 1;
+    if (joined < phones) return;
+    const how = ` ${polling} of them got no event stream and use polling instead, as they do behind a proxy that buffers.`;
+    report(`${phones} simulated phones joined through ${site}.${polling > 0 ? how : ''}`);
   };
-  const tap = async (phone: string, steering: PhoneDisplayState) => {
-    const { question } = steering;
-    if (question === null || !question.isOpen) return;
-    await new Promise((resolve) => setTimeout(resolve, Math.random() * THINKING_TIME_MS));
-    listIn(sent, nameOf(steering)).push(performance.now());
-    const ballot = question.parts.map((choices) => [Math.floor(Math.random() * choices)]);
-    await fetch(`${server}/class/${code}/vote`, { method: 'POST', body: JSON.stringify({ phone, ballot }) });
-  };
-  const onCount = ({ votes, steering }: ServerToLecturerMessage) => {
-    const taps = listIn(sent, nameOf(steering));
-    const all = listIn(waits, nameOf(steering));
-    if (all.length === phones) return;
-    const answered = Math.min(votes[steering.question?.id ?? '']?.at(-1)?.answered ?? 0, taps.length);
-    while (all.length < answered) all.push(performance.now() - taps[all.length]);
-    if (all.length < phones) return;
-    const sorted = all.toSorted((a, b) => a - b);
-    const [half, most] = [0.5, 0.99].map((share) => Math.round(sorted[Math.floor(share * (phones - 1))]));
-    process.stdout.write(
-      `${phones} phones answered. From tap to bar: half within ${half} ms, 99 of 100 within ${most} ms.\n`,
-    );
-  };
-  const ended = () => undefined;
-  setTimeout(() => {
-    follow(`${server}/class/${key}/count`, onCount).catch(ended);
-    for (let i = 0; i < phones; i++) {
-      const phone = `rehearsal-${String(i).padStart(8, '0')}`;
-      follow<PhoneDisplayState>(`${server}/class/${code}/steering?phone=${phone}`, (steering) => {
-        tap(phone, steering).catch(ended);
-      }).catch(ended);
+  const start = async () => {
+    for (let reported = ''; ; ) {
+      const obstacle = await findObstacle(rehearsal);
+      if (isOver) return;
+      if (obstacle === null) break;
+      if (obstacle !== reported) report(`The simulated phones can't reach ${site}: ${obstacle}. They'll keep trying.`);
+      reported = obstacle;
+      await sleep(CHECK_AGAIN_MS, null, { ref: false });
     }
-  }, 0);
+    clients.push(subscribeToEventStream(`${site}class/${key}/count`, timing.onCount, () => undefined));
+    while (!isOver && clients.length <= phones) {
+      clients.push(simulatePhone(rehearsal, onJoin, timing.onTap));
+      await sleep(JOIN_INTERVAL_MS);
+    }
+  };
+  start();
+  return () => {
+    isOver = true;
+    for (const client of clients) client.close();
+  };
+}
+
+/** Says why the students' link doesn't lead to this class, or returns null if it does. */
+async function findObstacle({ site, code }: Rehearsal): Promise<string | null> {
+  try {
+    const response = await fetch(site + code, { redirect: 'manual', signal: AbortSignal.timeout(CHECK_TIMEOUT_MS) });
+    await response.body?.cancel();
+    const target = response.headers.get('Location');
+    if (target?.endsWith(`#class=${code}`)) return null;
+    if (target !== null) return `it redirects to ${target}`;
+    return `it answers with status ${response.status}, so check that it leads to this server's port`;
+  } catch (error) {
+    const { message, cause } = error as Error & { readonly cause?: NodeJS.ErrnoException };
+    return cause?.message || cause?.code || message;
+  }
+}
+
+function simulatePhone(
+  { site, code, thinkingTimeMs = THINKING_TIME_MS }: Rehearsal,
+  onJoin: (isPolling: boolean) => void,
+  onTap: (round: string) => void,
+) {
+  const phone = `rehearsal-${randomBytes(8).toString('hex')}`;
+  const answered = new Set<string>();
+  let hasJoined = false;
+  let stopAnswering = () => {};
+  const onSteering = ({ question }: PhoneDisplayState) => {
+    if (!hasJoined) onJoin(stream.isPolling());
+    hasJoined = true;
+    stopAnswering();
+    const round = pollRoundKey(question);
+    if (round === null || !question?.isOpen || answered.has(round)) return;
+    const ballot = question.parts.map((choices) => [Math.floor(Math.random() * choices)]);
+    const tap = () => {
+      onTap(round);
+      const listeners = { onDelivered: () => answered.add(round) };
+      stopAnswering = deliverVote(`${site}class/${code}/vote`, { phone, ballot, round }, listeners);
+    };
+    const thinking = setTimeout(tap, Math.random() * thinkingTimeMs);
+    stopAnswering = () => clearTimeout(thinking);
+  };
+  const stream = subscribeToEventStream(`${site}class/${code}/steering?phone=${phone}`, onSteering, () => undefined);
+  return {
+    close: () => {
+      stopAnswering();
+      stream.close();
+    },
+  };
+}
+
+function createTiming(phones: number, report: Rehearsal['report']) {
+  /** For each round of voting, the times at which answers were sent. The server counts them in about the same order. */
+  const rounds = new Map<string, { readonly taps: number[]; readonly waits: number[] }>();
+  return {
+    onTap: (round: string) => {
+      const times = rounds.get(round) ?? { taps: [], waits: [] };
+      rounds.set(round, times);
+      times.taps.push(performance.now());
+    },
+    onCount: ({ votes, steering: { question } }: ServerToLecturerMessage) => {
+      const { taps = [], waits = [] } = rounds.get(pollRoundKey(question) ?? '') ?? {};
+      if (waits.length === phones) return;
+      const answered = Math.min(votes[question?.id ?? '']?.at(-1)?.answered ?? 0, taps.length, phones);
+      while (waits.length < answered) waits.push(performance.now() - taps[waits.length]);
+      if (waits.length < phones) return;
+      const sorted = waits.toSorted((a, b) => a - b);
+      const [half, most] = [0.5, 0.99].map((share) => Math.round(sorted[Math.floor(share * (phones - 1))]));
+      report(`${phones} phones answered. From tap to bar: half within ${half} ms, 99 of 100 within ${most} ms.`);
+    },
+  };
 }

@@ -61,7 +61,7 @@ test('a class that is killed goes on at the same address, with its answers', asy
   const second = await startClass(home);
   expect([second.address, second.desk]).toEqual([first.address, first.desk]);
   expect(await second.vote('two', 0)).toBe(204);
-  expect(await second.answers()).toEqual(['healing.2,1,1,2', 'healing.2,1,2,1']);
+  expect(await second.answers()).toEqual(['healing.2,1,1,2,1', 'healing.2,1,2,1,1']);
   const room = /Resuming the class in (\S+)\. /.exec(second.output)?.[1] ?? '';
   for (const args of [[], ['--room', room, '--port', '0']]) {
     const { status, stderr } = runClass(home, ...args);
@@ -71,6 +71,14 @@ test('a class that is killed goes on at the same address, with its answers', asy
   await second.kill();
   const fresh = await startClass(home, '--new', '--port', new URL(first.desk).port);
   expect(await fresh.answers()).toEqual([]);
+});
+
+test('the plain command resumes whichever of two classes has stopped', async () => {
+  const home = newHome();
+  const first = await startClass(home, '--port', '0');
+  await startClass(home, '--new', '--port', '0');
+  await first.kill();
+  expect((await startClass(home)).address).toBe(first.address);
 });
 
 test('a class whose port is taken goes on at another, unless its address is given', async () => {
@@ -85,11 +93,12 @@ test('a class whose port is taken goes on at another, unless its address is give
   expect(refused.stderr).toContain(`port ${new URL(other.desk).port} is in use, and https://class.test/raft/ depends`);
   const moved = await startClass(home);
   expect(moved.output).toContain('students will need the new URL');
-  expect(await moved.answers()).toEqual(['healing.2,1,1,2']);
+  expect(await moved.answers()).toEqual(['healing.2,1,1,2,1']);
 });
 
-test('an address keeps its path', async () => {
-  const { address } = await startClass(newHome(), '--port', '0', '--address', 'https://class.test/raft');
+test('an address keeps its path, and the port behind it is printed', async () => {
+  const { address, output } = await startClass(newHome(), '--port', '0', '--address', 'https://class.test/raft');
+  expect(output).toMatch(/Listening on port [1-9]\d+ of 127\.0\.0\.1/);
   expect(address).toMatch(/^https:\/\/class\.test\/raft\/\w{12}$/);
 });
 
@@ -135,7 +144,7 @@ test.each([
   [['none.lecture.json'], 'cannot read none.lecture.json: no such file or directory'],
   [['package.json'], 'package.json is not a lecture file; you can save one from the Teach page'],
   [['--address', 'class.test:7238'], '--address class.test:7238 must begin with http:// or https://'],
-  [['--room', 'package.json'], 'package.json is not a class in the format raftarium-class/1'],
+  [['--room', 'package.json'], 'package.json is not a class in the format raftarium-class/2'],
   [['--room', 'package.json', '--new'], 'package.json already exists; choose a different file for a new class'],
 ])('%j is refused in one sentence', async (argv, sentence) => {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);

@@ -25,9 +25,9 @@ If you restart within 12 hours, the class resumes with the same URL and all its 
   --port N      the port to listen on (uses the next free port if it is taken)
   --host H      the network address to listen on, if this computer has several
   --no-open     do not open a browser
-  --new         start a new class
+  --new         start over with a new URL and a new file, instead of resuming
   --room FILE   save the class in this file instead of ~/.raftarium/classes, and resume it regardless of age
-  --rehearse N  simulate N phones that answer at random, and report the timing (nothing is saved)
+  --rehearse N  simulate N phones that answer at random through the students' URL (nothing is saved)
   --redis URL   share the class with every process that uses the same Redis database
   --address A   the public URL for students, such as a proxy (the port must be free)
 `;
@@ -77,7 +77,11 @@ export async function main(argv: string[]): Promise<number> {
     };
     if (host === '0.0.0.0' && address === undefined)
       endings.push(watchLanAddresses((all) => process.stdout.write(`The network has changed.\n${invite(all)}\n`)));
-    if (phones.value > 0) simulatePhones(own.replace('localhost', '127.0.0.1').slice(0, -1), code, key, phones.value);
+    if (phones.value > 0) {
+      const site = address ?? own.replace('localhost', '127.0.0.1');
+      const report = (text: string) => void process.stdout.write(`${text}\n`);
+      endings.push(simulatePhones({ site, code, key, phones: phones.value, report }));
+    }
     const desk = `#class=${code}&key=${key}`;
     const hash = lecture.value === undefined ? desk : `${desk}&present`;
     return {
@@ -88,6 +92,7 @@ export async function main(argv: string[]): Promise<number> {
         invite(host === '0.0.0.0' ? lanAddresses() : [host]),
         `For the instructor: ${new URL(desk, address ?? own).href}`,
         ...(hash === desk ? [] : [`Your lecture: ${new URL(hash, address ?? own).href}`]),
+        `Listening on port ${found} of ${host === '0.0.0.0' ? 'every network interface' : host}.`,
         ...notes,
       ].join('\n'),
     };

@@ -10,7 +10,7 @@ import { useLectureSession, useLectureState, useNarratedSlideStep } from './lect
 import { type ClassPollQuestion, pollBarLengths } from './poll';
 import { SlideLines } from './SlideWords';
 import type { PollTally } from './sync/class-messages';
-import { displayUrl, useLecturerState } from './sync/lecturer-client';
+import { changeSitting, displayUrl, useLecturerState } from './sync/lecturer-client';
 
 interface ClassPollProps {
   readonly poll: ClassPollQuestion;
@@ -52,13 +52,13 @@ function useVotes(poll: ClassPollQuestion) {
 
 function ClassPollContent({ poll, lines, isRevealed, played }: ClassPollProps) {
   const words = usePollWords();
-  const { isReachable, place, phase, rounds } = useVotes(poll);
+  const { place, phase, rounds } = useVotes(poll);
   const { index, goal, turn } = place;
   const { choices } = poll.parts[0];
   const wrong = played ?? (turn?.index === index ? turn.detour : null);
   const isPlaying = goal !== null && goal > index;
   const say = played === undefined && !isPlaying ? words.takenBack : words.chose;
-  const hasBars = rounds.length > 0 && (isRevealed || !phase.isOpen || !isReachable);
+  const hasBars = rounds.length > 0 && (isRevealed || !phase.isOpen);
   return (
     <>
       {hasBars && <Bars poll={poll} rounds={rounds} isRevealed={isRevealed} wrong={wrong} words={words} />}
@@ -77,20 +77,33 @@ export const AskClassButtons = ({ poll }: { readonly poll: ClassPollQuestion }) 
 
 function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
   const words = usePollWords();
-  const session = useLectureSession();
-  const { desk, isReachable, phase, answered, isByPhone, rounds, ask, close } = useVotes(poll);
+  const { desk, isReachable, phase, answered, phones, isByPhone, isEarlier, rounds, ask, close, countHands } =
+    useVotes(poll);
   const [isCounting, setCounting] = useState(false);
   const isOpen = isReachable && phase.isOpen;
   const count = (tally: PollTally) => {
-    session.count(poll.question, tally);
+    countHands(tally);
     setCounting(false);
   };
   if (isCounting) return <HandCountForm poll={poll} words={words} onDone={count} />;
+  if (isEarlier && desk?.outage === null) {
+    return (
+      <div className="class-poll__acts is-needed wrap">
+        <p className="class-poll__earlier">{words.earlier.onSlide(desk.sitting.answers)}</p>
+        <Button variant="primary" onClick={onSingleClick(ask)}>
+          {words.earlier.startNew}
+        </Button>
+        <Button onClick={onSingleClick(() => changeSitting('continue').catch(() => undefined))}>
+          {words.earlier.resume}
+        </Button>
+      </div>
+    );
+  }
   return (
-    <div className="class-poll__acts wrap">
+    <div className={`class-poll__acts wrap${phase.isOpen && !isReachable ? ' is-needed' : ''}`}>
       {isOpen ? (
         <>
-          <output>{words.answered(answered, desk?.phones ?? 0)}</output>
+          <output>{words.answered(answered, phones)}</output>
           <Button onClick={onSingleClick(close)}>{words.show}</Button>
           {desk === null ? null : <span className="class-poll__address">{displayUrl(desk.address)}</span>}
         </>
@@ -101,8 +114,11 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
               {isByPhone ? words.again : words.ask}
             </Button>
           )}
-          {isByPhone ? null : (
-            <Button onClick={() => setCounting(true)}>{rounds.length === 0 ? words.hands : words.again}</Button>
+          {phase.isOpen && answered > 0 && <Button onClick={onSingleClick(close)}>{words.show}</Button>}
+          {isByPhone && isReachable ? null : (
+            <Button onClick={() => setCounting(true)}>
+              {rounds.length === 0 || desk !== null ? words.hands : words.again}
+            </Button>
           )}
           <PlayOptionButtons poll={poll} words={words} />
         </>

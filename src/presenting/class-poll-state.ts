@@ -2,28 +2,69 @@
 import { useLayoutEffect } from 'react';
 import { choiceOfClass } from '../steps/turns';
 import type { LectureSession } from './lecture-session';
+import { NO_LECTURE_OVERLAYS } from './overlay-state';
 import type { ClassPollQuestion, PollPhase } from './poll';
-import { type LecturerState, useLecturerState } from './sync/lecturer-client';
+import type { PollTally } from './sync/class-messages';
+import { changeSitting, type LecturerState, useLecturerState } from './sync/lecturer-client';
+
+type PollSession = Pick<LectureSession, 'state' | 'setPoll' | 'setHands' | 'enterSitting'>;
 
 /**
- * The state of a poll and its votes so far. Votes by phone are used if there are any, and otherwise the show of hands.
+ * Whether the class's answers may be from an earlier sitting. They're the lecture's own if it asked the question, if
+ * the vote is still open, or if the sitting was resumed.
  */
-export function classPollStateOf({ question }: ClassPollQuestion, session: LectureSession, desk: LecturerState | null) {
-  const { hands, polls } = session.state().show;
-  const begun = desk?.votes[question] ?? [];
+function holdsEarlierAnswers(question: string, isAsked: boolean, { steering, sitting, votes }: LecturerState): boolean {
+  if (sitting.status === 'resumed') return false;
+  // Results that are on the projector don't vanish when more students join.
+  if (steering.question?.id === question && (isAsked || steering.question.isOpen)) return false;
+  return sitting.status === 'ended' || (!isAsked && (votes[question] ?? []).some(({ answered }) => answered > 0));
+}
+
+/**
+ * The state of a poll and its votes so far. Votes by phone are used if there are any, unless hands were counted after
+ * them.
+ */
+export function classPollStateOf({ question }: ClassPollQuestion, session: PollSession, desk: LecturerState | null) {
+  const { show } = session.state();
+  const isSameSitting = desk === null || (show.sitting ?? desk.sittingId) === desk.sittingId;
+  const { hands, polls } = isSameSitting ? show : NO_LECTURE_OVERLAYS;
+  const saved = polls[question];
+  const isEarlier = desk !== null && holdsEarlierAnswers(question, saved !== undefined, desk);
+  const begun = isEarlier ? [] : (desk?.votes[question] ?? []);
   // A round that nobody answered doesn't count, so it can be held again.
   const votes = begun.filter(({ answered }) => answered > 0);
   // If the lecture was opened again in the middle of a class, only the server knows about the earlier votes.
   const isOpen = desk?.steering.question?.id === question && desk.steering.question.isOpen;
-  const phase: PollPhase = polls[question] ?? { round: isOpen ? begun.length : votes.length, isOpen };
+  const phase: PollPhase = (isEarlier ? undefined : saved) ?? { round: isOpen ? begun.length : votes.length, isOpen };
+  const isByPhone = votes.length > 0 && !phase.isByHand;
+  const byHand = isEarlier && desk.outage === null ? [] : (hands[question] ?? []);
+  const rounds = isByPhone ? votes.map(({ tally }) => tally) : byHand;
+  const { answered = 0, phones = desk?.phones ?? 0 } = begun[phase.round - 1] ?? {};
   return {
     phase,
-    answered: begun[phase.round - 1]?.answered ?? 0,
-    isByPhone: votes.length > 0,
-    rounds: votes.length > 0 ? votes.map(({ tally }) => tally) : (hands[question] ?? []),
-    /** Opens a new round of voting. */
-    ask: () => session.setPoll(question, { round: votes.length + 1, isOpen: true }),
+    answered,
+    /** How many phones have been there to answer. */
+    phones,
+    isByPhone,
+    isEarlier,
+    rounds,
+    /** Opens a new round of voting. If the class holds earlier answers, this starts a new sitting first. */
+    ask: async () => {
+      if (isEarlier) {
+        // A failure needs no message of its own, because the lecture warns of an outage.
+        const sitting = await changeSitting('new').catch(() => null);
+        if (sitting === null) return;
+        session.enterSitting(sitting);
+      }
+      session.setPoll(question, { round: votes.length + 1, isOpen: true });
+    },
     close: () => session.setPoll(question, { ...phase, isOpen: false }),
+    /** Records a show of hands. It replaces a round by phone that an outage has interrupted. */
+    countHands: (tally: PollTally) => {
+      const isInterrupted = isByPhone && phase.isOpen && answered > 0;
+      session.setHands(question, [...(isInterrupted ? rounds.slice(0, -1) : rounds), tally]);
+      if (phase.round > 0) session.setPoll(question, { round: phase.round, isOpen: false, isByHand: true });
+    },
   };
 }
 
@@ -46,11 +87,11 @@ export function usePollRemoteControl(session: LectureSession): void {
       const { steps } = session.plan;
       const { poll, isQuestion } = steps[place.index];
       if (poll === undefined || !isQuestion) return false;
-      const { phase, rounds, ask, close } = classPollStateOf(poll, session, desk);
+      const { phase, answered, rounds, ask, close } = classPollStateOf(poll, session, desk);
       const isAtQuestion = side === 0 && place.goal === null && !improvised;
       const isNew = isAtQuestion && phase.played !== rounds.length;
       const choice = isNew ? choiceOfClass(steps, place, rounds.at(-1)?.[0] ?? []) : null;
-      if (hasClass && phase.isOpen) close();
+      if (phase.isOpen && (hasClass || answered > 0)) close();
       else if (choice !== null) {
         session.setPoll(poll.question, { ...phase, played: rounds.length });
         session.choose(choice);

@@ -379,6 +379,21 @@ describe('overlays', () => {
   });
 });
 
+test('polls and hands last as long as the sitting of the class', () => {
+  const { session } = begin(own, ownAddress);
+  session.setHands('healing.1', [[[1, 2]]]);
+  session.enterSitting('code.1');
+  session.setPoll('healing.1', { round: 1, isOpen: true });
+  session.closePolls();
+  session.enterSitting('code.1');
+  expect(session.state().show).toMatchObject({
+    hands: { 'healing.1': [[[1, 2]]] },
+    polls: { 'healing.1': { round: 1, isOpen: false } },
+  });
+  session.enterSitting('code.2');
+  expect([session.state().show.hands, session.state().show.polls]).toEqual([{}, {}]);
+});
+
 test('an edit moves both windows to the same new channel, with their roles, polls, and timer', async () => {
   const [audience, presenter] = ['', '&role=presenter'].map((role) => begin(own, `${ownAddress}&with=edits${role}`));
   await vi.waitUntil(() => presenter.session.state().others !== 'none', 20_000);

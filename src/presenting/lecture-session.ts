@@ -471,10 +471,23 @@ export class LectureSession {
   /** Plays the outcome of one answer to the slide's question. */
   readonly choose = (option: number) => this.step(() => this.player.choose(option));
 
-  /** Records the show of hands for a question. */
-  readonly count = (question: string, tally: PollTally) => {
-    const { hands } = this.current.show;
-    this.setShow({ hands: { ...hands, [question]: [...(hands[question] ?? []), tally] } });
+  /** Records the results of all of a question's rounds, after a show of hands. */
+  readonly setHands = (question: string, rounds: readonly PollTally[]) =>
+    this.setShow({ hands: { ...this.current.show.hands, [question]: rounds } });
+
+  /** Makes the polls belong to this sitting of a class, and forgets those of any other. */
+  readonly enterSitting = (sitting: string) => {
+    const { show } = this.current;
+    if (show.sitting === undefined) {
+      // A window that has just opened must not replace the other window's polls with its empty ones.
+      this.put({ show: { ...show, sitting } });
+      this.save();
+    } else if (show.sitting !== sitting) this.setShow({ sitting, hands: {}, polls: {} });
+  };
+
+  readonly closePolls = () => {
+    for (const [question, phase] of Object.entries(this.current.show.polls))
+      if (phase?.isOpen) this.setPoll(question, { ...phase, isOpen: false });
   };
 
   readonly setPoll = (question: string, phase: PollPhase) => {

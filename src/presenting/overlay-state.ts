@@ -13,6 +13,8 @@ export interface LectureOverlayState {
   /** The show-of-hands results for each question, with one tally per round. */
   readonly hands: Readonly<Record<string, readonly PollTally[]>>;
   readonly polls: Readonly<Record<string, PollPhase | undefined>>;
+  /** The ID of the class's sitting that `hands` and `polls` belong to. Absent if there has been no class. */
+  readonly sitting?: string;
 }
 
 export const NO_LECTURE_OVERLAYS: LectureOverlayState = { black: false, focus: null, qr: false, hands: {}, polls: {} };
@@ -63,10 +65,10 @@ export const LECTURE_SYNC_PARSERS: Readonly<Record<'place' | 'show' | 'ink' | 'l
 
 export function parseLectureOverlays(value: unknown): LectureOverlayState | undefined {
   if (!isRecord(value) || typeof value.black !== 'boolean' || typeof value.qr !== 'boolean') return undefined;
-  const { black, focus, qr } = value;
+  const { black, focus, qr, sitting } = value;
   const polls = Object.fromEntries(Object.entries(isRecord(value.polls) ? value.polls : {}).filter(hasPhase));
   return focus === null || isInteger(focus, 1, 9)
-    ? { black, focus, qr, hands: readHands(value.hands), polls }
+    ? { black, focus, qr, hands: readHands(value.hands), polls, ...(typeof sitting === 'string' && { sitting }) }
     : undefined;
 }
 

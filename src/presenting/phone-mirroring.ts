@@ -1,5 +1,5 @@
 /** Mirrors the projector to the phones in a class. */
-import { useEffect } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import { formatLinkTime } from '../engine/share/link-time-format';
 import { type AnyRun, type Microseconds, withBookmarks } from '../engine/sim';
 import type { StageView } from '../picture/stage/stage-view';
@@ -12,7 +12,7 @@ import { classPollStateOf } from './class-poll-state';
 import { useLectureSession, useLectureState, useNarratedSlideStep } from './lecture-hooks';
 import type { ClassPollQuestion } from './poll';
 import { CUSTOM_POLL_LIMITS, type CustomPollWording, LOOK_MAX, type PhoneDisplayState } from './sync/class-messages';
-import { sendPhoneDisplayState, useLecturerState } from './sync/lecturer-client';
+import { changeSitting, sendPhoneDisplayState, useLecturerState } from './sync/lecturer-client';
 
 /** How often phones are updated while the projector plays, in milliseconds. */
 export const PHONE_UPDATE_INTERVAL_MS = 1000;
@@ -74,7 +74,21 @@ export function mirrorToPhones(
 }
 
 /** Updates are sent one at a time, so that an older one can't overtake a newer one. */
-let lastUpdate = Promise.resolve();
+let lastUpdate: Promise<unknown> = Promise.resolve();
+
+/** Whether the last thing that this window had to tell the class is that its lecture was exited. */
+let hasExited = false;
+
+/** Closes any poll and clears the phones. During an outage, this keeps trying until there's something new to show. */
+export function exitLectureInClass(): void {
+  hasExited = true;
+  const tell = () => {
+    lastUpdate = lastUpdate
+      .then(() => (hasExited ? changeSitting('exit') : null))
+      .catch(() => setTimeout(tell, PHONE_UPDATE_INTERVAL_MS));
+  };
+  tell();
+}
 
 function showOnPhones(
   store: AppStore,
@@ -83,6 +97,7 @@ function showOnPhones(
 ): () => void {
   let later: ReturnType<typeof setTimeout> | null = null;
   let isOver = false;
+  hasExited = false;
   let told: string | null = '';
   const tell = async () => {
     later = null;
@@ -135,6 +150,10 @@ export function usePhoneMirroring(mirrors: boolean): void {
   const store = useAppStore();
   const desk = useLecturerState();
   const leads = desk?.outage === null && (mirrors || others === 'none');
+  const sittingId = desk?.sittingId;
+  useLayoutEffect(() => {
+    if (sittingId !== undefined) session.enterSitting(sittingId);
+  }, [session, sittingId]);
   const { round = 0, isOpen = false } = slide.poll ? classPollStateOf(slide.poll, session, desk).phase : {};
   useEffect(() => {
     const { poll, picture, heading } = slide;

@@ -13,6 +13,8 @@ export interface PollPhase {
   readonly isOpen: boolean;
   /** The last round whose winning option was played, so that stepping back doesn't play it again. */
   readonly played?: number;
+  /** Whether hands were counted after the phones were asked, so that the show of hands is the latest result. */
+  readonly isByHand?: boolean;
 }
 
 interface PollPart {

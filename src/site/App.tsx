@@ -48,6 +48,11 @@ const NewVersionPrompt = lazyComponent<{ readonly isPageUnknown: boolean }>(
   () => null,
 );
 
+const ClassReminder = lazyComponent<{ readonly code: string }>(
+  async () => (await import('./class/ClassReminder')).ClassReminder,
+  () => null,
+);
+
 interface AppProps {
   readonly stores: PageStores;
   /** The texts of the initial language. */
@@ -188,16 +193,20 @@ interface PageProps {
 /** Browsers cache a failed module import, so only a reload retries it. */
 const reload = () => window.location.reload();
 
-/**
- * Whether the reader is a student in a class. Students share the room's network, so their phones don't cache the whole
- * site.
- */
-const isStudentInClass = (route: Route): boolean =>
-  route.page === 'class' ? route.desk === null : route.page === 'play' && route.back !== null && 'room' in route.back;
+/** The code of the class that the reader attends as a student. It lasts until they open an instructor's page. */
+function attendedClass(route: Route, before: string | null): string | null {
+  if (route.page === 'class') return route.desk === null ? route.code : null;
+  if (route.page === 'play' && route.back !== null && 'room' in route.back) return route.back.room;
+  return route.page === 'lecture' ? null : before;
+}
 
 function Page({ initial, route, isMissing, onResume }: PageProps) {
   const texts = usePreferredTexts(initial);
-  const [isStudent] = useState(() => isStudentInClass(route));
+  const [attended, setAttended] = useState(() => attendedClass(route, null));
+  const code = attendedClass(route, attended);
+  if (code !== attended) setAttended(code);
+  // Students share the room's network, so their phones don't cache the whole site.
+  const [isStudent] = useState(code !== null);
   return (
     <TextsProvider value={texts}>
       <ThemeOverrideProvider value={themeFor(route)}>
@@ -213,6 +222,7 @@ function Page({ initial, route, isMissing, onResume }: PageProps) {
               )}
             </SummaryPlaceContext>
           </CurrentProtocolTextsProvider>
+          {code !== null && route.page !== 'class' && <ClassReminder code={code} />}
           <DropZone isSandbox={route.page === 'play'} />
         </ErrorBoundary>
       </ThemeOverrideProvider>

@@ -160,7 +160,13 @@ export function parseRoute(hash: string): Route | null {
   if (challenge !== null) return { page: 'challenge', challenge, variant: variantOf(fields.get('v') ?? '1'), from };
   if (fields.has('server')) return { page: 'server', level: fields.get('server') || null };
   const room = fields.get('class');
-  if (room !== null) return { page: 'class', code: room, desk: fields.get('key'), groups: fields.has('groups') };
+  if (room !== null)
+    return {
+      page: 'class',
+      code: room.toLowerCase().replace(/\/$/, ''),
+      desk: fields.get('key'),
+      groups: fields.has('groups'),
+    };
   const written = fields.get('write');
   if (written !== null) return { page: 'write', id: written || null, code: fields.get('code') };
   const question = fields.get('question');

@@ -27,6 +27,8 @@ export interface ActivePollQuestion {
   /** The server whose group of students is asked. By default, the whole class is. */
   readonly server?: number;
   readonly wording?: CustomPollWording;
+  /** The number of the sitting, from the second one on. The server sets it. */
+  readonly sitting?: number;
 }
 
 /** What the phones show. */
@@ -50,20 +52,47 @@ export type PollTally = readonly (readonly number[])[];
 /** The result of one round of voting. */
 export interface PollRoundResult {
   readonly answered: number;
+  /** How many phones were connected at some point during the round, including any that have been locked since. */
+  readonly phones: number;
   readonly tally: PollTally;
 }
+
+/**
+ * One meeting of a class, such as a trial or one section. All sittings share the class's URL and file, but each has its
+ * own answers. The interface calls a sitting a class.
+ */
+export interface ClassSitting {
+  /** Counts from 1. */
+  readonly number: number;
+  readonly answers: number;
+  /**
+   * `ended` means that the answers seem to be from an earlier audience, because the server was stopped or the phones
+   * have changed. `resumed` means that they belong to the next lecture that opens, because the server crashed in
+   * mid-lecture or the instructor said so.
+   */
+  readonly status: 'running' | 'ended' | 'resumed';
+}
+
+const SITTING_CHANGES = ['new', 'continue', 'exit', 'stop'] as const;
+
+/** The instructor starts a `new` sitting, decides to `continue` one, `exit`s a lecture, or `stop`s the server. */
+export type SittingChange = (typeof SITTING_CHANGES)[number];
+
+export const isSittingChange = (value: unknown): value is SittingChange =>
+  SITTING_CHANGES.includes(value as SittingChange);
 
 /** The counts that the instructor sees. */
 export interface PollCounts {
   readonly phones: number;
   /** How many phones play each server, from S1 on. */
   readonly groups: readonly number[];
+  readonly sitting: ClassSitting;
   /**
-   * The rounds of each question so far, by its `id`. A question for one server's group of students is included only
+   * The rounds of each question in this sitting, by its `id`. A question for one server's group of students is included only
    * while it's the current question.
    */
   readonly votes: Readonly<Record<string, readonly PollRoundResult[]>>;
-  /** The `wording` of each question so far that has one, by its `id`. */
+  /** The `wording` of each question in any sitting that has one, by its `id`. */
   readonly wordings?: Readonly<Record<string, CustomPollWording>>;
   /** Set if the current round has more answers than the number of phones can account for. */
   readonly surplus: { readonly answers: number; readonly phones: number } | null;
@@ -75,19 +104,22 @@ export type StorageTrouble = 'redisAway' | 'redisFull' | 'notWritten';
 /** The state that the class server sends to the instructor. */
 export interface ServerToLecturerMessage extends PollCounts {
   readonly steering: PhoneDisplayState;
+  /** Identifies the sitting among those of all classes. */
+  readonly sittingId: string;
   /** The URL that phones open to join. */
   readonly address: string;
   readonly isRedisDown: boolean;
   readonly trouble: StorageTrouble | null;
 }
 
-/** A key that identifies one round of one question. */
+/** A key that identifies one round of one question in one sitting. */
 export const pollRoundKey = (question: ActivePollQuestion | null): string | null =>
-  question && `${question.id} ${question.round}`;
+  question && `${question.id} ${question.round}${question.sitting === undefined ? '' : ` ${question.sitting}`}`;
 
 const PARTS_MOST = 8;
 const CHOICES_MOST = 40;
 const ROUNDS_MOST = 99;
+const SITTINGS_MOST = 9999;
 export const LOOK_MAX = 20_000;
 export const MAX_CLASS_SERVERS = 9;
 
@@ -107,17 +139,18 @@ export function parsePhoneDisplayState(value: unknown): PhoneDisplayState | null
 
 export function parsePollQuestion(value: unknown): ActivePollQuestion | null {
   if (!isRecord(value)) return null;
-  const { id, parts, round, isOpen, isShown, server } = value;
+  const { id, parts, round, isOpen, isShown, server, sitting } = value;
   if (typeof id !== 'string' || !/^[a-z0-9-]{1,60}\.\d{1,2}$/.test(id)) return null;
   if (!Array.isArray(parts) || parts.length === 0 || parts.length > PARTS_MOST) return null;
   if (!parts.every((count) => isCount(count, CHOICES_MOST)) || !isCount(round, ROUNDS_MOST)) return null;
   if (typeof isOpen !== 'boolean' || typeof isShown !== 'boolean') return null;
+  const question = { id, parts, round, isOpen, isShown, ...(isCount(sitting, SITTINGS_MOST) && { sitting }) };
   if (value.wording !== undefined) {
     const wording = parseWording(value.wording, parts);
-    return wording && { id, parts, round, isOpen, isShown, wording };
+    return wording && { ...question, wording };
   }
-  if (server === undefined) return { id, parts, round, isOpen, isShown };
-  return isCount(server, MAX_CLASS_SERVERS) ? { id, parts, round, isOpen, isShown, server } : null;
+  if (server === undefined) return question;
+  return isCount(server, MAX_CLASS_SERVERS) ? { ...question, server } : null;
 }
 
 function parseWording(value: unknown, parts: readonly number[]): CustomPollWording | null {

@@ -4,8 +4,8 @@
  */
 import { useSyncExternalStore } from 'react';
 import { loadText, storeText } from '../../store/browser-storage';
-import type { PhoneDisplayState, ServerToLecturerMessage } from './class-messages';
-import type { EventStream } from './server-sent-events';
+import type { PhoneDisplayState, ServerToLecturerMessage, SittingChange } from './class-messages';
+import { type EventStream, postWithin } from './server-sent-events';
 import { subscribeToSharedEventStream } from './shared-event-stream';
 
 /** The latest state from the server. */
@@ -18,6 +18,7 @@ const KEY = 'raftarium.class';
 const SEND_TIMEOUT_MS = 10_000;
 
 let state: LecturerState | null = null;
+let hasFailed = false;
 let connection: { readonly key: string; readonly stream: EventStream } | null = null;
 const listeners = new Set<() => void>();
 
@@ -46,40 +47,43 @@ export const lecturerPageAddress = (code: string, key: string, groups = false): 
 function connect(key: string | null): void {
   if (key === null || key === connection?.key) return;
   connection?.stream.close();
+  hasFailed = false;
   const stream = subscribeToSharedEventStream<ServerToLecturerMessage>(
     addressOf(key, 'count'),
     (message) => set({ ...message, outage: message.trouble === 'notWritten' ? null : message.trouble }),
     (why) => {
       const outage = why === 'gone' ? why : 'away';
+      hasFailed = true;
       // A new class may have been opened in another tab.
       if (outage === 'gone') connect(savedLecturerKey());
       // A key that's left over from an earlier class shouldn't cause a warning.
-      if (state !== null && state.outage !== outage) set({ ...state, outage });
+      if (state?.outage !== outage) set(state && { ...state, outage });
     },
   );
   connection = { key, stream };
 }
 
-async function request(key: string, what: string, init?: RequestInit): Promise<string> {
-  const response = await fetch(addressOf(key, what), init);
+async function textOf(request: Promise<Response>): Promise<string> {
+  const response = await request;
   if (!response.ok) throw new Error(`The class's server answered ${response.status}.`);
   return response.text();
 }
 
-/** Sets what the phones show. Does nothing if there's no class, and rejects if the request fails. */
-export async function sendPhoneDisplayState(steering: PhoneDisplayState): Promise<void> {
-  if (connection === null || state === null) return;
-  const sending = new AbortController();
-  const timer = setTimeout(() => sending.abort(), SEND_TIMEOUT_MS);
-  const init = { method: 'POST', body: JSON.stringify(steering), signal: sending.signal };
-  await request(connection.key, 'steer', init).finally(() => clearTimeout(timer));
-}
+/** Sends a command to the class. Resolves to null if there's no class, and rejects if the request fails. */
+const command = async (what: string, value: unknown): Promise<string | null> =>
+  connection && state && textOf(postWithin(SEND_TIMEOUT_MS, addressOf(connection.key, what), value));
+
+/** Sets what the phones show. */
+export const sendPhoneDisplayState = (steering: PhoneDisplayState): Promise<unknown> => command('steer', steering);
+
+/** Resolves to the ID of the sitting after the change. */
+export const changeSitting = (change: SittingChange): Promise<string | null> => command('sitting', change);
 
 /** Downloads all the answers as CSV. */
-export const loadClassAnswers = (key: string): Promise<string> => request(key, 'answers.csv');
+export const loadClassAnswers = (key: string): Promise<string> => textOf(fetch(addressOf(key, 'answers.csv')));
 
 /** The lecture that `raftarium class` was started with, as JSON. */
-export const loadLectureFile = (key: string): Promise<string> => request(key, 'lecture.json');
+export const loadLectureFile = (key: string): Promise<string> => textOf(fetch(addressOf(key, 'lecture.json')));
 
 /** A URL without its scheme, as someone would type it. */
 export const displayUrl = (address: string): string => address.replace(/^https?:\/\//, '');
@@ -87,6 +91,11 @@ export const displayUrl = (address: string): string => address.replace(/^https?:
 /** The state of this browser's class, or null if there's none. */
 export function useLecturerState(): LecturerState | null {
   return useSyncExternalStore(subscribe, () => state);
+}
+
+/** Whether connecting has failed without ever reaching a class. It's false while the first attempt is in flight. */
+export function useIsClassMissing(): boolean {
+  return useSyncExternalStore(subscribe, () => state === null && hasFailed);
 }
 
 function subscribe(listener: () => void): () => void {

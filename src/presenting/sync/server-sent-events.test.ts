@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { SSE_KEEPALIVE_MS, subscribeToEventStream } from './server-sent-events';
+import { BUFFERING_SUSPECTED_MS, SSE_KEEPALIVE_MS, subscribeToEventStream } from './server-sent-events';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -23,9 +23,9 @@ test('a stream comes back after a 502, a 404, an end and a silence, and names ea
     new Response(null, { status: 404 }),
     new Response('data: 1\n\n'),
     silentAfter('data: [2,3]\n\n:\n\n'),
-    silentAfter('retry: 1000\ndata: 4\n\n'),
+    Response.json({ version: 'a', message: 4 }),
   ];
-  const fetch = vi.fn(async () => responses.shift());
+  const fetch = vi.fn(async () => responses.shift() ?? new Promise(() => {}));
   vi.stubGlobal('fetch', fetch);
   const seen: unknown[] = [];
   const note = (news: unknown) => void seen.push(news);
@@ -34,5 +34,33 @@ test('a stream comes back after a 502, a 404, an end and a silence, and names ea
   expect(seen).toEqual(['away', 'gone', 1, 'away', [2, 3], 'away', 4]);
   stream.close();
   await vi.advanceTimersByTimeAsync(10 * SSE_KEEPALIVE_MS);
-  expect(fetch).toHaveBeenCalledTimes(5);
+  expect(fetch).toHaveBeenCalledTimes(6);
+});
+
+test.each([
+  ['sends no headers', () => new Promise(() => {}), []],
+  ['sends no events', () => new Response(new ReadableStream()), []],
+  ['holds back the end of an event', () => silentAfter('data: 0\n\ndata: {"que'), [0]],
+])('if a proxy %s, polling takes over for good, without reporting an outage', async (_, stream, streamed) => {
+  vi.useFakeTimers();
+  const polled = ['a', 'a', 'b'].map((version) => Response.json({ version, message: version }));
+  const fetch = vi.fn(async (url: string) =>
+    url.includes('seen=') ? (polled.shift() ?? new Promise(() => {})) : stream(),
+  );
+  vi.stubGlobal('fetch', fetch);
+  const seen: unknown[] = [];
+  const note = (news: unknown) => void seen.push(news);
+  const events = subscribeToEventStream('count', note, note);
+  await vi.advanceTimersByTimeAsync(2 * BUFFERING_SUSPECTED_MS);
+  events.reconnect();
+  events.close();
+  expect(seen).toEqual([...streamed, 'a', 'b']);
+  expect(fetch.mock.calls.map(([url]) => url.slice(5))).toEqual([
+    '',
+    '?seen=',
+    '?seen=a',
+    '?seen=a',
+    '?seen=b',
+    '?seen=',
+  ]);
 });

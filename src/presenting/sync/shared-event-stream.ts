@@ -63,7 +63,8 @@ export function subscribeToSharedEventStream<Message>(
   window.addEventListener('pagehide', giveUp);
   takeOver();
   return {
-    reconnect: takeOver,
+    // An existing stream remembers whether it has to poll.
+    reconnect: () => (own === null ? takeOver() : own.reconnect()),
     close: () => {
       window.removeEventListener('pagehide', giveUp);
       giveUp();

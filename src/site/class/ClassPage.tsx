@@ -14,12 +14,14 @@ import {
 } from '../../i18n';
 import { ClassConnectionWarning } from '../../presenting/ClassConnectionWarning';
 import { QrCode } from '../../presenting/qr/QrCode';
-import type { ActivePollQuestion, PollBallot } from '../../presenting/sync/class-messages';
+import type { ActivePollQuestion, ClassSitting, PollBallot } from '../../presenting/sync/class-messages';
 import {
+  changeSitting,
   displayUrl,
   lecturerPageAddress,
   savedLecturerKey,
   saveLecturerKey,
+  useIsClassMissing,
   useLecturerState,
 } from '../../presenting/sync/lecturer-client';
 import { sandboxAddressAtInstant } from '../../store/address/continue-in-sandbox';
@@ -27,7 +29,7 @@ import { replaceUrl } from '../../store/address/url-writer';
 import { LoadBoundary, LoadErrorFallback } from '../../store/loading/LoadBoundary';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { loadedLinkCodec } from '../../store/loading/preload-for-address';
-import { Button } from '../../ui';
+import { Button, onSingleClick } from '../../ui';
 import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { InlineChallenge, type InlineChallengeProps } from '../activity/ChallengePage';
@@ -196,10 +198,31 @@ interface DeskProps {
   readonly desk: string;
 }
 
+/** Says which answers the class already holds, and offers to set them aside. */
+function SittingNote({ sitting, words }: { readonly sitting: ClassSitting; readonly words: ClassPollTexts }) {
+  const { number, answers, status } = sitting;
+  const { earlier } = words;
+  // A failure needs no message of its own, because the page warns of an outage.
+  const change = (how: 'new' | 'continue') => onSingleClick(() => changeSitting(how).catch(() => undefined));
+  if (answers === 0 && number === 1) return null;
+  return (
+    <div className="class__earlier">
+      <p role="status">{answers === 0 ? earlier.started(number) : earlier.held(answers)}</p>
+      {answers > 0 && (
+        <p className="class__ways wrap">
+          <Button onClick={change('new')}>{earlier.startNew}</Button>
+          {status === 'ended' && <Button onClick={change('continue')}>{earlier.resume}</Button>}
+        </p>
+      )}
+    </div>
+  );
+}
+
 function Desk({ code, desk }: DeskProps) {
   const texts = useTexts();
   const words = useTexts(CLASS_POLL_TEXTS);
   const found = useLecturerState();
+  const isMissing = useIsClassMissing();
   const [failure, setFailure] = useState<'notOpened' | 'notSaved' | null>(null);
   useEffect(() => {
     const presents = new URLSearchParams(window.location.hash).has('present');
@@ -221,7 +244,7 @@ function Desk({ code, desk }: DeskProps) {
     <main className="class__desk">
       <PageHeading>{words.desk.title}</PageHeading>
       {found === null ? (
-        <p role="status">{words.desk.connecting}</p>
+        <p role="status">{isMissing ? words.desk.missing : words.desk.connecting}</p>
       ) : (
         <>
           <p>{words.desk.join}</p>
@@ -230,7 +253,10 @@ function Desk({ code, desk }: DeskProps) {
           <p role="status">{found.outage === null ? words.desk.phones(found.phones) : null}</p>
         </>
       )}
-      <p>{words.desk.begin}</p>
+      <div className="class__sitting">
+        {found?.outage === null && <SittingNote sitting={found.sitting} words={words} />}
+        <p>{words.desk.begin}</p>
+      </div>
       <p className="class__ways wrap">
         <a className="button button--primary" href="#teach">
           {words.desk.lectures}

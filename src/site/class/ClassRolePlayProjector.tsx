@@ -12,10 +12,12 @@ import { ClassConnectionWarning } from '../../presenting/ClassConnectionWarning'
 import { mirrorToPhones, type ProjectedRunState, parseProjectedRunState } from '../../presenting/phone-mirroring';
 import type { PhoneDisplayState } from '../../presenting/sync/class-messages';
 import {
+  changeSitting,
   displayUrl,
   lecturerPageAddress,
   saveLecturerKey,
   sendPhoneDisplayState,
+  useIsClassMissing,
   useLecturerState,
 } from '../../presenting/sync/lecturer-client';
 import { type AppStore, useAppStore } from '../../store';
@@ -44,6 +46,7 @@ export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayP
   const words = useTexts(CLASS_POLL_TEXTS);
   const [rolePlay, setRolePlay] = useState<ClassRolePlay | null>(null);
   const found = useLecturerState();
+  const isMissing = useIsClassMissing();
   const players = useLatest((found?.groups ?? []).flatMap((size, i) => (size > 0 ? [i + 1] : [])));
   useEffect(() => {
     saveLecturerKey(desk);
@@ -88,7 +91,7 @@ export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayP
       {rolePlay !== null ? (
         <Turn rolePlay={rolePlay} store={store} openPoll={first?.question?.id} />
       ) : first ? null : (
-        <p role="status">{words.desk.connecting}</p>
+        <p role="status">{isMissing ? words.desk.missing : words.desk.connecting}</p>
       )}
       <ClassConnectionWarning />
     </EditorAndClusterLayout>
@@ -143,6 +146,11 @@ function Turn({ rolePlay, store, openPoll }: TurnProps) {
   const right = due === null ? 0 : (due.choices as readonly unknown[]).indexOf(due.raftAnswer.answer);
   if (!isStarted) {
     const sizes = desk?.groups.slice(0, SERVERS) ?? [];
+    const start = async () => {
+      // Keeps these students' answers apart from those of an earlier audience.
+      if (desk?.sitting.status === 'ended') await changeSitting('new').catch(() => undefined);
+      rolePlay.start();
+    };
     return (
       <>
         <PageHeading className="challenge__ask">{words.groups.title}</PageHeading>
@@ -154,7 +162,7 @@ function Turn({ rolePlay, store, openPoll }: TurnProps) {
             <li key={i}>{texts.common.labeled(texts.common.server(i + 1), words.groups.size(count))}</li>
           ))}
         </ul>
-        <Button variant="primary" onClick={rolePlay.start}>
+        <Button variant="primary" onClick={start}>
           {words.groups.start}
         </Button>
       </>

@@ -13,15 +13,23 @@ const { columns } = en.classPoll;
 const { ask, parts } = en.electionsChallenges['first-candidate'];
 
 test('answers are saved with their words, and whether they are right', async () => {
-  const rows = ['question,round,phone,answer', 'first-candidate.1,1,7,3|1', 's4-grantvote-158.1,1,2,1', ''];
+  const rows = ['question,round,phone,answer,class', 'first-candidate.1,1,7,3|1,1', 's4-grantvote-158.1,1,2,1,2', ''];
   const words = { words: classPollTexts, levels: levelTexts, texts: loadAllTextsSync('en') };
   const table = await readableAnswersCsv(rows.join('\r\n'), words, links as unknown as LinkCodec);
   const question = csvFormatValue(ask.ask.replace('{leader}', 'S3'));
   expect(table.slice(1).split('\r\n')).toEqual([
-    [columns.question, columns.vote, columns.phone, columns.part, columns.answer, columns.isRight].join(),
-    `${question},1,7,${parts.first},S4,${columns.no}`,
-    `${question},1,7,${parts.wins},${en.challenges.choices.yes},${columns.yes}`,
-    `${en.classPoll.groups.title},1,2,S4,${en.levels.answers.grantVote[0]},`,
+    [
+      columns.question,
+      columns.vote,
+      columns.phone,
+      columns.part,
+      columns.answer,
+      columns.isRight,
+      columns.sitting,
+    ].join(),
+    `${question},1,7,${parts.first},S4,${columns.no},1`,
+    `${question},1,7,${parts.wins},${en.challenges.choices.yes},${columns.yes},1`,
+    `${en.classPoll.groups.title},1,2,S4,${en.levels.answers.grantVote[0]},,2`,
     '',
   ]);
 });
@@ -48,21 +56,21 @@ test('a question of the lecturer’s own is named by its words, which stay text'
   room.applyEvent({ type: 'join', phone: 'a', connection: 'a', server: 0 });
   expect([ask(false, { choices: ['one'] }), ask(true, { answer: [2] }), ask(false)]).toEqual([false, false, true]);
   room.applyEvent({ type: 'vote', phone: 'a', ballot: [[0]] });
-  expect(await saved()).toBe(`"'=1+1, or ""two""?",1,1,,'@home,`);
+  expect(await saved()).toBe(`"'=1+1, or ""two""?",1,1,,'@home,,1`);
   ask(true, { answer: [1] });
   // The answer is kept when the class is asked again.
   ask(false);
-  expect(await saved()).toBe(`"'=1+1, or ""two""?",1,1,,'@home,no`);
+  expect(await saved()).toBe(`"'=1+1, or ""two""?",1,1,,'@home,no,1`);
 });
 
 test('two questions of the same words are told apart', async () => {
   const wording = { text: 'Do you commit it?', choices: ['Yes', 'No'], isMultiple: false };
   const wordings = { 'own-a-1.1': wording, 'own-b-1.1': wording };
-  const rows = ['question,round,phone,answer', 'own-a-1.1,1,1,1', 'own-b-1.1,1,1,2', ''];
+  const rows = ['question,round,phone,answer,class', 'own-a-1.1,1,1,1,1', 'own-b-1.1,1,1,2,1', ''];
   const words = { words: classPollTexts, levels: levelTexts, texts: loadAllTextsSync('en'), wordings };
   const table = await readableAnswersCsv(rows.join('\r\n'), words, links as unknown as LinkCodec);
   expect(table.split('\r\n').slice(1, 3)).toEqual([
-    'Do you commit it? (1),1,1,,Yes,',
-    'Do you commit it? (2),1,1,,No,',
+    'Do you commit it? (1),1,1,,Yes,,1',
+    'Do you commit it? (2),1,1,,No,,1',
   ]);
 });

@@ -68,12 +68,12 @@ export async function readableAnswersCsv(csv: string, all: AnswerTexts, links: L
     const same = names.filter((_, i) => steps[i]?.sentence.text === text);
     return same.length > 1 ? `${text} (${same.indexOf(name) + 1})` : text;
   };
-  const table = rows.flatMap(([name, round, phone, answer]) => {
+  const table = rows.flatMap(([name, round, phone, answer, sitting]) => {
     const step = steps[names.indexOf(name)];
     return answer.split('|').map((chosen, i) => {
       const part = step?.poll?.parts[i];
       if (step === undefined || part === undefined)
-        return [words.groups.title, round, phone, ...groupRow(name, chosen, all), ''];
+        return [words.groups.title, round, phone, ...groupRow(name, chosen, all), '', sitting];
       const places = chosen === '' ? [] : chosen.split(' ').map((place) => Number(place) - 1);
       const isRight = places.length === part.answer.length && places.every((place) => part.answer.includes(place));
       const said = places.map((place) => part.choices[place]).join(' · ');
@@ -86,10 +86,19 @@ export async function readableAnswersCsv(csv: string, all: AnswerTexts, links: L
         part.label,
         said,
         isOpen ? '' : isRight ? columns.yes : columns.no,
+        sitting,
       ];
     });
   });
-  const head = [columns.question, columns.vote, columns.phone, columns.part, columns.answer, columns.isRight];
+  const head = [
+    columns.question,
+    columns.vote,
+    columns.phone,
+    columns.part,
+    columns.answer,
+    columns.isRight,
+    columns.sitting,
+  ];
   // Excel needs the byte order mark to read UTF-8.
   return `\ufeff${[head, ...table].map((row) => row.map(cell).join(',')).join('\r\n')}\r\n`;
 }

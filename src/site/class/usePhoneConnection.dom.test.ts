@@ -9,7 +9,7 @@ enableReactAct();
 
 const streams = new Set<ReadableStreamDefaultController>();
 
-/** The HTTP status with which the server answers a vote; 0 means that the network is down. */
+/** The HTTP status with which the server answers a vote; 0 means that the network is down, and -1 that it hangs. */
 let status = 204;
 let arrived: { phone: string; ballot: unknown }[] = [];
 
@@ -18,13 +18,17 @@ beforeEach(() => {
   streams.clear();
   localStorage.clear();
   vi.useFakeTimers();
-  vi.stubGlobal('fetch', async (_: string, { body }: { readonly body?: string }) => {
-    if (body === undefined)
-      return { ok: true, body: new ReadableStream({ start: (stream) => void streams.add(stream) }) };
-    if (status === 0) throw new TypeError('no network');
-    if (status === 204) arrived.push(JSON.parse(body));
-    return { ok: status === 204, status };
-  });
+  vi.stubGlobal(
+    'fetch',
+    async (_: string, { body, signal }: { readonly body?: string; readonly signal: AbortSignal }) => {
+      if (body === undefined)
+        return { ok: true, body: new ReadableStream({ start: (stream) => void streams.add(stream) }) };
+      if (status === -1) return new Promise((_, reject) => signal.addEventListener('abort', reject));
+      if (status === 0) throw new TypeError('no network');
+      if (status === 204) arrived.push(JSON.parse(body));
+      return { ok: status === 204, status };
+    },
+  );
 });
 
 afterEach(() => {
@@ -69,6 +73,22 @@ test.each([0, 404, 409, 502, 503])(
     expect(arrived).toMatchObject([{ ballot: [[2]], round: 'healing.2 1' }]);
   },
 );
+
+test('an answer whose request hangs is sent again', async () => {
+  status = -1;
+  const tab = await openTab();
+  await act(async () => tab.phone.answer([[2]]));
+  status = 204;
+  await wait(10_000);
+  expect([arrived.length, tab.phone.isDelivered]).toEqual([1, true]);
+});
+
+test('an answer from an earlier sitting is not taken for the answer in this one', async () => {
+  const tab = await openTab();
+  await act(async () => tab.phone.answer([[2]]));
+  await steer({ question: { ...question, sitting: 2 }, look: null });
+  expect(tab.phone.given).toBeNull();
+});
 
 test('an answer is not sent once the vote is over, and is not called delivered', async () => {
   status = 0;

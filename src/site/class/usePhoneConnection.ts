@@ -9,6 +9,7 @@ import {
   parsePhoneDisplayState,
   pollRoundKey,
 } from '../../presenting/sync/class-messages';
+import { deliverVote } from '../../presenting/sync/deliver-vote';
 import type { DisconnectReason, EventStream } from '../../presenting/sync/server-sent-events';
 import { subscribeToSharedEventStream } from '../../presenting/sync/shared-event-stream';
 import { usePhoneStorage } from './usePhoneStorage';
@@ -25,9 +26,6 @@ export interface PhoneConnection {
   readonly isDelivered: boolean;
   readonly answer: (ballot: PollBallot) => void;
 }
-
-/** How long to wait before resending an answer, in milliseconds. */
-const RESEND_AFTER = 1000;
 
 const addressOf = (code: string, route: string): string => new URL(`./class/${code}/${route}`, document.baseURI).href;
 
@@ -64,25 +62,17 @@ export function usePhoneConnection(code: string): PhoneConnection {
   const unsent = question?.isOpen && current?.isDelivered === false ? current : null;
   useEffect(() => {
     if (unsent === null) return;
-    let timer: ReturnType<typeof setTimeout>;
-    let isWanted = true;
-    const send = async () => {
-      const body = JSON.stringify({ phone: name, ballot: unsent.ballot, round: unsent.round });
-      const response = await fetch(addressOf(code, 'vote'), { method: 'POST', body }).catch(() => null);
-      if (response?.ok) {
+    return deliverVote(
+      addressOf(code, 'vote'),
+      { phone: name, ballot: unsent.ballot, round: unsent.round },
+      {
         // Mark the answer as delivered even if the vote has ended, unless a newer answer has replaced it.
-        remember((memory) => (memory.answer === unsent ? { answer: { ...unsent, isDelivered: true } } : {}));
-      } else if (isWanted) {
+        onDelivered: () =>
+          remember((memory) => (memory.answer === unsent ? { answer: { ...unsent, isDelivered: true } } : {})),
         // The class server may think that this phone has left, because another of its tabs was closed.
-        if (response?.status === 409) stream.current?.reconnect();
-        timer = setTimeout(send, RESEND_AFTER);
-      }
-    };
-    send();
-    return () => {
-      isWanted = false;
-      clearTimeout(timer);
-    };
+        onRejected: () => stream.current?.reconnect(),
+      },
+    );
   }, [code, name, unsent, remember]);
 
   return {

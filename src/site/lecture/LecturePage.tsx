@@ -1,5 +1,5 @@
 import '../../presenting/lecture.css';
-import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { findChapter } from '../../content/chapters/catalog';
 import { parseScenarioName } from '../../engine/protocols/scenario-name';
 import { formatLinkTime } from '../../engine/share/link-time-format';
@@ -19,7 +19,7 @@ import {
   useLectureState,
 } from '../../presenting/lecture-hooks';
 import { BROWSER_SERVICES, type LectureEnvironment, LectureSession } from '../../presenting/lecture-session';
-import { usePhoneMirroring } from '../../presenting/phone-mirroring';
+import { exitLectureInClass, usePhoneMirroring } from '../../presenting/phone-mirroring';
 import type { LecturePlan, SlideStep } from '../../presenting/plan/lecture-plan';
 import { loadLecturePlan } from '../../presenting/plan/load-plan';
 import { useLecturerState } from '../../presenting/sync/lecturer-client';
@@ -194,11 +194,20 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
   useLectureKeys(session, isEditing ? allowsNothing : allows, edit, undo);
   usePhoneMirroring(!isPresenter);
   usePollRemoteControl(session);
-  // Mount the warning as soon as a class starts, because its texts couldn't be fetched during an outage.
+  useEffect(
+    () => () => {
+      // An edit or another language also replaces the session, but the lecture goes on.
+      if (!isLecture(currentHash()) && (!isPresenter || session.state().others === 'none')) exitLectureInClass();
+    },
+    [session, isPresenter],
+  );
+  const isAlone = useSyncExternalStore(session.subscribe, () => session.state().others === 'none');
+  // Mount the warning as soon as a class starts, because its texts couldn't be fetched during an outage. The projector
+  // shows it only if there's no presenter view to do so.
   const outage =
-    useLecturerState() === null ? null : (
+    useLecturerState() === null || !(isPresenter || isAlone) ? null : (
       <LoadBoundary>
-        <ClassConnectionWarning />
+        <ClassConnectionWarning isPrivate={isPresenter} />
       </LoadBoundary>
     );
   useWakeLock();
@@ -261,7 +270,7 @@ interface LeaveLinkProps {
  */
 function LeaveLink({ address, onEdit, onUndo }: LeaveLinkProps) {
   const words = useTexts(LECTURE_TEXTS);
-  const { plan, controls } = useLectureSession();
+  const { plan, controls, closePolls } = useLectureSession();
   const { place } = useLectureState();
   const isLight = useAppState(({ settings }) => settings.lightSlides);
   const leave = useLeaveProps(useLectureSession());
@@ -277,7 +286,7 @@ function LeaveLink({ address, onEdit, onUndo }: LeaveLinkProps) {
           {words.edit}
         </button>
       )}
-      <a href={href} {...leave} />
+      <a href={href} onClick={closePolls} {...leave} />
     </div>
   );
 }

@@ -4,10 +4,14 @@ import { commonPhrases } from '../core/common-phrases';
 
 const { server } = commonPhrases;
 
+const answerCount = (count: number): string => (count === 1 ? '1 answer' : `${formatNumber(count)} answers`);
+
 export const classPollTexts = {
   title: 'In class',
   waiting: 'You’ve joined the class. Questions will appear here.',
   own: 'Try it yourself',
+  questionOpen: 'Your instructor has asked a question.',
+  answerNow: 'Answer',
   lost: 'Can’t reach the class server. Trying to reconnect…',
   gone: 'This class has ended. Ask your instructor for the new link.',
   busy: 'The class can’t accept more phones right now. Trying again…',
@@ -25,7 +29,18 @@ export const classPollTexts = {
   },
   notWritten: 'Can’t write to the class file. Save the answers from the “Your class” page before you end the class.',
   surplus: (answers: number, phones: number): string =>
-    `There are more answers (${formatNumber(answers)}) than phones (${formatNumber(phones)}). Either some students have left or someone is voting more than once.`,
+    `This vote has ${formatNumber(answers)} answers, but only about ${formatNumber(phones)} phones seem to be in the room. Someone may be voting more than once.`,
+  /** Texts for a class that holds answers from a trial or an earlier section. */
+  earlier: {
+    held: (answers: number): string =>
+      `This class holds ${answerCount(answers)} from earlier. For another section, or after a trial, start a new class. The link stays the same, and you can still save the earlier answers.`,
+    onSlide: (answers: number): string =>
+      `This class holds ${answerCount(answers)} from earlier. Next starts a new class and opens the vote.`,
+    startNew: 'Start a new class',
+    resume: 'Continue the earlier class',
+    started: (number: number): string =>
+      `Class ${number} has started. The CSV file will also include the answers from before.`,
+  },
   desk: {
     title: 'Your class',
     join: 'Students can scan this code or type the URL.',
@@ -37,7 +52,8 @@ export const classPollTexts = {
           : `${formatNumber(count)} phones connected`,
     begin:
       'Present a lecture in this browser. Whenever you reach a question, you can send it to your students’ phones.',
-    connecting: 'No class is running here yet. Run “raftarium class” and open the instructor link that it prints.',
+    connecting: 'Connecting to the class…',
+    missing: 'No class is running here yet. Run “raftarium class” and open the instructor link that it prints.',
     notOpened: 'Couldn’t load the lecture. Run “raftarium class” again with the lecture’s file.',
     notSaved: 'Couldn’t get the answers from the class server. Try again once it’s back up.',
     lectures: 'Your lectures',
@@ -51,6 +67,7 @@ export const classPollTexts = {
     part: 'Part',
     answer: 'Answer',
     isRight: 'Right',
+    sitting: 'Class',
     yes: 'yes',
     no: 'no',
   },

@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import { classPollStateOf } from './class-poll-state';
+import type { LectureState } from './lecture-session';
+import { type LectureOverlayState, NO_LECTURE_OVERLAYS } from './overlay-state';
+import type { ClassSitting } from './sync/class-messages';
+import type { LecturerState } from './sync/lecturer-client';
+
+const poll = { question: 'q.1', parts: [{ label: '', choices: ['A', 'B'], answer: [1] }] };
+const result = (a: number, b: number) => ({ answered: a + b, phones: 9, tally: [[a, b]] });
+
+const deskOf = (status: ClassSitting['status'], fields: Partial<LecturerState> = {}): LecturerState => ({
+  phones: 2,
+  groups: [],
+  sitting: { number: 1, answers: 3, status },
+  sittingId: 'code.1',
+  votes: { 'q.1': [result(1, 2)] },
+  surplus: null,
+  steering: { question: null, look: null },
+  address: '',
+  isRedisDown: false,
+  trouble: null,
+  outage: null,
+  ...fields,
+});
+
+function sessionOf(fields: Partial<LectureOverlayState>): Parameters<typeof classPollStateOf>[1] {
+  let show = { ...NO_LECTURE_OVERLAYS, sitting: 'code.1', ...fields };
+  return {
+    state: () => ({ show }) as unknown as LectureState,
+    enterSitting: () => undefined,
+    setPoll: (question, phase) => {
+      show = { ...show, polls: { [question]: phase } };
+    },
+    setHands: (question, rounds) => {
+      show = { ...show, hands: { [question]: rounds } };
+    },
+  };
+}
+
+const asked = { polls: { 'q.1': { round: 1, isOpen: false } } };
+const steering = { question: { id: 'q.1', parts: [2], round: 1, isOpen: true, isShown: false }, look: null };
+const closed = { ...steering, question: { ...steering.question, isOpen: false } };
+
+test.each([
+  ['that asked the question', asked, deskOf('running'), false],
+  ['that is reopened at the open question', {}, deskOf('running', { steering }), false],
+  ['that is reopened after a crash', {}, deskOf('resumed'), false],
+  ['that is opened after a trial', {}, deskOf('running'), true],
+  ['that is opened where a trial stopped', {}, deskOf('running', { steering: closed }), true],
+  ['whose results are up as students arrive', asked, deskOf('ended', { steering: closed }), false],
+  ['that was left open for the next section', asked, deskOf('ended'), true],
+  ['that asked it in another class', { ...asked, sitting: 'other.1' }, deskOf('running'), true],
+])('a lecture %s', (_, show, desk, isEarlier) => {
+  expect(classPollStateOf(poll, sessionOf(show), desk)).toMatchObject({
+    isEarlier,
+    phase: { round: isEarlier ? 0 : 1 },
+    rounds: isEarlier ? [] : [[[1, 2]]],
+  });
+});
+
+test('a show of hands replaces the round that an outage interrupted', () => {
+  const session = sessionOf({ polls: { 'q.1': { round: 2, isOpen: true } } });
+  const desk = deskOf('running', { outage: 'away', votes: { 'q.1': [result(1, 2), result(1, 0)] } });
+  classPollStateOf(poll, session, desk).countHands([[4, 5]]);
+  for (const outage of ['away', null] as const) {
+    const { phase, rounds } = classPollStateOf(poll, session, { ...desk, outage });
+    expect([phase.isOpen, rounds]).toEqual([false, [[[1, 2]], [[4, 5]]]]);
+  }
+});
