@@ -350,7 +350,7 @@ export const nonRaftProtocolTexts = {
         ? `${s} ignores what others have accepted and proposes its own value.`
         : `${s} ignores what others have accepted. It has no value of its own, so it proposes nothing.`,
     adoptValue: ({ s, value }) =>
-      `Some server has already accepted ${value}, so ${s} has to propose that value instead of its own.`,
+      `Some server has already accepted ${value}, so ${s} has to propose that value, no matter whose it is.`,
     lead: ({ s }) =>
       `A majority has promised. As long as ${s} is the leader, each value takes one round instead of two.`,
     tooFewAnswered: ({ s }) => `${s} didn’t get enough replies, so it tries again with a higher ballot.`,

@@ -102,7 +102,7 @@ const experiments: Readonly<Record<string, ExperimentTexts>> = {
     about:
       'There’s one server in each of five regions. How long does a write take, depending on where the client and the leader are?',
     finding:
-      'A write goes to the leader and from there to the nearest majority. Virginia is the best location on average. Sydney is the worst, except for clients in Sydney.',
+      'A write goes to the leader and from there to the nearest majority. On average, Virginia is the best location for the leader and Sydney is the worst, but each client does best with the leader in its own region.',
     variants: {
       leader1: 'leader in Virginia',
       leader2: 'leader in São Paulo',
