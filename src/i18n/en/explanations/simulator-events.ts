@@ -70,6 +70,13 @@ const part = (millionths: number): string => (millionths === 0 ? 'none' : format
 const travel = ({ quality: { latency, shape, loss, duplication } }: TransitionFacts): string =>
   `now take ${range(latency)}${shape === 'tail' ? ', and a few take much longer' : ''}. ${capital(part(loss))} are lost, and ${part(duplication)} arrive twice.`;
 
+/** Like `travel`, but as one sentence that mentions only the faults that the network has. */
+function briefTravel({ quality: { latency, loss, duplication } }: TransitionFacts, ifNone?: string): string {
+  const faults = [loss > 0 && `${part(loss)} are lost`, duplication > 0 && `${part(duplication)} arrive twice`];
+  const [last = ifNone, first] = faults.filter(Boolean).reverse();
+  return `now take ${[range(latency), first, last && `and ${last}`].filter(Boolean).join(', ')}`;
+}
+
 const TOO_FEW = 'Fewer than two election timers were running, so nothing changed.';
 
 export const simulatorEventExplanations = {
@@ -170,13 +177,12 @@ export const simulatorEventExplanations = {
   setNetwork: words(
     () => 'What are the network conditions now?',
     (f) => `Messages between servers ${travel(f)}`,
-    ({ quality: { latency, loss } }) => `Messages now take ${range(latency)}, and ${part(loss)} are lost`,
+    (f) => `Messages ${briefTravel(f, 'none are lost or duplicated')}`,
   ),
   setLink: words(
     (f) => `What are the conditions on the link ${ways(f)} now?`,
     (f) => `Messages ${ways(f)} ${travel(f)}`,
-    (f) =>
-      `Messages ${ways(f)} now take ${range(f.quality.latency)}${f.quality.loss > 0 ? `, and ${part(f.quality.loss)} are lost` : ''}`,
+    (f) => `Messages ${ways(f)} ${briefTravel(f)}`,
   ),
   drop: words(
     () => 'What happened to the message?',

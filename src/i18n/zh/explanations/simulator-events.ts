@@ -45,6 +45,11 @@ const range = ({ min, max }: TransitionFacts['latency']): string =>
 const travel = ({ quality: { latency, shape, loss, duplication } }: TransitionFacts): string =>
   `现在需要 ${range(latency)}${shape === 'tail' ? '，少数要久得多' : ''}。丢失 ${formatPercent(loss)}，重复 ${formatPercent(duplication)}。`;
 
+function briefTravel({ quality: { latency, loss, duplication } }: TransitionFacts, ifNone?: string): string {
+  const faults = [loss > 0 && `丢失 ${formatPercent(loss)}`, duplication > 0 && `重复 ${formatPercent(duplication)}`];
+  return [`现在要走 ${range(latency)}`, faults.filter(Boolean).join('，') || ifNone].filter(Boolean).join('，');
+}
+
 const LOST = { cut: '链路切断', loss: '途中丢失', dropped: '人为丢弃', crashed: '接收方已宕机' };
 
 /** Which servers store a write that a client was told is done. Empty if that is unknown, as after a snapshot. */
@@ -159,13 +164,12 @@ export const simulatorEventExplanations: typeof en = {
   setNetwork: words(
     () => '网络现在状况如何？',
     (f) => `节点之间的消息${travel(f)}`,
-    ({ quality: { latency, loss } }) => `消息现在要走 ${range(latency)}，丢失 ${formatPercent(loss)}`,
+    (f) => `消息${briefTravel(f, '不丢失也不重复')}`,
   ),
   setLink: words(
     (f) => `${ways(f)}的链路现在状况如何？`,
     (f) => `${ways(f)}的消息${travel(f)}`,
-    (f) =>
-      `${ways(f)}的消息现在要走 ${range(f.quality.latency)}${f.quality.loss > 0 ? `，丢失 ${formatPercent(f.quality.loss)}` : ''}`,
+    (f) => `${ways(f)}的消息${briefTravel(f)}`,
   ),
   drop: words(
     () => '这条消息怎么了？',

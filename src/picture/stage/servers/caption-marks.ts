@@ -140,7 +140,12 @@ function standingStatements(scene: StageScene, server: ServerView, hasChange: bo
   const vote = !tellsVote ? '' : votedFor !== null ? texts.voted(votedFor) : mayHaveForgotten ? texts.noVote : '';
   // In rows, or when a step asks for its own tallies (`claim`), the tallies already show which half of a joint
   // configuration a server is in.
-  const half = layout.arrangement === 'rows' || scene.subject.claim !== undefined ? null : state.half;
+  // “Crashed” and “in both” would read as one phrase.
+  const isHalfShown =
+    layout.arrangement !== 'rows' &&
+    scene.subject.claim === undefined &&
+    !(status === 'crashed' && state.half === 'both');
+  const half = isHalfShown ? state.half : null;
   const waiting = state.waiting > 0 ? texts.waiting(state.waiting) : null;
   const special = groupsLedBy(scene, id) || (waiting ?? specialStandingText({ ...state, half }, texts) ?? vote);
   const isShownByDisc =

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
+import { decodeRun } from '../../../engine/share/run-link';
 import { frameAt } from '../../../engine/trace/frame-at';
 import type { Frame } from '../../../engine/trace/frame-types';
 import { createTrace, extendTrace } from '../../../engine/trace/trace-operations';
@@ -42,4 +43,16 @@ test('whom the leader counts is part of the picture, though it has yet to hear o
   });
   expect(standings.flat()).toContain('learner');
   expect(standings.flat()).not.toContain('spare');
+});
+
+test('a removed server stays removed, whatever it goes on to do', () => {
+  const run = decodeRun('AcGogo1QYH__9lfh9L0vUMcgnyY');
+  assert(run.ok);
+  const trace = createTrace(run.value);
+  const statusesOf = (id: number) =>
+    Array.from({ length: 300 }, (_, i) => frameAt(trace, 900_000 + i * 5000))
+      .map((frame) => membershipStatusOf(frame.servers[id - 1], currentLeader(frame.servers), frame))
+      .filter((status, i, all) => status !== all[i - 1]);
+  expect(statusesOf(1)).toEqual(['voter', 'leaving', 'removed']);
+  expect(statusesOf(2)).toEqual(['voter', 'removed']);
 });

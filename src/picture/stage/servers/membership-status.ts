@@ -9,9 +9,9 @@ export type ShownConfiguration = ServerView['configuration'];
 /**
  * - voter: is in its own configuration, and no leader's configuration is known to have removed it
  * - learner: is catching up before it can vote, or hasn't heard yet that it can
- * - spare: is in neither its own configuration nor the leader's
- * - leaving: its own log removes it, but it's still a leader or candidate, or the cluster hasn't adopted the change
- * - removed: considers itself a voter, but the leader's configuration, which is at least as new, excludes it
+ * - spare: is in neither its own configuration nor the leader's, and its log doesn't say that it was removed
+ * - leaving: its own log removes it, but it's still the leader, or the cluster hasn't adopted the change
+ * - removed: the leader's configuration or a committed one excludes it, whether or not it has that entry
  */
 export type MembershipStatus = 'voter' | 'learner' | 'spare' | 'leaving' | 'removed';
 
@@ -40,14 +40,38 @@ function hasUnadoptedChange(view: ServerView, leader: ServerView | null, frame: 
     : index > leader.base && entryAtIndex(leader.log, index)?.term !== entry.term;
 }
 
+/** Whether a server's latest configuration entry is the one that removes it. */
+function hasOwnRemoval({ id, log, base, configurationIndex: index }: ServerView, frame: Frame): boolean {
+  const entry = index > base ? entryAtIndex(log, index) : null;
+  const before = entry && configurationBefore(entry, frame.firstVoters);
+  return Boolean(before && isIn(before, id));
+}
+
+/** Whether a committed configuration, at least as new as the server's own, leaves it out. */
+const isLeftOut = ({ id, configurationIndex }: ServerView, { servers }: Frame): boolean => {
+  const newest = servers.reduce((a, b) => (b.configurationIndex > a.configurationIndex ? b : a));
+  return (
+    newest.configurationIndex >= Math.max(1, configurationIndex) &&
+    servers.some(
+      (one) =>
+        one.configurationIndex === newest.configurationIndex &&
+        one.commitIndex >= one.configurationIndex &&
+        !isIn(one.configuration, id),
+    )
+  );
+};
+
 export function membershipStatusOf(view: ServerView, leader: ServerView | null, frame: Frame): MembershipStatus {
   if (view.membership === 'voter') {
-    if (leader === null || leader.id === view.id || isIn(leader.configuration, view.id)) return 'voter';
+    if (leader === null)
+      return isLeftOut(view, frame) && !hasUnadoptedChange(view, leader, frame) ? 'removed' : 'voter';
+    if (leader.id === view.id || isIn(leader.configuration, view.id)) return 'voter';
     const isNews = leader.term >= view.term - 1 && leader.configurationIndex >= view.configurationIndex;
-    return isNews && !hasUnadoptedChange(view, leader, frame) ? 'removed' : 'voter';
+    return (isNews || isLeftOut(view, frame)) && !hasUnadoptedChange(view, leader, frame) ? 'removed' : 'voter';
   }
-  if (view.role !== 'follower' || hasUnadoptedChange(view, leader, frame)) return 'leaving';
-  return leader !== null && isIn(leader.configuration, view.id) ? 'learner' : view.membership;
+  if (view.role === 'leader' || hasUnadoptedChange(view, leader, frame)) return 'leaving';
+  if (leader !== null && isIn(leader.configuration, view.id)) return view.role === 'follower' ? 'learner' : 'leaving';
+  return hasOwnRemoval(view, frame) ? 'removed' : view.role === 'follower' ? view.membership : 'leaving';
 }
 
 /**
