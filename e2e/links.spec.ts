@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { encodeRun } from '../src/engine/share/run-link';
-import { ANY_TEXT, en, inState, matching, serverLabel, startingWith } from '../src/testing/wording';
+import { en, inState, serverLabel, startingWith } from '../src/testing/wording';
 import { chunkNamed, delayRequests } from './chunks.ts';
 import {
   clipboardText,
@@ -159,7 +159,7 @@ test('actions in a run return after another run was opened over it', async ({ pa
   await page.keyboard.press('c');
   await goTo(page, '#scenario=figure-8&t=900');
   await expect(page.getByText(startingWith(en.scenarioNames['figure-8']))).toBeVisible();
-  await expect(page.getByText(matching(en.notices.opened({ name: ANY_TEXT })))).toBeVisible();
+  await expect(page.getByRole('button', { name: en.notices.back })).toBeVisible();
   await page.keyboard.press('Control+z');
   await expect(serverLocator(page, 2)).toHaveAccessibleName(serverLabel(2, 'crashed'));
   await expect(page.getByText(startingWith(en.scenarioNames['figure-8']))).toBeHidden();

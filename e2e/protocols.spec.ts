@@ -6,7 +6,7 @@ import { ANY, ANY_TEXT, describeServer, en, facts, inOrder, matching, startingWi
 import { accessibilityViolations } from './axe';
 import { chunkNamed } from './chunks.ts';
 import { emulateReducedMotion, expect, openPage, presetSettings, runPaletteCommand, test } from './helpers';
-import { clipboardText } from './helpers.ts';
+import { clipboardText, goTo, timeInAddress } from './helpers.ts';
 
 test.use({ drawers: ['timeline'] });
 
@@ -265,7 +265,7 @@ test('the button of a task follows the selection while playback rests', async ({
   await expect(page.getByRole('dialog', { name: en.panels.panels.machine(5) })).toBeVisible();
 });
 
-test('the page says that a promise is broken, also in the branch beside it', async ({ page }) => {
+test('the page says that a promise is broken, also in the run beside it', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#protocol=zab&scenario=nothing-cut&t=5000');
   await expect(page.locator('.slot__broken')).toHaveAccessibleName(
@@ -275,15 +275,10 @@ test('the page says that a promise is broken, also in the branch beside it', asy
   );
   await openPage(page, '#protocol=paxos&scenario=late-proposer&t=400');
   await expect(page.locator('.slot__broken')).toHaveCount(0);
-  await page.keyboard.press('Shift+Y');
-  await page.getByLabel(en.playback.branches.rule, { exact: true }).selectOption('adoptValue');
-  await page.getByRole('button', { name: en.playback.branches.show }).click();
-  await expect(page.locator('.broken-mark')).toHaveText(
-    `${en.protocols.promisesOf.paxos!.agreement!.name} ${en.safety.brokenAt(202_000)}`,
-  );
-  await expect(
-    page.getByRole('region', { name: startingWith(en.playback.branches.without(ANY_TEXT)) }).locator('.broken-mark'),
-  ).toBeVisible();
+  await goTo(page, '#protocol=paxos&scenario=late-proposer&compare=adoptValue');
+  const { name } = en.protocols.promisesOf.paxos!.agreement!;
+  await expect(page.locator('.compare__words')).toContainText([en.dialogs.comparison.spared.holds(name), name]);
+  expect(Math.floor(timeInAddress(page))).toBe(202);
 });
 
 test('the lecture of a run says which rule is off, and what has broken since', async ({ page }) => {

@@ -1,12 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
-import { ANY, ANY_TEXT, en, exactly, facts, matching, serverLabel, startingWith } from '../src/testing/wording';
+import { ANY, ANY_TEXT, en, exactly, facts, matching, startingWith } from '../src/testing/wording';
 import {
   clipboardText,
   displayedTime,
   expect,
   openAt,
-  openPage,
   pageState,
   quietRun,
   runPaletteCommand,
@@ -89,63 +88,6 @@ test('steps, breakpoints and a loop by keyboard', async ({ page }) => {
     await page.keyboard.press('*');
     await expect(page.getByText(startingWith(en.playback.watch.loop(ANY, ANY)))).toBeHidden();
   });
-});
-
-test('a scenario with and without its rule, side by side in step', async ({ page }) => {
-  await openPage(page, '#scenario=figure-8&t=600');
-  await runPaletteCommand(page, en.commands.branches.label);
-  const panel = page.getByRole('dialog', { name: en.panels.panels.branches });
-  await panel.getByRole('combobox', { name: en.playback.branches.rule }).selectOption(en.ruleNames.commitOldTerm);
-  await panel.getByRole('button', { name: en.playback.branches.show }).click();
-  const both = page.getByRole('region', { name: en.playback.beside.region });
-  await expect(both).toContainText(en.playback.beside.first(52_000));
-  await expect(both).toContainText(
-    en.common.labeled(
-      en.branch.name('A'),
-      en.ruleExplanations.holdBackOldTerm.step(facts({ server: 1, index: 1, otherTerm: 1 })),
-    ),
-  );
-  await expect(both).toContainText(en.ruleExplanations.commitByCounting.step(facts({ server: 1, from: 1, index: 1 })));
-  await expect(both).toContainText(en.playback.beside.differ([2, 3, 4, 5]));
-  await expect(both.getByRole('button', { name: serverLabel(5, 'leader') })).toHaveCount(2);
-  await both.getByRole('button', { name: en.playback.beside.go }).click();
-  await expect(both).toContainText(en.playback.beside.differ([1]));
-  await page.keyboard.press('ArrowLeft');
-  await expect(both).toContainText(en.playback.beside.differ([]));
-  const server = both
-    .getByRole('region', { name: en.branch.name('A') })
-    .getByRole('button', { name: /^S3, / })
-    .first();
-  await server.click();
-  await page.getByRole('menuitem', { name: en.commands.inspector.label }).click();
-  await expect(page.getByRole('dialog', { name: en.panels.panels.inspector })).toContainText('S3');
-  await page.keyboard.press('Escape');
-  await server.click();
-  await page.getByRole('menuitem', { name: en.commands.crash.states![0] }).click();
-  await expect(both).toContainText(
-    en.common.labeled(en.branch.name('A'), en.simulatorEventExplanations.crash.step(facts({ server: 3, broken: '' }))),
-  );
-  await page.keyboard.press('Control+z');
-  await both.getByRole('button', { name: en.playback.beside.swap }).click();
-  await expect(both.getByRole('heading')).toHaveText([
-    en.branch.name('A'),
-    startingWith(en.playback.branches.without(ANY_TEXT)),
-  ]);
-  await expect(both.getByRole('region', { name: startingWith(en.playback.branches.without(ANY_TEXT)) })).toHaveClass(
-    /is-on-stage/,
-  );
-
-  await runPaletteCommand(page, en.commands.branches.label);
-  await panel.getByRole('button', { name: startingWith(en.playback.branches.renameOf(ANY_TEXT)) }).click();
-  await page.keyboard.type('Unsafe');
-  await page.keyboard.press('Enter');
-  await expect(panel.getByText('Unsafe', { exact: true }).first()).toBeVisible();
-  await panel.getByRole('button', { name: en.playback.branches.deleteOf('Unsafe') }).click();
-  await panel.getByRole('button', { name: en.app.close }).click();
-  await expect(both).toBeHidden();
-  await page.keyboard.press('Control+z');
-  await runPaletteCommand(page, en.commands.branches.label);
-  await expect(panel.getByText('Unsafe', { exact: true }).first()).toBeVisible();
 });
 
 test('an instant is exported as text, as a standalone picture, and as frames where recording is impossible', async ({

@@ -21,7 +21,7 @@ interface OpenedScenario {
   readonly run: AnyRun;
   /** The moment that the scenario is about, or null if it has none. */
   readonly climax: Microseconds | null;
-  /** When to start watching. Raft's scenarios don't set it. */
+  /** When to start watching. Most of Raft's scenarios don't set it. */
   readonly start?: Microseconds;
   /** The end of the demonstration. */
   readonly until: Microseconds;

@@ -24,6 +24,11 @@ interface Deposing {
   readonly deposed?: ServerId;
 }
 
+interface Preventable {
+  /** The rule to replay the run with, unless an option already keeps elections from disturbing the leader. */
+  readonly replayWith?: 'noPreVote' | 'stickyLeader';
+}
+
 /** The facts for each type of situation that a cluster can be in. */
 interface SituationFacts {
   /** `fallen` is the last leader, if it has crashed or is paused. */
@@ -59,7 +64,7 @@ interface SituationFacts {
   ignored: { readonly servers: readonly ServerId[]; readonly leader: ServerId };
   /** A follower is back from a partition with a higher term, which the leader hasn't heard about yet. */
   returning: { readonly server: ServerId; readonly term: Term; readonly leader: ServerId };
-  disrupted: { readonly server: ServerId; readonly leader: ServerId; readonly remedy?: Action };
+  disrupted: { readonly server: ServerId; readonly leader: ServerId } & Preventable;
   stopped: { readonly server: ServerId; readonly isPaused: boolean };
   back: { readonly servers: readonly ServerId[] };
   /** `servers` is the smallest side of the partition. */
@@ -83,6 +88,8 @@ interface SituationFacts {
     readonly write: string | null;
     readonly server: ServerId;
     readonly status: HostStatus;
+    /** Whether the write is committed, although its client doesn't know that. */
+    readonly isCommitted: boolean;
     readonly remedy?: Action;
   };
   /** `write` was sent before `after`, but comes after it in the log. */
@@ -104,13 +111,13 @@ interface SituationFacts {
   leaderCutOff: { readonly leader: ServerId };
   tooFewUp: { readonly down: number; readonly all: number; readonly isPaused: boolean };
   noMajority: unknown;
-  /** A removed server keeps starting elections, because no leader has told it that it was removed. */
-  removed: { readonly server: ServerId; readonly remedy: Action } & Deposing;
   /**
-   * A server that can send but receives nothing. `remedy` is set unless an option already keeps its elections from
-   * disturbing the leader.
+   * A removed server keeps starting elections, because no leader has told it that it was removed. If it `hasEntry`, it
+   * has the configuration that removes it, but doesn't know that it's committed.
    */
-  deaf: { readonly server: ServerId; readonly remedy?: Action };
+  removed: { readonly server: ServerId; readonly hasEntry: boolean } & Deposing & Preventable;
+  /** A server that can send but receives nothing. */
+  deaf: { readonly server: ServerId } & Preventable;
   /** `unled` is the running server that the broken link cuts off from the leader, or null if there's none. */
   brokenLink: {
     readonly from: ServerId;
@@ -155,7 +162,7 @@ export type SituationOf<Type extends Situation['type']> = Extract<Situation, { t
 export interface SituationText {
   /** The caption. It only describes what's visible, so it stays true with a rule off. */
   readonly says: string;
-  /** The label of the button that fixes the situation. */
+  /** The label of the button that fixes the situation, or of the link that replays the run without it. */
   readonly button?: string;
 }
 
@@ -258,5 +265,6 @@ export type ProposalId =
 export type ProposalTexts = Readonly<
   Record<ProposalId, readonly [line: string, finding: (server: string) => string]>
 > & {
+  readonly rules: string;
   readonly puzzles: string;
 };

@@ -4,6 +4,9 @@ import type { Microseconds } from '../engine/sim';
 import type { AnySafetyMonitor } from '../engine/trace/protocol-kit';
 import { traceObserverAt } from '../engine/trace/trace-operations';
 import type { Trace } from '../engine/trace/trace-types';
+import { violationsOf } from '../engine/trace/trace-violations';
+
+export { violationsOf };
 
 /** The state of the safety properties at a given time. */
 export interface SafetyStatus {
@@ -47,9 +50,4 @@ export function latestViolationOf(all: readonly Violation<string>[], time: Micro
 /** The violation to explain at a given time, which is the latest one so far, or else the first one known to follow. */
 export function violationToExplainAt(trace: Trace, time: Microseconds): Violation<string> | null {
   return latestViolationAt(trace, time) ?? violationsOf(trace)[0] ?? null;
-}
-
-/** The first violation of each property in the simulated part of a run. */
-export function violationsOf({ companion }: Trace): readonly Violation<string>[] {
-  return (companion as AnySafetyMonitor | null)?.violations() ?? [];
 }

@@ -72,13 +72,9 @@ export interface BranchName {
 }
 
 export interface RunBranch extends BranchName, OpenRun {
-  /**
-   * The position of the play head when the branch was saved or left, or 0 for a run that was only added for comparison.
-   */
+  /** The position of the play head when the branch was saved or left. */
   readonly leftAt: Microseconds;
-  /**
-   * How far the branch had been simulated when it was saved or left, or 0 for a run that was only added for comparison.
-   */
+  /** How far the branch had been simulated by then. */
   readonly seen: Microseconds;
 }
 
@@ -147,11 +143,22 @@ export interface ViewState {
    * it or is acting on messages in a paused run.
    */
   readonly task: string | null;
-  /** The ID of the branch shown side by side with the current one, or null. */
-  readonly comparedTo: number | null;
-  /** Whether the two panes are swapped, which keeps each branch in place after the user switches between them. */
-  readonly comparedFirst: boolean;
+  readonly comparison: Comparison | null;
 }
+
+/** What's shown beside the reader's run: the same run with one rule switched, or the branch with this ID. */
+export type ComparedWith =
+  | { readonly rule: string; readonly branch?: never }
+  | { readonly branch: number; readonly rule?: never };
+
+export type Comparison = ComparedWith & {
+  /** The reader's run when the comparison opened. What they've done since then applies to both sides. */
+  readonly run: AnyRun;
+  /** Where closing returns to if the reader hasn't acted, or null if they arrived by a link. */
+  readonly leftAt: Microseconds | null;
+  /** Whether the difference between the runs has yet to be played. */
+  readonly isNew: boolean;
+};
 
 /** The large views beside the stage. Only one is open at a time, and links include it. */
 export type SideView = 'diagram' | 'algorithm';
@@ -255,7 +262,7 @@ export type NoticeContent =
   | { readonly type: 'offerPlay' };
 
 /** The part of a link that is invalid. */
-export type InvalidLinkPart = 'link' | 'run' | 'time' | 'servers' | 'seed' | 'scenario';
+export type InvalidLinkPart = 'link' | 'run' | 'time' | 'servers' | 'seed' | 'scenario' | 'compare';
 
 /** Forward or backward in time. */
 export type TimeDirection = -1 | 1;
@@ -302,6 +309,6 @@ export const DEFAULT_BREAKPOINTS: readonly Breakpoint[] = [{ type: 'violation' }
 export const canShowAlgorithm = ({ session: { trace } }: AppState): boolean =>
   trace.kit.hasListing === true && trace.source.origin === null;
 
-/** Whether a branch is shown for comparison and still exists. */
-export const isComparingBranches = ({ view, session }: AppState): boolean =>
-  view.sideView === null && session.branches.some(({ id }) => id === view.comparedTo);
+/** Whether two runs are side by side. Undo can take away the branch that was being compared. */
+export const isComparing = ({ view: { comparison }, session }: AppState): boolean =>
+  comparison !== null && (comparison.rule !== undefined || session.branches.some(({ id }) => id === comparison.branch));

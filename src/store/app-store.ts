@@ -4,6 +4,7 @@ import { clusterAt, isImportedRecording } from '../engine/trace/trace-operations
 import { safetyStatusAt, violationToExplainAt } from '../steps/safety-status';
 import type {
   AppState,
+  ComparedWith,
   NoticeContent,
   PanelId,
   StageSelection,
@@ -12,6 +13,7 @@ import type {
   ViewState,
 } from './app-state';
 import * as branches from './branch-actions';
+import * as comparison from './comparison-actions';
 import type { StoreEnvironment } from './environment-types';
 import { createNewClusterRun, SERVER_COUNT_RANGE } from './new-cluster-run';
 import type { FrameListener, FramePublisher } from './playback/frame-publisher';
@@ -115,18 +117,25 @@ const COMMANDS = {
   restoreBranches: branches.restoreBranches,
   renameBranch: branches.renameBranch,
   deleteBranch: branches.deleteBranch,
-  compareWith: branches.compareWithBranch,
-  compareWithRun: branches.compareWithRun,
+  compareWith: (core: StoreInternals, other: ComparedWith) =>
+    comparison.openComparison(core, other, core.playhead.time),
+  playDifference: comparison.playDifference,
+  closeComparison: comparison.closeComparison,
+  keepOtherRun: comparison.keepOtherRun,
   /** The URL hash for this run at the play head. Rejects for a recording, or if the link codec can't be loaded. */
   link: async (core: StoreInternals) => {
     if (isImportedRecording(core.playhead.trace)) throw new Error('a recording has no link');
     return runAddressAt(core, core.playhead.time, await loadLinkCodec(core));
   },
-  /** A synchronous `link`. Returns null before the codec is loaded, and for recordings, which have no link. */
-  address: (core: StoreInternals) =>
+  /**
+   * A synchronous `link`. Returns null before the codec is loaded, and for recordings, which have no link.
+   *
+   * @param compare a rule, for a link that plays the run beside the same run with that rule switched
+   */
+  address: (core: StoreInternals, compare?: string) =>
     core.links === null || isImportedRecording(core.playhead.trace)
       ? null
-      : runAddressAt(core, core.playhead.time, core.links),
+      : runAddressAt(core, core.playhead.time, core.links, compare),
 
   select: (core: StoreInternals, selection: StageSelection | null) => patchAppState(core, 'view', { selection }),
   /** A selection made by the reader. Selecting a message pauses playback to leave time to act before it arrives. */
@@ -145,7 +154,7 @@ const COMMANDS = {
   showSideView: (core: StoreInternals, sideView: ViewState['sideView']) => {
     // Nobody can read code at the speed at which it runs.
     if (sideView === 'algorithm') playback.pause(core);
-    patchAppState(core, 'view', { sideView });
+    patchAppState(core, 'view', sideView === null ? { sideView } : { sideView, comparison: null });
     syncAddressBar(core);
   },
   lightLine: (core: StoreInternals, line: ViewState['line']) => {

@@ -1,8 +1,7 @@
 /** Saving, naming and deleting branches. Each change can be undone. */
-import type { AnyRun } from '../engine/sim';
-import { newlyOpened, type RunBranch, type SavedBranches } from './app-state';
+import type { SavedBranches } from './app-state';
 import { changeSession, nextBranchName, sessionWithRunAsBranch } from './session-actions';
-import { patchAppState, type StoreInternals, showNotice, syncAddressBar } from './store-internals';
+import { patchAppState, type StoreInternals, showNotice } from './store-internals';
 
 /** The longest title, in characters. */
 const TITLE_MAX = 60;
@@ -22,27 +21,6 @@ export function restoreBranches(core: StoreInternals, { branches, current }: Sav
   if (current === null) patchAppState(core, 'session', { current: nextBranchName(core) });
 }
 
-/** Adds another run as a branch and shows it beside the current one. */
-export function compareWithRun(core: StoreInternals, run: AnyRun, title: string, scenario: string | null = null): void {
-  const { session } = core.state.getState();
-  const current = session.current ?? nextBranchName(core);
-  const branch: RunBranch = {
-    ...nextBranchName(core),
-    title: title.slice(0, TITLE_MAX),
-    ...newlyOpened(run, scenario),
-    leftAt: 0,
-    seen: 0,
-  };
-  changeSession(core, { branches: [...session.branches, branch], current });
-  compareWithBranch(core, branch.id);
-}
-
-/** Shows a branch side by side with the current run. Null ends the comparison. */
-export function compareWithBranch(core: StoreInternals, comparedTo: number | null): void {
-  patchAppState(core, 'view', { comparedTo, comparedFirst: false, sideView: null });
-  syncAddressBar(core);
-}
-
 /** Sets the title of a branch. With null or an empty title, the branch goes by its letter again. */
 export function renameBranch(core: StoreInternals, id: number, title: string | null): void {
   const { branches } = core.state.getState().session;
@@ -52,10 +30,9 @@ export function renameBranch(core: StoreInternals, id: number, title: string | n
 }
 
 export function deleteBranch(core: StoreInternals, id: number): void {
-  const { session, view } = core.state.getState();
+  const { session } = core.state.getState();
   const gone = session.branches.find((branch) => branch.id === id);
   if (gone === undefined) return;
   changeSession(core, { branches: session.branches.filter((branch) => branch !== gone) });
-  if (view.comparedTo === id) patchAppState(core, 'view', { comparedTo: null });
   showNotice(core, { type: 'branchDeleted', branch: gone });
 }

@@ -223,24 +223,6 @@ describe('branches', () => {
     expect(store.getState().session.branches).toMatchObject([{ title: null }]);
     expect(store.time()).toBe(500 * MS);
   });
-
-  test('shown side by side can be swapped', () => {
-    const { store } = paused(900 * MS);
-    store.compareWithRun(createRaftRun(8, config), 'another');
-    const { current, branches } = store.getState().session;
-    const [other] = branches;
-    expect(store.getState().view.comparedTo).toBe(other.id);
-    store.switchBranch(other.id);
-    const [left] = store.getState().session.branches;
-    expect(left).toMatchObject({ ...current, name: 'A' });
-    expect(store.getState().view).toMatchObject({ comparedTo: left.id, comparedFirst: true });
-    expect(store.time()).toBe(900 * MS);
-    store.seek(500 * MS);
-    store.act({ type: 'crash', server: 1 });
-    expect(store.getState().session.current).toMatchObject({ title: 'another' });
-    store.deleteBranch(left.id);
-    expect(store.getState().view.comparedTo).toBeNull();
-  });
 });
 
 test('the branches of each run are named from A, and go on from their last name after undo', () => {

@@ -183,11 +183,7 @@ export function undo(core: StoreInternals): void {
 
 function restore(core: StoreInternals, last: UndoRecord): void {
   const saved = savedBefore(core, last);
-  const { session, view } = core.state.getState();
-  // Undoing a switch of sides keeps the comparison open.
-  if (session.current?.id !== last.session.current?.id && view.comparedTo === last.session.current?.id)
-    patchAppState(core, 'view', { comparedTo: session.current?.id ?? null, comparedFirst: !view.comparedFirst });
-  else if (last.session.run.config !== session.run.config) resetView(core);
+  if (last.session.run.config !== core.state.getState().session.run.config) resetView(core);
   core.past.pop();
   core.opened = last.opened;
   // Playback that the action started stops when it is undone.
@@ -250,7 +246,7 @@ function takeOut(core: StoreInternals, recorded: AnyRun['actions'][number]): voi
 /** Clears whatever referred to the previous cluster. */
 function resetView(core: StoreInternals): void {
   patchAppState(core, 'playback', { loop: null, climax: null });
-  patchAppState(core, 'view', { selection: null, notice: null, comparedTo: null });
+  patchAppState(core, 'view', { selection: null, notice: null, comparison: null });
 }
 
 /** Pauses and switches to a session without branches. */
@@ -404,28 +400,28 @@ function playUnlessStill(core: StoreInternals): void {
 
 /** Switches to a branch and saves the current run as one. */
 export function switchBranch(core: StoreInternals, id: number): void {
-  const { session } = core.state.getState();
-  const branch = session.branches.find((other) => other.id === id);
+  const branch = core.state.getState().session.branches.find((other) => other.id === id);
   if (branch === undefined) return;
+  openBranch(core, branch);
+  showNotice(core, { type: 'branchOpened', branch });
+}
+
+/** Makes a branch the current run, and returns the branch that the previous run was saved as. */
+export function openBranch(core: StoreInternals, branch: RunBranch): RunBranch {
+  const { session } = core.state.getState();
   pause(core);
   core.past = undoStackWithCurrent(core);
   core.opened = {};
   const left = branchOf(core, session.current);
-  const branches = [...session.branches.filter((other) => other !== branch), left];
-  // If the two branches were side by side, keep them in the same panes and at the same time.
-  const { comparedTo, comparedFirst } = core.state.getState().view;
-  const isCompared = comparedTo === id;
-  const group = isCompared ? Math.min(session.group, branch.run.config.groups ?? 1) : branch.group;
-  const trace = forkTrace(core.playhead.trace, runOfRaftGroup(branch.run, group));
-  const { leftAt } = isCompared ? left : branch;
-  replaceSession(core, { ...openRunOf(branch), group, trace, branches, current: nameOf(branch) }, 0, leftAt);
+  const branches = [...session.branches.filter(({ id }) => id !== branch.id), left];
+  const trace = forkTrace(core.playhead.trace, runOfRaftGroup(branch.run, branch.group));
+  patchAppState(core, 'view', { comparison: null });
+  replaceSession(core, { ...openRunOf(branch), trace, branches, current: nameOf(branch) }, 0, branch.leftAt);
   const climax = scenarioClimaxTime(core);
   if (climax === null) patchAppState(core, 'playback', { climax });
   else pauseAtScenarioClimax(core, climax);
-  // A comparison needs no notice, because it labels the side that the reader controls.
-  if (isCompared) patchAppState(core, 'view', { comparedTo: left.id, comparedFirst: !comparedFirst, notice: null });
-  else showNotice(core, { type: 'branchOpened', branch });
   syncAfterSeek(core);
+  return left;
 }
 
 /**

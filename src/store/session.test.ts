@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { entriesBetween } from '../engine/cluster-model';
 import { createRaftRun, defaultRunConfig } from '../engine/sim';
 import { leadersOf } from '../engine/trace/reach';
-import { withRule } from '../tools/branches/with-rule';
 import type { AppStore } from './app-store';
 import { uiCommandContextOf } from './commands/command-hooks';
 import { dropNextMessage } from './commands/drop-next-message';
@@ -115,32 +114,11 @@ test('Undo restores the client and clears the other cluster’s loop', () => {
   expect([sessionOf(store).client, store.getState().playback.loop]).toEqual([1, null]);
 });
 
-test('a compared scenario keeps its own name, key moment, and groups', () => {
-  const { store } = leaderless({ ...QUIET, groups: 2 });
-  store.showGroup(2);
-  store.compareWithRun(createRaftRun(9), 'Known', 'known');
-  const swap = () => store.switchBranch(sessionOf(store).branches[0].id);
-  swap();
-  expect(store.getState()).toMatchObject({
-    session: { scenario: 'known', group: 1 },
-    playback: { climax: { at: 150_000 } },
-  });
-  swap();
-  expect([sessionOf(store).scenario, store.getState().playback.climax]).toEqual([null, null]);
-});
-
 test('a bookmark doesn’t get the scenario’s caption', () => {
   const { store } = createFakeEnvironment({ hash: '#scenario=known' });
   expect(store.getState().playback.climax?.isAsked).toBe(true);
   store.playIntoClimax(900_000);
   expect(store.getState().playback.climax?.isAsked).toBe(false);
-});
-
-test('a rule that’s off for a comparison stays off after a change of options', () => {
-  const { store } = leaderless();
-  store.act({ type: 'setOptions', options: { ...QUIET.options, preVote: true } });
-  store.openRun(withRule(sessionOf(store).run, 'voteTwice', false), 100_000);
-  expect(store.frame().options).toMatchObject({ preVote: true, off: ['voteTwice'] });
 });
 
 test('dropping a message happens at once or not at all', () => {

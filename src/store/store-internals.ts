@@ -110,8 +110,7 @@ export function createStoreInternals(
         line: null,
         stepPicture: null,
         task: null,
-        comparedTo: null,
-        comparedFirst: false,
+        comparison: null,
       },
       settings: environment.settings.getState(),
     })),
@@ -198,8 +197,17 @@ export function syncStateWithPlayhead(core: StoreInternals): void {
   if (time !== playhead.time || live !== isLive) patchAppState(core, 'playback', { time: playhead.time, live: isLive });
 }
 
-/** The URL hash for the current run at the given time. */
-export function runAddressAt({ state, environment }: StoreInternals, time: Microseconds, links: LinkCodec): string {
+/**
+ * The URL hash for the current run at the given time.
+ *
+ * @param compare a rule to compare the run with. That link has no time, because it plays the difference.
+ */
+export function runAddressAt(
+  { state, environment }: StoreInternals,
+  time: Microseconds,
+  links: LinkCodec,
+  compare?: string,
+): string {
   const { session, view, playback } = state.getState();
   const { run, scenario, group } = session;
   // Name the scenario in the URL only if it's unmodified. Raft scenarios played by a chapter (no `climax`) aren't
@@ -209,10 +217,13 @@ export function runAddressAt({ state, environment }: StoreInternals, time: Micro
   // A branch that's restored after a reload has a copy of the scenario's run.
   const isWhole = original !== undefined && (original === run || links.encodeRun(original) === links.encodeRun(run));
   const line = view.sideView === 'algorithm' && view.line?.at === time ? view.line.id : null;
-  return serializeAddress(run, time, links, {
+  const { comparison } = view;
+  const playsDifference = compare !== undefined || (comparison?.rule !== undefined && comparison.isNew);
+  return serializeAddress(run, playsDifference ? null : time, links, {
     group,
-    sideView: view.sideView,
+    sideView: compare === undefined ? view.sideView : null,
     line,
+    compare: compare ?? comparison?.rule,
     scenario: isWhole ? scenario : null,
   });
 }

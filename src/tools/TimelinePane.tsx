@@ -4,9 +4,8 @@ import { SECOND } from '../engine/sim';
 import { useTexts } from '../i18n';
 import { Timeline } from '../picture/timeline/Timeline';
 import { rateForTimeWindowSpan } from '../picture/timeline/timeline-lanes';
-import { isComparingBranches, useAppState, useAppStore, useViolationToExplain } from '../store';
+import { useAppState, useAppStore, useViolationToExplain } from '../store';
 import { LoadBoundary } from '../store/loading/LoadBoundary';
-import { lazyComponent } from '../store/loading/lazy-component';
 import { useFrameSource } from '../store/playback/frame-source-hooks';
 import { useSize } from '../ui';
 import { usePageLayout } from '../views/layout/layout-hooks';
@@ -27,7 +26,6 @@ interface TimelinePaneProps {
 export function TimelinePane({ low = false, children }: TimelinePaneProps) {
   const texts = useTexts().app;
   const { form } = usePageLayout();
-  const isComparing = useAppState(isComparingBranches);
   if (form === 'narrow') {
     return (
       <section className="time" aria-label={texts.regions.time}>
@@ -45,7 +43,7 @@ export function TimelinePane({ low = false, children }: TimelinePaneProps) {
         <BreakpointBar />
         {children}
       </div>
-      {isComparing ? <CompareTimelines /> : <TimelinePicture compact={low} />}
+      <TimelinePicture compact={low} />
     </section>
   );
 }
@@ -54,12 +52,6 @@ const COMPACT = 64;
 
 /** At automatic speed, the scrubber's range grows with the run, up to ten seconds of virtual time. */
 const SCRUBBER_RATE = rateForTimeWindowSpan(10 * SECOND);
-
-/** The timelines of two branches, one above the other. */
-const CompareTimelines = lazyComponent<object>(
-  async () => (await import('./branches/CompareTimelines')).CompareTimelines,
-  ({ children }) => <div className="time__picture">{children}</div>,
-);
 
 /** The timeline and the scrubber, sized to the available height. With `compact`, only the scrubber is shown. */
 export function TimelinePicture({ compact = false }: { readonly compact?: boolean }) {

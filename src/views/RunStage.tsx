@@ -1,13 +1,12 @@
 import { useState, useSyncExternalStore } from 'react';
 import type { Microseconds } from '../engine/sim';
-import type { Trace } from '../engine/trace/trace-types';
 import { useTexts } from '../i18n';
 import { Stage, type StageProps } from '../picture/stage/Stage';
+import { detailAt } from '../picture/stage/scene/effects';
 import { useAppState, useAppStore } from '../store';
 import { useReducedMotion } from './layout/document-hooks';
 
-interface RunStageProps extends Pick<StageProps, 'view' | 'selection' | 'onSelect' | 'onPoint' | 'onMenu'> {
-  readonly trace: Trace;
+interface RunStageProps extends Omit<StageProps, 'time' | 'texts'> {
   /** The time to show. Defaults to the play head. */
   readonly at?: Microseconds;
   /** An offset that's added to the time, for a run in which everything happens that much later. */
@@ -29,6 +28,7 @@ export function RunStage({ trace, at, shift = 0, view, ...handlers }: RunStagePr
       time={time}
       view={view}
       animation={animation}
+      detail={isPlaying && store.speed() > 0 ? detailAt(trace, time, store.speed()) : 'all'}
       {...handlers}
       texts={useTexts().stage}
       reducedMotion={useReducedMotion()}

@@ -2,6 +2,7 @@
 import type { BOARD_TASKS } from '../engine/board/search/board-tasks';
 import { answerLogQuestions } from '../engine/log-questions';
 import {
+  findNeededRules,
   fuzzUntilViolation,
   guidedViolationSearch,
   measureRuleCost,
@@ -18,6 +19,7 @@ export const WORKER_TASKS = {
   compare: measureRuleCost,
   doTrials: runTrialBatch,
   answerLogQuestions,
+  findNeededRules,
 } as const;
 
 /** The tasks that run user code, which have their own workers. */

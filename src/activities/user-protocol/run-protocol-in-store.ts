@@ -44,7 +44,7 @@ export function runUserProtocolInStore(
    */
   const nextOf = ({ session: { run, branches }, view }: AppState): AnyRun | undefined => {
     const time = store.goal() ?? store.time();
-    const beside = branches.filter(({ id }) => id === view.comparedTo).map((branch) => branch.run);
+    const beside = branches.filter(({ id }) => id === view.comparison?.branch).map((branch) => branch.run);
     return [run, ...beside].find(
       (one) =>
         run.config.code !== undefined &&

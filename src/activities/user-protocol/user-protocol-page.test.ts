@@ -68,7 +68,7 @@ test('a branch beside the run is told as far as the run', async () => {
     return branches.length > 0 ? branches : null;
   });
   store.act({ type: 'crash', server: 3 });
-  store.compareWith(id);
+  store.compareWith({ branch: id });
   store.seek(13_000_000);
   await vi.waitUntil(
     () => {

@@ -63,6 +63,8 @@ function parseSymbols(trimmed: string): Operation | null {
   return read === 'log' ? { type: 'get', key: get[1] } : { type: 'read', key: get[1], mode: read };
 }
 
+export const isReadOperation = ({ type }: Operation): boolean => type === 'get' || type === 'read';
+
 export function formatOperation(operation: Operation): string {
   switch (operation.type) {
     case 'put':

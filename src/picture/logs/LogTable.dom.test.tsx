@@ -272,13 +272,10 @@ test('a run of entries names its term once', () => {
   expect([...tabs].map((tab) => tab.textContent)).toEqual(['T1', 'T4', 'T5', 'T6', 'T7']);
 });
 
-test('differences are outlined as far as a log reaches, and a cut is a line between rows', () => {
+test('a cut is a line between rows', () => {
   const cut = withRecordedAction(trace.run, 800_000, { type: 'isolate', server: 5 });
   const shown = at(cut, 900_000);
-  const { index } = shown.frame.servers[0].log;
-  const differingRanges = [[index, index] as const, [index + 1, index + 2] as const];
-  const box = show(logTable({ ...shown, differingRanges }));
-  expect(box.querySelectorAll('.stage-box.is-named')).toHaveLength(1);
+  const box = show(logTable(shown));
   expect(box.querySelectorAll('.stage-line.is-cut')).toHaveLength(1);
 });
 

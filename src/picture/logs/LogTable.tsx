@@ -31,7 +31,7 @@ import {
 import { durableIndex, type LogTableScene, logTableMarks, pathMark } from './log-table-marks';
 import { type LogScrollState, useLogScroll } from './useLogScroll';
 
-export interface LogTableProps extends Pick<LogTableScene, 'decision' | 'differingRanges' | 'hidesCommits'> {
+export interface LogTableProps extends Pick<LogTableScene, 'decision' | 'hidesCommits'> {
   /** The table renders again for each new frame, so pass one per transition, not one per animation frame. */
   frame: Frame;
   /** Needed to find what is committed, even if no server knows it. */
@@ -45,8 +45,6 @@ export interface LogTableProps extends Pick<LogTableScene, 'decision' | 'differi
   height: number;
   /** The name of the table, if there are several. */
   of?: string;
-  /** Aligns side-by-side tables. `from` is the first index shown, and `last` is the highest index in any table. */
-  together?: { readonly from: number; readonly last: number };
   /** Hides the title, along with its scroll buttons and legend, to save space. */
   compact?: boolean;
 }
@@ -61,10 +59,8 @@ export function LogTable({
   trace,
   selected,
   onSelect,
-  differingRanges,
   hidesCommits,
   of,
-  together,
   compact = false,
   decision,
   ...size
@@ -78,7 +74,7 @@ export function LogTable({
   const width = size.width / zoom;
   const height = size.height / zoom;
   const room = height - (compact ? 0 : TITLE_HEIGHT_PX);
-  const last = Math.max(longestLogIndex(frame), together?.last ?? 0);
+  const last = longestLogIndex(frame);
   const floor = firstShownIndex(frame);
   const used = last + 2 - floor;
   const hasLongNumbers = frame.servers[0].stored !== null;
@@ -91,7 +87,7 @@ export function LogTable({
   // Keep the same object while the sizes are unchanged, so that rows and cells don't re-render.
   const layout = useShallow(logTableLayout)({ ...needs, widest, used });
   const scroll = useLogScroll(table, layout, last, floor);
-  const columns = useColumns(frame, layout, last, floor, scroll.start ?? together?.from ?? null);
+  const columns = useColumns(frame, layout, last, floor, scroll.start ?? null);
   const seen = leaderWhoseIndexesAreShown(frame.servers, selected);
   // Only Raft's leaders have nextIndex and matchIndex.
   const leader = seen?.nextIndex == null ? null : seen;
@@ -169,7 +165,6 @@ export function LogTable({
             leader,
             committed,
             decision,
-            differingRanges,
             hidesCommits,
           }).map((mark) => (
             <MarkView key={mark.key} mark={mark} />

@@ -31,8 +31,6 @@ export interface LogTableScene {
    * there's no such choice, and undefined during playback.
    */
   readonly decision?: DecisionView | null;
-  /** For each server, the first and last index to mark as different from another table. */
-  readonly differingRanges?: readonly (readonly [number, number] | null)[];
 }
 
 const PLAIN = { layer: 0, opacity: 1 };
@@ -50,7 +48,6 @@ export const pathMark = (key: string, look: PathMark['look'], d: string, x = 0, 
 export const logTableMarks = (scene: LogTableScene): Mark[] => [
   ...scene.frame.servers.flatMap((server) => [
     ...cutBelow(scene, server.id),
-    ...differences(scene, server),
     ...(scene.hidesCommits ? [] : commitBars(scene, server)),
     ...unsaved(scene, server),
     ...deleted(scene, server),
@@ -100,11 +97,6 @@ function cutBelow({ frame, layout }: LogTableScene, id: ServerId): Mark[] {
   if (id === frame.servers.length || !arePartitioned(frame.network, id, id + 1)) return [];
   const y = logRowY(layout, id) - (layout.rowPitch - layout.cellHeight) / 2;
   return [pathMark(`cut ${id}`, 'cut', `M22 0H${layout.left + layout.room * layout.pitch - CELL_GAP - 2}`, 0, y)];
-}
-
-function differences(scene: LogTableScene, { id, log }: ServerView): Mark[] {
-  const range = scene.differingRanges?.[id - 1];
-  return range ? outline(scene, 'differs', id, range[0], Math.min(range[1], log.index)) : [];
 }
 
 function pointers({ layout, columns, leader }: LogTableScene, id: ServerId): Mark[] {

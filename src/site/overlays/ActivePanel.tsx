@@ -10,6 +10,7 @@ import { lazyComponent } from '../../store/loading/lazy-component';
 import { BookmarksPanel } from '../../tools/bookmarks/BookmarksPanel';
 import { BranchesPanel } from '../../tools/branches/BranchesPanel';
 import { BreakpointsPanel } from '../../tools/breakpoints/BreakpointsPanel';
+import { RuleThatActed } from '../../tools/compare/RuleThatActed';
 import { ClientPanel } from '../../tools/panels/ClientPanel';
 import { ClockAndDiskPanel } from '../../tools/panels/ClockAndDiskPanel';
 import { GoToTimePanel } from '../../tools/panels/GoToTimePanel';
@@ -27,6 +28,7 @@ import { TimingPanel } from '../../tools/panels/TimingPanel';
 import { TraceFormatPanel } from '../../tools/recording/TraceFormatPanel';
 import { Dialog, PanelBody, SideSheet } from '../../ui';
 import { Inspector } from '../../views/inspector/Inspector';
+import type { AnswerPaneProps } from '../../views/why/AnswerPane';
 import { LazyExplanationPane } from '../../views/why/LazyExplanationPane';
 import { SharePanel } from './SharePanel';
 
@@ -102,7 +104,7 @@ function Content({ panel, onClose }: ContentProps): ReactNode {
         </>
       );
     case 'why':
-      return <LazyAnswerPane />;
+      return <LazyAnswerPane Offer={RuleThatActed} />;
     case 'safety':
       return <SafetyPanel />;
     case 'ask':
@@ -133,7 +135,7 @@ function Content({ panel, onClose }: ContentProps): ReactNode {
     case 'scenarios':
       return <ScenariosPanel onClose={onClose} />;
     case 'branches':
-      return <BranchesPanel onClose={onClose} />;
+      return <BranchesPanel />;
     case 'bookmarks':
       return <BookmarksPanel />;
     case 'addToLecture':
@@ -153,7 +155,7 @@ function Content({ panel, onClose }: ContentProps): ReactNode {
   }
 }
 
-const LazyAnswerPane = lazyComponent<object>(
+const LazyAnswerPane = lazyComponent<AnswerPaneProps>(
   async (language) =>
     (await Promise.all([import('../../views/why/AnswerPane'), EXPLANATION_TEXTS.load(language)]))[0].AnswerPane,
 );

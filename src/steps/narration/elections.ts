@@ -1,10 +1,10 @@
 /** Narrates elections, and servers that keep starting them even though a majority can communicate. */
 
 import { isMember, type ServerId, type Term } from '../../engine/cluster-model';
-import { isOptionOn, withOption } from '../../engine/protocols/raft/effective-options';
+import { isOptionOn } from '../../engine/protocols/raft/effective-options';
 import type { RaftOptions } from '../../engine/raft';
 import { isUpToDate } from '../../engine/raft/log';
-import { type Action, isLinkCut, type Microseconds } from '../../engine/sim';
+import { isLinkCut, type Microseconds } from '../../engine/sim';
 import { actionsOfType } from '../../engine/trace/actions-of-type';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, hasMajority, isUp, reachesMajority, talksTo } from '../../engine/trace/reach';
@@ -58,11 +58,6 @@ function lastDeposed(trace: Trace, frame: Frame) {
 export const troublemaker = (trace: Trace, frame: Frame): SituationOf<'removed' | 'deaf'> | null =>
   removedServer(trace, frame) ?? deafServer(frame);
 
-const turnOn = ({ options }: Frame, option: 'preVote' | 'stickyLeader'): Action => ({
-  type: 'setOptions',
-  options: withOption(options as RaftOptions, option, true),
-});
-
 const protectsLeader = ({ options }: Frame): boolean => Boolean(options.preVote || options.stickyLeader);
 
 const isHeard = ({ servers, network }: Frame, { id }: ServerView): boolean =>
@@ -78,15 +73,22 @@ function removedServer(trace: Trace, frame: Frame): SituationOf<'removed'> | nul
       isUp(one) &&
       one.role !== 'leader' &&
       isHeard(frame, one) &&
-      isMember(one.configuration, one.id) &&
-      one.configurationIndex < newest.configurationIndex &&
+      (isMember(one.configuration, one.id)
+        ? one.configurationIndex < newest.configurationIndex
+        : one.commitIndex < one.configurationIndex) &&
       !isMember(newest.configuration, one.id) &&
       trace.spans[one.id - 1].some(({ role, from }) => role === 'candidate' && from > change.at && from <= frame.time),
   );
   if (removed === undefined) return null;
   const last = lastDeposed(trace, frame);
   const deposed = last?.by === removed.id ? last.leader : undefined;
-  return { type: 'removed', server: removed.id, deposed, remedy: turnOn(frame, 'stickyLeader') };
+  return {
+    type: 'removed',
+    server: removed.id,
+    deposed,
+    hasEntry: !isMember(removed.configuration, removed.id),
+    replayWith: 'stickyLeader',
+  };
 }
 
 function deafServer(frame: Frame): SituationOf<'deaf'> | null {
@@ -99,7 +101,7 @@ function deafServer(frame: Frame): SituationOf<'deaf'> | null {
       up.every((other) => other === one || isLinkCut(frame.network, other.id, one.id)),
   );
   if (deaf === undefined) return null;
-  return { type: 'deaf', server: deaf.id, remedy: protectsLeader(frame) ? undefined : turnOn(frame, 'preVote') };
+  return { type: 'deaf', server: deaf.id, replayWith: protectsLeader(frame) ? undefined : 'noPreVote' };
 }
 
 /** Whether a candidate's votes so far, plus any it could get from servers that pass `mayVote`, make a majority. */
@@ -217,8 +219,8 @@ export function disruption(trace: Trace, frame: Frame, before: Frame): Situation
   const server = back.find((id) => id === last?.by);
   if (server === undefined || last?.leader !== leader.id) return null;
   const isSameReign = lastReigns(trace, frame)[0].term === leader.term;
-  const remedy = isOptionOn(frame.options as RaftOptions, 'preVote') ? undefined : turnOn(frame, 'preVote');
-  return isSameReign ? { type: 'disrupted', server, leader: leader.id, decidedAt: last.at, remedy } : null;
+  const replayWith = isOptionOn(frame.options as RaftOptions, 'preVote') ? undefined : 'noPreVote';
+  return isSameReign ? { type: 'disrupted', server, leader: leader.id, decidedAt: last.at, replayWith } : null;
 }
 
 /**

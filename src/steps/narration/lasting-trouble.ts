@@ -148,7 +148,7 @@ function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Trouble |
       return { type: 'trouble', cause: 'rareHeartbeats', timing };
     if (leader === undefined && loss >= LOSS.harmful) return { type: 'trouble', cause: 'heavyLoss', loss };
     const culprit = troublemaker(trace, frame);
-    if (culprit?.type === 'deaf' && culprit.remedy !== undefined) return culprit;
+    if (culprit?.type === 'deaf' && culprit.replayWith !== undefined) return culprit;
   }
   if (leader !== undefined || timing.electionMax - timing.electionMin > roundTrip) return null;
   const isTied = usual.type === 'splitVote' || (usual.type === 'election' && usual.isAfterTie);

@@ -10,6 +10,8 @@ export interface NarratedSituation extends SituationText {
   readonly decidedAt?: Microseconds | undefined;
   /** The action that the sentence's button performs. */
   readonly remedy?: Action;
+  /** The rule that the sentence's link replays the run with. */
+  readonly replayWith?: string;
 }
 
 /** Shortens a write to `x` to its quoted value, for a picture that shows values without their key. */

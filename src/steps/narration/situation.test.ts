@@ -233,7 +233,9 @@ test('a sixth server waits, joins and has joined', () => {
 
 test.each([
   ['AQDQUqjHG_qB4H5H', 6000, { type: 'removed', server: 5 }],
-  ['AQDQsPMx_DXMF5onNk5wgCLz', 4000, { type: 'deaf', server: 2, remedy: expect.anything() }],
+  ['AcGogo1QYH__9lfh9L0vUMcgnyY', 1400, { type: 'removed', server: 2, hasEntry: true, replayWith: 'stickyLeader' }],
+  ['Ae8wSIHQyGnKI8WcBqAUBPxdcBqBmT4Gtr_GAoi2q38YCOEJngYW18jB2g', 1348, { type: 'unanswered', isCommitted: true }],
+  ['AQDQsPMx_DXMF5onNk5wgCLz', 4000, { type: 'deaf', server: 2, replayWith: 'noPreVote' }],
   ['Af1Y4eeRFFgAAEgKKpIgI0kUBKt2gKV3ggEQAmBnkw', 3075, { type: 'staleCandidate', server: 1, term: 2 }],
   ['AUBWUHSCjFG_FMf8AFBQ', 1771, { type: 'election', isAfterTie: true, candidates: [4, 5], term: 3 }],
   // A waiting client, an earlier write, or a setting must not hide what happened to the leader.

@@ -140,7 +140,7 @@ describe('the checks can fail', () => {
     [
       'waitsForItsTimer',
       350,
-      { type: 'unanswered', write: 'x←2', server: 2, status: 'up' },
+      { type: 'unanswered', isCommitted: false, write: 'x←2', server: 2, status: 'up' },
       'it last tried this server',
     ],
     [

@@ -1,7 +1,7 @@
 /** Finds what to narrate about writes: the progress of the reader's requests, and entries that were lost. */
 import { type Entry, entriesBetween, type Log, type Operation, type ServerId } from '../../engine/cluster-model';
 import { type Action, allMessagesInFlight, type Microseconds } from '../../engine/sim';
-import { formatOperation } from '../../engine/sim/operation-text';
+import { formatOperation, isReadOperation } from '../../engine/sim/operation-text';
 import { actionsOfType } from '../../engine/trace/actions-of-type';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { logIndexOfOperation } from '../../engine/trace/operation-index';
@@ -54,15 +54,13 @@ export function latestRequest(trace: Trace, { time, clients }: Frame) {
     operation,
     client: asked.client,
     serial: asked.serial,
-    write: isRead(operation) ? null : formatOperation(operation),
+    write: isReadOperation(operation) ? null : formatOperation(operation),
     open: pending.find(isIt),
     done: recent.find(isIt),
     isLastAction:
       request === trace.run.actions.findLast(({ at, action }) => at <= time && !HELPING.includes(action.type)),
   };
 }
-
-const isRead = ({ type }: Operation): boolean => type === 'get' || type === 'read';
 
 /** When a leader committed the entry at an index, if it did so in this period. */
 const commitOf = (trace: Trace, leader: ServerId, index: number, since: Microseconds, time: Microseconds) =>
@@ -120,7 +118,9 @@ export function openRequest(trace: Trace, frame: Frame): Situation | null {
   if (frame.clients[client - 1].serial > open.serial || frame.clients[client - 1].crashed) return null;
   const { id: server, role, status } = frame.servers[open.target - 1];
   if (role === 'leader' && status === 'up') return null;
-  const waiting = { type: 'unanswered', write, server, status } as const;
+  const isCommitted =
+    write !== null && committedEntries(trace, frame).some((log) => logIndexOfOperation(log, client, open.serial) > 0);
+  const waiting = { type: 'unanswered', write, server, status, isCommitted } as const;
   if (!open.once && !(open.pinned && status !== 'up')) return waiting;
   const leader = ableLeaderOf(frame);
   return leader === undefined ? null : { ...waiting, remedy: { type: 'retryRequest', client, to: leader.id } };
@@ -134,7 +134,7 @@ export function lateWrite({ clients, servers }: Frame, since: Microseconds): Sit
   for (const { id, recent } of clients) {
     const writes = recent
       .map((one) => ({ ...one, operation: one.operation as Operation }))
-      .filter(({ status, operation }) => status === 'ok' && !isRead(operation))
+      .filter(({ status, operation }) => status === 'ok' && !isReadOperation(operation))
       .sort((a, b) => a.index - b.index);
     const late = writes.at(-1);
     const overtaker = writes.findLast(
@@ -206,7 +206,8 @@ export function lostWrite(trace: Trace, frame: Frame, since: Microseconds): Situ
   const copies = overwrittenSince(trace, since, frame.time).flatMap(({ entry, term, at }) => {
     const { command, index } = entry;
     const [author, by] = [entry.term, term].map((one) => leaderOfTerm(trace, one));
-    if (command.type !== 'client' || isRead(command.operation) || author === undefined || by === undefined) return [];
+    if (command.type !== 'client' || isReadOperation(command.operation) || author === undefined || by === undefined)
+      return [];
     const rulesOut = (last: Entry) => !holds(last, entry) && (last.index >= index || last.term > entry.term);
     if (holds(frame.servers[author - 1].log, entry) || !committedEntries(trace, frame).some(rulesOut)) return [];
     const { client, serial } = command;

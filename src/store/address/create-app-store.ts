@@ -1,17 +1,20 @@
 import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
+import { canSwitchRule } from '../../engine/protocols/rule-state';
 import { parseScenarioName } from '../../engine/protocols/scenario-name';
 import type { AnyRun, Microseconds } from '../../engine/sim';
+import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { errorResult } from '../../engine/utils';
 import { canShowAlgorithm } from '../app-state';
 import { type AppStore, createAppStoreWithEnvironment } from '../app-store';
+import { openComparison } from '../comparison-actions';
 import type { ResolvedScenario, StoreEnvironment } from '../environment-types';
-import { pause, pauseAtScenarioClimax, playIntoClimax } from '../playback/playback';
+import { pause, pauseAtScenarioClimax, playIntoClimax, seek } from '../playback/playback';
 import { movePlayheadTo } from '../playback/playhead';
 import { showRaftGroup } from '../raft-groups';
 import { ALGORITHM_ADDRESS, SANDBOX_ADDRESS } from '../route';
 import { openNewCluster, replaceRun } from '../session-actions';
 import { patchAppState, type StoreInternals, showNotice, syncAddressBar, syncAfterSeek } from '../store-internals';
-import { parseAddress, protocolForNewCluster, sideViewOf } from './parse-address';
+import { comparisonOf, parseAddress, protocolForNewCluster, sideViewOf } from './parse-address';
 
 /** Creates a store that opens the current URL and follows hash changes. An empty hash starts a new cluster. */
 export const createAppStore = (environment: StoreEnvironment): AppStore =>
@@ -40,6 +43,8 @@ function openAddress(core: StoreInternals): void {
   const kept = state.view.sideView === 'algorithm' ? 'algorithm' : null;
   patchAppState(core, 'view', { sideView: sideViewOf(hash) ?? kept });
   const address = parseAddress(hash, core.links ?? MISSING_LINK_CODEC);
+  const compared = comparisonOf(hash);
+  const [left, leftAt] = [state.session.run, core.playhead.time];
   switch (address.type) {
     case 'none':
       openNewCluster(core, 5, null, { protocol: DEFAULT_PROTOCOL });
@@ -53,9 +58,11 @@ function openAddress(core: StoreInternals): void {
       const line = /&line=(\w+)/.exec(hash)?.[1];
       patchAppState(core, 'view', { line: line === undefined ? null : { id: line, at: time } });
       const found = scenario === null ? null : core.environment.findScenario(scenario);
-      if (found !== null && core.links?.encodeRun(found.run) === core.links?.encodeRun(run)) {
-        openScenario(core, found, time, scenario);
-      } else replaceRun(core, run, time);
+      const isScenario = found !== null && core.links?.encodeRun(found.run) === core.links?.encodeRun(run);
+      if (isOpen(core, run) && (!isScenario || state.session.scenario === (found.id ?? scenario)))
+        returnTo(core, compared?.hasTime === false ? leftAt : time);
+      else if (isScenario) openScenario(core, found, time, scenario);
+      else replaceRun(core, run, time);
       showRaftGroup(core, group);
       break;
     }
@@ -74,20 +81,40 @@ function openAddress(core: StoreInternals): void {
         showNotice(core, { type: 'badLink', part: 'scenario', error: null });
         return;
       }
-      openScenario(core, found, address.time, address.id);
+      const isReturn = address.time !== null || compared !== null;
+      if (isReturn && state.session.scenario !== null && isOpen(core, found.run))
+        returnTo(core, address.time ?? leftAt);
+      else openScenario(core, found, address.time, address.id);
       break;
     }
   }
   regainBranches(core);
+  const { run } = core.state.getState().session;
   if (address.fault !== null) showNotice(core, { type: 'badLink', ...address.fault });
+  else if (compared === null) return;
+  else if (!canSwitchRule(run, compared.rule)) showNotice(core, { type: 'badLink', part: 'compare', error: null });
+  else openComparison(core, { rule: compared.rule }, run === left ? leftAt : null, !compared.hasTime);
+}
+
+/** Whether a link's run is the one that's open. */
+function isOpen({ links, state }: StoreInternals, run: AnyRun): boolean {
+  const { session } = state.getState();
+  if (links === null || session.revision === 0 || isImportedRecording(session.trace)) return false;
+  return links.encodeRun(run) === links.encodeRun(session.run);
+}
+
+/** Goes to a time in the open run, which keeps its branches and its undo history. */
+function returnTo(core: StoreInternals, time: Microseconds): void {
+  core.playRequest = null;
+  patchAppState(core, 'view', { comparison: null, notice: null });
+  pause(core);
+  seek(core, time);
 }
 
 /** Restores a run's branches after the browser's Back button is used, because the URL doesn't contain them. */
 function regainBranches(core: StoreInternals): void {
-  const { links, past, state } = core;
-  const isOpen = (run: AnyRun) =>
-    links !== null && links.encodeRun(run) === links.encodeRun(state.getState().session.run);
-  const left = past.findLast(({ session }) => session.branches.length > 0 && isOpen(session.run))?.session;
+  if (core.state.getState().session.current !== null) return;
+  const left = core.past.findLast(({ session }) => session.branches.length > 0 && isOpen(core, session.run))?.session;
   if (left !== undefined) patchAppState(core, 'session', { branches: left.branches, current: left.current });
 }
 

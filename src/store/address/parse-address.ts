@@ -56,9 +56,11 @@ const LENGTH_MAX = RUN_LIMITS.link + 1000;
 
 const SEEDS = 2 ** 32;
 
+/** Email clients often include trailing punctuation in a link. */
+const fieldsTextOf = (hash: string): string => hash.replace(/^#/, '').replace(/[>)\].,;:!?]{1,4}$/, '');
+
 export function parseAddress(hash: string, { decodeRun }: Pick<LinkCodec, 'decodeRun'>): Address {
-  // Email clients often include trailing punctuation in a link.
-  const text = hash.replace(/^#/, '').replace(/[>)\].,;:!?]{1,4}$/, '');
+  const text = fieldsTextOf(hash);
   if (text === '') return { type: 'none' };
   if (text.length > LENGTH_MAX) return fresh({ part: 'link', error: null });
   const fields = new URLSearchParams(text);
@@ -94,6 +96,13 @@ export const protocolForNewCluster = (named: string): string =>
 
 export const sideViewOf = (hash: string): SideView | null =>
   hash === ALGORITHM_ADDRESS ? 'algorithm' : ((/&view=(diagram|algorithm)(?:&|$)/.exec(hash)?.[1] as SideView) ?? null);
+
+/** The rule that a link compares its run with, or null. Without a time, the link plays the difference. */
+export function comparisonOf(hash: string): { readonly rule: string; readonly hasTime: boolean } | null {
+  const fields = new URLSearchParams(fieldsTextOf(hash));
+  const rule = fields.get('compare');
+  return rule === null ? null : { rule, hasTime: fields.has('t') };
+}
 
 function readFresh(
   protocol: string,

@@ -10,22 +10,24 @@ interface AddressOptions {
   /** The ID of the line to highlight in the Algorithm pane. */
   readonly line?: string | null;
   readonly scenario?: string | null;
+  /** The rule that's switched in the run beside this one. */
+  readonly compare?: string;
 }
 
 /** Builds the URL hash for a moment in a run. A non-Raft scenario is identified by its name alone. */
 export function serializeAddress(
   run: AnyRun,
-  time: Microseconds,
+  time: Microseconds | null,
   { encodeRun }: Pick<LinkCodec, 'encodeRun'>,
-  { group = 1, sideView = null, line = null, scenario = null }: AddressOptions = {},
+  { group = 1, sideView = null, line = null, scenario = null, compare }: AddressOptions = {},
 ): string {
   const view = sideView === null ? '' : `&view=${sideView}${line === null ? '' : `&line=${line}`}`;
-  if (run.protocol !== undefined && scenario !== null) {
-    const at = `&t=${formatLinkTime(time)}${view}`;
-    return `#protocol=${run.protocol}&scenario=${parseScenarioName(scenario).scenario}${at}`;
-  }
+  const beside = compare === undefined ? view : `&compare=${compare}`;
+  const at = time === null ? '' : `&t=${formatLinkTime(time)}`;
+  if (run.protocol !== undefined && scenario !== null)
+    return `#protocol=${run.protocol}&scenario=${parseScenarioName(scenario).scenario}${at}${beside}`;
   const name = scenario === null ? '' : `&scenario=${scenario}`;
   const protocol = run.protocol === undefined ? '' : `protocol=${run.protocol}&`;
   const shown = group > 1 ? `&g=${group}` : '';
-  return `#${protocol}run=${encodeRun(run)}&t=${formatLinkTime(time)}${name}${shown}${view}`;
+  return `#${protocol}run=${encodeRun(run)}${at}${name}${shown}${beside}`;
 }

@@ -110,7 +110,9 @@ function advance(core: StoreInternals, elapsed: number, usual: number): void {
 function playRequestToClimax({ state, playhead, playRequest }: StoreInternals): PlayRequest | null {
   const { climax, loop } = state.getState().playback;
   if (climax === null || loop?.to != null || playhead.time >= climax.at) return null;
-  if (playRequest !== null && playRequest.until <= climax.at && playRequest.applies?.() !== false) return null;
+  // A comparison plays past the scenario's key moment, to its own.
+  const endsFirst = state.getState().view.comparison !== null || (playRequest?.until ?? 0) <= climax.at;
+  if (playRequest !== null && endsFirst && playRequest.applies?.() !== false) return null;
   // Don't stop at a violation on the way to a scenario's climax, because its caption explains the violation.
   return { until: climax.at, passesViolations: !climax.hasTriedSuggestion };
 }

@@ -347,10 +347,11 @@ const SITUATIONS: { readonly [Type in Situation['type']]: (facts: Of<Type>, past
     );
     return { 'this server committed it': entries.length > 0, 'a majority stores it': !isByRules || isStored };
   },
-  unanswered: ({ write, server, status, remedy }, past) => {
+  unanswered: ({ write, server, status, isCommitted, remedy }, past) => {
     const request = requestOf(past, write);
     return {
       'the client is still waiting': request !== undefined && request.returned === undefined,
+      'the write is committed': !isCommitted || committedIn(past).some(({ command }) => textOf(command) === write),
       'it last tried this server': receiversOf(past, request).at(-1) === server,
       'which can’t help': serverOf(past, server).status === status && !leads(past, server),
       'the button sends it to a leader': remedy === undefined || ('to' in remedy && isBacked(past.now, remedy.to ?? 0)),
@@ -506,13 +507,17 @@ const SITUATIONS: { readonly [Type in Situation['type']]: (facts: Of<Type>, past
     'the rest aren’t a majority': (all - down) * 2 <= all && nobodyHasQuorum(past),
   }),
   noMajority: (_, past) => ({ 'nobody reaches a majority': nobodyHasQuorum(past) }),
-  removed: ({ server, deposed }, past) => {
+  removed: ({ server, hasEntry, deposed }, past) => {
     const latest = committedIn(past)
       .sort((a, b) => a.index - b.index)
       .findLast(({ command }) => command.type === 'configuration')?.command;
+    const own = serverOf(past, server);
     return {
       'it was removed': latest?.type === 'configuration' && !votersOf(latest.configuration).includes(server),
-      'it doesn’t know': votersOf(serverOf(past, server).configuration).includes(server),
+      'it has the entry or doesn’t, as stated': votersOf(own.configuration).includes(server) !== hasEntry,
+      'it doesn’t know that the entry is committed':
+        !hasEntry ||
+        entriesOf(own.log).some(({ index, command }) => index > own.commitIndex && command.type === 'configuration'),
       'it starts elections': past.steps.some((step) => step.server === server && step.after?.role === 'candidate'),
       'its message made the leader step down': deposed === undefined || hasSteppedDown(past, deposed, server),
     };

@@ -17,6 +17,7 @@ export { situationSentences } from '../../i18n/zh/explanations/situations';
 export { glossaryTexts as glossary } from '../../i18n/zh/faq/glossary';
 export { languageMetadata } from '../../i18n/zh/language-metadata';
 export { nonRaftStageTexts as protocolStage } from '../../i18n/zh/protocols/protocol-stage';
+export { dialogTexts as dialogs } from '../../i18n/zh/sandbox/dialogs';
 export { noticeTexts as notices } from '../../i18n/zh/sandbox/notices';
 export { toolPanelTexts as panels } from '../../i18n/zh/sandbox/panels';
 export { playbackToolTexts as playback } from '../../i18n/zh/sandbox/playback-tools';

@@ -1,19 +1,15 @@
 import './branches.css';
 import { useState } from 'react';
-import { listedScenariosOf, resolveScenarioByName } from '../../content/scenario-registry';
-import { CANCELED_OPTIONS, isOptionOn } from '../../engine/protocols/raft/effective-options';
-import type { RaftOptions } from '../../engine/raft';
 import type { Microseconds } from '../../engine/sim';
-import { type ForkPoint, findForkPoints } from '../../engine/trace/compare-runs';
+import { type ForkPoint, findForkPoints } from '../../engine/trace/fork-points';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
-import { DIALOG_TEXTS, formatInstant, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, SCENARIO_TEXTS, useTexts } from '../../i18n';
-import { type RunBranch, useAppState, useAppStore, useFrameSelector } from '../../store';
-import { Button, FieldGroup, Icon, IconButton, onSingleClick, SelectField } from '../../ui';
+import { formatInstant, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
+import { type RunBranch, useAppState, useAppStore } from '../../store';
+import { Button, Icon, IconButton, onSingleClick } from '../../ui';
 import { useBranchName } from './useBranchName';
-import { withRule } from './with-rule';
 
 /** Shows the tree of branches, and lets the reader switch to, compare, rename, or delete one. */
-export function BranchesPanel({ onClose }: { readonly onClose: () => void }) {
+export function BranchesPanel() {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
   const nameOf = useBranchName();
@@ -38,17 +34,13 @@ export function BranchesPanel({ onClose }: { readonly onClose: () => void }) {
           // List the newest first, because the user just came from there.
           .toReversed()
           .map(({ branch, parts }) => (
-            <BranchItem key={branch.id} branch={branch} parts={parts} onClose={onClose} />
+            <BranchItem key={branch.id} branch={branch} parts={parts} />
           ))}
       </ul>
       {isImportedRecording(trace) ? null : (
-        <>
-          <div className="wrap">
-            <Button onClick={onSingleClick(() => store.branchHere())}>{texts.keep}</Button>
-          </div>
-          {/* Reset the form when the protocol changes, because its rules and scenarios differ. */}
-          <OtherRun key={trace.kit.id} onClose={onClose} />
-        </>
+        <div className="wrap">
+          <Button onClick={onSingleClick(() => store.branchHere())}>{texts.keep}</Button>
+        </div>
       )}
     </div>
   );
@@ -60,10 +52,9 @@ interface BranchItemProps {
   readonly branch: RunBranch;
   /** The time at which the branch diverged from its parent. */
   readonly parts: number;
-  readonly onClose: () => void;
 }
 
-function BranchItem({ branch, parts, onClose }: BranchItemProps) {
+function BranchItem({ branch, parts }: BranchItemProps) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
   const words = useTexts(NOTICE_TEXTS).branches;
@@ -79,13 +70,7 @@ function BranchItem({ branch, parts, onClose }: BranchItemProps) {
         {common.parts([texts.parts(parts), words.actions(branch.run.actions.length)])}
       </span>
       <span className="wrap">
-        <Button
-          aria-label={texts.besideOf(name)}
-          onClick={() => {
-            store.compareWith(branch.id);
-            onClose();
-          }}
-        >
+        <Button aria-label={texts.besideOf(name)} onClick={() => store.compareWith({ branch: branch.id })}>
           {texts.beside}
         </Button>
         <Button aria-label={texts.openOf(name)} onClick={onSingleClick(() => store.switchBranch(branch.id))}>
@@ -183,72 +168,5 @@ function BranchTree({ rows }: { readonly rows: readonly TreeRow[] }) {
         );
       })}
     </svg>
-  );
-}
-
-/** A form for comparing with another run, which is either a scenario or the same actions with one rule toggled. */
-function OtherRun({ onClose }: { readonly onClose: () => void }) {
-  const store = useAppStore();
-  const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
-  const { switches, options } = useTexts(DIALOG_TEXTS);
-  const names: Readonly<Record<string, string>> = useTexts(SCENARIO_TEXTS);
-  const session = useAppState((state) => state.session);
-  const off = useFrameSelector((frame) => frame.options.off);
-  const { id: protocol, switches: rules } = session.trace.kit;
-  const scenarios = listedScenariosOf(protocol).map(({ id }) => ({ value: id, label: names[id] }));
-  const [kind, setKind] = useState<'rule' | 'scenario'>('rule');
-  const [rule, setRule] = useState(rules.find((one) => off.includes(one)) ?? rules[0]);
-  const [scenario, setScenario] = useState(scenarios[0]?.value);
-  // Some protocols, such as a user's own, have no rules to toggle.
-  if (rules.length === 0) return null;
-  const nameOf = (id: string) => {
-    const option = CANCELED_OPTIONS[id]?.[0];
-    return option ? options[option] : switches[id].name;
-  };
-  const show = () => {
-    if (kind === 'rule') {
-      const name = nameOf(rule);
-      const option = CANCELED_OPTIONS[rule]?.[0];
-      const isOff = option ? !isOptionOn(store.frame().options as RaftOptions, option) : off.includes(rule);
-      store.compareWithRun(
-        withRule(session.run, rule, isOff),
-        isOff ? texts.with(name) : texts.without(name),
-        session.scenario,
-      );
-    } else {
-      const found = resolveScenarioByName(scenario);
-      const name = scenarios.find(({ value }) => value === scenario)?.label ?? '';
-      if (found !== null) store.compareWithRun(found.run, name, scenario);
-    }
-    onClose();
-  };
-  return (
-    <FieldGroup label={texts.other}>
-      <SelectField
-        label={texts.other}
-        quiet
-        value={kind}
-        choices={[
-          { value: 'rule', label: texts.otherRule },
-          { value: 'scenario', label: texts.otherScenario },
-        ]}
-        onChange={setKind}
-      />
-      {kind === 'rule' ? (
-        <SelectField
-          label={texts.rule}
-          value={rule}
-          choices={rules.map((value) => ({ value, label: nameOf(value) }))}
-          onChange={setRule}
-        />
-      ) : (
-        <SelectField label={texts.scenario} value={scenario} choices={scenarios} onChange={setScenario} />
-      )}
-      <div className="wrap">
-        <Button variant="primary" onClick={show}>
-          {texts.show}
-        </Button>
-      </div>
-    </FieldGroup>
   );
 }

@@ -7,7 +7,7 @@ import { createLookaheadTrace } from '../../engine/trace/find-transitions';
 import type { Trace } from '../../engine/trace/trace-types';
 import { type Drawing, drawStills } from '../../figure/draw-stills';
 import { formatInstant, formatPercent, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useScenarioName, useTexts } from '../../i18n';
-import { latestViolationOf, useAppState, useAppStore } from '../../store';
+import { isComparing, latestViolationOf, useAppState, useAppStore } from '../../store';
 import { publicPageUrl } from '../../store/address/public-url';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { scenarioAddress } from '../../store/route';
@@ -17,6 +17,7 @@ import { useNarrator } from '../../views/explain/load-narrator';
 import { describeStage } from '../../views/screen-reader/describe-stage';
 import { momentOf, useShownView } from '../../views/screen-reader/shown-view';
 import { useIsScenarioModified } from '../../views/useIsScenarioModified';
+import { ComparisonExport } from '../compare/ComparisonExport';
 import { CopyableText } from './CopyableText';
 import {
   CLIPBOARD_FORMATS,
@@ -39,12 +40,13 @@ interface ExportOptionsProps {
 /** Exports the current moment as a picture, a video, text, an embed, or Markdown. */
 export function ExportOptions({ address }: ExportOptionsProps) {
   const isDiagramOpen = useAppState(({ view }) => view.sideView === 'diagram');
+  const hasComparison = useAppState(isComparing);
   // On a phone, the diagram replaces the stage.
   const hasStage = useShownView().view !== undefined;
   return (
     <>
       {isDiagramOpen && <SequenceOffer />}
-      {(hasStage || !isDiagramOpen) && <Pictures />}
+      {hasComparison ? <ComparisonExport /> : (hasStage || !isDiagramOpen) && <Pictures />}
       {!isDiagramOpen && <SequenceOffer />}
       <TextCopies address={address} />
     </>

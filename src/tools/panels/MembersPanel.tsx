@@ -7,6 +7,7 @@ import { SERVER_COUNT_RANGE, useAppStore, useFrameSelector } from '../../store';
 import { shallowEqual } from '../../store/shallow-equal';
 import { Button, SegmentedControl } from '../../ui';
 import { type MembersPanelState, membersPanelStateOf } from './members-panel-state';
+import { OptionSwitch } from './RaftOptionFields';
 
 type Method = 'single' | 'joint';
 
@@ -52,6 +53,12 @@ export function MembersPanel() {
           />
         ))}
       </ul>
+      {current.some((id) => !voters.includes(id)) && (
+        <>
+          <p>{words.disruption}</p>
+          <OptionSwitch name="stickyLeader" />
+        </>
+      )}
       <div className="wrap">
         <Button variant="primary" disabled={leader === 0 || changes === 0 || why !== null} onClick={submit}>
           {words.change}

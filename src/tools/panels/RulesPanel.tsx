@@ -2,6 +2,7 @@ import { useCallback, useState } from 'react';
 import { counterexampleScenarioIdFor } from '../../content/scenario-registry';
 import { LINE_SWITCHES } from '../../engine/listing/line-switches';
 import { CANCELED_OPTIONS, isOptionOn, type OnOffOption } from '../../engine/protocols/raft/effective-options';
+import { isRuleOn, optionOfRule } from '../../engine/protocols/rule-state';
 import type { RaftOptions } from '../../engine/raft';
 import type { Frame } from '../../engine/trace/frame-types';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
@@ -9,9 +10,13 @@ import { canShowAlgorithm, protocolSupportsAction, useAppState, useAppStore, use
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { scenarioAddress } from '../../store/route';
 import { Button, Checkbox, FieldGroup, scrollIntoViewRef } from '../../ui';
+import { ComparisonLink } from '../../views/ComparisonLink';
 import { panelsMentionedIn } from '../../views/panels-mentioned-in-text';
 import { useCurrentClimaxTexts } from '../../views/useCurrentClimaxTexts';
 import { FailureLink } from '../algorithm/FailureLink';
+import { NeededRulesSection } from '../compare/NeededRulesSection';
+import { RuleConsequence } from '../compare/RuleConsequence';
+import { useNeededRules } from '../compare/useNeededRules';
 import type { ViolationSearchProps } from '../violation-search/ViolationSearch';
 import { Fold } from './Fold';
 import { NumericOptions, OptionSwitch, SnapshotOption } from './RaftOptionFields';
@@ -62,20 +67,31 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
   });
   const hasOptions = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setOptions'));
   const asksFor = (name: OnOffOption) => task.toLowerCase().includes(optionWords[name].toLowerCase());
+  const { found, listed } = useListedRules(all);
   const row = (id: string) => {
-    const option = CANCELED_OPTIONS[id]?.[0];
+    const option = optionOfRule(id);
+    const name = option ? optionWords[option] : switches[id].name;
+    const needed = found.phase === 'done' ? found.needed.find(({ rule }) => rule === id) : undefined;
     const toggle = (on: boolean) => leaveOut(all.filter((one) => (one === id ? !on : off.includes(one))));
     return (
       <div key={id} ref={id === first || (option && asksFor(option)) ? scrollIntoViewRef : undefined}>
         {option ? <OptionSwitch name={option} /> : <Rule id={id} on={!off.includes(id)} onChange={toggle} />}
-        <RuleFoot id={id} scenario={counterexampleScenarioIdFor(protocol, id)} onClose={onClose} />
+        {needed ? (
+          <RuleConsequence {...needed} name={name} />
+        ) : (
+          <RuleFoot id={id} name={name} scenario={counterexampleScenarioIdFor(protocol, id)} onClose={onClose} />
+        )}
       </div>
     );
   };
-  const shown = hasOptions ? [...CORE_RULES, ...Object.keys(CANCELED_OPTIONS)] : all;
+  const usual = hasOptions ? [...CORE_RULES, ...Object.keys(CANCELED_OPTIONS)] : all;
+  const shown = [...listed, ...usual];
   return (
     <div className="panel-stack rules">
-      {shown.map(row)}
+      <NeededRulesSection found={found} isEmpty={listed.length === 0}>
+        {listed.map(row)}
+      </NeededRulesSection>
+      {usual.filter((id) => !listed.includes(id)).map(row)}
       {hasOptions && (
         <>
           <SnapshotOption />
@@ -88,7 +104,7 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
             ))}
           </Fold>
           <Fold label={words.moreOptions} open={OTHER_OPTIONS.some(asksFor)}>
-            {OTHER_OPTIONS.map((name) => (
+            {OTHER_OPTIONS.filter((name) => !listed.includes(name)).map((name) => (
               <div key={name} ref={asksFor(name) ? scrollIntoViewRef : undefined}>
                 <OptionSwitch name={name} />
               </div>
@@ -117,6 +133,19 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
+/** The rules that the run depended on. One stays listed after the reader turns it off, so that its switch doesn't move. */
+function useListedRules(all: readonly string[]) {
+  const found = useNeededRules();
+  const [listed, setListed] = useState<readonly string[]>([]);
+  const order = [...CORE_RULES, ...all, 'stickyLeader'];
+  const added = (found.phase === 'done' ? found.needed : [])
+    .map(({ rule }) => rule)
+    .filter((rule) => !listed.includes(rule))
+    .sort((a, b) => order.indexOf(a) - order.indexOf(b));
+  if (added.length > 0) setListed([...listed, ...added]);
+  return { found, listed };
+}
+
 interface RuleProps {
   readonly id: string;
   readonly on: boolean;
@@ -142,14 +171,19 @@ function Rule({ id, on, onChange }: RuleProps) {
 
 interface RuleFootProps {
   readonly id: string;
+  readonly name: string;
   readonly scenario: string | undefined;
   readonly onClose: () => void;
 }
 
-/** A link to the rule's failure story or else its counterexample. A liveness rule can also be measured. */
-function RuleFoot({ id, scenario, onClose }: RuleFootProps) {
-  const { rules: words, switches } = useTexts(DIALOG_TEXTS);
-  const { name } = switches[id];
+/**
+ * A link to the rule's failure story or else its counterexample. A rule that's off can also be compared with having it
+ * on, and a liveness rule can be measured.
+ */
+function RuleFoot({ id, name, scenario, onClose }: RuleFootProps) {
+  const { rules: words, comparison } = useTexts(DIALOG_TEXTS);
+  const { labeled } = useTexts().common;
+  const isOff = useAppState(({ session: { run } }) => !optionOfRule(id) && !isRuleOn(run, id));
   const hasStories = useAppState(canShowAlgorithm);
   const told = Object.values(LINE_SWITCHES)
     .flat()
@@ -162,6 +196,11 @@ function RuleFoot({ id, scenario, onClose }: RuleFootProps) {
         <a href={scenarioAddress(scenario)} aria-label={words.shortestOf(name)} onClick={onClose}>
           {words.seeItBreak}
         </a>
+      )}
+      {isOff && (
+        <ComparisonLink rule={id} aria-label={labeled(comparison.needed.seeWith, name)}>
+          {comparison.needed.seeWith}
+        </ComparisonLink>
       )}
       <RuleCost rule={id} name={name} />
     </div>

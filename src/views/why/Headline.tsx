@@ -5,6 +5,7 @@ import { type HeldSentence, holdSentence } from '../../steps/narration/hold-sent
 import type { NarratedSituation } from '../../steps/narration/narrated-situation';
 import { useAppState, useAppStore, useSettledFrame } from '../../store';
 import { Button } from '../../ui';
+import { ComparisonLink } from '../ComparisonLink';
 import { useSelectedMessage } from '../useSelectedMessage';
 import { ExplanationPane, useMessageNarration } from './ExplanationPane';
 import { useMarkSentence } from './MarkSentence';
@@ -34,7 +35,9 @@ export function Headline({ hasButtons = false, inWords = false, pointed = null }
   if (told === null) return <ExplanationPane brief after={hasButtons && <WhyButton />} />;
   // Without the "Why?" button, the reason for a message is appended to the sentence.
   const ofMessage = message && (isLost ? message.why : pane.before(message.question) + (hasButtons ? '' : message.why));
-  const { says, button, remedy }: Omit<NarratedSituation, 'situation'> = ofMessage ? { says: ofMessage.trim() } : told;
+  const { says, button, remedy, replayWith }: Omit<NarratedSituation, 'situation'> = ofMessage
+    ? { says: ofMessage.trim() }
+    : told;
   const isAnswered = ofMessage ? !isLost && message.why !== '' : hasAnswer(told);
   return (
     <section className="why why--brief" aria-label={regions.why}>
@@ -46,6 +49,11 @@ export function Headline({ hasButtons = false, inWords = false, pointed = null }
           </span>
         )}
         {hasButtons && remedy && <Button onClick={() => store.act(remedy)}>{button}</Button>}
+        {hasButtons && replayWith && (
+          <ComparisonLink className="button button--outline" rule={replayWith}>
+            {button}
+          </ComparisonLink>
+        )}
       </p>
     </section>
   );

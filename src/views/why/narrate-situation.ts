@@ -1,5 +1,6 @@
 /** Describes the cluster's situation, for the headline and for the answer to its "Why?" button. */
 
+import { isRuleOn } from '../../engine/protocols/rule-state';
 import type { AnyTransition } from '../../engine/sim';
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
@@ -53,6 +54,7 @@ export function narrateSituation(trace: Trace, frame: Frame, options: NarrationO
       situation.type === 'trouble'
         ? troubleText(texts.troubles, situation)
         : situationText(texts.situations, inWords ? withWord(situation) : situation, isOwn);
+    const rule = 'replayWith' in situation ? situation.replayWith : undefined;
     return {
       situation,
       says,
@@ -60,6 +62,8 @@ export function narrateSituation(trace: Trace, frame: Frame, options: NarrationO
       decidedAt: 'decidedAt' in situation ? situation.decidedAt : undefined,
       button,
       remedy: 'remedy' in situation ? situation.remedy : undefined,
+      // The link switches the rule, so it would turn off one that a later action turns on.
+      replayWith: rule !== undefined && !isRuleOn(trace.run, rule) ? rule : undefined,
     };
   };
   const told = tell(frame);

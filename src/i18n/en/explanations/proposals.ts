@@ -34,5 +34,6 @@ export const proposalTexts: ProposalTexts = {
     'Try crashing every server after a write',
     () => 'Every server crashed, but the committed write survived on disk.',
   ],
+  rules: 'Which rules did this run need?',
   puzzles: 'Try breaking Raft yourself in the puzzles',
 };

@@ -109,8 +109,10 @@ export const situationSentences: SituationTexts['sentences'] = {
   stuck: ({ write, server: id }) => `${write} stays uncommitted because ${server(id)} can’t reach a majority.`,
   committed: ({ write, server: id, isByRules }) =>
     isByRules ? `A majority stores ${write}, so it’s committed.` : `${server(id)} has committed ${write}.`,
-  unanswered: ({ write, server: id, status }) =>
-    `The client is still waiting on ${write ?? 'its read'}. It last tried ${server(id)}, which ${STATUS[status]}.`,
+  unanswered: ({ write, server: id, status, isCommitted }) =>
+    isCommitted && write !== null
+      ? `${write} is committed, but the client hasn’t gotten a reply, so it’s still waiting.`
+      : `The client is still waiting on ${write ?? 'its read'}. It last tried ${server(id)}, which ${STATUS[status]}.`,
   lateWrite: ({ write, after }) =>
     `${write} was sent before ${after} but reached the log later, so it took effect later.`,
   overwriting: ({ write, index, leader }) =>
@@ -137,8 +139,8 @@ export const situationSentences: SituationTexts['sentences'] = {
     return `${capital(share(down, all))} servers ${down === 1 ? 'is' : 'are'} ${state}. ${rest} a majority.`;
   },
   noMajority: () => 'No server can reach a majority.',
-  removed: ({ server: id, deposed }) =>
-    `${server(id)} doesn’t know it was removed, so it starts elections.${deposed === undefined ? '' : ` It forced ${server(deposed)} to step down.`}`,
+  removed: ({ server: id, hasEntry, deposed }) =>
+    `${server(id)} doesn’t know ${hasEntry ? 'that its removal is committed' : 'it was removed'}, so it starts elections.${deposed === undefined ? '' : ` It forced ${server(deposed)} to step down.`}`,
   deaf: ({ server: id }) => `${server(id)} can’t hear the other servers, so it asks for votes that it will never get.`,
   brokenLink: ({ from, to, isOneWay, unled }) =>
     `The link ${isOneWay ? `from ${server(from)} to` : `between ${server(from)} and`} ${server(to)} is broken.${unled === null ? '' : ` ${server(unled)} gets no heartbeats.`}`,
@@ -171,9 +173,9 @@ export const situationSentences: SituationTexts['sentences'] = {
 const details: SituationTexts['details'] = {
   unanswered: () => ({ button: 'Send again' }),
   lostWrite: ({ writes }) => ({ button: writes.length === 1 ? 'Send again' : `Send ${writes.at(-1)} again` }),
-  removed: () => ({ button: `Turn on “${booleanOptionNames.stickyLeader}”` }),
-  deaf: () => ({ button: 'Turn on PreVote' }),
-  disrupted: () => ({ button: 'Turn on PreVote' }),
+  removed: () => ({ button: `Replay with ${booleanOptionNames.stickyLeader}` }),
+  deaf: () => ({ button: 'Replay with PreVote' }),
+  disrupted: () => ({ button: 'Replay with PreVote' }),
 };
 
 export const situationTexts: SituationTexts = { sentences: situationSentences, details };

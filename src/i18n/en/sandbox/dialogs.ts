@@ -5,6 +5,7 @@ import { formatDuration, formatNumber } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 import { scenarioDescriptions } from '../core/scenarios';
 import { reasonTexts } from '../explanations/reasons';
+import { comparisonTexts } from './comparison';
 import { toolPanelTexts } from './panels';
 import { ruleSwitchTexts } from './rule-switches';
 
@@ -100,6 +101,7 @@ const MEASURES = {
 export const dialogTexts = {
   app: toolPanelTexts,
   reasons: reasonTexts,
+  comparison: comparisonTexts,
   legend: legendTexts,
 
   rulesOff: (names: readonly string[]) => `Turned off in this run: ${names.map((name) => `“${name}”`).join(', ')}`,
@@ -199,6 +201,8 @@ export const dialogTexts = {
     nobody: 'nobody',
     change: 'Change members',
     addSpare: 'Add a spare',
+    disruption:
+      'A removed server stops getting heartbeats, so it can keep starting elections that depose the leader. This option prevents that.',
   },
 
   compose: {

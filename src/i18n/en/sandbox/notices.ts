@@ -78,6 +78,7 @@ const PARTS = {
   servers: 'The link must specify between 3 and 9 servers',
   seed: 'The seed in the link is not a whole number below 4,294,967,296',
   scenario: 'The scenario in this link doesn’t exist',
+  compare: 'This protocol doesn’t have the rule that the link compares',
 };
 
 /** Why a link couldn't be opened. `detail` names the invalid field, in English. */
@@ -135,6 +136,7 @@ export const noticeTexts = {
   badLink: (facts: LinkFaultFacts): string => {
     const why = facts.error === null ? '' : `: ${RUN_FAULTS[facts.error.code](facts.error.detail)}`;
     const what = PARTS[facts.part] + why;
+    if (facts.part === 'compare') return `${what}, so here’s the run by itself.`;
     return facts.part === 'time'
       ? `${what}, so the run starts from the beginning.`
       : `${what}. Here’s a new cluster instead.`;
@@ -152,7 +154,7 @@ export const noticeTexts = {
   notSaved: (): string => 'There is not enough memory for this file.',
   offerPlay: (): string => 'Your system is set to reduce motion. Press Play to start.',
   /** Labels of the buttons in notices. */
-  back: 'Go back to it',
+  back: 'Back to your run',
   play: 'Play',
   dismiss: 'Dismiss',
 };

@@ -1,17 +1,8 @@
-/** Texts for stepping, breakpoints, speed, loops, branches, side-by-side views, and copying the current state. */
+/** Texts for stepping, breakpoints, speed, loops, branches, and copying the current state. */
 import { formatInstant } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 
 const { server } = commonPhrases;
-
-const FACETS = {
-  status: 'status',
-  role: 'role',
-  term: 'term',
-  vote: 'vote',
-  commit: 'commitIndex',
-  log: 'log',
-};
 
 export const playbackToolTexts = {
   steps: {
@@ -105,14 +96,6 @@ export const playbackToolTexts = {
     openOf: (name: string): string => `Open: ${name}`,
     beside: 'Side by side',
     besideOf: (name: string): string => `Side by side with ${name}`,
-    other: 'Compare with another run',
-    otherRule: 'This run with one rule turned off or on',
-    otherScenario: 'A scenario',
-    rule: 'Rule',
-    scenario: 'Scenario',
-    show: 'Show side by side',
-    without: (rule: string): string => `Without “${rule}”`,
-    with: (rule: string): string => `With “${rule}”`,
   },
 
   share: {
@@ -133,27 +116,5 @@ export const playbackToolTexts = {
     filming: 'Creating the video',
     keepOpen: 'Keep this panel open. Closing it cancels the video.',
     cancel: 'Cancel',
-  },
-
-  beside: {
-    region: 'Two branches side by side',
-    leave: 'Close comparison',
-    swap: 'Control this run',
-    onStage: 'You control this run',
-    looking: (until: number): string => `No difference up to ${formatInstant(until)}; looking further…`,
-    sameAll: (until: number): string => `No difference up to ${formatInstant(until)}.`,
-    first: (at: number): string => `First difference at ${formatInstant(at)}`,
-    go: 'Go there',
-    nothing: 'nothing at that moment',
-    /** Shown when the events at which two branches diverge have the same description. */
-    alike: (said: string): string => `Both runs take the same step, but the messages or results differ: ${said}`,
-    differ: (servers: readonly number[]): string =>
-      servers.length === 0
-        ? 'Right now, every server is in the same state in both runs.'
-        : `${commonPhrases.servers(servers)} ${servers.length === 1 ? 'differs' : 'differ'} now.`,
-    /** @param facet what differs, or null for servers that exist in only one of the two runs */
-    facet: (facet: string | null, servers: readonly number[]): string =>
-      `${facet === null ? 'Only in one run' : `Different ${facet}`}: ${commonPhrases.servers(servers)}`,
-    facets: FACETS,
   },
 };

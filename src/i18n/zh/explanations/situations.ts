@@ -102,8 +102,10 @@ export const situationSentences: SituationTexts['sentences'] = {
   stuck: ({ write, server: id }) => `${server(id)} 联系不上多数派，所以 ${write} 一直无法提交。`,
   committed: ({ write, server: id, isByRules }) =>
     isByRules ? `${write} 已复制到多数派，因此已提交。` : `${server(id)} 提交了 ${write}。`,
-  unanswered: ({ write, server: id, status }) =>
-    `客户端还在等${write === null ? '读请求' : ` ${write} `}的结果。它最后找的是 ${server(id)}，可 ${server(id)} ${STATUS[status]}。`,
+  unanswered: ({ write, server: id, status, isCommitted }) =>
+    isCommitted && write !== null
+      ? `${write} 已经提交，但客户端没有收到回复，还在等待。`
+      : `客户端还在等${write === null ? '读请求' : ` ${write} `}的结果。它最后找的是 ${server(id)}，可 ${server(id)} ${STATUS[status]}。`,
   lateWrite: ({ write, after }) => `${write} 比 ${after} 先发出，却后进日志，所以也后生效。`,
   overwriting: ({ write, index, leader }) =>
     `${write ?? `条目 ${index}`} 曾在多数节点上，却没提交过，${server(leader)} 可以覆盖它。`,
@@ -122,8 +124,8 @@ export const situationSentences: SituationTexts['sentences'] = {
   tooFewUp: ({ down, all }) =>
     down === all ? '节点全都停了。' : `${number(all)}个节点停了${number(down)}个，剩下的凑不成多数派。`,
   noMajority: () => '谁都联系不上多数派。',
-  removed: ({ server: id, deposed }) =>
-    `${server(id)} 不知道自己已被移除，还在发起选举${deposed === undefined ? '' : `，迫使 ${server(deposed)} 退了位`}。`,
+  removed: ({ server: id, hasEntry, deposed }) =>
+    `${server(id)} 不知道${hasEntry ? '移除自己的变更已经提交' : '自己已被移除'}，还在发起选举${deposed === undefined ? '' : `，迫使 ${server(deposed)} 退了位`}。`,
   deaf: ({ server: id }) => `${server(id)} 收不到其他节点的消息，请求投票也等不到回复。`,
   brokenLink: ({ from, to, isOneWay, unled }) =>
     `${server(from)} ${isOneWay ? '到' : '和'} ${server(to)} ${isOneWay ? '' : '之间'}的链路断了${unled === null ? '' : `，${server(unled)} 收不到心跳`}。`,
@@ -152,9 +154,9 @@ export const situationSentences: SituationTexts['sentences'] = {
 const details: SituationTexts['details'] = {
   unanswered: () => ({ button: '再发一次' }),
   lostWrite: ({ writes }) => ({ button: writes.length === 1 ? '再发一次' : `重发 ${writes.at(-1)}` }),
-  removed: () => ({ button: `打开“${booleanOptionNames.stickyLeader}”` }),
-  deaf: () => ({ button: '打开 PreVote' }),
-  disrupted: () => ({ button: '打开 PreVote' }),
+  removed: () => ({ button: `启用“${booleanOptionNames.stickyLeader}”后重放` }),
+  deaf: () => ({ button: '启用 PreVote 后重放' }),
+  disrupted: () => ({ button: '启用 PreVote 后重放' }),
 };
 
 export const situationTexts: SituationTexts = { sentences: situationSentences, details };

@@ -8,6 +8,7 @@ import { commonPhrases } from '../core/common-phrases';
 import { formatChineseDuration } from '../core/format-times';
 import { scenarioDescriptions } from '../core/scenarios';
 import { reasonTexts } from '../explanations/reasons';
+import { comparisonTexts } from './comparison';
 import { toolPanelTexts } from './panels';
 import { ruleSwitchTexts } from './rule-switches';
 
@@ -95,6 +96,7 @@ const MEASURES = {
 export const dialogTexts: typeof english = {
   app: toolPanelTexts,
   reasons: reasonTexts,
+  comparison: comparisonTexts,
   legend,
 
   rulesOff: (names) => `这里关闭了规则${names.map((name) => `“${name}”`).join('、')}`,
@@ -181,6 +183,7 @@ export const dialogTexts: typeof english = {
     nobody: '无',
     change: '变更成员',
     addSpare: '添加备用节点',
+    disruption: '被移除的节点收不到心跳，可能不断发起选举，迫使领导者退位。打开下面的选项就能避免。',
   },
 
   compose: {

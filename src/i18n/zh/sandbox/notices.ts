@@ -68,6 +68,7 @@ const PARTS = {
   servers: '链接要求的节点数量不在 3 到 9 之间',
   seed: '链接中的随机种子不是小于 4,294,967,296 的整数',
   scenario: '链接指定的场景不存在',
+  compare: '这个协议没有链接要对比的那条规则',
 };
 
 const RUN_FAULTS = {
@@ -103,6 +104,7 @@ export const noticeTexts: typeof enNotices = {
   noEvent: () => '除非你进行操作，否则不会再发生任何事。',
   badLink: ({ part, error }) => {
     const what = PARTS[part] + (error === null ? '' : `：${RUN_FAULTS[error.code](error.detail)}`);
+    if (part === 'compare') return `${what}，因此只显示这次运行。`;
     return part === 'time' ? `${what}，因此停在开头。` : `${what}，因此打开了一个全新的集群。`;
   },
   notOpened: ({ name, part, error }) => {
@@ -115,7 +117,7 @@ export const noticeTexts: typeof enNotices = {
   oneFile: ({ name }) => `只打开了 ${name}。多个节点的日志须先按时间顺序合并为一个文件。`,
   notSaved: () => '内存不足，无法生成这个文件。',
   offerPlay: () => '系统要求减少动态效果，按“播放”才开始。',
-  back: '返回该分支',
+  back: '回到你的运行',
   play: '播放',
   dismiss: '关闭',
 };

@@ -4,15 +4,6 @@ import { formatInstant } from '../core/format-times';
 
 const { server } = commonPhrases;
 
-const FACETS = {
-  status: '运行状态',
-  role: '角色',
-  term: '任期',
-  vote: '投票',
-  commit: 'commitIndex',
-  log: '日志',
-};
-
 export const playbackToolTexts: typeof en = {
   steps: {
     title: '单步方式',
@@ -100,14 +91,6 @@ export const playbackToolTexts: typeof en = {
     openOf: (name) => `打开：${name}`,
     beside: '并排对比',
     besideOf: (name) => `与${name}并排对比`,
-    other: '与另一个集群并排对比',
-    otherRule: '同样的操作，但关闭或开启一条规则',
-    otherScenario: '某个场景',
-    rule: '规则',
-    scenario: '场景',
-    show: '并排显示',
-    without: (rule) => `关闭规则“${rule}”`,
-    with: (rule) => `启用规则“${rule}”`,
   },
 
   share: {
@@ -128,22 +111,5 @@ export const playbackToolTexts: typeof en = {
     filming: '正在制作视频',
     keepOpen: '做完之前请别关掉这个面板，关掉就取消了。',
     cancel: '取消',
-  },
-
-  beside: {
-    region: '并排的两个分支',
-    leave: '结束对比',
-    swap: '在此操作',
-    onStage: '你在这里操作',
-    looking: (until) => `直到 ${formatInstant(until)}没有差异，继续比较…`,
-    sameAll: (until) => `直到 ${formatInstant(until)}没有差异。`,
-    first: (at) => `第一处差异在 ${formatInstant(at)}`,
-    go: '前往',
-    nothing: '那时什么也没有发生',
-    alike: (said) => `两边是同一步，但发出的消息或结果不同：${said}`,
-    differ: (servers) =>
-      servers.length === 0 ? '现在每个节点在两边都一样。' : `现在不同的节点：${commonPhrases.servers(servers)}。`,
-    facet: (facet, servers) => `${facet === null ? '只在一边' : `${facet}不同`}：${commonPhrases.servers(servers)}`,
-    facets: FACETS,
   },
 };

@@ -1,0 +1,101 @@
+import { readFile } from 'node:fs/promises';
+import type { Page } from '@playwright/test';
+import { en, inState, zh } from '../src/testing/wording';
+import {
+  chooseFromMenu,
+  emulateReducedMotion,
+  expect,
+  goTo,
+  openPage,
+  presetSettings,
+  runPaletteCommand,
+  test,
+  timeInAddress,
+} from './helpers.ts';
+
+/** S5 is cut off while S4 commits x←1, and then the network heals. */
+const LAGGING = '#run=AQBQaG3Bq4wAACAhvkT4GMAe';
+/** S1 is cut off and comes back with a higher term. */
+const RETURNING = '#run=Af8CMwaQVL2cQ8GAJc4';
+
+const { comparison } = en.dialogs;
+const LOST = { type: 'lostWrite', at: 0, write: { client: 1, serial: 1, text: 'x←1' }, isByHand: true } as const;
+const WITHOUT = comparison.title('noElectionRestriction', '', false);
+
+const side = (page: Page, title: string) => page.getByRole('region', { name: title, exact: true });
+const serverIn = (page: Page, title: string, id: number) => side(page, title).locator(`[data-server="${id}"]`).first();
+
+test('Rules names what the run depended on, and its link plays the run beside the one without it', async ({ page }) => {
+  await openPage(page, `${LAGGING}&t=2021.996`);
+  await page.getByRole('button', { name: en.proposal.rules }).click();
+  const first = page.locator('.rule-consequence').first();
+  await expect(first).toContainText(comparison.needed.consequence(LOST));
+  await first.getByRole('link').click();
+  await expect(side(page, WITHOUT)).toContainText(comparison.harm(LOST));
+  await expect(side(page, comparison.yours)).toContainText(comparison.spared.writeCommitted('x←1'));
+  await expect(page).toHaveURL(/&t=1125.063&compare=noElectionRestriction$/);
+
+  await page.reload();
+  await expect(side(page, WITHOUT)).toContainText(comparison.harm(LOST));
+  await page.getByRole('button', { name: en.app.few.crash(5) }).click();
+  for (const title of [comparison.yours, WITHOUT])
+    await expect(serverIn(page, title, 5)).toHaveAccessibleName(inState('crashed'));
+
+  await page.getByRole('button', { name: comparison.keepOf(WITHOUT) }).click();
+  await expect(page.getByRole('button', { name: en.app.header.rulesOff(1) })).toBeVisible();
+  await expect(page.locator('#stage')).toBeFocused();
+  await expect(page).not.toHaveURL(/compare/);
+});
+
+test('on a phone, the offer to replay with PreVote shows two rings, and Back returns @slow', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await emulateReducedMotion(page);
+  await openPage(page, `${RETURNING}&t=1060`);
+  await page.getByRole('link', { name: en.situation.details.disrupted?.({ server: 1, leader: 2 }).button }).click();
+  const other = side(page, comparison.title('noPreVote', '', true));
+  await expect(other).toContainText(comparison.spared.stillLeader(2, 'noPreVotes', 1));
+  for (const part of [other, side(page, comparison.yours), page.getByRole('group', { name: en.app.few.label })])
+    await expect(part).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.stage-svg.is-ring')).toHaveCount(2);
+  await page.goBack();
+  await expect(other).toBeHidden();
+  expect(timeInAddress(page)).toBe(1060);
+  await expect(page.getByRole('button', { name: en.notices.back })).toBeHidden();
+});
+
+test('Why? offers the comparison after a denied vote, and the image shows both sides @slow', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, `${LAGGING}&t=1110`);
+  await page.getByRole('button', { name: en.app.few.why }).click();
+  await page.locator('.rule-that-acted').getByRole('link').click();
+  await expect(side(page, WITHOUT)).toContainText(comparison.harm(LOST));
+  await runPaletteCommand(page, en.commands.share.label);
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'SVG' }).click();
+  const svg = await readFile(await (await download).path(), 'utf8');
+  for (const text of [comparison.yours, WITHOUT, comparison.harm(LOST)]) expect(svg).toContain(text);
+});
+
+test('two branches use the same screen, and closing it returns to where the reader was @slow', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, `${LAGGING}&t=700`);
+  await page.getByRole('button', { name: en.app.few.crash(4) }).click();
+  await expect(page).not.toHaveURL(new RegExp(`${LAGGING}&`));
+  const left = timeInAddress(page);
+  await chooseFromMenu(page, en.app.header.menu, en.commands.branches.label);
+  const branch = en.branch.name('A');
+  await page.getByRole('button', { name: en.playback.branches.besideOf(branch) }).click();
+  await expect(serverIn(page, comparison.yours, 4)).toHaveAccessibleName(inState('crashed'));
+  await expect(serverIn(page, branch, 4)).not.toHaveAccessibleName(inState('crashed'));
+  await page.getByRole('button', { name: comparison.close }).click();
+  await expect.poll(() => timeInAddress(page)).toBe(left);
+});
+
+test('a link with an unknown rule opens the run by itself and says why @slow', async ({ page }) => {
+  await presetSettings(page, { language: 'zh' });
+  await openPage(page, `${LAGGING}&t=2000&compare=noElectionRestriction`);
+  await expect(page.getByText(zh.dialogs.comparison.harm(LOST))).toBeVisible();
+  await goTo(page, `${LAGGING}&t=900&compare=toString`);
+  await expect(page.getByText(zh.notices.badLink({ part: 'compare', error: null }))).toBeVisible();
+  await expect(page.locator('.compare')).toHaveCount(0);
+});

@@ -1,0 +1,98 @@
+/** Works out how two runs differ: where they part ways, and what comes of it. */
+
+import { isRuleOn } from '../../protocols/rule-state';
+import { type AnyTransition, earliestDivergenceTime, type Microseconds } from '../../sim';
+import { clusterAt, forkTrace, transitionsBetween } from '../trace-operations';
+import type { Trace } from '../trace-types';
+import { findDisruption, findHarm, type RunHarm } from './harm';
+import { aftermathOf, lastActionTime, replay, timeoutAt } from './replay';
+import { findRuleDecision, type RuleDecision } from './rule-decisions';
+
+/** The rules that keep a leader in place, rather than keeping the cluster safe. */
+export const protectsLeader = (rule: string): boolean => rule === 'noPreVote' || rule === 'stickyLeader';
+
+export interface Contrast {
+  /** What goes wrong in each run, the reader's first. */
+  readonly harms: readonly (RunHarm | null)[];
+  /** The switched rule's decision that matters, or null if there's none to point to. */
+  readonly decision: RuleDecision | null;
+  /** The stretch to show, or null if no server or client does anything different up to `comparedUntil`. */
+  readonly scene: ContrastScene | null;
+  readonly comparedUntil: Microseconds;
+}
+
+export interface ContrastScene {
+  /** Early enough to see the message that leads to the decision. */
+  readonly start: Microseconds;
+  readonly decidedAt: Microseconds;
+  /** The time of the harm or, if there's none, a time by which the difference has played out. */
+  readonly end: Microseconds;
+}
+
+/**
+ * @param traces the reader's run and the other one, both with their safety monitors. Neither is extended.
+ * @param rule the rule that's switched in the other run, or null if it's a branch
+ * @param seen how much of the run the reader has watched
+ */
+export function contrastOf(traces: readonly Trace[], rule: string | null, seen: Microseconds): Contrast {
+  const both = traces.map((trace) => forkTrace(trace, trace.run));
+  const [own, other] = both;
+  const from = earliestDivergenceTime(own.run, other.run);
+  const acted = Math.max(...both.map(({ run }) => lastActionTime(run)));
+  const wanted = Math.max(seen, acted + aftermathOf(own));
+  if (from > wanted) return { harms: [null, null], decision: null, scene: null, comparedUntil: wanted };
+  const comparedUntil = Math.min(...both.map((trace) => replay(trace, from, wanted)));
+  const [withRule, without] = rule === null || isRuleOn(own.run, rule) ? both : [other, own];
+  const harms = both.map(
+    (trace) =>
+      findHarm(trace, from, comparedUntil) ??
+      (rule !== null && protectsLeader(rule) && trace === without
+        ? findDisruption(without, withRule, from, comparedUntil)
+        : null),
+  );
+  const harm = harms[both.indexOf(without)] ?? harms[both.indexOf(withRule)];
+  const partings = partingsOf(both, from, harm?.at ?? comparedUntil);
+  const parting = harm === null ? partings[0] : (partings.at(-1) ?? harm.at);
+  if (parting === undefined) return { harms, decision: null, scene: null, comparedUntil };
+  const timeout = timeoutAt(own, parting);
+  const end = harm?.at ?? Math.min(comparedUntil, Math.max(parting, acted) + 2 * timeout);
+  // A decision can take a round trip or two to change what a server stores.
+  const decision = rule === null ? null : findRuleDecision(rule, [withRule, without], parting - timeout / 2, end);
+  const decidedAt = Math.min(parting, decision?.at ?? parting);
+  const start = Math.max(0, decidedAt - clusterAt(own, decidedAt).network.quality.latency.max);
+  return { harms, decision, scene: { start, decidedAt, end }, comparedUntil };
+}
+
+/** What a transition leaves visible of its server, or of the client that it answers. */
+function visibleStateAfter({ server, client, after, events }: AnyTransition): readonly [string, string] | null {
+  const answer = events.find((event) => event.type === 'return');
+  if (answer !== undefined) return [`client ${client}`, String([answer.serial, answer.status, answer.value])];
+  if (server === null || after === null) return null;
+  const { status, role, currentTerm, votedFor, commitIndex, log } = after;
+  return [`server ${server}`, String([status, role, currentTerm, votedFor, commitIndex, log?.index, log?.term])];
+}
+
+/**
+ * The times at which the runs go from looking the same to looking different. A harmless difference, such as an early
+ * commit, disappears again, so the last one before a harm is the one that leads to it.
+ */
+function partingsOf(traces: readonly Trace[], from: Microseconds, until: Microseconds): Microseconds[] {
+  const events = traces
+    .flatMap((trace, side) => transitionsBetween(trace, from - 1, until).map((transition) => ({ side, transition })))
+    .sort((a, b) => a.transition.at - b.transition.at);
+  const states = new Map<string, (string | undefined)[]>();
+  const partings: Microseconds[] = [];
+  let wasSame = true;
+  for (const [i, { side, transition }] of events.entries()) {
+    const [name, state] = visibleStateAfter(transition) ?? [];
+    if (name !== undefined) {
+      const [, before] = visibleStateAfter({ ...transition, after: transition.before, events: [] }) ?? [];
+      states.set(name, (states.get(name) ?? [before, before]).with(side, state));
+    }
+    if (events[i + 1]?.transition.at === transition.at) continue;
+    const isSame = [...states.values()].every(([one, other]) => one === other);
+    if (wasSame && !isSame) partings.push(transition.at);
+    wasSame = isSame;
+  }
+  return partings;
+}

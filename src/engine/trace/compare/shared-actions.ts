@@ -1,0 +1,110 @@
+/** Repeats the reader's actions in a second run. */
+import {
+  type AnyAction,
+  type AnyCluster,
+  type AnyRun,
+  allMessagesInFlight,
+  earliestDivergenceTime,
+  findFlight,
+  type Microseconds,
+  runOfRaftGroup,
+  withBookmarks,
+} from '../../sim';
+import { createLookaheadTrace } from '../find-transitions';
+import { clusterAt, forkTrace } from '../trace-operations';
+import type { Trace } from '../trace-types';
+
+type RecordedAction = AnyRun['actions'][number];
+
+/** The run that's compared with the reader's. */
+export interface OtherRun {
+  readonly run: AnyRun;
+  /** The reader's actions that have no effect in it, such as dropping a message that it never sent. */
+  readonly skipped: readonly RecordedAction[];
+}
+
+/** The fields of a message that count or link to what was sent before it, and so say nothing about the message. */
+const BOOKKEEPING = ['id', 're', 'stamp', 'previous', 'jump', 'image'];
+
+const contentOf = ({ packet, sentAt }: AnyCluster['flights'][number]): string =>
+  JSON.stringify([sentAt, packet], (key, value) => (BOOKKEEPING.includes(key) ? undefined : value));
+
+/** The key of the same message in the other cluster, or undefined if it isn't in flight there. */
+function sameFlight(key: number, own: AnyCluster, other: AnyCluster): number | undefined {
+  const flight = findFlight(own, key);
+  if (flight === null) return undefined;
+  const content = contentOf(flight);
+  // A duplicated message has several flights with the same content.
+  const [owns, others] = [own, other].map((cluster) =>
+    allMessagesInFlight(cluster)
+      .filter((one) => contentOf(one) === content)
+      .map((one) => one.key)
+      .sort((a, b) => a - b),
+  );
+  return others[owns.indexOf(key)];
+}
+
+/**
+ * Appends actions from the reader's run to another run.
+ *
+ * @param own the reader's run, with all of its Raft groups
+ * @param trace the trace of one of its groups, which saves simulating the past again
+ */
+export function withSharedActions(
+  start: AnyRun,
+  shared: readonly RecordedAction[],
+  own: AnyRun,
+  trace: Trace,
+): OtherRun {
+  const { kit } = trace;
+  const actions = [...start.actions];
+  const skipped: RecordedAction[] = [];
+  const traces = new Map<number, readonly Trace[]>();
+  const clustersBefore = (at: Microseconds, group: number) => {
+    const known = traces.get(group) ?? Array<Trace>(2).fill(createLookaheadTrace(trace));
+    const next = [own, { ...start, actions: [...actions] }].map((run, i) =>
+      forkTrace(known[i], runOfRaftGroup(run, group)),
+    );
+    traces.set(group, next);
+    return next.map((one) => clusterAt(one, at - 1));
+  };
+  const translated = (at: Microseconds, action: AnyAction, group = 1): AnyAction | null => {
+    if (action.type === 'inGroup') {
+      const inner = translated(at, action.action, action.group);
+      return inner && ({ ...action, action: inner } as AnyAction);
+    }
+    if ('message' in action) {
+      const [here, there] = clustersBefore(at, group);
+      const message = sameFlight(action.message, here, there);
+      return message === undefined ? null : { ...action, message };
+    }
+    if (!['changeMembers', 'transfer', 'askVote'].includes(action.type)) return action;
+    const [here, there] = clustersBefore(at, group).map((cluster) => kit.refuse?.(cluster, action as never));
+    // Any other refusal comes from one of Raft's rules, which is what the comparison is there to show.
+    return here !== there && (there === 'notLeader' || there === 'noChange') ? null : action;
+  };
+  for (const recorded of shared) {
+    const action = translated(recorded.at, recorded.action);
+    if (action === null) skipped.push(recorded);
+    else actions.push({ at: recorded.at, action });
+  }
+  const run = { ...start, actions };
+  // A bookmark describes a moment of the reader's run.
+  const parting = earliestDivergenceTime(run, own);
+  const bookmarks = (start.bookmarks ?? []).filter(({ at }) => at < parting);
+  return { run: withBookmarks(run, bookmarks), skipped };
+}
+
+/**
+ * A branch, continued with whatever the reader has done in their own run since the two were put side by side.
+ *
+ * @param before the reader's run at that time
+ */
+export function withActionsSince(before: AnyRun, branch: AnyRun, own: AnyRun, trace: Trace): OtherRun {
+  const since = earliestDivergenceTime(before, { ...before, actions: own.actions });
+  const shared = own.actions.filter(({ at }) => at >= since);
+  if (shared.length === 0) return { run: branch, skipped: [] };
+  // Acting in the past drops the later actions, so the runs can part before the reader's first new one.
+  const actions = branch.actions.filter(({ at }) => at < shared[0].at);
+  return withSharedActions({ ...branch, actions }, shared, own, trace);
+}

@@ -1,0 +1,81 @@
+/** Opening, playing, and closing the comparison of two runs. */
+import { type AnyRun, MILLISECOND, type Microseconds } from '../engine/sim';
+import type { ContrastScene } from '../engine/trace/compare/contrast';
+import { type ComparedWith, newlyOpened } from './app-state';
+import { pause, playTo, seek } from './playback/playback';
+import { nextBranchName, openBranch } from './session-actions';
+import { patchAppState, type StoreInternals, showNotice, syncAddressBar } from './store-internals';
+
+/** The speed around the decision and the outcome, as virtual time divided by real time. */
+const SLOW = 1 / 60;
+/** The most real milliseconds that the stretch between them takes. */
+const BETWEEN_MS = 6000;
+/** How long the two pictures stand still first, so that the reader can take them in, in real milliseconds. */
+const LEAD_MS = 900;
+
+export function openComparison(core: StoreInternals, other: ComparedWith, leftAt: Microseconds | null, isNew = true) {
+  const { session } = core.state.getState();
+  if (isNew) pause(core);
+  patchAppState(core, 'view', {
+    comparison: { ...other, run: session.run, leftAt, isNew },
+    sideView: null,
+    panel: null,
+    selection: null,
+    notice: null,
+  });
+  syncAddressBar(core);
+}
+
+/** Plays from just before the decision that differs to its outcome. With null, there's no difference to play. */
+export function playDifference(core: StoreInternals, scene: ContrastScene | null): void {
+  const { comparison } = core.state.getState().view;
+  if (comparison === null) return;
+  patchAppState(core, 'view', { comparison: { ...comparison, isNew: false } });
+  pause(core);
+  seek(core, scene?.start ?? comparison.leftAt ?? core.playhead.time);
+  if (scene === null) return;
+  const { start, decidedAt, end } = scene;
+  const near = Math.max(decidedAt - start, 10 * MILLISECOND);
+  const fast = Math.max(2 * SLOW, (end - decidedAt) / MILLISECOND / BETWEEN_MS);
+  const pace = (elapsed: number) => {
+    const { time } = core.playhead;
+    return elapsed * MILLISECOND * (time < decidedAt + near || time > end - near ? SLOW : fast);
+  };
+  const { trace } = core.playhead;
+  const cancel = playTo(core, { until: end, pace, passesViolations: true });
+  if (core.state.getState().playback.playing) core.startDelayMs = LEAD_MS;
+  // Pausing keeps the request, but acting, closing, or scrubbing past the outcome ends it.
+  const unsubscribe = core.state.subscribe(({ session, view, playback }) => {
+    if (session.trace === trace && view.comparison !== null && playback.time <= end && core.playRequest !== null)
+      return;
+    cancel();
+    unsubscribe();
+  });
+}
+
+/** Closes the comparison and keeps the reader's run. If they haven't acted in it, they're back where they were. */
+export function closeComparison(core: StoreInternals): void {
+  const { view, session } = core.state.getState();
+  const { run, leftAt } = view.comparison ?? {};
+  patchAppState(core, 'view', { comparison: null });
+  if (run !== session.run || leftAt == null) {
+    syncAddressBar(core);
+    return;
+  }
+  pause(core);
+  seek(core, leftAt);
+}
+
+/** Closes the comparison and continues with the other run. The reader's run is saved as a branch. */
+export function keepOtherRun(core: StoreInternals, run: AnyRun): void {
+  const { branches, current, group } = core.state.getState().session;
+  const { time } = core.playhead;
+  if (current === null) patchAppState(core, 'session', { current: nextBranchName(core) });
+  const branch = branches.find((one) => one.run === run) ?? {
+    ...nextBranchName(core),
+    ...newlyOpened(run),
+    seen: time,
+  };
+  const left = openBranch(core, { ...branch, group: Math.min(group, run.config.groups ?? 1), leftAt: time });
+  showNotice(core, { type: 'branchKept', branch: left.id, name: left.name });
+}

@@ -1,0 +1,129 @@
+import './compare.css';
+import { useEffect, useMemo } from 'react';
+import { flushSync } from 'react-dom';
+import { DIALOG_TEXTS, useTexts } from '../../i18n';
+import type { Arrangement } from '../../picture/stage/stage-view';
+import { latestViolationAt, useAppState, useAppStore } from '../../store';
+import { frameSourceAtPlayhead, useThrottledFrame } from '../../store/playback/synced-frame-source';
+import { Button, Icon, IconButton, onSingleClick } from '../../ui';
+import { announceRef } from '../../ui/announcer';
+import { usePageLayout } from '../../views/layout/layout-hooks';
+import { QuickActions } from '../../views/QuickActions';
+import { RunStage } from '../../views/RunStage';
+import { useCutGestures } from '../../views/useCutGestures';
+import { useStageMenu } from '../../views/useStageMenu';
+import type { ComparedRuns } from './compared-runs';
+import { sideView } from './side-view';
+import { useComparedRuns, useSideTitles } from './useComparison';
+import { noteOf, useSideCaption } from './useSideCaption';
+
+export interface ComparePaneProps {
+  readonly arrangement: Arrangement;
+}
+
+/** The reader's run and another one, side by side over one play head and one row of actions. */
+export function ComparePane({ arrangement }: ComparePaneProps) {
+  const store = useAppStore();
+  const texts = useTexts(DIALOG_TEXTS).comparison;
+  const runs = useComparedRuns();
+  const isNew = useAppState(({ view }) => view.comparison?.isNew === true);
+  const isNarrow = usePageLayout().form === 'narrow';
+  const scene = runs?.contrast.scene;
+  useEffect(() => {
+    if (isNew && scene !== undefined) store.playDifference(scene);
+  }, [store, isNew, scene]);
+  // The link or button that opened the comparison is gone.
+  useEffect(() => focusStage(), []);
+  return (
+    <main className="compare">
+      <section id="stage" className="compare__sides" aria-label={texts.region} tabIndex={-1}>
+        <div className="compare__tools">
+          <IconButton
+            label={texts.replay}
+            tip="end"
+            icon={<Icon name="again" />}
+            disabled={!scene}
+            onClick={() => store.playDifference(scene ?? null)}
+          />
+          <IconButton
+            label={texts.close}
+            tip="end"
+            icon={<Icon name="close" />}
+            onClick={leave(store.closeComparison)}
+          />
+        </div>
+        {runs !== null &&
+          !isNew &&
+          [0, 1].map((side) => <Side key={side} runs={runs} side={side} arrangement={isNarrow ? null : arrangement} />)}
+      </section>
+      <div className="sandbox__actions">
+        <QuickActions />
+      </div>
+    </main>
+  );
+}
+
+const focusStage = () => document.getElementById('stage')?.focus({ preventScroll: true });
+
+/** Wraps a command that closes the comparison, so that the sandbox's stage gets the focus once it's back. */
+const leave = (close: () => void) =>
+  onSingleClick(() => {
+    flushSync(close);
+    focusStage();
+  });
+
+interface SideProps {
+  readonly runs: ComparedRuns;
+  /** 0 for the reader's run, and 1 for the other. */
+  readonly side: number;
+  readonly arrangement: Arrangement | null;
+}
+
+function Side({ runs, side, arrangement }: SideProps) {
+  const store = useAppStore();
+  const texts = useTexts(DIALOG_TEXTS).comparison;
+  const { labeled } = useTexts().common;
+  const title = useSideTitles()[side];
+  const trace = runs.traces[side];
+  const frame = useThrottledFrame(useMemo(() => frameSourceAtPlayhead(store, trace), [store, trace]));
+  const caption = useSideCaption()(runs, side, frame);
+  const isOwn = side === 0;
+  const note = isOwn ? '' : noteOf(runs, frame.time, texts);
+  const selection = useAppState(({ view }) => (isOwn || view.selection?.type === 'server' ? view.selection : null));
+  const { handlers, menu } = useStageMenu();
+  const { ref, ...gestures } = useCutGestures();
+  // A message's key means nothing in the reader's run unless it was sent there.
+  const select: typeof handlers.onSelect = (target) => handlers.onSelect?.(target?.type === 'message' ? null : target);
+  const openMenu: typeof handlers.onMenu = (target, anchor) =>
+    target.type === 'server' && handlers.onMenu?.(target, anchor);
+  const keep = isOwn ? store.closeComparison : () => store.keepOtherRun(runs.run);
+  return (
+    <section className="compare__side" aria-label={title}>
+      <header>
+        <h2>{title}</h2>
+        <Button variant="plain" aria-label={texts.keepOf(title)} onClick={leave(keep)}>
+          {texts.keep}
+        </Button>
+      </header>
+      <div ref={ref} className="compare__stage">
+        <RunStage
+          trace={trace}
+          view={sideView(runs, frame.time, arrangement)}
+          broken={latestViolationAt(trace, frame.time)}
+          selection={selection}
+          {...gestures}
+          {...handlers}
+          {...(!isOwn && { onSelect: select, onMenu: openMenu })}
+        />
+      </div>
+      {menu}
+      <div className="compare__words" ref={announceRef}>
+        <p>
+          <span className="unseen">{labeled(title, '')}</span>
+          {caption}
+        </p>
+        {note !== '' && <p className="compare__note">{note}</p>}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,32 @@
+import type { ReactNode } from 'react';
+import { DIALOG_TEXTS, useTexts } from '../../i18n';
+import type { NeededRulesState } from './useNeededRules';
+
+interface NeededRulesSectionProps {
+  readonly found: NeededRulesState;
+  /** Whether there are no rules to list. */
+  readonly isEmpty: boolean;
+  readonly children: ReactNode;
+}
+
+/** The top of the Rules panel: the rules that this run depended on, and what the replays left unchecked. */
+export function NeededRulesSection({ found, isEmpty, children }: NeededRulesSectionProps) {
+  const { needed: texts, sentences } = useTexts(DIALOG_TEXTS).comparison;
+  if (found.phase === 'none') return null;
+  const status = () => {
+    if (found.phase === 'failed') return texts.failed(found.reason);
+    if (found.phase !== 'done') return texts.checking;
+    const cut = found.cut === null ? [] : [texts.cut[found.cut.reason](found.cut.at)];
+    if (!isEmpty) return sentences([...cut, texts.unchecked]);
+    return sentences(found.cut === null ? [texts.none, texts.suggestion] : [...cut, texts.noneSoFar]);
+  };
+  return (
+    <section className="needed-rules">
+      <h3>{texts.title}</h3>
+      {children}
+      <p className="quiet" role="status">
+        {status()}
+      </p>
+    </section>
+  );
+}

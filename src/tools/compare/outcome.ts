@@ -1,0 +1,97 @@
+/** Says how each side of a comparison turned out. */
+import type { ServerId } from '../../engine/cluster-model';
+import { SECOND } from '../../engine/sim';
+import { formatOperation } from '../../engine/sim/operation-text';
+import { type RunHarm, hasWrite, isByHand } from '../../engine/trace/compare/harm';
+import type { Frame } from '../../engine/trace/frame-types';
+import { transitionsBetween } from '../../engine/trace/trace-operations';
+import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
+import { violationsOf } from '../../engine/trace/trace-violations';
+import type { DialogTexts, NoticeTexts } from '../../i18n';
+import { serverName } from '../../i18n/server-display-names';
+import { committedEntries } from '../../picture/logs/committed-entries';
+import { propertyTextsOf, whatBroke } from '../../store/texts/violation-text';
+import type { ComparedRuns } from './compared-runs';
+
+/** How long after the other run's leader was deposed an attempt in this run still counts as the same disruption. */
+const LATEST_ATTEMPT = 2 * SECOND;
+
+export interface OutcomeTexts extends Pick<NoticeTexts, 'safety'> {
+  readonly comparison: DialogTexts['comparison'];
+}
+
+/**
+ * The rule's decision on one side and what came of it, as far as either has happened by this frame. It's empty if
+ * neither has.
+ */
+export function outcomeOf(runs: ComparedRuns, side: number, frame: Frame, texts: OutcomeTexts): string {
+  const { harms, decision, scene } = runs.contrast;
+  const { comparison } = texts;
+  const sentences: string[] = [];
+  const hasRule = side === runs.withRule;
+  if (decision !== null && frame.time >= decision.at && (hasRule || decision.isReversed)) {
+    const say = comparison.decisions[hasRule ? 'withRule' : 'withoutRule'][decision.rule];
+    sentences.push(say(serverName(decision.server), serverName(decision.sender)));
+  }
+  const [own, avoided] = [harms[side], harms[1 - side]];
+  if (own !== null && frame.time >= own.at)
+    sentences.push(own.type === 'violation' ? whatBroke(own.violation, texts) : comparison.harm(own));
+  else if (avoided !== null && frame.time >= avoided.at)
+    sentences.push(spared(avoided, runs.traces[side], frame, texts));
+  // Without any harm, the decision is old news once the scene is over.
+  else if (scene === null || frame.time > scene.end) return '';
+  return comparison.sentences(sentences.filter(Boolean));
+}
+
+/** What happened instead of the other run's harm. It's empty if this run has trouble of its own. */
+function spared(harm: RunHarm, trace: Trace, frame: Frame, texts: OutcomeTexts): string {
+  const say = texts.comparison.spared;
+  if (violationsOf(trace).some(({ at }) => at <= frame.time)) return '';
+  const reigns = trace.spans.flat().filter(({ role, from }) => role === 'leader' && from <= frame.time);
+  switch (harm.type) {
+    case 'lostWrite': {
+      // An automatic client's serial numbers may stand for other writes in this run.
+      if (!isByHand(trace as RaftTrace, harm.write)) return say.nothingLost;
+      const isCommitted = committedEntries(trace, frame).some((log) => hasWrite(log, harm.write));
+      return (isCommitted ? say.writeCommitted : say.writeUncommitted)(harm.write.text);
+    }
+    case 'twoLeaders':
+      return say.oneLeader(harm.term, reigns.find(({ term }) => term === harm.term)?.server ?? null);
+    case 'missingEntry':
+    case 'leaderLosesEntries':
+      return say.nothingLost;
+    case 'differentCommands':
+      return say.sameCommands;
+    case 'differentLogs':
+      return say.sameLogs;
+    case 'wrongAnswer': {
+      const { client, serial, text } = harm.request;
+      const { pending, recent } = frame.clients[client - 1];
+      const same = [...pending, ...recent].find(
+        (one) => one.serial === serial && formatOperation(one.operation) === text,
+      );
+      if (same === undefined) return '';
+      return 'status' in same && same.status !== 'unknown' ? say.answer(text, same.value) : say.noAnswer(text);
+    }
+    case 'violation':
+      return say.holds(propertyTextsOf(harm.violation.property, texts).name);
+    case 'deposed': {
+      const reign = reigns.find(
+        ({ server, from, to }) => server === harm.survivor && from <= harm.at && frame.time < to,
+      );
+      if (reign?.status !== 'up') return '';
+      const since = Math.max(reign.from, trace.run.actions[0]?.at ?? 0);
+      const until = Math.min(frame.time, harm.at + LATEST_ATTEMPT);
+      return say.stillLeader(reign.server, whyUndisturbed(trace, reign.server, harm.by, since, until), harm.by);
+    }
+  }
+}
+
+/** What kept a server from deposing the leader between two times, if the trace shows that it tried. */
+function whyUndisturbed(trace: Trace, leader: ServerId, by: ServerId, from: number, until: number) {
+  const transitions = transitionsBetween(trace, from, until);
+  const answers = transitions.filter(({ flight }) => flight?.packet.from === by);
+  if (answers.some(({ server, rules }) => server === leader && rules.includes('ignoreWhileLed'))) return 'ignored';
+  const hasAsked = transitions.some(({ server, rules }) => server === by && rules.includes('askPreVote'));
+  return hasAsked && !answers.some(({ rules }) => rules.includes('grantPreVote')) ? 'noPreVotes' : null;
+}

@@ -1,0 +1,37 @@
+import type { Microseconds } from '../../engine/sim';
+import type { Arrangement, StageView } from '../../picture/stage/stage-view';
+import type { ComparedRuns } from './compared-runs';
+
+const requestsIn = ({ traces }: ComparedRuns) =>
+  traces.flatMap(({ run }) =>
+    run.actions.filter(({ action }) => ['clientRequest', 'setClients'].includes(action.type)),
+  );
+
+/** Whether the difference shows in the logs, rather than in who is the leader. */
+function isAboutLogs(runs: ComparedRuns): boolean {
+  const { harms, scene } = runs.contrast;
+  const harm = harms[1] ?? harms[0];
+  if (harm !== null) return harm.type !== 'twoLeaders' && harm.type !== 'deposed';
+  return requestsIn(runs).some(({ at }) => at >= (scene?.start ?? 0));
+}
+
+/**
+ * How to draw both sides.
+ *
+ * @param arrangement the sandbox's arrangement, or null if there's only room for the ring or the logs
+ */
+export function sideView(runs: ComparedRuns, time: Microseconds, arrangement: Arrangement | null): StageView {
+  const { harms, decision } = runs.contrast;
+  const lost = harms.find((harm) => harm?.type === 'lostWrite');
+  const deletion = lost ?? (decision?.rule === 'truncateConflict' ? decision : undefined);
+  // The captions mention the deleted entries, so they stay in the picture.
+  const deletedAt = deletion && deletion.at <= time ? deletion.at : undefined;
+  const shared = { isNarrated: true, showsPoorLinks: true, deletedAt };
+  const ringAlone: StageView = { ...shared, arrangement: 'ring', without: ['logs', 'values', 'client'] };
+  if (!isAboutLogs(runs) && (arrangement === null || (arrangement === 'ring' && requestsIn(runs).length === 0)))
+    return ringAlone;
+  if (arrangement !== null) return { ...shared, arrangement };
+  // On a phone, the end of a row has room for either its deleted entries or its values.
+  const isAboutClient = harms.some((harm) => harm?.type === 'wrongAnswer');
+  return { ...shared, arrangement: 'rows', without: isAboutClient ? [] : deletion ? ['client', 'values'] : ['client'] };
+}

@@ -1,0 +1,84 @@
+import { range } from 'd3';
+import { describe, expect, test } from 'vitest';
+import { createSafetyMonitor } from '../../engine/invariants';
+import { decodeAnyRun } from '../../engine/protocols/run-link';
+import type { Run } from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
+import { createTrace } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
+import { findNeededRules, runGeneratorToEnd } from '../../lab';
+import { falseSentences, recordOf } from '../../testing/comparison/false-sentences';
+import { messyRun } from '../../testing/comparison/messy-run';
+import { sampleUnlessFull } from '../../testing/seeded-sample';
+import { en } from '../../testing/wording';
+import { compareRuns } from './compared-runs';
+import { outcomeOf } from './outcome';
+
+const texts = { comparison: en.dialogs.comparison, safety: en.safety };
+
+const neededIn = (run: Run) => runGeneratorToEnd(findNeededRules, { run, group: 1, seen: 0 }).needed;
+
+function captionsOf(run: Run, rule: string, later = 0) {
+  const runs = compareRuns(run, 1, createTrace(run, createSafetyMonitor) as Trace, { rule });
+  const time = (runs.contrast.scene?.end ?? 0) + later;
+  const sides = runs.traces.map((trace, side) => ({
+    caption: outcomeOf(runs, side, frameAt(trace, time), texts),
+    record: recordOf(trace.run as Run, time),
+  }));
+  return { runs, sides };
+}
+
+test.each(sampleUnlessFull(range(1, 151), 8))('every consequence and caption is true in messy run %i', (seed) => {
+  const run = messyRun(seed);
+  const needed = neededIn(run);
+  for (const { rule, harm } of needed) {
+    const { runs, sides } = captionsOf(run, rule);
+    expect(runs.contrast.harms[1], rule).toEqual(harm);
+    expect(falseSentences(texts.comparison.needed.consequence(harm), sides[1].record), rule).toEqual([]);
+    expect(sides[1].caption).toContain(texts.comparison.harm(harm));
+  }
+  for (const rule of new Set([...needed.map(({ rule }) => rule), 'noPreVote', 'stickyLeader']))
+    for (const later of [0, 700_000])
+      for (const { caption, record } of captionsOf(run, rule, later).sides)
+        expect(falseSentences(caption, record), rule).toEqual([]);
+});
+
+function runOf(link: string): Run {
+  const run = decodeAnyRun(link);
+  if (!run.ok) throw new Error(run.error);
+  return run.value as Run;
+}
+
+describe.each([
+  [
+    'a follower is cut off',
+    'AQBQaG3Bq4wAACAhvkT4GMAe',
+    ['noElectionRestriction', 'noConsistencyCheck', 'lastTermOnly'],
+  ],
+  ['both sides of a partition get writes', 'AQBQiG3Bq4LAAAEBDfOuYEBFWZPgwGRp', ['noTruncate', 'countSentAsAcked']],
+  ['the leader crashes', 'AQBQiUnBqQENsNQA7VzAgIqYagFgOY8', ['voteTwice']],
+  ['the old leader is asked to read', 'Ad7ML9KQ1C5QFCofBYtB8YCOnz8Y0WR9-MaHC98Y0GDVnw', ['readLocal']],
+])('when %s', (_, link, rules) => {
+  const run = runOf(link);
+
+  test('the run depends on these rules', () => expect(neededIn(run).map(({ rule }) => rule)).toEqual(rules));
+
+  test('the checker rejects each side’s sentences for the other side', () => {
+    const [own, other] = captionsOf(run, rules[0]).sides;
+    const sentencesOf = (caption: string) => caption.split(/\.(?: |$)/).filter(Boolean);
+    expect(falseSentences(other.caption, other.record)).toEqual([]);
+    expect(falseSentences(other.caption, own.record)).toEqual(sentencesOf(other.caption));
+    expect(falseSentences(own.caption, other.record)).toContain(sentencesOf(own.caption).at(-1));
+  });
+});
+
+test.each([
+  'Without this, your write x←2 is committed and then lost.',
+  'Without this, S4 and S5 both become the leader in term 4.',
+  'Without this, S1 applies x←1 at index 2, but S2 applies a different entry there.',
+  'S4 is still the leader.',
+  'Without this, everything catches fire.',
+])('the checker rejects the planted sentence “%s”', (planted) => {
+  const { record } = captionsOf(runOf('AQBQaG3Bq4wAACAhvkT4GMAe'), 'noElectionRestriction').sides[1];
+  expect(falseSentences(planted, record)).toHaveLength(1);
+});

@@ -1,0 +1,47 @@
+import { earliestDivergenceTime } from '../../engine/sim';
+import type { Frame } from '../../engine/trace/frame-types';
+import { transitionAt } from '../../engine/trace/trace-operations';
+import { DIALOG_TEXTS, type DialogTexts, EXPLANATION_TEXTS, NOTICE_TEXTS, useTexts } from '../../i18n';
+import { useAppState } from '../../store';
+import { useNarrator } from '../../views/explain/load-narrator';
+import { hasSituations, narrateSituation } from '../../views/why/narrate-situation';
+import type { ComparedRuns } from './compared-runs';
+import { outcomeOf } from './outcome';
+
+/** Returns a function that captions one side with its outcome, or else with the sandbox's usual narration. */
+export function useSideCaption(): (runs: ComparedRuns, side: number, frame: Frame) => string {
+  const { comparison } = useTexts(DIALOG_TEXTS);
+  const { safety } = useTexts(NOTICE_TEXTS);
+  const texts = useTexts(EXPLANATION_TEXTS);
+  const narrator = useNarrator();
+  const run = useAppState(({ session }) => session.run);
+  const opened = useAppState(({ view }) => view.comparison?.run ?? run);
+  const actedAt = earliestDivergenceTime(opened, run);
+  return (runs, side, frame) => {
+    const trace = runs.traces[side];
+    const since = Math.max(actedAt, runs.contrast.scene?.end ?? 0);
+    // A reader who acts after the outcome wants to know what their action does.
+    const hasMovedOn = run.actions.some(({ at }) => at >= since && at <= frame.time);
+    const outcome = hasMovedOn ? '' : outcomeOf(runs, side, frame, { comparison, safety });
+    if (outcome !== '') return outcome;
+    if (hasSituations(trace)) return narrateSituation(trace, frame, { texts, narrator, isOwn: side === 0 }).says;
+    const latest = transitionAt(trace, frame.time);
+    return latest === null ? '' : texts.pane.sentence(narrator.step(trace, latest));
+  };
+}
+
+/** What the reader should know about the other run besides its caption, or an empty string. */
+export function noteOf(
+  { skipped, rule, withRule, contrast: { harms, scene, comparedUntil } }: ComparedRuns,
+  time: number,
+  { notes }: DialogTexts['comparison'],
+): string {
+  const past = skipped.filter(({ at }) => at <= Math.max(time, scene?.end ?? Number.POSITIVE_INFINITY));
+  const last = past.at(-1);
+  if (last !== undefined) {
+    const { type } = last.action.type === 'inGroup' ? last.action.action : last.action;
+    return notes.skipped(type, last.at, past.length - 1);
+  }
+  if (scene === null) return notes.same(comparedUntil);
+  return rule !== null && withRule === 0 && harms.every((harm) => harm === null) ? notes.harmless(comparedUntil) : '';
+}
