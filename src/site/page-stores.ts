@@ -2,7 +2,12 @@ import { setServerNames } from '../i18n/server-display-names';
 import { type AppStore, browserEnvironment, createAppStore, type StoreEnvironment } from '../store';
 import { currentHash, replaceUrl } from '../store/address/url-writer';
 import { browserStorage } from '../store/browser-storage';
-import { loadedLinkCodec, loadedScenario, preloadForAddress } from '../store/loading/preload-for-address';
+import {
+  loadedLinkCodec,
+  loadedScenario,
+  preloadForAddress,
+  scenarioOfHistoryEntry,
+} from '../store/loading/preload-for-address';
 import { parseRoute, type Route, SANDBOX_ADDRESS, withoutSandboxOrigin, withSandboxOrigin } from '../store/route';
 import { createSettingsStore } from '../store/settings-store';
 
@@ -93,7 +98,7 @@ const firstInput = () =>
   });
 
 /** Lets a sandbox's store read and write the URL while its page is open. */
-function sandboxUrl(id: string): Pick<StoreEnvironment, 'hash' | 'replaceHash' | 'onHashChange'> {
+function sandboxUrl(id: string): Pick<StoreEnvironment, 'hash' | 'replaceHash' | 'scenarioOfHash' | 'onHashChange'> {
   let written = '';
   /** The URL hash that's being opened. The run that's still playing must not overwrite it. */
   let opening: string | null = null;
@@ -108,13 +113,14 @@ function sandboxUrl(id: string): Pick<StoreEnvironment, 'hash' | 'replaceHash' |
       // Neither another page's URL nor the one that this store left behind names a run to open.
       return routeHere(hash) === null || hash === written ? SANDBOX_ADDRESS : withoutSandboxOrigin(hash);
     },
-    replaceHash: (hash) => {
+    scenarioOfHash: scenarioOfHistoryEntry,
+    replaceHash: (hash, scenario) => {
       const open = routeHere(window.location.hash);
       if (opening !== null || open === null) return;
       // Without `g`, a reload would show the group that the reader arrived with.
       const isGroupNeeded = open.back !== null && 'group' in open.back && !hash.includes('&g=');
       written = withSandboxOrigin(isGroupNeeded ? `${hash}&g=1` : hash, open.back);
-      replaceUrl(written);
+      replaceUrl(written, { scenario });
     },
     onHashChange: (listener) => {
       const onChange = ({ newURL }: HashChangeEvent) => {
@@ -122,7 +128,7 @@ function sandboxUrl(id: string): Pick<StoreEnvironment, 'hash' | 'replaceHash' |
         opening = null;
         if (routeHere(hash) === null) return;
         // If the old run overwrote the URL before this event arrived, restore the new hash.
-        if (currentHash() === written) replaceUrl(hash);
+        if (currentHash() === written) replaceUrl(hash, { scenario: null });
         opening = hash;
         void preloadForAddress(hash).then((isReadable) => {
           // If something that the URL needs failed to load, leave the URL unchanged so that the reader can try again.

@@ -56,6 +56,8 @@ export interface RunSession extends OpenRun {
   readonly branches: readonly RunBranch[];
   /** The name of the current branch, or null until the run first gets another branch. */
   readonly current: BranchName | null;
+  /** An identity token that a run shares with all of its branches. Opening another run makes a new one. */
+  readonly tree: object;
   /** Increases whenever run and trace are replaced. */
   readonly revision: number;
   readonly undoable: boolean;
@@ -69,6 +71,8 @@ export interface BranchName {
   readonly name: string;
   /** A title to show instead of the name, such as one that the user typed, or null. */
   readonly title: string | null;
+  /** Whether the reader saved the branch on purpose, in which case only they can delete it. */
+  readonly isKept?: boolean;
 }
 
 export interface RunBranch extends BranchName, OpenRun {

@@ -8,17 +8,23 @@ const TITLE_MAX = 60;
 
 /** Saves the current run as a branch and continues. */
 export function saveAsBranch(core: StoreInternals): void {
-  const saved = sessionWithRunAsBranch(core);
+  const saved = sessionWithRunAsBranch(core, true);
   const { id, name } = saved.branches[saved.branches.length - 1];
   changeSession(core, saved);
   showNotice(core, { type: 'branchMade', branch: id, name });
 }
 
-/** Restores the branches from the last visit, unless new ones have been created since. */
+/** Restores the branches from the last visit. Any that the reader has made since then come after them. */
 export function restoreBranches(core: StoreInternals, { branches, current }: SavedBranches): void {
-  if (core.state.getState().session.branches.length > 0) return;
+  const added = core.state.getState().session.branches;
   patchAppState(core, 'session', { branches, current });
-  if (current === null) patchAppState(core, 'session', { current: nextBranchName(core) });
+  patchAppState(core, 'session', {
+    current: current ?? nextBranchName(core),
+    branches: [
+      ...branches,
+      ...added.map((branch) => ({ ...branch, ...nextBranchName(core), title: branch.title, isKept: branch.isKept })),
+    ],
+  });
 }
 
 /** Sets the title of a branch. With null or an empty title, the branch goes by its letter again. */
@@ -26,7 +32,9 @@ export function renameBranch(core: StoreInternals, id: number, title: string | n
   const { branches } = core.state.getState().session;
   const next = title?.replaceAll(/\s+/g, ' ').trim().slice(0, TITLE_MAX) || null;
   if (branches.find((branch) => branch.id === id)?.title === next) return;
-  changeSession(core, { branches: branches.map((branch) => (branch.id === id ? { ...branch, title: next } : branch)) });
+  changeSession(core, {
+    branches: branches.map((branch) => (branch.id === id ? { ...branch, title: next, isKept: true } : branch)),
+  });
 }
 
 export function deleteBranch(core: StoreInternals, id: number): void {

@@ -28,7 +28,10 @@ export interface StoreEnvironment extends ClockEnvironment {
   isOnStage(): boolean;
   /** The URL hash that names the run to open. */
   hash(): string;
-  replaceHash(hash: string): void;
+  /** @param scenario the scenario that the run started as. The hash stops naming it once the reader changes the run. */
+  replaceHash(hash: string, scenario: string | null): void;
+  /** The `scenario` that was stored with the current hash. */
+  scenarioOfHash?(): string | null;
   /** Each of these adds a listener and returns a function that removes it. */
   onHashChange(listener: () => void): () => void;
   onMotionPreference(listener: () => void): () => void;

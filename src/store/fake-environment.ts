@@ -10,6 +10,7 @@ const FAKE_SCENARIO = { run: createRaftRun(9), climax: 150_000 };
 /** A fake browser environment whose clock a test advances. */
 export function createFakeEnvironment({
   hash = '',
+  scenario = null as string | null,
   reduced = false,
   storage = null as StoreEnvironment['storage'],
 } = {}) {
@@ -26,6 +27,7 @@ export function createFakeEnvironment({
     hidden: false,
     written: [] as string[],
     hash,
+    scenario,
     pending: () => frames.size,
     /** Advances the clock by some milliseconds, then runs the pending frame. */
     pass(ms: number) {
@@ -41,6 +43,7 @@ export function createFakeEnvironment({
     },
     goTo(next: string) {
       page.hash = next;
+      page.scenario = null;
       for (const listener of hashes) listener();
     },
   };
@@ -57,10 +60,11 @@ export function createFakeEnvironment({
     settings: createSettingsStore(storage),
     isOnStage: () => true,
     hash: () => page.hash,
-    replaceHash: (next) => {
+    replaceHash: (next, scenario) => {
       page.written.push(next);
-      page.hash = next;
+      Object.assign(page, { hash: next, scenario });
     },
+    scenarioOfHash: () => page.scenario,
     isHidden: () => page.hidden,
     onVisibility: add(visibility),
     onHashChange: add(hashes),

@@ -7,6 +7,7 @@ import {
   type AnyAction,
   type AnyRun,
   earliestDivergenceTime,
+  lastActionTime,
   type Microseconds,
   runOfRaftGroup,
   toRaftGroupAction,
@@ -22,6 +23,7 @@ import {
   extendTrace,
   forkTrace,
   isImportedRecording,
+  simulateRun,
   transitionAt,
   transitionsBetween,
 } from '../engine/trace/trace-operations';
@@ -52,6 +54,7 @@ import {
 } from './playback/playback';
 import { MAX_PLAYHEAD_TIME, movePlayheadTo } from './playback/playhead';
 import {
+  lastOwnAction,
   patchAppState,
   replaceSession,
   type StoreInternals,
@@ -83,7 +86,8 @@ const ALWAYS_ACTIVE_CLIMAX: ScenarioClimaxState = {
 };
 
 const UNDO_MAX = 100;
-const BRANCHES_MAX = 50;
+/** The most branches that were saved automatically. Past that, the oldest one goes. */
+const AUTOMATIC_BRANCHES_MAX = 50;
 
 /**
  * Runs an action on the cluster at the play head, or shows why it's refused.
@@ -161,23 +165,33 @@ function playToAnswer(core: StoreInternals, waits: boolean): void {
   else if (outcome < Number.POSITIVE_INFINITY) seek(core, outcome);
 }
 
-/** Why an action would be refused at the play head, or null. Recordings refuse everything. */
+/**
+ * Why an action would be refused at the play head, or null. Recordings refuse everything.
+ *
+ * @param preparations the actions that would come just before it
+ */
 export function refusalReasonAtPlayhead(
   { playhead, links }: StoreInternals,
   action: AnyAction,
+  preparations: readonly AnyAction[] = [],
 ): ActionRefusalReason | null {
   const { trace, time } = playhead;
-  return isImportedRecording(trace)
-    ? 'recorded'
-    : actionRefusalReason(trace.kit, clusterAt(trace, time), action, links);
+  if (isImportedRecording(trace)) return 'recorded';
+  let cluster = clusterAt(trace, time);
+  if (preparations.length > 0) {
+    const added = preparations.map((one, i) => ({ at: time + 1 + i, action: one }));
+    const run = { ...trace.run, actions: [...trace.run.actions.slice(0, cluster.actionsDone), ...added] };
+    cluster = simulateRun(run, time + added.length, null, trace.kit.copy(cluster));
+  }
+  return actionRefusalReason(trace.kit, cluster, action, links);
 }
 
 /** Undoes the reader's last change, including its effect on branches, or else the last action of an opened link. */
 export function undo(core: StoreInternals): void {
   const last = core.past.at(-1);
-  const recorded = lastRecorded(core);
+  const recorded = lastOwnAction(core, core.state.getState().session);
   if (last !== undefined) restore(core, last);
-  else if (recorded !== null) takeOut(core, recorded);
+  else if (recorded !== null && recorded.at <= core.playhead.time) takeOut(core, recorded);
   else showNotice(core, { type: 'nothingToUndo' });
 }
 
@@ -200,30 +214,22 @@ function savedBefore(core: StoreInternals, last: UndoRecord): SavedBranches {
   const { run: before, branches, current } = last.session;
   const isAction = session.run.actions !== before.actions && core.opened === last.opened;
   if (!isAction) return { branches, current };
-  const restored = session.branches.find(({ run }) => run === before);
+  // Only the branch that the action itself saved is no longer needed.
+  const restored = session.branches.find(({ id, run }) => run === before && !branches.some((one) => one.id === id));
   const others = session.branches.filter((branch) => branch !== restored);
   const { horizon } = core.playhead.trace;
   const undone = session.run.actions.at(-1);
   const isSeen = undone !== undefined && undone.at < horizon && !isSaved(others, session.run);
   const left = isSeen ? [branchOf(core, null)] : [];
   return {
-    branches: [...others, ...left].slice(-BRANCHES_MAX),
+    branches: withoutOldest([...others, ...left]),
     current: current ?? (restored ? nameOf(restored) : session.current) ?? (isSeen ? nextBranchName(core) : null),
   };
 }
 
 /** Whether one of the branches already contains all of the run's actions. */
 function isSaved(branches: readonly RunBranch[], run: AnyRun): boolean {
-  const last = run.actions.at(-1)?.at ?? 0;
-  return branches.some((branch) => earliestDivergenceTime(branch.run, run) > last);
-}
-
-/** The last action of an opened run; null if it is in the future, or belongs to a scenario or recording. */
-function lastRecorded({ state, playhead }: StoreInternals): AnyRun['actions'][number] | null {
-  const { run, scenario } = state.getState().session;
-  const last = run.actions.at(-1);
-  const isOwn = scenario === null && !isImportedRecording(playhead.trace);
-  return isOwn && last !== undefined && last.at <= playhead.time ? last : null;
+  return branches.some((branch) => earliestDivergenceTime(branch.run, run) > lastActionTime(run));
 }
 
 function takeOut(core: StoreInternals, recorded: AnyRun['actions'][number]): void {
@@ -261,7 +267,7 @@ function startSession(
   core.playRequest = null;
   core.others.clear();
   pause(core);
-  replaceSession(core, { ...newlyOpened(session.run), ...session, branches: [], current: null }, 0, goal);
+  replaceSession(core, { ...newlyOpened(session.run), ...session, branches: [], current: null, tree: {} }, 0, goal);
   resetView(core);
 }
 
@@ -387,9 +393,15 @@ export function setDisabledRules(core: StoreInternals, off: readonly string[], i
     performAction(core, { type: 'setOptions', options: { ...options, off } } as AnyAction, false);
     return;
   }
-  replaceRun(core, withRulesDisabled(session.run, off), 0, isInvited ? session.scenario : null);
+  openRun(
+    core,
+    withRulesDisabled(session.run, off),
+    0,
+    isInvited ? session.scenario : null,
+    undoStackWithCurrent(core),
+  );
   if (isInvited) patchAppState(core, 'playback', { climax: ALWAYS_ACTIVE_CLIMAX });
-  patchAppState(core, 'session', { branches: session.branches, current: session.current });
+  patchAppState(core, 'session', { branches: session.branches, current: session.current, tree: session.tree });
   playUnlessStill(core);
 }
 
@@ -416,7 +428,12 @@ export function openBranch(core: StoreInternals, branch: RunBranch): RunBranch {
   const branches = [...session.branches.filter(({ id }) => id !== branch.id), left];
   const trace = forkTrace(core.playhead.trace, runOfRaftGroup(branch.run, branch.group));
   patchAppState(core, 'view', { comparison: null });
-  replaceSession(core, { ...openRunOf(branch), trace, branches, current: nameOf(branch) }, 0, branch.leftAt);
+  replaceSession(
+    core,
+    { ...session, ...openRunOf(branch), trace, branches, current: nameOf(branch) },
+    0,
+    branch.leftAt,
+  );
   const climax = scenarioClimaxTime(core);
   if (climax === null) patchAppState(core, 'playback', { climax });
   else pauseAtScenarioClimax(core, climax);
@@ -452,10 +469,18 @@ function isFutureWorthSaving({ actions, bookmarks = [] }: AnyRun, horizon: Micro
 /**
  * Returns the session with the current run added as the newest branch. The continuing run gets a name if it has none.
  */
-export function sessionWithRunAsBranch(core: StoreInternals): RunSession {
+export function sessionWithRunAsBranch(core: StoreInternals, isOnPurpose = false): RunSession {
   const { session } = core.state.getState();
-  const branches = [...session.branches, branchOf(core, null)].slice(-BRANCHES_MAX);
+  // The future of a branch that the reader saved is theirs too.
+  const isKept = isOnPurpose || session.current?.isKept === true;
+  const branches = withoutOldest([...session.branches, { ...branchOf(core, null), isKept }]);
   return { ...session, branches, current: session.current ?? nextBranchName(core) };
+}
+
+/** Drops the oldest branches past the limit, except those that the reader saved or put bookmarks in. */
+function withoutOldest(branches: readonly RunBranch[]): readonly RunBranch[] {
+  const dropped = branches.filter(({ isKept, run }) => !isKept && !run.bookmarks).slice(0, -AUTOMATIC_BRANCHES_MAX);
+  return branches.filter((branch) => !dropped.includes(branch));
 }
 
 /** The current run as a branch with the given name, or with a new name if that's null. */
@@ -477,13 +502,13 @@ const openRunOf = ({ run, scenario, group, client, waiting }: OpenRun): OpenRun 
   waiting,
 });
 
-const nameOf = ({ id, name, title }: BranchName): BranchName => ({ id, name, title });
+const nameOf = ({ id, name, title, isKept }: BranchName): BranchName => ({ id, name, title, isKept });
 
 export function nextBranchName(core: StoreInternals): BranchName {
   const { branches, current } = core.state.getState().session;
   const id = 1 + Math.max(core.branches, current?.id ?? 0, ...branches.map((branch) => branch.id));
   core.branches = id;
-  return { id, name: letters(id), title: null };
+  return { id, name: letters(id), title: null, isKept: false };
 }
 
 /** The nth name in the sequence A, B, …, Z, AA, AB, and so on, counting from 1. */

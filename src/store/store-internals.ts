@@ -1,6 +1,6 @@
 /** What the modules of the store share, and how they publish a change. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { AnyRun, Microseconds } from '../engine/sim';
+import { type AnyRun, earliestDivergenceTime, type Microseconds } from '../engine/sim';
 import { DEFAULT_PLAYBACK_RATE, type Frame } from '../engine/trace/frame-types';
 import type { ProtocolKit } from '../engine/trace/protocol-kit';
 import type { TraceObserverFactory } from '../engine/trace/trace-observer';
@@ -88,7 +88,16 @@ export function createStoreInternals(
   return {
     environment,
     state: createStore<AppState>(() => ({
-      session: { ...newlyOpened(run), trace, branches: [], current: null, revision: 0, undoable: false, watched: 0 },
+      session: {
+        ...newlyOpened(run),
+        trace,
+        branches: [],
+        current: null,
+        tree: {},
+        revision: 0,
+        undoable: false,
+        watched: 0,
+      },
       playback: {
         time: 0,
         playing: false,
@@ -236,11 +245,23 @@ export function syncAddressBar(core: StoreInternals): void {
   const address = runAddressAt(core, playhead.goal ?? playhead.time, links);
   if (address === core.address) return;
   core.address = address;
-  environment.replaceHash(address);
+  environment.replaceHash(address, core.state.getState().session.scenario);
 }
 
 export function isAddressUpdateDue({ environment, addressedAt, publisher }: StoreInternals): boolean {
   return environment.now() - addressedAt >= ADDRESS_INTERVAL[publisher.isSlow() ? 'slow' : 'usual'];
+}
+
+/** A run's last action, or null if it has none or that action belongs to a scenario or a recording. */
+export function lastOwnAction(
+  { environment }: StoreInternals,
+  { run, scenario, trace }: Pick<RunSession, 'run' | 'scenario' | 'trace'>,
+) {
+  const last = run.actions.at(-1);
+  if (last === undefined || isImportedRecording(trace)) return null;
+  if (scenario === null) return last;
+  const scripted = environment.findScenario(scenario)?.run;
+  return scripted && earliestDivergenceTime({ ...run, actions: scripted.actions }, run) <= last.at ? last : null;
 }
 
 /**
@@ -263,9 +284,7 @@ export function replaceSession(
   playhead.carry = 0;
   playhead.goal = null;
   if (goal !== null) movePlayheadTo(playhead, goal);
-  // A scenario's own actions cannot be undone.
-  const isOwn = next.scenario === null && !isImportedRecording(next.trace);
-  const undoable = core.past.length > 0 || (isOwn && next.run.actions.length > 0);
+  const undoable = core.past.length > 0 || lastOwnAction(core, next) !== null;
   const { revision, watched } = state.getState().session;
   patchAppState(core, 'session', { ...next, revision: revision + 1, watched, undoable });
 }

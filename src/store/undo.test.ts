@@ -172,3 +172,62 @@ test('branches stay when a run begins anew without a rule', async () => {
   store.setDisabledRules(['randomWait']);
   expect(store.getState().session).toMatchObject({ branches, run: { config: { options: { off: ['randomWait'] } } } });
 });
+
+test('Undo leaves a branch that the reader saved, even one that it returns to', async () => {
+  const store = await paused(600 * MS);
+  store.branchHere();
+  store.renameBranch(1, 'Before the crash');
+  store.act(crash(1));
+  store.undo();
+  expect(store.getState().session.branches).toContainEqual(expect.objectContaining({ title: 'Before the crash' }));
+});
+
+test('only branches that were saved automatically make room for new ones', async () => {
+  const store = await paused(600 * MS);
+  store.branchHere();
+  for (let i = 0; i < 60; i++) {
+    store.seek((500 - i) * MS);
+    store.act(crash(1));
+  }
+  const { branches } = store.getState().session;
+  expect([branches.length, branches[0].name]).toEqual([51, 'A']);
+});
+
+test('Undo takes back a rule change that restarted the run, not the scenario’s last action', async () => {
+  await loadProtocol('paxos');
+  const store = await paused(0);
+  const { run: scripted } = nonRaftScenarioById('paxos', 'late-proposer');
+  store.openRun(scripted, 100 * MS, 'paxos/late-proposer');
+  store.setDisabledRules(['adoptValue']);
+  store.undo();
+  expect(store.getState().session).toMatchObject({ run: scripted, scenario: 'paxos/late-proposer' });
+});
+
+test('after a reload, a changed scenario keeps its name, and the reader’s action can be undone', () => {
+  const { store, page } = createFakeEnvironment({ hash: '#scenario=known&t=100' });
+  store.act(crash(1));
+  store.pause();
+  const reloaded = createFakeEnvironment(page).store;
+  expect(page.hash).not.toContain('scenario');
+  expect(reloaded.getState().session).toMatchObject({ scenario: 'known', undoable: true });
+  reloaded.undo();
+  expect(runOf(reloaded).actions).toEqual([]);
+});
+
+test('a link to the open run only goes to its time', async () => {
+  const { store, page } = createFakeEnvironment({ hash: '#seed=7&t=600' });
+  store.act(crash(1));
+  page.goTo((store.address() ?? '').replace(/t=.*/, 't=700'));
+  expect([store.time(), store.getState().view.notice]).toEqual([700 * MS, null]);
+  store.undo();
+  expect(runOf(store).actions).toEqual([]);
+});
+
+test('a membership change is checked as if its new servers had started', async () => {
+  const store = await paused(600 * MS);
+  const leader = store.frame().servers.find(({ role }) => role === 'leader')?.id ?? 0;
+  const starts: Action[] = [{ type: 'addServer' }, { type: 'addServer' }];
+  const refusal = (joint: boolean) =>
+    store.refusal({ type: 'changeMembers', server: leader, voters: [1, 2, 3, 4, 5, 6, 7], joint }, starts);
+  expect([refusal(false), refusal(true), store.frame().servers.length]).toEqual(['oneAtATime', null, 5]);
+});

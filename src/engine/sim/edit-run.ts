@@ -25,3 +25,6 @@ export function withBookmarks<R extends AnyRun>(run: R, bookmarks: readonly Book
   const { bookmarks: _, ...rest } = run;
   return (bookmarks.length === 0 ? rest : { ...rest, bookmarks }) as R;
 }
+
+/** The time of a run's last action, or 0 if it has none. */
+export const lastActionTime = ({ actions }: AnyRun): Microseconds => actions.at(-1)?.at ?? 0;

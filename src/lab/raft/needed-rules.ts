@@ -2,10 +2,17 @@
 import { createSafetyMonitor } from '../../engine/invariants';
 import { isRuleOn } from '../../engine/protocols/rule-state';
 import { LIVENESS_RULES, RULE_SWITCHES, type RuleSwitch } from '../../engine/raft';
-import { earliestDivergenceTime, type Microseconds, type Run, runOfRaftGroup, SECOND } from '../../engine/sim';
+import {
+  earliestDivergenceTime,
+  lastActionTime,
+  type Microseconds,
+  type Run,
+  runOfRaftGroup,
+  SECOND,
+} from '../../engine/sim';
 import { protectsLeader } from '../../engine/trace/compare/contrast';
 import { findDisruption, findHarm, type RaftHarm } from '../../engine/trace/compare/harm';
-import { aftermathOf, lastActionTime, replay } from '../../engine/trace/compare/replay';
+import { aftermathOf, replay } from '../../engine/trace/compare/replay';
 import { withRuleSwitched } from '../../engine/trace/compare/switch-rule';
 import { createTrace, extendTrace, forkTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';

@@ -62,7 +62,7 @@ function openAddress(core: StoreInternals): void {
       if (isOpen(core, run) && (!isScenario || state.session.scenario === (found.id ?? scenario)))
         returnTo(core, compared?.hasTime === false ? leftAt : time);
       else if (isScenario) openScenario(core, found, time, scenario);
-      else replaceRun(core, run, time);
+      else replaceRun(core, run, time, core.environment.scenarioOfHash?.() ?? null);
       showRaftGroup(core, group);
       break;
     }
@@ -115,7 +115,8 @@ function returnTo(core: StoreInternals, time: Microseconds): void {
 function regainBranches(core: StoreInternals): void {
   if (core.state.getState().session.current !== null) return;
   const left = core.past.findLast(({ session }) => session.branches.length > 0 && isOpen(core, session.run))?.session;
-  if (left !== undefined) patchAppState(core, 'session', { branches: left.branches, current: left.current });
+  if (left !== undefined)
+    patchAppState(core, 'session', { branches: left.branches, current: left.current, tree: left.tree });
 }
 
 /** @param time the time to open at, or null for the scenario's key moment */

@@ -10,6 +10,12 @@ export function loadedScenario(id: string): ResolvedScenario | null {
   return find(id);
 }
 
+/** The scenario that the run in the page's URL started as, if the reader changed it in this tab. */
+export function scenarioOfHistoryEntry(): string | null {
+  const scenario = globalThis.history?.state?.scenario;
+  return typeof scenario === 'string' ? scenario : null;
+}
+
 /** The link codec, or null until it has loaded. */
 export function loadedLinkCodec(): LinkCodec | null {
   return links;
@@ -21,7 +27,8 @@ export function loadedLinkCodec(): LinkCodec | null {
  */
 export async function preloadForAddress(hash: string): Promise<boolean> {
   try {
-    await Promise.all([loadNamedScenarios(hash), loadNamedProtocol(hash)]);
+    const scenario = /[#&]run=/.test(hash) ? scenarioOfHistoryEntry() : null;
+    await Promise.all([loadNamedScenarios(scenario ? `${hash}&scenario=${scenario}` : hash), loadNamedProtocol(hash)]);
     if (/[#&]run=/.test(hash)) links ??= await importLinkCodec();
     return true;
   } catch {

@@ -1,6 +1,6 @@
 import './branches.css';
 import { useState } from 'react';
-import type { Microseconds } from '../../engine/sim';
+import { lastActionTime, type Microseconds } from '../../engine/sim';
 import { type ForkPoint, findForkPoints } from '../../engine/trace/fork-points';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { formatInstant, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
@@ -16,11 +16,11 @@ export function BranchesPanel() {
   const { run, branches, current, trace } = useAppState((state) => state.session);
   const forks = findForkPoints([run, ...branches.map((branch) => branch.run)]);
   const rows: readonly TreeRow[] = [
-    { id: 0, name: nameOf(current), until: Math.max(trace.horizon, lastAction(run)), fork: forks[0] },
+    { id: 0, name: nameOf(current), until: Math.max(trace.horizon, lastActionTime(run)), fork: forks[0] },
     ...branches.map((branch, i) => ({
       id: branch.id,
       name: nameOf(branch),
-      until: Math.max(branch.seen, branch.leftAt, lastAction(branch.run)),
+      until: Math.max(branch.seen, branch.leftAt, lastActionTime(branch.run)),
       fork: forks[i + 1],
     })),
   ];
@@ -45,8 +45,6 @@ export function BranchesPanel() {
     </div>
   );
 }
-
-const lastAction = ({ actions }: RunBranch['run']): number => actions.at(-1)?.at ?? 0;
 
 interface BranchItemProps {
   readonly branch: RunBranch;

@@ -55,6 +55,56 @@ test('branches survive opening another run, reloading, and going back', async ()
   expect(keptOf(reloaded.getState().session)).toEqual(keptOf(left));
 });
 
+const titlesOf = (store: AppStore) => store.getState().session.branches.map(({ title }) => title);
+
+function reopened(hash: string): AppStore {
+  const store = open(hash);
+  persistBranches(store)();
+  return store;
+}
+
+test('branching in a second run keeps the first run’s branches', async () => {
+  const store = forked();
+  const first = store.address() ?? '';
+  const end = persistBranches(store);
+  store.newCluster(3, 8);
+  await Promise.resolve();
+  store.branchHere();
+  store.renameBranch(1, 'Second');
+  end();
+  expect(titlesOf(reopened(store.address() ?? ''))).toEqual(['Second']);
+  expect(titlesOf(reopened(first))).toEqual(['Nobody crashes']);
+});
+
+test('the original link brings back a named branch, and the run that was left', () => {
+  const store = forked();
+  persistBranches(store)();
+  const { branches } = reopened('#seed=7&t=900').getState().session;
+  expect(branches).toMatchObject([{ title: 'Nobody crashes' }, { name: 'B', run: store.getState().session.run }]);
+});
+
+test('a branch is stored as soon as the reader saves it, and a deleted one doesn’t come back', async () => {
+  const store = open('#seed=7&t=900');
+  const end = persistBranches(store);
+  store.branchHere();
+  await Promise.resolve();
+  expect(sessionStorage).toHaveLength(1);
+  store.act({ type: 'crash', server: 2 });
+  store.deleteBranch(1);
+  end();
+  expect(titlesOf(reopened('#seed=7&t=900'))).toEqual([]);
+});
+
+test('a branch made before the saved ones have loaded joins them', () => {
+  const store = forked();
+  persistBranches(store)();
+  const hasty = open(store.address() ?? '');
+  hasty.branchHere();
+  persistBranches(hasty)();
+  expect(hasty.getState().session.branches).toMatchObject([{ name: 'A', title: 'Nobody crashes' }, { title: null }]);
+  expect(new Set(hasty.getState().session.branches.map(({ id }) => id)).size).toBe(2);
+});
+
 test('a restored branch still names its scenario in the URL', async () => {
   const left = open('#scenario=known&t=100');
   left.branchHere();
@@ -92,17 +142,17 @@ test('the page works without storage', () => {
 
 test('unreadable data is ignored and never throws', () => {
   const { session } = forked().getState();
-  const run = encodeAnyRun(session.run);
-  const text = JSON.stringify(serializeBranches(run, session));
+  const { run } = session;
+  const text = JSON.stringify(serializeBranches(encodeAnyRun(run), session));
   expect(parseBranches(parseJson(text), run)).toEqual(keptOf(session));
   expect(parseBranches(parseJson(text.replace('"name":"A"', '"name":"<b>"')), run)).toEqual({
     branches: [],
     current: session.current,
   });
-  const reopened = forked();
-  const restore = vi.spyOn(reopened, 'restoreBranches');
+  const other = forked();
+  const restore = vi.spyOn(other, 'restoreBranches');
   for (const version of [2, 1])
-    persistBranches(reopened, { getItem: () => JSON.stringify({ version, ...JSON.parse(text) }), setItem() {} })();
+    persistBranches(other, { getItem: () => JSON.stringify({ version, ...JSON.parse(text) }), setItem() {} })();
   expect(restore).toHaveBeenCalledOnce();
   fc.assert(
     fc.property(fc.nat(text.length - 1), fc.string({ maxLength: 3 }), (at, put) => {
@@ -112,7 +162,8 @@ test('unreadable data is ignored and never throws', () => {
   );
   fc.assert(
     fc.property(fc.jsonValue(), fc.jsonValue(), (branches, current) => {
-      parseBranches({ run, branches, current }, run);
+      parseBranches({ run: encodeAnyRun(run), branches, current }, run);
+      parseBranches({ run: current, branches, current }, run);
     }),
   );
 });

@@ -2,6 +2,7 @@
 
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
+import { type AnyRun, earliestDivergenceTime, lastActionTime } from '../../engine/sim';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { isRecord } from '../../engine/utils';
 import { type AppStore, type BranchName, newlyOpened, type RunBranch, type SavedBranches } from '../../store';
@@ -9,44 +10,82 @@ import type { RunSession } from '../../store/app-state';
 import { type StorageArea, storedJson } from '../../store/browser-storage';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
 
-const stored = storedJson('raftarium.branches', (saved) => saved, 1);
-/** The same limit as the store's `BRANCHES_MAX`. */
-const MAX_BRANCHES = 50;
+/** One run's branches as they're stored. `run` is the current one, encoded as in a link. */
+type StoredTree = Readonly<Record<string, unknown>>;
+
+/** The latest tree's fields are at the top level, and the other trees are in `earlier`, newest first. */
+const stored = storedJson(
+  'raftarium.branches',
+  (saved): readonly StoredTree[] => {
+    if (!isRecord(saved)) return [];
+    const { run, current, branches, earlier } = saved;
+    return [{ run, current, branches }, ...(Array.isArray(earlier) ? earlier.filter(isRecord) : [])];
+  },
+  1,
+);
+/** How many runs keep their branches if the reader saved none of them on purpose. */
+const AUTOMATIC_TREES_MAX = 20;
 /** The format of a branch's name. `TITLE` is the maximum length of its title. */
 const NAME = /^[A-Z]{1,4}$/;
 const TITLE = 60;
 
+/** The `run` that each open tree is stored under. It changes with every action. */
+const storedUnder = new WeakMap<RunSession['tree'], unknown>();
+
+const isKept = (name: unknown): boolean => readName(name)?.isKept === true;
+
+const hasKept = ({ current, branches }: StoredTree): boolean => [current, branches].flat().some(isKept);
+
 /**
- * Restores the branches saved with this run, and saves them whenever the page is hidden or the run is left.
+ * Restores the branches saved with this run. They're saved whenever the reader keeps one, the page is hidden, or the run
+ * is left.
  *
  * @returns a function that saves once more and stops listening
  */
 export function persistBranches(store: AppStore, storage: StorageArea = 'sessionStorage'): () => void {
   const restore = () => {
-    const { run, trace } = store.getState().session;
-    const saved = isImportedRecording(trace) ? null : parseBranches(stored.load(storage), encodeAnyRun(run));
-    if (saved === null) return;
-    store.restoreBranches(saved);
-    // The URL of a changed run doesn't name its scenario, so opening it didn't load the scenario.
-    for (const { scenario } of saved.branches) if (scenario !== null) void preloadForAddress(`#scenario=${scenario}`);
+    const { run, trace, tree } = store.getState().session;
+    if (isImportedRecording(trace) || storedUnder.has(tree)) return;
+    const trees = stored.load(storage);
+    const link = encodeAnyRun(run);
+    for (const one of [...trees.filter((one) => one.run === link), ...trees]) {
+      const saved = parseBranches(one, run);
+      if (saved === null) continue;
+      storedUnder.set(tree, one.run);
+      store.restoreBranches(saved);
+      // The URL of a changed run doesn't name its scenario, so opening it didn't load the scenario.
+      for (const { scenario } of saved.branches) if (scenario !== null) void preloadForAddress(`#scenario=${scenario}`);
+      return;
+    }
   };
   const saveSession = (session: RunSession) => {
-    // No URL leads back to a recording, so keep the branches that were saved before it was opened.
-    if (isImportedRecording(session.trace)) return;
+    const { tree, branches, current } = session;
+    const own = branches.length > 0 || current?.isKept;
+    // No URL leads back to a recording, so its branches couldn't be restored.
+    if (isImportedRecording(session.trace) || !(own || storedUnder.has(tree))) return;
     const run = encodeAnyRun(session.run);
-    if (session.branches.length > 0) stored.update(() => serializeBranches(run, session), storage);
-    // Another run's branches stay, because Back may return to it.
-    else if (parseBranches(stored.load(storage), run) !== null) stored.update(() => null, storage);
+    const isSaved = stored.update((trees) => {
+      const others = trees.filter((one) => one.run !== storedUnder.get(tree));
+      const all = own ? [serializeBranches(run, session), ...others] : others;
+      const [latest, ...earlier] = all.filter((one, i) => i < AUTOMATIC_TREES_MAX || hasKept(one));
+      return latest === undefined ? null : { ...latest, earlier };
+    }, storage);
+    if (isSaved) storedUnder.set(tree, own ? run : null);
   };
   const save = () => saveSession(store.getState().session);
   restore();
   const unsubscribe = store.subscribe(({ session }, { session: left }) => {
-    if (session.run.config === left.run.config || session.current !== null) return;
     // Let the store finish opening the run first.
-    queueMicrotask(() => {
-      restore();
-      saveSession(left);
-    });
+    if (session.tree !== left.tree)
+      queueMicrotask(() => {
+        saveSession(left);
+        if (store.getState().session.current === null) restore();
+      });
+    else if (
+      session.branches !== left.branches &&
+      session.branches.some((one) => one.isKept && !left.branches.includes(one))
+    )
+      queueMicrotask(save);
   });
   // Phones may close a hidden page without further events.
   const leaving = ['pagehide', 'visibilitychange'];
@@ -59,7 +98,7 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
 }
 
 /** @param run the current run, encoded as in a link */
-export function serializeBranches(run: string, { branches, current }: SavedBranches): object {
+export function serializeBranches(run: string, { branches, current }: SavedBranches): StoredTree {
   return {
     run,
     current,
@@ -67,11 +106,18 @@ export function serializeBranches(run: string, { branches, current }: SavedBranc
   };
 }
 
-/** The valid branches saved with this run, or null. */
-export function parseBranches(saved: unknown, run: string): SavedBranches | null {
-  if (!isRecord(saved) || saved.run !== run || !Array.isArray(saved.branches)) return null;
-  const branches = saved.branches.slice(0, MAX_BRANCHES).flatMap((branch) => readBranch(branch) ?? []);
-  return { branches, current: readName(saved.current) };
+/**
+ * The valid branches of a stored tree, or null if this run isn't part of it. The run may also be the start of one of
+ * them, as when the reader opens their original link again. The run that they left is then one more branch.
+ */
+export function parseBranches(saved: unknown, run: AnyRun): SavedBranches | null {
+  if (!isRecord(saved) || !Array.isArray(saved.branches)) return null;
+  const branches = saved.branches.flatMap((branch) => readBranch(branch) ?? []);
+  if (saved.run === encodeAnyRun(run)) return { branches, current: readName(saved.current) };
+  const left = readBranch({ ...readName(saved.current), run: saved.run, leftAt: 0, seen: 0 });
+  const all = left === null ? branches : [...branches, { ...left, leftAt: lastActionTime(left.run) }];
+  const isStartOf = (branch: RunBranch) => earliestDivergenceTime(branch.run, run) > lastActionTime(run);
+  return all.some(({ isKept }) => isKept) && all.some(isStartOf) ? { branches: all, current: null } : null;
 }
 
 function readBranch(value: unknown): RunBranch | null {
@@ -89,7 +135,8 @@ function readName(value: unknown): BranchName | null {
   if (!isRecord(value)) return null;
   const { id, name, title } = value;
   if (!isCount(id, 1_000_000) || typeof name !== 'string' || !NAME.test(name)) return null;
-  return { id, name, title: typeof title === 'string' ? title.slice(0, TITLE) : null };
+  const isNamed = typeof title === 'string';
+  return { id, name, title: isNamed ? title.slice(0, TITLE) : null, isKept: isNamed || value.isKept === true };
 }
 
 const isInstant = (value: unknown): value is number => isCount(value, RUN_LIMITS.time);

@@ -30,12 +30,12 @@ export function MembersPanel() {
   const changes = ids.filter((id) => voters.includes(id) !== current.includes(id)).length;
   const method = chosenMethod ?? (changes > 1 || state.next !== null ? 'joint' : 'single');
   const action: Action = { type: 'changeMembers', server: leader, voters, joint: method === 'joint' };
-  const missing = Math.max(count, ...voters) - count;
-  // A change that names new servers can be checked only once they've started.
-  const why = useFrameSelector(() => (leader === 0 || missing > 0 || changes === 0 ? null : store.refusal(action)));
+  const starts = Array<Action>(Math.max(count, ...voters) - count).fill({ type: 'addServer' });
+  const why = useFrameSelector(() => (leader === 0 || changes === 0 ? null : store.refusal(action, starts)));
   const submit = () => {
-    for (let i = 0; i < missing; i++) store.act({ type: 'addServer' }, i > 0);
-    if (!store.act(action, missing > 0).ok) return;
+    // Start no servers for a change that will be refused.
+    if (store.refusal(action, starts) === null) for (const [i, start] of starts.entries()) store.act(start, i > 0);
+    if (!store.act(action, starts.length > 0).ok) return;
     setEdits({});
     setMethod(null);
   };

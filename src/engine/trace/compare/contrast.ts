@@ -1,11 +1,11 @@
 /** Works out how two runs differ: where they part ways, and what comes of it. */
 
 import { isRuleOn } from '../../protocols/rule-state';
-import { type AnyTransition, earliestDivergenceTime, type Microseconds } from '../../sim';
+import { type AnyTransition, earliestDivergenceTime, lastActionTime, type Microseconds } from '../../sim';
 import { clusterAt, forkTrace, transitionsBetween } from '../trace-operations';
 import type { Trace } from '../trace-types';
 import { findDisruption, findHarm, type RunHarm } from './harm';
-import { aftermathOf, lastActionTime, replay, timeoutAt } from './replay';
+import { aftermathOf, replay, timeoutAt } from './replay';
 import { findRuleDecision, type RuleDecision } from './rule-decisions';
 
 /** The rules that keep a leader in place, rather than keeping the cluster safe. */

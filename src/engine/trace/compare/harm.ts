@@ -1,14 +1,14 @@
 /** Finds what goes wrong in a run, in terms of its writes, its leaders, and its clients. */
 import { type Entry, entryAt, type Log, type LogIndex, type ServerId, type Term } from '../../cluster-model';
 import { isSameCommand, type ProofStep, type Violation } from '../../invariants/safety-property';
-import type { Microseconds } from '../../sim';
+import { lastActionTime, type Microseconds } from '../../sim';
 import { formatOperation, isReadOperation } from '../../sim/operation-text';
 import { frameAt } from '../frame-at';
 import { ableLeaderOf } from '../reach';
 import { clusterAt, transitionAt, transitionsBetween } from '../trace-operations';
 import type { RaftTrace, Trace } from '../trace-types';
 import { violationsOf } from '../trace-violations';
-import { aftermathOf, lastActionTime, replay, timeoutAt } from './replay';
+import { aftermathOf, replay, timeoutAt } from './replay';
 
 /** A client's request. `text` is its notation, such as x←1. */
 export interface RequestName {

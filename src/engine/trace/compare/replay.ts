@@ -1,5 +1,5 @@
 /** Simulates the part of a run that a comparison looks at. */
-import { type AnyRun, type Microseconds, SECOND } from '../../sim';
+import { type Microseconds, SECOND } from '../../sim';
 import { clusterAt, extendTrace } from '../trace-operations';
 import type { Trace } from '../trace-types';
 
@@ -10,8 +10,6 @@ const SLICE: Microseconds = SECOND / 4;
 
 /** The longest election timeout at a time, which is how long the cluster takes to react to a failure. */
 export const timeoutAt = (trace: Trace, time: Microseconds): Microseconds => clusterAt(trace, time).timing.electionMax;
-
-export const lastActionTime = ({ actions }: AnyRun): Microseconds => actions.at(-1)?.at ?? 0;
 
 /** How long it can take for an event's consequences to show: enough for several elections and a repair. */
 export const aftermathOf = (trace: Trace): Microseconds => 8 * timeoutAt(trace, trace.horizon);
