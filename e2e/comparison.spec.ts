@@ -33,7 +33,7 @@ test('Rules names what the run depended on, and its link plays the run beside th
   await first.getByRole('link').click();
   await expect(side(page, WITHOUT)).toContainText(comparison.harm(LOST));
   await expect(side(page, comparison.yours)).toContainText(comparison.spared.writeCommitted('x←1'));
-  await expect(page).toHaveURL(/&t=1125.063&compare=noElectionRestriction$/);
+  await expect(page).toHaveURL(/&t=1135.063&compare=noElectionRestriction$/);
 
   await page.reload();
   await expect(side(page, WITHOUT)).toContainText(comparison.harm(LOST));

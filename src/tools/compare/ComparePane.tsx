@@ -2,6 +2,7 @@ import './compare.css';
 import { useEffect, useMemo } from 'react';
 import { flushSync } from 'react-dom';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
+import { estimateTextWidth } from '../../picture/primitives/geometry';
 import type { Arrangement } from '../../picture/stage/stage-view';
 import { latestViolationAt, useAppState, useAppStore } from '../../store';
 import { frameSourceAtPlayhead, useThrottledFrame } from '../../store/playback/synced-frame-source';
@@ -63,6 +64,9 @@ export function ComparePane({ arrangement }: ComparePaneProps) {
   );
 }
 
+/** A caption wider than this needs a third line on a phone, so it gets a smaller font. */
+const LONG_EMS = 44;
+
 const focusStage = () => document.getElementById('stage')?.focus({ preventScroll: true });
 
 /** Wraps a command that closes the comparison, so that the sandbox's stage gets the focus once it's back. */
@@ -108,7 +112,7 @@ function Side({ runs, side, arrangement }: SideProps) {
       <div ref={ref} className="compare__stage">
         <RunStage
           trace={trace}
-          view={sideView(runs, frame.time, arrangement)}
+          view={sideView(runs, side, frame.time, arrangement)}
           broken={latestViolationAt(trace, frame.time)}
           selection={selection}
           {...gestures}
@@ -117,7 +121,10 @@ function Side({ runs, side, arrangement }: SideProps) {
         />
       </div>
       {menu}
-      <div className="compare__words" ref={announceRef}>
+      <div
+        className={`compare__words${estimateTextWidth(caption + note, 1) > LONG_EMS ? ' is-long' : ''}`}
+        ref={announceRef}
+      >
         <p>
           <span className="unseen">{labeled(title, '')}</span>
           {caption}

@@ -69,7 +69,7 @@ export function ComparisonExport() {
       const sides = runs.traces.map((trace, side) => ({
         trace,
         time,
-        view: sideView(runs, time, 'ring'),
+        view: sideView(runs, side, time, 'ring'),
         broken: latestViolationAt(trace, time),
         title: titles[side],
         lines: [

@@ -2,7 +2,7 @@
 import type { ServerId } from '../../engine/cluster-model';
 import { SECOND } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
-import { type RunHarm, hasWrite, isByHand } from '../../engine/trace/compare/harm';
+import { hasWrite, isByHand, type RunHarm } from '../../engine/trace/compare/harm';
 import type { Frame } from '../../engine/trace/frame-types';
 import { transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';

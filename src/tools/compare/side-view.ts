@@ -1,5 +1,6 @@
 import type { Microseconds } from '../../engine/sim';
-import type { Arrangement, StageView } from '../../picture/stage/stage-view';
+import { transitionAt } from '../../engine/trace/trace-operations';
+import type { Arrangement, StagePart, StageView } from '../../picture/stage/stage-view';
 import type { ComparedRuns } from './compared-runs';
 
 const requestsIn = ({ traces }: ComparedRuns) =>
@@ -16,11 +17,16 @@ function isAboutLogs(runs: ComparedRuns): boolean {
 }
 
 /**
- * How to draw both sides.
+ * How to draw one side.
  *
  * @param arrangement the sandbox's arrangement, or null if there's only room for the ring or the logs
  */
-export function sideView(runs: ComparedRuns, time: Microseconds, arrangement: Arrangement | null): StageView {
+export function sideView(
+  runs: ComparedRuns,
+  side: number,
+  time: Microseconds,
+  arrangement: Arrangement | null,
+): StageView {
   const { harms, decision } = runs.contrast;
   const lost = harms.find((harm) => harm?.type === 'lostWrite');
   const deletion = lost ?? (decision?.rule === 'truncateConflict' ? decision : undefined);
@@ -31,7 +37,10 @@ export function sideView(runs: ComparedRuns, time: Microseconds, arrangement: Ar
   if (!isAboutLogs(runs) && (arrangement === null || (arrangement === 'ring' && requestsIn(runs).length === 0)))
     return ringAlone;
   if (arrangement !== null) return { ...shared, arrangement };
-  // On a phone, the end of a row has room for either its deleted entries or its values.
-  const isAboutClient = harms.some((harm) => harm?.type === 'wrongAnswer');
-  return { ...shared, arrangement: 'rows', without: isAboutClient ? [] : deletion ? ['client', 'values'] : ['client'] };
+  const without: StagePart[] = harms.some((harm) => harm?.type === 'wrongAnswer') ? [] : ['client'];
+  // On a phone, the end of a row has room for its deleted entries only if nothing else is there.
+  if (deletion) without.push('values');
+  if (deletedAt && transitionAt(runs.traces[side], deletedAt)?.rules.includes('truncateConflict'))
+    without.push('tallies');
+  return { ...shared, arrangement: 'rows', without };
 }

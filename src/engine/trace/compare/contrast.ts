@@ -11,6 +11,8 @@ import { findRuleDecision, type RuleDecision } from './rule-decisions';
 /** The rules that keep a leader in place, rather than keeping the cluster safe. */
 export const protectsLeader = (rule: string): boolean => rule === 'noPreVote' || rule === 'stickyLeader';
 
+const IN_THE_LOGS: readonly RunHarm['type'][] = ['lostWrite', 'differentCommands', 'differentLogs'];
+
 export interface Contrast {
   /** What goes wrong in each run, the reader's first. */
   readonly harms: readonly (RunHarm | null)[];
@@ -25,7 +27,7 @@ export interface ContrastScene {
   /** Early enough to see the message that leads to the decision. */
   readonly start: Microseconds;
   readonly decidedAt: Microseconds;
-  /** The time of the harm or, if there's none, a time by which the difference has played out. */
+  /** A time by which the harm, or else the difference, has played out. */
   readonly end: Microseconds;
 }
 
@@ -55,11 +57,15 @@ export function contrastOf(traces: readonly Trace[], rule: string | null, seen: 
   const parting = harm === null ? partings[0] : (partings.at(-1) ?? harm.at);
   if (parting === undefined) return { harms, decision: null, scene: null, comparedUntil };
   const timeout = timeoutAt(own, parting);
-  const end = harm?.at ?? Math.min(comparedUntil, Math.max(parting, acted) + 2 * timeout);
+  const { latency } = clusterAt(own, parting).network.quality;
+  // Entries that are still in flight would cover the logs that show the harm.
+  const landing = harm !== null && IN_THE_LOGS.includes(harm.type) ? latency.max - latency.min : 0;
+  const end = harm ? harm.at + landing : Math.min(comparedUntil, Math.max(parting, acted) + 2 * timeout);
   // A decision can take a round trip or two to change what a server stores.
-  const decision = rule === null ? null : findRuleDecision(rule, [withRule, without], parting - timeout / 2, end);
+  const decision =
+    rule === null ? null : findRuleDecision(rule, [withRule, without], parting - timeout / 2, harm?.at ?? end);
   const decidedAt = Math.min(parting, decision?.at ?? parting);
-  const start = Math.max(0, decidedAt - clusterAt(own, decidedAt).network.quality.latency.max);
+  const start = Math.max(0, decidedAt - latency.max);
   return { harms, decision, scene: { start, decidedAt, end }, comparedUntil };
 }
 
