@@ -15,6 +15,12 @@ const THINKING_TIME_MS = 5000;
 /** Phones join one after another, or opening all their connections would keep this process too busy to serve them. */
 const JOIN_INTERVAL_MS = 5;
 
+/**
+ * How many phones share one connection for their votes. Real phones do their own TLS handshakes, but here a burst of
+ * votes would make this process do them all, and the report would measure that instead of the network.
+ */
+const PHONES_PER_VOTE_IN_FLIGHT = 20;
+
 const CHECK_TIMEOUT_MS = 10_000;
 const CHECK_AGAIN_MS = 2000;
 
@@ -34,6 +40,7 @@ export function simulatePhones(rehearsal: Rehearsal): () => void {
   const { site, key, phones, report } = rehearsal;
   const timing = createTiming(phones, report);
   const clients: { close(): void }[] = [];
+  const inTurn = createQueue(Math.ceil(phones / PHONES_PER_VOTE_IN_FLIGHT));
   let isOver = false;
   let [joined, polling] = [0, 0];
   const onJoin = (isPolling: boolean) => {
@@ -54,7 +61,7 @@ export function simulatePhones(rehearsal: Rehearsal): () => void {
     }
     clients.push(subscribeToEventStream(`${site}class/${key}/count`, timing.onCount, () => undefined));
     while (!isOver && clients.length <= phones) {
-      clients.push(simulatePhone(rehearsal, onJoin, timing.onTap));
+      clients.push(simulatePhone(rehearsal, onJoin, timing.onTap, inTurn));
       await sleep(JOIN_INTERVAL_MS);
     }
   };
@@ -84,6 +91,7 @@ function simulatePhone(
   { site, code, thinkingTimeMs = THINKING_TIME_MS }: Rehearsal,
   onJoin: (isPolling: boolean) => void,
   onTap: (round: string) => void,
+  inTurn: ReturnType<typeof createQueue>,
 ) {
   const phone = `rehearsal-${randomBytes(8).toString('hex')}`;
   const answered = new Set<string>();
@@ -98,8 +106,13 @@ function simulatePhone(
     const ballot = question.parts.map((choices) => [Math.floor(Math.random() * choices)]);
     const tap = () => {
       onTap(round);
-      const listeners = { onDelivered: () => answered.add(round) };
-      stopAnswering = deliverVote(`${site}class/${code}/vote`, { phone, ballot, round }, listeners);
+      stopAnswering = inTurn((done) => {
+        const onDelivered = () => {
+          answered.add(round);
+          done();
+        };
+        return deliverVote(`${site}class/${code}/vote`, { phone, ballot, round }, { onDelivered });
+      });
     };
     const thinking = setTimeout(tap, Math.random() * thinkingTimeMs);
     stopAnswering = () => clearTimeout(thinking);
@@ -110,6 +123,36 @@ function simulatePhone(
       stopAnswering();
       stream.close();
     },
+  };
+}
+
+/** A task calls `done` when it has finished, and returns a function that cancels it. */
+type Task = (done: () => void) => () => void;
+
+/** Runs at most `limit` tasks at once. Adding a task returns a function that cancels it, whether or not it has begun. */
+function createQueue(limit: number): (task: Task) => () => void {
+  const waiting = new Set<Task>();
+  const running = new Map<Task, () => void>();
+  const end = (task: Task) => {
+    waiting.delete(task);
+    running.get(task)?.();
+    running.delete(task);
+    queueMicrotask(advance);
+  };
+  const advance = () => {
+    for (const task of waiting) {
+      if (running.size >= limit) return;
+      waiting.delete(task);
+      running.set(
+        task,
+        task(() => end(task)),
+      );
+    }
+  };
+  return (task) => {
+    waiting.add(task);
+    advance();
+    return () => end(task);
   };
 }
 
