@@ -45,7 +45,7 @@ test('after a leader crashes, another leads in a higher term; the old one restar
   // A restarted server knows what is committed only after the new leader tells it.
   await page.keyboard.press(String(first));
   await expect(await openInspector(page)).toContainText('commitIndex0');
-  for (const entry of await logOf(page, first)) expect(entry).toContain(en.screenReader.logs.states.unaware);
+  for (const entry of await logOf(page, first)) expect(entry).toContain(en.decisionCard.spoken.logs.states.unaware);
 
   await letSecondsPass(page, 1);
   await expect(serverLocator(page, first)).toHaveAccessibleName(inState('follower'));

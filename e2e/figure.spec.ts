@@ -54,7 +54,7 @@ test('the article is read with keys, words, a button and scrolling, under a stri
     'aria-label',
     matching(...[2, 3, 4, 5].map((id) => describeServer(id, 'leader', 2))),
   );
-  await expect(crash.locator('p.figure__unseen')).toContainText(describeServer(1, 'crashed'));
+  await expect(crash.locator('section.unseen')).toContainText(en.decisionCard.spoken.down([1]));
 
   const cut = figureOf(page, 'A broken network');
   const read = (step: number) =>

@@ -173,8 +173,8 @@ test('a step is told as it is shown: the words that the servers hold, and nothin
 }) => {
   await page.goto('./#story=tour&cue=disagree');
   const words = page.getByRole('region', { name: en.app.regions.describe });
-  await expect(words).toContainText(en.stage.holds(['tea']));
-  await expect(words).toContainText(en.stage.holds(['milk']));
+  await expect(words).toContainText(en.decisionCard.spoken.values(['tea'], false));
+  await expect(words).toContainText(en.decisionCard.spoken.values(['milk'], false));
   await expect(words).not.toContainText(/lead|follow|term/);
   await expect(page.locator('#root [data-server="1"] .hit')).toHaveAccessibleName(
     exactly(...['tea', 'milk'].map((word) => `S1, ${en.stage.holds([word])}`)),

@@ -175,7 +175,7 @@ const waitForDescription = (page: Page) => expect(page.locator('[data-stale=true
 /** The latest entries of a server's log, as a screen reader reads them: "x←1, term 2, committed". */
 export async function logOf(page: Page, id: number): Promise<string[]> {
   const row = page
-    .getByRole('table', { name: en.screenReader.logs.name })
+    .getByRole('table', { name: en.decisionCard.spoken.logs.name })
     .getByRole('row')
     .filter({ has: page.getByRole('rowheader', { name: `S${id}` }) });
   await expect(row).toHaveCount(1);

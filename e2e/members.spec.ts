@@ -106,7 +106,7 @@ test('a follower that was away for long receives the snapshot', async ({ page })
   await runPaletteCommand(page, en.commands.compact.label);
   await expect
     .poll(() => logOf(page, id))
-    .toContainEqual(expect.stringContaining(en.screenReader.logs.states.snapshot));
+    .toContainEqual(expect.stringContaining(en.decisionCard.spoken.logs.states.snapshot));
   await expect(await openInspector(page)).toContainText(matching(en.inspector.app.server.snapshotValue(ANY, 1, true)));
   await page.keyboard.press(String(away));
   await page.keyboard.press('c');

@@ -101,7 +101,7 @@ test('a line dragged across the picture cuts the network between the servers on 
   expect(await page.evaluate(() => String(getSelection()))).toBe('');
   const words = page.getByRole('region', { name: en.app.regions.describe });
   await expect(words).toContainText(
-    en.stage.partition([
+    en.decisionCard.spoken.partition([
       [1, 4, 5],
       [2, 3],
     ]),

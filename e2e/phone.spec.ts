@@ -118,7 +118,7 @@ test('touch is enough to cut and heal the network, write, and crash the leader',
   await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   const words = page.getByRole('region', { name: en.app.regions.describe });
   await expect(words).toContainText(
-    en.stage.partition([
+    en.decisionCard.spoken.partition([
       [1, 2, 5],
       [3, 4],
     ]),

@@ -33,14 +33,14 @@ test('two-phase commit waits for its coordinator, and a link keeps what was done
     page.getByRole('button', { name: startingWith(`S${ANY}, ${en.protocolStage.states.aborted([])}`) }),
   ).toHaveCount(4, { timeout: 20_000 });
   await page.getByRole('button', { name: en.app.transport.pause, exact: true }).first().click();
-  await expect(page.getByRole('cell', { name: `x=5, ${en.screenReader.logs.states.aborted}` })).toHaveCount(5);
+  await expect(page.getByRole('cell', { name: `x=5, ${en.decisionCard.spoken.logs.states.aborted}` })).toHaveCount(5);
 
   await page.getByRole('button', { name: en.app.header.copy }).click();
   await expect(page.getByRole('button', { name: en.app.header.copied })).toBeVisible();
   const link = await clipboardText(page);
   await page.goto('about:blank');
   await page.goto(link);
-  await expect(page.getByRole('cell', { name: `x=5, ${en.screenReader.logs.states.aborted}` })).toHaveCount(5);
+  await expect(page.getByRole('cell', { name: `x=5, ${en.decisionCard.spoken.logs.states.aborted}` })).toHaveCount(5);
 
   await page.goto('./#challenge=who-waits&v=1');
   await expect(page.getByText(matching(en.twoPhaseCommitChallenges['who-waits'].ask.some))).toBeVisible();

@@ -80,7 +80,7 @@ function StepWords({
               <SentenceText sentence={option} />
             </button>
           ))}
-          {isJudged && <span className="figure__unseen">{options[chosen].correct ? texts.right : texts.wrong}</span>}
+          {isJudged && <span className="unseen">{options[chosen].correct ? texts.right : texts.wrong}</span>}
         </div>
       )}
     </>

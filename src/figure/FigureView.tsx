@@ -14,8 +14,9 @@ import { compileLesson, type Lesson, type ScenarioError } from '../engine/scenar
 import { linesOf } from '../engine/scenario-text/parse/parse-lesson';
 import { clamp } from '../engine/utils';
 import type { ScenarioFigureTexts } from '../i18n/figure-texts';
-import { describeInLines } from '../picture/stage/describe-marks';
+import { describeMarks } from '../picture/stage/describe-marks';
 import { StageDrawing } from '../picture/stage/Stage';
+import { StageDescription } from '../picture/stage/StageDescription';
 import { browserAnimationFrames } from '../steps/animation-clock';
 import type { TextStep } from '../steps/scenario-steps';
 import { ruleOffNoteOf, stillOfStep } from '../steps/step-stage';
@@ -124,7 +125,7 @@ function PlayerFigure({ player, texts, title = null, language, ...site }: Player
   };
   const height = useMemo(() => stageHeightOfSteps(player.steps), [player]);
   const { step, isLooping, refusal } = state;
-  const told = useMemo(() => describe(step, player.steps, texts), [step, player, texts]);
+  const told = useMemo(() => describe(step, player, texts), [step, player, texts]);
   return (
     <figure
       ref={figure}
@@ -162,10 +163,7 @@ function PlayerFigure({ player, texts, title = null, language, ...site }: Player
         texts={texts}
         isSteppedByDeck={isSteppedByDeck}
       />
-      <p
-        className={refusal === null ? 'figure__unseen' : 'figure__words'}
-        ref={isLooping ? undefined : announceChangesRef}
-      >
+      <p className={refusal === null ? 'unseen' : 'figure__words'} ref={isLooping ? undefined : announceChangesRef}>
         {refusal === null ? told : texts.errors.problem(refusal)}
       </p>
       <div className="figure__sheet" />
@@ -174,13 +172,16 @@ function PlayerFigure({ player, texts, title = null, language, ...site }: Player
 }
 
 /**
- * Screen reader text for a step: its number if it comes from a line of the scenario, and a description of its picture
- * if it has no caption and isn't step 0.
+ * What to announce besides a step's caption: its number if it comes from a line of the scenario, and what happened if
+ * it has no caption and isn't step 0.
  */
-function describe(step: TextStep, steps: readonly TextStep[], texts: ScenarioFigureTexts): string {
+function describe(step: TextStep, { steps, isLive }: FigurePlayer, texts: ScenarioFigureTexts): string {
+  if (isLive) return '';
   const place = step.line === null ? [] : [texts.step(step.number, steps[steps.length - 1].number)];
   if (step.sentence.text !== '' || step.id === '0') return place.join();
-  return [...place, ...describeInLines(stillOfStep(step, steps), { texts: texts.stage })].join('. ');
+  const { situation, subject } = describeMarks(stillOfStep(step, steps), { texts: texts.stage });
+  const { join, sentence } = texts.stage.verdicts.spoken;
+  return join([...place.map(sentence), ...situation, ...subject]);
 }
 
 interface FigureStageProps {
@@ -213,6 +214,7 @@ function FigureStage({ player, texts, height, isOnSlide, selected, onSelect }: F
   const scale = isOnSlide
     ? Math.min(size.height / SLIDE_ROOM.height(height), size.width / SLIDE_ROOM.width(picture.view.entries))
     : Math.min(1, size.width / LEAST_WIDTH);
+  const broken = violationAt(picture.trace, picture.time);
   return (
     <div className="figure__stage" ref={box}>
       <StageDrawing
@@ -220,9 +222,17 @@ function FigureStage({ player, texts, height, isOnSlide, selected, onSelect }: F
         size={size}
         scale={scale}
         texts={texts.stage}
-        broken={violationAt(picture.trace, picture.time)}
+        broken={broken}
         selection={selected === undefined ? null : { type: 'server', id: selected }}
         onSelect={onSelect && ((target) => target?.type === 'server' && onSelect(target.id))}
+      />
+      <StageDescription
+        {...picture}
+        texts={texts.stage}
+        broken={broken}
+        isPlaying={player.state().isLooping || Boolean(picture.animation)}
+        heading={texts.description}
+        isInFigure
       />
     </div>
   );

@@ -83,9 +83,13 @@ describe.each(TOURS.map(({ id }) => id))('in %s', (tour) => {
     const turns = (await stillsOfTour(tour)).filter(({ moment }) => moment.view.you !== undefined);
     for (const { id, marks, moment } of turns) {
       const said = JSON.stringify(describeMarks(moment, { texts }));
-      const written = marks.filter(({ key }) => /^(cell|term cell|carried|check|message|request|result) /.test(key));
+      const written = wordsOf(marks.filter(({ key }) => /^(cell|term cell|carried|check|message) /.test(key)));
+      // A client's labels become a sentence, which keeps their words but not their signs.
+      const ofClients = wordsOf(marks.filter(({ key }) => /^(request|result) /.test(key))).flatMap((label) =>
+        label.replace(/^(✓|✕|not) /, '').split(' '),
+      );
       expect(
-        wordsOf(written).filter((word) => !said.includes(word)),
+        [...written, ...ofClients].filter((word) => !said.includes(word)),
         id,
       ).toEqual([]);
     }
@@ -188,7 +192,7 @@ test('a focus zooms, and moves no mark', async () => {
 
 test('harm is spoken first, and logs with their terms and serial numbers', async () => {
   expect((await spoken('tour-2', 'two-leaders')).subject[0]).toContain(en.decisionCard.twoLeaders(1));
-  expect((await spoken('tour-2', 'figure-8')).subject.join()).toContain(`tea: ${en.decisionCard.lost}`);
+  expect((await spoken('tour-2', 'figure-8')).subject.join()).toContain(texts.verdicts.spoken.lost('“tea”', true));
   expect((await spoken('tour-2', 'conflict')).logs[0].cells[1]).toEqual({
     label: 'cake',
     head: 'term 2',

@@ -62,9 +62,10 @@ test('a wiped copy is lost only if it was the last one', () => {
     const steps = stepsOf('S1: 1 |', 'S2: 1 |', 'S3: 1 |', '> Gone.', ...lines);
     return describeInLines(stillOfStep(steps[steps.length - 1], steps), { texts }).join(' ');
   };
+  const isLost = texts.verdicts.spoken.lost('“entry 1”', true);
   expect(endOf('wipe S2')).toContain('deleted');
-  expect(endOf('wipe S2')).not.toContain(texts.verdicts.lost);
-  expect(endOf('wipe S1', 'wipe S2', 'wipe S3')).toContain(texts.verdicts.lost);
+  expect(endOf('wipe S2')).not.toContain(isLost);
+  expect(endOf('wipe S1', 'wipe S2', 'wipe S3')).toContain(isLost);
 });
 
 test('a voter’s “no” is gone before it votes yes', () => {

@@ -38,6 +38,8 @@ export interface ServerMark extends MarkBase {
   readonly r: number;
   readonly name: string;
   readonly description: string;
+  /** Describes the server's log, which `says` leaves out. */
+  readonly saysOfLog?: string;
   /** Hover text with the server's vote and commitIndex. */
   readonly hint?: string;
   /**

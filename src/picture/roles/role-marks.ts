@@ -42,9 +42,12 @@ function arrowMarks(
   const line = { type: 'path', layer: LAYER.ways, x: 0, y: 0, d: path + head } as const;
   const { causes } = texts.verdicts;
   const text = causes[taken.at(-1)?.cause ?? name];
-  const says = taken
-    .map(({ server, to }) => `${scene.nameOf(server)} ${text} → ${to === 'crashed' ? texts.crashed : texts.role[to]}`)
-    .join('; ');
+  const { spoken } = texts.verdicts;
+  const says = spoken.join(
+    taken.map(({ server, to }) =>
+      spoken.took(scene.nameOf(server), text, to === 'crashed' ? texts.crashed : texts.role[to]),
+    ),
+  );
   const key = `cause ${name}`;
   const words =
     light > 0.5

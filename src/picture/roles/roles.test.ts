@@ -80,7 +80,7 @@ test('the tour takes all five arrows, one after the other, and no server jumps',
 
 test('it is spoken with its latest change and its partition, and without logs', () => {
   const said = describeInLines(momentOf('S1: 1:x←tea', 'S2: 1', 'S3: 1', 'cut S1 | S2 S3', 'elect S2'), { texts });
-  expect(said[0]).toBe(`S2 ${en.decisionCard.causes.wins} → ${en.stage.role.leader}`);
+  expect(said[1]).toBe(en.decisionCard.spoken.took('S2', en.decisionCard.causes.wins, en.stage.role.leader));
   expect(said.join()).toMatch(PARTITIONED);
   expect(said.join()).not.toContain('tea');
 });

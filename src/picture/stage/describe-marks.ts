@@ -1,6 +1,9 @@
 /** Describes the picture for screen readers. It's built from the marks, so it reveals only what the picture shows. */
 import { groups, sort } from 'd3';
+import { withServerNames } from '../../i18n/server-display-names';
 import type { EntryMark, Mark, ServerMark } from '../marks/mark-types';
+import { sidesAmong } from './layout/sides';
+import { recentHistory } from './scene/recent-history';
 import type { StageOptions } from './scene/stage-instant';
 import { stagePicture } from './stage-picture';
 import type { StageMoment } from './stage-view';
@@ -14,13 +17,17 @@ export interface SpokenCell {
 }
 
 export interface SpokenPicture {
+  /** Who the leaders are, how the network is divided, and who is down. */
+  readonly situation: readonly string[];
   /** Sentences about the latest event, any violation, and the tallies. */
   readonly subject: readonly string[];
   readonly servers: readonly string[];
   /** Each log has a cell for each of `indexes`, or null where it has no entry. */
   readonly logs: readonly { readonly name: string; readonly cells: readonly (SpokenCell | null)[] }[];
   readonly indexes: readonly number[];
-  /** Sentences about network failures, clients, and messages in flight. */
+  /** Whether the table leaves out entries that the logs still have. */
+  readonly isAbridged: boolean;
+  /** Sentences about clients and messages in flight. */
   readonly rest: readonly string[];
 }
 
@@ -30,6 +37,7 @@ const SIZE = { width: 2400, height: 1400 };
 const MAX_CELLS = 12;
 
 type SpokenOptions = Omit<StageOptions, 'size'>;
+type Spoken = SpokenOptions['texts']['verdicts']['spoken'];
 
 const wordsOn = (mark: Mark): readonly string[] => {
   if (mark.says !== undefined) return [mark.says];
@@ -37,19 +45,15 @@ const wordsOn = (mark: Mark): readonly string[] => {
   return mark.type === 'pill' ? mark.lines : mark.type === 'entry' ? [mark.label] : [];
 };
 
-/**
- * Joins phrases with commas. The kind of comma depends on the text, because a lesson may not be in the page's language.
- */
-const sentenceOf = (words: readonly string[]) =>
-  [...new Set(words.filter(Boolean))].join(/\p{sc=Han}/u.test(words.join()) ? '，' : ', ').replaceAll('\u00a0', ' ');
+const wordsIn = (marks: readonly Mark[]): string[] => [
+  ...new Set(marks.flatMap(wordsOn).flatMap((words) => words.replaceAll('\u00a0', ' ') || [])),
+];
 
-/** Groups the marks whose keys match by the pattern's first capture group, and returns one sentence per group. */
-function sentencesOf(marks: readonly Mark[], pattern: RegExp): string[] {
-  const found = marks.filter(({ key }) => pattern.test(key));
-  return groups(found, ({ key }) => pattern.exec(key)?.[1]).flatMap(
-    ([, own]) => sentenceOf(own.flatMap(wordsOn)) || [],
-  );
-}
+const withKey = (marks: readonly Mark[], pattern: RegExp) => marks.filter(({ key }) => pattern.test(key));
+
+/** What the marks say, as a sentence each, in the order of the patterns that their keys match. */
+const sentencesOf = (marks: readonly Mark[], spoken: Spoken, ...patterns: readonly RegExp[]): string[] =>
+  patterns.flatMap((pattern) => wordsIn(withKey(marks, pattern))).map(spoken.sentence);
 
 function cellOf({ label, head = '', look, solid, isNeutral }: EntryMark, isUnaware: boolean): SpokenCell {
   // A struck-out entry that's still in its row can only be an aborted transaction.
@@ -64,44 +68,76 @@ function cellOf({ label, head = '', look, solid, isNeutral }: EntryMark, isUnawa
  */
 function marksOf({ view, ...moment }: StageMoment, options: SpokenOptions): readonly Mark[] {
   const arrangement = view.arrangement === 'ring' ? 'rows' : view.arrangement;
-  const full = { ...moment, view: { ...view, arrangement, isNarrated: false } };
+  const full = { ...moment, view: { ...view, arrangement, isNarrated: false, wording: undefined } };
   return stagePicture(full, null, { ...options, size: SIZE, isSpoken: true }).marks;
 }
 
 const discsOf = (marks: readonly Mark[]) => marks.filter((mark) => mark.type === 'server');
 
-const subjectOf = (marks: readonly Mark[]): string[] =>
-  [
-    /^(violation|harm)/,
-    /^((?:change \w+|deleted) \d+)/,
-    /^(cause \w+)/,
-    /^(verdict)/,
-    /^((?:tally|claim) \w+)/,
-  ].flatMap((pattern) => sentencesOf(marks, pattern));
-
-/** A server's description, followed by any labels next to it that add something. */
-function serverOf(marks: readonly Mark[], { id }: ServerMark, said: string): string {
-  const notes = sentencesOf(marks, new RegExp(`^(you|waits|standing|progress|commitIndex|skipped) ${id}\\b`));
-  return sentenceOf([said, ...notes.filter((note) => !said.includes(note))]);
+function situationOf({ trace, time, view }: StageMoment, marks: readonly Mark[], spoken: Spoken): string[] {
+  const discs = discsOf(marks).filter(({ termText }) => termText !== '?');
+  const ids = discs.map(({ id }) => id);
+  const { network, servers } = recentHistory(trace, time).frame;
+  const partition = sentencesOf(marks, spoken, /^cut/);
+  const sides = partition.length > 0 ? sidesAmong(ids, network) : [];
+  const showsRoles = trace.kit.hasRoles && !view.without?.includes('roles');
+  const leaders = showsRoles ? discs.filter(({ look }) => look === 'leader') : [];
+  // A server that's hidden or unknown could be a leader, so count the leaders only if every voter is in view.
+  const isWhole = !view.isVeiled && !view.focus && ids.length === discsOf(marks).length;
+  const isCounted = leaders.length > 1 || (leaders.length === 0 && showsRoles && isWhole);
+  const leads = sort(leaders, ({ id }) => -servers[id - 1].term).map(({ id, termNumber }) => {
+    const side = leaders.length > 1 ? sides.find((one) => one.includes(id)) : undefined;
+    return spoken.leader(id, termNumber === '' ? null : Number(termNumber), side?.filter((one) => one !== id) ?? null);
+  });
+  const down = discs.flatMap(({ id, status }) => (status === 'crashed' ? id : []));
+  const sentences = [
+    isCounted ? spoken.leaders(leaders.length) : '',
+    ...leads,
+    ...partition,
+    ...sentencesOf(marks, spoken, /^link \d+ \d+( \w+)?$/),
+    down.length > 0 ? spoken.down(down) : '',
+  ];
+  return [spoken.join(sentences)].filter(Boolean);
 }
 
-function restOf(marks: readonly Mark[]): string[] {
-  // Leave out clients that have sent no request, whose description would be just a name.
-  const idle = sentencesOf(marks, /^client (\d+)/);
-  const flights = groups(marks, ({ flight }) => flight).filter(([flight]) => flight !== undefined);
+const subjectOf = (marks: readonly Mark[], spoken: Spoken): string[] =>
+  sentencesOf(
+    marks,
+    spoken,
+    /^(violation|harm)/,
+    /^(change \w+|deleted) \d/,
+    /^cause /,
+    /^verdict/,
+    /^count /,
+    /^claim note/,
+    /^notice/,
+  );
+
+/** A server's description, followed by any labels next to it. */
+function serverOf(marks: readonly Mark[], { id, says = '' }: ServerMark, spoken: Spoken): string {
+  const labels = wordsIn(withKey(marks, new RegExp(`^(waits|progress|commitIndex|skipped) ${id}\\b`)));
+  return spoken.join([says, labels.length > 0 ? spoken.labeled(labels) : '']);
+}
+
+function restOf(marks: readonly Mark[], spoken: Spoken): string[] {
+  const flights = groups(marks, ({ flight }) => flight).flatMap(([flight, parts]) => {
+    if (flight === undefined) return [];
+    const description = parts.find(({ message }) => message)?.message?.description;
+    const words = wordsIn(parts);
+    return (
+      spoken.join([
+        description ? spoken.sentence(description) : '',
+        words.length > 0 ? spoken.carries(words, Boolean(description)) : '',
+      ]) || []
+    );
+  });
   return [
-    ...sentencesOf(marks, /^(cut|link \d+ \d+)/),
-    ...sentencesOf(marks, /^(?:client|client name|open requests|request|result) (\d+)/).filter(
-      (said) => !idle.includes(said),
-    ),
-    ...flights.flatMap(
-      ([, parts]) =>
-        sentenceOf([parts.find(({ message }) => message)?.message?.description ?? '', ...parts.flatMap(wordsOn)]) || [],
-    ),
+    ...sentencesOf(marks, spoken, /^client \d/),
+    ...(flights.length > 0 ? [spoken.inFlight(flights.length), ...flights] : []),
   ];
 }
 
-function tableOf(marks: readonly Mark[]): Pick<SpokenPicture, 'logs' | 'indexes'> {
+function tableOf(marks: readonly Mark[], hasIndexes: boolean): Pick<SpokenPicture, 'logs' | 'indexes' | 'isAbridged'> {
   const bars = marks.filter((mark) => mark.type === 'commitBar');
   const isUnaware = (id: number, index: number) =>
     bars.length > 0 && !bars.some(({ server, from, to }) => server === id && from <= index && index <= to);
@@ -121,19 +157,35 @@ function tableOf(marks: readonly Mark[]): Pick<SpokenPicture, 'logs' | 'indexes'
       return cell === undefined ? null : cellOf(cell.mark, isUnaware(id, index));
     }),
   }));
-  return { logs, indexes };
+  const isAbridged = groups(cells, ({ id }) => id).some(([, own]) => {
+    const entries = own.filter(({ mark }) => mark.look !== 'snapshot');
+    const isCutOff = entries.length === own.length && own.every(({ from }) => from > 1) && hasIndexes;
+    return isCutOff || entries.some(({ from, to }) => from < to || !indexes.includes(to));
+  });
+  return { logs, indexes, isAbridged };
 }
 
 /** Describes the picture for an HTML page, with the logs as a table. */
 export function describeMarks(moment: StageMoment, options: SpokenOptions): SpokenPicture {
   const marks = marksOf(moment, options);
-  const servers = discsOf(marks).map((disc) => serverOf(marks, disc, disc.says ?? ''));
-  return { subject: subjectOf(marks), servers, ...tableOf(marks), rest: restOf(marks) };
+  const { spoken } = options.texts.verdicts;
+  return withServerNames(moment.trace.run.config.names, () => ({
+    situation: situationOf(moment, marks, spoken),
+    subject: subjectOf(marks, spoken),
+    servers: discsOf(marks).map((disc) => serverOf(marks, disc, spoken)),
+    ...tableOf(marks, !moment.view.without?.includes('indexes')),
+    rest: restOf(marks, spoken),
+  }));
 }
 
 /** Describes the picture as plain text, with each log listed after its server. */
 export function describeInLines(moment: StageMoment, options: SpokenOptions): string[] {
   const marks = marksOf(moment, options);
-  const servers = discsOf(marks).map((disc) => serverOf(marks, disc, disc.description));
-  return [...subjectOf(marks), ...servers, ...restOf(marks)];
+  const { spoken } = options.texts.verdicts;
+  return withServerNames(moment.trace.run.config.names, () => [
+    ...situationOf(moment, marks, spoken),
+    ...subjectOf(marks, spoken),
+    ...discsOf(marks).map((disc) => spoken.join([serverOf(marks, disc, spoken), disc.saysOfLog ?? ''])),
+    ...restOf(marks, spoken),
+  ]);
 }

@@ -109,8 +109,13 @@ function marksOf(
   const nameOf = (entry: Entry) => (scene.view.hidesCommands ? String(entry.term) : scene.labelOf(entry));
   const labels = gone.map(nameOf).join(', ');
   const named = verdicts.withReason(lost ? nameOf(lost) : labels, word);
-  const all = verdicts.withReason(labels, verdicts.changes.deleted);
-  const says = `${scene.nameOf(id)}, ${named}${lost && gone.length > 1 ? `; ${all}` : ''}`;
+  const { spoken } = verdicts;
+  const saidOf = (entry: Entry) =>
+    (!scene.view.hidesCommands && nameOf(entry)) || verdicts.entries(entry.index, entry.index);
+  const says = spoken.join([
+    spoken.changes.deleted(scene.nameOf(id), spoken.entries(gone.map(saidOf))),
+    lost ? spoken.lost(spoken.entries([saidOf(lost)]), isGone(lost)) : '',
+  ]);
   // When the step also shows an election win, routine log repair is secondary.
   const isAside = lost === undefined && scene.changes.some(({ kind }) => kind === 'leads');
   const words = {

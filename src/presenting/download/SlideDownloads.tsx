@@ -85,7 +85,7 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
   };
   const descriptionOf = (step: SlideStep, still: StepStill) => {
     if (!showsStage(step)) return step.name;
-    return describeInLines(still, { texts: all.stage }).join('; ');
+    return describeInLines(still, { texts: all.stage }).join(' ');
   };
   const powerPoint = async ({ title, steps }: LecturePlan) => {
     const [{ powerPointOf }, { deckStepsOf, liveUrlOf }] = await Promise.all([

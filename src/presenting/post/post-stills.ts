@@ -111,7 +111,7 @@ export function altTextOf(post: Post): string {
   const { part, steps, texts } = post;
   const stills = stillsOfPost(post);
   const lines = stills.flatMap((still, i) => {
-    const said = still.sentence || describeInLines(still, { texts, broken: still.broken }).join('; ');
+    const said = still.sentence || describeInLines(still, { texts, broken: still.broken }).join(' ');
     const warning = still.warning && rulesOffIn(steps[i]) !== rulesOffIn(steps[i - 1]) ? `(${still.warning}) ` : '';
     return `${stills.length > 1 ? `${i + 1}. ` : ''}${warning}${said.replaceAll('\n', ' ')}`;
   });

@@ -33,7 +33,7 @@ interface ArticleStageProps extends Pick<StageProps, 'onSelect'> {
 export function ArticleStage({ still, moving, height, language, onSelect }: ArticleStageProps) {
   const texts = figureTextsIn(language).stage;
   const visible = useSyncExternalStore(onResize, currentForm, () => 'wide');
-  const description = useMemo(() => describeInLines(still, { texts }).join('. '), [still, texts]);
+  const description = useMemo(() => describeInLines(still, { texts }).join(' '), [still, texts]);
   const shared = { height, texts, onSelect };
   return Object.entries(WIDTHS).map(([form, width]) => (
     <div

@@ -20,7 +20,7 @@ export const messageLabel = (kind: MessageSymbol, from: number, to: number, term
   startingWith(stage.describeMessage(facts({ kind, term, message: facts({ from, to }) })));
 
 /** The description of a partition, whatever its sides. */
-export const PARTITIONED = matching(stage.partition([[1]]).replace('S1', ANY_TEXT));
+export const PARTITIONED = matching(decisionCard.spoken.partition([[1], [2]]).replaceAll(/S\d/g, ANY_TEXT));
 
 const TALKS = ['send', 'stand', 'ask'] as const;
 

@@ -1,4 +1,4 @@
-/** Shares the view that a page's stage is showing, so that the description for screen readers matches it. */
+/** Shares the view that a page's stage is showing, so that an export's description matches it. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { StageMoment, StageView } from '../../picture/stage/stage-view';
 import { type AppStore, useAppStore } from '../../store';
@@ -30,8 +30,11 @@ export function useShareView({ trace, view }: Pick<StageMoment, 'trace' | 'view'
 
 export const useShownView = (): Shown => useStoreSelector(stageOf(useAppStore()));
 
+export const useHasStage = (): boolean => useStoreSelector(stageOf(useAppStore()), ({ trace }) => trace !== undefined);
+
 /** What's on the stage now. A new trace gets a default view until the stage has drawn it. */
-export function momentOf(store: AppStore, shown: Shown = stageOf(store).getState()): StageMoment {
+export function momentOf(store: AppStore): StageMoment {
+  const shown = stageOf(store).getState();
   const { trace } = store.getState().session;
   const view = shown.trace === trace ? shown.view : undefined;
   return { trace, groups: store.groupTraces(), time: store.time(), view: view ?? { arrangement: 'rows' } };

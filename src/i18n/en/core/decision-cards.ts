@@ -7,6 +7,7 @@ import type {
 } from '../../../engine/trace/decision-evidence';
 import { serverName as server } from '../../server-display-names';
 import { commonPhrases } from './common-phrases';
+import { stageDescriptionTexts } from './stage-description';
 
 const { servers } = commonPhrases;
 
@@ -368,6 +369,7 @@ export const decisionCardTexts = {
   /** The long and short labels for older entries that don't have room to show their commands. */
   older: (count: number): string[] => [`${count} earlier`, `+${count}`],
   client: 'Client',
+  spoken: stageDescriptionTexts,
   clientRedirect: (id: number | null): string => (id === null ? 'try later' : `ask ${server(id)}`),
 };
 

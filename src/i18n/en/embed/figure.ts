@@ -25,6 +25,7 @@ export const figureTexts = {
   isolate: (server: string): string => `Isolate ${server}`,
   restartAny: 'Restart server',
   /** Resets a live cluster. “Reset” would look too much like the button that restarts a server. */
+  description: 'Text description of the figure',
   startOver: 'Start over',
   /** The values that readers write to a live cluster. */
   words: ['tea', 'milk', 'jam', 'cake', 'rice', 'egg', 'pie', 'soup', 'fig', 'nut', 'corn', 'kiwi'],

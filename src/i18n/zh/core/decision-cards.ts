@@ -6,6 +6,7 @@ import type {
 } from '../../../engine/trace/decision-evidence';
 import type { DecisionCardTexts } from '../../en/core/decision-cards';
 import { serverName as server } from '../../server-display-names';
+import { stageDescriptionTexts } from './stage-description';
 
 const granted = ({ votes }: VoteTallyRow): number => votes.filter((vote) => vote === 'granted').length;
 
@@ -323,5 +324,6 @@ export const decisionCardTexts: DecisionCardTexts = {
   retry: (command) => [`${command} 重试`, '重试'],
   older: (count) => [`更早的 ${count} 条`, `+${count}`],
   client: '客户端',
+  spoken: stageDescriptionTexts,
   clientRedirect: (id) => (id === null ? '稍后再试' : `去找 ${server(id)}`),
 };

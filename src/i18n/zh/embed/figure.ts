@@ -24,6 +24,7 @@ export const figureTexts: typeof en = {
   timeOut: '超时',
   isolate: (server) => `隔离 ${server}`,
   restartAny: '重启节点',
+  description: '插图的文字说明',
   startOver: '从头再来',
   words: ['茶', '牛奶', '果酱', '蛋糕', '米饭', '鸡蛋', '饺子', '汤', '苹果', '花生', '玉米', '面条'],
   bothSides: (leader, committed, stranded, stuck) =>

@@ -35,13 +35,16 @@ function holdersOf(scene: StageScene, { server, index }: { server: ServerId; ind
     configuration,
     holders.map(({ id }) => id),
   );
-  return { title: texts.verdicts.hold(name), term: scene.hueOf(entry?.term ?? 0), rows };
+  const says: Count['says'] = (ids) => texts.verdicts.spoken.counts.stored(name, ids);
+  return { says, title: texts.verdicts.hold(name), term: scene.hueOf(entry?.term ?? 0), rows };
 }
 
 function votersOf(scene: StageScene, candidate: ServerId): Counted {
   const { votes, configuration, term } = scene.frame.servers[candidate - 1];
   const rows = voteTalliesPerVoterSet(configuration, (id) => votes?.[id - 1] ?? 'unknown');
-  return { title: scene.texts.verdicts.votedFor(candidate), term: scene.hueOf(term), rows, isElection: true };
+  const { verdicts } = scene.texts;
+  const says: Count['says'] = (ids) => verdicts.spoken.counts.received(candidate, verdicts.counts.votes, ids);
+  return { says, title: verdicts.votedFor(candidate), term: scene.hueOf(term), rows, isElection: true };
 }
 
 /**
@@ -64,7 +67,14 @@ function membersOf(scene: StageScene, id: ServerId, { count, of }: Extract<StepC
   const counted =
     typeof count === 'number' ? words.confirmed : count && { votes: words.votedFor(id), running: words.running }[count];
   const title = of.length > 1 ? words.membersOf(id) : (counted ?? words.membersOf(null));
+  const spoken = words.spoken.counts;
   return rows.map((row, half) => ({
+    says: (ids) => {
+      if (count === undefined) return spoken.members(id, row.voters, row.majority);
+      if (typeof count === 'number') return spoken.acknowledged(id, words.entries(count, count), ids);
+      return count === 'votes' ? spoken.received(id, words.counts.votes, ids) : spoken.running(ids);
+    },
+    half: rows.length > 1 ? half : undefined,
     title: rows.length > 1 ? words.halves[half] : title,
     term: scene.hueOf(term),
     rows: [row],
@@ -166,6 +176,7 @@ function contentOf(scene: StageScene, claim: StepClaim): ClaimContent {
       }
       // Different servers count different things, so their tallies aren't added up.
       if (claim.count === undefined || claim.of.length > 1) return { counted: byName(counted), notes: [] };
+      if (scene.options.isSpoken) return { counted, notes: [] };
       return { counted, notes: [verdicts.counted(claim.count, [...new Set(counted.flatMap(agreedIn))].sort())] };
     }
     case 'lastEntries': {
@@ -175,6 +186,7 @@ function contentOf(scene: StageScene, claim: StepClaim): ClaimContent {
         const { log } = scene.frame.servers[id - 1];
         const [unit, a, b] =
           own.term === log.term ? (['entry', own.index, log.index] as const) : (['term', own.term, log.term] as const);
+        if (scene.options.isSpoken) return verdicts.spoken.lastEntries(claim.server, id, unit, a, b);
         return verdicts.comparison(claim.server, id, unit, `${a} ${relationOf(a, b)} ${b}`);
       });
       return { counted: [], notes };

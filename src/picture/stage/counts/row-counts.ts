@@ -9,6 +9,7 @@ import { labelMarks, type Statement, type Words } from '../../marks/label';
 import { LAYER, type Mark, type StripMark } from '../../marks/mark-types';
 import { MIN_FONT } from '../../marks/sizes';
 import type { StageScene } from '../scene/stage-scene';
+import { spokenCountMark } from './spoken-count';
 import { type Count, isMajority, seatOf, shareOf, stripOf } from './strip-marks';
 
 /**
@@ -77,11 +78,9 @@ function marksOfHalf(
   const { x, width } = column;
   const row = count.rows[half];
   const { strip, above, below } = stripOnRows(scene, count, half, column);
-  const agreed = grantedVotersIn(row).map((voter) => scene.nameOf(voter));
+  const agreed = grantedVotersIn(row);
   const say = (name: string, text: string, look: Words['look'], rank: number, font?: number): Statement => ({
-    parts: [
-      { key: `${strip.key} ${name}`, text, look, font, says: name === 'title' || name === 'basis' ? '' : undefined },
-    ],
+    parts: [{ key: `${strip.key} ${name}`, text, look, font }],
     rank,
   });
   const words = (grows: 'up' | 'down', statements: readonly Statement[]) => {
@@ -101,9 +100,8 @@ function marksOfHalf(
   const isLarge = scene.view.subject !== undefined;
   const font = isLarge && count.share === undefined && width >= sizes.word * 5 ? sizes.cause : undefined;
   const isReached = isLarge && isMajority(row) && count.remark === undefined;
-  const title = count.longTitle ?? count.title;
   return [
-    { ...strip, layer: LAYER.ground, says: agreed.length === 0 ? title : verdicts.withReason(title, agreed.join(' ')) },
+    { ...strip, layer: LAYER.ground },
     ...words('up', [
       say('half', count.rows.length > 1 ? verdicts.halves[half] : '', 'plain', 2),
       say('title', isNarrow && owner !== '' ? '' : count.title, 'plain', 1),
@@ -118,6 +116,7 @@ function marksOfHalf(
 }
 
 export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): Mark[] {
+  if (scene.options.isSpoken) return counts.map((count) => spokenCountMark(scene, count));
   const { sizes, seats, logs } = scene.layout;
   const place = logs?.table?.strips;
   if (!place) return [];

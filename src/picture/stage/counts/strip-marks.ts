@@ -14,6 +14,12 @@ export interface Count {
   readonly term: number;
   /** What's being counted, such as "votes" or "entry 7". */
   readonly title: string;
+  /** Tells screen readers what's being counted, given the servers that count. */
+  readonly says: (ids: readonly ServerId[]) => string;
+  /** Tells screen readers why a majority isn't enough. */
+  readonly caveat?: string;
+  /** Which half of a joint configuration this is, if each half is a tally of its own. */
+  readonly half?: number;
   /** The title to use when the count isn't next to its server. */
   readonly longTitle?: string;
   /** A word such as "confirmed" that follows the short title when the count may be lower than what the logs show. */

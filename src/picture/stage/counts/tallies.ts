@@ -68,7 +68,14 @@ export function talliesOf(scene: StageScene): Count[] {
     // A majority isn't always enough. A recovering replica also waits for the primary's reply, for example.
     const missing = isMajority(rows[0]) ? verdicts.stillWaiting : verdicts.needs(rows[0].majority);
     const needs = scene.kit.hasRoles || answer !== 'open' ? undefined : missing;
+    const isHeldBack = terms !== undefined && isWaiting(scene, server, question);
+    const { counts } = verdicts.spoken;
     return {
+      says: (ids) =>
+        question.type === 'commit'
+          ? counts.acknowledged(server.id, title, ids)
+          : counts.received(server.id, verdicts.counts[question.type === 'read' ? 'answers' : of], ids),
+      caveat: isHeldBack ? counts.olderTerm(terms.entry, terms.leader) : undefined,
       key: `tally ${server.id} ${of}${'index' in question ? ` ${question.index}` : ''}`,
       owner: server.id,
       term: scene.hueOf(server.term),
@@ -80,7 +87,7 @@ export function talliesOf(scene: StageScene): Count[] {
         basis: verdicts.confirmed,
       }),
       rows,
-      remark: terms && isWaiting(scene, server, question) ? verdicts.butTerm(terms.entry, terms.leader) : needs,
+      remark: isHeldBack ? verdicts.butTerm(terms.entry, terms.leader) : needs,
       isElection: of === 'votes' || of === 'prevotes',
       twice: of === 'votes' ? rivals.flatMap((other) => grantedVotersIn(other.count.rows[0])) : [],
       opacity,

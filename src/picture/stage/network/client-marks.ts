@@ -8,6 +8,7 @@ import { isReading } from '../scene/stage-instant';
 import type { StageScene } from '../scene/stage-scene';
 
 type Finished = Frame['clients'][number]['recent'][number];
+type Pending = Frame['clients'][number]['pending'][number];
 
 /** The value that a stale read should have returned. Null if the read was correct or the history is ambiguous. */
 function missedValue({ clients }: Frame, read: Finished): string | null {
@@ -58,11 +59,11 @@ export function clientMarks(scene: StageScene): Mark[] {
       done === undefined ? '' : words.clientResult(done.status, isRead ? scene.wordOf(done.value ?? '∅') : null);
     // When the reader sends the requests, one that won't be retried is shown with an unknown outcome if its target is
     // down or isn't a leader.
-    const waits = ({ once, target }: (typeof pending)[number]) => {
+    const isInVain = ({ once, target }: Pending) => {
       const { role, status } = frame.servers[target - 1];
-      const isInVain = scene.view.expectsClient && once && (role !== 'leader' || status === 'crashed');
-      return isInVain ? words.clientResult('unknown', null) : words.clientWaits;
+      return scene.view.expectsClient && once && (role !== 'leader' || status === 'crashed');
     };
+    const waits = (one: Pending) => (isInVain(one) ? words.clientResult('unknown', null) : words.clientWaits);
     const status = crashed ? texts.crashed : isWaiting ? waits(pending[pending.length - 1]) : result;
     const isAnswered = !isWaiting && done?.status === 'ok';
     const missed = isRead && isAnswered && !scene.view.isQuestion ? missedValue(frame, done) : null;
@@ -82,13 +83,13 @@ export function clientMarks(scene: StageScene): Mark[] {
     const name = scene.clients.length > 1 ? `${words.client} ${id}` : asked === undefined ? words.client : '';
     // When the reader sends the requests, list the older pending ones too, since they may still take effect.
     const open = scene.view.expectsClient && pending.some((one) => one !== latest) ? pending : [];
-    const outcome =
-      tellsLoss && isAnswered && !isRead && isLost(frame, id, done)
-        ? say('result', words.doneYetLost, 'fault', 2)
-        : {
-            ...say('result', status, isAnswered ? 'strong' : 'quiet', 2),
-            brief: isAnswered ? (isRead ? undefined : '✓') : '',
-          };
+    const isToldLost = tellsLoss && isAnswered && !isRead && isLost(frame, id, done);
+    const outcome = isToldLost
+      ? say('result', words.doneYetLost, 'fault', 2)
+      : {
+          ...say('result', status, isAnswered ? 'strong' : 'quiet', 2),
+          brief: isAnswered ? (isRead ? undefined : '✓') : '',
+        };
     // Keep each request with its status, so that it never appears next to another request's result.
     const lists = groups(open, waits).map(([state, requests], i): Statement => {
       const list = requests.map((one) => scene.requestLabel(one.operation as Operation, one.serial)).join(', ');
@@ -114,11 +115,33 @@ export function clientMarks(scene: StageScene): Mark[] {
       ...lists,
       ...(lists.length === 0 ? own : isWaiting ? [] : [besideLists]),
     ];
+    const describe = () => {
+      const { spoken } = words;
+      const client = spoken.client(scene.clients.length > 1 ? id : null);
+      const nameOf = (operation: Operation, serial: number) =>
+        isReading(operation) && !scene.shows('keys') ? spoken.aRead : scene.requestLabel(operation, serial);
+      const unanswered = (open.length > 0 ? open : isWaiting ? pending.slice(-1) : []).map((one) =>
+        spoken.requests[crashed ? 'crashed' : isInVain(one) ? 'unknown' : 'waiting'](
+          client,
+          nameOf(one.operation as Operation, one.serial),
+        ),
+      );
+      if (isWaiting || done === undefined) return spoken.join(unanswered);
+      const labelOf = (value: string) => scene.valueLabel(asked?.key ?? '', value);
+      const answered =
+        isRead && isAnswered
+          ? spoken.read(client, labelOf(done.value ?? '∅'), missed && labelOf(missed))
+          : spoken.requests[isToldLost ? 'lost' : done.status](
+              client,
+              nameOf(done.operation as Operation, done.serial),
+            );
+      return spoken.join([...unanswered, answered]);
+    };
     return [
       {
         type: 'client',
         key: `client ${id}`,
-        says: name || words.client,
+        says: scene.options.isSpoken ? describe() : undefined,
         layer: LAYER.bodies,
         x,
         y,

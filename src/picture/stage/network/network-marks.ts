@@ -105,7 +105,9 @@ export function networkMarks({ layout, network, cuts, servers, texts, view }: St
   });
   return [
     ...poorLinks,
-    ...cuts.map((cut, i) => line(`cut ${i} of ${sides.join('|')}`, 'cut', curvePath(cut), texts.partition(sides))),
+    ...cuts.map((cut, i) =>
+      line(`cut ${i} of ${sides.join('|')}`, 'cut', curvePath(cut), texts.verdicts.spoken.partition(sides)),
+    ),
     ...links,
   ];
 }

@@ -46,8 +46,18 @@ function opacityOf(scene: StageScene, labeledChange: LabeledChange): number {
   );
 }
 
-const wordOf = (scene: StageScene, { kind }: LabeledChange): string =>
-  scene.texts.verdicts.changes[kind === 'learned' && scene.shows('values') ? 'applied' : kind];
+const shownKindOf = (scene: StageScene, { kind }: LabeledChange) =>
+  kind === 'learned' && scene.shows('values') ? 'applied' : kind;
+
+const wordOf = (scene: StageScene, change: LabeledChange): string =>
+  scene.texts.verdicts.changes[shownKindOf(scene, change)];
+
+function sentenceOf(scene: StageScene, change: LabeledChange): string {
+  const { server, index } = change;
+  const { verdicts } = scene.texts;
+  const entry = index === undefined || !scene.shows('indexes') ? '' : verdicts.entries(index, index);
+  return verdicts.spoken.changes[shownKindOf(scene, change)](scene.nameOf(server), entry);
+}
 
 /** Whether the event's text fits in its server's label area. */
 function fitsLabel(scene: StageScene, labeledChange: LabeledChange): boolean {
@@ -67,7 +77,7 @@ export function changeStatement(scene: StageScene, id: ServerId, rank: number): 
       {
         key: `change ${labeledChange.kind} ${id} ${labeledChange.at}`,
         text,
-        says: `${scene.nameOf(id)} ${text}`,
+        says: sentenceOf(scene, labeledChange),
         look: 'strong',
         font: scene.layout.sizes.word,
       },
@@ -82,7 +92,7 @@ export function changeStatement(scene: StageScene, id: ServerId, rank: number): 
  * if a red label already shows what went wrong (`isHarmMarked`).
  */
 export function changeMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
-  const { layout, texts } = scene;
+  const { layout } = scene;
   return scene.changes.flatMap((labeledChange): readonly Mark[] => {
     const { kind, server, index } = labeledChange;
     const hasOwnMark = isInLog(labeledChange) ? kind !== 'deleted' && !isHarmMarked : !fitsLabel(scene, labeledChange);
@@ -93,8 +103,7 @@ export function changeMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
     const font = layout.sizes.word;
     const half = estimateTextWidth(text, font) / 2;
     const place = placeOf(scene, labeledChange, half);
-    const entry = index === undefined || !scene.shows('indexes') ? '' : ` ${texts.verdicts.entries(index, index)}`;
-    const says = `${scene.nameOf(server)} ${text}${entry}`;
+    const says = sentenceOf(scene, labeledChange);
     const words = place ? [textMark({ key, text, says, look: 'strong' }, place.x, place.y, font)] : [];
     if (place?.hasArrow)
       words.push({ ...words[0], key: `${key} arrow`, text: '←', says: '', x: place.x - half - font * 0.6 });

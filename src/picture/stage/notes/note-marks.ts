@@ -96,14 +96,21 @@ function networkNote(scene: StageScene): readonly Mark[] {
   const sides = sidesAmong(layout.seating, frame.network);
   // The state diagram can't draw a partition line, so describe the partition in text.
   if (layout.roles && sides.length > 1)
-    return lineMarks(scene, { key: 'cut', text: texts.partition(sides), look: 'fault' });
+    return lineMarks(scene, {
+      key: 'cut',
+      text: texts.partition(sides),
+      says: texts.verdicts.spoken.partition(sides),
+      look: 'fault',
+    });
   const change = history.networkChange;
   if (view.subject === undefined || change === undefined || change.at <= (view.playedFrom ?? Infinity)) return [];
   const [before, after] = [change.before(), frame.network].map((network) => sidesAmong(layout.seating, network).length);
   if (before === after || view.isQuestion || changes.length > 0) return [];
   const text = after > before ? texts.verdicts.network.splits : texts.verdicts.network.heals;
+  // A description already starts with the partition and its sides.
+  const says = after > before ? '' : text;
   return faded(
-    lineMarks(scene, { key: 'change network 0', text, look: 'strong', font: layout.sizes.word }),
+    lineMarks(scene, { key: 'change network 0', text, says, look: 'strong', font: layout.sizes.word }),
     scene.effect(change.at),
   );
 }
@@ -123,8 +130,11 @@ function verdictMarks(scene: StageScene): Mark[] {
     const reason =
       evidence === null ? '' : texts.verdicts.reason(evidence, question.type === 'vote' ? question.candidate : asker);
     const compared = question.type === 'overwrite' || question.type === 'commit' ? [] : decisionEvidenceCells(decision);
+    const { spoken } = texts.verdicts;
+    const decided = texts.verdicts.decided(decision);
+    const says = spoken.join([spoken.sentence(decided), reason && spoken.reason(reason)]);
     const marks = [
-      ...lineMarks(scene, { key, text: sign + texts.verdicts.decided(decision), look: 'strong' }, reason),
+      ...lineMarks(scene, { key, text: sign + decided, says, look: 'strong' }, reason),
       ...compared.flatMap((cell) => outlineMarks(scene, `${key} outline`, cell, 'named')),
     ];
     // Fade one verdict out before the next fades in, so that their text doesn't overlap.
@@ -142,7 +152,11 @@ function violationMarks(scene: StageScene, { property, servers, index, election 
           election.voters.length === 0 ? '' : verdicts.votedForBoth(election.voters),
         ];
   return [
-    ...lineMarks(scene, { key: 'violation', text, look: 'fault' }, reason),
+    ...lineMarks(
+      scene,
+      { key: 'violation', text, says: reason ? verdicts.withReason(text, reason) : text, look: 'fault' },
+      reason,
+    ),
     ...servers.flatMap((server) => outlineMarks(scene, 'violation outline', { server, index }, 'broken')),
   ];
 }
@@ -152,6 +166,6 @@ function lineMarks({ layout: { sizes }, note, view }: StageScene, title: Words, 
   const fits =
     note !== null && estimateTextWidth(`${title.text}  ${reason}`, sizes.cause) + sizes.note < note.right - note.left;
   const font = view.subject !== undefined && title.look !== 'quiet' && fits ? sizes.cause : undefined;
-  const why: Words = { key: `${title.key} reason`, text: reason, look: 'quiet', font };
+  const why: Words = { key: `${title.key} reason`, text: reason, says: '', look: 'quiet', font };
   return labelMarks(note, [{ parts: [{ font, ...title }], rank: 1 }, { parts: [why] }], sizes);
 }

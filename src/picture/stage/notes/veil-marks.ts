@@ -3,11 +3,21 @@ import { range } from 'd3';
 import type { ServerView } from '../../../engine/trace/frame-types';
 import { firstThatFits } from '../../marks/fit-text';
 import { textMark } from '../../marks/label';
-import { LAYER, type Mark } from '../../marks/mark-types';
+import { LAYER, type Mark, type ServerMark } from '../../marks/mark-types';
 import type { StageScene } from '../scene/stage-scene';
 import { isInBlindSpot, isSilent, UNKNOWN_TERM } from '../scene/veil';
 
-const UNKNOWN_DISC = { look: 'follower', term: UNKNOWN_TERM, termText: '?', termNumber: '?', hint: '' } as const;
+const unknownDisc = ({ texts: { verdicts } }: StageScene, mark: ServerMark): ServerMark => ({
+  ...mark,
+  look: 'follower',
+  term: UNKNOWN_TERM,
+  termText: '?',
+  termNumber: '?',
+  hint: '',
+  description: `${mark.name}, ${verdicts.veil.unknown}`,
+  says: verdicts.spoken.unknown(mark.id),
+  saysOfLog: '',
+});
 
 /**
  * Marks the unknown parts of a veiled scene, where an unknown server would otherwise look like a follower with an empty
@@ -16,7 +26,7 @@ const UNKNOWN_DISC = { look: 'follower', term: UNKNOWN_TERM, termText: '?', term
 export function withVeil(scene: StageScene, marks: readonly Mark[]): readonly Mark[] {
   if (scene.isFromLogFiles) return withBlindSpots(scene, marks);
   if (!scene.isVeiled) return marks;
-  const { unknown, restUnknown } = scene.texts.verdicts.veil;
+  const { restUnknown } = scene.texts.verdicts.veil;
   const others = scene.servers.filter(({ id }) => id !== scene.view.you);
   const kept = marks.flatMap((mark): Mark | Mark[] => {
     const server = others.find(({ id }) => new RegExp(`^(server|state|row|value) ${id}\\b`).test(mark.key));
@@ -28,22 +38,22 @@ export function withVeil(scene: StageScene, marks: readonly Mark[]): readonly Ma
       ];
     const isUnknown = server.term === UNKNOWN_TERM;
     if (mark.type !== 'server') return isUnknown || mark.type === 'box' ? [] : mark;
-    const said = (known = '') => (isUnknown ? `${mark.name}, ${unknown}` : `${known}, ${restUnknown}`);
-    const spoken = { ...mark, description: said(mark.description), says: said(mark.says) };
-    return isUnknown ? { ...spoken, ...UNKNOWN_DISC } : spoken;
+    const { spoken } = scene.texts.verdicts;
+    if (isUnknown) return unknownDisc(scene, mark);
+    const says = spoken.join([mark.says ?? '', spoken.restUnknown]);
+    return { ...mark, description: `${mark.description}, ${restUnknown}`, says };
   });
   return [...kept, ...others.flatMap((server) => veilOfLog(scene, server))];
 }
 
 /** Log files only give a server's last entry now and then, and they say nothing about a server that was killed. */
 function withBlindSpots(scene: StageScene, marks: readonly Mark[]): readonly Mark[] {
-  const { trace, time, layout, texts, frame } = scene;
+  const { trace, time, layout, frame } = scene;
   const kept = marks.flatMap((mark): Mark | [] => {
     // The snapshot only stands for unknown entries, and a message without a logged reply may not have been lost.
     if (/^(snapshot|lost|row \d slot \d)/.test(mark.key)) return [];
     if (mark.type !== 'server' || !isSilent(trace, frame.servers[mark.id - 1], time)) return mark;
-    const description = `${mark.name}, ${texts.verdicts.veil.unknown}`;
-    return { ...mark, ...UNKNOWN_DISC, description, says: description };
+    return unknownDisc(scene, mark);
   });
   if (layout.logs === null || !scene.shows('logs')) return kept;
   const bands = scene.servers.flatMap(({ id, base, log }) => [

@@ -3,7 +3,7 @@ import { loadAllTextsSync } from '../../../i18n/all-texts-eager';
 import { stepsOfLesson } from '../../../steps/scenario-steps';
 import { stillOfStep } from '../../../steps/step-stage';
 import { lessonOrThrow } from '../../../testing/runs/scenario-helpers';
-import { describeServer, en } from '../../../testing/wording';
+import { en } from '../../../testing/wording';
 import { describeInLines } from '../describe-marks';
 import { stagePicture } from '../stage-picture';
 
@@ -30,8 +30,8 @@ test('two clusters that a server cannot tell apart look and sound alike until it
   ];
   const withoutTimers = ({ marks, said }: typeof calm.question) => [marks.filter(({ type }) => type !== 'rim'), said];
   expect(withoutTimers(replaced.question)).toEqual(withoutTimers(calm.question));
-  expect(replaced.question.said).toContain(en.stage.describe(3, en.decisionCard.veil.unknown, null, []));
-  expect(replaced.answer.said).toContain(describeServer(3, 'leader', 2));
+  expect(replaced.question.said).toContain(en.decisionCard.spoken.unknown(3));
+  expect(replaced.answer.said).toContain(en.decisionCard.spoken.server(3, 'up', en.stage.role.leader, 2));
 });
 
 test('a leader knows a copy only when it is confirmed', () => {
@@ -53,9 +53,11 @@ test('a client knows only its own requests', () => {
 test('a reader who takes over sees the whole cluster', () => {
   const { still } = turnAfter(`${CUT_OFF}\nelect S3`).question;
   const said = describeInLines({ ...still, view: { ...still.view, subject: undefined } }, { texts });
-  expect(said.join()).toContain(describeServer(3, 'leader', 2));
+  expect(said.join()).toContain(en.decisionCard.spoken.server(3, 'up', en.stage.role.leader, 2));
 });
 
 test('without the line, a turn shows the whole cluster', () => {
-  expect(turnAfter(`${LEADER}\ncut S1 | S2 S3\nelect S3`).question.said).toContain(describeServer(3, 'leader', 2));
+  expect(turnAfter(`${LEADER}\ncut S1 | S2 S3\nelect S3`).question.said).toContain(
+    en.decisionCard.spoken.server(3, 'up', en.stage.role.leader, 2),
+  );
 });

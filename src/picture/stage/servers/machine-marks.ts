@@ -94,7 +94,7 @@ function marksOfRow(scene: StageScene, server: ServerView, { left, start, width 
   const way = { a, control: a, b };
   const arrow = { type: 'path', layer: LAYER.ways, x: 0, y: 0, d: curvePath(way) + arrowHeadPath(way) } as const;
   const verb = firstThatFits([texts.verdicts.applies], sizes.arrow, sizes.cause);
-  const says = `${scene.nameOf(id)} ${texts.verdicts.applies} ${word}`;
+  const says = texts.verdicts.spoken.changes.applied(scene.nameOf(id), word);
   const marks: Mark[] = [
     box,
     ...(isWrong ? [{ ...box, key: `harm machine ${id}`, look: 'broken' } as const] : []),

@@ -2,11 +2,11 @@
 
 import type { ServerView } from '../../../engine/trace/frame-types';
 import { LAYER, type Mark, type ServerMark } from '../../marks/mark-types';
-import { describeServer, serverHint } from '../../texts/server-labels';
-import { groupsLedBy } from '../group-columns';
+import { serverHint } from '../../texts/server-labels';
 import { isTerse } from '../layout/layout-needs';
 import { isDecisive } from '../scene/labeled-changes';
 import type { StageScene } from '../scene/stage-scene';
+import { accessibleNameOf, sentencesAbout } from './describe-server';
 import { currentLeader } from './membership-status';
 import { stageServerStateOf } from './server-state';
 
@@ -40,14 +40,6 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
   const [held] = scene.hasOneValue && status !== 'crashed' ? server.values : [];
   const termText = scene.shows('terms') ? texts.chip(term) : '';
   const hasHint = view.subject === undefined && scene.shows('terms');
-  const vote = hasHint && scene.options.isSpoken && server.votedFor !== null ? texts.voted(server.votedFor) : '';
-  const describe = (log: string) =>
-    describeServer(
-      state,
-      texts,
-      [vote, valueDescription(scene, server), view.notes?.[id - 1] ?? log, groupsLedBy(scene, id)],
-      view.without,
-    );
   return {
     type: 'server',
     key: `server ${id}`,
@@ -61,27 +53,11 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
     look: !scene.shows('roles') || status === 'crashed' ? 'follower' : isOutsider ? 'outsider' : role,
     status,
     name: scene.nameOf(id),
-    description: describe(logDescription(scene, server)),
-    says: scene.options.isSpoken ? describe('') : undefined,
+    description: accessibleNameOf(scene, server, state),
+    ...(scene.options.isSpoken && sentencesAbout(scene, server, state)),
     hint: hasHint ? serverHint(server, texts) : '',
     termText: isTerse(scene) && role !== 'leader' ? '' : termText,
     termNumber: termText === '' ? '' : String(term),
     value: held && scene.valueLabel(...held),
   };
-}
-
-/** Describes a log for screen readers, because the drawing has no text that they could read. */
-function logDescription(scene: StageScene, { log, commitIndex }: ServerView): string {
-  if (!scene.shows('logs') || (log.index === 0 && scene.shows('indexes'))) return '';
-  const hasTerms = scene.kit.hasRoles && scene.shows('terms');
-  const entries: string[] = [];
-  for (let entry = log; entry.previous !== null && entries.length < 14; entry = entry.previous)
-    if (!scene.isLeftOut(entry))
-      entries.unshift([scene.labelOf(entry), hasTerms ? `(${scene.texts.chip(entry.term)})` : ''].join(' ').trim());
-  return scene.texts.verdicts.log(entries, scene.shows('commit') ? scene.columnAt(log, commitIndex) : null);
-}
-
-function valueDescription(scene: StageScene, { values, status }: ServerView): string {
-  if (!scene.shows('values') || status === 'crashed' || (values.size === 0 && scene.shows('keys'))) return '';
-  return scene.texts.holds([...values].slice(-3).map((held) => scene.valueLabel(...held)));
 }
