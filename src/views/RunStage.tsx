@@ -3,6 +3,7 @@ import type { Microseconds } from '../engine/sim';
 import { useTexts } from '../i18n';
 import { Stage, type StageProps } from '../picture/stage/Stage';
 import { detailAt } from '../picture/stage/scene/effects';
+import { StageDescription } from '../picture/stage/StageDescription';
 import { useAppState, useAppStore } from '../store';
 import { useReducedMotion } from './layout/document-hooks';
 
@@ -11,27 +12,34 @@ interface RunStageProps extends Omit<StageProps, 'time' | 'texts'> {
   readonly at?: Microseconds;
   /** An offset that's added to the time, for a run in which everything happens that much later. */
   readonly shift?: Microseconds;
+  /** Names the run in the heading of its description. */
+  readonly title?: string;
 }
 
 /** A stage for one of several runs that share a play head. */
-export function RunStage({ trace, at, shift = 0, view, ...handlers }: RunStageProps) {
+export function RunStage({ trace, at, shift = 0, view, title, ...handlers }: RunStageProps) {
   const store = useAppStore();
+  const { app, common, stage } = useTexts();
   const now = () => Math.max(0, (at ?? store.time()) + shift);
   const time = useSyncExternalStore(store.subscribeTime, now, now);
   const isPlaying = useAppState(({ playback }) => playback.playing) && at === undefined;
   const [restedAt, setRestedAt] = useState(time);
   if ((!isPlaying || time < restedAt) && time !== restedAt) setRestedAt(time);
   const animation = isPlaying ? { from: { trace, time: restedAt, view }, lead: 1, settle: 0 } : null;
+  const heading = title ? common.labeled(app.regions.describe, title) : app.regions.describe;
   return (
-    <Stage
-      trace={trace}
-      time={time}
-      view={view}
-      animation={animation}
-      detail={isPlaying && store.speed() > 0 ? detailAt(trace, time, store.speed()) : 'all'}
-      {...handlers}
-      texts={useTexts().stage}
-      reducedMotion={useReducedMotion()}
-    />
+    <>
+      <Stage
+        trace={trace}
+        time={time}
+        view={view}
+        animation={animation}
+        detail={isPlaying && store.speed() > 0 ? detailAt(trace, time, store.speed()) : 'all'}
+        {...handlers}
+        texts={stage}
+        reducedMotion={useReducedMotion()}
+      />
+      <StageDescription {...{ trace, time, view, isPlaying, heading }} broken={handlers.broken} texts={stage} />
+    </>
   );
 }

@@ -30,8 +30,6 @@ export function useShareView({ trace, view }: Pick<StageMoment, 'trace' | 'view'
 
 export const useShownView = (): Shown => useStoreSelector(stageOf(useAppStore()));
 
-export const useHasStage = (): boolean => useStoreSelector(stageOf(useAppStore()), ({ trace }) => trace !== undefined);
-
 /** What's on the stage now. A new trace gets a default view until the stage has drawn it. */
 export function momentOf(store: AppStore): StageMoment {
   const shown = stageOf(store).getState();

@@ -95,7 +95,7 @@ function ComparedRun({ run: { run, shift }, at, words, name, caption, children }
       <h2>{children}</h2>
       <Request source={source} words={words} />
       <div className="together__stage">
-        <RunStage trace={trace} at={at} shift={shift} view={view} />
+        <RunStage trace={trace} at={at} shift={shift} view={view} title={name} />
       </div>
       <p className="together__verdict">{caption}</p>
     </section>
