@@ -2,6 +2,7 @@ import { use, useEffect, useRef, useState } from 'react';
 import type { AnyRun } from '../engine/sim';
 import { useTexts } from '../i18n';
 import { Stage, type StageProps } from '../picture/stage/Stage';
+import { StageDescription } from '../picture/stage/StageDescription';
 import type { StageAnimation, StageView } from '../picture/stage/stage-view';
 import type { Step } from '../steps/step';
 import type { StepPlayer } from '../steps/step-player';
@@ -35,7 +36,7 @@ const isSameCluster = (one: AnyRun, other: AnyRun) =>
 /** The stage, connected to the run in the page's store. */
 export function LiveStage<S extends Step>({ player, view: changes, ...handlers }: LiveStageProps<S>) {
   const store = useAppStore();
-  const texts = useTexts().stage;
+  const { app, stage: texts } = useTexts();
   const selection = useAppState(({ view }) => view.selection);
   const paused = useAppState(({ playback }) => !playback.playing);
   const reducedMotion = useReducedMotion();
@@ -87,9 +88,23 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
       {...handlers}
     />
   );
-  if (step?.proof === undefined) return stage;
-  const from = motion !== null && time < step.time ? motion.from : undefined;
-  return <LazyProofList step={step} proof={step.proof} from={from} onPick={onPick} stage={stage} />;
+  const from = step && motion !== null && time < step.time ? motion.from : undefined;
+  return (
+    <>
+      {step?.proof === undefined ? (
+        stage
+      ) : (
+        <LazyProofList step={step} proof={step.proof} from={from} onPick={onPick} stage={stage} />
+      )}
+      <StageDescription
+        {...{ trace, time, view, texts }}
+        groups={store.groupTraces()}
+        broken={handlers.broken === undefined ? broken : handlers.broken}
+        isPlaying={!paused}
+        heading={app.regions.describe}
+      />
+    </>
+  );
 }
 
 /** Animates the change to another arrangement, or to the parts that a line of code needs. Returns null once it's over. */

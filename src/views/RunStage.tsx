@@ -6,6 +6,7 @@ import { detailAt } from '../picture/stage/scene/effects';
 import { StageDescription } from '../picture/stage/StageDescription';
 import { useAppState, useAppStore } from '../store';
 import { useReducedMotion } from './layout/document-hooks';
+import { useOtherStage } from './screen-reader/shown-view';
 
 interface RunStageProps extends Omit<StageProps, 'time' | 'texts'> {
   /** The time to show. Defaults to the play head. */
@@ -20,6 +21,7 @@ interface RunStageProps extends Omit<StageProps, 'time' | 'texts'> {
 export function RunStage({ trace, at, shift = 0, view, title, ...handlers }: RunStageProps) {
   const store = useAppStore();
   const { app, common, stage } = useTexts();
+  useOtherStage();
   const now = () => Math.max(0, (at ?? store.time()) + shift);
   const time = useSyncExternalStore(store.subscribeTime, now, now);
   const isPlaying = useAppState(({ playback }) => playback.playing) && at === undefined;

@@ -5,7 +5,7 @@ import { useAppState, useAppStore, useLatestViolation } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { announceRef } from '../../ui/announcer';
 import { EventSounds } from './EventSounds';
-import { momentOf, useShownView } from './shown-view';
+import { momentOf, useHasStage } from './shown-view';
 
 const Headline = lazyComponent<object>(
   async (language) => (await Promise.all([import('../why/Headline'), EXPLANATION_TEXTS.load(language)]))[0].Headline,
@@ -22,7 +22,7 @@ export function ScreenReaderText({ announces }: ScreenReaderProps) {
   const isPlaying = useAppState(({ playback }) => playback.playing);
   return (
     <>
-      <ClusterDescription isPlaying={isPlaying} />
+      {useHasStage() ? null : <ClusterDescription isPlaying={isPlaying} />}
       {announces && isPlaying && (
         <div hidden ref={announceRef}>
           <Headline />
@@ -37,7 +37,6 @@ function ClusterDescription({ isPlaying }: { readonly isPlaying: boolean }) {
   const store = useAppStore();
   const { app, stage } = useTexts();
   useAppState(({ session }) => session.trace);
-  useShownView();
   useSyncExternalStore(store.subscribeTime, store.time, store.time);
   const broken = useLatestViolation();
   return (

@@ -8,6 +8,8 @@ import { useStoreSelector } from '../../ui/useStoreSelector';
 /** A view refers to particular servers and entries, so it's always shared together with its trace. */
 interface Shown extends Partial<Pick<StageMoment, 'trace'>> {
   readonly view?: Omit<StageView, 'wording'>;
+  /** How many stages show other runs. */
+  readonly others?: number;
 }
 
 const stages = new WeakMap<AppStore, StoreApi<Shown>>();
@@ -18,13 +20,25 @@ function stageOf(store: AppStore): StoreApi<Shown> {
   return stage;
 }
 
+/** Registers a stage that shows a run other than the store's, such as one side of a comparison. */
+export function useOtherStage(): void {
+  const shared = stageOf(useAppStore());
+  useBrowserLayoutEffect(() => {
+    shared.setState(({ others = 0 }) => ({ others: others + 1 }));
+    return () => shared.setState(({ others = 1 }) => ({ others: others - 1 }));
+  }, [shared]);
+}
+
+export const useHasStage = (): boolean =>
+  useStoreSelector(stageOf(useAppStore()), ({ trace, others = 0 }) => trace !== undefined || others > 0);
+
 export function useShareView({ trace, view }: Pick<StageMoment, 'trace' | 'view'>): void {
   const shared = stageOf(useAppStore());
   // The stage builds a new view object for each frame, so compare views by their JSON.
   const text = JSON.stringify(view);
   useBrowserLayoutEffect(() => {
-    shared.setState({ trace, view: JSON.parse(text) }, true);
-    return () => shared.setState({}, true);
+    shared.setState({ trace, view: JSON.parse(text) });
+    return () => shared.setState({ trace: undefined, view: undefined });
   }, [shared, trace, text]);
 }
 

@@ -22,7 +22,7 @@ export const stageDescriptionTexts = {
   /** @param allies the other servers on the leader's side of a partition, or null if they aren't worth naming */
   leader: (id: number, term: Term, allies: Ids | null): string =>
     `${server(id)} is the leader${inTerm(term)}${allies === null ? '' : `, with ${servers(allies) || 'no other server'} on its side`}.`,
-  partition: ([first, ...others]: readonly Ids[]): string =>
+  partition: ([first = [], ...others]: readonly Ids[]): string =>
     `The network is partitioned, with ${servers(first)} on one side${
       others.length === 1
         ? ` and ${servers(others[0])} on the other`

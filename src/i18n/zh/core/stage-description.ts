@@ -19,7 +19,7 @@ export const stageDescriptionTexts: typeof en = {
     `${server(id)} 是${ofTerm(term)}领导者${
       allies === null ? '' : allies.length === 0 ? '，它这一侧没有别的节点' : `，和它同一侧的有 ${servers(allies)}`
     }。`,
-  partition: ([first, ...others]) =>
+  partition: ([first = [], ...others]) =>
     `网络已分区，一侧是 ${servers(first)}${others.map((side) => `，另一侧是 ${servers(side)}`).join('')}。`,
   down: (ids) => `${servers(ids)} 已宕机。`,
 
