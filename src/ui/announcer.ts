@@ -34,7 +34,7 @@ function createAnnouncer(): Announcer {
     waiting.clear();
     isBusy = news.length > 0;
     if (!isBusy) return;
-    region.lang = news[0].language ?? document.documentElement.lang;
+    region.lang = news[0].language ?? region.ownerDocument.documentElement.lang;
     // When the caption is an event's sentence, stepping to that event gives the same sentence with its time.
     const isRepeated = (line: string, own: readonly string[]) =>
       news.some(({ lines }) => lines !== own && lines.some((other) => other !== line && other.endsWith(line)));
@@ -59,7 +59,7 @@ const announcers = new WeakMap<Node, Announcer>();
 
 /** A page has one announcer. A figure has its own, in its shadow root, so that it adds nothing to the host page. */
 function announcerIn(root: Node): Announcer {
-  const parent = root instanceof ShadowRoot ? root : document.body;
+  const parent = 'host' in root ? (root as ShadowRoot) : document.body;
   const announcer = announcers.get(parent) ?? createAnnouncer();
   announcers.set(parent, announcer);
   if (announcer.host.parentNode !== parent) parent.append(announcer.host);

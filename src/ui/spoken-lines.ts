@@ -6,8 +6,10 @@ const UNSPOKEN =
   'button, select, textarea, svg, [hidden], [aria-hidden=true], [role=status], [role=alert], [data-unspoken]';
 const BLOCKS = 'p, div, section, li, tr, br, h1, h2, h3';
 
+const isElement = (node: Node): node is Element => node.nodeType === node.ELEMENT_NODE;
+
 function textOf(node: Node): string {
-  if (!(node instanceof Element)) return node instanceof Text ? node.data : '';
+  if (!isElement(node)) return node.nodeType === node.TEXT_NODE ? (node.textContent ?? '') : '';
   if (node.matches(UNSPOKEN)) return '';
   const text = textInside(node);
   return node.matches(BLOCKS) ? `\n${text}\n` : text;
