@@ -111,6 +111,7 @@ function Side({ runs, side, arrangement }: SideProps) {
       </header>
       <div ref={ref} className="compare__stage">
         <RunStage
+          title={title}
           trace={trace}
           view={sideView(runs, side, frame.time, arrangement)}
           broken={latestViolationAt(trace, frame.time)}
