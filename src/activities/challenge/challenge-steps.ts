@@ -10,7 +10,7 @@ import { recentHistory } from '../../picture/stage/scene/recent-history';
 import type { StagePart } from '../../picture/stage/stage-view';
 import { SILENCE, type Step, type StepPicture } from '../../steps/step';
 import { pictureOfRun, traceOfStep } from '../../steps/step-stage';
-import { withDistinctValues } from '../exercise/distinct-values';
+import { requestsIn, withDistinctValues } from '../exercise/distinct-values';
 
 export interface PosedChallenge extends Omit<Challenge, 'draw'> {
   readonly situation: ChallengeInstance;
@@ -43,12 +43,11 @@ const hasHappened = ({ run, instant }: ChallengeInstance, type: 'restart' | 'cha
 /** The parts of the picture that a question needs. */
 function pictureOf({ id, logs, client, situation }: PosedChallenge): StepPicture {
   const { run, instant, facts, rule, notes } = situation;
-  const stated = Object.values(facts);
-  const named = [...new Set(stated.flatMap((fact) => ('servers' in fact ? fact.servers : [])))];
-  const hasOnlyWrites = run.actions.every(
-    ({ action }) => action.type !== 'clientRequest' || action.operation.type === 'put',
-  );
-  const keys = !protocolKitOf(run).hasRoles || !hasOnlyWrites || stated.some((fact) => 'text' in fact);
+  const named = [...new Set(Object.values(facts).flatMap((fact) => ('servers' in fact ? fact.servers : [])))];
+  const hasOnlyWrites = requestsIn(run).every(({ type }) => type === 'put');
+  const isAboutValues = !hasOnlyWrites || Object.values(facts).some((fact) => 'text' in fact);
+  // The tours store single words, so a question about them never shows keys.
+  const keys = !protocolKitOf(run).hasRoles || (isAboutValues && coreTopicOf(id) === undefined);
   // The first tour doesn't show indexes or empty entries.
   const indexes = coreTopicOf(id)?.challenges[id].chapter !== TOURS[0].id || 'entry' in facts;
   const isTimeoutForced = run.actions.some(({ at, action }) => at >= instant && action.type === 'expireTimer');
@@ -57,7 +56,7 @@ function pictureOf({ id, logs, client, situation }: PosedChallenge): StepPicture
     client,
     keys,
     indexes,
-    values: client && keys,
+    values: client && (keys || isAboutValues),
     // A server that's made to time out may have the fullest ring of all.
     timers: notes?.type === 'timers' || !(logs || client || isTimeoutForced),
   };
@@ -121,13 +120,15 @@ export function outcomeSteps(posed: PosedChallenge, { run: played, from, until }
     needsCounts(posed) || picture.showsVotes || RULES_THAT_COUNT.includes(posed.situation.rule) ? [] : ['tallies'];
   if (until - from > LONGEST_WITH_MESSAGES) hidden.push('messages');
   const question = questionStep(posed);
+  const { decidedAt, play } = posed.situation;
+  const isDecided = decidedAt !== undefined && played === play.run;
   const last = {
     id: 'outcome',
     run,
-    time: until,
+    time: isDecided ? decidedAt : until,
     sentence: SILENCE,
     picture: leavingOut(picture, ...hidden),
-    about: { since: until + 1, messages: false },
+    about: isDecided ? { timers: true, messages: true } : { since: until + 1, messages: false },
   };
   return [{ ...question, run, time: from === posed.situation.instant ? question.time : from }, last];
 }

@@ -8,6 +8,8 @@ import type {
 } from '../../content/challenges';
 import type { AnyProtocolOptions } from '../../engine/trace/frame-types';
 import { type ChallengeListTexts, type ChallengeTexts, fillCaptionPlaceholders, type Texts } from '../../i18n';
+import type { Step } from '../../steps/step';
+import { isCounter } from '../exercise/distinct-values';
 
 export interface ChallengeTextFormatter {
   /**
@@ -27,13 +29,22 @@ export interface ChallengeTextFormatter {
   answer(part: ChallengeQuestionPart, answer: ChosenAnswerIndexes): string;
 }
 
+/** The word that an exercise's picture shows for each value, if it hides the keys. */
+export function wordsOfValues({ run, picture }: Step, contents: ChallengeListTexts): Record<string, string> | undefined {
+  if (!picture?.without?.includes('keys') || isCounter(run)) return undefined;
+  return Object.fromEntries(contents.values.map((word, i) => [i + 1, word]));
+}
+
+/** @param values the result of `wordsOfValues`, so that the text names a write such as `x=1` as the picture does */
 export function createChallengeTextFormatter(
   puzzle: ChallengeInstance,
   words: ChallengeTexts,
   contents: ChallengeListTexts,
   { common }: Pick<Texts, 'common'>,
+  values?: Readonly<Record<string, string>>,
 ): ChallengeTextFormatter {
-  const fill = (template: string) => fillCaptionPlaceholders(template, puzzle.facts, common);
+  const inWords = (text: string) => (values ? text.replace(/[xyz][=←](\d)/g, (_, value) => `“${values[value]}”`) : text);
+  const fill = (template: string) => inWords(fillCaptionPlaceholders(template, puzzle.facts, common));
   const shared: Readonly<Record<string, unknown>> = contents.choices;
   const word = (id: string): string => {
     const text = words.words?.[id] ?? shared[id];
@@ -50,7 +61,7 @@ export function createChallengeTextFormatter(
       case 'word':
         return word(one.id);
       case 'text':
-        return one.text;
+        return inWords(one.text);
       case 'entry':
         return contents.choices.entry(one.index, one.term);
       case 'log':

@@ -22,7 +22,7 @@ import { ChallengeDescription } from './ChallengeDescription';
 import { ChallengeRule, WhyButton } from './ChallengeRule';
 import type { ChallengePlayer } from './challenge-player';
 import { type PosedChallenge, questionStep } from './challenge-steps';
-import { challengeFollowUpText, createChallengeTextFormatter, firstSentenceOf } from './challenge-text-formatter';
+import { challengeFollowUpText, createChallengeTextFormatter, firstSentenceOf, wordsOfValues } from './challenge-text-formatter';
 import { type Judgments, LogsToJudge } from './LogsToJudge';
 import { runAddress } from './run-address';
 import { serverNotesAt } from './server-notes';
@@ -96,11 +96,11 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
   const [confidence = 'fair', setConfidence] = useSittingValue(sitting, 'confidence', isConfidence);
   const [isRuleOpen, setRuleOpen] = useState(false);
   const [isExample, setExample] = useState(false);
+  const { frame, values, ...picture } = usePicture(posed, contents);
   const wording = useMemo(
-    () => createChallengeTextFormatter(situation, words, contents, texts),
-    [situation, words, contents, texts],
+    () => createChallengeTextFormatter(situation, words, contents, texts, values),
+    [situation, words, contents, texts, values],
   );
-  const { frame, ...picture } = usePicture(posed, contents);
   const said = { wording, wordOf: picture.wordOf };
   const table = parts.find(({ form }) => form === 'each');
   const isAnswered = answers.length === parts.length;
@@ -291,11 +291,10 @@ function usePicture(posed: PosedChallenge, contents: ChallengeListTexts) {
     const frame = frameAt(traceOfStep(step), step.time);
     const { notes: kind } = posed.situation;
     const notes = serverNotesAt(kind, frame, contents);
-    const words = step.picture?.without?.includes('keys')
-      ? Object.fromEntries(contents.values.map((word, i) => [i + 1, word]))
-      : undefined;
+    const words = wordsOfValues(step, contents);
     return {
       frame,
+      values: words,
       wordOf: words && ((command: string) => words[command.split('←')[1]] ?? command),
       // Time-left notes only appear on the question. Once the timers run, their rings show the time left.
       viewOf: (id: string) => ({ words, notes: id === step.id || kind?.type === 'roundTrips' ? notes : undefined }),

@@ -63,6 +63,8 @@ interface PosedSituation {
   readonly select?: ServerId;
   /** The only servers to draw, when the others would add nothing. */
   readonly drawn?: readonly ServerId[];
+  /** The moment that the answer describes, if that's before the end of `play`. The picture stops there, with its messages. */
+  readonly decidedAt?: Microseconds;
 }
 
 export interface RunInstant<R extends AnyRun = AnyRun> {

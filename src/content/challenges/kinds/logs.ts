@@ -169,7 +169,7 @@ function tooSmall(random: SeededRandom): ChallengeInstance | null {
       [back, act.repair(follower, leader)],
     ),
   };
-  return repairSituation(run, ms(back) - 1, leader, follower, 'small', random);
+  return repairSituation(run, ms(back), leader, follower, 'small', random);
 }
 
 function tooLarge(random: SeededRandom, isDiverged: boolean): ChallengeInstance | null {

@@ -107,7 +107,7 @@ export const jointMajorityChallenge: Challenge = {
         [700, act.put('x', '8', { client: 2, to: 3 })],
       ),
     };
-    const instant = ms(274);
+    const instant = ms(278);
     const until = ms(1200);
     const start = runStateAt(run, instant);
     const end = runStateAt(run, until);
@@ -147,8 +147,8 @@ export const jointMajorityChallenge: Challenge = {
       facts: {
         leader: fact.servers(3),
         oldOnes: fact.servers(1, 2, 3),
-        sideA: fact.servers(...sides[0]),
-        sideB: fact.servers(...sides[1]),
+        sideA: fact.servers(...sides[0].filter((id) => voters.includes(id))),
+        sideB: fact.servers(...sides[1].filter((id) => voters.includes(id))),
         informed: fact.servers(...serversExcept(5).filter(hasNew)),
         entry: fact.number(start.server(3).configurationIndex),
         newOnes: mode === 'single' ? fact.servers(4) : fact.servers(4, 5),
@@ -158,6 +158,8 @@ export const jointMajorityChallenge: Challenge = {
       section: mode === 'single' ? 'D§4.1' : '§6',
       change: { run: withRaftOptions(run, { off: mode === 'jump' ? [] : ['configJump'] }), time: ms(184) },
       select: 3,
+      // When only S4 joins, S5 is a spare that plays no part.
+      ...(mode === 'single' && { drawn: voters }),
     };
   },
 };

@@ -3,6 +3,7 @@
  */
 import { compileScenario } from '../../../engine/scenario-text/compile/compile-scenario';
 import type { Run } from '../../../engine/sim';
+import { startedElection } from '../../../engine/trace/explain/detect-server-changes';
 import { assert } from '../../../engine/utils';
 import { fact, on } from '../../vocabulary';
 import {
@@ -157,8 +158,13 @@ export const slowVotesChallenge: Challenge = {
     );
     if (parts === null) return null;
     const { run, instant } = (usual.wins ? elections[0] : longest).situation;
+    const { run: played, instant: from, play } = usual.situation;
+    const again = runTransitionsBetween(played, from, play.until).filter(
+      (one) => one.server === candidate && startedElection(one),
+    )[1];
     return {
       ...usual.situation,
+      decidedAt: again?.at,
       parts,
       facts: {
         candidate: fact.servers(candidate),

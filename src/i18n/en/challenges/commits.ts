@@ -63,7 +63,7 @@ export const challengeTexts = {
   },
   'deposed-leader': {
     ask: {
-      ask: '{next} is the leader in term {newTerm}. Before {leader} finds out, it will get an acknowledgment of entry {entry} from {replies} of the other servers.',
+      ask: '{leader} can’t reach some servers, and {next} has won term {newTerm}. Before {leader} finds out, {replies} of the others will acknowledge entry {entry}.',
     },
     parts: {
       commits: 'Does {leader} commit entry {entry} before it steps down',

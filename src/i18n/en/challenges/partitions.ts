@@ -40,14 +40,14 @@ export const challengeTexts = {
   'stale-read': {
     ask: {
       stale:
-        'With one rule disabled, leaders answer reads without checking. {next} has committed {fresh}. A client reads x from {leader}.',
+        'With one rule disabled, leaders answer reads without checking. {next} has committed {fresh}. A client reads from {leader}.',
       staleEarly:
-        'With one rule disabled, leaders answer reads without checking. {leader} has only just been cut off. A client reads x from it.',
-      readIndex: '{leader} is cut off, and {next} has committed {fresh}. A client reads x from {leader}.',
+        'With one rule disabled, leaders answer reads without checking. {leader} has only just been cut off. A client reads from it.',
+      readIndex: '{leader} is cut off, and {next} has committed {fresh}. A client reads from {leader}.',
       lease:
-        '{next} has committed {fresh}. A client sends {leader} a lease read for x. Servers ignore candidates while they can hear a leader.',
+        '{next} has committed {fresh}. A client sends {leader} a lease read. Servers ignore candidates while they can hear a leader.',
       leaseEarly:
-        '{leader} was cut off a moment ago. A client sends it a lease read for x. Servers ignore candidates while they can hear a leader.',
+        '{leader} was cut off a moment ago. A client sends it a lease read. Servers ignore candidates while they can hear a leader.',
     },
     parts: { answer: 'What does the client get back' },
     words: { none: 'nothing, for now' },
@@ -71,7 +71,7 @@ export const challengeTexts = {
   },
   'safe-read': {
     ask: {
-      ask: '{leader} is the leader, and its side of the partition has {side} of the {all} servers. A client asks it for x.',
+      ask: '{leader} is the leader, and its side of the partition has {side} of the {all} servers. A client reads from it.',
     },
     parts: { read: 'What does {leader} do after a round of heartbeats' },
     words: {
@@ -104,14 +104,14 @@ export const challengeTexts = {
   },
   twice: {
     ask: {
-      on: 'x was {before}. {leader} committed the increment “x++” but crashed before replying. The client retries.',
-      off: 'With one rule disabled, retries aren’t detected. x was {before}. A client sent the increment “x++”, and then {leader} crashed. The client retries.',
+      on: 'A counter was at {before}. {leader} committed an increment but crashed before replying. The client retries.',
+      off: 'With one rule disabled, retries aren’t detected. A counter was at {before}. {leader} committed an increment and crashed. The client retries.',
     },
-    parts: { value: 'What is x after the client gets its reply' },
+    parts: { value: 'What is the counter after the retry' },
     why: {
-      once: '{winner} recognizes the retry and doesn’t apply it again, so x is {value}. Its state machine has already applied that client’s serial number.',
+      once: '{winner} recognizes the retry and doesn’t apply it again, so the counter is {value}. Its state machine has already applied that client’s serial number.',
       twice:
-        '{winner} treated the retry as a new request, so x is {value}, which is one too high. The first attempt was committed as entry {entry}, so {winner} applied both.',
+        '{winner} treated the retry as a new request, so the counter is {value}, which is one too high. The first attempt was committed as entry {entry}, so {winner} applied both.',
     },
     change: { on: 'Replay with the rule off', off: 'Replay with the rule on' },
   },

@@ -6,7 +6,7 @@ export const challengeTexts = {
     parts: { wins: 'Does it win this election', timeout: 'What is the shortest timeout range that lets it win, in ms' },
     why: {
       wins: 'The votes arrive after {broadcast}\u00a0ms, before {candidate} times out again. A minimum timeout of {enough}\u00a0ms is barely enough. In practice, use about ten times the round-trip time.',
-      late: '{candidate} times out again while its votes are still in flight. A minimum timeout of {enough}\u00a0ms is barely enough. In practice, use about ten times the round-trip time.',
+      late: '{candidate} times out again before any vote gets back. A minimum timeout of {enough}\u00a0ms is barely enough. In practice, use about ten times the round-trip time.',
     },
     change: { wins: 'Replay with the shortest timeouts', late: 'Replay with the longest timeouts' },
   },

@@ -60,7 +60,7 @@ export const challengeTexts: typeof en = {
   },
   'deposed-leader': {
     ask: {
-      ask: '任期 {newTerm} 的领导者是 {next}。{leader} 得知之前，总共会收到 {replies} 个节点对条目 {entry} 的确认。',
+      ask: '{leader} 连不上部分节点，{next} 已在任期 {newTerm} 当选。{leader} 得知之前，总共会收到 {replies} 个节点对条目 {entry} 的确认。',
     },
     parts: { commits: '{leader} 退位前会提交条目 {entry} 吗', holds: '{next} 有条目 {entry} 吗' },
     why: {

@@ -34,11 +34,11 @@ export const challengeTexts: typeof en = {
   },
   'stale-read': {
     ask: {
-      stale: '有一条规则被关闭：领导者直接回答读请求。{next} 已提交 {fresh}，客户端向 {leader} 读 x。',
-      staleEarly: '有一条规则被关闭：领导者直接回答读请求。{leader} 刚被隔开，客户端向它读 x。',
-      readIndex: '{leader} 被隔在一侧，{next} 已提交 {fresh}。客户端向 {leader} 读 x。',
-      lease: '{next} 已提交 {fresh}。客户端用租约读向 {leader} 读 x。能收到领导者消息的节点不理会候选人。',
-      leaseEarly: '{leader} 刚被隔开，客户端用租约读向它读 x。能收到领导者消息的节点不理会候选人。',
+      stale: '有一条规则被关闭：领导者直接回答读请求。{next} 已提交 {fresh}，客户端向 {leader} 读取。',
+      staleEarly: '有一条规则被关闭：领导者直接回答读请求。{leader} 刚被隔开，客户端向它读取。',
+      readIndex: '{leader} 被隔在一侧，{next} 已提交 {fresh}。客户端向 {leader} 读取。',
+      lease: '{next} 已提交 {fresh}。客户端向 {leader} 发起租约读。能收到领导者消息的节点不理会候选人。',
+      leaseEarly: '{leader} 刚被隔开，客户端向它发起租约读。能收到领导者消息的节点不理会候选人。',
     },
     parts: { answer: '客户端收到什么回复' },
     words: { none: '暂时没有回复' },
@@ -58,7 +58,7 @@ export const challengeTexts: typeof en = {
     },
   },
   'safe-read': {
-    ask: { ask: '{leader} 是领导者，它这一侧有{all}个节点中的{side}个。客户端向它读 x。' },
+    ask: { ask: '{leader} 是领导者，它这一侧有{all}个节点中的{side}个。客户端向它读取。' },
     parts: { read: '发完一轮心跳后，{leader} 会怎样' },
     words: { answers: '回答', majority: '还在等多数派', ownTerm: '还在等当前任期的条目提交' },
     why: {
@@ -80,14 +80,14 @@ export const challengeTexts: typeof en = {
   },
   twice: {
     ask: {
-      on: 'x 原来是 {before}。{leader} 提交了“x++”（x 加一），没回复就宕机了。客户端重试。',
-      off: '有一条规则被关闭：不识别重复的请求。x 原来是 {before}。客户端发出“x++”（x 加一），{leader} 宕机，客户端重试。',
+      on: '计数器原来是 {before}。{leader} 提交了一次加一，没回复就宕机了。客户端重试。',
+      off: '有一条规则被关闭：不识别重复的请求。计数器原来是 {before}。{leader} 提交了一次加一就宕机了，客户端重试。',
     },
-    parts: { value: '客户端收到回复时，x 是多少' },
+    parts: { value: '重试之后，计数器是多少' },
     why: {
-      once: '{winner} 认出这是重试，不再执行，所以 x 是 {value}。它的状态机已经应用过这个客户端的这个序列号。',
+      once: '{winner} 认出这是重试，不再执行，所以计数器是 {value}。它的状态机已经应用过这个客户端的这个序列号。',
       twice:
-        '{winner} 把重试当成了新请求：x 是 {value}，多加了一次。第一次的请求是条目 {entry}，已经提交，{winner} 也有它。',
+        '{winner} 把重试当成了新请求：计数器是 {value}，多加了一次。第一次的请求是条目 {entry}，已经提交，{winner} 也有它。',
     },
     change: { on: '同样的情形，但关闭规则', off: '同样的情形，但启用规则' },
   },

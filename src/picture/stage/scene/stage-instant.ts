@@ -298,6 +298,7 @@ export class StageInstant {
     const number = this.subject.serials && serial ? ` #${serial}` : '';
     if (!this.shows('keys') && operation.type === 'put') return this.wordOf(operation.value) + number;
     if (!this.shows('keys') && isReading(operation)) return this.texts.verdicts.clientReads;
+    if (!this.shows('keys') && operation.type === 'inc') return `+1${number}`;
     const worded = 'value' in operation ? { ...operation, value: this.wordOf(operation.value) } : operation;
     const label = logCommandLabel({ type: 'client', client: 0, serial: 0, oldest: 0, operation: worded }, '');
     return `${this.view.keyPrefix ?? ''}${label}${number}`;

@@ -1,0 +1,82 @@
+/** On a phone, a test question's pictures show what the question and its answer rely on, in the tours' notation. */
+import { range } from 'd3';
+import { describe, expect, test } from 'vitest';
+import { challengeInstanceOf, findChallenge } from '../../content/challenges';
+import { selfTest } from '../../content/challenges/self-test';
+import { CORE_CHALLENGE_IDS } from '../../content/core-topics';
+import { CHALLENGE_LIST_TEXTS } from '../../i18n';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import type { Mark } from '../../picture/marks/mark-types';
+import { stagePicture } from '../../picture/stage/stage-picture';
+import { stillOfStep } from '../../steps/step-stage';
+import { wordsOf } from '../../testing/pictures/chapter-films';
+import { runsOf } from '../../testing/seeded-sample';
+import { outcomeSteps, questionStep } from './challenge-steps';
+import { createChallengeTextFormatter, wordsOfValues } from './challenge-text-formatter';
+import { loadChallenge } from './load-challenge';
+
+const texts = loadAllTextsSync('en');
+const contents = await CHALLENGE_LIST_TEXTS.load('en');
+const SIZE = { width: 390, height: 380 };
+
+/** These ask about a table of logs, which replaces the stage. */
+const WITHOUT_STAGE = ['legal-logs', 'possible-followers'];
+
+interface Shown {
+  readonly text: string;
+  readonly marks: readonly Mark[];
+}
+
+async function questionAndAnswerOf(id: string, variant: number): Promise<readonly [Shown, Shown]> {
+  const { challenge, words } = await loadChallenge(findChallenge(id) ?? expect.fail(id), 'en');
+  const situation = challengeInstanceOf(challenge, variant);
+  const posed = { ...challenge, situation };
+  const steps = [questionStep(posed), outcomeSteps(posed, situation.play)[1]];
+  const values = wordsOfValues(steps[0], contents);
+  const wording = createChallengeTextFormatter(situation, words, contents, texts, values);
+  const [asked, answered] = steps.map((step) => {
+    const still = stillOfStep(step, steps);
+    const view = { ...still.view, words: values };
+    return stagePicture({ ...still, view }, null, { size: SIZE, texts: texts.stage }).marks;
+  });
+  const parts = situation.parts.flatMap((part) => [wording.part(part), ...part.choices.map(wording.choice)]);
+  return [
+    { text: [wording.question, ...parts].join(' | '), marks: asked },
+    { text: wording.fill(words.why[situation.outcome]), marks: answered },
+  ];
+}
+
+const KEY_NOTATION = /\b[xyz]\b/;
+const PARTITION = /network splits|partition|cut off|\bsides?\b/;
+const IN_FLIGHT = /in flight|delayed request that|before any vote gets back/;
+
+/** @param earlier the question's picture, which the reader has also seen by the time of the answer */
+function gapsIn({ text, marks }: Shown, earlier: readonly Mark[] = []): string[] {
+  const drawn = wordsOf(marks).join(' | ');
+  const servers = marks.flatMap((mark) => (mark.type === 'server' ? mark.name : []));
+  const seen = [...earlier, ...marks];
+  // A wrong choice may name a word that isn't in the cluster.
+  const quoted = text.split(' | ')[0].match(/(?<=“)[^”]+/g) ?? [];
+  return [
+    KEY_NOTATION.test(`${text} ${drawn}`) && 'uses keys, which no tour teaches',
+    drawn.includes(texts.stage.standing.spare) && 'shows a spare',
+    PARTITION.test(text) && !seen.some(({ key }) => key.startsWith('cut')) && 'draws no partition',
+    marks.some(({ key }) => key.startsWith('link')) && earlier.length === 0 && !/link|reach|cut/.test(text) && 'has an unexplained broken link',
+    IN_FLIGHT.test(text) && !marks.some(({ flight }) => flight !== undefined) && 'draws no message',
+    ...(text.match(/S\d/g) ?? []).map((name) => !servers.includes(name) && `doesn’t draw ${name}`),
+    ...quoted.map((word) => !wordsOf(seen).join().includes(word) && `doesn’t draw “${word}”`),
+  ].flatMap((gap) => (gap ? `${gap}: ${text} [${drawn}]` : []));
+}
+
+describe.each(CORE_CHALLENGE_IDS.filter((id) => !WITHOUT_STAGE.includes(id)))('%s', (id) => {
+  const inFirstTest = selfTest(0, {}).flatMap((item) => (item.id === id ? item.variant : []));
+  test.each([...inFirstTest, ...range(1, runsOf(8) + 1)])('variant %i has no gaps', async (variant) => {
+    const [question, answer] = await questionAndAnswerOf(id, variant);
+    expect([...gapsIn(question), ...gapsIn(answer, question.marks)]).toEqual([]);
+  });
+});
+
+test('the check notices each kind of gap', () => {
+  const text = 'S1 is cut off while x←1 and “tea” are in flight.';
+  expect(gapsIn({ text, marks: [] })).toHaveLength(5);
+});
