@@ -12,7 +12,6 @@ interface AnswerChoiceContentProps {
 
 /** What a choice shows: a log as cells, an entry as its index, everything else as text. */
 export function AnswerChoiceContent({ choice, wording, wordOf }: AnswerChoiceContentProps) {
-  if (choice.type === 'text' && wordOf) return wordOf(choice.text);
   if (choice.type === 'entry') return choice.index;
   if (choice.type !== 'log') return wording.choice(choice);
   const words = wordOf && choice.commands?.map((one) => one && wordOf(one));

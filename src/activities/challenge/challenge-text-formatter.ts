@@ -30,7 +30,10 @@ export interface ChallengeTextFormatter {
 }
 
 /** The word that an exercise's picture shows for each value, if it hides the keys. */
-export function wordsOfValues({ run, picture }: Step, contents: ChallengeListTexts): Record<string, string> | undefined {
+export function wordsOfValues(
+  { run, picture }: Step,
+  contents: ChallengeListTexts,
+): Record<string, string> | undefined {
   if (!picture?.without?.includes('keys') || isCounter(run)) return undefined;
   return Object.fromEntries(contents.values.map((word, i) => [i + 1, word]));
 }
@@ -43,7 +46,8 @@ export function createChallengeTextFormatter(
   { common }: Pick<Texts, 'common'>,
   values?: Readonly<Record<string, string>>,
 ): ChallengeTextFormatter {
-  const inWords = (text: string) => (values ? text.replace(/[xyz][=←](\d)/g, (_, value) => `“${values[value]}”`) : text);
+  const inWords = (text: string) =>
+    values ? text.replace(/[xyz][=←](\d)/g, (_, value) => `“${values[value]}”`) : text;
   const fill = (template: string) => inWords(fillCaptionPlaceholders(template, puzzle.facts, common));
   const shared: Readonly<Record<string, unknown>> = contents.choices;
   const word = (id: string): string => {

@@ -61,7 +61,10 @@ function gapsIn({ text, marks }: Shown, earlier: readonly Mark[] = []): string[]
     KEY_NOTATION.test(`${text} ${drawn}`) && 'uses keys, which no tour teaches',
     drawn.includes(texts.stage.standing.spare) && 'shows a spare',
     PARTITION.test(text) && !seen.some(({ key }) => key.startsWith('cut')) && 'draws no partition',
-    marks.some(({ key }) => key.startsWith('link')) && earlier.length === 0 && !/link|reach|cut/.test(text) && 'has an unexplained broken link',
+    marks.some(({ key }) => key.startsWith('link')) &&
+      earlier.length === 0 &&
+      !/link|reach|cut/.test(text) &&
+      'has an unexplained broken link',
     IN_FLIGHT.test(text) && !marks.some(({ flight }) => flight !== undefined) && 'draws no message',
     ...(text.match(/S\d/g) ?? []).map((name) => !servers.includes(name) && `doesn’t draw ${name}`),
     ...quoted.map((word) => !wordsOf(seen).join().includes(word) && `doesn’t draw “${word}”`),

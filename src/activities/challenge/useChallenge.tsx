@@ -22,7 +22,12 @@ import { ChallengeDescription } from './ChallengeDescription';
 import { ChallengeRule, WhyButton } from './ChallengeRule';
 import type { ChallengePlayer } from './challenge-player';
 import { type PosedChallenge, questionStep } from './challenge-steps';
-import { challengeFollowUpText, createChallengeTextFormatter, firstSentenceOf, wordsOfValues } from './challenge-text-formatter';
+import {
+  challengeFollowUpText,
+  createChallengeTextFormatter,
+  firstSentenceOf,
+  wordsOfValues,
+} from './challenge-text-formatter';
 import { type Judgments, LogsToJudge } from './LogsToJudge';
 import { runAddress } from './run-address';
 import { serverNotesAt } from './server-notes';
