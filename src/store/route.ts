@@ -268,6 +268,9 @@ export const ALGORITHM_START_ADDRESS = '#run=AQBAAP-4&t=200&view=algorithm';
 export const algorithmToReturnTo = { address: ALGORITHM_START_ADDRESS };
 export const TOUR_ADDRESS = '#story=tour';
 
+/** The vote in the first tour that can destroy a committed write. The home page links straight to it. */
+export const FIRST_VOTE = { chapter: 'tour', stepId: 'lacks' } as const;
+
 export const summaryAddress = (place = ''): string =>
   place === '' ? '#summary' : `#summary=${encodeURIComponent(place)}`;
 

@@ -22,8 +22,8 @@ import { useAppStore } from '../../store';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
 import { navigate, replaceUrl } from '../../store/address/url-writer';
 import { storePlayback } from '../../store/playback/store-playback';
-import { type ChapterLink, chapterAddress, chapterLectureAddress } from '../../store/route';
-import { storedWord, storeWord } from '../../store/stored-keys';
+import { type ChapterLink, chapterAddress, chapterLectureAddress, FIRST_VOTE, TOUR_ADDRESS } from '../../store/route';
+import { hasProgress, storedWord, storeWord } from '../../store/stored-keys';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -163,6 +163,11 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   // A wrong answer to a challenge links to a step of a story. If that story is already finished, the step offers a link
   // back to where the reader left off.
   const [wasFinished] = useState(() => isLastChapterStep(link.chapter, getReadingProgress().places[link.chapter]));
+  // A newcomer who arrives at the first vote is offered the whole tour once it's cast.
+  const [isNewcomer] = useState(
+    () => link.chapter === FIRST_VOTE.chapter && link.stepId === FIRST_VOTE.stepId && !hasProgress(),
+  );
+  const offersTour = isNewcomer && player.steps[index - 1]?.id === FIRST_VOTE.stepId;
   const isLast = index + 1 === player.steps.length;
   const isLookedUp = wasFinished && index === wanted && !step.part && !isLast && !isEnd && !step.question;
   const [chapter, stepId = null] = chapterOfPart(player.steps, index)?.split('/') ?? [];
@@ -208,6 +213,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
               {wayBack.label}
             </a>
           )}
+          {offersTour && <a href={TOUR_ADDRESS}>{texts.fromTheStart}</a>}
           {isLookedUp && !wayBack && <LazyNextStepLink className="button" />}
           {endedPart && (
             <PartOffers part={endedPart} contents={contents} skip={isNarrow ? afterPart?.skip : undefined} />

@@ -10,13 +10,12 @@ import type { StageView } from '../../picture/stage/stage-view';
 import { type AppStore, unusedNumber, useAppState, useAppStore, useFrameSelector, valuesWrittenIn } from '../../store';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
 import { navigate } from '../../store/address/url-writer';
-import { TOUR_ADDRESS } from '../../store/route';
+import { chapterAddress, FIRST_VOTE, TOUR_ADDRESS } from '../../store/route';
 import { hasProgress, storeWord } from '../../store/stored-keys';
 import { Button, Icon, IconButton } from '../../ui';
 import { announceRef } from '../../ui/announcer';
 import { LiveStage, type LiveStageProps } from '../../views/LiveStage';
 import { PageHeading } from '../../views/layout/PageHeading';
-import { ArticleLink } from '../shell/ArticleLink';
 import { ClickServerHint } from './ClickServerHint';
 import { type HomeNarrationEvent, isPartitioned } from './home-narration';
 import { storeWordAction, withOneKey } from './home-page-run';
@@ -103,7 +102,7 @@ function WordField({ onWord }: { readonly onWord: (word: string, key: number) =>
   );
 }
 
-/** Links to the tour (or to what's next, for a returning reader) and to this cluster in the sandbox. */
+/** Links to the tour (or to what's next, for a returning reader), to its first vote, and to this cluster in the sandbox. */
 function WaysOn() {
   const store = useAppStore();
   const { hero: texts, tour } = useTexts().pages;
@@ -123,10 +122,12 @@ function WaysOn() {
           {tour.title}
         </a>
       )}
+      <a className="button button--plain" href={chapterAddress(FIRST_VOTE)}>
+        {texts.vote}
+      </a>
       <Button variant="plain" onClick={openSandbox}>
         {texts.sandbox}
       </Button>
-      <ArticleLink className="button button--plain" />
     </div>
   );
 }

@@ -29,6 +29,7 @@ export const homePageTexts = {
   word: 'Word to store',
   tell: 'Send',
   sandbox: 'Open in the sandbox',
+  vote: 'Cast the deciding vote',
   stage: 'A live cluster',
   play: 'Play',
   pause: 'Pause',

@@ -47,6 +47,7 @@ export const tourTexts = {
   more: 'More',
   makeItYours: 'Edit a copy',
   chapter: (title: string) => `More on this: ${title}`,
+  fromTheStart: 'New to Raft? Start the tour from the beginning',
   startAgain: 'Start over',
   backToAlgorithm: 'Back to the algorithm',
   backToSandbox: 'Back to the sandbox',

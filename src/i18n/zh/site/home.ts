@@ -26,6 +26,7 @@ export const homePageTexts: typeof en = {
   word: '要保存的词',
   tell: '发送',
   sandbox: '打开沙盒',
+  vote: '投下关键一票',
   stage: '实时集群',
   play: '播放',
   pause: '暂停',

@@ -38,6 +38,7 @@ export const tourTexts: typeof english = {
   more: '更多',
   makeItYours: '改成你自己的',
   chapter: (title) => `细讲：${title}`,
+  fromTheStart: '第一次接触 Raft？从头开始看',
   startAgain: '从头再来',
   backToAlgorithm: '回到算法',
   backToSandbox: '回到沙盒',
