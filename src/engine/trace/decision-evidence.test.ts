@@ -33,7 +33,7 @@ describe('Raft', () => {
     `);
     expect(verdictsIn(decisionsOf('stale-candidate'), 4, 'vote')).toMatchInlineSnapshot(`
       "S4 votes for S1: I haven’t voted, and our last entries match
-      S4 denies S5 its vote: S5’s log ends at index 1, mine at 3
+      S4 denies S5 its vote: S5’s log ends at entry 1, mine at 3
       S4 votes for S3: I haven’t voted, and our last entries match"
     `);
     expect(verdictsIn(decisionsOf('figure-7'), 7, 'vote')).toMatchInlineSnapshot(

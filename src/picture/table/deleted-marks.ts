@@ -97,6 +97,7 @@ function marksOf(
     return {
       ...entryMark(scene, server, entry, `cell ${id} ${entry.index} ${entry.term} deleted`, box),
       ...labelOfEntry(scene, server, entry, to),
+      ...(aside && { label: aside.label }),
       look: isFault(entry) ? 'lost' : 'deleted',
       layer: LAYER.messages,
       degrees: -FALLEN.degrees * Math.min(1, MAX_WIDTH_AT_FULL_TILT / to.width) * pushed,
@@ -231,15 +232,20 @@ function placesBeside(
 function placesAfterLog(scene: StageScene, id: ServerId, gone: readonly Entry[], { cellHeight }: LogsLayout) {
   if (!scene.view.isNarrated && scene.view.deletedAt === undefined) return [];
   const { note: font } = scene.layout.sizes;
-  const limit = scene.limitOfRow(id) - estimateTextWidth(scene.texts.verdicts.changes.deleted, font) - MARGIN;
+  const { verdicts } = scene.texts;
+  const limit = scene.limitOfRow(id) - estimateTextWidth(verdicts.changes.deleted, font) - MARGIN;
   const writes = gone.filter(({ command }) => command.type === 'client');
   let { x: right, y } = scene.endOf(id);
   return (writes.length > 0 ? writes : gone).flatMap((entry) => {
-    const width = estimateTextWidth(scene.labelOf(entry), font) + 2 * MARGIN;
+    // The entry ends up under a later index, so it names its own.
+    const label = scene.shows('indexes')
+      ? verdicts.withReason(verdicts.entries(entry.index, entry.index), scene.labelOf(entry))
+      : scene.labelOf(entry);
+    const width = estimateTextWidth(label, font) + 2 * MARGIN;
     right += 1.5 * MARGIN + width;
     return right > limit
       ? []
-      : { entry, x: right - width / 2, y, right, width, height: Math.min(cellHeight, 1.6 * font) };
+      : { entry, label, x: right - width / 2, y, right, width, height: Math.min(cellHeight, 1.6 * font) };
   });
 }
 

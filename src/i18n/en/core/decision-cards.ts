@@ -91,7 +91,7 @@ function lastEntries(other: string, theirs: IndexAndTerm, own: IndexAndTerm): st
   if (theirs.index === 0) return `${other}’s log is empty, but mine isn’t`;
   if (own.index === 0) return 'my log is empty';
   if (theirs.term !== own.term) return `${other}’s log ends in term ${theirs.term}, mine in term ${own.term}`;
-  return `${other}’s log ends at index ${theirs.index}, mine at ${own.index}`;
+  return `${other}’s log ends at entry ${theirs.index}, mine at ${own.index}`;
 }
 
 const UNITS = { term: 'term', ballot: 'ballot', epoch: 'epoch', view: 'view', zxid: 'last', id: 'id' };
@@ -195,6 +195,7 @@ export const decisionCardTexts = {
   decided: (decision: DecisionView): string => `${server(decision.server)} ${decided(decision)}`,
   /** The reason for a decision, in the voice of the server that made it. */
   reason,
+  sentBy: (server: string): string => `from ${server}`,
   deletedBy: (server: string): string => `deleted by ${server}`,
   withReason: (decided: string, why: string): string => `${decided}: ${why}`,
   twoLeaders: (term: number): string => `Two leaders in term ${term}`,
@@ -344,6 +345,8 @@ export const decisionCardTexts = {
   votedFor: (id: number): string => `voted for ${server(id)}`,
   inBoth: (ids: readonly number[]): string => `${servers(ids)} ${ids.length === 1 ? 'is' : 'are'} in both`,
   inBothMajorities: (ids: readonly number[]): string => `Both majorities include ${servers(ids)}`,
+  /** Ends a label that another follows on the same line. */
+  fullStop: '.',
   mustOverlap: (ids: readonly number[]): string => `The majorities must overlap, for example at ${servers(ids)}`,
   /** The title of a majority that's only supposed. `id` is null if there's no actual candidate. */
   wouldNeed: (id: number | null): string => `${id === null ? 'a rival' : server(id)} would need`,

@@ -1,8 +1,9 @@
 /** The texts for "Raft on one page". Names in backticks come from the paper. */
 export const summaryTexts = {
   title: 'Raft on one page',
-  heading: 'Raft on one page: Figure 2, explained',
-  about: 'The rules from Figure 2 of the Raft paper, plus what the later sections add. Select a rule to see it run.',
+  heading: 'Raft on one page',
+  about:
+    'The Raft paper sums up its rules in its Figure 2. Here they are in plain English, plus what later sections add. Select a rule to see it run.',
   inFigure2: 'Figure 2',
   notInFigure2: 'not in Figure 2',
   puzzle: 'Solve the puzzle',

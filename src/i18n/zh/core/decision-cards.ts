@@ -187,6 +187,7 @@ const BROKEN: Readonly<Record<string, string>> = {
 export const decisionCardTexts: DecisionCardTexts = {
   decided: (decision) => `${server(decision.server)} ${decided(decision)}`,
   reason,
+  sentBy: (server) => `来自 ${server}`,
   deletedBy: (server) => `${server} 已删除`,
   withReason: (decided, why) => `${decided}：${why}`,
   twoLeaders: (term) => `任期 ${term} 有两个领导者`,
@@ -305,6 +306,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   votedFor: (id) => `投给了 ${server(id)}`,
   inBoth: (ids) => `${ids.map(server).join('、')}：两边都有`,
   inBothMajorities: (ids) => `两个多数派里都有 ${ids.map(server).join('、')}`,
+  fullStop: '。',
   mustOverlap: (ids) => `两个多数派必有交集，比如 ${ids.map(server).join('、')}`,
   wouldNeed: (id) => `${id === null ? '对手' : `${server(id)} `}当选需要`,
   alreadyVoted: (ids) => `但 ${ids.map(server).join('、')} 在这个任期已经投过票`,
@@ -312,7 +314,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   commitsHidden: '这张图不区分条目是否已提交',
   disagree: '节点之间不一致',
   atLeastInBoth: (ids) =>
-    ids.length === 0 ? '这两个多数派没有共同的节点' : `两个多数派再怎么错开，也都有 ${ids.map(server).join('、')}`,
+    ids.length === 0 ? '这两个多数派没有共同的节点' : `两个多数派总有交集，这里是 ${ids.map(server).join('、')}`,
   comparison: (id, other, unit, relation) =>
     `${server(id)} 比 ${server(other)}：最后的${unit === 'term' ? '任期' : '条目'} ${relation}`,
   clientReads: '读取',

@@ -2,8 +2,8 @@ import type { summaryTexts as en } from '../../en/site/summary';
 
 export const summaryTexts: typeof en = {
   title: '一页 Raft',
-  heading: '一页 Raft：论文图 2 的大白话版',
-  about: '论文图 2 说了什么，其他章节又补充了什么，都在这里。点任意一条，看它怎样运行。',
+  heading: '一页 Raft',
+  about: 'Raft 论文把规则汇总在图 2 里。这里用大白话讲一遍，再加上其他章节的补充。点任意一条，看它怎样运行。',
   inFigure2: '图 2',
   notInFigure2: '图 2 之外',
   puzzle: '去解它的谜题',

@@ -154,7 +154,9 @@ function overlapOf(scene: StageScene, { of }: Extract<StepClaim, { type: 'overla
   return {
     counted: [first, { ...second, supposed: unanswered }],
     inHub: [first, { ...second, supposed, title }],
-    notes: [verdicts.mustOverlap(shared), ...(obstacle ? [obstacle] : [])],
+    notes: obstacle
+      ? [verdicts.mustOverlap(shared), obstacle].map((note) => note + verdicts.fullStop)
+      : [verdicts.mustOverlap(shared)],
     shared,
   };
 }

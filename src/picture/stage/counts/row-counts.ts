@@ -19,6 +19,7 @@ import { type Count, isMajority, seatOf, shareOf, stripOf } from './strip-marks'
 const SHARE = { width: 0.35, server: 0.5, inStep: 0.7 };
 /** The margin around the seats on rows, and between a strip and its text. */
 const MARGIN = 4;
+const MIN_WIDTH_FOR_LARGE_COUNT = 500;
 
 /** The space for one strip: its center, its width, and the centers of the first and last rows. */
 type Column = Readonly<Record<'x' | 'width' | 'top' | 'bottom', number>>;
@@ -99,6 +100,10 @@ function marksOfHalf(
   const isNarrow = width < sizes.note * 4;
   const isLarge = scene.view.subject !== undefined;
   const font = isLarge && count.share === undefined && width >= sizes.word * 5 ? sizes.cause : undefined;
+  // On a slide, the strips are narrow, but the count that the step is about must be readable from the back of the room.
+  const isDecisive =
+    count.owner === undefined && count.share === undefined && scene.layout.size.width >= MIN_WIDTH_FOR_LARGE_COUNT;
+  const countFont = font ?? (isDecisive && width >= sizes.name * 3 ? sizes.name : undefined);
   const isReached = isLarge && isMajority(row) && count.remark === undefined;
   return [
     { ...strip, layer: LAYER.ground },
@@ -109,7 +114,13 @@ function marksOfHalf(
       say('owner', owner, 'strong', isNarrow ? 3 : 0),
     ]),
     ...words('down', [
-      say('words', isNarrow ? `${agreed.length}/${row.voters.length}` : shareOf(scene, count, row), 'strong', 1, font),
+      say(
+        'words',
+        isNarrow ? `${agreed.length}/${row.voters.length}` : shareOf(scene, count, row),
+        'strong',
+        1,
+        countFont,
+      ),
       say('remark', isNarrow ? '' : remark, isReached ? 'strong' : 'quiet', 0, isReached ? font : undefined),
     ]),
   ];

@@ -4,7 +4,12 @@
  */
 import { max, sum } from 'd3';
 import type { Entry, MessageSymbol, Operation } from '../../../engine/cluster-model';
-import type { AnyProtocolTypes, ClientRequest, ClientResponse } from '../../../engine/sim';
+import {
+  type AnyProtocolTypes,
+  type ClientRequest,
+  type ClientResponse,
+  isServerToServerPacket,
+} from '../../../engine/sim';
 import { type MessageLabel, messageLabel, type RequestSummary } from '../../../engine/trace/message-appearance';
 import { clamp } from '../../../engine/utils';
 import { entryAtIndex, entryStorageStatus } from '../../logs/log-lookup';
@@ -359,6 +364,14 @@ function wordsOf(scene: StageScene, journey: Journey, message: Message, label: M
   const { verdicts } = texts;
   if (label !== null) {
     const values = [...(label.snapshot?.values ?? [])].map(([key, value]) => scene.valueLabel(key, value));
+    // In rows, a snapshot passes over the other servers' snapshots, so it could seem to come from one of them.
+    if (
+      label.says === 'snapshot' &&
+      view.arrangement === 'rows' &&
+      view.subject &&
+      isServerToServerPacket(journey.flight.packet)
+    )
+      values.push(verdicts.sentBy(scene.nameOf(journey.flight.packet.from)));
     // For one frame after the protocol changes, the texts are still the previous protocol's.
     return [...(verdicts.messageLabels[label.says]?.(label.numbers) ?? []), values.join(', ')];
   }
