@@ -68,7 +68,16 @@ const PLANS = {
     line: 'conflict',
     offered: challenges('legal-logs', 'wrong-next-index', 'repeated-network'),
     deeper: ['repairing-logs', 'logs'],
-    asides: ['append-only', 'piece', 'commit-cap', 'delete-all', 'overtakes', 'deletes-word', 'only-conflict'],
+    asides: [
+      'append-only',
+      'piece',
+      'commit-cap',
+      'capped',
+      'delete-all',
+      'overtakes',
+      'deletes-word',
+      'only-conflict',
+    ],
   },
   'tour-2/longest': {
     anchor: 'election-restriction',

@@ -44,6 +44,7 @@ export function stepSaying<S extends Step>({ type, id, title, text, at, shown = 
     usualWord: undefined,
     playsFrom: undefined,
     proof: undefined,
+    isSteady: undefined,
   };
 }
 

@@ -1,7 +1,7 @@
 /** Adds the proof's list of ways to its steps, and puts those steps in the order that the reader picked. */
 import { PROOF, PROOF_WAYS, type ProofWay } from '../content/proof';
 import type { TextStep } from './scenario-steps';
-import type { ProofProgress, Step, Story } from './step';
+import type { ProofProgress, Step } from './step';
 
 const nameOf = ({ id }: Step) => id.replace(`${PROOF.tour}-`, '');
 
@@ -26,7 +26,8 @@ function withFailures(steps: readonly Step[]): readonly Step[] {
   });
 }
 
-function withProofIn(steps: readonly Step[], word: string): readonly Step[] {
+/** @param word the committed entry's word */
+export function withProofIn(steps: readonly Step[], word: string): readonly Step[] {
   return withFailures(
     steps.map((step, i) => {
       const place = placeOf(step);
@@ -38,13 +39,6 @@ function withProofIn(steps: readonly Step[], word: string): readonly Step[] {
     }),
   );
 }
-
-/** @param usualWord the committed entry's word, unless the reader has chosen another */
-export const withProof = ({ steps, lesson, ...story }: Story, usualWord: string): Story => ({
-  ...story,
-  steps: withProofIn(steps, usualWord),
-  lesson: lesson && { ...lesson, stepsWith: (word) => withProofIn(lesson.stepsWith(word), word) },
-});
 
 /** The ways that the reader can pick at this step, which are none in the middle of a way. */
 export function openWaysOf({ phase, way, failed }: ProofProgress): readonly ProofWay[] {

@@ -96,6 +96,8 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly isSequel?: boolean;
   /** The time to play this step's run from if the previous step has another run. By default, the player cuts to it. */
   readonly playsFrom?: Microseconds;
+  /** Whether the step describes a steady state, in which case its picture keeps looping. */
+  readonly isSteady?: boolean;
   /** Set if the step shows the proof's list of ways. */
   readonly proof?: ProofProgress;
   /** What the instructor says in addition to the sentence. Unlike other notes, it's meant for the audience. */

@@ -13,6 +13,7 @@ import { useReducedMotion } from './layout/document-hooks';
 import { LazyProofList, PickWayContext } from './proof/lazy-proof-list';
 import { useShareView } from './screen-reader/shown-view';
 import { useStagePlayhead } from './useStagePlayhead';
+import { useSteadyLoop } from './useSteadyLoop';
 
 export interface LiveStageProps<S extends Step = Step>
   extends Partial<
@@ -60,6 +61,9 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
   const view = { ...own, ...(isAway && { subject: undefined, focus: null, notice: undefined }), ...changesAt(step) };
   useShareView({ trace, view });
   const glide = useGlide(view, !player && !reducedMotion);
+  const loop = useSteadyLoop(
+    step?.isSteady && motion === null && paused && !isAway && !reducedMotion ? step : undefined,
+  );
   let animation: StageAnimation | null = null;
   if (player && motion !== null) {
     const { from, ...rest } = stageAnimationOf(motion, player.steps, trace);
@@ -71,13 +75,13 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
       lead: glide.lead,
       settle: 1,
     };
-  } else if (!paused) animation = { from: { trace, time: restedAt, view }, lead: 1, settle: 0 };
+  } else if (!paused || loop) animation = { from: { trace, time: restedAt, view }, lead: 1, settle: 0 };
   const stage = (
     <Stage
       onSelect={store.select}
       groups={store.groupTraces()}
       trace={trace}
-      time={time}
+      time={loop?.time ?? time}
       view={view}
       animation={animation}
       detail={detail}
@@ -96,6 +100,7 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
       ) : (
         <LazyProofList step={step} proof={step.proof} from={from} onPick={onPick} stage={stage} />
       )}
+      {loop?.button}
       <StageDescription
         {...{ trace, time, view, texts }}
         groups={store.groupTraces()}

@@ -13,9 +13,9 @@ import { parseSentence } from '../../engine/scenario-text/syntax/sentences';
 import { CHAPTER_LIST_TEXTS, type Language, READY_LECTURE_TEXTS } from '../../i18n';
 import type { ListSlideText, ReadyLectureText } from '../../i18n/en/teaching/ready-lecture';
 import { storyOfLesson } from '../../steps/lesson-story';
-import { withProof } from '../../steps/proof-steps';
 import { wordingWith } from '../../steps/readers-word';
 import type { DeckList, Step, Story } from '../../steps/step';
+import { withDirection } from './direct-tour';
 import { COMPILED_TOURS } from './load-lesson';
 
 export async function loadReadyLecture(language: Language, edition: LectureEdition): Promise<Story> {
@@ -47,7 +47,7 @@ export async function loadReadyLecture(language: Language, edition: LectureEditi
       };
     });
   };
-  const { steps, lesson, ...story } = withProof(storyOfLesson(assembled, edition), assembled.word ?? '');
+  const { steps, lesson, ...story } = withDirection(storyOfLesson(assembled, edition), assembled.word ?? '');
   return {
     ...story,
     steps: completed(steps),

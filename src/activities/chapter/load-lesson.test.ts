@@ -45,7 +45,7 @@ test('the candidate that refuses its vote says so, and why', async () => {
   expect(verdict).toMatchInlineSnapshot(`
     [
       "✕ S2 denies S3 its vote",
-      "S3’s log ends at index 1, mine at 2",
+      "S3’s log ends at entry 1, mine at 2",
     ]
   `);
 });

@@ -1,11 +1,11 @@
 /** Loads the lessons that come with Raftarium, such as the tours and the practice questions. */
-import { PROOF } from '../../content/proof';
+import { isTour } from '../../content/tours/catalog';
 import type { Lesson } from '../../engine/scenario-text';
 import { type Language, languageFolder } from '../../i18n/language';
 import { createLazyCache } from '../../i18n/lazy-cache';
 import { storyOfLesson } from '../../steps/lesson-story';
-import { withProof } from '../../steps/proof-steps';
 import type { Story } from '../../steps/step';
+import { withDirection } from './direct-tour';
 
 /**
  * Built pages and embeds get the lessons precompiled (see `src/build/compiled-tours-plugin.ts`). Everything else gets
@@ -26,7 +26,7 @@ export const COMPILED_TOURS = createLazyCache(async (language, id = ''): Promise
 const TOURS = createLazyCache(async (language, id = '') => {
   const lesson = await COMPILED_TOURS.load(language, id);
   const story = storyOfLesson(lesson, id);
-  return id === PROOF.tour ? withProof(story, lesson.word ?? '') : story;
+  return isTour(id) ? withDirection(story, lesson.word ?? '') : story;
 });
 
 export const loadTour = (language: Language, id: string): Promise<Story> => TOURS.load(language, id);

@@ -124,7 +124,7 @@ export const SUMMARY_PARTS = {
     },
     {
       id: 'follow-commit',
-      step: ['tour-2', 'commit-cap'],
+      step: ['tour-2', 'capped'],
       figure: 'write',
       rules: ['followCommit'],
       without: 'commitNoMin',

@@ -64,7 +64,7 @@ const CLAIMS: Record<string, Record<string, Claim>> = {
     'match-index': { nextAndMatchOfS1: '4 3' },
     guess: { terms: '122 1223 122', commits: '3 3 3', nextAndMatchOfS1: '4 3', flying: '' },
     piece: { words: 'tea jam / tea cake / tea cake', commits: '0 2 2' },
-    'commit-cap': { words: 'tea jam / tea cake / tea cake', commits: '1 2 2', values: 'tea cake cake' },
+    capped: { words: 'tea jam / tea cake / tea cake', commits: '1 2 2', values: 'tea cake cake' },
     overtakes: { terms: '11 11 1', answers: 'tea', flying: 'after 1/1' },
     'deletes-word': { words: 'milk tea / milk / milk' },
     'only-conflict': { words: 'milk tea / milk tea / milk', answers: 'tea', flying: '' },
@@ -207,11 +207,11 @@ describe.each(Object.keys(CLAIMS))('%s', (id) => {
   });
 });
 
-test('without its rule, commit-cap applies the wrong word', () => {
+test('without its rule, capped applies the wrong word', () => {
   const row = 'S1: 1:x←{word} 1:x←jam\n';
   const { scenes } = lessonOrThrow(tourText('tour-2', 'en').replace(row, `without commit-index-limit\n${row}`));
   const values = scenes.flatMap(({ run, steps }) =>
-    steps.flatMap(({ name, at }) => (name === 'commit-cap' ? factsAt(run, at).values : [])),
+    steps.flatMap(({ name, at }) => (name === 'capped' ? factsAt(run, at).values : [])),
   );
   expect(values).toEqual(['jam cake cake']);
 });

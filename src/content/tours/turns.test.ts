@@ -27,7 +27,7 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
   ],
   'turn-commit-2': [
     { roles: 'down f2 l2 f2 f2', terms: '111 112 112 112 112', answers: 'tea / ?', broken: LOST },
-    { terms: '111 111 111 111 111', answers: 'tea / ' },
+    { terms: '111 111 11 11 11', commits: '2 2 2 2 2', answers: '? / ' },
   ],
   'turn-append': [
     { values: 'cake cake honey', commits: '3 3 3', broken: 'logMatching stateMachineSafety' },

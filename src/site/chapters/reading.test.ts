@@ -26,7 +26,7 @@ test('the course passes over asides, and ends each later part with its rule', as
 test('a link to an aside shows it in its place, and the end of a part shows only its asides', async () => {
   expect((await idsAt('tour-2', 'append-only')).join()).toContain('guess,append-only,piece');
   expect((await idsAt('tour-2', 'append-only', 'tour-2/repair-closing')).join(' ')).toBe(
-    'append-only piece commit-cap delete-all overtakes deletes-word only-conflict',
+    'append-only piece commit-cap capped delete-all overtakes deletes-word only-conflict',
   );
 });
 

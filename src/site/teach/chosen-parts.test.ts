@@ -39,10 +39,17 @@ test.each(IS_FULL_TEST ? ['en', 'zh-CN'] : ['zh-CN'])(
   'in %s, the text of any parts has their steps and no others',
   async (language) => {
     const all = await TOUR_PARTS.load(language);
+    const asWritten = new Map(
+      [...new Set(all.map(({ tour }) => tour))].map((tour) => [tour, stepsOf(tour.lesson!.text)]),
+    );
     for (const rest of [0, 1]) {
       const parts = all.filter((_, i) => i % 2 === rest);
       const text = textOfParts('Mine', parts);
-      expect(seenIn(stepsOf(text))).toEqual(seenIn(parts.flatMap(({ steps }) => steps)));
+      // Compare with the tours as written, before `withDirection` adds what their text can't say.
+      const written = parts.flatMap(({ tour, steps }) =>
+        asWritten.get(tour)!.filter(({ id }) => steps.some((step) => step.id === id)),
+      );
+      expect(seenIn(stepsOf(text))).toEqual(seenIn(written));
       const given = stepsOf(forAudience({ text }).text);
       expect(given.filter(({ notes, teaching }) => notes ?? teaching?.marking)).toEqual([]);
     }

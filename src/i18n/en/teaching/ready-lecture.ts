@@ -418,7 +418,7 @@ const second: ReadyLectureText = {
     ],
     'tour-2-early-vote': [
       'If S3 votes before its copy arrives, S4 wins without “{word}”.',
-      'Ask the class whether that counts.',
+      'It only counts if the entry is committed.',
     ],
     'tour-2-voter': [
       'Once S3 has helped elect S4, it rejects “{word}”, so S1 can’t commit it.',
@@ -430,7 +430,7 @@ const second: ReadyLectureText = {
     ],
     'tour-2-fails': [
       'S3 votes no, because S4’s log is less up-to-date than its own.',
-      'Each choice lists the terms of a log’s entries.',
+      'There are two ways to be at least as up-to-date.',
     ],
     'tour-2-winner': [
       'A log that ends in the **same term** as S3’s and is at least as long has “{word}”.',

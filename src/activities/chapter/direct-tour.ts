@@ -1,0 +1,27 @@
+/** Adds what a built-in tour's text has no lines for to a tour or a ready-made lecture. */
+import { MILLISECOND } from '../../engine/sim';
+import { withProofIn } from '../../steps/proof-steps';
+import type { Step, Story } from '../../steps/step';
+
+/** The steps that describe a steady state, by their IDs in a lecture. */
+const STEADY = ['tour-heartbeats', 'tour-calm'];
+
+/** This step stops halfway through its request's flight, which `copy` can't do. The next step plays the rest. */
+const IN_FLIGHT = { id: 'tour-2-commit-cap', after: 8 * MILLISECOND };
+
+function directed(steps: readonly Step[], story: string | null, word: string): readonly Step[] {
+  return withProofIn(steps, word).map((step, i) => {
+    const ids = [step.id, `${story}-${step.id}`];
+    if (STEADY.some((id) => ids.includes(id))) return { ...step, isSteady: true };
+    if (!ids.includes(IN_FLIGHT.id)) return step;
+    const since = steps[i - 1].time;
+    return { ...step, time: since + IN_FLIGHT.after, about: { ...step.about, since } };
+  });
+}
+
+/** @param usualWord the word that the client writes, unless the reader has chosen another */
+export const withDirection = ({ steps, lesson, ...story }: Story, usualWord: string): Story => ({
+  ...story,
+  steps: directed(steps, story.id, usualWord),
+  lesson: lesson && { ...lesson, stepsWith: (word) => directed(lesson.stepsWith(word), story.id, word) },
+});
