@@ -8,6 +8,7 @@ import { isInstruction } from './parse/parse-instruction';
 import { linesOf, parseScenario } from './parse/parse-lesson';
 import { SCENARIO_LIMITS, type ScenarioError } from './scenario-errors';
 import { inEnglish } from './syntax/chinese-lines';
+import { hasDiagramHeader } from './syntax/sequence-syntax';
 import { normalize } from './syntax/typography';
 
 /** Whether a text is meant as a scenario, even one with errors. Links, JSON, and prose aren't. */
@@ -15,7 +16,8 @@ export function isScenarioText(text: string): boolean {
   const head = text.slice(0, SCENARIO_LIMITS.characters);
   // A slash separates servers in a table, so a URL or a path would otherwise parse as one.
   if (/^(?:\w+:\/\/\S*|(?=[\d_.]*[a-z])[\w.]+(?::\d{4,})?\/[^\s:]*)$/i.test(head.trim())) return false;
-  if (parseScenario(text).ok) return true;
+  // Mermaid and PlantUML count, so that their authors get the scenario's error, which says what to write instead.
+  if (parseScenario(text).ok || hasDiagramHeader(linesOf(head))) return true;
   if (jsonDamageOf(head) !== null) return false;
   if (/^\s*[{[]/.test(head) || /(?:^|[#&])(?:run|scenario|seed)=/.test(linkFragmentOf(text) ?? '')) return false;
   const isTelling = (line: string) =>
@@ -35,11 +37,20 @@ export function beginsAsScenario(given: string): boolean {
     (line) => !/^\s*(?:#|\/\/|$)/.test(line),
   );
   const head = parseScenario(statements.slice(0, 2).join('\n'));
+  if (hasDiagramHeader(statements.slice(0, 2))) return true;
   const isTable =
     head.ok ||
-    !['unknownLine', 'badCell', 'badName', 'badHeader', 'notRow', 'strayNumber', 'unknownColumn', 'limit'].includes(
-      head.error.type,
-    );
+    ![
+      'diagramSyntax',
+      'unknownLine',
+      'badCell',
+      'badName',
+      'badHeader',
+      'notRow',
+      'strayNumber',
+      'unknownColumn',
+      'limit',
+    ].includes(head.error.type);
   return (
     isScenarioText(text) && (parseScenario(text).ok || (isTable && !isInstruction(normalize(statements[0] ?? ''))))
   );

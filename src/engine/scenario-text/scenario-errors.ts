@@ -86,6 +86,8 @@ export type ScenarioProblem =
   | {
       readonly type:
         | 'colorCodes'
+        | 'diagramSyntax'
+        | 'sequenceView'
         | 'lateSetup'
         | 'strayOption'
         | 'strayDetail'

@@ -15,6 +15,7 @@ import {
 import type { Lesson, ParsedScenario, ParsedStep } from '../scenario-types';
 import { LESSON_LABELS, type LessonLabel } from '../syntax/lesson-words';
 import { SCENE_LINE, SECOND_CASE_LINE, withoutTrailingNote, withUsualMarks } from '../syntax/line-kinds';
+import { sequenceErrorIn } from '../syntax/sequence-syntax';
 import { normalize } from '../syntax/typography';
 import { refuseLine } from '../syntax/unknown-lines';
 import { commandText, QUOTED, unquote } from '../syntax/words';
@@ -50,7 +51,7 @@ export function readLesson(text: string): Lesson<ParsedScenario> {
   if (!read.ok) {
     const colored = lines.findIndex((line) => line.search(COLOR_CODES) >= 0);
     if (colored >= 0) atLine(colored + 1, () => refuse({ type: 'colorCodes' }));
-    const error = wrappedSentenceAt(lines, read.error) ?? read.error;
+    const error = sequenceErrorIn(lines, read.error) ?? wrappedSentenceAt(lines, read.error) ?? read.error;
     return atLine(error.line, () => refuse(error));
   }
   const notes = [

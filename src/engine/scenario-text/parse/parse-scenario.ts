@@ -19,8 +19,9 @@ import { nearestRuleNames, ruleNamed, squeezed } from '../syntax/rule-names';
 import { parseSentence } from '../syntax/sentences';
 import { normalize, optionOf } from '../syntax/typography';
 import { beginsWithVerb, narratesOutcome, refuseLine } from '../syntax/unknown-lines';
-import { QUOTED, splitOutsideQuotes, unquote } from '../syntax/words';
+import { mapOutsideQuotes, QUOTED, splitOutsideQuotes, unquote } from '../syntax/words';
 import { leadersInNameOnly, withNamedLeader } from '../tables/named-leader';
+import { nameWithRoleIn } from '../tables/parse-row';
 import { checkedFirstIndex, isTableLine, parseTable, type ReadTable } from '../tables/parse-table';
 import { type SourceLine, withoutCsvMarks, withSemicolonsAsCommas } from '../tables/table-layout';
 import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure-options';
@@ -96,6 +97,7 @@ export class SceneReader {
   private figure = DEFAULT_FIGURE_OPTIONS;
   private hasBegun = false;
   private readonly rows: SourceLine[] = [];
+  private readonly longNames: { readonly name: string; readonly words: string }[] = [];
   private readonly notes: ReadingNote[] = [];
   private readonly tableLines: number[] = [];
   private readonly timing: SourceLine[] = [];
@@ -146,11 +148,23 @@ export class SceneReader {
     ) {
       refuse({ type: 'fewOptions' });
     } else if (detail !== null && ((step && this.tableLines.length > 0) || !isTableLine(normalize(typed)))) {
-      addDetail(step ?? refuse({ type: 'strayDetail' }), detail, { line, text: withoutComment(normalize(typed)) });
+      const text = this.withBareNames(withoutComment(normalize(typed)));
+      addDetail(step ?? refuse({ type: 'strayDetail' }), detail, { line, text });
     } else {
       const text = normalize(word === null ? typed : typed.replaceAll(WORD_PLACEHOLDER, word));
-      this.addStatement({ line, text: withoutCsvMarks(withoutComment(text).replace(BULLET, '')) });
+      this.addStatement({ line, text: this.withBareNames(withoutCsvMarks(withoutComment(text).replace(BULLET, ''))) });
     }
+  }
+
+  /** The row `Lagging Follower: 1` is a follower named Lagging, but later lines may call it by both words. */
+  private withBareNames(text: string): string {
+    return this.longNames.reduce((line, { name, words }) => {
+      const pattern = new RegExp(
+        String.raw`(?<![^\s,|(:])${words.replace(/[^\p{L}\p{N} ]/gu, '.')}(?![^\s,|).])`,
+        'giu',
+      );
+      return mapOutsideQuotes(line, (part) => part.replace(pattern, () => name));
+    }, text);
   }
 
   private beginStep(line: number, sentence: string, options: DraftStep['options']): void {
@@ -211,6 +225,8 @@ export class SceneReader {
     } else {
       const isAction = !/[:\t]/.test(text) && (this.hasBegun || beginsWithVerb(text) || narratesOutcome(text));
       this.rows.push(!isAction && (isTableLine(text) || BARE_NAME.test(text)) ? { line, text } : refuseLine(text));
+      const longName = nameWithRoleIn(text);
+      if (longName !== null) this.longNames.push(longName);
     }
   }
 

@@ -65,6 +65,14 @@ export function splitName(text: string): { readonly name: string | null; readonl
   return { name, rest: `${said === undefined ? '' : `(${said})`}${text.slice(head.length)}` };
 }
 
+/** The words that begin a row if they're its name and a role, as in “Lagging Follower” or “Leader A”. */
+export function nameWithRoleIn(text: string): { readonly name: string; readonly words: string } | null {
+  const [head, role, , name] = ROW_START.exec(text) ?? [];
+  if (head === undefined || name === undefined) return null;
+  const after = new RegExp(`^ (?:${ROLE})${END}`, 'i').exec(text.slice(head.length))?.[0];
+  return role || after ? { name, words: role ? head : head + after } : null;
+}
+
 /** Everything in a row before its log, if a colon, a tab, or a closing parenthesis shows where that is. */
 const ROW_HEAD = /^[^:\t]+?(?=(?<! \d):|:\s|:$|\t|(?<=\)),? ?[\d[])/;
 

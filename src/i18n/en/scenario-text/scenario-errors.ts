@@ -166,6 +166,10 @@ function describeProblem(problem: ScenarioProblem): string {
       return `“${problem.text}” isn’t a valid entry. Write the entry’s term, like 2, or its term and command, like 2:x←3.`;
     case 'badName':
       return `“${problem.text}” isn’t a valid server name. Use one word, like S2 or Alice. Parentheses after a name can hold only its role or term.`;
+    case 'diagramSyntax':
+      return 'This looks like Mermaid or PlantUML. In a scenario, you write only what starts each exchange, and the simulator draws the arrows. Begin with “servers 3”, and then write “S1 times out” for RequestVote, “write x←1 at S1” for AppendEntries, and “> your text” for a note. The editor’s Download button has the sequence diagram.';
+    case 'sequenceView':
+      return 'A figure can’t show a sequence diagram, so remove this line. To get the diagram, choose Download in the editor, or run “raftarium draw FILE --as sequence --from 1”.';
     case 'colorCodes':
       return 'This line contains terminal color codes. Remove them, or save the text again with colors turned off.';
     case 'badCommand':

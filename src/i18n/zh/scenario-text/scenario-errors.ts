@@ -153,6 +153,10 @@ function describeProblem(problem: ScenarioProblem): string {
       return `“${problem.text}”不是条目。条目写任期就行，如 2；带命令时写成 2:x←3。`;
     case 'badName':
       return `“${problem.text}”不能用作节点名。名字只能是一个词，如 S2 或 甲；名字后面的括号里只能写角色或任期。`;
+    case 'diagramSyntax':
+      return '这像是 Mermaid 或 PlantUML 的写法。场景里只写每轮通信的起因，箭头由模拟器画出。先写“servers 3”，再用“S1 超时”发出 RequestVote，用“向 S1 写入 x←1”发出 AppendEntries，用“> 文字”添加说明。时序图在编辑器的“下载”里。';
+    case 'sequenceView':
+      return '插图不能显示时序图，请删掉这一行。要得到时序图，请在编辑器里点击“下载”，或者运行“raftarium draw FILE --as sequence --from 1”。';
     case 'colorCodes':
       return '这一行含有终端的颜色代码。请删掉它们，或者关闭彩色输出后重新保存。';
     case 'badCommand':
