@@ -122,7 +122,7 @@ const app = {
       return next === null ? old : `old: ${old}; new: ${next.map(server).join(' ')}`;
     },
     configurationEntry: (index: number, committed: boolean) =>
-      `entry ${formatNumber(index)}, ${committed ? 'committed' : 'not committed'}`,
+      `entry ${formatNumber(index)}, ${committed ? 'committed' : 'not known here to be committed'}`,
     snapshot: 'snapshot',
     /** Shown in place of the snapshot if a recording doesn't include the log's first entries. */
     untold: (index: number) => `not recorded; the log starts after entry ${formatNumber(index)}`,

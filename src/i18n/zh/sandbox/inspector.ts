@@ -118,7 +118,8 @@ const app: (typeof en)['app'] = {
       const old = voters.map(server).join(' ');
       return next === null ? old : `${old} 与 ${next.map(server).join(' ')} 联合`;
     },
-    configurationEntry: (index, committed) => `条目 ${formatNumber(index)}，${committed ? '已提交' : '未提交'}`,
+    configurationEntry: (index, committed) =>
+      `条目 ${formatNumber(index)}，${committed ? '已提交' : '本节点还不知道是否已提交'}`,
     snapshot: '快照',
     untold: (index) => `未记录；日志从条目 ${formatNumber(index)} 之后开始`,
     snapshotValue: (index, term, durable) => `至 ${formatNumber(index)}，任期 ${term}${durable ? '' : '，尚未落盘'}`,
