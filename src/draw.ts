@@ -3,13 +3,11 @@ import { compileLesson } from './engine/scenario-text';
 import { drawSequence } from './figure/draw-sequence';
 import { drawEachStill, drawStills, type Still } from './figure/draw-stills';
 import { figureTextsFor, indexOfStep, stepsOfFigure, stillOfFigure, wordsOf } from './figure/figure-content';
+import { sequenceOfSteps, warningOfScene } from './figure/lesson-sequence';
 import { sequenceDiagramTexts as englishSequenceTexts } from './i18n/en/sandbox/sequence-diagram';
 import { figureTextsIn } from './i18n/figure-texts';
 import { sequenceDiagramTexts as chineseSequenceTexts } from './i18n/zh/sandbox/sequence-diagram';
-import { planSequence, sequenceAt, sequenceRange } from './picture/sequence/build-sequence';
 import { mermaidText } from './picture/sequence/mermaid-text';
-import { SequenceReader } from './picture/sequence/sequence-reader';
-import { violationsOf } from './steps/safety-status';
 import type { TextStep } from './steps/scenario-steps';
 
 export interface DrawOptions {
@@ -34,32 +32,28 @@ export function draw(text: string, { step, ...given }: DrawOptions = {}): string
 }
 
 export interface SequenceOptions extends Omit<DrawOptions, 'step'> {
-  /** The first step to include. Defaults to the start of the last step's scene. */
+  /** The first step to include. Defaults to the start of the last step's scene, including the lines that set it up. */
   readonly from?: number;
   /** The last step to include. Defaults to the scenario's last step. */
   readonly step?: number;
   readonly format?: 'svg' | 'mermaid';
 }
 
-const SEQUENCE_TEXTS = { en: englishSequenceTexts, zh: chineseSequenceTexts };
+export const SEQUENCE_TEXTS = { en: englishSequenceTexts, zh: chineseSequenceTexts };
 
 /** Draws a scenario as a sequence diagram, and returns SVG or Mermaid text. Throws the same errors as `draw`. */
 export function drawSequenceDiagram(
   text: string,
   { from, step, format = 'svg', ...given }: SequenceOptions = {},
 ): string {
-  const { steps, stillOf, options, stepAt } = prepare(text, given);
+  const { steps, options, stepAt } = prepare(text, given);
   const last = stepAt(step);
   const first = from === undefined ? undefined : stepAt(from);
   if (first !== undefined && (first.scene !== last.scene || first.number > last.number))
     throw new RangeError(`the first step must be in the same scene as step ${last.number}, and can't come after it`);
-  const previous = first && steps[steps.indexOf(first) - 1];
-  const since = previous?.scene === last.scene ? previous.time : -1;
-  const { trace, time, warning } = stillOf(last);
   const texts = SEQUENCE_TEXTS[options.texts === figureTextsIn('zh').stage ? 'zh' : 'en'];
-  const whole = sequenceAt(planSequence(new SequenceReader(trace, texts), time, undefined, violationsOf(trace)), time);
-  const start = whole.rows.findIndex(({ to }) => to > since);
-  const sequence = sequenceRange(whole, start < 0 ? whole.rows.length : start, whole.rows.length);
+  const sequence = sequenceOfSteps(steps, from === 0 ? undefined : first, last, texts);
+  const warning = warningOfScene(last, options.texts);
   return format === 'mermaid' ? mermaidText(sequence, warning) : drawSequence(sequence, options, warning).svg;
 }
 

@@ -8,6 +8,8 @@ import type { Sequence } from '../picture/sequence/sequence-types';
 import { type Drawing, type DrawingOptions, svgFileOf } from './draw-stills';
 import { USUAL_WIDTH } from './figure-content';
 
+/** A phone shows an image this wide at about its full size, so the labels stay legible. */
+export const PHONE_WIDTH = 360;
 const MARGIN = 8;
 const LEADING = 17;
 /** The names at the top of a tall image scroll out of view, so they're repeated about once per screen. */
@@ -17,10 +19,14 @@ export function drawSequence(sequence: Sequence, options: Omit<DrawingOptions, '
   const { width = Math.max(USUAL_WIDTH, 90 * sequence.columns.length) } = options;
   // An expanded fold's row is only there to collapse it again.
   const rows = sequence.rows.filter(({ isOpen }) => !isOpen);
-  const layout = layOutSequence({ ...sequence, rows }, sequenceGrid(width - MARGIN, sequence.columns), NAMES_EVERY);
+  const layout = layOutSequence(
+    { ...sequence, rows },
+    sequenceGrid(width - MARGIN, sequence.columns, sequence.hidesTimes),
+    NAMES_EVERY,
+  );
   const linesOf = (text: string, fill: string) =>
     text ? wrapText(text, width - 2 * MARGIN, 12).map((line) => ({ line, fill })) : [];
-  const footer = [...linesOf(warning, 'var(--fault)'), ...linesOf(keyOf(sequence), 'var(--ink-3)')];
+  const footer = [...linesOf(warning, 'var(--fault)'), ...linesOf(keyOf(sequence, true), 'var(--ink-3)')];
   const bottom = NAMES_HEIGHT + layout.height;
   const drawn = (
     <g transform={`translate(0 ${MARGIN})`}>
@@ -36,6 +42,9 @@ export function drawSequence(sequence: Sequence, options: Omit<DrawingOptions, '
     </g>
   );
   const height = Math.ceil(bottom + footer.length * LEADING + 2.5 * MARGIN);
-  const described = rows.map((row) => describeRow(row, sequence));
+  const described = [
+    ...(warning ? [sequence.texts.spoken.ended(warning)] : []),
+    ...rows.map((row) => describeRow(row, sequence)),
+  ];
   return svgFileOf(drawn, { width, height, name: sequence.texts.title, described, classes: [], css }, options);
 }

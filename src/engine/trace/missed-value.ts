@@ -1,9 +1,11 @@
 import type { LogIndex } from '../cluster-model';
-import type { Frame } from './frame-types';
+import type { ServerView } from './frame-types';
+
+export type AppliedState = Pick<ServerView, 'lastApplied' | 'values'>;
 
 /** The newer value that a stale read missed, given the frame just before it was sent. Undefined for a fresh read. */
 export function missedValue(
-  { servers }: Frame,
+  { servers }: { readonly servers: readonly AppliedState[] },
   key: string,
   read: { readonly index: LogIndex; readonly value: string | null },
 ): string | undefined {

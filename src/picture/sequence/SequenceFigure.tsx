@@ -3,10 +3,18 @@ import { memo } from 'react';
 import { formatInstant } from '../../i18n/format-numbers';
 import { fitName } from '../marks/fit-text';
 import { termColorClassName } from '../primitives/canvas-styles';
-import { arrowsSentIn } from './arrange-rows';
+import { arrowsSentIn, isShortStub } from './arrange-rows';
 import { outsideLargestSide, partitionBetween } from './connectivity';
 import { fateIn } from './row-texts';
-import type { PlacedRow, SequenceGrid, SequenceLabel, SequenceLayout } from './sequence-layout';
+import {
+  BANNER_GAP,
+  isBanner,
+  type PlacedRow,
+  type SequenceGrid,
+  type SequenceLabel,
+  type SequenceLayout,
+  trackOffset,
+} from './sequence-layout';
 import { CLIENTS, type SequenceArrow, type SequenceState } from './sequence-types';
 
 export const NAMES_HEIGHT = 26;
@@ -46,7 +54,11 @@ export function SequenceFigure({
     }
     return all;
   };
-  const partitions = stretches(({ links }) => links.sides);
+  const partitions = stretches(({ links }) => links.sides.join()).map((one) => ({
+    ...one,
+    value: one.value.split(',').map(Number),
+  }));
+  const servers = sequence.columns.filter((id) => id !== CLIENTS);
   return (
     <g>
       {sequence.columns.flatMap((id) =>
@@ -56,8 +68,12 @@ export function SequenceFigure({
         ),
       )}
       {partitions.map(({ value: sides, from, to }) => {
-        const walls = sides
-          .map((side, i) => (i > 0 && side !== sides[i - 1] ? `M${x(i + 0.5)} ${from}V${to}` : ''))
+        const walls = servers
+          .map((id, i) =>
+            i > 0 && id <= sides.length && sides[id - 1] !== sides[servers[i - 1] - 1]
+              ? `M${x(id - 0.5)} ${from}V${to}`
+              : '',
+          )
           .join('');
         return walls !== '' && <path key={from} className="seq-partition" d={walls} />;
       })}
@@ -74,7 +90,7 @@ export function SequenceFigure({
                 <ArrowShape key={arrow.key} arrow={arrow} start={placed} end={placed} layout={layout} />
               ),
           )}
-          {placed.row.band && (
+          {placed.row.band && !isBanner(placed.row.band.kind) && (
             <path
               className={`seq-band seq-band--${placed.row.fold ? 'fold' : placed.row.band.kind}`}
               d={`M${grid.gutter + 6} ${placed.y}H${grid.width - 6}`}
@@ -88,6 +104,7 @@ export function SequenceFigure({
       ))}
       {partitions.map(({ value, from, to }) => {
         const shade = outsideLargestSide(value)
+          .filter((id) => servers.includes(id))
           .map((id) => `M${x(id - 0.5)} ${from}H${x(id + 0.5)}V${to}H${x(id - 0.5)}z`)
           .join('');
         return shade !== '' && <path key={from} className="seq-apart" d={shade} />;
@@ -113,18 +130,12 @@ function Time({ at, x, y }: Readonly<Record<'at' | 'x' | 'y', number>>) {
 }
 
 const Label = memo(
-  ({
-    label,
-    y,
-    grid: { font, leading },
-  }: {
-    readonly label: SequenceLabel;
-    readonly y: number;
-    readonly grid: SequenceGrid;
-  }) => {
+  ({ label, y, grid }: { readonly label: SequenceLabel; readonly y: number; readonly grid: SequenceGrid }) => {
     const { x, width, height, lines, look, anchor, term } = label;
+    const { font } = grid;
+    const [leading, indent] = isBanner(look) ? [font + BANNER_GAP, 10] : [grid.leading, 0];
     const top = y + label.y;
-    const baseline = top + (height - lines.length * leading) / 2 + font - 1.5;
+    const baseline = top + (height - (lines.length - 1) * leading + font) / 2 - 2.5;
     return (
       <g className={`seq-label seq-label--${look} ${termColorClassName(term)}`}>
         <rect x={x} y={top} width={width} height={height} rx={look === 'leader' ? 10 : 4} />
@@ -133,7 +144,7 @@ const Label = memo(
           .map(({ line, at }) => (
             <text
               key={at}
-              x={x + { start: 0, middle: width / 2, end: width }[anchor]}
+              x={x + { start: indent, middle: width / 2, end: width }[anchor]}
               y={at}
               fontSize={font}
               textAnchor={anchor}
@@ -166,32 +177,29 @@ function ArrowShape({ arrow, start, end, layout: { grid, sequence, height } }: A
         : 'arrived';
   const wall = arrow.loss === 'cut' && end ? partitionBetween(end.state.links, arrow.from, arrow.to) : null;
   const lostAt = wall === null ? to - way * (arrow.loss === 'crashed' ? 0 : Math.min(16, pitch / 4)) : x(wall);
+  const isShort = isLevel && isShortStub(start.row, arrow);
   const tip = {
     arrived: to - way * 3,
     lost: lostAt,
-    stub: arrow.request ? from + way * 25 : to,
+    stub: isShort ? from + way * 25 : to,
     inFlight: (wall === null ? to : lostAt) - way * pitch * 0.3,
   }[fate];
   const y = end?.y ?? height - 4;
-  // Delayed messages run down beside their receiver, with one track for each sender.
-  const track =
-    wall === null ? to - way * Math.min(pitch * 0.7, 16 + 3 * Math.abs(arrow.to - arrow.from)) : lostAt - way * 12;
+  const track = wall === null ? to - way * trackOffset(arrow, grid) : lostAt - way * 12;
   const leaves =
     start === undefined ? `M${track} 0` : `M${from} ${start.y}H${track - way * 5}q${way * 5} 0 ${way * 5} 5`;
   const lands = end === undefined ? `V${y}` : `V${y - 5}q0 5 ${way * 5} 5H${tip}`;
   const isReply = arrow.request !== undefined || arrow.to === CLIENTS;
   return (
-    <g className={termColorClassName(arrow.term)}>
+    <g className={arrow.isStale ? 'seq-stale' : termColorClassName(arrow.term)}>
       <path
         className={isReply ? 'seq-arrow seq-arrow--reply' : 'seq-arrow'}
         d={isLevel ? `M${from} ${y}H${tip}` : leaves + lands}
         // Lines up the dashes of replies that overlap.
         strokeDashoffset={isReply ? way * from : undefined}
       />
-      {start && (
-        <circle className={fate === 'stub' && isReply ? 'seq-stub' : 'seq-head'} cx={from} cy={start.y} r={3} />
-      )}
-      {fate === 'stub' && !isReply && <circle className="seq-stub" cx={to} cy={y} r={3.5} />}
+      {start && <circle className={isShort ? 'seq-stub' : 'seq-head'} cx={from} cy={start.y} r={3} />}
+      {fate === 'stub' && !isShort && <circle className="seq-stub" cx={to} cy={y} r={3.5} />}
       {fate === 'arrived' && <path className="seq-head" d={`M${tip + way} ${y}l${-way * 9} -4v8z`} />}
       {fate === 'lost' && <path className="seq-lost" d={`M${tip - 4} ${y - 4}l8 8m0 -8l-8 8`} />}
     </g>

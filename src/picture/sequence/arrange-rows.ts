@@ -51,7 +51,14 @@ export function arrangeRows(events: readonly SequenceEvent[], slow: Microseconds
       // Nothing moves across a band.
       drain();
       const { at, text, links } = event;
-      rows.push({ key: `${at} ${text}`, events: [], band: event, links, from: at, to: at });
+      rows.push({
+        key: `${at} ${event.kind === 'caption' ? rows.length : ''} ${text}`,
+        events: [],
+        band: event,
+        links,
+        from: at,
+        to: at,
+      });
     } else if (event.type !== 'end' || !omitted.has(event.arrow)) {
       queues[event.column] ??= [];
       queues[event.column].push(event);
@@ -68,6 +75,13 @@ export const arrowsSentIn = (events: readonly ColumnEvent[]): SequenceArrow[] =>
 export const endsIn = (events: readonly ColumnEvent[], arrow: SequenceArrow): boolean =>
   events.some((event) => event.type === 'end' && event.arrow === arrow);
 
+/** A yes that comes after the majority is cut short, as long as the other replies in its row show where it goes. */
+export const isShortStub = ({ events, stubs }: SequenceRow, arrow: SequenceArrow): boolean =>
+  arrow.request !== undefined &&
+  arrow.positive !== false &&
+  stubs?.includes(arrow) === true &&
+  events.some(({ type, column }) => type === 'end' && column === arrow.to);
+
 function rowOf(events: readonly ColumnEvent[], stubs: readonly SequenceArrow[], slow: Microseconds): SequenceRow {
   const [first] = events;
   const times = events.map(({ at }) => at);
@@ -80,10 +94,10 @@ function rowOf(events: readonly ColumnEvent[], stubs: readonly SequenceArrow[], 
 
 /** Whether two rows of replies can be drawn as one, like the votes for two candidates. */
 function fitSideBySide(above: SequenceRow, below: SequenceRow, slow: Microseconds): boolean {
-  const [a, b] = [above, below].map(({ events, stubs }) =>
-    arrowsSentIn(events).flatMap((arrow) => {
+  const [a, b] = [above, below].map((row) =>
+    arrowsSentIn(row.events).flatMap((arrow) => {
       const { request, from, to } = arrow;
-      return request ? [from, stubs?.includes(arrow) ? from + Math.sign(to - from) / 2 : to] : [];
+      return request ? [from, isShortStub(row, arrow) ? from + Math.sign(to - from) / 2 : to] : [];
     }),
   );
   const isApart = Math.max(...a) < Math.min(...b) || Math.max(...b) < Math.min(...a);
@@ -103,7 +117,8 @@ function spareArrows(events: readonly SequenceEvent[], slow: Microseconds): Set<
       return;
     }
     if (!matters && (!positive || settled.has(exchange))) spare.add(event.arrow);
-    if (events[i + 1]?.type === 'note' && events[i + 1].transition === event.transition) settled.add(exchange);
+    const next = events[i + 1];
+    if (next?.type === 'note' && next.transition === event.transition) settled.add(exchange);
   });
   return spare;
 }
@@ -125,7 +140,7 @@ function canShareRow(a: ColumnEvent, b: ColumnEvent): boolean {
 
 function nextRow(
   queues: readonly ColumnEvent[][],
-  unsent: ReadonlySet<SequenceArrow>,
+  unsent: ReadonlySet<SequenceArrow | undefined>,
   spare: ReadonlySet<SequenceArrow>,
   slow: Microseconds,
 ): RowPlan | undefined {
@@ -136,7 +151,8 @@ function nextRow(
         ? takeWhile(queue, ({ type, transition }) => type === 'send' && transition === queue[0].transition)
         : queue.slice(0, 1),
     )
-    .filter((event) => event.type !== 'end' || !unsent.has(event.arrow))
+    // A message can't arrive or be duplicated before it has left.
+    .filter((event) => event.type === 'note' || !unsent.has(event.type === 'end' ? event.arrow : event.arrow.original))
     .sort((a, b) => a.transition.seq - b.transition.seq);
   if (ready.length === 0) return undefined;
   const near = ready.filter(({ transition }) => transition.at - ready[0].transition.at <= slow);

@@ -10,12 +10,14 @@ import type { SequenceReader } from './sequence-reader';
 import {
   type BandEvent,
   CLIENTS,
+  type ColumnEvent,
   type Sequence,
   type SequenceEvent,
   type SequenceFold,
   type SequenceRow,
   type SequenceState,
 } from './sequence-types';
+import { eventsOfStory } from './story-events';
 
 /** The run is read this far past what's shown, so that rows don't move as their messages arrive. */
 export const LOOKAHEAD: Microseconds = 500_000;
@@ -31,13 +33,16 @@ export function planSequence(
   violations: readonly Violation<string>[] = [],
 ): Sequence {
   reader.readTo(until + LOOKAHEAD);
-  const { slow, wording, start, since, trace } = reader;
-  const events = [...reader.events];
+  const { slow, wording, start, since, trace, knowsLogs } = reader;
+  const { focus } = reader.story;
+  const events = eventsOfStory(reader);
   const alarms = violations.flatMap(({ at, seq, property }) => {
-    const place = events.findLastIndex(({ transition }) => transition.seq <= seq);
+    const place = events.findLastIndex((event) =>
+      event.type === 'band' ? event.at <= at : event.transition.seq <= seq,
+    );
     if (place < 0) return [];
     const text = wording.texts.band.violation(wording.kit.hasRoles ? property : '');
-    const band: BandEvent = { type: 'band', kind: 'fault', text, at, transition: events[place].transition };
+    const band: BandEvent = { type: 'band', kind: 'fault', text, at };
     events.splice(place + 1, 0, band);
     return band;
   });
@@ -58,8 +63,16 @@ export function planSequence(
   for (const fold of folds.sort((a, b) => a.from - b.from)) {
     const { key, from } = fold;
     const to = isOpen(key) ? from : fold.to;
-    const place = rows.findIndex((row) => row.from >= to);
-    rows.splice(place < 0 ? rows.length : place, 0, { key, events: [], fold, isOpen: isOpen(key), from, to });
+    const later = rows.findIndex((row) => row.from >= to);
+    const place = later < 0 ? rows.length : later;
+    rows.splice(isOpen(key) ? place : Math.max(place, belowLastTally(rows, fold)), 0, {
+      key,
+      events: [],
+      fold,
+      isOpen: isOpen(key),
+      from,
+      to,
+    });
   }
   for (const [i, band] of alarms.entries()) {
     const { at } = band;
@@ -71,8 +84,19 @@ export function planSequence(
   const hasGaps = trace.source.origin?.remarks.some(({ type }) => type === 'fateUnknown') ?? false;
   const { sides } = rows.findLast(({ links }) => links)?.links ?? start.links;
   const hasClients = events.some((event) => event.type !== 'band' && event.column === CLIENTS);
-  const columns = [...(hasClients ? [CLIENTS] : []), ...sides.map((_, i) => i + 1)];
-  return { ...wording, columns, start, rows, since, until, hasGaps };
+  const servers = sides.map((_, i) => i + 1).filter((id) => focus?.includes(id) ?? true);
+  const columns = [...(hasClients || servers.length === 0 ? [CLIENTS] : []), ...servers];
+  const hiddenServers = sides.length - servers.length;
+  return { ...wording, columns, start, rows, since, until, hasGaps, knowsLogs, hiddenServers };
+}
+
+/** An election that's drawn above a fold has its tally above it too, even if it's the fold that ends the election. */
+function belowLastTally(rows: readonly SequenceRow[], { kind, events }: SequenceFold): number {
+  if (kind !== 'repeats') return 0;
+  const folded = new Set(events.map(({ transition }) => transition));
+  const isTally = (event: ColumnEvent) =>
+    event.type === 'note' && event.kind === 'defeat' && folded.has(event.transition);
+  return rows.findLastIndex((row) => row.events.some(isTally)) + 1;
 }
 
 /** The diagram of what has happened by a time. */
@@ -118,22 +142,33 @@ function withOpening(sequence: Sequence): Sequence {
 export function statesOf({ rows, start, until }: Sequence): SequenceState[] {
   let { lifelines, links } = start;
   const latest: number[] = [];
-  return rows.map((row, i) => {
-    links = row.links ?? links;
-    const folded = row.fold?.kind === 'repeats' && !row.isOpen ? row.fold.events : null;
-    const end = folded === null ? until : Math.min(until, rows[i + 1]?.from ?? until);
-    for (const event of folded ?? row.events) {
-      const { column, transition } = event;
-      const { before, after, seq } = transition;
-      if (transition.server !== column || after === null || event.at > end || seq < latest[column]) continue;
-      // A lifeline changes at the note that says so, not at the message or the vote count just above it.
-      if (event.type === 'end' && (before?.role === 'leader') !== (after.role === 'leader')) continue;
-      if (event.type === 'note' && event.kind === 'defeat' && after.role !== 'follower') continue;
-      latest[column] = seq;
-      const old = lifelines[column];
-      if (old?.status !== after.status || old.role !== after.role || old.currentTerm !== after.currentTerm)
-        lifelines = Object.assign([...lifelines], { [column]: after });
+  const apply = ({ column, transition: { server, after, seq }, at, keepsLifeline }: ColumnEvent) => {
+    if (server !== column || after === null || keepsLifeline || at > until || seq < latest[column]) return;
+    latest[column] = seq;
+    lifelines = Object.assign([...lifelines], { [column]: after });
+  };
+  // A folded event takes effect at its fold, unless its column still has an earlier event to draw below the fold.
+  const undrawn: number[][] = [];
+  for (const { events } of rows.toReversed())
+    for (const { column, transition } of events.toReversed()) {
+      undrawn[column] ??= [];
+      undrawn[column].push(transition.seq);
     }
+  const isDue = ({ column, transition }: ColumnEvent) => transition.seq < (undrawn[column]?.at(-1) ?? Infinity);
+  let waiting: readonly ColumnEvent[] = [];
+  return rows.map((row) => {
+    links = row.links ?? links;
+    for (const event of row.events) {
+      undrawn[event.column].pop();
+      apply(event);
+    }
+    if (row.fold?.kind === 'repeats' && !row.isOpen) waiting = [...waiting, ...row.fold.events];
+    const due: ColumnEvent[] = [];
+    for (const event of waiting)
+      if (isDue(event) && event.at <= until && !event.keepsLifeline && event.transition.server === event.column)
+        due[event.column] = event;
+    due.forEach(apply);
+    waiting = waiting.filter((event) => !isDue(event));
     return { lifelines, links };
   });
 }

@@ -1,13 +1,16 @@
 /** Partitions and cut links, as the sequence diagram shows them. */
 import { type AnyCluster, directedLinkIndex } from '../../engine/sim';
 import type { Connectivity, SequenceNote, SequenceWording } from './sequence-types';
+import { trafficChanges } from './setting-changes';
 
-export function connectivityOf({ hosts, network: { groups, isolated, cuts } }: AnyCluster): Connectivity {
+export function connectivityOf({ hosts, network }: AnyCluster): Connectivity {
+  const { groups, isolated, cuts, quality, links, holds } = network;
   const ids = hosts.map(({ id }) => id);
   const sides = ids.map((id) => (isolated[id - 1] ? `only ${id}` : groups[id - 1]));
   return {
     sides: sides.map((side) => sides.indexOf(side) + 1),
     cuts: ids.flatMap((from) => ids.filter((to) => cuts[directedLinkIndex(from, to)]).map((to) => [from, to] as const)),
+    traffic: { quality, links, holds },
   };
 }
 
@@ -22,33 +25,51 @@ export const onlyReconnects = (before: Connectivity, after: Connectivity): boole
 export function connectivityNote(
   before: Connectivity,
   after: Connectivity,
-  { texts, nameOf }: SequenceWording,
+  wording: SequenceWording,
 ): SequenceNote | null {
-  const linksOnlyIn = (one: Connectivity, other: Connectivity) =>
-    one.cuts
-      .filter(([from, to]) => !includes(other.cuts, from, to))
-      .flatMap(([from, to], _, all) => {
-        if (!includes(all, to, from)) return `${nameOf(from)}→${nameOf(to)}`;
-        return from < to ? `${nameOf(from)}–${nameOf(to)}` : [];
-      });
-  const [cut, repaired] = [linksOnlyIn(after, before), linksOnlyIn(before, after)];
+  const { texts, nameOf } = wording;
+  const parts: { readonly text: string; readonly spoken?: string }[] = [];
   const groups = [...new Set(after.sides)].map((side) =>
-    after.sides.flatMap((one, i) => (one === side ? nameOf(i + 1) : [])).join(' '),
+    after.sides.flatMap((one, i) => (one === side ? nameOf(i + 1) : [])),
   );
   const isRegrouped = after.sides.some((side, i) => side !== (before.sides[i] ?? 1));
   const isSplit = groups.length > 1;
-  const parts: string[] = [];
-  if (isRegrouped)
-    parts.push(isSplit ? texts.labeled(texts.band.partition, groups.join(' | ')) : texts.band.partitionEnds);
-  if (cut.length > 0) parts.push(texts.labeled(texts.band.cut, texts.parts(cut)));
-  if (repaired.length > 0) parts.push(texts.labeled(texts.band.repaired, texts.parts(repaired)));
+  if (isRegrouped && isSplit) {
+    const text = texts.labeled(texts.band.partition, groups.map((names) => names.join(' ')).join(' | '));
+    parts.push({ text, spoken: texts.spoken.partition(groups) });
+  } else if (isRegrouped) parts.push({ text: texts.band.partitionEnds });
+  const addLinks = (change: 'cut' | 'repaired', one: Connectivity, other: Connectivity) => {
+    const links = one.cuts
+      .filter(([from, to]) => !includes(other.cuts, from, to))
+      .map(([from, to], _, all) => ({ from, to, isBothWays: includes(all, to, from) }))
+      .filter(({ from, to, isBothWays }) => !isBothWays || from < to);
+    if (links.length === 0) return false;
+    const signs = links.map(({ from, to, isBothWays }) => `${nameOf(from)}${isBothWays ? '–' : '→'}${nameOf(to)}`);
+    const words = links.map(({ from, to, isBothWays }) => texts.traffic.link(nameOf(from), nameOf(to), isBothWays));
+    parts.push({ text: texts.labeled(texts.band[change], texts.parts(signs)), spoken: texts.spoken[change](words) });
+    return true;
+  };
+  const isFault = addLinks('cut', after, before) || (isRegrouped && isSplit);
+  addLinks('repaired', before, after);
+  if (parts.length > 0 && !isSplit && after.cuts.length === 0)
+    parts.splice(0, parts.length, { text: texts.band.heals });
+  parts.push(...trafficChanges(before, after, wording).map((text) => ({ text })));
   if (parts.length === 0) return null;
-  if (!isSplit && after.cuts.length === 0) return { kind: 'plain', text: texts.band.heals };
-  return { kind: cut.length > 0 || (isRegrouped && isSplit) ? 'fault' : 'plain', text: texts.sentences(parts) };
+  return {
+    kind: isFault ? 'fault' : 'plain',
+    text: texts.sentences(parts.map(({ text }) => text)),
+    spoken: texts.sentences(parts.map(({ text, spoken = text }) => spoken)),
+  };
+}
+
+/** Describes a network from scratch. Its usual delay goes without saying. */
+export function networkNote(links: Connectivity, wording: SequenceWording): SequenceNote | null {
+  const quality = { ...links.traffic.quality, loss: 0, duplication: 0 };
+  return connectivityNote({ sides: [], cuts: [], traffic: { quality, links: {}, holds: [] } }, links, wording);
 }
 
 /** The position, between two columns, of the partition that stops a message. Null if none separates its servers. */
-export function partitionBetween({ sides }: Connectivity, from: number, to: number): number | null {
+export function partitionBetween({ sides }: Pick<Connectivity, 'sides'>, from: number, to: number): number | null {
   if (sides[from - 1] === sides[to - 1]) return null;
   const way = Math.sign(to - from);
   let last = to;

@@ -1,6 +1,7 @@
-import { test } from 'vitest';
+import { expect, test } from 'vitest';
 import { expectGolden } from '../../testing/golden';
 import { diagramOfLink } from '../../testing/pictures/diagram-helpers';
+import { findFalseRows } from '../../testing/pictures/find-false-rows';
 import { mermaidText } from './mermaid-text';
 
 const LINKS = {
@@ -18,6 +19,8 @@ const LINKS = {
   paxos: '#protocol=paxos&scenario=duel&t=1000',
 };
 
-test.each(Object.entries(LINKS))('the diagram of %s', (name, link) =>
-  expectGolden(`diagrams/${name}`, mermaidText(diagramOfLink(link).sequence)),
-);
+test.each(Object.entries(LINKS))('the diagram of %s', (name, link) => {
+  const { sequence, trace } = diagramOfLink(link);
+  expect(findFalseRows(sequence, trace)).toEqual([]);
+  expectGolden(`diagrams/${name}`, mermaidText(sequence));
+});

@@ -28,12 +28,13 @@ const wrapped = (text: string, columns = 1): string =>
 const idOf = (column: number) => (column === CLIENTS ? 'Client' : `S${column}`);
 
 export function mermaidText(sequence: Sequence, warning = ''): string {
-  const { columns, rows, texts, nameOf, until } = sequence;
-  const across = (text: string) =>
-    `Note over ${idOf(columns[0])},${idOf(columns[columns.length - 1])}: ${wrapped(text, columns.length / 2)}`;
+  const { columns, rows, texts, nameOf, until, hiddenServers } = sequence;
+  const distance = (from: number, to: number) => Math.abs(columns.indexOf(to) - columns.indexOf(from));
+  const ends = [...new Set([columns[0], columns[columns.length - 1]])].map(idOf).join(',');
+  const across = (text: string) => `Note over ${ends}: ${wrapped(text, Math.max(2, columns.length / 2))}`;
   const note = (column: number, text: string) => `Note over ${idOf(column)}: ${wrapped(text)}`;
   const line = ({ from, to, request, label }: SequenceArrow, head: string, remark?: string) =>
-    `${idOf(from)}${request || to === CLIENTS ? '--' : '-'}${head}${idOf(to)}: ${wrapped(remark ? texts.aside(label, remark) : label, Math.abs(to - from))}`;
+    `${idOf(from)}${request || to === CLIENTS ? '--' : '-'}${head}${idOf(to)}: ${wrapped(remark ? texts.aside(label, remark) : label, distance(from, to))}`;
   const ending = new Set(
     rows.flatMap(({ events }) => events.flatMap((event) => (event.type === 'end' ? event.arrow : []))),
   );
@@ -57,7 +58,11 @@ export function mermaidText(sequence: Sequence, warning = ''): string {
     return [...new Set(sent.map(({ from, label }) => note(from, texts.message.sends(label, receiversOf(from)))))];
   };
 
-  const key = [texts.key.scale, ...(rows.some(({ stubs }) => stubs?.length) ? [texts.key.open] : [])];
+  const key = [
+    texts.key.scale,
+    ...(rows.some(({ stubs }) => stubs?.length) ? [texts.key.open] : []),
+    ...(hiddenServers > 0 ? [texts.key.hidden(hiddenServers)] : []),
+  ];
   const participants = columns.map(
     (id) => `participant ${idOf(id)}${nameOf(id) === idOf(id) ? '' : ` as ${escaped(nameOf(id))}`}`,
   );

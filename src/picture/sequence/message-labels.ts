@@ -1,6 +1,8 @@
 /** The labels on the sequence diagram's arrows. */
-import type { Entry, Operation } from '../../engine/cluster-model';
+import { type Entry, type Operation, termAt } from '../../engine/cluster-model';
+import { isCandidateUpToDate, type Message as RaftMessage, type RaftServer } from '../../engine/raft';
 import {
+  type AnyCluster,
   type AnyProtocolTypes,
   type AnyTransition,
   type ClientRequest,
@@ -9,10 +11,12 @@ import {
   isServerToServerPacket,
 } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
+import { missedValue } from '../../engine/trace/missed-value';
 import { logCommandLabel } from '../logs/entry-labels';
-import type { SequenceWording } from './sequence-types';
+import { CLIENTS, type SequenceCall, type SequenceWording } from './sequence-types';
 
 type Message = AnyProtocolTypes['message'];
+type LabelContext = SequenceWording & { readonly cluster: AnyCluster };
 
 /** Longer lists of entries or values are summarized. */
 export const MAX_LISTED = 3;
@@ -23,6 +27,10 @@ function entryLabel({ command, index }: Entry, { texts, nameOf }: SequenceWordin
   const sets = (next === null ? [voters] : [voters, next]).map((ids) => `{${ids.map(nameOf).join(' ')}}`);
   return `#${index}\u00a0${texts.message.configuration} ${sets.join(' + ')}`;
 }
+
+/** A column's name in the middle of a sentence. */
+export const objectName = (column: number, { texts, nameOf }: SequenceWording): string =>
+  column === CLIENTS ? texts.spoken.client : nameOf(column);
 
 export const indexRangeLabel = (from: number, to: number): string => (from === to ? `#${to}` : `#${from}–${to}`);
 
@@ -41,16 +49,40 @@ export function lastIndexIn(packet: Flight<AnyProtocolTypes>['packet'], { kit }:
   return request?.type === 'append' ? request.entries.at(-1)?.index : undefined;
 }
 
-/** @param operation what the client asked for, if the request is in the part of the run that was read */
+/** An arbitrary write, as in `write 2 entries`, has no text of its own. */
+export const operationLabel = (operation: Operation, { texts }: SequenceWording): string =>
+  formatOperation(operation).trim() || texts.message.write;
+
+/** The value that a read should have returned, or undefined if the message isn't a stale answer. */
+export function valueMissedBy(
+  packet: ClientRequest | ClientResponse,
+  call: SequenceCall | undefined,
+): string | undefined {
+  if (packet.type === 'ClientRequest' || packet.answer.type !== 'done' || call?.operation.type !== 'read')
+    return undefined;
+  return missedValue({ servers: [call.newest] }, call.operation.key, packet.answer);
+}
+
+/** @param call undefined if the request isn't in the part of the run that was read */
 export function clientMessageLabel(
   packet: ClientRequest | ClientResponse,
-  operation: Operation | undefined,
+  call: SequenceCall | undefined,
+  sentAt: number,
   wording: SequenceWording,
 ): string {
+  const { message, aside, parts } = wording.texts;
   const isRequest = packet.type === 'ClientRequest';
   const client = isRequest ? packet.from : packet.to;
-  const label = isRequest ? formatOperation(packet.command.operation) : answerLabel(packet, operation, wording);
-  return client === 1 ? label : wording.texts.aside(label, wording.texts.message.client(client));
+  const label = isRequest
+    ? operationLabel(packet.command.operation, wording)
+    : answerLabel(packet, call?.operation, wording);
+  const missed = valueMissedBy(packet, call);
+  const remarks = [
+    client === 1 ? [] : message.client(client),
+    isRequest && call && call.askedAt < sentAt ? message.retry : [],
+    call && missed !== undefined ? message.stale(call.operation.key, missed) : [],
+  ].flat();
+  return remarks.length === 0 ? label : aside(label, parts(remarks));
 }
 
 export function answerLabel(
@@ -63,7 +95,13 @@ export function answerLabel(
     return `${operation.key} = ${answer.value ?? '∅'}`;
   const outcome = answer.ok ? texts.message.ok : texts.message.failed;
   const asked = operation && formatOperation(operation);
-  return asked ? texts.labeled(outcome, asked) : outcome;
+  if (!asked) return outcome;
+  // These commands don't say what they leave behind, and it's what shows how often they ran.
+  const hasResult = (operation.type === 'inc' || operation.type === 'append') && answer.value !== null;
+  return texts.labeled(
+    outcome,
+    hasResult ? texts.parts([asked, `${operation.key}\u00a0=\u00a0${answer.value}`]) : asked,
+  );
 }
 
 /**
@@ -74,17 +112,21 @@ export function serverMessageLabel(
   message: Message,
   decided: AnyTransition,
   index: number | undefined,
-  wording: SequenceWording,
+  wording: LabelContext,
 ): string {
   const { kit, texts } = wording;
   if (!kit.hasRoles) return otherProtocolLabel(message, wording);
   const { mark, positive } = kit.appearanceOf(message);
   if (mark === 'heartbeat') return texts.message.heartbeat;
-  if ('readIndex' in message) return `#${message.readIndex}`;
+  if ('readIndex' in message) return texts.message.readIndex(Number(message.readIndex));
   if (positive && index !== undefined) return `${texts.message.ok}\u00a0#${index}`;
+  const { before, after } = decided;
+  const isSecondVote = before?.currentTerm === after?.currentTerm && before?.votedFor && before.votedFor !== message.to;
+  if (mark === 'granted' && !decided.recorded && isSecondVote)
+    return texts.aside(texts.message.yes, texts.message.votedBefore(wording.nameOf(before.votedFor)));
   if (positive === true) return mark.endsWith('granted') ? texts.message.yes : texts.message.ok;
   if (positive === false) {
-    const reason = rejectionReason(message, decided, wording);
+    const reason = rejectionReason(decided, wording);
     return reason === null ? texts.message.no : texts.labeled(texts.message.no, reason);
   }
   const request = kit.summarizeRequest?.(message);
@@ -97,16 +139,32 @@ export function serverMessageLabel(
   return 'lastIncludedIndex' in message ? `${message.type} #${message.lastIncludedIndex}` : message.type;
 }
 
+/** The fact that made a server say no. */
 function rejectionReason(
-  message: Message,
-  { rules, before }: AnyTransition,
-  { texts, nameOf }: SequenceWording,
+  { rules, before, flight }: AnyTransition,
+  { texts, nameOf, cluster }: LabelContext,
 ): string | null {
-  if (rules.includes('refuseOlderTerm')) return texts.message.oldTerm;
-  if (rules.includes('refuseSecondVote') && before?.votedFor) return texts.message.voted(nameOf(before.votedFor));
-  if (rules.includes('refuseStaleLog')) return texts.message.staleLog;
-  const isMismatch = rules.includes('failConsistencyCheck') && 'prevLogIndex' in message;
-  return isMismatch ? texts.message.mismatch(Number(message.prevLogIndex)) : null;
+  const words = texts.message;
+  const request = flight?.packet as RaftMessage | undefined;
+  if (request === undefined || before?.log === undefined) return null;
+  const { log, currentTerm, votedFor, role } = before;
+  const isPreVote = rules.includes('refusePreVote');
+  if (rules.includes('refuseOlderTerm') || (isPreVote && request.term < currentTerm))
+    return words.oldTerm(currentTerm, request.term);
+  if (rules.includes('refuseSecondVote') && votedFor) return words.voted(nameOf(votedFor));
+  if (rules.includes('failConsistencyCheck') && 'prevLogIndex' in request && 'prevLogTerm' in request) {
+    const { prevLogIndex: index, prevLogTerm: term } = request;
+    return index > log.index ? words.missing(index) : words.mismatch(index, termAt(log, index), term);
+  }
+  if (!('lastLogTerm' in request) || !(isPreVote || rules.includes('refuseStaleLog'))) return null;
+  const { options } = cluster;
+  if (isPreVote && isCandidateUpToDate({ log, options } as RaftServer, request))
+    return role === 'leader' ? words.isLeader : words.hasLeader;
+  const { lastLogTerm, lastLogIndex } = request;
+  const isShorter = lastLogIndex < log.index;
+  const isByLength =
+    lastLogTerm >= log.term || (isShorter && (lastLogIndex === 0 || options.off.includes('lengthOnly')));
+  return isByLength ? words.longerLog(log.index, lastLogIndex) : words.laterLog(log.term, lastLogTerm);
 }
 
 function otherProtocolLabel(message: Message, wording: SequenceWording): string {

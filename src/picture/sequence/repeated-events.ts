@@ -7,7 +7,9 @@ const MIN_REPEATS = 2;
 
 const isTurningPoint = (event: SequenceEvent): boolean =>
   event.type === 'band' ||
-  (event.type === 'note' && (event.kind === 'plain' || event.kind === 'fault' || event.kind === 'leader'));
+  (event.type === 'note'
+    ? ['plain', 'fault', 'leader', 'stepDown'].includes(event.kind)
+    : event.type === 'send' && event.arrow.isStale);
 
 /** The timeouts that lead to a new leader, and the reader's last request before each turning point. */
 function eventsToKeep(events: readonly SequenceEvent[]): Set<SequenceEvent> {
@@ -16,8 +18,9 @@ function eventsToKeep(events: readonly SequenceEvent[]): Set<SequenceEvent> {
   const wonTerms = new Set<number | undefined>();
   let hasRequest = false;
   for (const event of events.toReversed()) {
-    const { after, kind } = event.transition;
     if (isTurningPoint(event)) hasRequest = false;
+    if (event.type === 'band') continue;
+    const { after, kind } = event.transition;
     if (event.type === 'send' && event.column === CLIENTS && kind === 'action' && !hasRequest) {
       hasRequest = true;
       kept.add(event);

@@ -34,8 +34,8 @@ function newsworthyExchanges(events: readonly SequenceEvent[], slow: Microsecond
     const { arrow } = event;
     const { from, to, label, decided, exchange, isHeartbeat } = arrow;
     if (arrow.matters || (to === CLIENTS && arrow.positive)) news.add(exchange);
-    if (arrow.request !== undefined) continue;
-    if (decided.kind === 'action' || decided.seq === noted) news.add(exchange);
+    if (arrow.request !== undefined || arrow.original !== undefined) continue;
+    if (arrow.isRequested || decided.seq === noted) news.add(exchange);
     if (from === CLIENTS) {
       if (decided.events.some(({ type }) => type === 'invoke')) news.add(exchange);
       continue;
@@ -47,6 +47,12 @@ function newsworthyExchanges(events: readonly SequenceEvent[], slow: Microsecond
     const isPrompted = decided.kind === 'deliver' && !decided.recorded;
     if (isPrompted || outcome !== last.outcome || (!isHeartbeat && label !== last.label)) news.add(exchange);
   }
+  // A duplicate and its original are drawn together or not at all.
+  const copies = events.flatMap((event) =>
+    event.type === 'send' && event.arrow.original ? [[event.arrow, event.arrow.original]] : [],
+  );
+  for (const [copy, original] of copies) if (news.has(copy.exchange)) news.add(original.exchange);
+  for (const [copy, original] of copies) if (news.has(original.exchange)) news.add(copy.exchange);
   return news;
 }
 
@@ -70,6 +76,9 @@ function redundantArrows(
       if (!request.matters) redundant.add(request);
     }
   }
+  for (const event of events)
+    if (event.type === 'send' && event.arrow.original && news.has(event.arrow.exchange) && !redundant.has(event.arrow))
+      redundant.delete(event.arrow.original);
   return redundant;
 }
 

@@ -1,12 +1,12 @@
 /** Texts that sum up a row or a whole sequence diagram. */
 import type { Microseconds } from '../../engine/sim';
-import { formatOperation } from '../../engine/sim/operation-text';
 import { formatInstant } from '../../i18n/format-numbers';
 import { arrowsSentIn, endsIn } from './arrange-rows';
-import { connectivityNote } from './connectivity';
-import { MAX_LISTED } from './message-labels';
+import { networkNote } from './connectivity';
+import { entriesLabel, MAX_LISTED, objectName, operationLabel } from './message-labels';
 import {
   CLIENTS,
+  type Lifeline,
   type Sequence,
   type SequenceArrow,
   type SequenceCall,
@@ -30,19 +30,17 @@ export function fateIn(
   return row.stubs?.includes(arrow) ? 'stub' : 'inFlight';
 }
 
-export function foldNote(
-  fold: SequenceFold,
-  until: Microseconds,
-  { kit, texts, nameOf }: SequenceWording,
-): SequenceNote {
+export function foldNote(fold: SequenceFold, until: Microseconds, wording: SequenceWording): SequenceNote {
+  const { kit, texts, nameOf } = wording;
   const words = texts.fold;
   if (fold.kind === 'routine') {
     const has = (test: (arrow: SequenceArrow) => boolean) =>
       fold.events.some((event) => event.type === 'send' && event.at <= until && test(event.arrow));
     const hasRetries = has(({ request, isHeartbeat }) => !request && !isHeartbeat);
     const what = has(({ isHeartbeat }) => isHeartbeat) ? (hasRetries ? words.both : words.heartbeats) : words.retries;
-    if (!has((arrow) => isLostBy(arrow, until))) return { kind: 'minor', text: what };
-    return { kind: 'minor', text: texts.aside(what, has(({ loss }) => !loss) ? words.someLost : words.allLost) };
+    const losses = has(({ loss }) => !loss) ? words.someLost : words.allLost;
+    const text = has((arrow) => isLostBy(arrow, until)) ? texts.aside(what, losses) : what;
+    return { kind: 'minor', text, spoken: texts.spoken.routine(text) };
   }
   const commits = new Map<number, number>();
   const timeouts: number[] = [];
@@ -64,48 +62,80 @@ export function foldNote(
     const text = words.timeouts(namesOf(timeouts), timeouts.length);
     parts.push(kit.hasRoles ? words.unelected(text) : text);
   }
-  const operations = [...waiting].map(({ operation }) => formatOperation(operation));
+  const operations = [...waiting].map(({ operation }) => operationLabel(operation, wording));
   if (waiting.size > 0)
     parts.push(words.waiting(waiting.size > MAX_LISTED ? [words.requests(waiting.size)] : operations));
-  return { kind: 'plain', text: texts.sentences(parts) || words.pending };
+  if (parts.length === 0) return { kind: 'plain', text: words.pending, spoken: texts.spoken.routine(words.pending) };
+  return { kind: 'plain', text: texts.sentences(parts) };
+}
+
+/** Where each server's log ends and what its snapshot covers, with equal servers named together. */
+function logSentences(sequence: Sequence): string[] {
+  const { start, columns, texts, nameOf } = sequence;
+  const groupsBy = (labelOf: (life: Lifeline) => string | null) => {
+    const groups = new Map<string, string[]>();
+    for (const id of columns) {
+      const life = start.lifelines[id];
+      const label = life ? labelOf(life) : null;
+      if (label !== null) groups.set(label, [...(groups.get(label) ?? []), nameOf(id)]);
+    }
+    return groups;
+  };
+  const ends = groupsBy(({ log }) =>
+    log?.index ? texts.aside(entriesLabel([log], sequence), texts.message.term(log.term)) : '',
+  );
+  if ([...ends.keys()].every((end) => end === '')) return [];
+  const snapshots = groupsBy(({ snapshot }) => (snapshot ? `#${snapshot.last.index}` : null));
+  const isEveryServer = (names: readonly string[]) => names.length > 2 && names.length === start.links.sides.length;
+  return [
+    ...[...ends].map(([end, names]) =>
+      end === '' ? texts.band.noEntries(names) : texts.band.lastEntry(isEveryServer(names) ? null : names, end),
+    ),
+    ...[...snapshots].map(([end, names]) => texts.band.snapshot(names, end)),
+  ];
 }
 
 /** Sets the scene for a diagram that doesn't start with a new cluster, or that shows one of several groups. */
 export function openingNote(sequence: Sequence): SequenceNote | null {
-  const { start, texts, nameOf, kit, group } = sequence;
+  const { start, columns, texts, nameOf, kit, group, knowsLogs } = sequence;
   const parts = start.lifelines.flatMap((life, id) => {
-    if (life === undefined) return [];
+    if (life === undefined || !columns.includes(id)) return [];
     if (life.status !== 'up') return (life.status === 'crashed' ? texts.band.down : texts.band.paused)(nameOf(id));
+    if (life.role === 'candidate' && kit.hasRoles) return texts.band.candidate(nameOf(id), life.currentTerm);
     return life.role === 'leader' && kit.needsLeader
       ? texts.band.leader(nameOf(id), kit.hasRoles ? life.currentTerm : null)
       : [];
   });
   if (group !== undefined) parts.unshift(texts.band.group(group));
-  const network = connectivityNote({ sides: [], cuts: [] }, start.links, sequence);
-  if (network !== null) parts.push(network.text);
-  return parts.length === 0 ? null : { kind: 'plain', text: texts.sentences(parts) };
+  if (kit.hasRoles && knowsLogs) parts.push(...logSentences(sequence));
+  const network = networkNote(start.links, sequence);
+  if (parts.length === 0 && network === null) return null;
+  const [text, spoken] = [network?.text, network?.spoken].map((last) =>
+    texts.spoken.ended(texts.sentences(last ? [...parts, last] : parts)),
+  );
+  return { kind: 'opening', text, spoken };
 }
 
-/** A row in words, for screen readers and for choosing a range. */
-export function describeRow(row: SequenceRow, { texts, nameOf, until }: Sequence): string {
-  if (row.band !== undefined) return row.band.text;
+/** A row in whole sentences, for screen readers and for choosing a range. */
+export function describeRow(row: SequenceRow, sequence: Sequence): string {
+  const { texts, nameOf, until } = sequence;
+  if (row.band !== undefined) return texts.spoken.ended(row.band.spoken ?? row.band.text);
   const sent = arrowsSentIn(row.events);
   const receiver = (arrow: SequenceArrow) => {
     const fate = fateIn(row, arrow, until);
-    return fate === 'arrived' || (fate === 'stub' && arrow.request)
-      ? nameOf(arrow.to)
-      : texts.aside(nameOf(arrow.to), texts.message[fate]);
+    const name = objectName(arrow.to, sequence);
+    return fate === 'arrived' || (fate === 'stub' && arrow.request) ? name : texts.aside(name, texts.message[fate]);
   };
   const parts = row.events.flatMap((event) => {
-    const say = (text: string) => texts.labeled(nameOf(event.column), text);
+    const say = (text: string) => texts.spoken.does(event.column === CLIENTS ? null : nameOf(event.column), text);
     if (event.type === 'note') return say(event.text);
     const { label, from, loss } = event.arrow;
     if (event.type === 'end')
-      return sent.length > 0 ? [] : say(texts.message[loss ? 'misses' : 'receives'](label, nameOf(from)));
+      return sent.length > 0 ? [] : say(texts.message[loss ? 'misses' : 'receives'](label, objectName(from, sequence)));
     const copies = sent.filter((arrow) => arrow.from === from && arrow.label === label);
     return copies[0] === event.arrow ? say(texts.message.sends(label, copies.map(receiver))) : [];
   });
-  return texts.sentences(parts);
+  return texts.spoken.ended(texts.sentences(parts));
 }
 
 /**
@@ -121,8 +151,18 @@ export function rowTimes({ rows }: Sequence): Microseconds[] {
 export const timeLabel = (row: SequenceRow, time: Microseconds, { texts }: Sequence): string =>
   time - row.to < 1000 ? formatInstant(time) : texts.by(time);
 
-export function keyOf({ texts: { key }, kit, hasGaps }: Sequence): string {
-  return [key.scale, hasGaps ? key.unrecorded : key.lost, key.stub, ...(kit.hasIndexes ? [key.index] : [])].join(
-    '\u2003 ',
-  );
+/** @param isFinal whether no more rows will be added, so that the key can leave out the signs that aren't used */
+export function keyOf({ texts: { key }, kit, hasGaps, hiddenServers, rows }: Sequence, isFinal = false): string {
+  const ifUsed = (text: string, test: (row: SequenceRow) => unknown) => (!isFinal || rows.some(test) ? text : []);
+  return [
+    key.scale,
+    ifUsed(hasGaps ? key.unrecorded : key.lost, ({ events }) =>
+      events.some((one) => one.type !== 'note' && one.arrow.loss),
+    ),
+    ifUsed(key.stub, ({ stubs }) => stubs?.length),
+    kit.hasIndexes ? key.index : [],
+    hiddenServers > 0 ? key.hidden(hiddenServers) : [],
+  ]
+    .flat()
+    .join('\u2003 ');
 }

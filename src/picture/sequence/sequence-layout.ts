@@ -1,7 +1,7 @@
 /** Places the columns, rows, and labels of a sequence diagram, in pixels. */
-import { fitName, wrapText } from '../marks/fit-text';
+import { breakLines, fitName, wrapText } from '../marks/fit-text';
 import { type Box, estimateTextWidth } from '../primitives/geometry';
-import { arrowsSentIn, endsIn } from './arrange-rows';
+import { arrowsSentIn, endsIn, isShortStub } from './arrange-rows';
 import { statesOf } from './build-sequence';
 import {
   CLIENTS,
@@ -19,6 +19,7 @@ export interface SequenceGrid {
   readonly pitch: number;
   readonly font: number;
   readonly leading: number;
+  /** A fraction means halfway between the columns on either side of it. */
   readonly x: (column: number) => number;
   /** Rows are measured only once, because playback lays out the same rows many times. */
   readonly measured: WeakMap<SequenceRow, RowLabels>;
@@ -27,7 +28,7 @@ export interface SequenceGrid {
 /** Its `y` is relative to the row's line. */
 export interface SequenceLabel extends Box {
   readonly lines: readonly string[];
-  readonly look: SequenceNote['kind'] | 'request' | 'reply';
+  readonly look: SequenceNote['kind'] | 'request' | 'reply' | 'stale';
   readonly anchor: 'start' | 'middle' | 'end';
   readonly term: number;
 }
@@ -58,15 +59,25 @@ export interface SequenceLayout {
   readonly height: number;
 }
 
-export function sequenceGrid(width: number, columns: readonly number[]): SequenceGrid {
-  const gutter = width >= 560 ? 64 : 0;
+export function sequenceGrid(width: number, columns: readonly number[], hidesTimes = false): SequenceGrid {
+  const gutter = width >= 560 && !hidesTimes ? 64 : 0;
   // Nothing is drawn to the left of the clients, so they usually need less than a whole column.
   const lead = columns[0] === CLIENTS && columns.length < 8 ? 0.35 : 0.5;
   const pitch = (width - gutter - 8) / (columns.length - 0.5 + lead);
   const font = pitch >= 84 ? 14 : 12;
-  const x = (column: number) => Math.round(gutter + 4 + (column - columns[0] + lead) * pitch);
+  const place = (column: number) => columns.filter((id) => id < column).length - (columns.includes(column) ? 0 : 0.5);
+  const x = (column: number) => Math.round(gutter + 4 + (place(column) + lead) * pitch);
   return { width, gutter, pitch, font, leading: font + 2, x, measured: new WeakMap() };
 }
+
+export const isBanner = (look: SequenceLabel['look'] | undefined): boolean => look === 'caption' || look === 'opening';
+
+/** The space between the lines of a banner, and to its left. */
+export const BANNER_GAP = 5;
+const MARGIN = 8;
+
+/** Bold text is a little wider than the layout assumes, and so is the Arial of an exported file. */
+const WIDER = 1.08;
 
 /** The narrowest that a label gets, in ems. Labels that collide at this width are stacked. */
 const MIN_LABEL = 4.6;
@@ -93,17 +104,45 @@ function labelAt(
   const { font, leading, gutter } = grid;
   const isNote = style.anchor === 'middle';
   const padding = isNote && style.look !== 'minor' ? 12 : 0;
-  const lines = wrapEvenly(text, Math.max(room - padding, MIN_LABEL * font), grid);
-  const width = Math.ceil(Math.max(...lines.map((line) => estimateTextWidth(line, font)))) + padding;
+  // A note has to stay inside its box.
+  const scale = padding > 0 ? WIDER : 1;
+  const lines = wrapEvenly(text, Math.max((room - padding) / scale, MIN_LABEL * font), grid);
+  const width = Math.ceil(scale * Math.max(...lines.map((line) => estimateTextWidth(line, font)))) + padding;
   const height = lines.length * leading + (isNote ? 6 : 0);
   const left = at - { start: 0, middle: width / 2, end: width }[style.anchor];
   const x = Math.max(gutter + 2, Math.min(grid.width - width - 2, left));
   return { ...style, lines, x, y: isNote ? -height / 2 : -height - 4, width, height };
 }
 
-function labelsOf(row: SequenceRow, grid: SequenceGrid, { texts, nameOf }: Sequence): SequenceLabel[] {
+/** A delayed message runs down beside its receiver, with one track for each sender. */
+export const trackOffset = ({ from, to }: SequenceArrow, { pitch }: SequenceGrid): number =>
+  Math.min(pitch * 0.7, 16 + 3 * Math.abs(to - from));
+
+/** A band that's as wide as the diagram. An author's text is never cut short, so a word that's too long is broken. */
+function bannerOf({ text, kind }: SequenceNote, { width: all, font }: SequenceGrid): SequenceLabel {
+  const room = (all - 28) / (kind === 'caption' ? WIDER * WIDER : WIDER);
+  const lines = breakLines(text, room, font).flatMap((line) => {
+    const pieces = [''];
+    for (const char of line) {
+      if (estimateTextWidth(pieces[pieces.length - 1] + char, font) > room) pieces.push('');
+      pieces[pieces.length - 1] += char;
+    }
+    return pieces;
+  });
+  const height = lines.length * (font + BANNER_GAP) + 10;
+  return { lines, look: kind, anchor: 'start', term: 0, x: MARGIN, y: -height / 2, width: all - MARGIN - 2, height };
+}
+
+/** @param isDrawn whether an arrow starts in the diagram, where it has a label already */
+function labelsOf(
+  row: SequenceRow,
+  grid: SequenceGrid,
+  { texts, nameOf }: Sequence,
+  isDrawn: (arrow: SequenceArrow) => boolean,
+): SequenceLabel[] {
   const { x, pitch, width, gutter } = grid;
   const { band, events } = row;
+  if (band !== undefined && isBanner(band.kind)) return [bannerOf(band, grid)];
   if (band !== undefined)
     return [
       labelAt(grid, band.text, (gutter + width) / 2, width - gutter - 64, {
@@ -118,9 +157,11 @@ function labelsOf(row: SequenceRow, grid: SequenceGrid, { texts, nameOf }: Seque
   const roomToEdge = (column: number, way: number) => (way > 0 ? width - x(column) : x(column) - gutter);
   if (sent.length > 0 && sent[0].request === undefined) {
     // A broadcast is labeled once, on the side with more receivers.
-    const [{ from, to, label, term }] = sent;
+    const [{ from, to, label, term, isStale }] = sent;
     const way = Math.sign(sent.reduce((sum, arrow) => sum + arrow.to - from, 0)) || 1;
-    return [beside(label, from, way, roomToEdge(from, way), to === CLIENTS ? 'reply' : 'request', term)];
+    return [
+      beside(label, from, way, roomToEdge(from, way), isStale ? 'stale' : to === CLIENTS ? 'reply' : 'request', term),
+    ];
   }
   if (sent.length > 0)
     return sent.map((arrow) => {
@@ -128,20 +169,18 @@ function labelsOf(row: SequenceRow, grid: SequenceGrid, { texts, nameOf }: Seque
       const way = Math.sign(to - from);
       // Two labels that face each other share the space between them.
       const gaps = [
-        to - from,
-        ...sent.map((other) => (other.from - from) / ((other.to - other.from) * way < 0 ? 2 : 1)),
+        x(to) - x(from),
+        ...sent.map((other) => (x(other.from) - x(from)) / ((other.to - other.from) * way < 0 ? 2 : 1)),
       ]
         .map((gap) => gap * way)
         .filter((gap) => gap > 0);
-      const room = sent.length === 1 ? roomToEdge(from, way) : Math.min(...gaps) * pitch;
-      return beside(label, from, way, room, 'reply', row.stubs?.includes(arrow) && arrow.positive ? 0 : term);
+      const room = sent.length === 1 ? roomToEdge(from, way) : Math.min(...gaps);
+      return beside(label, from, way, room, arrow.isStale ? 'stale' : 'reply', isShortStub(row, arrow) ? 0 : term);
     });
   return events.flatMap((event) => {
     const { column, transition } = event;
     if (event.type === 'note') {
-      const gaps = events
-        .filter((other) => other !== event)
-        .map((other) => Math.abs(other.column - column) * pitch - 3);
+      const gaps = events.filter((other) => other !== event).map((other) => Math.abs(x(other.column) - x(column)) - 3);
       // A note wraps early enough that it clearly belongs to its own lifeline, also near an edge.
       const centered = 2 * Math.min(1.2 * pitch, roomToEdge(column, 1), roomToEdge(column, -1));
       const room = Math.min(
@@ -155,20 +194,25 @@ function labelsOf(row: SequenceRow, grid: SequenceGrid, { texts, nameOf }: Seque
         term: transition.after?.currentTerm ?? 0,
       });
     }
-    const { from, term, loss, request, positive } = event.arrow;
-    if (loss !== undefined) return [];
+    const { from, term, loss, isStale } = event.arrow;
+    if (loss !== undefined && isDrawn(event.arrow)) return [];
     const way = Math.sign(column - from);
-    const sender = texts.message.from(nameOf(from));
-    const text = positive && request?.lastIndex ? texts.aside(event.arrow.label, sender) : sender;
-    const label = beside(text, column, way, 2 * pitch, 'reply', term);
-    const isClear = events.length === 1 && label.width + 9 <= roomToEdge(column, way);
-    return isClear ? { ...label, y: -label.height / 2 } : label;
+    const text = texts.aside(event.arrow.label, texts.message.from(nameOf(from)));
+    const look = isStale ? 'stale' : 'reply';
+    const label = beside(text, column, way, 2 * pitch, look, term);
+    if (label.width + 9 <= roomToEdge(column, way))
+      return events.length === 1 ? { ...label, y: -label.height / 2 } : label;
+    // There's no room beyond the receiver, so the label goes on the sender's side of the arrow's track.
+    const before = beside(text, column, -way, 2 * pitch, look, term);
+    const shifted = before.x - way * trackOffset(event.arrow, grid);
+    return { ...before, x: Math.max(gutter + 2, Math.min(width - before.width - 2, shifted)), y: -before.height / 2 };
   });
 }
 
-function measure(row: SequenceRow, grid: SequenceGrid, sequence: Sequence): RowLabels {
+function measure(...given: Parameters<typeof labelsOf>): RowLabels {
+  const [row] = given;
   const labels: SequenceLabel[] = [];
-  for (const label of labelsOf(row, grid, sequence).sort((a, b) => a.x - b.x)) {
+  for (const label of labelsOf(...given).sort((a, b) => a.x - b.x)) {
     let { y } = label;
     for (const other of labels.toSorted((a, b) => b.y - a.y))
       if (other.x + other.width + 1 > label.x && y < other.y + other.height && other.y < y + label.height)
@@ -197,7 +241,7 @@ export function layOutSequence(sequence: Sequence, grid: SequenceGrid, namesEver
   let namedAt = 0;
   let clock = -1000;
   const rows = sequence.rows.map((row, i) => {
-    let size = grid.measured.get(row) ?? measure(row, grid, sequence);
+    let size = grid.measured.get(row) ?? measure(row, grid, sequence, (arrow) => bent.has(arrow));
     grid.measured.set(row, size);
     const top = bottom;
     if (top - namedAt >= namesEvery) {
@@ -206,7 +250,11 @@ export function layOutSequence(sequence: Sequence, grid: SequenceGrid, namesEver
     }
     bottom += size.above + size.below;
     // Rows on different servers may be out of time order, so a row gets a time only if it's the latest so far.
-    const isTimed = !row.fold && (row.band !== undefined || row.events[0].type === 'note') && row.from >= clock + 1000;
+    const isTimed =
+      !row.fold &&
+      !isBanner(row.band?.kind) &&
+      (row.band !== undefined || row.events[0].type === 'note') &&
+      row.from >= clock + 1000;
     if (isTimed) clock = row.from;
     const placed = {
       row,

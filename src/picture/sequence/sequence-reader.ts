@@ -7,13 +7,16 @@ import {
   type Flight,
   isServerToServerPacket,
   type Microseconds,
+  type Run,
 } from '../../engine/sim';
-import { formatOperation } from '../../engine/sim/operation-text';
+import { commitIndexAdvance } from '../../engine/trace/explain/detect-server-changes';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { SequenceTexts } from '../../i18n';
 import { serverName } from '../../i18n/server-display-names';
+import { CommitHistory } from './commit-history';
 import { connectivityNote, connectivityOf, onlyReconnects } from './connectivity';
-import { clientMessageLabel, lastIndexIn, serverMessageLabel } from './message-labels';
+import type { NoteContext } from './leader-obstacles';
+import { clientMessageLabel, lastIndexIn, operationLabel, serverMessageLabel, valueMissedBy } from './message-labels';
 import {
   CLIENTS,
   type Connectivity,
@@ -22,14 +25,21 @@ import {
   type SequenceEvent,
   type SequenceNote,
   type SequenceState,
+  type SequenceStory,
   type SequenceWording,
 } from './sequence-types';
 import { createNoteTaker } from './server-notes';
+import { optionsNote } from './setting-changes';
 
 /** Changes to the network that are this close together share a band, like the two directions of a cut link. */
 const SAME_MOMENT: Microseconds = 100;
 
 const WATCHED = ['role', 'currentTerm', 'votedFor', 'log'] as const;
+
+/** The notes that say how a lifeline changes. */
+const ROLE_NOTES: readonly SequenceNote['kind'][] = ['timeout', 'ballot', 'leader', 'stepDown'];
+
+const NO_STORY: SequenceStory = { captions: [], untold: [] };
 
 /** How many transitions a diagram may skip, to avoid starting with replies to requests that it doesn't show. */
 const MAX_SKIPPED = 500;
@@ -48,22 +58,32 @@ export class SequenceReader {
   readonly wording: SequenceWording;
   readonly start: SequenceState;
   readonly since: Microseconds;
+  readonly story: SequenceStory;
+  /** False if the entries were guessed from text logs. */
+  readonly knowsLogs: boolean;
   /** In the order of their transitions. */
   readonly events: SequenceEvent[] = [];
+  /** The exchanges that have a reply among the story's untold flights. */
+  readonly cutShort = new Set<number>();
   /** A message that takes longer than this counts as delayed. */
   slow: Microseconds = 0;
 
   private readonly cluster: AnyCluster;
+  private readonly context: NoteContext;
+  /** The captions that are still to come. */
+  private readonly captions: SequenceStory['captions'][number][];
   private readonly notesOn: (transition: AnyTransition) => SequenceNote[];
   private readonly byFlight = new Map<number | undefined, SequenceArrow>();
   private readonly byPacket = new Map<unknown, SequenceArrow>();
   private readonly calls = new Map<string, SequenceCall>();
   /** The transition that started each server's latest disk write. */
   private readonly writes = new Map<number | null, AnyTransition>();
+  /** The numbers of the actions that made a timer expire. */
+  private readonly expiries = new Set<number>();
   private links: Connectivity;
   private latestChange: { readonly band: SequenceEvent; readonly before: Connectivity } | null = null;
 
-  constructor(trace: Trace, texts: SequenceTexts, from = trace.keyframes[0]) {
+  constructor(trace: Trace, texts: SequenceTexts, from = trace.keyframes[0], story = NO_STORY) {
     const keyframe = from === trace.keyframes[0] ? from : nextLull(trace, from);
     const { kit, run } = trace;
     const nameOf = (id: number) => (id === CLIENTS ? texts.client : (run.config.names?.[id - 1] ?? serverName(id)));
@@ -71,43 +91,67 @@ export class SequenceReader {
     this.wording = { kit, texts, nameOf };
     this.cluster = kit.copy(keyframe);
     this.since = keyframe.time;
-    this.notesOn = createNoteTaker(this.cluster, this.wording, trace.source.origin?.format !== 'logs');
+    this.story = story;
+    this.captions = story.captions.filter(({ after }) => after >= keyframe.time);
+    this.knowsLogs = trace.source.origin?.format !== 'logs';
+    this.context = { ...this.wording, cluster: this.cluster, history: new CommitHistory(trace, this.cluster) };
+    this.notesOn = createNoteTaker(this.context, this.knowsLogs);
     this.links = connectivityOf(keyframe);
     const lifelines = keyframe.hosts.map((host) => {
-      const { role, term } = kit.viewOf(host, keyframe, keyframe.time);
-      return { status: host.status, role, currentTerm: term };
+      const { role, term, log, durable } = kit.viewOf(host, keyframe, keyframe.time);
+      return { status: host.status, role, currentTerm: term, log, snapshot: durable.snapshot };
     });
     this.start = { lifelines: [undefined, ...lifelines], links: this.links };
   }
 
   readTo(time: Microseconds): void {
     const { source } = this.trace;
-    source.advance(this.cluster, Math.min(time, source.end, source.known), (transition) => this.read(transition));
+    const end = Math.min(time, source.end, source.known);
+    source.advance(this.cluster, end, (transition) => this.read(transition));
+    this.addCaptions(end + 1);
+  }
+
+  private addCaptions(until: Microseconds): void {
+    while (this.captions.length > 0 && this.captions[0].after < until) {
+      const [{ after, text }] = this.captions.splice(0, 1);
+      const spoken = this.wording.texts.spoken.caption(text);
+      this.events.push({ type: 'band', kind: 'caption', at: after + 1, text, spoken, links: this.links });
+    }
   }
 
   private read(transition: AnyTransition): void {
     const { at, before, after } = transition;
+    this.addCaptions(at);
+    if (transition.action?.type === 'expireTimer') this.expiries.add(transition.seq);
     this.slow = Math.max(this.slow, 3 * this.cluster.network.quality.latency.max);
     if (transition.action !== null || (transition.recorded && transition.flight === null)) this.readBands(transition);
     const arrived = transition.kind === 'deliver' ? this.byFlight.get(transition.flight?.key) : undefined;
     const notes = this.notesOn(transition);
+    // Followers learn of commits all the time, but it's the reason that somebody asks for a round of heartbeats.
+    const learned = arrived?.isHeartbeat && arrived.isRequested ? commitIndexAdvance(transition) : null;
+    if (learned !== null && this.wording.kit.hasRoles)
+      notes.push({ kind: 'reason', text: this.wording.texts.note.learnsCommit(learned.to) });
+    const roleNote = notes.findLast(({ kind }) => ROLE_NOTES.includes(kind));
+    let keepsLifeline = roleNote !== undefined;
     if (arrived !== undefined) {
       arrived.ended = transition;
       arrived.matters = notes.length > 0 || WATCHED.some((field) => before?.[field] !== after?.[field]);
-      this.events.push({ type: 'end', column: arrived.to, transition, at, arrow: arrived });
+      this.events.push({ type: 'end', column: arrived.to, transition, at, arrow: arrived, keepsLifeline });
     }
-    const addNote = (note: SequenceNote) =>
-      this.events.push({ type: 'note', column: transition.server ?? CLIENTS, transition, at, ...note });
-    for (const note of notes) if (note.kind !== 'stuck') addNote(note);
+    const addNote = (note: SequenceNote) => {
+      keepsLifeline &&= note !== roleNote;
+      this.events.push({ type: 'note', column: transition.server ?? CLIENTS, transition, at, keepsLifeline, ...note });
+    };
+    for (const note of notes) if (!note.followsSends) addNote(note);
     // A recording doesn't say when a disk write starts.
     if (transition.recorded && transition.kind !== 'diskWrite') this.writes.set(transition.server, transition);
     const exchanges = new Map<string, number>();
     for (const event of transition.events) {
-      if (event.type === 'send') this.readSend(transition, event.flight, exchanges);
+      if (event.type === 'send') this.readSend(transition, event.flight, exchanges, keepsLifeline);
       else if (event.type === 'duplicate') this.readDuplicate(transition, event.flight);
       else if (event.type === 'write') this.writes.set(transition.server, transition);
       else if (event.type === 'return' && event.status === 'unknown') {
-        const text = this.wording.texts.note.givesUp(formatOperation(event.operation));
+        const text = this.wording.texts.note.givesUp(operationLabel(event.operation, this.wording));
         this.events.push({ type: 'note', column: CLIENTS, transition, at, kind: 'stuck', text });
       } else if (event.type === 'lose') {
         const arrow = this.byFlight.get(event.flight.key);
@@ -117,15 +161,16 @@ export class SequenceReader {
         if (!arrow.isDoomed) this.events.push({ type: 'end', column: arrow.to, transition, at, arrow });
       }
     }
-    // A leader tries to replicate an entry before it turns out to be stuck.
-    for (const note of notes) if (note.kind === 'stuck') addNote(note);
+    for (const note of notes) if (note.followsSends) addNote(note);
   }
 
   private readBands(transition: AnyTransition): void {
     const { events, wording, latestChange } = this;
     const links = connectivityOf(this.cluster);
-    const common = { type: 'band', transition, at: transition.at, links, kind: 'plain' } as const;
-    if (transition.action?.type === 'setOptions') events.push({ ...common, text: wording.texts.band.rules });
+    const { at, action } = transition;
+    const common = { type: 'band', at, links, kind: 'plain' } as const;
+    const options = action?.type === 'setOptions' ? optionsNote(this.trace.run as Run, action, at, wording) : null;
+    if (options !== null) events.push({ ...common, ...options });
     if (links.sides.length > this.links.sides.length)
       events.push({ ...common, text: wording.texts.band.added(wording.nameOf(links.sides.length)) });
     let before = this.links;
@@ -134,7 +179,7 @@ export class SequenceReader {
     if (latestChange !== null && latestChange.band === events.at(-1)) {
       // A network that heals in quick stages gets one band, as long as nothing happens in between.
       const isHealing = onlyReconnects(latestChange.before, before) && onlyReconnects(before, links);
-      if (transition.at - latestChange.band.at < (isHealing ? this.slow : SAME_MOMENT)) {
+      if (at - latestChange.band.at < (isHealing ? this.slow : SAME_MOMENT)) {
         before = latestChange.before;
         events.pop();
       }
@@ -150,6 +195,7 @@ export class SequenceReader {
     transition: AnyTransition,
     { key, packet, dropReason }: Flight<AnyProtocolTypes>,
     exchanges: Map<string, number>,
+    keepsLifeline: boolean,
   ): void {
     const decided = transition.kind === 'diskWrite' ? (this.writes.get(transition.server) ?? transition) : transition;
     const look = isServerToServerPacket(packet) ? this.wording.kit.appearanceOf(packet) : null;
@@ -161,11 +207,15 @@ export class SequenceReader {
       transition.recorded && 're' in packet ? this.byPacket.get(packet.re) : this.byFlight.get(decided.flight?.key);
     const isReply = cause?.from === to && !cause.request && (positive !== null || (isHeartbeat && cause.isHeartbeat));
     const request = isReply ? cause : undefined;
+    if (this.story.untold.includes(key)) {
+      if (request !== undefined) this.cutShort.add(request.exchange);
+      return;
+    }
     const call = look === null ? this.callOf(packet as ClientRequest | ClientResponse, transition.at) : undefined;
     const label =
       look === null
-        ? clientMessageLabel(packet as ClientRequest | ClientResponse, call?.operation, this.wording)
-        : serverMessageLabel(packet, decided, request?.lastIndex, this.wording);
+        ? clientMessageLabel(packet as ClientRequest | ClientResponse, call, transition.at, this.wording)
+        : serverMessageLabel(packet, decided, request?.lastIndex, this.context);
     const exchange = request?.exchange ?? exchanges.get(label) ?? key;
     const term = look === null ? 0 : (transition.after?.currentTerm ?? 0);
     const isDoomed = dropReason !== null;
@@ -184,28 +234,31 @@ export class SequenceReader {
       call,
       lastIndex: lastIndexIn(packet, this.wording),
       isHeartbeat,
+      isRequested: decided.kind === 'action' || (decided.flight === null && this.expiries.has(decided.cause)),
       positive,
       isDoomed,
+      isStale: look === null && valueMissedBy(packet as ClientResponse, call) !== undefined,
     };
     if (request !== undefined) request.reply = arrow;
     else exchanges.set(label, exchange);
     if (cause !== undefined && !isReply && from !== CLIENTS) cause.matters = true;
     this.byFlight.set(key, arrow);
     this.byPacket.set(packet.id, arrow);
-    this.events.push({ type: 'send', column: from, transition, at: transition.at, arrow });
+    this.events.push({ type: 'send', column: from, transition, at: transition.at, arrow, keepsLifeline });
   }
 
   private callOf(packet: ClientRequest | ClientResponse, at: Microseconds): SequenceCall | undefined {
     const isRequest = packet.type === 'ClientRequest';
     const key = isRequest ? `${packet.from} ${packet.command.serial}` : `${packet.to} ${packet.serial}`;
-    if (isRequest && !this.calls.has(key)) this.calls.set(key, { operation: packet.command.operation, askedAt: at });
+    if (isRequest && !this.calls.has(key))
+      this.calls.set(key, { operation: packet.command.operation, askedAt: at, newest: this.context.history.newest });
     const call = this.calls.get(key);
     if (call !== undefined && !isRequest && packet.answer.type === 'done') call.answeredAt ??= at;
     return call;
   }
 
   /** The network makes the copy, so it's drawn as leaving right after the original. */
-  private readDuplicate({ at }: AnyTransition, { key, packet }: Flight<AnyProtocolTypes>): void {
+  private readDuplicate({ at }: AnyTransition, { key, packet, dropReason }: Flight<AnyProtocolTypes>): void {
     const { texts } = this.wording;
     const place = this.events.findLastIndex(
       (event) => event.type === 'send' && event.arrow === this.byPacket.get(packet.id),
@@ -213,7 +266,8 @@ export class SequenceReader {
     const original = this.events[place];
     if (original?.type !== 'send') return;
     const { reply, ended, loss, matters, ...shared } = original.arrow;
-    const arrow = { ...shared, key, exchange: key, label: texts.aside(shared.label, texts.message.duplicate) };
+    const label = texts.aside(shared.label, texts.message.duplicate);
+    const arrow = { ...shared, key, exchange: key, label, isDoomed: dropReason !== null, original: original.arrow };
     this.byFlight.set(key, arrow);
     this.events.splice(place + 1, 0, { ...original, at, arrow });
   }

@@ -1,5 +1,6 @@
 import type { Operation } from '../../engine/cluster-model';
-import type { AnyServerSummary, AnyTransition, MessageLossReason, Microseconds } from '../../engine/sim';
+import type { AnyServerSummary, AnyTransition, MessageLossReason, Microseconds, NetworkState } from '../../engine/sim';
+import type { AppliedState } from '../../engine/trace/missed-value';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import type { SequenceTexts } from '../../i18n';
 
@@ -13,10 +14,22 @@ export interface SequenceWording {
   readonly nameOf: (column: number) => string;
 }
 
+/** What a scenario's author adds to its diagram. */
+export interface SequenceStory {
+  /** In order. A caption stands above everything that happens after its time. */
+  readonly captions: readonly { readonly after: Microseconds; readonly text: string }[];
+  /** The keys of the flights to leave out, because they were dropped only to stop a line where it should stop. */
+  readonly untold: readonly number[];
+  /** The columns to draw. All are drawn if it's absent. */
+  readonly focus?: readonly number[];
+}
+
 /** A client's operation, which all of its requests and answers share. */
 export interface SequenceCall {
   readonly operation: Operation;
   readonly askedAt: Microseconds;
+  /** The newest state that any server had applied by then. */
+  readonly newest: AppliedState;
   /** When a server first sent its result. */
   answeredAt?: Microseconds;
 }
@@ -39,9 +52,15 @@ export interface SequenceArrow {
   /** The index of the last entry that it carries. */
   readonly lastIndex: number | undefined;
   readonly isHeartbeat: boolean;
+  /** Whether an action made its sender send it, such as a scenario's `S1 sends heartbeats`. */
+  readonly isRequested: boolean;
   readonly positive: boolean | null;
   /** Whether it was bound to be lost when it was sent. Such an arrow has no `end` event. */
   readonly isDoomed: boolean;
+  /** Whether it answers a read with a value that had been overwritten before the read began. */
+  readonly isStale: boolean;
+  /** The message that the network copied to make this one. */
+  readonly original?: SequenceArrow;
   reply?: SequenceArrow;
   ended?: AnyTransition;
   loss?: MessageLossReason;
@@ -51,7 +70,24 @@ export interface SequenceArrow {
 
 export interface SequenceNote {
   readonly text: string;
-  readonly kind: 'plain' | 'fault' | 'timeout' | 'ballot' | 'defeat' | 'leader' | 'commit' | 'stuck' | 'minor';
+  /** What a screen reader says instead, if `text` isn't a sentence. */
+  readonly spoken?: string;
+  readonly kind:
+    | 'plain'
+    | 'fault'
+    | 'timeout'
+    | 'ballot'
+    | 'defeat'
+    | 'leader'
+    | 'stepDown'
+    | 'commit'
+    | 'reason'
+    | 'stuck'
+    | 'minor'
+    | 'opening'
+    | 'caption';
+  /** Whether it goes below the messages that its transition sends. */
+  readonly followsSends?: boolean;
   /** How many entries or values a `commit` covers. */
   readonly count?: number;
   /** Whether a `commit` ends with a no-op. */
@@ -62,18 +98,21 @@ interface Occurrence {
   readonly column: number;
   readonly transition: AnyTransition;
   readonly at: Microseconds;
+  /** Whether the lifeline stays as it was, because a later note of the same transition says how it changes. */
+  readonly keepsLifeline?: boolean;
 }
 
 export type ArrowEvent = Occurrence & { readonly type: 'send' | 'end'; readonly arrow: SequenceArrow };
 export type NoteEvent = Occurrence & { readonly type: 'note' } & SequenceNote;
 export type ColumnEvent = ArrowEvent | NoteEvent;
 
-/** A change to the whole cluster, drawn across all columns. */
-export type BandEvent = Omit<Occurrence, 'column'> & {
+/** A caption, or a change to the whole cluster, drawn across all columns. */
+export interface BandEvent extends SequenceNote {
   readonly type: 'band';
+  readonly at: Microseconds;
   /** Missing if the band reports a safety violation. */
   readonly links?: Connectivity;
-} & SequenceNote;
+}
 
 export type SequenceEvent = ColumnEvent | BandEvent;
 
@@ -81,9 +120,10 @@ export interface Connectivity {
   /** Each server's side of the partition, starting with S1. A side is named after its first server. */
   readonly sides: readonly number[];
   readonly cuts: readonly (readonly [from: number, to: number])[];
+  readonly traffic: Pick<NetworkState, 'quality' | 'links' | 'holds'>;
 }
 
-export type Lifeline = Pick<AnyServerSummary, 'status' | 'role' | 'currentTerm'>;
+export type Lifeline = Pick<AnyServerSummary, 'status' | 'role' | 'currentTerm' | 'log' | 'snapshot'>;
 
 export interface SequenceState {
   /** Indexed by column. */
@@ -124,6 +164,12 @@ export interface Sequence extends SequenceWording {
   readonly until: Microseconds;
   /** Whether this is a recording that doesn't say what became of some messages. */
   readonly hasGaps: boolean;
+  /** Whether the servers have logs that the diagram may describe. */
+  readonly knowsLogs: boolean;
+  /** How many servers the author's focus leaves out. */
+  readonly hiddenServers: number;
+  /** Set for a scenario whose author gave no times, so that the simulator's own would only distract. */
+  readonly hidesTimes?: boolean;
   /** The Raft group's letter, if the run has several groups. */
   readonly group?: string;
 }

@@ -4,16 +4,15 @@ import { scenarioIdsOf } from '../../content/scenario-registry';
 import { decodeRecording, traceOfRecording } from '../../diagnose/recordings';
 import { findViolations } from '../../engine/invariants';
 import { emptyRun } from '../../engine/protocols/default-config';
-import { loadAllProtocols } from '../../engine/protocols/kit-registry';
 import { PROTOCOL_IDS } from '../../engine/protocols/protocol-ids';
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import { type Action, type AnyRun, defaultRunConfig, type Run, SECOND } from '../../engine/sim';
 import { WORLD_ACTION_TYPES } from '../../engine/sim/run';
 import { exportTrace } from '../../engine/trace/export/export-trace';
 import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
-import type { Trace } from '../../engine/trace/trace-types';
 import { sequenceDiagramTexts as zh } from '../../i18n/zh/sandbox/sequence-diagram';
 import { READER_RUN_LENGTH, readerRun, seedsOfTest, THEME_NAMES } from '../../testing/narration/reader-runs';
+import { diagramOf } from '../../testing/pictures/diagram-helpers';
 import { findFalseRows } from '../../testing/pictures/find-false-rows';
 import { runsOf, sampleUnlessFull, TEST_SEED } from '../../testing/seeded-sample';
 import { en } from '../../testing/wording';
@@ -24,14 +23,6 @@ import { describeRow, rowTimes, timeLabel } from './row-texts';
 import { layOutSequence, sequenceGrid } from './sequence-layout';
 import { SequenceReader } from './sequence-reader';
 import type { Sequence } from './sequence-types';
-
-await loadAllProtocols();
-
-const diagramOf = (trace: Trace, until: number, isOpen = false, texts = en.diagram) =>
-  sequenceAt(
-    planSequence(new SequenceReader(trace, texts), until, () => isOpen),
-    until,
-  );
 
 const linesOf = (sequence: Sequence) =>
   sequence.rows.map((row) => describeRow(row, sequence).replaceAll('\u00a0', ' '));
@@ -88,6 +79,11 @@ test('the checker notices wrong words, a wrong order, and missing rows', async (
   expect(saying({ note: { ...note, share: () => '3 of 5' } })).toContain('false note');
   expect(saying({ message: { ...message, voted: () => 'voted for S2' } })).toContain('false label');
   expect(saying({ message: { ...message, ok: 'ok #9' } })).toContain('false label');
+  expect(saying({ note: { ...note, restarts: note.wiped } })).toContain('false note');
+  expect(saying({ note: { ...note, restarts: 'wakes up' } })).toContain('false note');
+  expect(saying({ message: { ...message, heartbeat: 'heartbeat, probably' } })).toContain('false label');
+  expect(saying({ band: { ...en.diagram.band, heals: 'All is well' } })).toContain('false band');
+  expect(saying({ fold: { ...en.diagram.fold, heartbeats: 'chatter', both: 'chatter' } })).toContain('false band');
   const whole = diagramOf(trace, SECOND);
   const reversed = errors({ ...whole, rows: whole.rows.toReversed() });
   for (const error of ['out of order', 'arrived earlier', 'reply above its request', 'not replicated yet'])
@@ -96,10 +92,10 @@ test('the checker notices wrong words, a wrong order, and missing rows', async (
 });
 
 test.each([
-  ['split-vote', 'S4: got only 2 of 5 votes'],
+  ['split-vote', 'S4 got only 2 of 5 votes'],
   ['split-vote', 'S2 and S4 time out 2 more times in total without winning an election'],
-  ['figure-8', 'S1: #2 x←2 is on a majority, but not committed, because it’s from term 2'],
-  ['two-leaders', 'S1: can’t commit #4 x←7 with 2 of 5 acks'],
+  ['figure-8', 'S1 has #2 x←2 on a majority, but it’s from term 2, so it’s not committed'],
+  ['two-leaders', 'S1 can’t commit #4 x←7 with 2 of 5 acks'],
 ])('%s makes its point', async (name, point) => {
   expect(linesOf(diagramOf(await traceOf(name), 2 * SECOND)).join('\n')).toContain(point);
 });
@@ -137,12 +133,12 @@ test('a split vote has no bent arrows', async () => {
   const sequence = diagramOf(await traceOf('split-vote'), SECOND, true);
   const { bent } = layOutSequence(sequence, sequenceGrid(390, sequence.columns));
   expect([...bent.keys()].filter(({ type }) => type.startsWith('RequestVote'))).toHaveLength(0);
-  expect(linesOf(sequence).join()).toContain('S4: got only 2 of 5 votes in term 3');
+  expect(linesOf(sequence).join()).toContain('S4 got only 2 of 5 votes in term 3');
 });
 
 test('a network that heals in quick stages gets one band', async () => {
   const lines = linesOf(diagramOf(await traceOf('figure-8'), SECOND));
-  expect(lines.filter((_, i) => lines[i + 1] === en.diagram.band.heals)).toEqual(['S5: crashes', 'S1: crashes']);
+  expect(lines.filter((_, i) => lines[i + 1] === 'The network heals.')).toEqual(['S5 crashes.', 'S1 crashes.']);
 });
 
 test('a row that happened before the one above it doesn’t turn back the clock', () => {
@@ -173,10 +169,10 @@ test('a write that starts above a fold ends above it, and the fold names the req
   expect(indexes(/AppendEntries.*/)).toEqual(new Set(['#1', '#2', '#3']));
   expect(indexes(/commits.*/)).toEqual(indexes(/AppendEntries.*/));
   expect(lines.slice(-2)).toEqual([
-    'S4: sends “ok: x←7 (client 2)” to Client',
+    'S4 sends “ok: x←7 (client 2)” to the client.',
     'S4 commits 14 more entries. No result yet for z?',
   ]);
-  const silent = { ...en.diagram, fold: { ...en.diagram.fold, waiting: () => '' } };
+  const silent = { ...en.diagram, fold: { ...en.diagram.fold, waiting: () => 'more messages' } };
   expect(findFalseRows(diagramOf(trace, SECOND, false, silent), trace)).toEqual([
     expect.stringContaining('hidden request'),
   ]);
@@ -196,17 +192,19 @@ test('a safety violation has a row below its cause', async () => {
   const violations = findViolations(trace.run as Run, SECOND);
   const planned = planSequence(new SequenceReader(trace, en.diagram), SECOND, undefined, violations);
   expect(linesOf(sequenceAt(planned, SECOND)).join('\n')).toContain(
-    'S5: becomes leader, term 5\nSafety violation: a leader is missing a committed entry',
+    'S5 becomes leader in term 5.\nSafety violation: a leader is missing a committed entry',
   );
   expect(linesOf(sequenceAt(planned, violations[0].at - 1)).join()).not.toContain('Safety');
 });
 
 test('a range starts by saying how things stand', async () => {
   const whole = diagramOf(await traceOf('two-leaders'), 2 * SECOND);
-  const heal = linesOf(whole).indexOf(en.diagram.band.heals);
+  const heal = linesOf(whole).indexOf('The network heals.');
   expect(linesOf(sequenceRange(whole, heal, heal))).toEqual([
-    'S1 is the leader in term 1. S3 is the leader in term 4. Partition: S1 S2 | S3 S4 S5',
-    'The network heals',
+    expect.stringMatching(
+      /^S1 is the leader in term 1. S3 is the leader in term 4. S1 and S2 have entries up to #5 y←0 \(term 1\)\..* A partition separates S1 and S2 from S3, S4, and S5\.$/,
+    ),
+    'The network heals.',
   ]);
 });
 

@@ -1,31 +1,36 @@
 /** The notes on the servers' lifelines. */
-import { entriesBetween, entryAt, highestValueOnQuorum, isQuorum } from '../../engine/cluster-model';
-import { type AnyCluster, type AnyTransition, isLinkCut } from '../../engine/sim';
+import { entriesBetween } from '../../engine/cluster-model';
+import type { AnyServerSummary, AnyTransition } from '../../engine/sim';
 import * as change from '../../engine/trace/explain/detect-server-changes';
-import { entriesLabel, indexRangeLabel, lastIndexIn, valuesLabel } from './message-labels';
+import type { Commit } from './commit-history';
+import { commitObstacle, type NoteContext, readObstacle } from './leader-obstacles';
+import { entriesLabel, indexRangeLabel, operationLabel, valuesLabel } from './message-labels';
 import type { Lifeline, SequenceNote, SequenceWording } from './sequence-types';
 
 const isCampaigning = ({ role }: Lifeline) => role === 'candidate' || role === 'precandidate';
 
 /**
- * Returns a function that says what a transition did to its server. Call it for each transition of `cluster`.
+ * Returns a function that says what a transition did to its server. Call it for each transition of the context's cluster.
  *
  * @param knowsLogs false if the entries were guessed from text logs, in which case the notes don't mention them
  */
-export function createNoteTaker(cluster: AnyCluster, wording: SequenceWording, knowsLogs: boolean) {
-  const { kit } = wording;
-  const texts = wording.texts.note;
+export function createNoteTaker(context: NoteContext, knowsLogs: boolean) {
+  const { kit, cluster, history, nameOf } = context;
+  const texts = context.texts.note;
   /** Each candidate's share of the votes so far. The transition that ends an election also erases its votes. */
   const defeats = new Map<number, readonly string[]>();
   const obstacles = new Map<number, string>();
+  /** What each crashed server knew when it crashed. */
+  const memories = new Map<number, AnyServerSummary>();
 
   return (transition: AnyTransition): SequenceNote[] => {
-    const { server, before, after, action } = transition;
+    const { server, before, after, action, recorded, rules } = transition;
     if (server === null || before === null || after === null) return [];
+    const commit = history.read(transition);
     const defeat = defeats.get(server);
     defeats.delete(server);
     // A recording may leave out votes, so a count could be too low.
-    if (kit.hasRoles && !transition.recorded && isCampaigning(after)) {
+    if (kit.hasRoles && !recorded && isCampaigning(after)) {
       const { votes, configuration } = kit.viewOf(cluster.hosts[server - 1], cluster, transition.at);
       const sets = configuration.next === null ? [configuration.voters] : [configuration.voters, configuration.next];
       const shares = sets.map((ids) =>
@@ -33,15 +38,20 @@ export function createNoteTaker(cluster: AnyCluster, wording: SequenceWording, k
       );
       defeats.set(server, shares);
     }
-    if (action?.type === 'wipe') return [{ kind: 'fault', text: texts.wiped }];
+    if (action?.type === 'wipe') {
+      memories.delete(server);
+      return [{ kind: 'fault', text: texts.wiped }];
+    }
     if (before.status !== after.status) {
-      if (after.status === 'up')
-        return [{ kind: 'plain', text: before.status === 'crashed' ? texts.restarts : texts.resumes }];
-      return [{ kind: 'fault', text: after.status === 'crashed' ? texts.crashes : texts.pauses }];
+      if (after.status === 'crashed' && kit.hasRoles && !recorded) memories.set(server, before);
+      if (after.status !== 'up')
+        return [{ kind: 'fault', text: after.status === 'crashed' ? texts.crashes : texts.pauses }];
+      if (before.status !== 'crashed') return [{ kind: 'plain', text: texts.resumes }];
+      return [restartNote(server, memories.get(server) ?? after, after, context)];
     }
     const notes = [
-      ...roleNotes(transition, before, after, wording),
-      ...(knowsLogs ? logNotes(transition, wording) : []),
+      ...roleNotes(transition, before, after, context),
+      ...(knowsLogs ? logNotes(transition, commit, context) : []),
     ];
     if (defeat !== undefined && (after.role === 'follower' || notes[0]?.kind === 'timeout')) {
       // Below a message from a later term, a bare count would look like the result of that term's election.
@@ -50,17 +60,44 @@ export function createNoteTaker(cluster: AnyCluster, wording: SequenceWording, k
       notes.unshift({ kind: 'defeat', text: isLate ? texts.inTerm(text, before.currentTerm) : text });
     }
     const { votedFor } = after;
-    const isNewVote = votedFor !== before.votedFor || after.currentTerm !== before.currentTerm;
-    if (transition.flight === null && isNewVote && votedFor && votedFor !== server)
-      notes.push({ kind: 'minor', text: texts.votes(wording.nameOf(votedFor)) });
+    const isSameTerm = after.currentTerm === before.currentTerm;
+    if (transition.flight === null && (votedFor !== before.votedFor || !isSameTerm) && votedFor && votedFor !== server)
+      notes.push({ kind: 'minor', text: texts.votes(nameOf(votedFor)) });
+    if (kit.hasRoles && !recorded && isSameTerm && before.votedFor && !votedFor)
+      notes.push({ kind: 'fault', text: texts.clears(voteLabel(server, before.votedFor, context)) });
+    if (rules.includes('ignoreWhileLed')) notes.push({ kind: 'minor', text: texts.ignoresVoteRequest });
+    if (rules.includes('readByLease')) notes.push({ kind: 'reason', text: texts.usesLease });
+    if (rules.includes('serveRead')) notes.push({ kind: 'reason', text: texts.confirmsRead });
     if (after.role !== 'leader') obstacles.delete(server);
-    const obstacle = commitObstacle(transition, cluster, wording);
+    const obstacle = commitObstacle(transition, context);
     if (obstacle !== null && obstacle !== obstacles.get(server)) {
       obstacles.set(server, obstacle);
-      notes.push({ kind: 'stuck', text: obstacle });
+      notes.push({ kind: 'stuck', text: obstacle, followsSends: true });
     }
+    const wait = readObstacle(transition, context);
+    if (wait !== null) notes.push({ kind: 'stuck', text: wait, followsSends: true });
     return notes;
   };
+}
+
+const voteLabel = (server: number, candidate: number, { texts, nameOf }: SequenceWording) =>
+  texts.note.voteFor(candidate === server ? null : nameOf(candidate));
+
+function restartNote(
+  server: number,
+  knew: AnyServerSummary,
+  knows: AnyServerSummary,
+  wording: SequenceWording,
+): SequenceNote {
+  const { note, message } = wording.texts;
+  const entries = knew.log && knows.log ? entriesBetween(knew.log, knows.log.index + 1, knew.log.index) : [];
+  const lost = [
+    knows.currentTerm < knew.currentTerm ? message.term(knew.currentTerm) : [],
+    knew.votedFor && knew.votedFor !== knows.votedFor ? voteLabel(server, knew.votedFor, wording) : [],
+    entries.length > 0 ? entriesLabel(entries, wording) : [],
+  ].flat();
+  if (lost.length === 0) return { kind: 'plain', text: note.restarts };
+  return { kind: 'fault', text: note.forgets(lost, lost.length > 1 || entries.length > 1) };
 }
 
 function roleNotes(
@@ -69,12 +106,24 @@ function roleNotes(
   after: Lifeline,
   { kit, texts: { note } }: SequenceWording,
 ) {
+  const { rules } = transition;
   const notes: SequenceNote[] = [];
   const newTerm = kit.hasRoles && after.currentTerm > before.currentTerm ? after.currentTerm : null;
   const isTimer = transition.kind === 'electionTimeout' || transition.action?.type === 'expireTimer';
   const reacts = transition.events.length > 0 || before.role !== after.role || newTerm !== null;
-  if (change.leaderSteppedDown(transition)) notes.push({ kind: 'plain', text: note.stepsDown(newTerm) });
-  else if (isTimer && before.role !== 'leader' && reacts) notes.push({ kind: 'timeout', text: note.timesOut });
+  if (change.leaderSteppedDown(transition)) {
+    // A leader that steps down in its own term finishes its work first.
+    const reason = rules.includes('leaveCluster')
+      ? note.leaves
+      : rules.includes('quorumLost')
+        ? note.losesQuorum
+        : null;
+    notes.push({
+      kind: 'stepDown',
+      text: reason ?? note.stepsDown(newTerm),
+      followsSends: kit.hasRoles && newTerm === null,
+    });
+  } else if (isTimer && before.role !== 'leader' && reacts) notes.push({ kind: 'timeout', text: note.timesOut });
   else if ('ballot' in before && 'ballot' in after && Number(after.ballot) > Number(before.ballot))
     notes.push({ kind: 'ballot', text: note.ballot(Number(after.ballot)) });
   else if (newTerm !== null && transition.flight === null && after.role !== 'leader') {
@@ -87,7 +136,26 @@ function roleNotes(
   return notes;
 }
 
-function logNotes(transition: AnyTransition, wording: SequenceWording): SequenceNote[] {
+function commitNotes({ from, to, entries, retries }: Commit, context: NoteContext): SequenceNote[] {
+  const texts = context.texts.note;
+  const label = entries.length > 0 ? entriesLabel(entries, context) : indexRangeLabel(from, to);
+  const isNoop = entries.at(-1)?.command.type === 'noop';
+  const repeats = context.cluster.options.off.includes('noDedup');
+  return [
+    { kind: 'commit', text: texts.commits(label), count: to - from + 1, isNoop },
+    ...retries.flatMap(({ entry: { command, index }, first }): SequenceNote | [] => {
+      if (command.type !== 'client' || command.operation.type === 'get') return [];
+      const text = texts[repeats ? 'appliesAgain' : 'appliesOnce'](
+        operationLabel(command.operation, context),
+        index,
+        first,
+      );
+      return { kind: repeats ? 'fault' : 'reason', text };
+    }),
+  ];
+}
+
+function logNotes(transition: AnyTransition, commit: Commit | null, wording: NoteContext): SequenceNote[] {
   const { before, after, events } = transition;
   const texts = wording.texts.note;
   const notes: SequenceNote[] = [];
@@ -103,26 +171,11 @@ function logNotes(transition: AnyTransition, wording: SequenceWording): Sequence
   const appended = added && after?.log ? entriesBetween(after.log, added.from, added.to) : [];
   if (appended.length > 0) notes.push({ kind: 'minor', text: texts.appends(entriesLabel(appended, wording)) });
 
-  // A leader that removes itself steps down in the same transition that commits the change.
+  // A recording doesn't say how its state machine treats a retry.
+  if (commit !== null) notes.push(...commitNotes(transition.recorded ? { ...commit, retries: [] } : commit, wording));
   const isLeader = after?.role === 'leader' || (before?.role === 'leader' && before.currentTerm === after?.currentTerm);
-  if (isLeader && after?.log !== undefined) {
-    const { log } = after;
-    const advance = change.commitIndexAdvance(transition);
-    if (advance !== null) {
-      const count = advance.to - advance.from;
-      const entries = entriesBetween(log, advance.from + 1, Math.min(advance.to, log.index));
-      const label =
-        entries.length === count ? entriesLabel(entries, wording) : indexRangeLabel(advance.from + 1, advance.to);
-      notes.push({
-        kind: 'commit',
-        text: texts.commits(label),
-        count,
-        isNoop: entries.at(-1)?.command.type === 'noop',
-      });
-    }
-    if (added === null && log !== before?.log && log.command.type === 'configuration')
-      notes.push({ kind: 'plain', text: texts.appends(entriesLabel([log], wording)) });
-  }
+  if (isLeader && added === null && after?.log !== before?.log && after?.log?.command.type === 'configuration')
+    notes.push({ kind: 'plain', text: texts.appends(entriesLabel([after.log], wording)) });
 
   const decided = events.filter((event) => event.type === 'decide').map(({ value }) => value);
   if (decided.length > 0) {
@@ -146,40 +199,4 @@ function logNotes(transition: AnyTransition, wording: SequenceWording): Sequence
       });
   }
   return notes;
-}
-
-/** Why a leader can't commit, if it has heard from a majority or from every server that it can reach. */
-function commitObstacle(transition: AnyTransition, cluster: AnyCluster, wording: SequenceWording): string | null {
-  const { server, after, rules } = transition;
-  if (server === null || transition.recorded || after?.role !== 'leader') return null;
-  const { log, configuration, commitIndex } = after;
-  if (log === undefined || configuration === undefined || commitIndex === log.index) return null;
-  const { hosts, network } = cluster;
-  const matches = () => wording.kit.viewOf(hosts[server - 1], cluster, transition.at).matchIndex ?? [];
-  if (transition.kind === 'deliver' && rules.includes('holdBackOldTerm')) {
-    const entry = entryAt(log, highestValueOnQuorum(configuration, matches()));
-    const isOld = entry !== null && entry.index > (commitIndex ?? 0) && entry.term < after.currentTerm;
-    // An earlier leader may have committed the entry without this leader knowing.
-    const isOpen =
-      isOld && hosts.every((host) => wording.kit.viewOf(host, cluster, transition.at).commitIndex < entry.index);
-    return isOpen ? wording.texts.note.heldBack(entriesLabel([entry], wording), entry.term) : null;
-  }
-  const { voters, next } = configuration;
-  const reachable = voters.filter(
-    (id) =>
-      id === server ||
-      (hosts[id - 1]?.status === 'up' && !isLinkCut(network, server, id) && !isLinkCut(network, id, server)),
-  );
-  if (next !== null || log.term !== after.currentTerm || isQuorum(configuration, reachable)) return null;
-  const matchIndex = matches();
-  const acks = voters.filter((id) => id === server || matchIndex[id] >= log.index);
-  if (isQuorum(configuration, acks) || reachable.some((id) => !acks.includes(id))) return null;
-  // A leader that's alone gets no replies, so its note follows the request instead.
-  const isDue = acks.some((id) => id !== server)
-    ? transition.kind === 'deliver'
-    : transition.events.some(
-        (event) => event.type === 'send' && lastIndexIn(event.flight.packet, wording) === log.index,
-      );
-  if (!isDue) return null;
-  return wording.texts.note.stuck(entriesLabel([log], wording), acks.length, voters.length);
 }

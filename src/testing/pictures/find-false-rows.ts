@@ -1,156 +1,23 @@
 /** Checks an English sequence diagram against the raw transitions, by parsing its labels. */
-import { entryAt, type Log } from '../../engine/cluster-model';
-import { type AnyTransition, directedLinkIndex, type Flight, type Transition } from '../../engine/sim';
-import { formatOperation } from '../../engine/sim/operation-text';
+import type { AnyTransition, Flight, RunConfig, Transition } from '../../engine/sim';
 import { clusterAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
-import type { Sequence } from '../../picture/sequence/sequence-types';
+import { statesOf } from '../../picture/sequence/build-sequence';
+import type { Lifeline, Sequence } from '../../picture/sequence/sequence-types';
+import { isTrueBand } from './true-bands';
+import { isTrueLabel, numbersIn, wordsFor } from './true-labels';
+import { firstCommittedIn, isLeading, isTrueNote } from './true-notes';
 
-const numbersIn = (text: string) => (text.match(/\d+/g) ?? []).map(Number);
-
-/** Whether the text names exactly these entries of the log. */
-function namesEntries(text: string, log: Log, from: number, to: number): boolean {
-  if (text.includes(`#${from}–${to}`)) return true;
-  const named = [...text.matchAll(/#(\d+)([^#]*)/g)];
-  return (
-    named.length === to - from + 1 &&
-    named.every(([, index, rest], i) => {
-      const command = entryAt(log, from + i)?.command;
-      const value =
-        command?.type === 'client' ? formatOperation(command.operation) : command?.type === 'noop' ? 'no-op' : '';
-      return Number(index) === from + i && rest.includes(value);
-    })
-  );
-}
-
-function isTrueLabel(
-  label: string,
-  { packet }: Flight,
-  { after }: Transition,
-  request: Flight['packet'] | undefined,
-): boolean {
-  const [number] = numbersIn(label);
-  switch (packet.type) {
-    case 'ClientRequest':
-      return label.startsWith(formatOperation(packet.command.operation));
-    case 'ClientResponse': {
-      const { answer } = packet;
-      if (answer.type === 'redirect') return label.startsWith(answer.leader ? `try S${answer.leader}` : 'try another');
-      return label.includes(` = ${answer.value ?? '∅'}`) || label.startsWith(answer.ok ? 'ok' : 'failed');
-    }
-    case 'RequestVote':
-    case 'PreVote':
-      return label.startsWith(packet.type) && number === ('nextTerm' in packet ? packet.nextTerm : packet.term);
-    case 'AppendEntries': {
-      const last = packet.entries.at(-1);
-      return last ? namesEntries(label, last, packet.prevLogIndex + 1, last.index) : label.startsWith('heartbeat');
-    }
-    case 'RequestVoteResponse':
-    case 'PreVoteResponse':
-    case 'AppendEntriesResponse':
-      if ('success' in packet && packet.success && request?.type === 'AppendEntries')
-        return label.startsWith('ok') && number === (request.entries.length > 0 ? packet.matchIndex : undefined);
-      if ('success' in packet ? packet.success : packet.voteGranted) return /^(yes|ok)/.test(label);
-      if (!label.startsWith('no') || !after || !request || !('term' in request)) return label === 'no';
-      if (label.includes('voted for')) return after.votedFor === number && number !== packet.to;
-      if (label.includes('old term')) return request.term < packet.term;
-      if (label.includes('mismatch'))
-        return (
-          'prevLogTerm' in request &&
-          request.prevLogIndex === number &&
-          entryAt(after.log, number)?.term !== request.prevLogTerm
-        );
-      return (
-        !label.includes('behind') ||
-        ('lastLogTerm' in request && (request.lastLogTerm < after.log.term || request.lastLogIndex < after.log.index))
-      );
-    default:
-      return label.startsWith(packet.type) || packet.type.endsWith('Response');
-  }
-}
-
-function isTrueNote(
-  text: string,
-  { server, seq, before, after, kind, action }: Transition,
-  transitions: readonly Transition[],
-): boolean {
-  if (before === null || after === null) return text.startsWith('gives up');
-  const numbers = numbersIn(text);
-  const own = transitions.filter((transition) => transition.seq <= seq && transition.server === server);
-  // A server that forgets its term can reach the same term twice, and only the replies since then count.
-  const received = own.slice(
-    own.findLastIndex((transition) => transition.before?.currentTerm !== before.currentTerm) + 1,
-  );
-  /** How many voters, counting this server, have sent it a matching reply in its term. */
-  const backers = (matches: (packet: Flight['packet']) => boolean) =>
-    before.configuration.voters.filter(
-      (id) =>
-        id === server ||
-        received.some(
-          ({ flight }) =>
-            flight?.packet.from === id &&
-            'term' in flight.packet &&
-            flight.packet.term === before.currentTerm &&
-            matches(flight.packet),
-        ),
-    ).length;
-  const acks = () => backers((packet) => 'matchIndex' in packet && packet.matchIndex >= numbers[0]);
-  const all = before.configuration.voters.length;
-  if (/^got only.* votes/.test(text))
-    return (
-      before.role === 'candidate' &&
-      after.role !== 'leader' &&
-      numbers[1] === all &&
-      (!text.includes('term') || numbers.at(-1) === before.currentTerm) &&
-      numbers[0] === backers((packet) => packet.type === 'RequestVoteResponse' && packet.voteGranted)
-    );
-  if (text.startsWith('can’t commit')) return after.commitIndex < numbers[0] && text.includes(` ${acks()} of ${all} `);
-  if (text.includes('on a majority'))
-    return (
-      after.commitIndex < numbers[0] && acks() > all / 2 && entryAt(after.log, numbers[0])?.term === numbers.at(-1)
-    );
-  if (text.startsWith('commits')) return namesEntries(text, after.log, before.commitIndex + 1, after.commitIndex);
-  if (text.startsWith('deletes'))
-    return (
-      namesEntries(text, before.log, numbers[0], before.log.index) &&
-      (!text.includes('from term') || before.log.term === numbers.at(-1)) &&
-      entryAt(after.log, numbers[0]) !== entryAt(before.log, numbers[0])
-    );
-  if (text.startsWith('becomes')) return after.role === 'leader' && numbers[0] === after.currentTerm;
-  if (text.endsWith('steps down'))
-    return (
-      before.role === 'leader' && after.role !== 'leader' && (numbers[0] ?? before.currentTerm) === after.currentTerm
-    );
-  if (text === 'times out') return kind === 'electionTimeout' || action?.type === 'expireTimer';
-  if (text.includes('snapshot')) return (after.snapshot?.last.index ?? 0) >= numbers[0];
-  if (text.startsWith('appends')) return after.log.index === numbers[0];
-  return (text === 'crashes') === (after.status === 'crashed') || action?.type === 'wipe';
-}
-
-function isTrueBand(text: string, trace: Trace, time: number): boolean {
-  const {
-    hosts,
-    network: { groups, isolated, cuts },
-  } = clusterAt(trace, time);
-  const sides = /Partition: ([^.]*)/.exec(text)?.[1].split('|').map(numbersIn);
-  const cut = /Link cut: ([^.]*)/.exec(text)?.[1] ?? '';
-  return hosts.every(({ id: a }) =>
-    hosts.every(({ id: b }) => {
-      const isTogether = a === b || (groups[a - 1] === groups[b - 1] && !isolated[a - 1] && !isolated[b - 1]);
-      const isCut = cuts[directedLinkIndex(a, b)];
-      if (text.includes('heals')) return isTogether && !isCut;
-      if (!isCut && new RegExp(`S${a}[→–]S${b}|S${b}–S${a}`).test(cut)) return false;
-      return sides === undefined || isTogether === sides.some((side) => side.includes(a) && side.includes(b));
-    }),
-  );
-}
+const ROUTINE_FOLD = /^(?:heartbeats|repeated messages|heartbeats and retries)(?: \((?:some|all) lost\))?$/;
+const PART_OF_FOLD =
+  /^(?:S\d (?:commits|makes) [\d,]+ more \w+|S\d.* starts? [\d,]+ more ballots?|S\d.* times? out [\d,]+ more times?(?: in total)?(?: without winning an election)?|No result yet for .+|more messages)$/;
 
 /** Whether a fold's text mentions exactly those of its requests that have no result by its end. */
 function namesWaiting(text: string, folded: readonly Flight[], all: readonly Flight[], end: number): boolean {
   const waiting = new Map<string, string>();
   for (const { packet } of folded)
     if (packet.type === 'ClientRequest')
-      waiting.set(`${packet.from} ${packet.command.serial}`, formatOperation(packet.command.operation));
+      waiting.set(`${packet.from} ${packet.command.serial}`, wordsFor(packet.command.operation));
   for (const { packet, sentAt } of all)
     if (packet.type === 'ClientResponse' && packet.answer.type === 'done' && sentAt <= end)
       waiting.delete(`${packet.to} ${packet.serial}`);
@@ -158,18 +25,68 @@ function namesWaiting(text: string, folded: readonly Flight[], all: readonly Fli
   return named === `${waiting.size} requests` || named.replace(/,? and /, ', ') === [...waiting.values()].join(', ');
 }
 
-export function findFalseRows({ rows, until }: Sequence, trace: Trace): string[] {
+const lookOf = (life: Lifeline | null | undefined) =>
+  life?.status === 'up' ? `${life.role === 'leader' ? 'leader' : 'server'} in term ${life.currentTerm}` : 'down';
+
+/** A lifeline must look right wherever something happens on it, and at the end. */
+function findFalseLifelines(sequence: Sequence, transitions: readonly Transition[]): string[] {
+  const { rows, start, columns } = sequence;
+  const states = statesOf(sequence);
+  const errors: string[] = [];
+  const started = new Set<number>();
+  const finished = new Set<number>();
+  for (const [i, { events, fold, isOpen }] of rows.entries()) {
+    if (fold && !isOpen) for (const { transition } of fold.events) finished.add(transition.seq);
+    for (const event of events) {
+      const { seq, at, server, before } = transitions[event.transition.seq - 1];
+      if (server !== event.column) continue;
+      const above = (states[i - 1] ?? start).lifelines[server];
+      const isFirst = !started.has(seq) && !events.some((one) => one.column === server && one.transition.seq < seq);
+      // A fold stands for a period, so a row from that period may come before the changes that the fold hides.
+      const isInFold = rows
+        .slice(i)
+        .some(
+          (row) =>
+            !row.isOpen &&
+            row.fold?.kind === 'repeats' &&
+            row.fold.events.some((one) => one.column === server && one.transition.seq < seq),
+        );
+      if (isFirst && above && lookOf(above) !== lookOf(before) && !isInFold)
+        errors.push(`wrong lifeline at ${at}: S${server}`);
+      started.add(seq);
+      if (event.type !== 'note') continue;
+      if (event.kind === 'commit' && event.text.includes('#') && states[i].lifelines[server]?.role !== 'leader')
+        errors.push(`commit without a leader at ${at}`);
+      if (event.kind === 'defeat' && finished.has(seq)) errors.push(`tally below its fold at ${at}`);
+    }
+  }
+  for (const id of columns) {
+    const last = transitions.findLast(({ server, after }) => server === id && after)?.after;
+    const drawn = states.at(-1)?.lifelines[id];
+    if (last && drawn && lookOf(drawn) !== lookOf(last)) errors.push(`wrong lifeline at the end: S${id}`);
+  }
+  return errors;
+}
+
+export function findFalseRows(sequence: Sequence, trace: Trace): string[] {
+  const { rows, until } = sequence;
   const transitions = transitionsBetween(trace, -1, until) as readonly AnyTransition[] as readonly Transition[];
   const launched = transitions.flatMap(({ events }) =>
     events.flatMap((event) => (event.type === 'send' || event.type === 'duplicate' ? event.flight : [])),
   );
   const flights = new Map(launched.map((flight) => [flight.key, flight]));
-  const packets = new Map(launched.map(({ packet }) => [packet.id, packet]));
+  const first = clusterAt(trace, 0);
+  const { initial, firstIndex = 1 } = trace.run.config as Partial<RunConfig>;
+  const start = first.hosts.map((host, i) => ({
+    log: trace.kit.viewOf(host, first, 0).log,
+    commitIndex: firstIndex - 1 + (initial?.[i]?.committed ?? 0),
+  }));
+  const facts = { transitions, launched, start };
   const delivered = new Map(
     transitions.map((transition) => [transition.kind === 'deliver' && transition.flight?.key, transition]),
   );
   const isRaft = trace.kit.hasRoles;
-  const errors: string[] = [];
+  const errors = findFalseLifelines(sequence, transitions);
   const latest: number[] = [];
   const sent = new Set<number>();
   const shown = new Set<number>();
@@ -178,9 +95,15 @@ export function findFalseRows({ rows, until }: Sequence, trace: Trace): string[]
       events.flatMap((event) => (event.type === 'send' ? flights.get(event.arrow.key)!.packet.id : [])),
     ),
   );
+  const drawn = new Set(
+    rows.flatMap(({ events }) => events.flatMap((one) => (one.type === 'send' ? one.arrow.key : []))),
+  );
   const counted = { commits: 0, timeouts: 0 };
   for (const { events, band, fold, isOpen, stubs, from, to } of rows) {
-    if (band && !fold && !isTrueBand(band.text, trace, from)) errors.push(`false band at ${from}: ${band.text}`);
+    const isKnownFold = (text: string) =>
+      fold?.kind === 'routine' ? ROUTINE_FOLD.test(text) : text.split('. ').every((part) => PART_OF_FOLD.test(part));
+    if (band && band.kind !== 'caption' && !(fold ? isKnownFold(band.text) : isTrueBand(band.text, trace, from)))
+      errors.push(`false band at ${from}: ${band.text}`);
     if (band && fold?.kind === 'repeats' && !isOpen) {
       for (const { transition } of fold.events) shown.add(transition.seq);
       const folded = fold.events.flatMap((event) => (event.type === 'send' && flights.get(event.arrow.key)) || []);
@@ -199,10 +122,7 @@ export function findFalseRows({ rows, until }: Sequence, trace: Trace): string[]
       latest[event.column] = Math.max(transition.seq, latest[event.column] ?? 0);
       shown.add(transition.seq);
       if (event.type === 'note') {
-        check(
-          event.column === (transition.server ?? 0) && (!isRaft || isTrueNote(text, transition, transitions)),
-          'false note',
-        );
+        check(event.column === (transition.server ?? 0) && isTrueNote(text, transition, facts, trace), 'false note');
         const carriesEntry = ({ packet, sentAt }: Flight) =>
           packet.type === 'AppendEntries' &&
           packet.from === transition.server &&
@@ -211,13 +131,8 @@ export function findFalseRows({ rows, until }: Sequence, trace: Trace): string[]
           !unsent.has(packet.id) &&
           packet.entries.at(-1)?.index === numbersIn(text)[0];
         if (text.startsWith('can’t commit')) check(launched.some(carriesEntry), 'not replicated yet');
-        if (text.startsWith('starts ballot'))
-          check(
-            transition.after !== null && 'ballot' in transition.after && transition.after.ballot === numbersIn(text)[0],
-            'false note',
-          );
-        if (text.startsWith('commits'))
-          counted.commits += transition.after!.commitIndex - transition.before!.commitIndex;
+        if (isRaft && text.startsWith('commits'))
+          counted.commits += transition.after!.commitIndex - firstCommittedIn(transition, facts) + 1;
         if (text === 'times out' && transition.after?.role.endsWith('candidate')) counted.timeouts++;
         continue;
       }
@@ -234,11 +149,9 @@ export function findFalseRows({ rows, until }: Sequence, trace: Trace): string[]
         );
         check(event.arrow.to === (packet.type === 'ClientResponse' ? 0 : packet.to), 'wrong receiver');
         check(!loss || !delivered.has(key), 'not lost');
-        const request = 're' in packet ? packets.get(packet.re) : undefined;
-        check(
-          (!isRaft && /^(heartbeat|yes|no)/.test(text)) || isTrueLabel(text, flight, transition, request),
-          'false label',
-        );
+        const original = launched.find((one) => one.packet.id === packet.id)!.key;
+        check(sent.has(original) || !drawn.has(original), 'duplicate above its original');
+        check(isTrueLabel(text, flight, facts, isRaft), 'false label');
       } else {
         const isLost = transition.events.some((one) => one.type === 'lose' && one.flight.key === key);
         check(
@@ -248,12 +161,13 @@ export function findFalseRows({ rows, until }: Sequence, trace: Trace): string[]
       }
     }
   }
-  for (const { seq, at, before, after, kind, action, events } of transitions) {
+  for (const transition of transitions) {
+    const { seq, at, before, after, kind, action, events } = transition;
     if (before === null || after === null) continue;
     for (const field of ['status', 'role', 'currentTerm', 'votedFor', 'log'] as const)
       if (before[field] !== after[field] && !shown.has(seq)) errors.push(`hidden change at ${at}: ${field}`);
-    if (after.role === 'leader' || (before.role === 'leader' && before.currentTerm === after.currentTerm))
-      counted.commits -= Math.max(0, after.commitIndex - before.commitIndex);
+    if (isRaft && isLeading(transition) && after.commitIndex > before.commitIndex)
+      counted.commits -= after.commitIndex - firstCommittedIn(transition, facts) + 1;
     if (
       (kind === 'electionTimeout' || action?.type === 'expireTimer') &&
       (events.length > 0 || after.currentTerm > before.currentTerm) &&

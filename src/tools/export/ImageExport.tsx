@@ -5,6 +5,7 @@ import { PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
 import { type AppStore, useAppState, useAppStore } from '../../store';
 import { downloadRunFile } from '../../store/commands/download-run';
 import { Button, Icon } from '../../ui';
+import { downloadBlobWithSafeName } from '../../ui/download';
 import { fontFacesOfPage } from './page-styles';
 import { sharpPngOf, svgDataUrl } from './svg-file';
 
@@ -35,10 +36,12 @@ interface ImageExportProps {
   /** The preview is redrawn whenever this function changes. */
   readonly draw: (look: PageLook) => Drawing | Promise<Drawing>;
   readonly name?: string;
+  /** The file's whole name, for an image that isn't of the page's run. */
+  readonly fileName?: string;
 }
 
 /** The buttons that save an image, and its preview. */
-export function ImageExport({ draw, name }: ImageExportProps) {
+export function ImageExport({ draw, name, fileName }: ImageExportProps) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
   const theme = useAppState(({ settings }) => settings.theme);
@@ -60,15 +63,12 @@ export function ImageExport({ draw, name }: ImageExportProps) {
     store.pause();
     const fileOf = (drawing: Drawing) =>
       ending === 'png' ? sharpPngOf(drawing) : new Blob([drawing.svg], { type: 'image/svg+xml' });
-    saveFile(
-      store,
-      await lookOfPage()
-        .then(draw)
-        .then<Blob | null>(fileOf)
-        .catch(() => null),
-      ending,
-      name,
-    );
+    const blob = await lookOfPage()
+      .then(draw)
+      .then<Blob | null>(fileOf)
+      .catch(() => null);
+    if (blob !== null && fileName !== undefined) downloadBlobWithSafeName(blob, fileName, ending);
+    else saveFile(store, blob, ending, name);
   };
   return (
     <>

@@ -81,13 +81,16 @@ export function SequenceRows({ sequence, times, current, select, activate, showE
         {layout.rows.map(({ row, labels, top: y, bottom: end }, i) => {
           if (i !== current && (end < top || y > bottom)) return null;
           const hint = row.fold ? [row.isOpen ? texts.fold.collapse : texts.fold.expand] : [];
+          const more = texts.spoken.ended(
+            texts.sentences([texts.spoken.time(timeLabel(row, times[i], sequence)), ...hint]),
+          );
           return (
             // biome-ignore lint/a11y/useKeyWithClickEvents lint/a11y/useFocusableInteractive: the list has the focus.
             <div
               key={row.key}
               id={`${id}-${i}`}
               role="option"
-              aria-label={texts.parts([describeRow(row, sequence), timeLabel(row, times[i], sequence), ...hint])}
+              aria-label={`${describeRow(row, sequence)} ${more}`}
               aria-selected={i === current}
               aria-posinset={i + 1}
               aria-setsize={rows.length}

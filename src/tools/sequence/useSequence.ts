@@ -1,10 +1,10 @@
-import { useMemo, useSyncExternalStore } from 'react';
-import type { Microseconds } from '../../engine/sim';
+import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import type { AnyRun, Microseconds } from '../../engine/sim';
 import { SEQUENCE_TEXTS, useTexts } from '../../i18n';
 import { LOOKAHEAD, planSequence, sequenceAt } from '../../picture/sequence/build-sequence';
 import { rowTimes } from '../../picture/sequence/row-texts';
 import { SequenceReader } from '../../picture/sequence/sequence-reader';
-import type { Sequence, SequenceRow } from '../../picture/sequence/sequence-types';
+import type { Sequence, SequenceRow, SequenceStory } from '../../picture/sequence/sequence-types';
 import { raftGroupLetter } from '../../picture/stage/group-columns';
 import { violationsOf } from '../../steps/safety-status';
 import { useAppState, useAppStore } from '../../store';
@@ -22,6 +22,20 @@ function momentsOf({ rows }: Sequence): Float64Array {
     }
   }
   return Float64Array.from(moments).sort();
+}
+
+/** The captions of a run that was written as a scenario. Only such a run needs the scenario compiler. */
+function useStory(run: AnyRun): SequenceStory | undefined {
+  const [storyOf, setStoryOf] = useState<(run: AnyRun) => SequenceStory | undefined>();
+  const isWritten = run.text !== undefined;
+  useEffect(() => {
+    if (!isWritten) return;
+    import('../../figure/lesson-sequence').then(
+      ({ storyOfRun }) => setStoryOf(() => storyOfRun),
+      () => undefined,
+    );
+  }, [isWritten]);
+  return useMemo(() => storyOf?.(run), [storyOf, run]);
 }
 
 export type LiveSequence = ReturnType<typeof useSequence>;
@@ -52,7 +66,8 @@ export function useSequence() {
     ({ playback: { auto, rate } }) => LOOKAHEAD * (auto ? 1 : Math.ceil(4 * Math.min(rate, 2))),
   );
   const until = useAtTime(() => Math.min(trace.source.known, Math.ceil(seen() / stride) * stride));
-  const reader = useMemo(() => new SequenceReader(trace, texts, keyframe), [trace, texts, keyframe]);
+  const story = useStory(trace.run);
+  const reader = useMemo(() => new SequenceReader(trace, texts, keyframe, story), [trace, texts, keyframe, story]);
   const violationCount = useAtTime(() => violationsOf(trace).length);
   const planned = useMemo(() => {
     const violations = violationsOf(reader.trace).slice(0, violationCount);

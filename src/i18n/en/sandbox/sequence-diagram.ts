@@ -1,11 +1,26 @@
 /** The sequence diagram. A note sits on a server's line, so that server is the subject of its verb. */
-import { formatInstant, formatNumber } from '../../format-numbers';
+import type { LatencyShape } from '../../../engine/sim';
+import { formatDuration, formatInstant, formatNumber, formatPercent } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
+import { booleanOptionNames, type RuleName, ruleNames } from './option-names';
 
 const { list } = commonPhrases;
 
 const more = (count: number, one: string, many: string): string =>
   `${formatNumber(count)} more ${count === 1 ? one : many}`;
+
+const has = (servers: readonly string[]): string => `${list(servers)} ${servers.length === 1 ? 'has' : 'have'}`;
+
+const linksAre = (links: readonly string[]): string =>
+  links.length === 1 ? `The link ${links[0]} is` : `The links ${list(links)} are`;
+
+const on = (where: string): string => (where === '' ? '' : ` ${where}`);
+
+const SHAPES = {
+  uniform: 'are spread evenly',
+  triangular: 'are mostly near the middle of their range',
+  tail: 'have a long tail',
+};
 
 const VIOLATIONS: Readonly<Record<string, string>> = {
   electionSafety: 'two leaders were elected in the same term',
@@ -34,6 +49,21 @@ export const sequenceDiagramTexts = {
     stub: '○ arrives later',
     open: 'Open arrows may arrive out of order',
     index: '# log index',
+    hidden: (count: number): string => `${count} other ${count === 1 ? 'server' : 'servers'} not shown`,
+  },
+  /** What turns the diagram's labels into sentences for screen readers. */
+  spoken: {
+    client: 'the client',
+    /** A null subject is the client. */
+    does: (subject: string | null, action: string): string => `${subject ?? 'The client'} ${action}`,
+    ended: (text: string): string => (/[.!?。！？…]$/.test(text.replace(/[”"’)）]+$/, '')) ? text : `${text}.`),
+    time: (time: string): string => (/^\d/.test(time) ? `This is at ${time}` : `This happens ${time}`),
+    caption: (text: string): string => `Caption: ${text}`,
+    routine: (messages: string): string => `The servers send ${messages}`,
+    partition: (sides: readonly (readonly string[])[]): string =>
+      `A partition separates ${sides.map((names, i) => `${['', 'from '][i] ?? 'and from '}${list(names)}`).join(' ')}`,
+    cut: (links: readonly string[]): string => `${linksAre(links)} cut`,
+    repaired: (links: readonly string[]): string => `${linksAre(links)} repaired`,
   },
   message: {
     heartbeat: 'heartbeat',
@@ -47,9 +77,19 @@ export const sequenceDiagramTexts = {
     ok: 'ok',
     failed: 'failed',
     voted: (candidate: string): string => `voted for ${candidate}`,
-    staleLog: 'your log is behind',
-    oldTerm: 'old term',
-    mismatch: (index: number): string => `mismatch at #${index}`,
+    votedBefore: (candidate: string): string => `already voted for ${candidate}`,
+    laterLog: (mine: number, yours: number): string => `my log ends in term ${mine}, yours in term ${yours}`,
+    longerLog: (mine: number, yours: number): string =>
+      `my log ends at #${mine}, yours ${yours === 0 ? 'is empty' : `at #${yours}`}`,
+    oldTerm: (mine: number, yours: number): string => `my term is ${mine}, yours is ${yours}`,
+    isLeader: 'I’m the leader',
+    hasLeader: 'there may still be a leader',
+    missing: (index: number): string => `I don’t have #${index}`,
+    mismatch: (index: number, mine: number, yours: number): string => `my #${index} is from term ${mine}, not ${yours}`,
+    readIndex: (index: number): string => `read index ${index}`,
+    write: 'write',
+    retry: 'retry',
+    stale: (key: string, value: string): string => `stale: ${key} is already ${value}`,
     redirect: (leader: string | null): string => (leader === null ? 'try another server' : `try ${leader}`),
     from: (sender: string): string => `from ${sender}`,
     duplicate: 'duplicate',
@@ -64,6 +104,11 @@ export const sequenceDiagramTexts = {
   note: {
     crashes: 'crashes',
     restarts: 'restarts',
+    forgets: (lost: readonly string[], areSeveral: boolean): string =>
+      `restarts and has forgotten ${list(lost)}, which ${areSeveral ? 'weren’t' : 'wasn’t'} on disk`,
+    /** A null candidate is the server itself. */
+    voteFor: (candidate: string | null): string => `its vote for ${candidate ?? 'itself'}`,
+    clears: (vote: string): string => `clears ${vote}`,
     pauses: 'pauses',
     resumes: 'resumes',
     wiped: 'loses its disk',
@@ -77,15 +122,28 @@ export const sequenceDiagramTexts = {
     loses: (shares: readonly string[], isPreVote: boolean): string =>
       `got only ${list(shares)} ${isPreVote ? 'pre-votes' : 'votes'}`,
     inTerm: (result: string, term: number): string => `${result} in term ${term}`,
-    wins: (term: number | null): string => (term === null ? 'becomes the leader' : `becomes leader, term ${term}`),
+    wins: (term: number | null): string => (term === null ? 'becomes the leader' : `becomes leader in term ${term}`),
     stepsDown: (term: number | null): string => (term === null ? 'steps down' : `sees term ${term} and steps down`),
+    leaves: 'steps down, because it’s not in the new configuration',
+    losesQuorum: 'steps down, because it hasn’t heard from a majority',
+    ignoresVoteRequest: 'ignores the request, because there may still be a leader',
     appends: (entries: string): string => `appends ${entries}`,
     deletes: (entries: string, term: number | null): string =>
       `deletes ${entries}${term === null ? '' : ` from term ${term}`}`,
     commits: (entries: string): string => `commits ${entries}`,
     stuck: (entry: string, acks: number, all: number): string => `can’t commit ${entry} with ${acks} of ${all} acks`,
     heldBack: (entry: string, term: number): string =>
-      `${entry} is on a majority, but not committed, because it’s from term ${term}`,
+      `has ${entry} on a majority, but it’s from term ${term}, so it’s not committed`,
+    appliesOnce: (command: string, index: number, first: number): string =>
+      `applies ${command} only once, because #${index} is a retry of #${first}`,
+    appliesAgain: (command: string, index: number, first: number): string =>
+      `applies ${command} again, although #${index} is a retry of #${first}`,
+    learnsCommit: (index: number): string => `learns that #${index} is committed`,
+    confirmsRead: 'has heard from a majority, so it answers the read',
+    usesLease: 'has a lease, so it answers right away',
+    readAwaitsMajority: (wantsLease: boolean, count: number, all: number): string =>
+      `${wantsLease ? 'has no lease, so it ' : ''}needs a majority to answer the read, but reaches only ${count} of ${all} servers`,
+    readAwaitsTerm: (term: number): string => `can’t answer the read until it commits an entry from term ${term}`,
     decides: (values: string): string => `decides ${values}`,
     learns: (values: string): string => `learns ${values}`,
     commitsTransaction: 'commits',
@@ -100,14 +158,48 @@ export const sequenceDiagramTexts = {
     partitionEnds: 'The partition ends',
     cut: 'Link cut',
     repaired: 'Link repaired',
-    rules: 'The rules or options change',
+    rule: (rule: RuleName, isOn: boolean): string =>
+      `The rule “${ruleNames[rule]}” is turned ${isOn ? 'back on' : 'off'}`,
+    option: (option: keyof typeof booleanOptionNames, isOn: boolean): string =>
+      `The option “${booleanOptionNames[option]}” is turned ${isOn ? 'on' : 'off'}`,
+    batchMax: (count: number): string =>
+      `AppendEntries now carries at most ${count} ${count === 1 ? 'entry' : 'entries'}`,
+    snapshotEvery: (count: number): string =>
+      count === 0
+        ? 'Automatic snapshots are turned off'
+        : `Servers now take a snapshot after ${count === 1 ? 'every entry' : `every ${count} entries`}`,
+    priorities: (all: readonly (readonly [server: string, priority: number])[]): string =>
+      all.length === 0
+        ? 'All priorities are now equal'
+        : `The priorities are now ${list(all.map(([server, priority]) => `${priority} for ${server}`))}`,
     group: (letter: string): string => `Raft group ${letter}`,
     violation: (property: string): string => ['Safety violation', VIOLATIONS[property]].filter(Boolean).join(': '),
     added: (server: string): string => `${server} starts up`,
     leader: (server: string, term: number | null): string =>
       `${server} is the leader${term === null ? '' : ` in term ${term}`}`,
+    candidate: (server: string, term: number): string => `${server} is a candidate in term ${term}`,
+    /** Null means every server. */
+    lastEntry: (servers: readonly string[] | null, entry: string): string =>
+      `${has(servers ?? ['Every server'])} entries up to ${entry}`,
+    noEntries: (servers: readonly string[]): string => `${has(servers)} no entries`,
+    snapshot: (servers: readonly string[], last: string): string => `${has(servers)} a snapshot up to ${last}`,
     down: (server: string): string => `${server} is down`,
     paused: (server: string): string => `${server} is paused`,
+  },
+  /** `where` is empty for the whole network. */
+  traffic: {
+    link: (from: string, to: string, isBothWays: boolean): string =>
+      isBothWays ? `between ${from} and ${to}` : `from ${from} to ${to}`,
+    where: list,
+    latency: (where: string, min: number, max: number): string =>
+      `Messages${on(where)} take ${min === max ? '' : `${formatDuration(min)} to `}${formatDuration(max)}`,
+    shape: (where: string, shape: LatencyShape): string => `Delays${on(where)} ${SHAPES[shape]}`,
+    loss: (where: string, rate: number): string =>
+      `The network loses ${rate === 0 ? 'no' : `${formatPercent(rate)} of`} messages${on(where)}`,
+    duplication: (where: string, rate: number): string =>
+      `The network duplicates ${rate === 0 ? 'no' : `${formatPercent(rate)} of`} messages${on(where)}`,
+    held: (where: string): string => `Messages${on(where)} are held`,
+    released: (where: string): string => `Messages${on(where)} are released`,
   },
   fold: {
     heartbeats: 'heartbeats',
@@ -125,8 +217,8 @@ export const sequenceDiagramTexts = {
     waiting: (operations: readonly string[]): string => `No result yet for ${list(operations)}`,
     requests: (count: number): string => `${formatNumber(count)} requests`,
     unelected: (timeouts: string): string => `${timeouts} without winning an election`,
-    expand: 'press Enter to expand',
-    collapse: 'press Enter to collapse',
+    expand: 'Press Enter to expand',
+    collapse: 'Press Enter to collapse',
   },
   export: {
     open: 'Export',
@@ -135,6 +227,7 @@ export const sequenceDiagramTexts = {
     to: 'Last row',
     format: 'Format',
     image: 'Image',
+    narrow: 'Image for phones',
     mermaidHint: 'Paste this into Markdown on GitHub or any other site that supports Mermaid.',
     tooLong: 'This is more text than Mermaid accepts by default. Choose fewer rows.',
   },

@@ -1,8 +1,14 @@
 import type { sequenceDiagramTexts as en } from '../../en/sandbox/sequence-diagram';
-import { formatInstant, formatNumber } from '../../format-numbers';
+import { formatDuration, formatInstant, formatNumber, formatPercent } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
+import { booleanOptionNames, ruleNames } from './option-names';
 
 const { list } = commonPhrases;
+
+/** Sets a name off with a space wherever it begins or ends with a Latin letter or a digit. */
+const spaced = (name: string): string => name.replace(/^(?=[!-~])|(?<=[!-~])$/g, ' ');
+
+const SHAPES = { uniform: '均匀分布', triangular: '大多靠近范围的中点', tail: '呈长尾分布' };
 
 const VIOLATIONS: Readonly<Record<string, string>> = {
   electionSafety: '同一任期选出了两个领导者',
@@ -31,6 +37,19 @@ export const sequenceDiagramTexts: typeof en = {
     stub: '○ 稍后到达',
     open: '开口箭头的到达顺序可能与图中不同',
     index: '# 日志索引',
+    hidden: (count) => `另有 ${count} 个节点未画出`,
+  },
+  spoken: {
+    client: '客户端',
+    does: (subject, action) => (subject === null ? `客户端${action}` : `${subject} ${action}`),
+    ended: (text) => (/[.!?。！？…]$/.test(text.replace(/[”"’)）]+$/, '')) ? text : `${text}。`),
+    time: (time) => (/^\d/.test(time) ? `时间是 ${time}` : `时间${time}`),
+    caption: (text) => `说明：${text}`,
+    routine: (messages) => `节点之间传递${messages}`,
+    partition: (groups) =>
+      `网络分成 ${groups.length} 个分区：${groups.map((names) => `${list(names)} 一组`).join('，')}`,
+    cut: (links) => `${links.join('、')}的链路中断`,
+    repaired: (links) => `${links.join('、')}的链路恢复`,
   },
   message: {
     heartbeat: '心跳',
@@ -44,9 +63,18 @@ export const sequenceDiagramTexts: typeof en = {
     ok: '成功',
     failed: '失败',
     voted: (candidate) => `已投给 ${candidate}`,
-    staleLog: '你的日志落后',
-    oldTerm: '任期过时',
-    mismatch: (index) => `#${index} 不匹配`,
+    votedBefore: (candidate) => `此前已投给 ${candidate}`,
+    laterLog: (mine, yours) => `我的日志止于任期 ${mine}，你的止于任期 ${yours}`,
+    longerLog: (mine, yours) => `我的日志到 #${mine}，你的${yours === 0 ? '是空的' : `只到 #${yours}`}`,
+    oldTerm: (mine, yours) => `我的任期是 ${mine}，你的是 ${yours}`,
+    isLeader: '我就是领导者',
+    hasLeader: '领导者可能还在',
+    missing: (index) => `我没有 #${index}`,
+    mismatch: (index, mine, yours) => `我的 #${index} 来自任期 ${mine}，不是 ${yours}`,
+    readIndex: (index) => `读索引 ${index}`,
+    write: '写入',
+    retry: '重试',
+    stale: (key, value) => `旧值：${key} 已经是 ${value}`,
     redirect: (leader) => (leader === null ? '请找其他节点' : `请找 ${leader}`),
     from: (sender) => `来自 ${sender}`,
     duplicate: '重复',
@@ -54,13 +82,16 @@ export const sequenceDiagramTexts: typeof en = {
     earlier: '此前发出',
     stub: '稍后到达',
     inFlight: '传输中',
-    sends: (label, to) => `向 ${list(to)} 发送“${label}”`,
-    receives: (label, from) => `收到 ${from} 发来的“${label}”`,
-    misses: (label, from) => `未能收到 ${from} 发来的“${label}”`,
+    sends: (label, to) => `向${spaced(list(to))}发送“${label}”`,
+    receives: (label, from) => `收到${spaced(from)}发来的“${label}”`,
+    misses: (label, from) => `未能收到${spaced(from)}发来的“${label}”`,
   },
   note: {
     crashes: '宕机',
     restarts: '重启',
+    forgets: (lost) => `重启，忘记了没有写入磁盘的内容：${lost.join('、')}`,
+    voteFor: (candidate) => (candidate === null ? '投给自己的票' : `投给 ${candidate} 的票`),
+    clears: (vote) => `清除了${vote}`,
     pauses: '暂停',
     resumes: '恢复运行',
     wiped: '磁盘数据丢失',
@@ -71,14 +102,25 @@ export const sequenceDiagramTexts: typeof en = {
     votes: (candidate) => `投票给 ${candidate}`,
     share: (count, all) => `${count}/${all}`,
     loses: (shares, isPreVote) => `${isPreVote ? '预投票' : ''}得票不足：${list(shares)}`,
-    inTerm: (result, term) => `任期 ${term} ${result}`,
-    wins: (term) => (term === null ? '成为领导者' : `成为领导者，任期 ${term}`),
+    inTerm: (result, term) => `在任期 ${term} ${result}`,
+    wins: (term) => (term === null ? '成为领导者' : `成为任期 ${term} 的领导者`),
     stepsDown: (term) => (term === null ? '退位' : `发现任期 ${term}，退位`),
+    leaves: '不在新配置中，所以退位',
+    losesQuorum: '收不到多数节点的回复，所以退位',
+    ignoresVoteRequest: '忽略请求，因为领导者可能还在',
     appends: (entries) => `追加 ${entries}`,
     deletes: (entries, term) => `删除${term === null ? '' : `任期 ${term} 的`} ${entries}`,
     commits: (entries) => `提交 ${entries}`,
     stuck: (entry, acks, all) => `无法提交 ${entry}：${all} 个节点中只有 ${acks} 个确认`,
-    heldBack: (entry, term) => `${entry} 已复制到多数节点，但它来自任期 ${term}，所以还不能提交`,
+    heldBack: (entry, term) => `已把 ${entry} 复制到多数节点，但它来自任期 ${term}，所以还不能提交`,
+    appliesOnce: (command, index, first) => `只应用一次 ${command}，因为 #${index} 是 #${first} 的重试`,
+    appliesAgain: (command, index, first) => `再次应用 ${command}，尽管 #${index} 是 #${first} 的重试`,
+    learnsCommit: (index) => `得知 #${index} 已提交`,
+    confirmsRead: '已得到多数节点确认，所以回答读请求',
+    usesLease: '持有租约，所以直接回答',
+    readAwaitsMajority: (wantsLease, count, all) =>
+      `${wantsLease ? '没有租约，' : ''}要得到多数节点确认才能回答读请求，但 ${all} 个节点中只能联系到 ${count} 个`,
+    readAwaitsTerm: (term) => `要先提交任期 ${term} 的条目，才能回答读请求`,
     decides: (values) => `决定 ${values}`,
     learns: (values) => `得知 ${values}`,
     commitsTransaction: '提交',
@@ -93,13 +135,36 @@ export const sequenceDiagramTexts: typeof en = {
     partitionEnds: '分区结束',
     cut: '链路中断',
     repaired: '链路恢复',
-    rules: '规则或选项已更改',
+    rule: (rule, isOn) => `规则“${ruleNames[rule]}”已${isOn ? '重新开启' : '关闭'}`,
+    option: (option, isOn) => `选项“${booleanOptionNames[option]}”已${isOn ? '开启' : '关闭'}`,
+    batchMax: (count) => `每条 AppendEntries 最多携带 ${count} 个条目`,
+    snapshotEvery: (count) => (count === 0 ? '自动快照已关闭' : `每应用 ${count} 个条目就生成一次快照`),
+    priorities: (all) =>
+      all.length === 0
+        ? '所有节点的优先级相同'
+        : `优先级改为：${all.map(([server, priority]) => `${server} 是 ${priority}`).join('，')}`,
     group: (letter) => `Raft ${letter} 组`,
     violation: (property) => ['安全性被破坏', VIOLATIONS[property]].filter(Boolean).join('：'),
     added: (server) => `${server} 启动`,
     leader: (server, term) => `${server} 是${term === null ? '' : `任期 ${term} 的`}领导者`,
+    candidate: (server, term) => `${server} 是任期 ${term} 的候选人`,
+    lastEntry: (servers, entry) => `${servers === null ? '每个节点' : `${list(servers)} `}的最后一个条目是 ${entry}`,
+    noEntries: (servers) => `${list(servers)} 的日志为空`,
+    snapshot: (servers, last) => `${list(servers)} 有截至 ${last} 的快照`,
     down: (server) => `${server} 已宕机`,
     paused: (server) => `${server} 已暂停`,
+  },
+  traffic: {
+    link: (from, to, isBothWays) => (isBothWays ? `${from} 与 ${to} 之间` : `${from} 到 ${to} 方向`),
+    where: (links) => `${links.join('、')}的`,
+    latency: (where, min, max) =>
+      `${where}消息延迟为 ${min === max ? '' : `${formatDuration(min)} 到 `}${formatDuration(max)}`,
+    shape: (where, shape) => `${where}消息延迟${SHAPES[shape]}`,
+    loss: (where, rate) => (rate === 0 ? `${where}消息不再丢失` : `${where}消息有 ${formatPercent(rate)} 会丢失`),
+    duplication: (where, rate) =>
+      rate === 0 ? `${where}消息不再重复` : `${where}消息有 ${formatPercent(rate)} 会重复`,
+    held: (where) => `${where}消息被扣住`,
+    released: (where) => `${where}消息被放行`,
   },
   fold: {
     heartbeats: '心跳',
@@ -126,6 +191,7 @@ export const sequenceDiagramTexts: typeof en = {
     to: '结束行',
     format: '格式',
     image: '图片',
+    narrow: '手机版图片',
     mermaidHint: '把这段文本粘贴到 Markdown 中，GitHub 等支持 Mermaid 的网站就会把它显示成图。',
     tooLong: '文本超出了 Mermaid 默认的长度上限，请少选几行。',
   },

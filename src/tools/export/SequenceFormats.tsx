@@ -1,0 +1,45 @@
+import { useCallback, useState } from 'react';
+import { drawSequence, PHONE_WIDTH } from '../../figure/draw-sequence';
+import { MAX_MERMAID_LENGTH, mermaidText } from '../../picture/sequence/mermaid-text';
+import type { Sequence } from '../../picture/sequence/sequence-types';
+import { SegmentedControl } from '../../ui';
+import { CopyableText } from './CopyableText';
+import { ImageExport, type PageLook } from './ImageExport';
+
+interface SequenceFormatsProps {
+  readonly sequence: Sequence;
+  /** Names the rules that are off. */
+  readonly warning: string;
+  /** A lesson's title, which names its file. Without one, the file is named after the page's run. */
+  readonly title?: string;
+}
+
+/** Previews and saves a sequence diagram as an image, or shows it as Mermaid text. */
+export function SequenceFormats({ sequence, warning, title }: SequenceFormatsProps) {
+  const texts = sequence.texts.export;
+  const [format, setFormat] = useState('image');
+  const draw = useCallback(
+    (look: PageLook) =>
+      drawSequence(sequence, { ...look, title, width: format === 'narrow' ? PHONE_WIDTH : undefined }, warning),
+    [sequence, title, format, warning],
+  );
+  const formats = [
+    { value: 'image', label: texts.image },
+    { value: 'narrow', label: texts.narrow },
+    { value: 'mermaid', label: 'Mermaid' },
+  ];
+  const mermaid = format === 'mermaid' ? mermaidText(sequence, warning) : null;
+  return (
+    <>
+      <SegmentedControl label={texts.format} value={format} choices={formats} onChange={setFormat} />
+      {mermaid === null ? (
+        <ImageExport draw={draw} name="sequence" fileName={title} />
+      ) : (
+        <>
+          <p>{mermaid.length > MAX_MERMAID_LENGTH ? texts.tooLong : texts.mermaidHint}</p>
+          <CopyableText label="Mermaid" rows={11} text={`\`\`\`mermaid\n${mermaid}\`\`\`\n`} />
+        </>
+      )}
+    </>
+  );
+}
