@@ -52,3 +52,17 @@ test('the sequence diagram: a link, the keyboard, a fold, the exports, and a pho
   await expect(page.locator('.stage-svg')).toBeVisible();
   await expect(page).not.toHaveURL(/view=diagram/);
 });
+
+test('the editor downloads a scenario’s diagram from its first caption, also for phones', async ({ page }) => {
+  await page.goto('./#example');
+  await page.locator('.cm-content').fill('servers 3\nelect S1\n> Tea is served.\nwrite x←tea at S1');
+  await expect(page.getByText('Tea is served.')).toHaveCount(2);
+  await page.getByRole('button', { name: en.example.actions.download, exact: true }).click();
+  await page.getByRole('radio', { name: texts.export.narrow }).press('Space');
+  await expect(page.locator('.share-preview img')).toHaveJSProperty('naturalWidth', 360);
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'SVG' }).click();
+  const svg = readFileSync(await (await saved).path(), 'utf8');
+  expect(svg).toContain('>Tea is served.</text>');
+  expect(svg).not.toContain('RequestVote');
+});

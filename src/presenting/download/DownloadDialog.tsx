@@ -1,11 +1,18 @@
 /** The dialog that offers every download of a lecture or lesson, grouped by purpose. */
 import './download.css';
-import { DOWNLOAD_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
+import type { Lesson } from '../../engine/scenario-text';
+import { DOWNLOAD_TEXTS, PLAYBACK_TOOL_TEXTS, SEQUENCE_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
+import { lazyComponent } from '../../store/loading/lazy-component';
 import { handoutAddress, sheetAddress, slidesAddress } from '../../store/route';
 import { Button, Dialog, PanelBody } from '../../ui';
 import { loadDownloadPlans } from './load-download-plans';
 import { PostDownloads } from './PostDownloads';
 import { SlideDownloads } from './SlideDownloads';
+
+const SequenceDownloads = lazyComponent<{ readonly lesson: Lesson }>(async (language) => {
+  const texts = [SEQUENCE_TEXTS, PLAYBACK_TOOL_TEXTS].map((bundle) => bundle.load(language));
+  return (await Promise.all([import('./SequenceDownloads'), ...texts]))[0].SequenceDownloads;
+});
 
 interface DownloadDialogProps {
   /** The URL hash of the lecture. */
@@ -25,7 +32,7 @@ export function DownloadDialog({ address, stepId, hasOurNotes, isForPost, onClos
   const { data: plans, failed, retry } = useLocalizedResource(loadDownloadPlans, address);
   const title = plans?.lecture.title ? texts.titleOf(plans.lecture.title) : texts.title;
   return (
-    <Dialog title={title} closeLabel={app.close} onClose={onClose}>
+    <Dialog title={title} closeLabel={app.close} shape={plans?.lesson ? 'wide' : 'usual'} onClose={onClose}>
       <PanelBody label={title}>
         {plans === undefined ? (
           <div className="download">
@@ -56,6 +63,7 @@ export function DownloadDialog({ address, stepId, hasOurNotes, isForPost, onClos
             {plans.parts.length > 0 && <PostDownloads parts={plans.parts} stepId={stepId} />}
           </>
         )}
+        {plans?.lesson && <SequenceDownloads lesson={plans.lesson} />}
       </PanelBody>
     </Dialog>
   );

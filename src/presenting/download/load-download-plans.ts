@@ -1,4 +1,4 @@
-import { compileLesson } from '../../engine/scenario-text';
+import { compileLesson, type Lesson } from '../../engine/scenario-text';
 import { stepsOfFigure } from '../../figure/figure-content';
 import { type Language, loadTexts } from '../../i18n';
 import { importLinkCodec } from '../../store';
@@ -12,6 +12,8 @@ export interface DownloadPlans {
   readonly parts: readonly PostPart[];
   /** Whether the lecture is a built-in tour or chapter, whose notes aren't private. */
   readonly isOurs: boolean;
+  /** The lesson that an author wrote, if that's what the lecture is. */
+  readonly lesson: Lesson | null;
 }
 
 /** Rejects if the lecture does not exist, or cannot be loaded. */
@@ -21,22 +23,22 @@ export async function loadDownloadPlans(language: Language, address: string): Pr
   const loaded = place && (await loadLecturePlan(place, texts, links));
   if (place === null || loaded === null) throw new Error('There is no such lecture.');
   const { plan } = loaded;
-  const parts = postPartsOf(place.source.type === 'own' ? asFigure(plan) : plan);
-  return { lecture: plan, parts, isOurs: place.source.type === 'chapter' };
+  const text = place.source.type === 'own' ? plan.steps.find(({ run }) => run.text !== undefined)?.run.text : undefined;
+  const compiled = text === undefined ? null : compileLesson(text);
+  const lesson = compiled?.ok ? compiled.value : null;
+  const parts = postPartsOf(lesson === null ? plan : asFigure(plan, lesson));
+  return { lecture: plan, parts, isOurs: place.source.type === 'chapter', lesson };
 }
 
 /**
  * Applies the scenario's `figure` lines, which slides ignore, because an exported image or video stands in for a
  * figure.
  */
-function asFigure(plan: LecturePlan): LecturePlan {
-  const text = plan.steps.find(({ run }) => run.text !== undefined)?.run.text;
-  const lesson = text === undefined ? null : compileLesson(text);
-  if (!lesson?.ok) return plan;
-  const figure = stepsOfFigure(lesson.value);
+function asFigure(plan: LecturePlan, lesson: Lesson): LecturePlan {
+  const figure = stepsOfFigure(lesson);
   const steps = plan.steps.map((step) => {
     const { arrangement, without } = figure.find(({ id }) => id === step.origin?.stepId)?.picture ?? {};
     return arrangement === undefined ? step : { ...step, picture: { ...step.picture, arrangement, without } };
   });
-  return { title: lesson.value.title ?? '', steps };
+  return { title: lesson.title ?? '', steps };
 }

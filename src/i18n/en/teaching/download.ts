@@ -41,6 +41,7 @@ export const downloadTexts = {
   range: 'A range of steps',
   firstStep: 'First step',
   lastStep: 'Last step',
+  setup: 'The lines above the first caption',
   formats: { picture: 'Image', gif: 'GIF', video: 'Video' },
   postAbout: (seconds: number, isClip: boolean) =>
     `The GIF and video run for ${seconds} seconds, and the image shows ${isClip ? 'all the key steps' : 'the same steps'}. Use them on sites that don’t run scripts, like Medium or GitHub.`,

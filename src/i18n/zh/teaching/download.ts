@@ -41,6 +41,7 @@ export const downloadTexts: typeof english = {
   range: '自选范围',
   firstStep: '起始步骤',
   lastStep: '结束步骤',
+  setup: '第一条说明之前的各行',
   formats: { picture: '图片', gif: '动图', video: '视频' },
   postAbout: (seconds, isClip) =>
     `GIF 和视频时长 ${seconds} 秒，图片则列出${isClip ? '全部关键步骤' : '同样的步骤'}。适用于知乎、公众号等不能运行脚本的地方。`,
