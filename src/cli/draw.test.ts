@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createCanvas, loadImage } from '@napi-rs/canvas';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { serializeAnyRun } from '../engine/protocols/serialize-any-run';
+import { createRaftRun, defaultRunConfig } from '../engine/sim';
 import { main } from './raftarium';
 
 let folder = '';
@@ -67,4 +69,19 @@ test('draw makes a sequence diagram of a range of steps', async () => {
     2,
     expect.stringContaining('after'),
   ]);
+});
+
+test('draw reads a link or a saved run', async () => {
+  const save = (text: string) => writeFileSync(join(folder, 'a.raft'), text);
+  const { options } = defaultRunConfig();
+  const broken = createRaftRun(1, { ...defaultRunConfig(3), options: { ...options, off: ['voteTwice'] } });
+  save(serializeAnyRun({ ...broken, actions: [{ at: 1, action: { type: 'setOptions', options } }] }));
+  expect(await drawWith('--as', 'mermaid')).toEqual([0, expect.stringMatching(/Turned off in this run.*RequestVote/s)]);
+  expect((await drawWith('--as', 'mermaid', '--for', '10'))[1]).not.toContain('RequestVote');
+  expect(await drawWith()).toEqual([0, expect.stringMatching(/^<svg .*One vote per term/s)]);
+  expect(await drawWith('--step', '1')).toEqual([2, expect.stringContaining('--for')]);
+  save('https://example.com/#protocol=paxos&scenario=duel&t=100');
+  expect(await drawWith('--as', 'sequence')).toEqual([0, expect.stringContaining('starts ballot')]);
+  save('#run=AAAA');
+  expect(await drawWith()).toEqual([2, expect.stringMatching(/^draw: .*a\.raft: .*\n$/)]);
 });

@@ -1,28 +1,37 @@
-/** `raftarium draw FILE`: writes a scenario as SVG, PNG, or Mermaid text. */
+/** `raftarium draw FILE`: writes a scenario or a run as SVG, PNG, or Mermaid text. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileErrorMessage } from '../class-server/file-errors';
 import { requireOptional } from '../class-server/optional-package';
 import { type DrawOptions, draw, drawSequenceDiagram, drawSteps } from '../draw';
+import { isScenarioText } from '../engine/scenario-text';
+import { linkFragmentOf } from '../engine/share/parse-run-text';
 import { okResult } from '../engine/utils';
-import { parseCommandLine, printHelpIfAsked, printUsageError, readIntegerFlag, readTextFile } from './arguments';
+import { parseCommandLine, printHelpIfAsked, printUsageError, readIntegerFlag } from './arguments';
+import { drawRun, readRunToDraw } from './draw-run';
+import { readLinkOrFile } from './trace';
 
 const HELP = `
-Draws a scenario as SVG or PNG for a README, paper, or slide deck.
+Draws a scenario, a link, or a saved run as SVG or PNG for a README, paper, or slide deck.
 
   raftarium draw example.raft > example.svg
   raftarium draw example.raft --step each --out slide.svg    writes slide-0.svg, slide-1.svg, …
-  raftarium draw example.raft --as mermaid
+  raftarium draw example.raft --as sequence --from 1 > sequence.svg
+  raftarium draw "https://…#run=…&t=1044" --as mermaid
 
   --step N     draw step N, where 0 is the start (default: the last step)
   --step all   draw every step in one image, with captions
   --step each  write one file per step, all the same size
   --as KIND    cluster (default), sequence (a sequence diagram up to --step), or mermaid (that diagram as text)
-  --from N     start the sequence diagram at step N
+  --from N     start the sequence diagram at step N, where 1 leaves out the lines above the first caption
+  --for MS     draw a link or a saved run up to this time (default: the time in the link or the file's name)
   --out FILE   write to a file instead of standard output (for .png, first run: npm install @napi-rs/canvas)
   --theme T    auto (follows the viewer, and prints light), light, or dark (both without a background)
-  --width N    the maximum width in pixels (default: 680)
+  --width N    the maximum width in pixels (default: 680; use 360 for phones)
   --lang L     output language: en or zh
 `;
+
+/** Ten minutes of a busy cluster is already more than a picture can show. */
+const MAX_LENGTH_MS = 600_000;
 
 const TEXT = { type: 'string' } as const;
 
@@ -32,6 +41,7 @@ export async function main(argv: string[]): Promise<number> {
   const read = parseCommandLine(argv, {
     as: TEXT,
     from: TEXT,
+    for: TEXT,
     step: TEXT,
     out: TEXT,
     theme: TEXT,
@@ -64,31 +74,50 @@ export async function main(argv: string[]): Promise<number> {
   if (kind !== 'mermaid' && out !== undefined && !/\.(?:svg|png)$/i.test(out))
     return refuse('--out must name a file that ends in .svg or .png');
   if (step === 'each' && out === undefined) return refuse('--step each needs --out, such as --out slide.svg');
-  if (positionals.length !== 1) return refuse('specify one scenario file, or - for standard input');
+  if (positionals.length !== 1) return refuse('specify one link or file, or - for standard input');
   const [file] = positionals;
-  const input = file === '-' ? okResult(readFileSync(0, 'utf8')) : readTextFile(file);
+  const input =
+    file === '-'
+      ? okResult({ text: readFileSync(0, 'utf8'), name: 'standard input' })
+      : readLinkOrFile(file, 'the link');
   if (!input.ok) return refuse(input.error);
+  const length = readIntegerFlag(flags, 'for', 1, MAX_LENGTH_MS, 0);
+  if (!length.ok) return refuse(length.error);
 
   const options: DrawOptions = { theme, language, width: flags.width === undefined ? undefined : width.value };
+  const format = kind === 'mermaid' ? kind : 'svg';
+  const write = async (drawn: string) => {
+    if (out === undefined) process.stdout.write(drawn);
+    else await save(out, drawn);
+    return 0;
+  };
   try {
+    let { text } = input.value;
+    if (!isScenarioText(text) && (linkFragmentOf(text) !== null || /^\s*\{/.test(text))) {
+      const given = await readRunToDraw(input.value, length.value);
+      if (given.lesson === null) {
+        if (from !== undefined || step !== undefined)
+          return refuse('this run has no steps, so use --for MS instead of --step or --from');
+        return await write(await drawRun(given, { ...options, format: kind === 'cluster' ? kind : format }));
+      }
+      text = given.lesson;
+    } else if (length.value > 0)
+      return refuse('--for works only with a link or a saved run; for a scenario, use --step');
     if (step === 'each') {
-      for (const one of drawSteps(input.value, options))
+      for (const one of drawSteps(text, options))
         await save(`${out?.slice(0, -4)}-${one.step}${out?.slice(-4)}`, one.svg);
       return 0;
     }
     const [first, last] = [from, step].map((one) => (one === undefined ? one : Number(one)));
-    const format = kind === 'mermaid' ? kind : 'svg';
     const drawn =
       kind === 'cluster'
-        ? draw(input.value, { ...options, step: step === 'all' ? step : last })
-        : drawSequenceDiagram(input.value, { ...options, from: first, step: last, format });
-    if (out === undefined) process.stdout.write(drawn);
-    else await save(out, drawn);
-    return 0;
+        ? draw(text, { ...options, step: step === 'all' ? step : last })
+        : drawSequenceDiagram(text, { ...options, from: first, step: last, format });
+    return await write(drawn);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'MODULE_NOT_FOUND')
       return refuse('a PNG requires an extra package: npm install @napi-rs/canvas');
-    if (error instanceof RangeError) return refuse(`${file === '-' ? 'standard input' : file}: ${error.message}`);
+    if (error instanceof RangeError) return refuse(`${input.value.name}: ${error.message}`);
     if (error instanceof Error && 'syscall' in error) return refuse(fileErrorMessage(error, out, 'write'));
     throw error;
   }

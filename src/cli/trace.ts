@@ -71,7 +71,7 @@ export async function main(argv: string[]): Promise<number> {
 }
 
 /** User code from a link is untrusted, so it runs only in the browser's sandbox. */
-const USER_CODE_ERROR = 'this run uses custom code, which runs only in the browser; open the link there';
+export const USER_CODE_ERROR = 'this run uses custom code, which runs only in the browser; open the link there';
 
 interface ChosenRun {
   readonly run: AnyRun;

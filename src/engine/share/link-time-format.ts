@@ -18,6 +18,12 @@ export function parseLinkTime(text: string | null): Microseconds | null {
   return time <= RUN_LIMITS.time ? time : null;
 }
 
+/** The play head's time when a file was saved, which is part of its name. Null if the name doesn't have one. */
+export function timeInName(name: string | null): Microseconds | null {
+  const text = /\.(\d+(?:\.\d+)?)ms\b/.exec(name ?? '')?.[1];
+  return text === undefined ? null : parseLinkTime(text);
+}
+
 /** 1, 2 and 5 times the powers of ten up to ten seconds, in microseconds. */
 const UNITS: readonly number[] = [1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e7].flatMap((ten) => [ten, 2 * ten, 5 * ten]);
 

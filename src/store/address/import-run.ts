@@ -3,7 +3,7 @@
 import { loadDetectedProtocol } from '../../engine/protocols/load-detected-protocol';
 import { decodeAnyRun } from '../../engine/protocols/run-link';
 import { parseRunLinkError, type RunLinkError } from '../../engine/share/link-errors';
-import { parseLinkTime } from '../../engine/share/link-time-format';
+import { timeInName } from '../../engine/share/link-time-format';
 import { linkFragmentOf, runFromText } from '../../engine/share/parse-run-text';
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import type { InvalidLinkPart } from '../app-state';
@@ -50,12 +50,6 @@ export async function importRun(core: StoreInternals, text: string | null, name:
   if (found.climax != null) playIntoClimax(core, found.climax);
   showNotice(core, { type: 'opened', name });
   return true;
-}
-
-/** The play head's time when a file was saved, which is part of its name. Null if the name doesn't have one. */
-function timeInName(name: string | null): Microseconds | null {
-  const text = /\.(\d+(?:\.\d+)?)ms\b/.exec(name ?? '')?.[1];
-  return text === undefined ? null : parseLinkTime(text);
 }
 
 function find(core: StoreInternals, text: string): ImportedRun | ImportError {

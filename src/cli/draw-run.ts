@@ -1,0 +1,77 @@
+/** Draws a link or a saved run for `raftarium draw`. */
+import { type DrawOptions, SEQUENCE_TEXTS } from '../draw';
+import { findProtocolViolations } from '../engine/protocols/find-violations';
+import { loadAllProtocols } from '../engine/protocols/kit-registry';
+import { lessonOfRun } from '../engine/scenario-text';
+import { timeInName } from '../engine/share/link-time-format';
+import { linkFragmentOf } from '../engine/share/parse-run-text';
+import { type AnyRun, MILLISECOND, type Microseconds, type Run, runOfRaftGroup, SECOND } from '../engine/sim';
+import { rulesOffUntil } from '../engine/trace/rules-off';
+import { createTrace, extendTrace } from '../engine/trace/trace-operations';
+import { drawSequence } from '../figure/draw-sequence';
+import { drawStills } from '../figure/draw-stills';
+import { storyOfRun } from '../figure/lesson-sequence';
+import { dialogTexts as englishDialogs } from '../i18n/en/sandbox/dialogs';
+import { figureTextsIn } from '../i18n/figure-texts';
+import { dialogTexts as chineseDialogs } from '../i18n/zh/sandbox/dialogs';
+import { planSequence, sequenceAt } from '../picture/sequence/build-sequence';
+import { mermaidText } from '../picture/sequence/mermaid-text';
+import { SequenceReader } from '../picture/sequence/sequence-reader';
+import { raftGroupLetter } from '../picture/stage/group-columns';
+import { latestViolationOf } from '../steps/safety-status';
+import { pictureOfRun } from '../steps/step-stage';
+import { runInText, USER_CODE_ERROR } from './trace';
+
+interface RunToDraw {
+  readonly run: AnyRun;
+  readonly time: Microseconds;
+  /** The letter of the Raft group, if the run has several. */
+  readonly group?: string;
+  /** The scenario that the run was compiled from, if no time was asked for. It's drawn by its steps instead. */
+  readonly lesson: string | null;
+}
+
+/**
+ * Without a time, a run is drawn until a second after its last action. Throws a RangeError if the text isn't a run.
+ *
+ * @param lengthMs 0 to use the time in the link or the file's name
+ */
+export async function readRunToDraw(
+  { text, name }: { readonly text: string; readonly name: string },
+  lengthMs: number,
+): Promise<RunToDraw> {
+  await loadAllProtocols();
+  const link = new URLSearchParams(linkFragmentOf(text) ?? '');
+  if (link.get('protocol') === 'own') throw new RangeError(USER_CODE_ERROR);
+  const read = runInText(text);
+  if (!read.ok) throw new RangeError(read.error);
+  const { run } = read.value;
+  if (run.protocol === 'own') throw new RangeError(USER_CODE_ERROR);
+  const asked = lengthMs * MILLISECOND || read.value.time || timeInName(name);
+  const time = asked || (run.actions.at(-1)?.at ?? 0) + SECOND;
+  const lesson = asked ? null : (lessonOfRun(run)?.text ?? null);
+  const { groups = 1 } = run.config;
+  if (groups === 1) return { run, time, lesson };
+  const group = Number(link.get('g') ?? 1);
+  if (!Number.isInteger(group) || group < 1 || group > groups) throw new RangeError(`g must be from 1 to ${groups}`);
+  return { run: runOfRaftGroup(run as Run, group), time, lesson, group: raftGroupLetter(group) };
+}
+
+export async function drawRun(
+  { run, time, group }: RunToDraw,
+  { format, language = 'en', theme = 'auto', width }: DrawOptions & { readonly format: 'cluster' | 'svg' | 'mermaid' },
+): Promise<string> {
+  const trace = createTrace(run);
+  extendTrace(trace, time);
+  const violations = await findProtocolViolations(run, time);
+  const { rulesOff, switches } = language === 'zh' ? chineseDialogs : englishDialogs;
+  const off = rulesOffUntil(run, time).map((id) => switches[id]?.name ?? id);
+  const warning = off.length === 0 ? '' : rulesOff(off);
+  if (format === 'cluster') {
+    const still = { trace, time, view: pictureOfRun(run), broken: latestViolationOf(violations, time), warning };
+    return drawStills([still], { texts: figureTextsIn(language).stage, theme, width }).svg;
+  }
+  const reader = new SequenceReader(trace, SEQUENCE_TEXTS[language], undefined, storyOfRun(run));
+  const sequence = sequenceAt({ ...planSequence(reader, time, undefined, violations), group }, time);
+  return format === 'mermaid' ? mermaidText(sequence, warning) : drawSequence(sequence, { theme, width }, warning).svg;
+}
