@@ -74,7 +74,7 @@ const proof: TourSection = {
   tour: 'tour-2',
   parts: ['completeness'],
   slides:
-    'completeness late-copy first-without assumption overlap early-vote+voter other-leader+still-has fails winner later-terms passed-on no-first through-later leader-completeness',
+    'completeness late-copy first-without assumption overlap early-vote+voter still-has fails winner later-terms passed-on no-first through-later leader-completeness',
   notes: 'assumption voter',
 };
 const disk: TourSection = {

@@ -61,9 +61,9 @@ function Picture({ step, still, width = WIDTH, ...given }: PrintedStepPicturePro
   const broken = step.showsFaults && step.voice ? violationAt(still.trace, still.time) : null;
   const note = step.showsFaults && ruleOffNoteOf(step, stage);
   const scale = Math.min(1, width / LEAST_WIDTH, still.view.arrangement === 'roles' ? height / ROLES_HEIGHT : 1);
-  // The proof's list makes the picture taller, so a picture with a fixed height leaves it out.
+  // A picture with a given height, such as a handout's, is too small for the proof's list.
   if (step.proof && given.height === undefined) {
-    const size = { width: width / scale, height: height / scale };
+    const size = { width: width / scale, height: height / scale - PROOF_HEIGHT };
     return (
       <div className="handout__picture" aria-hidden="true" inert>
         <div style={{ ...size, height: size.height + PROOF_HEIGHT, zoom: scale }}>

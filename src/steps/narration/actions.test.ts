@@ -120,8 +120,8 @@ test.each([700, 720, 740])('after a heal at %i ms, a lost write is narrated at o
   const view = { arrangement: 'ring', isNarrated: true, deletedAt: playing.decidedAt } as const;
   const texts = loadAllTextsSync('en').stage;
   const { marks } = stagePicture({ trace, time, view }, null, { size: { width: 390, height: 424 }, texts });
-  expect(marks.filter((mark) => mark.type === 'entry' && mark.look === 'deleted' && mark.label === 'x←3')).toHaveLength(
-    2,
-  );
+  const lost = marks.flatMap((mark) => (mark.type === 'entry' && mark.look === 'deleted' ? mark.label : []));
+  // One copy has no room under its own index, so it goes after the log and names that index.
+  expect(lost.sort()).toEqual(['entry 2: x←3', 'x←3']);
   expect(marks).toContainEqual(expect.objectContaining({ text: texts.verdicts.changes.stepsDown }));
 });
