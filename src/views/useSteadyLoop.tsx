@@ -1,10 +1,12 @@
 /** Keeps a steady state moving while the reader reads. Only the picture loops, so the page's time stays at the step. */
 import { useEffect, useState } from 'react';
 import type { Microseconds, Run } from '../engine/sim';
-import { useTexts } from '../i18n';
 import type { Step } from '../steps/step';
 import { useAppStore } from '../store';
-import { Icon, IconButton } from '../ui';
+import { lazyComponent } from '../store/loading/lazy-component';
+
+// An embed starts without the texts that the button needs.
+const LoopButton = lazyComponent(async () => (await import('./LoopButton')).LoopButton);
 
 /** How long one heartbeat interval takes, in real milliseconds. */
 const ROUND_MS = 2600;
@@ -16,7 +18,6 @@ export const timeInLoop = ({ time, run }: Step, rounds: number): Microseconds =>
 /** @param step the step to loop, if the picture is at rest on one */
 export function useSteadyLoop(step: Step | undefined) {
   const { animate } = useAppStore();
-  const { hero } = useTexts().pages;
   const [rounds, setRounds] = useState(0);
   const [isPaused, setPaused] = useState(false);
   if (step === undefined && rounds > 0) setRounds(0);
@@ -29,14 +30,6 @@ export function useSteadyLoop(step: Step | undefined) {
     });
   }, [animate, isRunning]);
   if (step === undefined) return undefined;
-  const button = (
-    <IconButton
-      className="stage-loop"
-      tip="end"
-      label={isPaused ? hero.play : hero.pause}
-      icon={<Icon name={isPaused ? 'play' : 'pause'} />}
-      onClick={() => setPaused(!isPaused)}
-    />
-  );
+  const button = <LoopButton isPaused={isPaused} onClick={() => setPaused(!isPaused)} />;
   return { time: timeInLoop(step, rounds), button };
 }
