@@ -34,8 +34,9 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
   const state = stageServerStateOf(server, currentLeader(frame.servers), frame);
   const { x, y, r = layout.r, isMoving } = layout.seats[id - 1];
   // In other protocols, a pre-candidate is a server that must wait for others, such as one in doubt or recovering.
+  const hasLeft = state.membership === 'removed' && server.membership === 'spare' && role === 'follower';
   const isOutsider = scene.kit.hasRoles
-    ? state.membership === 'learner' || state.membership === 'spare'
+    ? state.membership === 'learner' || state.membership === 'spare' || hasLeft
     : role === 'precandidate';
   const [held] = scene.hasOneValue && status !== 'crashed' ? server.values : [];
   const termText = scene.shows('terms') ? texts.chip(term) : '';
