@@ -88,7 +88,7 @@ function expectedText(expected: Exclude<ExpectedFieldValue, { type: 'smaller' }>
     case 'list':
       return 'a list';
     case 'text':
-      return 'a text';
+      return 'a string';
     case 'boolean':
       return 'true or false';
     case 'object':

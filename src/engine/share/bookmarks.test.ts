@@ -83,7 +83,7 @@ describe('invalid bookmarks', () => {
     expect(wrong([good])).toBe('opens');
     expect(wrong([good, { ...good, at: -1 }])).toBe('bookmark 2: at must be between 0 and 1000000000000');
     expect(wrong([{ ...good, name: 'x'.repeat(81) }])).toBe('bookmark 1: name must have at most 80 characters');
-    expect(wrong([{ ...good, notes: 5 }])).toBe('bookmark 1: notes must be a text');
+    expect(wrong([{ ...good, notes: 5 }])).toBe('bookmark 1: notes must be a string, not 5');
     expect(wrong([])).toBe('bookmarks must not be empty where they are given');
     expect(wrong(new Array(201).fill(good))).toBe('bookmarks must have at most 200 items');
     expect(wrong([{ ...good, html: '' }])).toBe('bookmark 1: "html" is not known here');

@@ -104,7 +104,7 @@ describe('a bad file', () => {
     expect(faultOf({ format: 'raft-trace' })).toBe('notALecture');
     expect(faultOf({ version: 5 })).toBe('newer');
     expect(faultOf({ version: 0 })).toBe('invalid: version must be one of 1, 2, 3, 4, not 0');
-    expect(faultOf({ name: 5 })).toBe('invalid: name must be a text');
+    expect(faultOf({ name: 5 })).toBe('invalid: name must be a string, not 5');
     expect(faultOf({ steps: 'none' })).toBe('invalid: steps must be a list');
     expect(faultOf({ title: 'x' })).toBe('invalid: "title" is not known here');
     expect(stepFault({ minutes: -1 })).toBe('invalid: step 2: minutes must be between 0 and 600');

@@ -8,6 +8,7 @@ import type { Microseconds } from '../sim';
 import { parseJson } from '../utils';
 import { compressText, decompressText } from './compress-text';
 import { forAudience } from './for-audience';
+import { describeJsonError } from './json-error-position';
 import { parseRunLinkError } from './link-errors';
 import { RUN_LIMITS } from './run-limits';
 import { jsonErrorOf } from './text-damage';
@@ -107,7 +108,7 @@ export const LECTURE_LIMITS = {
   scenario: RUN_LIMITS.scenario + 5000,
 } as const;
 
-/** What's wrong with a file or link. For `invalid`, `detail` names the field. */
+/** What's wrong with a file or link. For `invalid`, `detail` names the field, and for `notJson`, the position. */
 export interface LectureFileError {
   readonly code: ReturnType<typeof jsonErrorOf> | 'notALecture' | 'newer' | 'damaged' | 'tooLong' | 'invalid';
   readonly detail: string;
@@ -135,7 +136,10 @@ export function lectureFromJson(json: string): LectureReading {
   if (json.length > RUN_LIMITS.json) return fault('tooLong');
   // Trimming also removes a byte order mark.
   const value = parseJson(json.trim());
-  if (value === undefined) return fault(jsonErrorOf(json));
+  if (value === undefined) {
+    const code = jsonErrorOf(json);
+    return fault(code, code === 'notJson' ? describeJsonError(json) : '');
+  }
   if (!isObject(value) || value.format !== LECTURE_FORMAT) return fault('notALecture');
   if (typeof value.version === 'number' && value.version > VERSION) return fault('newer');
   const problem = file(value, ROOT_FIELD_NAME);

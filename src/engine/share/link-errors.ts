@@ -30,6 +30,8 @@ export function runLinkErrorMessage(code: keyof typeof SENTENCES): string {
 
 /** Finds the code of an error from this folder, so that it can be translated. */
 export function parseRunLinkError(error: string): RunLinkError {
-  const found = (Object.keys(SENTENCES) as (keyof typeof SENTENCES)[]).find((code) => SENTENCES[code] === error);
+  const found = (Object.keys(SENTENCES) as (keyof typeof SENTENCES)[]).find((code) =>
+    error.startsWith(SENTENCES[code]),
+  );
   return { code: found ?? 'invalid', detail: error };
 }

@@ -2,6 +2,7 @@
 
 import type { Run } from '../sim';
 import { errorResult, parseJson, type Result } from '../utils';
+import { describeJsonError } from './json-error-position';
 import { runLinkErrorMessage } from './link-errors';
 import { LINK_V1_BASE_CONFIG } from './link-format-v1';
 import { RUN_LIMITS } from './run-limits';
@@ -41,7 +42,11 @@ export function runFromJson(text: string): Result<Run> {
   if (text.length > RUN_LIMITS.json) return errorResult(runLinkErrorMessage('tooLong'));
   // Trimming also removes a byte order mark.
   const value = parseJson(text.trim());
-  if (value === undefined) return errorResult(runLinkErrorMessage(jsonErrorOf(text)));
+  if (value === undefined) {
+    const code = jsonErrorOf(text);
+    const where = code === 'notJson' ? ` Check ${describeJsonError(text)}.` : '';
+    return errorResult(runLinkErrorMessage(code) + where);
+  }
   if (!isObject(value) || value.version === undefined) return validateRunWithBookmarks(complete(value));
   const problem = oneOfValidator(Object.values(VERSIONS))(value.version, 'version');
   if (problem === null) return validateRunWithBookmarks(complete({ ...value, version: 1 }));

@@ -27,7 +27,7 @@ export const booleanValidator: Validator = (value, name) =>
 export const textValidator =
   (most: number): Validator =>
   (value, name) => {
-    if (typeof value !== 'string') return `${name} must be a text`;
+    if (typeof value !== 'string') return `${name} must be a string, not ${quote(value)}`;
     return value.length <= most ? null : `${name} must have at most ${most} characters`;
   };
 

@@ -93,7 +93,8 @@ const RUN_FAULTS = {
   notALink: (_detail: string): string => 'it contains invalid characters',
   damaged: (_detail: string): string => 'it’s incomplete or corrupted',
   newer: (_detail: string): string => 'it was made by a newer version of Raftarium',
-  notJson: (_detail: string): string => 'it isn’t valid JSON',
+  notJson: (detail: string): string =>
+    `it isn’t valid JSON${/ line \d+, column \d+/.exec(detail)?.[0].replace(' ', ' at ') ?? ''}`,
   comment: (_detail: string): string => 'it has a comment, which JSON doesn’t allow',
   tooDeep: (_detail: string): string => `its JSON is nested more than ${MAX_JSON_DEPTH} levels deep`,
   colorCodes: (_detail: string): string => 'it contains terminal color codes, so save it again with colors turned off',

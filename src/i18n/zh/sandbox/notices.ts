@@ -76,7 +76,8 @@ const RUN_FAULTS = {
   notALink: () => '其中含有运行记录不会使用的字符',
   damaged: () => '内容已损坏，其中一部分缺失或被改动',
   newer: () => '它来自更高版本的 Raftarium',
-  notJson: () => '它不是 JSON 格式',
+  notJson: (detail: string) =>
+    `它不是有效的 JSON${/line \d+, column \d+/.exec(detail)?.[0].replace(/\D+(\d+)\D+(\d+)/, '（第 $1 行第 $2 列）') ?? ''}`,
   comment: () => '其中有注释，而 JSON 不允许注释',
   tooDeep: () => `其中的 JSON 嵌套超过了 ${MAX_JSON_DEPTH} 层`,
   colorCodes: () => '其中含有终端的颜色代码，请关闭彩色输出后重新保存',
