@@ -1,13 +1,16 @@
 /** Common words that the search ignores in both queries and documents. */
 
 const STOP_WORDS = new Set(
-  'a an the is are was were be been do does did i my me we our you it its in on of to and or for with what why how when which who can could should would will must that this these there if not no from at by as but so then has have had get gets got happen happens raft work works need needs mean means about really just actually ok okay any anything someone something else than them they their whether into through whenever become becomes became give gives cannot cant dont doesnt'.split(
+  'a an the is are was were be been do does did i my me we our you it its in on of to and or for with what why how when which who can could should would will must that this these there if not no from at by as but so then has have had get gets got happen happens raft work works need needs mean means about really just actually ok okay any anything someone something else than them they their whether into through whenever become becomes became give gives cannot'.split(
     ' ',
   ),
 );
 
 const COMMON_HAN =
   /有什么用|是?[干做]什么的?|是什么意思|会怎么?样|为什么|是什么|什么|怎么办|怎么|怎样|如何|是否|会不会|能不能|哪些|可以/g;
+
+/** "Isn't" means "is not", with or without its apostrophe. */
+const NEGATED_VERB = /\b(?:(is|are|was|were|do|does|did|has|have|had|could|should|would|must|need)|ca|wo)n[’']?t\b/gi;
 
 const HAN = /\p{Script=Han}+/gu;
 
@@ -77,6 +80,7 @@ const HAN_SYNONYM = new RegExp([...OWN_WORD.keys()].filter((word) => /\p{Script=
 export function wordsOf(text: string): string[] {
   const plain = text
     .normalize('NFKC')
+    .replace(NEGATED_VERB, ' $1 not ')
     .replace(/[’']/g, '')
     .replace(COMMON_HAN, ' ')
     .replace(/\btim(?:e[sd]?|ing) out\b/gi, 'timeout');

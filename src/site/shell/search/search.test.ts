@@ -289,3 +289,15 @@ test.each([
   expect(results).not.toEqual([]);
   for (const { text } of results) expect(text).toContain(rules.breaks(''));
 });
+
+test.each([
+  ['what if the leader is not in the new configuration', 'what if the leader isn’t in the new configuration'],
+  ['the write has not committed', 'the write hasnt committed'],
+  ['a follower will not vote', "a follower won't vote"],
+])('“%s” finds the same as its contraction', (whole, contracted) => {
+  expect(indexes.en.find(contracted)).toEqual(indexes.en.find(whole));
+});
+
+test('the question about a leader that leaves is found in the words of someone who asks it', () => {
+  expect(first('en', 'what if the leader is not in the new configuration')).toBe('question:leader-leaves');
+});
