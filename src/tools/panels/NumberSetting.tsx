@@ -43,25 +43,30 @@ interface DurationRange {
 interface RangeSettingProps {
   readonly labels: readonly [min: string, max: string];
   readonly value: DurationRange;
+  /** In milliseconds, the lowest value, and also how far apart the two must be. */
+  readonly margin?: number;
   readonly onChange: (value: DurationRange) => void;
 }
 
 /** A shortest and a longest duration. Moving one past the other moves both, so they can be typed in either order. */
-export function RangeSetting({ labels, value: { min, max }, onChange }: RangeSettingProps) {
-  const field = { unit: 'ms', range: MILLISECONDS_INPUT_RANGE };
+export function RangeSetting({ labels, value: { min, max }, margin = 0, onChange }: RangeSettingProps) {
+  const range = MILLISECONDS_INPUT_RANGE;
+  const gap = margin * range.factor;
   return (
     <>
       <NumberSetting
-        {...field}
+        unit="ms"
+        range={{ ...range, min: margin, max: range.max - margin }}
         label={labels[0]}
         value={min}
-        onChange={(to) => onChange({ min: to, max: Math.max(to, max) })}
+        onChange={(to) => onChange({ min: to, max: Math.max(to + gap, max) })}
       />
       <NumberSetting
-        {...field}
+        unit="ms"
+        range={{ ...range, min: 2 * margin }}
         label={labels[1]}
         value={max}
-        onChange={(to) => onChange({ min: Math.min(to, min), max: to })}
+        onChange={(to) => onChange({ min: Math.min(to - gap, min), max: to })}
       />
     </>
   );

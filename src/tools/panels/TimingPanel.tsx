@@ -146,20 +146,23 @@ export function TimingPanel() {
               onChange={(to) => change({ [name]: to })}
             />
           ))}
-          {hasTimers &&
-            (['electionMin', 'electionMax', 'heartbeat'] as const).map((name) => (
-              <NumberSetting
-                key={name}
-                label={texts.timing[name]}
-                unit="ms"
-                value={timing[name]}
-                range={{
-                  ...MILLISECONDS_INPUT_RANGE,
-                  min: name === 'electionMax' ? timing.electionMin / MILLISECOND + 1 : 1,
-                }}
-                onChange={(to) => setTiming({ [name]: to })}
+          {hasTimers && (
+            <>
+              <RangeSetting
+                labels={[texts.timing.electionMin, texts.timing.electionMax]}
+                value={{ min: timing.electionMin, max: timing.electionMax }}
+                margin={1}
+                onChange={({ min, max }) => setTiming({ electionMin: min, electionMax: max })}
               />
-            ))}
+              <NumberSetting
+                label={texts.timing.heartbeat}
+                unit="ms"
+                value={timing.heartbeat}
+                range={{ ...MILLISECONDS_INPUT_RANGE, min: 1 }}
+                onChange={(heartbeat) => setTiming({ heartbeat })}
+              />
+            </>
+          )}
         </div>
         <SelectField
           label={network.shape}
