@@ -44,9 +44,16 @@ export function answersInQuiz(
 ): SavedAnswers {
   return Object.fromEntries(
     questions.flatMap(({ id, variant }) => {
-      const { right = false, confidence = 'fair', times: total = 0 } = answerTo({ id, variant }, saved) ?? {};
+      const { right = false, inQuiz, confidence = 'fair', times: total = 0 } = answerTo({ id, variant }, saved) ?? {};
       const times = Math.max(total - (timesBefore[id] ?? 0), id in results ? 1 : 0);
-      return times === 0 ? [] : [[`${id}.${variant}`, { right: results[id] ?? right, confidence, times }]];
+      return times === 0
+        ? []
+        : [
+            [
+              `${id}.${variant}`,
+              { right: results[id] ?? (typeof inQuiz === 'boolean' ? inQuiz : right), confidence, times },
+            ],
+          ];
     }),
   );
 }

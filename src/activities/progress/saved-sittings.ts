@@ -44,12 +44,17 @@ export const sittingsInProgress = () => all().filter((one) => isFromToday(one) &
 /** After this, a link to the same page starts over. Back and a reload still show the result for the rest of the day. */
 export const finishSitting = (sitting: Sitting): void => sitting.set('isFinished', true);
 
-/** Resumes the sitting that this history entry showed, or else one that's in progress, or else starts a new one. */
-export function openSitting(name: string, visit: string): SavedSitting {
+/**
+ * Resumes the sitting that this history entry showed, or else one that's in progress, or else starts a new one.
+ *
+ * @param isReturning whether the reader is back from a detour, in which case a finished sitting is resumed too
+ */
+export function openSitting(name: string, visit: string, isReturning = false): SavedSitting {
+  const resumable = isReturning ? all().filter(isFromToday) : sittingsInProgress();
   const found =
     all().findLast(
       (one) => one.name === name && one.visits.includes(visit) && (isFromToday(one) || !one.values.isFinished),
-    ) ?? sittingsInProgress().findLast((one) => one.name === name);
+    ) ?? resumable.findLast((one) => one.name === name);
   const visits = [...new Set(found?.visits).add(visit)];
   const save = (values: SittingValues) => {
     const others = all().filter((one) => one.name !== name || one.visits[0] !== visits[0]);

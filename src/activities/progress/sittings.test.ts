@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { SavedAnswers } from '../../content/challenges/challenge-progress';
+import { progressWithQuizResult, type SavedAnswers } from '../../content/challenges/challenge-progress';
 import { nextToReview, retryOf, selfTest } from '../../content/challenges/self-test';
 import { parseWorksheet, serializeWorksheet } from '../../content/challenges/worksheet-items';
 import { puzzleTexts as en } from '../../i18n/en/board/puzzles';
@@ -72,4 +72,19 @@ test('a puzzle keeps its hints in another language, and remembers that one revea
   for (const moves of [3, 2]) expect(gradePuzzle(reopened(), 'two-votes', moves)).toBe('skipped');
   expect(getProgress().puzzles).toEqual({});
   expect(getProgress().practice.attempts['puzzle/two-votes'].count).toBe(1);
+});
+
+test('coming back from the sandbox resumes a finished sitting', () => {
+  const sitting = openSitting('exercise', 'first');
+  sitting.set('choice', 2);
+  finishSitting(sitting);
+  expect(openSitting('exercise', 'second', true).get('choice')).toBe(2);
+});
+
+test('a new tab shows the score that the quiz gave, even if a question was missed before the quiz', () => {
+  const questions = parseWorksheet('twice.1,long-log.1');
+  const before = { answers: { 'twice.1': answered(true), 'long-log.1': answered(false, 2) }, tasks: {} };
+  const { answers } = progressWithQuizResult(before, 'long-log.1', true);
+  const scored = answersInQuiz(questions, startScore(questions, answers), answers);
+  expect(Object.values(scored).map(({ right }) => right)).toEqual([true, true]);
 });

@@ -21,6 +21,8 @@ interface SavedAnswer {
   readonly right: boolean;
   readonly confidence: AnswerConfidence;
   readonly times: number;
+  /** Whether the latest answer in a quiz was right, which is what that quiz scored. */
+  readonly inQuiz?: boolean;
 }
 
 export const EMPTY_CHALLENGE_PROGRESS: ChallengeProgress = { answers: {}, tasks: {} };
@@ -38,6 +40,14 @@ export function progressWithAnswer(
   const known = progress.answers[name];
   const answered = known === undefined ? { right, confidence, times: 1 } : { ...known, times: known.times + 1 };
   return { ...progress, answers: { ...progress.answers, [name]: answered } };
+}
+
+/** Records how a quiz scored an answer that has just been saved. */
+export function progressWithQuizResult(progress: ChallengeProgress, name: string, inQuiz: boolean): ChallengeProgress {
+  const known = progress.answers[name];
+  return known === undefined
+    ? progress
+    : { ...progress, answers: { ...progress.answers, [name]: { ...known, inQuiz } } };
 }
 
 export function firstUnansweredVariant(id: string, answers: SavedAnswers): number {

@@ -2,12 +2,13 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { openSitting, type SavedSitting } from '../../activities/progress/saved-sittings';
 import { type Sitting, SittingContext, useSitting, useSittingValue } from '../../steps/sitting';
+import { isBackFromSandbox } from '../../store/address/last-viewed-run';
 import { currentHistoryEntry } from '../shell/useScrollRestoration';
 
 /** @param link the page's route, for a page that stays mounted when the reader opens another link to it */
 export function usePageSitting(name: string, link?: unknown): SavedSitting {
   // biome-ignore lint/correctness/useExhaustiveDependencies: each link has its own history entry.
-  return useMemo(() => openSitting(name, currentHistoryEntry()), [name, link]);
+  return useMemo(() => openSitting(name, currentHistoryEntry(), isBackFromSandbox()), [name, link]);
 }
 
 /** Keeps one exercise's values apart from those of the others in the sitting. */

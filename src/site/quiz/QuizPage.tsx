@@ -5,10 +5,10 @@ import './quiz.css';
 import { type ReactNode, useEffect } from 'react';
 import { loadChallenge } from '../../activities/challenge/load-challenge';
 import { ExerciseControls, ExerciseScene, linkTo } from '../../activities/exercise/ExerciseFrame';
-import { useChallengeProgress } from '../../activities/progress/challenge-record';
+import { changeChallengeProgress, useChallengeProgress } from '../../activities/progress/challenge-record';
 import { answersInQuiz, firstUnanswered, isQuizScore, startScore } from '../../activities/progress/quiz-score';
 import { findChallenge } from '../../content/challenges';
-import type { SavedAnswers } from '../../content/challenges/challenge-progress';
+import { progressWithQuizResult, type SavedAnswers } from '../../content/challenges/challenge-progress';
 import { currentSelfTest, variantToPractice } from '../../content/challenges/self-test';
 import { parseWorksheet, type WorksheetItem, worksheetQuizAddress } from '../../content/challenges/worksheet-items';
 import {
@@ -108,6 +108,10 @@ function Quiz({ questions, review }: QuizProps) {
   const [place, setPlace] = usePinnedValue(sitting, `place/${sitting.visit}`, isCount, () =>
     firstUnanswered(questions, answers),
   );
+  const record = ({ id, variant }: WorksheetItem, isRight: boolean) => {
+    setScore({ ...score, results: { ...score.results, [id]: isRight } });
+    changeChallengeProgress((progress) => progressWithQuizResult(progress, `${id}.${variant}`, isRight));
+  };
   const [question, count] = [questions.at(place), questions.length];
   return (
     <SittingContext value={sitting}>
@@ -118,7 +122,7 @@ function Quiz({ questions, review }: QuizProps) {
           {...question}
           heading={texts.step(place + 1, count)}
           end={{ label: place + 1 < count ? texts.next : texts.end, go: () => setPlace(place + 1) }}
-          onAnswered={(isRight) => setScore({ ...score, results: { ...score.results, [question.id]: isRight } })}
+          onAnswered={(isRight) => record(question, isRight)}
         />
       )}
     </SittingContext>

@@ -1,15 +1,31 @@
+import { useEffect, useState } from 'react';
 import { useTexts } from '../../i18n';
+import { previousExerciseAddress } from '../../store/address/last-viewed-run';
+import { historyState, updateHistoryState } from '../../store/address/url-writer';
 import { type SandboxOrigin, sandboxOriginAddress } from '../../store/route';
 import { Icon } from '../../ui';
 
 /** The link back to where the reader took over. */
 export function SandboxBackLink({ back }: { readonly back: SandboxOrigin }) {
   const texts = useTexts().pages;
+  const exercise = useExerciseAddress();
   const others = 'home' in back ? texts.home : 'room' in back ? texts.backToClass : texts.backToChallenges;
   return (
-    <a className="button head__back" href={sandboxOriginAddress(back)}>
+    <a className="button head__back" href={('challenge' in back && exercise) || sandboxOriginAddress(back)}>
       <Icon name="previous" />
       {'chapter' in back ? texts.backToStory : 'question' in back ? texts.backToQuestion : others}
     </a>
   );
+}
+
+/** The URL names only the challenge, which may have been part of a quiz or of practice. The history entry keeps that page. */
+function useExerciseAddress(): string | null {
+  const [exercise] = useState(() => {
+    const saved = historyState().exercise;
+    return typeof saved === 'string' ? saved : previousExerciseAddress();
+  });
+  useEffect(() => {
+    if (exercise !== null) updateHistoryState({ exercise });
+  }, [exercise]);
+  return exercise;
 }
