@@ -2,7 +2,7 @@
 import { acceptCompletion } from '@codemirror/autocomplete';
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import { setDiagnostics } from '@codemirror/lint';
-import { type Extension, Transaction } from '@codemirror/state';
+import { Compartment, type Extension, Transaction } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { basicSetup } from 'codemirror';
@@ -48,6 +48,9 @@ const EDITOR_THEME = [
 /** Marks a transaction that came from a prop (`source` or `goTo`) rather than from the user. */
 const GIVEN = Transaction.remote.of(true);
 
+/** Holds the editor's accessible name, which changes with the language while the undo history stays. */
+const NAME = new Compartment();
+
 /** @param props.language returns the CodeMirror extension for the language, and is called when the editor is created */
 export function TextEditor(props: TextEditorProps & { readonly language: () => Extension }) {
   const { label, hint, source, goTo, fault } = props;
@@ -67,7 +70,7 @@ export function TextEditor(props: TextEditorProps & { readonly language: () => E
         keymap.of([{ key: 'Tab', run: acceptCompletion }]),
         EDITOR_THEME,
         EditorView.lineWrapping,
-        EditorView.contentAttributes.of({ 'aria-label': label, 'aria-describedby': hintId }),
+        NAME.of([]),
         EditorView.updateListener.of(({ docChanged, selectionSet, state, transactions }) => {
           if (transactions.some((one) => one.annotation(Transaction.remote))) return;
           if (docChanged) current.current.onChange(state.doc.toString());
@@ -81,6 +84,10 @@ export function TextEditor(props: TextEditorProps & { readonly language: () => E
       view.current = null;
       editor.destroy();
     };
+  }, []);
+  useEffect(() => {
+    const attributes = EditorView.contentAttributes.of({ 'aria-label': label, 'aria-describedby': hintId });
+    view.current?.dispatch({ effects: NAME.reconfigure(attributes) });
   }, [label, hintId]);
   useEffect(() => {
     const editor = view.current;

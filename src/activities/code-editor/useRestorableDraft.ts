@@ -3,6 +3,7 @@ import { hashText, isRecord } from '../../engine/utils';
 import { currentHash, replaceUrl } from '../../store/address/url-writer';
 import { storedJson } from '../../store/browser-storage';
 import { type DraftStorage, useSavedDraft } from '../../store/useSavedDraft';
+import { useInCurrentLanguage } from './useInCurrentLanguage';
 
 const KEY = 'raftarium.replaced-code';
 const stored = storedJson(KEY, (saved) => (isRecord(saved) ? saved : {}));
@@ -12,7 +13,7 @@ const unapproved = storedJson('raftarium.unapproved-code', (saved): unknown[] =>
 
 export const isUnapproved = (source: string): boolean => unapproved.load().includes(hashText(source));
 
-function setUnapproved(source: string, isOn: boolean): void {
+export function setUnapproved(source: string, isOn: boolean): void {
   const hash = hashText(source);
   if (isUnapproved(source) !== isOn)
     unapproved.update((all) => (isOn ? [...all, hash] : all.filter((one) => one !== hash)));
@@ -26,6 +27,15 @@ interface ReplacedDraft {
 
 const isReplacedDraft = (value: unknown): value is ReplacedDraft =>
   isRecord(value) && typeof value.source === 'string' && typeof value.at === 'number';
+
+const loadReplaced = (id: string) => [stored.load()[id]].flat().filter(isReplacedDraft);
+
+/** Lists code among an editor's replaced drafts, from which the reader can restore it. */
+export function setDraftAside(id: string, source: string): void {
+  const known = loadReplaced(id);
+  if (!known.some((one) => one.source === source))
+    stored.update(() => ({ [id]: [{ source, at: Date.now() }, ...known] }));
+}
 
 export type RestorableDraft = ReturnType<typeof useRestorableDraft>;
 
@@ -41,10 +51,11 @@ export function useRestorableDraft(
   builtIn: readonly string[],
   linked: string | null,
 ) {
-  const [draft, save] = useSavedDraft(storage);
+  const [saved, save] = useSavedDraft(storage);
+  const draft = useInCurrentLanguage(saved, builtIn);
   const [replaced, saveReplaced] = useSavedDraft({
     key: KEY,
-    load: () => [stored.load()[id]].flat().filter(isReplacedDraft),
+    load: () => loadReplaced(id),
     save: (drafts) => stored.update(() => ({ [id]: drafts })),
   });
   const [isEdited, setEdited] = useState(false);

@@ -8,6 +8,7 @@ import { withoutNoteLines } from '../../engine/share/note-lines';
 import { historyState, replaceUrl, updateHistoryState } from '../../store/address/url-writer';
 import { type ExampleLink, exampleAddress } from '../../store/route';
 import { changedRange } from '../code-editor/changed-range';
+import { useInCurrentLanguage } from '../code-editor/useInCurrentLanguage';
 import { latestText, type SavedText, savedTexts, saveText } from './saved-texts';
 
 /** The delay before updating the URL, because browsers won't allow an update on every keystroke. */
@@ -66,7 +67,9 @@ export function useExampleText(link: ExampleLink, first: string): ExampleText {
   const [state, setState] = useState(() => linked(0));
   if (state.link !== link) setState(linked(state.opened + 1));
   const { versions } = state;
-  const text = versions[versions.length - 1];
+  const shown = versions[versions.length - 1];
+  const translated = useInCurrentLanguage(shown, [first]);
+  const text = state.saved === null ? translated : shown;
   const keep = (next: string[], before = state.saved) => {
     const latest = next[next.length - 1];
     const isEmpty = before === null && latest.trim() === '';
@@ -87,7 +90,7 @@ export function useExampleText(link: ExampleLink, first: string): ExampleText {
     },
     type: (typed) => void typeInto(state.saved?.key, typed),
     typeInto,
-    replace: (next) => void keep([...versions, next]),
+    replace: (next) => void keep([...versions.slice(0, -1), text, next]),
     undo: versions.length < 2 ? null : () => void keep(versions.slice(0, -1)),
   };
 }

@@ -1,6 +1,7 @@
 /** Exports and imports the reader's progress as a file, to back it up or move it to another device. */
 import { CHALLENGE_PROGRESS_FORMAT_VERSION, challengeProgressOf } from '../../content/challenges/challenge-progress';
 import { isRecord, parseJson } from '../../engine/utils';
+import { codeDraftsOf, loadCodeDrafts, mergeCodeDrafts } from '../code-editor/code-drafts';
 import { changeChallengeProgress, getChallengeProgress } from './challenge-record';
 import { changePractice, getPractice, PRACTICE_VERSION, type PracticeRecord, practiceOf } from './practice-record';
 import { isProgressSaved } from './progress-store';
@@ -15,6 +16,7 @@ export const progressFileText = (): string =>
     reading: getReadingProgress(),
     puzzles: solvedPuzzles(),
     games: wonGames(),
+    code: loadCodeDrafts(),
     practice: { version: PRACTICE_VERSION, ...getPractice() },
   });
 
@@ -40,7 +42,7 @@ export function openProgressFile(text: string): OpeningResult {
     answers: joined(answers, own.answers, (theirs, ours) => ({ ...ours, times: Math.max(ours.times, theirs.times) })),
     tasks: { ...tasks, ...own.tasks },
   }));
-  return isProgressSaved() ? 'opened' : 'notSaved';
+  return mergeCodeDrafts(codeDraftsOf(file.code)) && isProgressSaved() ? 'opened' : 'notSaved';
 }
 
 /** Merges two records, calling `choose` for the keys that both have. */

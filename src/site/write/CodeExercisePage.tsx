@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react';
 import { CodeExercise } from '../../activities/code-editor/CodeExercise';
+import { saveVerdict, useCodeDraft } from '../../activities/code-editor/code-drafts';
 import { sourceIn, userFunctionAddress } from '../../activities/code-editor/user-function-link';
 import { menuItem } from '../../activities/exercise/ExerciseFrame';
 import { USER_FUNCTION_TEXTS, useTexts } from '../../i18n';
@@ -12,7 +13,6 @@ import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { EditorAndClusterLayout } from '../activity/EditorAndClusterLayout';
 import { ExerciseHeader } from '../activity/ExercisePage';
-import { saveVerdict, useCodeDraft } from './code-drafts';
 import { LazyCodeEditor } from './LazyCodeEditor';
 import { RestoreDraft } from './RestoreDraft';
 

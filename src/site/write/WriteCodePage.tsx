@@ -2,6 +2,7 @@ import '../../activities/chapter/chapter.css';
 import '../../activities/challenge/challenges.css';
 import '../../activities/challenge/list.css';
 import '../../activities/code-editor/code-editor.css';
+import { loadCodeDrafts } from '../../activities/code-editor/code-drafts';
 import { userFunctionAddress } from '../../activities/code-editor/user-function-link';
 import { loadProtocol } from '../../engine/protocols/kit-registry';
 import { USER_FUNCTION_TEXTS, USER_PROTOCOL_TEXTS, useTexts } from '../../i18n';
@@ -13,7 +14,6 @@ import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../
 import { PageHeading } from '../../views/layout/PageHeading';
 import { PageHeader } from '../shell/PageHeader';
 import { CodeExercisePage } from './CodeExercisePage';
-import { loadCodeDrafts } from './code-drafts';
 import type { UserProtocolPageProps } from './UserProtocolPage';
 
 export interface WriteCodePageProps {
