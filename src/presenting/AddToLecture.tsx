@@ -128,7 +128,7 @@ function AddToLectureForm({ offers, onClose }: ChoosingProps) {
     setWhere(id);
     setAdded(isDone ? { id, label } : null);
     if (!isDone || lecture === undefined) say(texts.faults.full(LECTURE_LIMITS.steps));
-    else say(texts.added(lecture.name));
+    else say(shelf.isSaved() ? texts.added(lecture.name) : texts.notKept);
   };
   return (
     <form

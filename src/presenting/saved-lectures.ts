@@ -12,6 +12,7 @@ import {
 } from '../engine/share/lecture-file';
 import { isRecord } from '../engine/utils';
 import { browserStorage, onStorageChange, type StorageArea, storedJson } from '../store/browser-storage';
+import { reportSave } from '../store/failed-saves';
 import { LECTURES_KEY as KEY } from '../store/stored-keys';
 import { randomWindowId } from './sync/window-id';
 
@@ -75,7 +76,8 @@ export function createSavedLectureStore(storage: StorageArea): SavedLectureStore
     // Another tab may have changed something.
     const there = load();
     const all = change(withUnsaved(there));
-    saved = there !== null && stored.update(() => writeShelf({ ...there, lectures: all }), storage);
+    saved =
+      there === null ? reportSave(KEY, false) : stored.update(() => writeShelf({ ...there, lectures: all }), storage);
     if (saved) lastStored = all;
     store.setState(all, true);
   };

@@ -12,11 +12,13 @@ import {
 import { StoreProvider } from '../store';
 import { rememberLastRun } from '../store/address/last-viewed-run';
 import { currentHash } from '../store/address/url-writer';
+import { failedSaves, needsSaveWarning } from '../store/failed-saves';
 import { bufferKeyPresses, KeyPressBuffer } from '../store/loading/KeyPressBuffer';
 import { type LazyComponent, lazyComponent, PageLoadingFallback } from '../store/loading/lazy-component';
 import { preloadForAddress } from '../store/loading/preload-for-address';
 import { NOT_FOUND, type PageId, parseRoute, type Route, TOUR_ADDRESS } from '../store/route';
 import { usePreferredTexts } from '../store/texts/usePreferredTexts';
+import { useStoreSelector } from '../ui/useStoreSelector';
 import { ThemeOverrideProvider, useDocumentSettings } from '../views/layout/document-hooks';
 import { usePageZoom } from '../views/layout/layout-hooks';
 import { HasNavigatedProvider } from '../views/layout/PageHeading';
@@ -45,6 +47,11 @@ const HAS_SERVICE_WORKER = import.meta.env.PROD && import.meta.env.MODE !== 'sin
 
 const NewVersionPrompt = lazyComponent<{ readonly isPageUnknown: boolean }>(
   async () => (await import('./shell/NewVersionPrompt')).NewVersionPrompt,
+  () => null,
+);
+
+const FailedSaveWarning = lazyComponent<object>(
+  async () => (await import('./shell/FailedSaveWarning')).FailedSaveWarning,
   () => null,
 );
 
@@ -207,6 +214,7 @@ function Page({ initial, route, isMissing, onResume }: PageProps) {
   if (code !== attended) setAttended(code);
   // Students share the room's network, so their phones don't cache the whole site.
   const [isStudent] = useState(code !== null);
+  const hasFailedSave = useStoreSelector(failedSaves, needsSaveWarning);
   return (
     <TextsProvider value={texts}>
       <ThemeOverrideProvider value={themeFor(route)}>
@@ -223,6 +231,7 @@ function Page({ initial, route, isMissing, onResume }: PageProps) {
             </SummaryPlaceContext>
           </CurrentProtocolTextsProvider>
           {code !== null && route.page !== 'class' && <ClassReminder code={code} />}
+          {hasFailedSave && <FailedSaveWarning />}
           <DropZone isSandbox={route.page === 'play'} />
         </ErrorBoundary>
       </ThemeOverrideProvider>

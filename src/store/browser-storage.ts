@@ -1,5 +1,6 @@
 /** All access to the browser's storage goes through this file. Nothing here throws. */
 import { isRecord, parseJson } from '../engine/utils';
+import { reportSave } from './failed-saves';
 
 /** One of the browser's storage areas, or a stand-in for one. Null means that there's no storage. */
 export type StorageArea =
@@ -29,12 +30,15 @@ export function loadText(key: string, area: StorageArea = 'localStorage'): strin
 
 /** Saves plain text, which has no version and no parts to merge. Null removes the key. Returns whether it worked. */
 export function storeText(key: string, text: string | null, area: StorageArea = 'localStorage'): boolean {
+  // A caller that passes null on purpose isn't trying to save anything.
+  if (area === null && browserStorage('localStorage') !== null) return false;
   try {
     if (text === null) open(area)?.removeItem?.(key);
     else open(area)?.setItem(key, text);
-    return open(area) !== null;
+    const isSaved = open(area) !== null;
+    return text === null ? isSaved : reportSave(key, isSaved);
   } catch {
-    return false;
+    return reportSave(key, false);
   }
 }
 
@@ -60,7 +64,8 @@ export function storedJson<Value>(key: string, read: (saved: unknown) => Value, 
     update(change: (value: Value) => object | null | undefined, area?: StorageArea): boolean {
       const { saved, isNewer } = current(area);
       const next = change(read(saved));
-      if (isNewer || next === undefined) return false;
+      if (next === undefined) return false;
+      if (isNewer) return reportSave(key, false);
       const merged = isRecord(next) ? { version, ...(isRecord(saved) && saved), ...next } : next;
       return storeText(key, merged && JSON.stringify(merged), area);
     },

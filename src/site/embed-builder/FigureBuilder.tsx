@@ -9,17 +9,9 @@ import { compileLesson, type FigureOptions, parseScenario } from '../../engine/s
 import { forAudience } from '../../engine/share/for-audience';
 import { LIVE_CLUSTER } from '../../figure/live-cluster';
 import { ShadowFigure } from '../../figure/ShadowFigure';
-import {
-  EMBED_BUILDER_TEXTS,
-  EXAMPLE_TEXTS,
-  FIGURE_TEXTS,
-  languageSuffix,
-  useLocalizedResource,
-  useTexts,
-} from '../../i18n';
+import { EMBED_BUILDER_TEXTS, FIGURE_TEXTS, languageSuffix, useLocalizedResource, useTexts } from '../../i18n';
 import { lastRunAddress } from '../../store/address/last-viewed-run';
 import { updateHistoryState } from '../../store/address/url-writer';
-import { LoadBoundary } from '../../store/loading/LoadBoundary';
 import { chapterLectureAddress, exampleAddress } from '../../store/route';
 import { Button, SegmentedControl, SelectField, TextField } from '../../ui';
 import { BLOG_TOOLS } from './blog-tools';
@@ -151,11 +143,6 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
                 setCursorLine(value.slice(0, selectionStart).split('\n').length)
               }
             />
-            {own.isUnsaved && (
-              <LoadBoundary>
-                <UnsavedWarning />
-              </LoadBoundary>
-            )}
             <a href={exampleAddress(text)} onClick={handToEditor}>
               {texts.edit}
             </a>
@@ -227,14 +214,6 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
         <a href={iframeBuilderAddress(part, run)}>{texts.toIframe}</a>
       </div>
     </section>
-  );
-}
-
-function UnsavedWarning() {
-  return (
-    <p className="builder__warning" role="status">
-      {useTexts(EXAMPLE_TEXTS).unsaved}
-    </p>
   );
 }
 

@@ -119,7 +119,7 @@ function Example({ example }: { readonly example: ExampleText }) {
           onCursor={(line) => setCursor({ line })}
         />
         <p className="example__error" role="status">
-          {example.isUnreadable ? words.unreadable : error && errors.error(error)} {example.isUnsaved && words.unsaved}
+          {example.isUnreadable ? words.unreadable : error && errors.error(error)}
         </p>
         <ReadingNotes lesson={isCurrent ? preview.lesson : null} />
         {whole !== null && hasPuzzle(whole) && <PuzzleCheck lesson={whole} />}

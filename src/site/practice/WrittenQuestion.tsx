@@ -32,7 +32,7 @@ type WithSteps = WrittenQuestionProps & { readonly steps: readonly Step[] };
 function Answer({ part, steps, isFromMemory = false, end, children }: WithSteps) {
   const texts = useTexts(PROGRESS_TEXTS).explain;
   const { exercise, marking = [] } = steps.find(({ id }) => id === part.steps[0])?.teaching ?? {};
-  const { text, ticked, save, isKept } = useWrittenAnswer(part.key, isFromMemory);
+  const { text, ticked, save } = useWrittenAnswer(part.key, isFromMemory);
   const [isMarking, setMarking] = useState(ticked !== null && text.trim() !== '');
   const tick = (point: number, isMade: boolean) =>
     save({ text, ticked: marking.flatMap((_, i) => ((i === point ? isMade : ticked?.includes(i)) ? i : [])) });
@@ -67,7 +67,6 @@ function Answer({ part, steps, isFromMemory = false, end, children }: WithSteps)
             onChange={({ target }) => save({ text: target.value, ticked })}
           />
         )}
-        <p role="status">{isKept ? '' : texts.notKept}</p>
       </main>
       <Buttons>
         {isMarking ? (

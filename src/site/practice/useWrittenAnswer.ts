@@ -1,5 +1,5 @@
 import { type Explanation, getPractice, saveExplanation } from '../../activities/progress/practice-record';
-import { isProgressSaved, useProgressValue } from '../../activities/progress/progress-store';
+import { useProgressValue } from '../../activities/progress/progress-store';
 import { isRecord } from '../../engine/utils';
 import { isIndexList, useSitting, useSittingValue } from '../../steps/sitting';
 
@@ -26,5 +26,5 @@ export function useWrittenAnswer(part: string, isFromMemory: boolean) {
     }
     saveExplanation(part, next);
   };
-  return { ...(isFromMemory ? draft : saved), save, isKept: useProgressValue(isProgressSaved) };
+  return { ...(isFromMemory ? draft : saved), save };
 }

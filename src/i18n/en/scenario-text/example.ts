@@ -15,8 +15,6 @@ export const exampleTexts = {
   examples: 'Examples',
   own: 'My scenarios',
   manage: 'See all on the Teach page',
-  unsaved:
-    'Your changes aren’t being saved because browser storage is full or blocked. Choose Save to download a file.',
   outline: 'Parts',
   skip: { label: 'Skip this step', hint: 'The step is hidden, but its actions still run.', line: 'skip' },
   undo: 'Undo',

@@ -152,7 +152,6 @@ export const progressTexts = {
     compare: 'Compare',
     tick: 'Check off the points you made.',
     rewrite: 'Edit answer',
-    notKept: 'This browser can’t save your answer, so copy it before you leave.',
     noPart: 'That part of the tour doesn’t exist.',
   },
   file: {

@@ -14,7 +14,6 @@ export const exampleTexts: typeof english = {
   examples: '现成的例子',
   own: '我的文本',
   manage: '到教学页查看全部',
-  unsaved: '浏览器的存储已满或被禁用，这份文本没有保存下来。请把它存成文件。',
   outline: '小节',
   skip: { label: '跳过这一步', hint: '这一步不再显示，但其中的事照样发生。', line: '跳过' },
   undo: '撤销',

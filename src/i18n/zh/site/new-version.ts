@@ -4,6 +4,7 @@ export const newVersionTexts: typeof english = {
   text: 'Raftarium 有新版本了。',
   reload: '重新加载',
   later: '暂不',
+  notSaved: '改动没能保存，可能是浏览器的存储已满或被禁用。离开前请先复制或下载你的内容。',
   notFound: {
     title: '找不到页面',
     text: '链接可能有误或不完整，也可能需要新版 Raftarium。',

@@ -60,7 +60,7 @@ export const progressTexts: typeof en = {
     debug: '调试你的 Raft 作业',
     subjects: { lookUp: '查阅知识点', implement: '实现 Raft', running: '运维集群', protocols: '对比其他协议' },
     notes: {
-      summary: '论文的图 2，附术语表',
+      summary: '全部规则，附术语表',
       article: '图文都在一页上，方便通读、搜索和打印',
       logs: '打开日志文件，看看领导者为什么换了',
       debug: '找出违反规则的那条消息',
@@ -126,7 +126,6 @@ export const progressTexts: typeof en = {
     compare: '对照要点',
     tick: '你答到了哪几点？勾出来。',
     rewrite: '修改',
-    notKept: '这个浏览器不保存数据，离开前请先复制你的回答。',
     noPart: '导览里没有这一小节。',
   },
   file: {

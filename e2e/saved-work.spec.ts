@@ -1,0 +1,80 @@
+/** What the reader made or chose is still there afterward, and if it can't be saved, they're told. */
+import { newVersionTexts } from '../src/i18n/en/site/new-version';
+import { en, startingWith, zh } from '../src/testing/wording';
+import { expect, openPage, test } from './helpers.ts';
+
+for (const fault of ['full', 'blocked']) {
+  test(`code typed while storage is ${fault} gets a warning`, async ({ page }) => {
+    await page.addInitScript((isFull) => {
+      const fail = () => {
+        throw new DOMException('No storage');
+      };
+      if (isFull) Storage.prototype.setItem = fail;
+      else Object.defineProperty(window, 'localStorage', { get: fail });
+    }, fault === 'full');
+    await page.goto('./#write=grantVote');
+    await page.getByRole('textbox', { name: en.userFunction.editor }).click();
+    const warning = page.getByRole('alert').filter({ hasText: newVersionTexts.notSaved });
+    await expect(warning).toHaveCount(0);
+    await page.keyboard.insertText('// mine');
+    await warning.getByRole('button', { name: en.app.close }).click();
+    await expect(warning).toHaveCount(0);
+  });
+}
+
+test('switching language translates untouched code, and keeps the undo history of edited code', async ({ page }) => {
+  const editor = page.locator('.cm-content');
+  await page.goto('./#write=own');
+  await expect(editor).not.toContainText(/\p{Script=Han}/u);
+  await page.getByRole('button', { name: zh.languageMetadata.switchTo }).click();
+  await expect(editor).toContainText(/\p{Script=Han}/u);
+  await editor.click();
+  await page.keyboard.insertText('/* mine */');
+  await page.getByRole('button', { name: en.languageMetadata.switchTo }).click();
+  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+  await expect(editor).toContainText('mine');
+  await editor.press('ControlOrMeta+z');
+  await expect(editor).not.toContainText('mine');
+});
+
+for (const address of ['#challenge=who-waits&v=1', '#quiz=who-waits.1,twice.1']) {
+  test(`the way back from the sandbox leads to ${address}, without asking again`, async ({ page }) => {
+    await page.goto(`./${address}`);
+    const choice = page.getByRole('button', { name: '0', exact: true });
+    await choice.click();
+    await expect(page.getByText(en.challenges.right)).toBeVisible();
+    await page.getByRole('button', { name: en.app.few.more }).click();
+    await page.getByRole('menuitem', { name: startingWith(en.challenges.changeOne) }).click();
+    const back = page.getByRole('link', { name: en.pages.backToChallenges });
+    await expect(back).toHaveAttribute('href', address);
+    await page.reload();
+    await back.click();
+    const isQuiz = address.startsWith('#quiz');
+    await expect(page.getByText(isQuiz ? en.worksheet.quiz.step(2, 2) : en.challenges.right).first()).toBeAttached();
+  });
+}
+
+test('a scenario keeps its name and its rows after an action and a reload', async ({ page }) => {
+  await openPage(page, '#scenario=replication');
+  const name = page.getByText(en.scenarioNames.replication).first();
+  await expect(name).toBeVisible();
+  await page.keyboard.press('w');
+  await expect(page).toHaveURL(/#run=/);
+  await page.reload();
+  await expect(name).toBeVisible();
+});
+
+test('the exact timeouts can be typed in either order', async ({ page }) => {
+  await openPage(page, '#run=AQBAAP-4&t=600');
+  await page.keyboard.press('o');
+  await page.getByText(en.panels.sliders.more).click();
+  const field = (name: string) => page.getByRole('textbox', { name });
+  for (const [name, value] of [
+    [en.panels.timing.electionMax, '100'],
+    [en.panels.timing.electionMin, '50'],
+  ]) {
+    await field(name).fill(value);
+    await field(name).press('Enter');
+  }
+  await expect(page.getByText('50–100 ms')).toBeVisible();
+});

@@ -1,0 +1,33 @@
+/** Tracks what the browser has failed to save, so that the site can warn about all of it in one place. */
+import { createStore } from 'zustand/vanilla';
+
+/** Keys that the site writes on its own, to remember a place or a result. Losing them doesn't cost the reader any work. */
+const BOOKKEEPING =
+  /^raftarium\.(places|sittings|presented|latest-example|reloaded|phone|reading|lab|class|tour-word|missed-turns)$/;
+
+interface FailedSaves {
+  /** The keys whose latest change wasn't saved. */
+  readonly failed: readonly string[];
+  /** The keys that the reader has already been warned about. */
+  readonly dismissed: readonly string[];
+}
+
+export const failedSaves = createStore<FailedSaves>(() => ({ failed: [], dismissed: [] }));
+
+/** Records the outcome of a save, and returns it. */
+export function reportSave(key: string, isSaved: boolean): boolean {
+  const { failed, dismissed } = failedSaves.getState();
+  if (isSaved && failed.includes(key))
+    failedSaves.setState({
+      failed: failed.filter((one) => one !== key),
+      dismissed: dismissed.filter((one) => one !== key),
+    });
+  else if (!isSaved && !failed.includes(key) && !BOOKKEEPING.test(key))
+    failedSaves.setState({ failed: [...failed, key] });
+  return isSaved;
+}
+
+export const needsSaveWarning = ({ failed, dismissed }: FailedSaves): boolean =>
+  failed.some((key) => !dismissed.includes(key));
+
+export const dismissSaveWarning = (): void => failedSaves.setState(({ failed }) => ({ dismissed: failed }));
