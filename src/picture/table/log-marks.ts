@@ -146,9 +146,10 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
       cell: `${id} ${entry.index}`,
     });
     if (!table?.hasTermsAbove || !begins || (command === null && cell.label !== '')) return [cell];
-    if (isNamedAbove(scene, table, id, from, termNumber)) return [cell];
     const next = pieces.findIndex((_, k) => k > i && heads[k].termNumber !== termNumber);
-    const run = scene.columns.width(from, pieces[(next < 0 ? pieces.length : next) - 1].to);
+    const last = pieces[(next < 0 ? pieces.length : next) - 1].to;
+    if (isNamedAbove(scene, table, id, from, last, termNumber)) return [cell];
+    const run = scene.columns.width(from, last);
     const font = scene.view.subject !== undefined && table.gap >= 3.5 * sizes.line ? sizes.cause : sizes.note;
     const text = firstThatFits(
       [isTerse(scene) && !(i === 0 && id === table.rows[0]) ? '' : termText, ...terms.slice(1), termNumber],
@@ -162,16 +163,36 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
   });
 }
 
-/** Whether the same term begins in this column of the row above, so that one label serves both rows. */
-function isNamedAbove(scene: StageScene, { rows }: TableLayout, id: number, column: number, term: string): boolean {
+/**
+ * Whether a label farther up also serves a run of entries. The same term must begin in the same column of the row above,
+ * and no other term may lie above the run, or only the hue would tell them apart.
+ */
+function isNamedAbove(
+  scene: StageScene,
+  { rows }: TableLayout,
+  id: number,
+  from: number,
+  to: number,
+  term: string,
+): boolean {
   const drawn = rows.filter((row) => scene.isSeated(row));
-  const above = scene.frame.servers[drawn[drawn.indexOf(id) - 1] - 1];
-  if (above === undefined || column <= above.base) return false;
-  const [before, same] = [column - 1, column].map((one) => {
-    const entry = one > above.base ? scene.entryIn(above.log, one) : null;
-    return entry && scene.headOf(above, entry).termNumber;
-  });
-  return same === term && before !== term;
+  const higher = drawn
+    .slice(0, drawn.indexOf(id))
+    .reverse()
+    .map((row) => scene.frame.servers[row - 1]);
+  const termAt = (server: ServerView, column: number) => {
+    const entry = column > server.base ? scene.entryIn(server.log, column) : null;
+    return entry && scene.headOf(server, entry).termNumber;
+  };
+  if (higher.length === 0 || termAt(higher[0], from) !== term || termAt(higher[0], from - 1) === term) return false;
+  // Where a row is shorter than the run, the reader looks past it to the next one.
+  let checked = from;
+  for (const server of higher) {
+    const end = Math.min(to, scene.columnAt(server.log, server.log.index));
+    if (end > checked && termAt(server, end) !== term) return false;
+    checked = Math.max(checked, end);
+  }
+  return true;
 }
 
 /** The distance from a cell to its term label, which should clear an outline but stay below the indexes. */
