@@ -90,16 +90,17 @@ ${link(inSite(language, exerciseAddress(exercise, placeAfter(part) ?? 'summary')
 ${html.replace(RULE_BOX, () => box)}`;
 }
 
-async function renderHeader(language: Language): Promise<string> {
+/** @param addressIn gives the page's URL in each language */
+export async function renderHeader(language: Language, addressIn: (language: Language) => string): Promise<string> {
   const { app, pages } = await loadTexts(language);
   const links = siteSections().map(({ id }) => link(inSite(language, `#${id}`), pages[id]));
   const translations = LANGUAGES.filter((other) => other !== language).map(
     (other) =>
-      `<a class="button button--plain" href="${articleAddress(other)}" hreflang="${other}" lang="${other}">${escapeHtml(languageInfo(other).name)}</a>`,
+      `<a class="button button--plain" href="${addressIn(other)}" hreflang="${other}" lang="${other}">${escapeHtml(languageInfo(other).name)}</a>`,
   );
   const icon = renderToStaticMarkup(createElement(Icon, { name: 'search', size: 18 }));
   const search = `<a class="button button--plain button--icon" href="${inSite(language, '?search#reference')}" aria-label="${escapeHtml(pages.search)}">${icon}</a>`;
-  return `<header class="head"><a class="head__name" translate="no" href="${inSite(language, '')}">${app.name}</a>
+  return `<header class="head"><a class="skip" href="#content">${escapeHtml(app.skip)}</a><a class="head__name" translate="no" href="${inSite(language, '')}">${app.name}</a>
 <nav class="pages" aria-label="${escapeHtml(pages.nav)}">${links.join('')}</nav>
 <div class="head__space"></div>${search}${translations.join('')}</header>`;
 }
@@ -139,8 +140,8 @@ ${hreflangLinks(root ?? './', articleAddress).join('\n')}
 <style>${ARTICLE_CSS}</style>
 </head>
 <body class="article">
-${await renderHeader(language)}
-<main>
+${await renderHeader(language, articleAddress)}
+<main id="content">
 ${introduction}
 ${renderContents(sections.slice(1), contents)}
 ${rest.join('\n')}

@@ -2,6 +2,7 @@ import '../../views/layout/panels.css';
 import { Fragment } from 'react';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { Dialog } from '../../ui';
+import { StatementLink } from '../../views/StatementLink';
 
 export interface ShortcutListProps {
   readonly onClose: () => void;
@@ -39,6 +40,7 @@ export function ShortcutList({ onClose }: ShortcutListProps) {
             </div>
           ))}
         </dl>
+        <StatementLink />
       </div>
     </Dialog>
   );

@@ -5,5 +5,7 @@ import { type Language, languageSuffix } from '../../i18n/language';
  */
 export const hasArticle = (): boolean => globalThis.location?.protocol !== 'file:';
 
+export const statementAddress = (language: Language): string => `accessibility${languageSuffix(language)}.html`;
+
 export const articleAddress = (language: Language, anchor?: string): string =>
   `book${languageSuffix(language)}.html${anchor ? `#${anchor}` : ''}`;

@@ -9,6 +9,7 @@ import {
   useAppStore,
 } from '../../store';
 import { Button } from '../../ui';
+import { StatementLink } from '../../views/StatementLink';
 
 /** An introduction, and the keyboard shortcuts that apply to the current protocol. */
 export function HelpPanel() {
@@ -30,6 +31,7 @@ export function HelpPanel() {
         <Button onClick={() => store.showPanel('legend')}>{words.legend}</Button>
         <Button onClick={() => store.showPanel('palette')}>{texts.actions.palette.label}</Button>
       </div>
+      <StatementLink />
       <h3>{words.keys}</h3>
       {useAppState((state) => state.settings.shortcuts) ? null : <p>{words.keysOff}</p>}
       <div className="help-keys">

@@ -16,6 +16,7 @@ export const pageTexts = {
   failures: 'See it break',
   reference: 'Reference',
   article: { whole: 'Read it as an article', section: 'Read more in the article' },
+  accessibility: 'Accessibility statement',
   play: 'Sandbox',
   puzzles: 'Puzzles',
   lab: 'Experiments',

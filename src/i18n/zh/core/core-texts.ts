@@ -18,6 +18,7 @@ const pages: typeof enPages = {
   failures: '看它如何出错',
   reference: '查阅',
   article: { whole: '阅读文章版', section: '到文章里细读' },
+  accessibility: '无障碍声明',
   play: '沙盒',
   puzzles: '谜题',
   lab: '模拟实验',
