@@ -41,12 +41,23 @@ interface ToolsProviderProps {
 /** The state diagram is only available for protocols with Raft's roles. */
 const useHasRoles = (): boolean => useAppState(({ session }) => protocolKitOf(session.run).hasRoles);
 
+/** Closing a side view removes whatever had the focus in it. The stage is what's left, so move the focus there. */
+function useFocusAfterClosing(sideView: SideView | null): void {
+  const shown = useRef(sideView);
+  useEffect(() => {
+    const isLost = shown.current !== null && shown.current !== sideView && document.activeElement === document.body;
+    shown.current = sideView;
+    if (isLost) document.getElementById('stage')?.focus({ preventScroll: true });
+  }, [sideView]);
+}
+
 export function ToolsProvider({ startsClosed, usualArrangement, children }: ToolsProviderProps) {
   const store = useAppStore();
   const stored = useAppState(({ settings }) => settings.drawers);
   const sideView = useAppState((state) =>
     state.view.sideView === 'algorithm' && !canShowAlgorithm(state) ? null : state.view.sideView,
   );
+  useFocusAfterClosing(sideView);
   const [hasOpened, setOpened] = useState(false);
   const [latest, setLatest] = useState<Tool | null>(null);
   const [chosen, arrange] = useState(historyState().arrangement as Arrangement | undefined);

@@ -23,6 +23,11 @@ export function EmbedSeekBar() {
   useEffect(() => preventTouchScroll(box.current), []);
   const { marks, end, axis } = useAxis(width);
   const time = useAppState((state) => state.playback.time);
+  // A screen reader speaks every change of a focused slider, so its value holds still during playback.
+  const [isFocused, setFocused] = useState(false);
+  const [spoken, setSpoken] = useState({ time, end });
+  const isHeld = useAppState(({ playback }) => playback.playing) && isFocused;
+  if (!isHeld && (spoken.time !== time || spoken.end !== end)) setSpoken({ time, end });
   const seek = (event: PointerEvent) => {
     const frame = event.currentTarget.getBoundingClientRect();
     const x = ((event.clientX - frame.left) / frame.width) * width;
@@ -46,9 +51,11 @@ export function EmbedSeekBar() {
       tabIndex={0}
       aria-label={texts.track}
       aria-valuemin={Math.round(axis.from / 1000)}
-      aria-valuemax={Math.round(end / 1000)}
-      aria-valuenow={Math.round(time / 1000)}
-      aria-valuetext={texts.trackValue(time, end)}
+      aria-valuemax={Math.round(spoken.end / 1000)}
+      aria-valuenow={Math.round(spoken.time / 1000)}
+      aria-valuetext={texts.trackValue(spoken.time, spoken.end)}
+      onFocus={() => setFocused(true)}
+      onBlur={() => setFocused(false)}
       onKeyDown={onKeyDown}
       onPointerDown={(event) => {
         if (event.button !== 0) return;
