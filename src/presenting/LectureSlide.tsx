@@ -29,6 +29,7 @@ import type { SlideStep } from './plan/lecture-plan';
 import { SlideFooter } from './SlideFooter';
 import { SlideLines, SlideTask, SlideWords } from './SlideWords';
 import { TextSlide } from './TextSlide';
+import { isMagnified, useMagnifiedSlide } from './useMagnifiedSlide';
 import { WhatIfAnswers, WhatIfStage } from './WhatIf';
 import { useWhatIf } from './what-if/useWhatIf';
 import { takesMoves } from './what-if/what-if';
@@ -54,11 +55,13 @@ export function LectureSlide({ quiet = false }: { readonly quiet?: boolean }) {
   const zoom = size === null ? 0 : Math.min(size.width / WIDTH, size.height / HEIGHT);
   const height = size === null || quiet ? HEIGHT : Math.min(HEIGHT_MOST, Math.floor(size.height / zoom));
   const words = useTexts(LECTURE_TEXTS);
-  const isNarrow = !quiet && size !== null && size.width < NARROW && zoom < ZOOM_LEAST;
+  const isZoomedIn = !quiet && size !== null && zoom > 0 && isMagnified(innerHeight);
+  const isNarrow = isZoomedIn || (!quiet && size !== null && size.width < NARROW && zoom < ZOOM_LEAST);
+  useMagnifiedSlide(box, isZoomedIn, useNarratedSlideStep());
   return (
     <div ref={box} className="lecture__box">
       {zoom === 0 ? null : isNarrow ? (
-        <section className="slide slide--narrow" aria-label={words.picture}>
+        <section className={`slide slide--narrow${isZoomedIn ? ' is-magnified' : ''}`} aria-label={words.picture}>
           <Contents quiet={quiet} />
           <StepButtons />
         </section>

@@ -8,6 +8,7 @@ import { navigate } from '../../store/address/url-writer';
 import { Button, Icon, IconButton, MenuButton, type MenuItem, onSingleClick } from '../../ui';
 import { announceRef } from '../../ui/announcer';
 import { DisabledRulesNote } from '../../views/DisabledRulesNote';
+import { useSentenceInView } from '../reader/useSentenceInView';
 
 export interface ExerciseAction {
   readonly label: string;
@@ -45,6 +46,7 @@ export const linkTo = (label: string, address: string): ExerciseAction => ({
 export function ExerciseScene({ exercise }: { readonly exercise: ExerciseView }) {
   const { app, pages } = useTexts();
   const { picture, sentence, longest, aside } = exercise;
+  const caption = useSentenceInView(exercise.moment);
   return (
     <div className="tour__main exercise-scene">
       <section className="tour__stage" aria-label={app.regions.stage}>
@@ -53,7 +55,7 @@ export function ExerciseScene({ exercise }: { readonly exercise: ExerciseView })
       <div className="tour__rules">
         <DisabledRulesNote className="tour__off" />
       </div>
-      <section id="narration" className="tour__words" aria-label={pages.story.narration} tabIndex={-1}>
+      <section id="narration" ref={caption} className="tour__words" aria-label={pages.story.narration} tabIndex={-1}>
         <p className="tour__sentence is-long" data-longest={longest} ref={announceRef}>
           <span>{sentence}</span>
         </p>

@@ -19,6 +19,7 @@ import { usePointing } from '../../views/usePointing';
 import type { MarkSentenceProps } from '../../views/why/MarkSentence';
 import { focusNext } from './ReaderControls';
 import { useInvitation } from './useInvitation';
+import { useSentenceInView } from './useSentenceInView';
 
 interface LessonSceneProps extends Pick<LiveStageProps, 'view'> {
   readonly player: StepPlayer;
@@ -77,6 +78,7 @@ export function LessonScene(props: LessonSceneProps) {
   const [pointed, point] = usePointing(step);
   // An explanation could give away a question's answer, and it's no use in a language that the site doesn't support.
   const explains = position.goal === null && !question && hint === undefined && !voice?.isForeign;
+  const caption = useSentenceInView(usualWord === undefined ? id + sentence.text : id);
   const usual = <Words sentence={{ ...sentence, spans }} />;
   return (
     <div className="tour__main" lang={voice?.language}>
@@ -97,7 +99,7 @@ export function LessonScene(props: LessonSceneProps) {
           <DisabledRulesNote className="tour__off" step={step} />
         </div>
       )}
-      <section id="narration" className="tour__words" aria-label={pages.story.narration} tabIndex={-1}>
+      <section id="narration" ref={caption} className="tour__words" aria-label={pages.story.narration} tabIndex={-1}>
         {above}
         <p className={`tour__sentence${isLong ? ' is-long' : ''}`} data-longest={longest} ref={announceRef}>
           <span key={id} className={question?.sentence ? 'tour__preamble' : undefined}>
