@@ -122,6 +122,51 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
   await expect(dialog.getByRole('list')).toBeVisible();
 });
 
+test('every caption of the first tour is heard whole and once, with its terms', async ({ page }) => {
+  test.slow();
+  await recordAnnouncements(page);
+  await presetSettings(page, { motion: 'reduce' });
+  await goTo(page, '#story=tour');
+  const step = page.getByRole('slider');
+  const count = Number(await step.getAttribute('aria-valuemax'));
+  const caption = page.locator('.tour__sentence');
+  const [shown, heard]: string[][] = [[], []];
+  let terms = 0;
+  for (let i = 1; i <= count; i++) {
+    await expect(step).toHaveAttribute('aria-valuenow', String(i));
+    const text = ((await caption.textContent()) ?? '').replaceAll(/\s+/g, ' ').trim();
+    shown.push(text);
+    heard.push(...(await heardUntil(page, exactly(text))));
+    terms += await caption.getByRole('button').count();
+    if (i < count) await step.press('ArrowRight');
+  }
+  expect(terms).toBeGreaterThan(10);
+  expect(heard.filter((text) => shown.includes(text))).toEqual(shown);
+});
+
+test('the sandbox says that there are two leaders and that a write was lost, and nothing of older writes', async ({
+  page,
+}) => {
+  await recordAnnouncements(page);
+  await goTo(page, '#run=AeUvbZjQSatVxwWHOZv4wFEgcEg&t=1474.666');
+  const description = page.getByRole('region', { name: en.app.regions.describe });
+  await expect(description.getByRole('heading')).toHaveText(en.app.regions.describe);
+  await expect(description.locator('p').first()).toContainText(en.decisionCard.spoken.leader(5, 1, [4]));
+  const said = await heardUntil(page, /two leaders/);
+  await serverLocator(page, 5).click();
+  await page.getByRole('button', { name: en.app.few.writeHere }).click();
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('k');
+  const afterWrite = await heardUntil(page, /S5.*majority/);
+  expect(afterWrite.join()).not.toContain('x←8');
+  await page.getByRole('button', { name: en.app.few.heal }).click();
+  await page.keyboard.press('k');
+  said.push(...afterWrite);
+  await expect(page.locator('.why__sentence')).toContainText(/lost/);
+  said.push(...(await heardUntil(page, /lost/)));
+  expect(said.filter((text, i) => text === said[i - 1])).toEqual([]);
+});
+
 test('while a chapter moves on, each of its sentences is said once', async ({ page }) => {
   await recordAnnouncements(page);
   await goTo(page, '#story=leader-election&cue=requests');
