@@ -37,7 +37,13 @@ const TREESHAKE = {
   moduleSideEffects: [{ external: true, sideEffects: false }],
 };
 
-/** @param peers matches the imports to leave unbundled */
+/** Keeps the names and line breaks of the code that runs in Node, so that its stack traces can be read. */
+const READABLE = {
+  minify: { compress: true, mangle: false, codegen: { removeWhitespace: false } },
+  comments: false,
+} as const;
+
+/** @param peers matches the imports to leave unbundled. Only the modules for browsers have any. */
 async function buildLibrary(entry: Record<string, string>, format: 'es' | 'cjs', peers?: RegExp) {
   const ending = format === 'es' ? 'js' : 'cjs';
   const chunkFileNames = `parts/${Object.keys(entry)[0]}-[name].${ending}`;
@@ -51,7 +57,11 @@ async function buildLibrary(entry: Record<string, string>, format: 'es' | 'cjs',
       rolldownOptions: {
         external: peers,
         treeshake: TREESHAKE,
-        output: { chunkFileNames, codeSplitting: { groups: [EMBED_GROUP, FIGURE_GROUP] } },
+        output: {
+          ...(peers === undefined && READABLE),
+          chunkFileNames,
+          codeSplitting: { groups: [EMBED_GROUP, FIGURE_GROUP] },
+        },
       },
     },
   });
@@ -74,14 +84,18 @@ export async function main(): Promise<number> {
       outDir: FOLDER,
       emptyOutDir: false,
       target: 'es2022',
-      minify: true,
       rolldownOptions: {
         input: { ...forNode, 'cli/raftarium': 'src/cli/bin.ts' },
         // The CLI needs the titles of chapters, but not their scripts.
         external: [/^\.\/scripts\//],
         preserveEntrySignatures: 'strict',
         treeshake: TREESHAKE,
-        output: { entryFileNames: '[name].js', chunkFileNames: 'parts/[name].js', codeSplitting: { groups: GROUPS } },
+        output: {
+          ...READABLE,
+          entryFileNames: '[name].js',
+          chunkFileNames: 'parts/[name].js',
+          codeSplitting: { groups: GROUPS },
+        },
       },
     },
   });
