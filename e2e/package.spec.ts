@@ -1,5 +1,5 @@
 /** Packs the npm package, installs it into an empty folder, and does there what docs/guides/package.md says. */
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -52,6 +52,15 @@ for (const { title, code } of examples) {
   test(`the example "${title}" works`, () => {
     writeFileSync(join(folder, 'example.js'), code);
     node('example.js');
+  });
+}
+
+for (const load of ['await import', '(await import("node:module")).createRequire(import.meta.url)']) {
+  test(`an error from the library has a readable stack trace, with ${load}`, () => {
+    writeFileSync(join(folder, 'error.js'), `(${load}('raftarium')).simulate({});`);
+    const { stderr } = spawnSync(process.execPath, ['error.js'], { cwd: folder, encoding: 'utf8' });
+    expect(stderr).toMatch(/at \S*simulate /);
+    expect(stderr.length).toBeLessThan(3000);
   });
 }
 
