@@ -75,3 +75,14 @@ test('markers stay in order, on the scrubber, and a finger apart', () => {
     { numRuns: 40 },
   );
 });
+
+test('the actions that keep two requests in order get no landmarks, because the reader only sent a request', () => {
+  const actions = [
+    [600, { type: 'retryRequest', client: 1, to: 2 }],
+    [600.001, write],
+    [600.002, { type: 'deliver', message: 41 }],
+  ] as const;
+  expect(landmarksOf(actions, 0, 1000, 900).actions.map(({ mark, others }) => [mark.kind, others])).toEqual([
+    ['request', 0],
+  ]);
+});

@@ -23,9 +23,17 @@ const repeatsStart = ({ kind, at, server, term }: TimelineMarker, all: readonly 
   term === null &&
   all.some((one) => one.kind === kind && one.server === server && one.at < at && at - one.at < STARTUP);
 
+type TimedAction = Trace['run']['actions'][number];
+
+/** Whether the sandbox added this action to a request, so that an earlier request of the same client arrives first. */
+const keepsOrder = ({ at, action }: TimedAction, before?: TimedAction, after?: TimedAction) =>
+  (action.type === 'retryRequest' && after?.action.type === 'clientRequest' && after.at === at + 1) ||
+  (action.type === 'deliver' && before?.action.type === 'clientRequest' && before.at === at - 1);
+
 /** Places the actions and new leaders up to the time `known`, from left to right. */
 export function placeLandmarks({ run, marks }: Trace, axis: TimeAxis, known: number): PlacedTimelineMarker[] {
-  const actions = around(run.actions, axis, known).map(({ at, action }): TimelineMarker => {
+  const own = around(run.actions, axis, known).filter((one, i, all) => !keepsOrder(one, all[i - 1], all[i + 1]));
+  const actions = own.map(({ at, action }): TimelineMarker => {
     const moment = marks[byTime.left(marks, at)];
     // In a recording, a server can start without having been seen to stop, which leaves no key moment.
     const plain = action.type === 'restart' ? { ...action, term: null } : undefined;
