@@ -142,7 +142,7 @@ function zoom({ store }: UiCommandContext, direction: TimeDirection): void {
  * Algorithm pane, which follows the selection. In a lecture with no panel open, the lecture decides what to close.
  */
 function close({ store, lecture }: UiCommandContext): void {
-  const { panel, notice, sideView, report } = store.getState().view;
+  const { panel, notice, sideView, report, comparison } = store.getState().view;
   if (lecture !== undefined && panel === null) lecture.close();
   else if (report?.isOpen) store.showReport({ ...report, isOpen: false });
   else if (panel !== null) store.showPanel(null);
@@ -150,6 +150,7 @@ function close({ store, lecture }: UiCommandContext): void {
   else if (sideView === 'diagram') store.showSideView(null);
   else if (store.getState().view.selection !== null) store.select(null);
   else if (sideView !== null) store.showSideView(null);
+  else if (comparison !== null) store.closeComparison();
 }
 
 export const viewUiCommands = [

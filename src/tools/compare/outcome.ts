@@ -1,5 +1,5 @@
 /** Says how each side of a comparison turned out. */
-import type { ServerId } from '../../engine/cluster-model';
+import type { ServerId, Term } from '../../engine/cluster-model';
 import { SECOND } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
 import { hasWrite, isByHand, type RunHarm } from '../../engine/trace/compare/harm';
@@ -27,6 +27,8 @@ export interface OutcomeTexts extends Pick<NoticeTexts, 'safety'> {
 export function outcomeOf(runs: ComparedRuns, side: number, frame: Frame, texts: OutcomeTexts): string {
   const { harms, decision, scene } = runs.contrast;
   const { comparison } = texts;
+  // Once a later term has begun, a sentence about who won this one no longer describes the picture.
+  if (harms.some((harm) => harm?.type === 'twoLeaders' && isPastTerm(harm.term, frame, scene?.end))) return '';
   const sentences: string[] = [];
   const hasRule = side === runs.withRule;
   if (decision !== null && frame.time >= decision.at && (hasRule || decision.isReversed)) {
@@ -42,6 +44,9 @@ export function outcomeOf(runs: ComparedRuns, side: number, frame: Frame, texts:
   else if (scene === null || frame.time > scene.end) return '';
   return comparison.sentences(sentences.filter(Boolean));
 }
+
+const isPastTerm = (past: Term, { time, servers }: Frame, sceneEnd = 0): boolean =>
+  time > sceneEnd && servers.some(({ term }) => term > past);
 
 /** What happened instead of the other run's harm. It's empty if this run has trouble of its own. */
 function spared(harm: RunHarm, trace: Trace, frame: Frame, texts: OutcomeTexts): string {

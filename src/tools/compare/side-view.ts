@@ -8,9 +8,11 @@ const requestsIn = ({ traces }: ComparedRuns) =>
     run.actions.filter(({ action }) => ['clientRequest', 'setClients'].includes(action.type)),
   );
 
-/** Whether the difference shows in the logs, rather than in who is the leader. */
-function isAboutLogs(runs: ComparedRuns): boolean {
+/** Whether the difference, or a request that came after it, shows in the logs rather than in who is the leader. */
+function isAboutLogs(runs: ComparedRuns, time: Microseconds): boolean {
   const { harms, scene } = runs.contrast;
+  const latest = runs.traces[0].run.actions.findLast(({ at }) => at <= time);
+  if (scene !== null && latest?.action.type === 'clientRequest' && latest.at >= scene.end) return true;
   const harm = harms[1] ?? harms[0];
   if (harm !== null) return harm.type !== 'twoLeaders' && harm.type !== 'deposed';
   return requestsIn(runs).some(({ at }) => at >= (scene?.start ?? 0));
@@ -34,7 +36,7 @@ export function sideView(
   const deletedAt = deletion && deletion.at <= time ? deletion.at : undefined;
   const shared = { isNarrated: true, showsPoorLinks: true, deletedAt };
   const ringAlone: StageView = { ...shared, arrangement: 'ring', without: ['logs', 'values', 'client'] };
-  if (!isAboutLogs(runs) && (arrangement === null || (arrangement === 'ring' && requestsIn(runs).length === 0)))
+  if (!isAboutLogs(runs, time) && (arrangement === null || (arrangement === 'ring' && requestsIn(runs).length === 0)))
     return ringAlone;
   if (arrangement !== null) return { ...shared, arrangement };
   const without: StagePart[] = harms.some((harm) => harm?.type === 'wrongAnswer') ? [] : ['client'];

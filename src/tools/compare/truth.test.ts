@@ -13,6 +13,7 @@ import { sampleUnlessFull } from '../../testing/seeded-sample';
 import { en } from '../../testing/wording';
 import { compareRuns } from './compared-runs';
 import { outcomeOf } from './outcome';
+import { sideView } from './side-view';
 
 const texts = { comparison: en.dialogs.comparison, safety: en.safety };
 
@@ -81,4 +82,19 @@ test.each([
 ])('the checker rejects the planted sentence “%s”', (planted) => {
   const { record } = captionsOf(runOf('AQBQaG3Bq4wAACAhvkT4GMAe'), 'noElectionRestriction').sides[1];
   expect(falseSentences(planted, record)).toHaveLength(1);
+});
+
+describe('after a comparison of two leaders in one term', () => {
+  const run = runOf('AcFACzSRCGNxIAwl36AoUBq_iBAAB8YCOQAAdwpq66g37qybjE_xgJbAeYo');
+
+  test('the outcome gives way once a later term has a leader', () => {
+    expect(captionsOf(run, 'voteTwice').sides[0].caption).toContain('Nobody has won term 3');
+    expect(captionsOf(run, 'voteTwice', 150_000).sides[0].caption).toBe('');
+  });
+
+  test('a phone shows the logs once the reader sends a write', () => {
+    const { runs } = captionsOf(run, 'voteTwice');
+    const times = [runs.contrast.scene!.end, run.actions.at(-1)!.at];
+    expect(times.map((time) => sideView(runs, 0, time, null).arrangement)).toEqual(['ring', 'rows']);
+  });
 });
