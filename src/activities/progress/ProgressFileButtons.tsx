@@ -2,7 +2,9 @@ import { useRef, useState } from 'react';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { Button } from '../../ui';
 import { downloadBlob } from '../../ui/download';
-import { type OpeningResult, openProgressFile, progressFileText } from './progress-file';
+import type { OpeningResult } from './progress-file';
+
+const loadProgressFile = () => import('./progress-file');
 
 /** Files larger than this many bytes are rejected, because no progress file is that big. */
 const MAX_FILE_SIZE = 5_000_000;
@@ -11,11 +13,17 @@ const MAX_FILE_SIZE = 5_000_000;
 export function ProgressFileButtons() {
   const texts = useTexts(PROGRESS_TEXTS).file;
   const input = useRef<HTMLInputElement>(null);
-  const [result, setResult] = useState<OpeningResult | null>(null);
+  const { missing } = useTexts().app;
+  const [result, setResult] = useState<OpeningResult | 'missing' | null>(null);
+  const fail = () => setResult('missing');
   const save = () =>
-    downloadBlob(new Blob([progressFileText()], { type: 'application/json' }), 'raftarium-challenges.json');
-  const open = async (file: File) =>
-    setResult(openProgressFile(file.size > MAX_FILE_SIZE ? '' : await file.text().catch(() => '')));
+    loadProgressFile().then(({ progressFileText }) => {
+      downloadBlob(new Blob([progressFileText()], { type: 'application/json' }), 'raftarium-challenges.json');
+    }, fail);
+  const open = async (file: File) => {
+    const text = file.size > MAX_FILE_SIZE ? '' : await file.text().catch(() => '');
+    await loadProgressFile().then(({ openProgressFile }) => setResult(openProgressFile(text)), fail);
+  };
   return (
     <>
       <Button onClick={save}>{texts.save}</Button>
@@ -30,7 +38,7 @@ export function ProgressFileButtons() {
           target.value = '';
         }}
       />
-      <span aria-live="polite">{result && texts[result]}</span>
+      <span aria-live="polite">{result === 'missing' ? missing.text : result && texts[result]}</span>
     </>
   );
 }
