@@ -23,7 +23,8 @@ const LOST = { type: 'lostWrite', at: 0, write: { client: 1, serial: 1, text: 'x
 const WITHOUT = comparison.title('noElectionRestriction', '', false);
 
 const side = (page: Page, title: string) => page.getByRole('region', { name: title, exact: true });
-const serverIn = (page: Page, title: string, id: number) => side(page, title).locator(`[data-server="${id}"]`).first();
+const serverIn = (page: Page, title: string, id: number) =>
+  side(page, title).getByRole('button', { name: new RegExp(`^S${id}, `) });
 
 test('Rules names what the run depended on, and its link plays the run beside the one without it', async ({ page }) => {
   await openPage(page, `${LAGGING}&t=2021.996`);
@@ -93,7 +94,7 @@ test('two branches use the same screen, and closing it returns to where the read
 
 test('a link with an unknown rule opens the run by itself and says why @slow', async ({ page }) => {
   await presetSettings(page, { language: 'zh' });
-  await openPage(page, `${LAGGING}&t=2000&compare=noElectionRestriction`);
+  await page.goto(`./${LAGGING}&t=2000&compare=noElectionRestriction`);
   await expect(page.getByText(zh.dialogs.comparison.harm(LOST))).toBeVisible();
   await goTo(page, `${LAGGING}&t=900&compare=toString`);
   await expect(page.getByText(zh.notices.badLink({ part: 'compare', error: null }))).toBeVisible();
