@@ -90,7 +90,7 @@ test('members change jointly, with majorities of the old and the new configurati
     en.inspector.app.server.configurationValue([1, 2, 3], [3, 4, 5]),
   );
   await letSecondsPass(page, 1);
-  await expect(serverLocator(page, 1)).toHaveAccessibleName(serverLabel(1, 'spare'));
+  await expect(serverLocator(page, 1)).toHaveAccessibleName(matching(en.stage.standing.removed));
   expect(await page.locator('.strip').count()).toBeLessThan(2);
 });
 

@@ -1,7 +1,5 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
-import { ableLeaderOf, leadersOf } from '../../engine/trace/reach';
-import type { Trace } from '../../engine/trace/trace-types';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
 import type { ProposalId } from '../../i18n/situation-text-params';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
@@ -9,6 +7,7 @@ import { Button } from '../../ui';
 import { isReadyForProposals, PROPOSALS, rehearse } from '../../views/raft/proposals';
 import { useSituation } from '../../views/why/useSituation';
 import { hasSeenHowToCut } from './how-to-cut';
+import { RulesOffer } from './RulesOffer';
 
 const IDS = Object.keys(PROPOSALS) as ProposalId[];
 
@@ -17,27 +16,6 @@ const CALM_FOR = 3000;
 
 /** The suggestions that the reader has tried, or whose situation came up anyway, since the page loaded. */
 const tried = new Set<ProposalId>();
-
-const FAULTS: readonly string[] = ['crash', 'partition', 'isolate', 'cut'];
-
-const RECOVERIES: readonly string[] = ['leader', 'heal', 'restart'];
-
-/** Whether the cluster has come through a failure and has one working leader again. */
-function hasRecovered({ run, marks }: Trace, frame: Frame): boolean {
-  const fault = run.actions.find(({ action }) => FAULTS.includes(action.type));
-  if (fault === undefined || leadersOf(frame).length !== 1 || ableLeaderOf(frame) === undefined) return false;
-  return marks.some(({ type, at }) => at > fault.at && at <= frame.time && RECOVERIES.includes(type));
-}
-
-let hasEverOpenedRules = false;
-
-function useHasOpenedRules(): boolean {
-  const isOpen = useAppState(({ view }) => view.panel === 'rules');
-  useEffect(() => {
-    hasEverOpenedRules ||= isOpen;
-  }, [isOpen]);
-  return hasEverOpenedRules || isOpen;
-}
 
 export interface ProposalProps {
   /**
@@ -49,8 +27,19 @@ export interface ProposalProps {
   readonly onDraw?: () => void;
 }
 
+/** The buttons after the caption: a look back at the run, and something to try next. */
+export function Proposal(props: ProposalProps) {
+  const [isExperimenting, setExperimenting] = useState(false);
+  return (
+    <>
+      {!isExperimenting && <RulesOffer />}
+      <Experiment {...props} onRunning={setExperimenting} />
+    </>
+  );
+}
+
 /** A button that proposes what to try next, once the cluster has been healthy and calm for a while. */
-export function Proposal({ onFinding, onDraw }: ProposalProps) {
+function Experiment({ onFinding, onDraw, onRunning }: ProposalProps & { readonly onRunning: (is: boolean) => void }) {
   const store = useAppStore();
   const { app, common } = useTexts();
   const { proposals } = useTexts(EXPLANATION_TEXTS);
@@ -75,6 +64,7 @@ export function Proposal({ onFinding, onDraw }: ProposalProps) {
   useEffect(() => {
     if (phase === 'none') for (const id of IDS) if (PROPOSALS[id].shows === type) tried.add(id);
   }, [type, phase]);
+  useEffect(() => onRunning(phase !== 'none'), [phase, onRunning]);
   const isCalm = useFrameSelector(isReadyForProposals) && type === 'heartbeats' && phase !== 'running';
   const [calmRun, setCalmRun] = useState<unknown>(null);
   useEffect(() => {
@@ -82,20 +72,6 @@ export function Proposal({ onFinding, onDraw }: ProposalProps) {
     const timer = setTimeout(() => setCalmRun(run), CALM_FOR);
     return () => clearTimeout(timer);
   }, [isCalm, run]);
-  const hasOpenedRules = useHasOpenedRules();
-  const trace = useAppState(({ session }) => session.trace);
-  const asksAboutRules = useFrameSelector(
-    useCallback(
-      (frame: Frame) => !hasOpenedRules && plan?.run !== run && hasRecovered(trace, frame),
-      [hasOpenedRules, plan, run, trace],
-    ),
-  );
-  if (asksAboutRules && situation !== undefined)
-    return (
-      <Button aria-haspopup="dialog" onClick={() => store.showPanel('rules')}>
-        {proposals.rules}
-      </Button>
-    );
   if (!isCalm || calmRun !== run || (run.config.groups ?? 1) > 1) return null;
   if (onDraw && tried.has('cutLeader') && !hasSeenHowToCut()) return <Button onClick={onDraw}>{app.few.draw}</Button>;
   const id = IDS.find((one) => !tried.has(one));

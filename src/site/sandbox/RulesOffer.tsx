@@ -1,0 +1,46 @@
+import { useCallback, useEffect } from 'react';
+import type { Frame } from '../../engine/trace/frame-types';
+import { ableLeaderOf, leadersOf } from '../../engine/trace/reach';
+import type { Trace } from '../../engine/trace/trace-types';
+import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { Button } from '../../ui';
+import { hasSituations } from '../../views/why/narrate-situation';
+
+const FAULTS: readonly string[] = ['crash', 'partition', 'isolate', 'cut'];
+
+const RECOVERIES: readonly string[] = ['leader', 'heal', 'restart'];
+
+/** Whether the cluster has come through a failure and has one working leader again. */
+function hasRecovered({ run, marks }: Trace, frame: Frame): boolean {
+  const fault = run.actions.find(({ action }) => FAULTS.includes(action.type));
+  if (fault === undefined || leadersOf(frame).length !== 1 || ableLeaderOf(frame) === undefined) return false;
+  return marks.some(({ type, at }) => at > fault.at && at <= frame.time && RECOVERIES.includes(type));
+}
+
+let hasEverOpenedRules = false;
+
+function useHasOpenedRules(): boolean {
+  const isOpen = useAppState(({ view }) => view.panel === 'rules');
+  useEffect(() => {
+    hasEverOpenedRules ||= isOpen;
+  }, [isOpen]);
+  return hasEverOpenedRules || isOpen;
+}
+
+/** After the cluster recovers from a failure, offers to show which rules it needed, until the reader has seen them. */
+export function RulesOffer() {
+  const store = useAppStore();
+  const { proposals } = useTexts(EXPLANATION_TEXTS);
+  const hasOpenedRules = useHasOpenedRules();
+  const trace = useAppState(({ session }) => session.trace);
+  const isDue = useFrameSelector(
+    useCallback((frame: Frame) => !hasOpenedRules && hasRecovered(trace, frame), [hasOpenedRules, trace]),
+  );
+  if (!isDue || !hasSituations(trace)) return null;
+  return (
+    <Button aria-haspopup="dialog" onClick={() => store.showPanel('rules')}>
+      {proposals.rules}
+    </Button>
+  );
+}
