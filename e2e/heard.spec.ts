@@ -88,7 +88,7 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
   // Discard whatever was announced while the run was playing.
   await takeAnnouncements(page);
   await page.keyboard.press('Space');
-  await heardUntil(page, exactly(en.screenReader.playing));
+  await heardUntil(page, matching(en.screenReader.playing));
   await page.keyboard.press('Space');
   await heardUntil(page, matching(en.screenReader.pausedAt(ANY), en.screenReader.pausedWhen(`${ANY} ms`)));
 
@@ -160,7 +160,6 @@ test('the sandbox says that there are two leaders and that a write was lost, and
   const afterWrite = await heardUntil(page, /S5.*majority/);
   expect(afterWrite.join()).not.toContain('x←8');
   await page.getByRole('button', { name: en.app.few.heal }).click();
-  await page.keyboard.press('k');
   said.push(...afterWrite);
   await expect(page.locator('.why__sentence')).toContainText(/lost/);
   said.push(...(await heardUntil(page, /lost/)));

@@ -4,6 +4,7 @@ import { STORY_CACHE } from '../../activities/chapter/load-story';
 import type { CoursePart } from '../../content/course';
 import { PROGRESS_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { Stage } from '../../picture/stage/Stage';
+import { StageDescription } from '../../picture/stage/StageDescription';
 import type { Step } from '../../steps/step';
 import { stillOfStep } from '../../steps/step-stage';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
@@ -112,6 +113,7 @@ function PartPicture({ part, steps }: Pick<WithSteps, 'part' | 'steps'>) {
   return (
     <section className="tour__stage" aria-label={app.regions.stage}>
       <Stage {...still} texts={stage} />
+      <StageDescription {...still} texts={stage} heading={app.regions.describe} />
     </section>
   );
 }
