@@ -1,6 +1,6 @@
 /** A question that the class answers by phone. */
 import { readFileSync } from 'node:fs';
-import { expect } from '@playwright/test';
+import { type Browser, expect } from '@playwright/test';
 import { en, slideCaptionOf, turnOf } from '../src/testing/wording';
 import { test } from './class-fixture.ts';
 
@@ -92,6 +92,7 @@ test('a second section gets its own vote, with a student who wanders off and an 
   const download = other.waitForEvent('download');
   await other.getByRole('button', { name: desk.save }).click();
   expect(readFileSync(await (await download).path(), 'utf8').match(/\d(?=\r\n)/g)).toEqual(['1', '2']);
+  expect((await download).suggestedFilename()).toMatch(/-\d{4}-\d\d-\d\d\.csv$/);
   await other.close();
 
   stop();
@@ -102,4 +103,68 @@ test('a second section gets its own vote, with a student who wanders off and an 
   await projector.getByRole('button', { name: show }).click();
   await expect(bars).toContainText('17');
   await context.close();
+});
+
+/** Opens the poll on a slide of the first lecture, with one phone in the class. */
+async function openPoll(browser: Browser, { forPhones, forYou }: { forPhones: string; forYou: string }, cue: string) {
+  const projector = await browser.newPage({ serviceWorkers: 'block', reducedMotion: 'reduce' });
+  const phone = await browser.newPage({ serviceWorkers: 'block', viewport: { width: 390, height: 664 } });
+  await phone.goto(forPhones);
+  await projector.goto(forYou);
+  await expect(projector.getByText(en.classPoll.desk.phones(1))).toBeVisible();
+  await projector.goto(new URL(`#lecture=45-minutes&cue=${cue}`, forYou).href);
+  await projector.getByRole('button', { name: en.classPoll.ask }).click();
+  await phone.getByRole('button', { name: /^A\. / }).click();
+  await expect(projector.getByText(en.classPoll.answered(1, 1))).toBeVisible();
+  return { projector, phone };
+}
+
+test('Ctrl+C resumes an open poll, and offers a new class after a closed one', async ({ browser, classServer }) => {
+  test.skip(process.platform === 'win32', 'On Windows a program cannot send Ctrl+C to another.');
+  const { sent, closed, earlier } = en.classPoll;
+  const { projector, phone } = await openPoll(browser, classServer, 'figure-7-who');
+  await expect(phone.getByText(sent)).toBeInViewport({ ratio: 1 });
+  const resumed = projector.waitForResponse((response) => response.url().endsWith('/sitting'));
+  await classServer.restart();
+  await resumed;
+  await phone.getByRole('button', { name: /^D\. / }).click();
+  await expect(phone.getByText(sent)).toBeVisible();
+  await projector.keyboard.press('PageDown');
+  await expect(projector.locator('.class-poll__bar')).toHaveText(['0', '0', '0', '1']);
+  await expect(phone.getByText(closed)).toBeInViewport({ ratio: 1 });
+  await classServer.restart();
+  await expect(projector.getByText(earlier.onSlide(1))).toBeVisible();
+  await phone.close();
+  await projector.close();
+});
+
+test('a partial count says so, and the remote submits the tied show of hands that replaces it', async ({
+  browser,
+  classServer,
+}) => {
+  const { outages, partial, hands, tried, tied } = en.classPoll;
+  const { wrong } = turnOf('tour/lacks');
+  const { projector, phone } = await openPoll(browser, classServer, 'tour-lacks');
+  await phone.close();
+  classServer.stop();
+  const warning = projector.getByText(outages.away);
+  await expect(warning).toBeVisible();
+  const [banner, title] = [await warning.boundingBox(), await projector.locator('.slide__title').boundingBox()];
+  expect(banner && title && title.y >= banner.y + banner.height).toBe(true);
+  await projector.keyboard.press('PageDown');
+  await expect(projector.getByText(partial)).toBeVisible();
+  await expect(projector.locator('.is-needed').getByRole('button', { name: hands })).toBeVisible();
+  await projector.keyboard.press('PageDown');
+  await expect(projector.getByText(tried(wrong))).toBeVisible();
+  await expect(projector.getByText(partial)).toBeVisible();
+
+  await projector.keyboard.press('PageDown');
+  await projector.getByRole('button', { name: hands }).click();
+  await expect(projector.getByText(`A. ${wrong}`).filter({ visible: true })).toHaveCount(1);
+  for (const key of ['7', 'Tab', '7', 'PageDown']) await projector.keyboard.press(key);
+  await expect(projector.locator('.class-poll__bar')).toHaveText(['7', '7']);
+  await expect(projector.getByText(partial)).toHaveCount(0);
+  await projector.getByRole('button', { name: en.classPoll.play(`A. ${wrong}`) }).click();
+  await expect(projector.getByText(tied(wrong))).toBeVisible();
+  await projector.close();
 });

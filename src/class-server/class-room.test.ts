@@ -208,6 +208,20 @@ test.each([
   expect(room.count().sitting.status).toBe('resumed');
 });
 
+test('a stop remembers the open question until the instructor acts, but takes no more votes', () => {
+  const room = roomWith(2);
+  vote(room, 1, [[0], []]);
+  for (let stops = 0; stops < 2; stops++) {
+    change(room, 'stop');
+    room.applyEvent({ type: 'restart' });
+    expect(room.count().sitting).toEqual({ number: 1, answers: 1, status: 'ended', interrupted: question.id });
+  }
+  join(room, 2);
+  expect(vote(room, 2, [[1], []])).toBe(false);
+  change(room, 'continue');
+  expect(room.count().sitting).toEqual({ number: 1, answers: 1, status: 'resumed' });
+});
+
 test('exiting the lecture closes its poll', () => {
   const room = roomWith(1);
   change(room, 'exit');

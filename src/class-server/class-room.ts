@@ -65,6 +65,7 @@ export class ClassRoomModel {
   /** The texts of custom questions, which include the right answer once that has been revealed. */
   private readonly wordings = new Map<string, CustomPollWording>();
   private status: ClassSitting['status'] = 'running';
+  private interrupted: ClassSitting['interrupted'];
   private isPresenting = false;
   /** How many phones had ever joined when a poll was last open. Phones with higher numbers are newcomers. */
   private audience = 0;
@@ -171,13 +172,16 @@ export class ClassRoomModel {
 
   private changeSitting(change: SittingChange): void {
     const hasAnswers = answersIn(this.polls) > 0;
+    const { question } = this.steering;
+    if (change !== 'stop') this.interrupted = undefined;
+    else if (hasAnswers && question?.isOpen) this.interrupted = question.id;
     if (change === 'new') {
       // A sitting without answers is still new, so a repeated request changes nothing.
       if (!hasAnswers) return;
       this.polls = new Map();
       this.sittings.push(this.polls);
       this.status = 'running';
-      if (this.steering.question !== null) this.steering = NOTHING_SHOWN;
+      if (question !== null) this.steering = NOTHING_SHOWN;
     } else if (change === 'continue') {
       this.status = 'resumed';
       this.audience = this.numbers.size;
@@ -238,6 +242,7 @@ export class ClassRoomModel {
         number: this.sittingNumber,
         answers: answersIn(this.polls),
         status: this.hasNewAudience() ? 'ended' : this.status,
+        ...(this.interrupted !== undefined && { interrupted: this.interrupted }),
       },
       votes,
       ...(this.wordings.size > 0 && { wordings: Object.fromEntries(this.wordings) }),

@@ -1,13 +1,14 @@
 /** Polls the class on a lecture's question, by phone or by a show of hands, and shows the results. */
 import './class-poll.css';
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { CLASS_POLL_TEXTS, type ClassPollTexts, useTexts } from '../i18n';
 import { isTurnAt } from '../steps/turns';
 import { LoadBoundary } from '../store/loading/LoadBoundary';
 import { Button, Icon, onSingleClick } from '../ui';
+import { useLatest } from '../ui/useLatest';
 import { classPollStateOf } from './class-poll-state';
 import { useLectureSession, useLectureState, useNarratedSlideStep } from './lecture-hooks';
-import { type ClassPollQuestion, pollBarLengths } from './poll';
+import { type ClassPollQuestion, pollBarLengths, verdictOn } from './poll';
 import { SlideLines } from './SlideWords';
 import type { PollTally } from './sync/class-messages';
 import { changeSitting, displayUrl, useLecturerState } from './sync/lecturer-client';
@@ -27,9 +28,13 @@ function usePollWords(): ClassPollTexts {
   const words = useTexts(CLASS_POLL_TEXTS);
   const { labels = {}, isForeign = false } = useNarratedSlideStep().voice ?? {};
   const { ask = words.ask, hands = words.hands, results: show = words.show } = labels;
+  const played = (choice: string) => `✕ ${choice}`;
   const signs = {
     again: `↻ ${ask}`,
-    chose: (choice: string) => `✕ ${choice}`,
+    chose: played,
+    tied: played,
+    tried: played,
+    partial: '⚠',
     takenBack: (choice: string) => `↶ ${choice}`,
     vote: (round: number) => `${round}.`,
     answered: (count: number, all: number) => `${count} / ${all}`,
@@ -52,18 +57,23 @@ function useVotes(poll: ClassPollQuestion) {
 
 function ClassPollContent({ poll, lines, isRevealed, played }: ClassPollProps) {
   const words = usePollWords();
-  const { place, phase, rounds } = useVotes(poll);
+  const { place, phase, rounds, isPartial } = useVotes(poll);
   const { index, goal, turn } = place;
   const { choices } = poll.parts[0];
   const wrong = played ?? (turn?.index === index ? turn.detour : null);
   const isPlaying = goal !== null && goal > index;
-  const say = played === undefined && !isPlaying ? words.takenBack : words.chose;
+  const say = (option: number) => {
+    const verdict =
+      played === undefined && !isPlaying ? 'takenBack' : verdictOn(option, rounds.at(-1)?.[0] ?? [], isPartial);
+    return words[verdict](choices[option].replace(/^[A-Z]\. /, ''));
+  };
   const hasBars = rounds.length > 0 && (isRevealed || !phase.isOpen);
   return (
     <>
       {hasBars && <Bars poll={poll} rounds={rounds} isRevealed={isRevealed} wrong={wrong} words={words} />}
+      {hasBars && isPartial && <p className="class-poll__partial">{words.partial}</p>}
       {!hasBars && played === undefined && <SlideLines lines={lines} />}
-      {wrong !== null && <p className="class-poll__choice">{say(choices[wrong].replace(/^[A-Z]\. /, ''))}</p>}
+      {wrong !== null && <p className="class-poll__choice">{say(wrong)}</p>}
     </>
   );
 }
@@ -77,12 +87,24 @@ export const AskClassButtons = ({ poll }: { readonly poll: ClassPollQuestion }) 
 
 function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
   const words = usePollWords();
-  const { desk, isReachable, phase, answered, phones, isByPhone, isEarlier, rounds, ask, close, countHands } =
-    useVotes(poll);
+  const {
+    desk,
+    isReachable,
+    phase,
+    answered,
+    phones,
+    isByPhone,
+    isEarlier,
+    isPartial,
+    rounds,
+    ask,
+    close,
+    countHands,
+  } = useVotes(poll);
   const [isCounting, setCounting] = useState(false);
   const isOpen = isReachable && phase.isOpen;
-  const count = (tally: PollTally) => {
-    countHands(tally);
+  const count = (tally: PollTally | null) => {
+    if (tally !== null) countHands(tally);
     setCounting(false);
   };
   if (isCounting) return <HandCountForm poll={poll} words={words} onDone={count} />;
@@ -100,7 +122,7 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
     );
   }
   return (
-    <div className={`class-poll__acts wrap${phase.isOpen && !isReachable ? ' is-needed' : ''}`}>
+    <div className={`class-poll__acts wrap${isPartial || (phase.isOpen && !isReachable) ? ' is-needed' : ''}`}>
       {isOpen ? (
         <>
           <output>{words.answered(answered, phones)}</output>
@@ -115,7 +137,7 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
             </Button>
           )}
           {phase.isOpen && answered > 0 && <Button onClick={onSingleClick(close)}>{words.show}</Button>}
-          {isByPhone && isReachable ? null : (
+          {isByPhone && isReachable && !isPartial ? null : (
             <Button onClick={() => setCounting(true)}>
               {rounds.length === 0 || desk !== null ? words.hands : words.again}
             </Button>
@@ -213,20 +235,37 @@ function Bars({ poll, rounds, isRevealed, wrong, words }: BarsProps) {
 }
 
 interface HandCountFormProps extends Pick<BarsProps, 'poll' | 'words'> {
-  readonly onDone: (tally: PollTally) => void;
+  /** Called with null if the instructor backs out or counts no hands. */
+  readonly onDone: (tally: PollTally | null) => void;
 }
 
 /** A form in which the instructor types the results of a show of hands, which works without a network. */
 function HandCountForm({ poll, words, onDone }: HandCountFormProps) {
+  const form = useRef<HTMLFormElement>(null);
+  const done = useLatest(onDone);
+  useEffect(() => {
+    form.current?.querySelector('input')?.focus();
+    // The remote's keys go to the form wherever the focus is, because leaving the slide would lose the numbers.
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (event.key === 'PageDown') form.current?.requestSubmit();
+      else if (event.key === 'PageUp' || event.key === 'Escape') done.current(null);
+      else return;
+      event.preventDefault();
+    };
+    document.addEventListener('keydown', onKeyDown, true);
+    return () => document.removeEventListener('keydown', onKeyDown, true);
+  }, []);
   return (
     <form
+      ref={form}
       className={`class-poll__hands${longOf(poll)}`}
       onSubmit={(event) => {
         event.preventDefault();
         const fields = new FormData(event.currentTarget);
-        onDone(
-          poll.parts.map(({ choices }, part) => choices.map((_, place) => Number(fields.get(`${part}.${place}`)))),
+        const tally = poll.parts.map(({ choices }, part) =>
+          choices.map((_, place) => Number(fields.get(`${part}.${place}`))),
         );
+        onDone(tally.flat().some((hands) => hands > 0) ? tally : null);
       }}
     >
       {poll.parts.map(({ label, choices }, part) => (
@@ -234,7 +273,6 @@ function HandCountForm({ poll, words, onDone }: HandCountFormProps) {
           <legend>{label}</legend>
           {choices.map((choice, place) => (
             <label key={choice}>
-              {choice}
               <input
                 className="input"
                 type="number"
@@ -242,8 +280,9 @@ function HandCountForm({ poll, words, onDone }: HandCountFormProps) {
                 aria-label={words.handsFor(choice)}
                 min={0}
                 max={9999}
-                defaultValue={0}
+                placeholder="0"
               />
+              {choice}
             </label>
           ))}
         </fieldset>

@@ -40,8 +40,13 @@ function sessionOf(fields: Partial<LectureOverlayState>): Parameters<typeof clas
 const asked = { polls: { 'q.1': { round: 1, isOpen: false } } };
 const steering = { question: { id: 'q.1', parts: [2], round: 1, isOpen: true, isShown: false }, look: null };
 const closed = { ...steering, question: { ...steering.question, isOpen: false } };
+const stopped = deskOf('ended', { sitting: { number: 1, answers: 3, status: 'ended', interrupted: 'q.1' } });
+const open = { polls: { 'q.1': { round: 1, isOpen: true } } };
 
 test.each([
+  ['whose poll was open when the server was stopped', open, stopped, false],
+  ['that is opened after another was stopped in mid-poll', {}, stopped, true],
+  ['that had moved on from an open poll before the stop', open, deskOf('ended'), true],
   ['that asked the question', asked, deskOf('running'), false],
   ['that is reopened at the open question', {}, deskOf('running', { steering }), false],
   ['that is reopened after a crash', {}, deskOf('resumed'), false],
@@ -67,3 +72,18 @@ test('a show of hands replaces the round that an outage interrupted', () => {
     expect([phase.isOpen, rounds]).toEqual([false, [[[1, 2]], [[4, 5]]]]);
   }
 });
+
+test.each([
+  ['away', true, [[[4, 5]]]],
+  [null, false, [[[1, 2]], [[4, 5]]]],
+] as const)(
+  'a poll that closes with the outage %s stays partial (%s) until hands are counted',
+  (outage, isPartial, rounds) => {
+    const session = sessionOf(open);
+    classPollStateOf(poll, session, deskOf('running', { outage })).close();
+    const state = () => classPollStateOf(poll, session, deskOf('resumed'));
+    expect(state().isPartial).toBe(isPartial);
+    state().countHands([[4, 5]]);
+    expect(state()).toMatchObject({ isPartial: false, rounds });
+  },
+);

@@ -20,6 +20,12 @@ function holdsEarlierAnswers(question: string, isAsked: boolean, { steering, sit
   return sitting.status === 'ended' || (!isAsked && (votes[question] ?? []).some(({ answered }) => answered > 0));
 }
 
+/** Whether the server was stopped in the middle of one of this lecture's polls, so the same class is still in the room. */
+export function wasInterrupted(session: PollSession, { sitting: { interrupted }, sittingId }: LecturerState): boolean {
+  const { sitting, polls } = session.state().show;
+  return interrupted !== undefined && sitting === sittingId && polls[interrupted] !== undefined;
+}
+
 /**
  * The state of a poll and its votes so far. Votes by phone are used if there are any, unless hands were counted after
  * them.
@@ -29,7 +35,8 @@ export function classPollStateOf({ question }: ClassPollQuestion, session: PollS
   const isSameSitting = desk === null || (show.sitting ?? desk.sittingId) === desk.sittingId;
   const { hands, polls } = isSameSitting ? show : NO_LECTURE_OVERLAYS;
   const saved = polls[question];
-  const isEarlier = desk !== null && holdsEarlierAnswers(question, saved !== undefined, desk);
+  const isEarlier =
+    desk !== null && !wasInterrupted(session, desk) && holdsEarlierAnswers(question, saved !== undefined, desk);
   const begun = isEarlier ? [] : (desk?.votes[question] ?? []);
   // A round that nobody answered doesn't count, so it can be held again.
   const votes = begun.filter(({ answered }) => answered > 0);
@@ -40,6 +47,8 @@ export function classPollStateOf({ question }: ClassPollQuestion, session: PollS
   const byHand = isEarlier && desk.outage === null ? [] : (hands[question] ?? []);
   const rounds = isByPhone ? votes.map(({ tally }) => tally) : byHand;
   const { answered = 0, phones = desk?.phones ?? 0 } = begun[phase.round - 1] ?? {};
+  const isCutShort = phase.isOpen ? desk?.outage !== null : phase.isCutShort === true;
+  const isPartial = isByPhone && isCutShort && answered > 0;
   return {
     phase,
     answered,
@@ -47,6 +56,8 @@ export function classPollStateOf({ question }: ClassPollQuestion, session: PollS
     phones,
     isByPhone,
     isEarlier,
+    /** Whether an outage may have kept some answers out of the last of the `rounds`. */
+    isPartial,
     rounds,
     /** Opens a new round of voting. If the class holds earlier answers, this starts a new sitting first. */
     ask: async () => {
@@ -58,11 +69,10 @@ export function classPollStateOf({ question }: ClassPollQuestion, session: PollS
       }
       session.setPoll(question, { round: votes.length + 1, isOpen: true });
     },
-    close: () => session.setPoll(question, { ...phase, isOpen: false }),
+    close: () => session.setPoll(question, { ...phase, isOpen: false, isCutShort }),
     /** Records a show of hands. It replaces a round by phone that an outage has interrupted. */
     countHands: (tally: PollTally) => {
-      const isInterrupted = isByPhone && phase.isOpen && answered > 0;
-      session.setHands(question, [...(isInterrupted ? rounds.slice(0, -1) : rounds), tally]);
+      session.setHands(question, [...(isPartial ? rounds.slice(0, -1) : rounds), tally]);
       if (phase.round > 0) session.setPoll(question, { round: phase.round, isOpen: false, isByHand: true });
     },
   };

@@ -8,7 +8,7 @@ import { viewOfStep } from '../steps/step-stage';
 import { type AppStore, importLinkCodec, useAppStore } from '../store';
 import { loadedLinkCodec, preloadForAddress } from '../store/loading/preload-for-address';
 import { useLatest } from '../ui/useLatest';
-import { classPollStateOf } from './class-poll-state';
+import { classPollStateOf, wasInterrupted } from './class-poll-state';
 import { useLectureSession, useLectureState, useNarratedSlideStep } from './lecture-hooks';
 import type { ClassPollQuestion } from './poll';
 import { CUSTOM_POLL_LIMITS, type CustomPollWording, LOOK_MAX, type PhoneDisplayState } from './sync/class-messages';
@@ -154,6 +154,10 @@ export function usePhoneMirroring(mirrors: boolean): void {
   useLayoutEffect(() => {
     if (sittingId !== undefined) session.enterSitting(sittingId);
   }, [session, sittingId]);
+  useEffect(() => {
+    // If the request fails, it's repeated at the server's next message.
+    if (leads && wasInterrupted(session, desk)) changeSitting('continue').catch(() => undefined);
+  }, [session, leads, desk]);
   const { round = 0, isOpen = false } = slide.poll ? classPollStateOf(slide.poll, session, desk).phase : {};
   useEffect(() => {
     const { poll, picture, heading } = slide;

@@ -15,6 +15,8 @@ export interface PollPhase {
   readonly played?: number;
   /** Whether hands were counted after the phones were asked, so that the show of hands is the latest result. */
   readonly isByHand?: boolean;
+  /** Whether the round was closed during an outage, when phones may still have been trying to send their answers. */
+  readonly isCutShort?: boolean;
 }
 
 interface PollPart {
@@ -22,6 +24,17 @@ interface PollPart {
   readonly choices: readonly string[];
   /** The indexes of the right choices. */
   readonly answer: readonly number[];
+}
+
+/**
+ * What the votes say about the option that's being played. The class `chose` it only if it won a complete count, or if
+ * nobody counted because the class called it out.
+ */
+export function verdictOn(option: number, votes: readonly number[], isPartial: boolean): 'chose' | 'tied' | 'tried' {
+  const most = Math.max(0, ...votes);
+  if (most === 0) return 'chose';
+  if (isPartial || votes[option] < most) return 'tried';
+  return votes.filter((count) => count === most).length > 1 ? 'tied' : 'chose';
 }
 
 /**

@@ -71,6 +71,8 @@ export interface ClassSitting {
    * mid-lecture or the instructor said so.
    */
   readonly status: 'running' | 'ended' | 'resumed';
+  /** The ID of the question that was open when the server was stopped. The lecture that asked it resumes the sitting. */
+  readonly interrupted?: string;
 }
 
 const SITTING_CHANGES = ['new', 'continue', 'exit', 'stop'] as const;

@@ -16,7 +16,9 @@ export async function downloadClassAnswers(
     { words, levels, texts, wordings },
     await importLinkCodec(),
   );
-  downloadBlobWithSafeName(new Blob([table], { type: 'text/csv' }), words.desk.title, 'csv');
+  const now = new Date();
+  const date = [now.getFullYear(), now.getMonth() + 1, now.getDate()].map((part) => String(part).padStart(2, '0'));
+  downloadBlobWithSafeName(new Blob([table], { type: 'text/csv' }), [words.desk.title, ...date].join('-'), 'csv');
 }
 
 const cell = (text: string): string => {

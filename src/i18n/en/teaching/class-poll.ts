@@ -57,7 +57,7 @@ export const classPollTexts = {
     notOpened: 'Couldn’t load the lecture. Run “raftarium class” again with the lecture’s file.',
     notSaved: 'Couldn’t get the answers from the class server. Try again once it’s back up.',
     lectures: 'Your lectures',
-    save: 'Save all answers as CSV',
+    save: 'Save phone answers as CSV',
   },
   /** Column headings and yes-or-no values for the CSV file. */
   columns: {
@@ -76,6 +76,9 @@ export const classPollTexts = {
   play: (choice: string) => `Play ${choice}`,
   answered: (count: number, phones: number): string => `${formatNumber(count)} of ${formatNumber(phones)} answered`,
   chose: (choice: string) => `The class chose “${choice}”:`,
+  tied: (choice: string) => `It’s a tie, so let’s try “${choice}”:`,
+  tried: (choice: string) => `Let’s try “${choice}”:`,
+  partial: 'The connection dropped during the vote, so some answers may be missing.',
   takenBack: (choice: string) => `Let’s undo “${choice}” and try again.`,
   show: 'Show results',
   again: 'Vote again',

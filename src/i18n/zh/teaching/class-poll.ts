@@ -45,7 +45,7 @@ export const classPollTexts: typeof en = {
     notOpened: '没能载入这节课，请带上课程文件重新启动“raftarium class”。',
     notSaved: '没能从课堂服务器取到答案，请等它恢复后再试。',
     lectures: '你的课',
-    save: '把全部答案存为 CSV',
+    save: '把手机上的答案存为 CSV',
   },
   columns: {
     question: '问题',
@@ -63,6 +63,9 @@ export const classPollTexts: typeof en = {
   play: (choice: string) => `演示 ${choice}`,
   answered: (count, phones) => `${formatNumber(phones)} 人中已有 ${formatNumber(count)} 人作答`,
   chose: (choice) => `大家选了“${choice}”：`,
+  tied: (choice) => `票数持平，先试试“${choice}”：`,
+  tried: (choice) => `我们试试“${choice}”：`,
+  partial: '投票时连接中断，可能有答案没有统计进来。',
   takenBack: (choice) => `现在撤回“${choice}”。`,
   show: '显示结果',
   again: '再投一次',
