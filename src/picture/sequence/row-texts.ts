@@ -156,6 +156,7 @@ export function keyOf({ texts: { key }, kit, hasGaps, hiddenServers, rows }: Seq
   const ifUsed = (text: string, test: (row: SequenceRow) => unknown) => (!isFinal || rows.some(test) ? text : []);
   return [
     key.scale,
+    kit.hasRoles ? key.lifelines : [],
     ifUsed(hasGaps ? key.unrecorded : key.lost, ({ events }) =>
       events.some((one) => one.type !== 'note' && one.arrow.loss),
     ),

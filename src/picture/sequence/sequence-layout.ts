@@ -244,7 +244,8 @@ export function layOutSequence(sequence: Sequence, grid: SequenceGrid, namesEver
     let size = grid.measured.get(row) ?? measure(row, grid, sequence, (arrow) => bent.has(arrow));
     grid.measured.set(row, size);
     const top = bottom;
-    if (top - namedAt >= namesEvery) {
+    // Names between a request and its replies look like the end of the diagram, so they wait for a band if they can.
+    if (top - namedAt >= namesEvery * (row.band === undefined ? 1.5 : 1)) {
       size = withNamesAbove(size, grid, sequence);
       namedAt = top;
     }

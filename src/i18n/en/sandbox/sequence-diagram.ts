@@ -44,6 +44,7 @@ export const sequenceDiagramTexts = {
   sentences: (all: readonly string[]): string => all.join('. '),
   key: {
     scale: 'Time not to scale',
+    lifelines: ['Colors are terms', 'A thick line is a leader'],
     lost: '× lost',
     unrecorded: '× lost or not recorded',
     stub: '○ arrives later',

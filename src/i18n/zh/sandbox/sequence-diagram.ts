@@ -32,6 +32,7 @@ export const sequenceDiagramTexts: typeof en = {
   sentences: (all) => all.join('；'),
   key: {
     scale: '间距不代表时长',
+    lifelines: ['颜色表示任期', '粗线表示领导者'],
     lost: '× 丢失',
     unrecorded: '× 丢失或未记录',
     stub: '○ 稍后到达',
