@@ -115,7 +115,11 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
 
   await page.keyboard.press('Space');
   // A lasting situation has no chain of causes, so go back to the election.
-  await page.getByRole('toolbar', { name: en.tables.timeline.moments }).getByRole('button').first().press('Enter');
+  const elected = en.tables.timeline.mark(facts({ kind: 'leader', others: 0, said: undefined }));
+  await page
+    .getByRole('button', { name: matching(elected) })
+    .last()
+    .press('Enter');
   await page.keyboard.press('e');
   const dialog = page.getByRole('dialog', { name: en.app.regions.why });
   await expect(dialog.locator('.why__sentence')).toHaveText(SENTENCES);
@@ -142,6 +146,16 @@ test('every caption of the first tour is heard whole and once, with its terms', 
   }
   expect(terms).toBeGreaterThan(10);
   expect(heard.filter((text) => shown.includes(text))).toEqual(shown);
+});
+
+test('the outcome of a wrong answer is heard as one', async ({ page }) => {
+  await recordAnnouncements(page);
+  await presetSettings(page, { motion: 'reduce' });
+  await goTo(page, '#story=tour&cue=lacks');
+  await page.getByRole('button', { name: en.challenges.choices.yes, exact: true }).click();
+  await heardUntil(page, matching(en.tour.detour));
+  await page.locator('.controls__next').click();
+  await expect(page.getByText(en.tour.detour)).toHaveCount(0);
 });
 
 test('the sandbox says that there are two leaders and that a write was lost, and nothing of older writes', async ({

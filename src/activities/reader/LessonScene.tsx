@@ -78,6 +78,8 @@ export function LessonScene(props: LessonSceneProps) {
   const [pointed, point] = usePointing(step);
   // An explanation could give away a question's answer, and it's no use in a language that the site doesn't support.
   const explains = position.goal === null && !question && hint === undefined && !voice?.isForeign;
+  // A listener doesn't see the red marks that tell a wrong answer's outcome from the story itself.
+  const isDetour = position.turn?.detour != null && step === player.steps[position.turn.index + 1];
   const caption = useSentenceInView(usualWord === undefined ? id + sentence.text : id);
   const usual = <Words sentence={{ ...sentence, spans }} />;
   return (
@@ -116,6 +118,11 @@ export function LessonScene(props: LessonSceneProps) {
             )}
           </span>
         </p>
+        {isDetour && (
+          <p className="unseen" ref={announceRef}>
+            {texts.detour}
+          </p>
+        )}
         <div className="tour__hand">
           {usualWord !== undefined && (
             <input

@@ -29,11 +29,10 @@ export function RuleThatActed({ situation, event }: AnswerSubject) {
   const option = needed && optionOfRule(needed.rule);
   const name = needed && (option ? options[option] : switches[needed.rule].name);
   return (
-    <div className="rule-that-acted" role="status">
+    <div className="rule-that-acted">
       {needed && name && (
         <>
-          <b>{name}</b>
-          <RuleConsequence {...needed} name={name} />
+          <b>{name}</b> <RuleConsequence {...needed} name={name} />
         </>
       )}
     </div>

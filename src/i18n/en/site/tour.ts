@@ -25,6 +25,7 @@ const openings: Readonly<Record<string, string>> = {
 /** The texts that surround the captions of a tour, a chapter, or a lesson. */
 export const tourTexts = {
   word: 'Your word',
+  detour: 'That’s what the wrong answer would lead to.',
   clickToCrash: (server: string) => `Select ${server} to crash it.`,
   drawCut: 'Drag along the dotted line to partition the network.',
   cutAgain: (sides: readonly string[]) => `Try again: separate ${sides.join(' from ')}.`,

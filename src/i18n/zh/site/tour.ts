@@ -2,6 +2,7 @@ import type { tourTexts as english } from '../../en/site/tour';
 
 export const tourTexts: typeof english = {
   word: '你的词',
+  detour: '这是答错会带来的后果。',
   clickToCrash: (server) => `点一下 ${server}，让它宕机。`,
   drawCut: '沿着虚线划一刀。',
   cutAgain: (sides) => `再划一次：${sides.map((side) => `${side} 一边`).join('，')}。`,
