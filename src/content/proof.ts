@@ -12,8 +12,10 @@ export const PROOF = {
     avoid: ['overlap'],
     early: ['early-vote', 'voter'],
     delete: ['other-leader', 'still-has'],
-    upToDate: ['fails', 'winner', 'later-terms', 'passed-on'],
+    upToDate: ['fails', 'same-last-term', 'winner', 'later-terms', 'passed-on'],
   },
+  /** The two ways for a log to be at least as up-to-date as another, with the steps that try each. */
+  lastTerms: { same: ['same-last-term', 'winner'], higher: ['later-terms', 'passed-on'] },
   /** The step that shows that the ways cover every election. */
   cases: 'no-first',
   conclusion: ['through-later', 'leader-completeness'],
@@ -22,5 +24,7 @@ export const PROOF = {
 } as const;
 
 export type ProofWay = keyof typeof PROOF.ways;
+
+export type ProofLastTerm = keyof typeof PROOF.lastTerms;
 
 export const PROOF_WAYS = Object.keys(PROOF.ways) as readonly ProofWay[];

@@ -43,6 +43,18 @@ test('a saved order with an unknown way is ignored', () => {
   expect([['delete'], ['bribe'], 'delete'].map(isWayList)).toEqual([true, false, false]);
 });
 
+test('the list’s case is how S4’s last term compares with S3’s', () => {
+  for (const [name, lastTerm, difference] of [
+    ['fails', undefined, -1],
+    ['winner', 'same', 0],
+    ['passed-on', 'higher', 1],
+  ] as const) {
+    const step = stepNamed(name);
+    const [, , voter, candidate] = frameAt(traceOfStep(step), step.time).servers;
+    expect([step.proof?.lastTerm, candidate.log.term - voter.log.term]).toEqual([lastTerm, difference]);
+  }
+});
+
 test('the list uses the reader’s word', () => {
   expect(new Set(stepsWithWord(tour, 'figs').flatMap(({ proof }) => proof?.word ?? []))).toEqual(new Set(['figs']));
 });
@@ -81,7 +93,7 @@ test('each step changes the marks on the stage', async () => {
     stills.findIndex(({ id }) => id === name),
   );
   const pictures = stills.slice(first, last + 1).map(({ marks }) => marks.map(({ key }) => key).join());
-  expect(new Set(pictures).size).toBe(16);
+  expect(new Set(pictures).size).toBe(17);
 });
 
 test('the list names every leader so far, except the one that won before the entry committed', () => {

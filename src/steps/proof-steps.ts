@@ -5,11 +5,12 @@ import type { ProofProgress, Step } from './step';
 
 const nameOf = ({ id }: Step) => id.replace(`${PROOF.tour}-`, '');
 
-function placeOf(step: Step): Pick<ProofProgress, 'phase' | 'way'> | undefined {
+function placeOf(step: Step): Pick<ProofProgress, 'phase' | 'way' | 'lastTerm'> | undefined {
   const name = nameOf(step);
   const isNamed = (one: string) => one === name;
   const way = PROOF_WAYS.find((one) => PROOF.ways[one].some(isNamed));
-  if (way !== undefined) return { phase: 'trying', way };
+  const lastTerm = (['same', 'higher'] as const).find((one) => PROOF.lastTerms[one].some(isNamed));
+  if (way !== undefined) return { phase: 'trying', way, lastTerm };
   if (PROOF.conclusion.some(isNamed)) return { phase: 'proved' };
   const phase = (['dare', 'assumption', 'cases'] as const).find((one) => isNamed(PROOF[one]));
   return phase && { phase };

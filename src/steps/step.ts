@@ -1,7 +1,7 @@
 /** The lesson step format shared by pages, embeds, lectures, phones, slides, handouts, videos, and figures. */
 
 import type { Chapter, ChapterFigure, LocatedStep, SideBySideRun } from '../content/chapters';
-import type { ProofWay } from '../content/proof';
+import type { ProofLastTerm, ProofWay } from '../content/proof';
 import type { RuleSwitch } from '../engine/raft';
 import type { Lesson, QuestionOption, Sentence, StepDetails } from '../engine/scenario-text';
 import type { AnyRun, Microseconds } from '../engine/sim';
@@ -55,6 +55,8 @@ export interface ProofProgress {
   readonly phase: 'dare' | 'assumption' | 'trying' | 'cases' | 'proved';
   /** The way that this step tries. */
   readonly way?: ProofWay;
+  /** How the candidate's last term compares with the voter's, in the steps that try to look up-to-date. */
+  readonly lastTerm?: ProofLastTerm;
   /** The ways that are crossed off once this step has played, in the order that they were tried. */
   readonly failed: readonly ProofWay[];
   /** The committed entry's word. */

@@ -90,6 +90,7 @@ const CLAIMS: Record<string, Record<string, Claim>> = {
     'other-leader': { roles: 'down l3 f3 f3 f3', terms: '12 123 12 1 1' },
     'still-has': { terms: '12 123 123 1 1' },
     fails: { roles: 'l2 f2 f3 c3 f2', votes: '1 1 - 4 1' },
+    'same-last-term': { terms: '122 12 12 1 1' },
     winner: { terms: '122 12 12 122 1' },
     'later-terms': { roles: 'down l3 f3 f3 f3', terms: '12 123 12 1 1' },
     'passed-on': { terms: '12 123 12 123 1' },

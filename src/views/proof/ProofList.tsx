@@ -37,13 +37,16 @@ export function ProofList({ step, proof, from, onPick, stage }: ProofListProps) 
     const state = failed.includes(way) ? 'failed' : way === proof.way ? 'trying' : 'untried';
     const { spoken } = texts;
     const failure = phase === 'cases' ? spoken.covers(attempt, covers) : spoken.failed(attempt, reason);
+    const lastTerm = state === 'trying' && proof.lastTerm && texts.lastTerms[proof.lastTerm];
+    const status = state === 'failed' ? failure : lastTerm ? spoken.tryingCase(attempt, lastTerm) : spoken[state](attempt);
     return (
       <>
-        <span className="unseen">{state === 'failed' ? failure : spoken[state](attempt)}</span>
+        <span className="unseen">{status}</span>
         <span className={`proof__way is-${state}${way === proof.way ? ' is-current' : ''}`} aria-hidden="true">
           <Icon name={state === 'failed' ? 'close' : 'next'} size={14} />
           <span>{attempt}</span>
           {state === 'failed' && <b>{phase === 'cases' ? covers : reason}</b>}
+          {lastTerm && <b>{lastTerm}</b>}
         </span>
       </>
     );

@@ -10,7 +10,7 @@ export const proofTexts = {
   ways: {
     avoid: { attempt: 'Win without S1, S2, or S3', reason: 'majorities overlap', covers: 'no vote from those three' },
     early: {
-      attempt: 'Get S3’s vote before it arrives',
+      attempt: 'Get S3 to vote before the entry reaches it',
       reason: 'then it isn’t committed',
       covers: 'S3 votes before getting it',
     },
@@ -21,12 +21,14 @@ export const proofTexts = {
       covers: 'S3 votes while it has it',
     },
   },
+  lastTerms: { same: 'case 1: same last term', higher: 'case 2: higher last term' },
   /** The same rows as whole sentences, for screen readers. */
   spoken: {
     leaders: (lead: string, leaders: readonly { name: string; term: number }[]) =>
       `${lead} ${leaders.map(({ name, term }) => `${name} in term ${term}`).join(', ')}.`,
     untried: (attempt: string) => `${attempt}. This hasn’t been tried yet.`,
     trying: (attempt: string) => `${attempt}. This is being tried now.`,
+    tryingCase: (attempt: string, name: string) => `${attempt}. This is being tried now, in ${name}.`,
     failed: (attempt: string, reason: string) => `${attempt}. This fails because ${reason}.`,
     covers: (attempt: string, covers: string) => `${attempt}. This failed, which rules out the case “${covers}.”`,
   },
