@@ -125,6 +125,7 @@ function labeledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageTe
     },
     logHeading: log,
     stateMachine: '=',
+    state: '=',
     applies: '',
     progress: (id, next, match) => `nextIndex[${server(id)}] = ${next}${match > 0 ? `, matchIndex = ${match}` : ''}`,
     confirmedTo: (what, id) => `${what} ✓ ${server(id)}`,

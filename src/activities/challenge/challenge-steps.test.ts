@@ -31,11 +31,12 @@ test.each([
   }
 });
 
-test.each([
-  ['twice', 2],
-  ['everybody-off', 3],
-])('%s draws only %s of its five servers', async (id, count) => {
-  for (const { focus } of await picturesOf(id)) expect(new Set(focus?.servers).size).toBe(count);
+test('everybody-off draws only three of its five servers', async () => {
+  for (const { focus } of await picturesOf('everybody-off')) expect(new Set(focus?.servers).size).toBe(3);
+});
+
+test('twice draws every server, so that no leader seems to commit alone', async () => {
+  for (const { focus } of await picturesOf('twice')) expect(focus).toBeNull();
 });
 
 test.each(CHALLENGES.map(({ id }) => id))('in %s, entries that are drawn as words have a word each', async (id) => {

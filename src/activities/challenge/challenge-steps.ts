@@ -33,6 +33,8 @@ const RULES_THAT_COUNT: readonly (RuleId | undefined)[] = [
   'grantVote',
   'refuseStaleLog',
   'commitByCounting',
+  'holdBackOldTerm',
+  'serveRead',
   'beginJoint',
   'changeMember',
 ];

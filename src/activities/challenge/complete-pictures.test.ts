@@ -79,6 +79,15 @@ describe.each(CORE_CHALLENGE_IDS.filter((id) => !WITHOUT_STAGE.includes(id)))('%
   });
 });
 
+test.each([
+  ['figure-8', 98, '2 of 5'],
+  ['safe-read', 99, '4 of 5'],
+  ['joint-majority', 99, '2 of 3'],
+])('the answer to %s.%i shows the tally that decides it', async (id, variant, tally) => {
+  const [, { marks }] = await questionAndAnswerOf(id, variant);
+  expect(wordsOf(marks).join(' | ')).toContain(tally);
+});
+
 test('the check notices each kind of gap', () => {
   const text = 'S1 is cut off while x←1 and “tea” are in flight.';
   expect(gapsIn({ text, marks: [] })).toHaveLength(5);

@@ -1,8 +1,11 @@
-/** The notes that a challenge shows beside its servers: the time left on a timer, or a round-trip time. */
+/** The notes that a challenge shows beside its servers: a timer's time left, a round-trip time, or what a server did. */
 import type { ChallengeInstance, ChallengeServerAnnotation } from '../../content/challenges';
 import { MILLISECOND } from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame } from '../../engine/trace/frame-types';
 import { type ChallengeListTexts, formatInstant, useTexts } from '../../i18n';
+import type { Step } from '../../steps/step';
+import { traceOfStep } from '../../steps/step-stage';
 
 /** The note for each server in a frame; undefined if the challenge has no notes. */
 export function serverNotesAt(
@@ -14,6 +17,30 @@ export function serverNotesAt(
   const word = notes.type === 'timers' ? contents.timeLeft : contents.roundTrip;
   return serverNoteValues(notes, frame).map((value) => (value === null ? null : word(value)));
 }
+
+/** In a question about votes, marks each server that has restarted, and names its vote if the restart erased it. */
+export function restartNotes(question: Step, contents: ChallengeListTexts): readonly (string | null)[] | undefined {
+  if (!question.picture?.showsVotes) return undefined;
+  const trace = traceOfStep(question);
+  return frameAt(trace, question.time).servers.map(({ id, status, votedFor }) => {
+    const crash = question.run.actions.findLast(
+      ({ at, action }) => at <= question.time && action.type === 'crash' && action.server === id,
+    );
+    if (crash === undefined || status === 'crashed') return null;
+    const before = frameAt(trace, crash.at - 1).servers[id - 1];
+    return votedFor === null && before.votedFor !== null
+      ? contents.votedAndRestarted(`S${before.votedFor}`)
+      : contents.restarted;
+  });
+}
+
+/** The count of rejections, for the answer's picture. */
+export const rejectionNotes = (
+  { rejections }: ChallengeInstance,
+  { servers }: Frame,
+  contents: ChallengeListTexts,
+): readonly (string | null)[] | undefined =>
+  rejections && servers.map(({ id }) => (id === rejections.by ? contents.rejections(rejections.count) : null));
 
 /** Round-trip times without a label, for small pictures. Null if the challenge doesn't show round-trip times. */
 export function shortServerNotes({ notes }: Pick<ChallengeInstance, 'notes'>): readonly (string | null)[] | null {

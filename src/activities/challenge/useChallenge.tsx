@@ -30,7 +30,7 @@ import {
 } from './challenge-text-formatter';
 import { type Judgments, LogsToJudge } from './LogsToJudge';
 import { runAddress } from './run-address';
-import { serverNotesAt } from './server-notes';
+import { rejectionNotes, restartNotes, serverNotesAt } from './server-notes';
 
 /** The choices that the reader selected for each part. */
 export type ChallengeAnswers = readonly ChosenAnswerIndexes[];
@@ -191,7 +191,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
           {isRevealed && <RaftGroupChooser groups={groups} />}
           <LiveStage
             player={steps}
-            view={({ id }) => ({ ...picture.viewOf(id), isHarm: isRevealed && isBroken })}
+            view={({ id }) => ({ ...picture.viewOf(id, isRevealed), isHarm: isRevealed && isBroken })}
             selection={null}
             onSelect={part?.form === 'one' && part.choices[0].type === 'server' ? onSingleClick(pick) : undefined}
           />
@@ -295,14 +295,18 @@ function usePicture(posed: PosedChallenge, contents: ChallengeListTexts) {
     const step = questionStep(posed);
     const frame = frameAt(traceOfStep(step), step.time);
     const { notes: kind } = posed.situation;
-    const notes = serverNotesAt(kind, frame, contents);
+    const notes = serverNotesAt(kind, frame, contents) ?? restartNotes(step, contents);
+    const answerNotes = rejectionNotes(posed.situation, frame, contents);
     const words = wordsOfValues(step, contents);
     return {
       frame,
       values: words,
       wordOf: words && ((command: string) => words[command.split('←')[1]] ?? command),
       // Time-left notes only appear on the question. Once the timers run, their rings show the time left.
-      viewOf: (id: string) => ({ words, notes: id === step.id || kind?.type === 'roundTrips' ? notes : undefined }),
+      viewOf: (id: string, isRevealed: boolean) => ({
+        words,
+        notes: id === step.id || kind?.type === 'roundTrips' ? notes : isRevealed ? answerNotes : undefined,
+      }),
     };
   }, [posed, contents]);
 }

@@ -65,6 +65,8 @@ interface PosedSituation {
   readonly drawn?: readonly ServerId[];
   /** The moment that the answer describes, if that's before the end of `play`. The picture stops there, with its messages. */
   readonly decidedAt?: Microseconds;
+  /** The rejections that the reader is asked to count, which are over by the time of the answer's picture. */
+  readonly rejections?: { readonly by: ServerId; readonly count: number };
 }
 
 export interface RunInstant<R extends AnyRun = AnyRun> {

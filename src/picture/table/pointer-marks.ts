@@ -207,10 +207,12 @@ function commitMarks(scene: StageScene, server: ServerView): Mark[] {
 
 /** The space that a label leaves for a cell's outline. */
 const OUTLINE_CLEARANCE = 5;
+/** The space that a label leaves below the middle of a commit bar. */
+const BAR_CLEARANCE = 4;
 
 /**
- * Labels an applied duplicate command as skipped or applied twice. In a step that shows what goes wrong, the same write
- * under a new serial number also counts as applied twice.
+ * Labels an applied duplicate command as skipped or applied twice. In a step that shows what goes wrong even though
+ * servers detect duplicates, the same write under a new serial number counts as applied twice.
  */
 function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): Mark[] {
   const isHarmful = scene.view.subject !== undefined && scene.frame.options.off.includes('noDedup');
@@ -225,9 +227,9 @@ function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): 
   return applied.flatMap(({ client, serial, write, index }, i): Mark | [] => {
     const earlier = applied.slice(0, i).filter((one) => one.client === client);
     const isRetry = earlier.some((one) => one.serial === serial);
-    const isTwice = isRetry
-      ? scene.frame.options.off.includes('noDedup')
-      : scene.view.isHarm && earlier.some((one) => one.write === write);
+    const isTwice = scene.frame.options.off.includes('noDedup')
+      ? isRetry
+      : !isRetry && scene.view.isHarm && earlier.some((one) => one.write === write);
     if (!isRetry && !isTwice) return [];
     // If the label doesn't fit between the rows, only the lowest row that applied the entry gets one.
     if (isTight && rowsBelow.some((other) => other?.lastApplied >= index)) return [];
@@ -238,7 +240,10 @@ function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): 
       look: isTwice ? 'fault' : 'strong',
     } as const;
     const font = (logs?.table?.gap ?? 0) >= 3 * sizes.line ? sizes.cause : sizes.note;
-    const clear = scene.slot(id, index).y + ((logs?.cellHeight ?? 0) + font) / 2 + OUTLINE_CLEARANCE;
+    const clear =
+      scene.slot(id, index).y +
+      ((logs?.cellHeight ?? 0) + font) / 2 +
+      Math.max(OUTLINE_CLEARANCE, dropOfBar(scene) + BAR_CLEARANCE);
     return { ...textMark(words, x, Math.max(y, clear), font), layer: LAYER.messages };
   });
 }

@@ -38,7 +38,8 @@ export function ProofList({ step, proof, from, onPick, stage }: ProofListProps) 
     const { spoken } = texts;
     const failure = phase === 'cases' ? spoken.covers(attempt, covers) : spoken.failed(attempt, reason);
     const lastTerm = state === 'trying' && proof.lastTerm && texts.lastTerms[proof.lastTerm];
-    const status = state === 'failed' ? failure : lastTerm ? spoken.tryingCase(attempt, lastTerm) : spoken[state](attempt);
+    const status =
+      state === 'failed' ? failure : lastTerm ? spoken.tryingCase(attempt, lastTerm) : spoken[state](attempt);
     return (
       <>
         <span className="unseen">{status}</span>

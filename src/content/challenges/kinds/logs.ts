@@ -260,6 +260,7 @@ function repairSituation(
       last: fact.number(own),
       refusals: fact.number(refusals),
     },
+    rejections: { by: follower, count: refusals },
     needsLuck,
     outcome,
     rule: outcome === 'small' ? 'keepEntries' : 'stepBack',

@@ -1,7 +1,7 @@
 /** Challenges about membership changes (§6, D§4) and about several groups. */
 import { createRaftRun, type Run, SECOND } from '../../../engine/sim';
 import { randomTimeoutConfig, toRecordedActions } from '../../scenarios';
-import { act, fact, ms } from '../../vocabulary';
+import { act, fact, ms, on } from '../../vocabulary';
 import {
   type Challenge,
   multipleChoiceQuestion,
@@ -9,7 +9,7 @@ import {
   whichServerQuestion,
   wordAnswerChoice,
 } from '../challenge-builders';
-import { runStateAt, serversExcept, withRaftOptions } from '../run-queries';
+import { runStateAt, runTransitionsBetween, serversExcept, withRaftOptions } from '../run-queries';
 
 /** A leader removes itself. In most variants, it steps down without waiting for the change to be committed. */
 export const leaderRemovesItselfEarlyChallenge: Challenge = {
@@ -138,10 +138,13 @@ export const jointMajorityChallenge: Challenge = {
     );
     const isBoth = answers[0] && answers[1];
     if (parts === null || isBoth !== (mode === 'jump')) return null;
+    const able: readonly number[] = sides[answers.indexOf(true)];
+    const lastCommit = runTransitionsBetween(run, instant, until).findLast(on.rule('commitByCounting'));
     return {
       run,
       instant,
       play: { run, from: instant, until },
+      decidedAt: lastCommit?.at,
       parts,
       ask: mode,
       facts: {
@@ -149,6 +152,7 @@ export const jointMajorityChallenge: Challenge = {
         oldOnes: fact.servers(1, 2, 3),
         sideA: fact.servers(...sides[0].filter((id) => voters.includes(id))),
         sideB: fact.servers(...sides[1].filter((id) => voters.includes(id))),
+        able: fact.servers(...able.filter((id) => voters.includes(id))),
         informed: fact.servers(...serversExcept(5).filter(hasNew)),
         entry: fact.number(start.server(3).configurationIndex),
         newOnes: mode === 'single' ? fact.servers(4) : fact.servers(4, 5),

@@ -367,10 +367,14 @@ function twiceWith(random: SeededRandom, isOff: boolean): ChallengeInstance | nu
   const value = Number(end.value(ahead, 'x'));
   const parts = questionPartsIfNoneMissing(howManyQuestion('value', before, before + 3, value));
   if (parts === null) return null;
+  // The answer waits for the followers, so that every running server shows the same counter.
+  const applied = runTransitionsBetween(run, until, until + ms(120)).findLast(({ events }) =>
+    events.some(({ type }) => type === 'apply'),
+  );
   return {
     run,
     instant,
-    play: { run, from: instant, until },
+    play: { run, from: instant, until: applied?.at ?? until },
     parts,
     ask: isOff ? 'off' : 'on',
     facts: {
@@ -384,6 +388,5 @@ function twiceWith(random: SeededRandom, isOff: boolean): ChallengeInstance | nu
     rule: isOff ? 'acceptCommand' : 'awaitCommand',
     section: '§8; D§6.3',
     change: { run: withRaftOptions(run, { off: isOff ? [] : ['noDedup'] }), time: instant },
-    drawn: [leader, ahead].sort((a, b) => a - b),
   };
 }

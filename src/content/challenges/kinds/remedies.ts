@@ -111,6 +111,7 @@ export const safeReadChallenge: Challenge = {
     if (parts === null) return null;
     return {
       ...situation,
+      decidedAt: runTransitionsBetween(run, instant, play.until).find(on.rule('serveRead'))?.at,
       parts,
       facts: { leader: fact.servers(leader), side: fact.count(reached + 1), all: fact.count(5) },
       outcome,

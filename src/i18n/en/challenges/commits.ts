@@ -38,7 +38,7 @@ export const challengeTexts = {
       overwritten:
         'Counting replicas can’t commit an entry from an earlier term. {last}’s log ends in a later term ({between}), so it can win and overwrite the entry. No client was told that the write succeeded.',
       committed:
-        'The old entry commits only when an entry from term {term} reaches a majority. After that, {last} can no longer win, because its log ends in term {between}.',
+        'Entry {entry} commits only once a majority has a term {term} entry, and that majority won’t vote for {last}. Its log ends in term {between}, so it can’t become the leader and overwrite the entry.',
       off: '{leader} counted replicas and declared the entry committed, but {last} overwrote it anyway. Being on a majority wasn’t enough, and a committed entry is now lost.',
     },
     change: {

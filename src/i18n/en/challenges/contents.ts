@@ -79,6 +79,9 @@ export const challengeListTexts = {
   values: ['tea', 'milk', 'cake', 'jam', 'bread', 'rice', 'soup', 'egg', 'pie'],
   timeLeft: (ms: number) => `${ms} ms left`,
   roundTrip: (ms: number) => `${ms} ms round trip`,
+  restarted: 'restarted',
+  votedAndRestarted: (candidate: string) => `voted ${candidate}, then restarted`,
+  rejections: (count: number) => `${count} ${count === 1 ? 'rejection' : 'rejections'}`,
   /** Assumptions that are added to a question automatically. */
   conditions: {
     noNoop: 'New leaders don’t append a no-op here.',

@@ -10,9 +10,9 @@ export const challengeTexts = {
     words: { sideA: '{sideA}', sideB: '{sideB}' },
     why: {
       joint:
-        'During joint consensus, {leader} needs separate majorities of the old and new configurations. Only one side has a majority of {oldOnes}, so the two sides can’t make conflicting decisions.',
+        'Only {able} can commit, because the other side has no majority of the old servers. During joint consensus, {leader} needs separate majorities of the old and new configurations.',
       single:
-        'Old and new majorities overlap when only one server joins. Any majority of {oldOnes} shares a server with any majority of the new configuration, so no joint step is needed.',
+        'Only {able} can commit, because the other side has no majority of its configuration. Old and new majorities overlap when only one server joins, so no joint step is needed.',
       both: 'Each side thinks it has a majority. {sideA} use the old configuration, while {sideB} use the new one. Both sides commit, and their logs diverge permanently.',
     },
     change: {

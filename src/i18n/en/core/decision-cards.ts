@@ -265,6 +265,7 @@ export const decisionCardTexts = {
   /** The two parts of a server, and the word on the arrow between them. */
   logHeading: 'log',
   stateMachine: 'state machine',
+  state: 'state',
   applies: 'applies',
   progress: (follower: number, next: number, match: number): string =>
     `nextIndex for ${server(follower)} = ${next}${match > 0 ? `, matchIndex = ${match}` : ''}`,

@@ -36,7 +36,7 @@ export const challengeTexts: typeof en = {
       overwritten:
         '旧任期的条目不能只凭副本数提交。{last} 最后一个条目的任期 {between} 更大，所以仍能当选并覆盖它。没有客户端收到过写入成功的回复。',
       committed:
-        '任期 {term} 的条目到了多数派，旧条目才随之提交。它自己的副本再多也不算。此后 {last} 最后一个条目的任期只有 {between}，再也选不上。',
+        '多数派有了任期 {term} 的条目，条目 {entry} 才随之提交，而这个多数派不会投给 {last}。{last} 的末尾任期只有 {between}，选不上，也就覆盖不了它。',
       off: '{leader} 认为条目已提交，{last} 却照样覆盖了它。只数副本靠不住：已提交的条目丢了。',
     },
     change: {

@@ -77,6 +77,9 @@ export const challengeListTexts: typeof en = {
   values: ['茶', '牛奶', '蛋糕', '果酱', '面包', '米饭', '汤', '鸡蛋', '馅饼'],
   timeLeft: (ms) => `剩 ${ms} 毫秒`,
   roundTrip: (ms) => `往返 ${ms} 毫秒`,
+  restarted: '重启过',
+  votedAndRestarted: (candidate) => `投给 ${candidate} 后重启`,
+  rejections: (count) => `拒绝 ${count} 次`,
   conditions: {
     noNoop: '这里新领导者不追加空条目。',
     luck: '结果有运气成分，选最可能的。',

@@ -239,6 +239,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   },
   logHeading: '日志',
   stateMachine: '状态机',
+  state: '状态',
   applies: '应用',
   progress: (follower, next, match) =>
     `为 ${server(follower)} 记的 nextIndex = ${next}${match > 0 ? `，matchIndex = ${match}` : ''}`,

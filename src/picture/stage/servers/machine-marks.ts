@@ -130,11 +130,22 @@ function headingMarks(scene: StageScene, { left, start, width }: Column): Mark[]
   const hasIndexes = scene.shows('indexes');
   const look = hasIndexes ? 'quiet' : 'strong';
   const font = hasIndexes ? sizes.note : sizes.word;
-  const heading = (key: string, text: string, from: number, to: number, x: number) =>
-    labelMarks({ left: from, right: to, x, y, lines: 1, grows: 'up' }, [{ parts: [{ key, text, look, font }] }], sizes);
+  const heading = (key: string, text: string, from: number, to: number, x: number, brief?: string) =>
+    labelMarks(
+      { left: from, right: to, x, y, lines: 1, grows: 'up' },
+      [{ parts: [{ key, text, look, font }], brief }],
+      sizes,
+    );
   const first = seats[servers[0].id - 1].log.x;
   return [
-    ...heading('state machine', texts.verdicts.stateMachine, left, start + width + 2, start + width / 2),
+    ...heading(
+      'state machine',
+      texts.verdicts.stateMachine,
+      left,
+      start + width + 2,
+      start + width / 2,
+      texts.verdicts.state,
+    ),
     ...(hasIndexes || !scene.shows('logs')
       ? []
       : heading('log', texts.verdicts.logHeading, first, left, (first + left) / 2)),
