@@ -81,7 +81,7 @@ describe.each(CORE_CHALLENGE_IDS.filter((id) => !WITHOUT_STAGE.includes(id)))('%
 
 test.each([
   ['figure-8', 98, '2 of 5'],
-  ['safe-read', 99, '4 of 5'],
+  ['safe-read', 99, '3 of 5'],
   ['joint-majority', 99, '2 of 3'],
 ])('the answer to %s.%i shows the tally that decides it', async (id, variant, tally) => {
   const [, { marks }] = await questionAndAnswerOf(id, variant);

@@ -81,7 +81,7 @@ export const challengeTexts = {
     },
     why: {
       answers:
-        '{leader} has committed an entry in its own term, and {side} of {all} servers confirm it’s the leader. It knows about every committed write, so it can safely answer.',
+        '{leader} has committed an entry in its own term, and a majority confirms that it’s still the leader. It knows about every committed write, so it can safely answer.',
       majority:
         'Only {side} of {all} servers confirm that {leader} is the leader. It must not answer, since the others may have elected a leader and written a newer value.',
       ownTerm:

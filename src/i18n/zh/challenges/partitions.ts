@@ -62,8 +62,7 @@ export const challengeTexts: typeof en = {
     parts: { read: '发完一轮心跳后，{leader} 会怎样' },
     words: { answers: '回答', majority: '还在等多数派', ownTerm: '还在等当前任期的条目提交' },
     why: {
-      answers:
-        '{leader} 提交过当前任期的条目，又有{side}个节点确认它在任。这是{all}个节点的多数派，它也知道哪些已经提交，所以可以回答。',
+      answers: '{leader} 提交过当前任期的条目，又有多数派确认它仍在任。它知道哪些写入已经提交，所以可以回答。',
       majority: '{all}个节点中只有{side}个确认 {leader} 在任。其余节点可能已经另选领导者、写了新值，所以它不能回答。',
       ownTerm: '{leader} 联系得上多数派，但还没提交过当前任期的条目，不知道哪些写入已经提交。读请求只能等。',
     },
