@@ -21,7 +21,7 @@ describe.each(['en', 'zh-CN'])('the article in %s', async (language) => {
   test('has the published anchors, and every link leads somewhere', () => {
     const ids = captured(html, /<section id="(.*?)"/g);
     expect(ids).toEqual(['introduction', ...ANCHORS, 'beyond-raft']);
-    const targets = captured(html, /<(?:section|h3|div) id="(.*?)"/g);
+    const targets = captured(html, /<(?:main|section|h3|div) id="(.*?)"/g);
     expect(new Set(targets).size).toBe(targets.length);
     expect(targets).toEqual(expect.arrayContaining(captured(html, /href="#(.*?)"/g)));
     const routes = captured(html, /href="\.\/[\w.]*(#.*?)"/g).map(

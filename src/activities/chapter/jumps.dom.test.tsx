@@ -44,12 +44,12 @@ test('a jump between clusters of different sizes never shows a step with the oth
     ),
   );
   const described = description();
-  expect(described).toContain('config');
+  expect(described).toContain('S4 needs');
   act(() => player.goTo(small));
-  expect(description()).not.toContain('config');
+  expect(description()).not.toContain('S4 needs');
   // In a synchronized window, the step arrives before its run.
   act(() => player.follow({ index: large, goal: null }));
-  expect(description()).not.toContain('config');
+  expect(description()).not.toContain('S4 needs');
   act(() => player.goTo(large));
   expect(description()).toBe(described);
   act(() => root.unmount());

@@ -40,7 +40,7 @@ describe('errors name the line, the field and the expected value', () => {
     [HEADER, 'line 1: expected a recording of at least one event, found ""'],
     [`${HEADER}\n{"t":1`, 'line 2: expected one JSON object, found "{\\"t\\":1"'],
     [`${HEADER}\n\n[1]`, 'line 3: expected one JSON object, found "[1]"'],
-    [`${HEADER}\n{"t":1}`, 'line 2, field kind: expected a text, found nothing'],
+    [`${HEADER}\n{"t":1}`, 'line 2, field kind: expected a string, found nothing'],
     [`${HEADER}\n{"kind":"tick","node":"a"}`, 'line 2, field t: expected a number, found nothing'],
     [`${HEADER}\n{"t":1,"kind":"tick","node":"d"}`, 'line 2, field node: expected one of the nodes a, b, c, found "d"'],
     [
