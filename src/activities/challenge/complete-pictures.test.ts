@@ -88,6 +88,11 @@ test.each([
   expect(wordsOf(marks).join(' | ')).toContain(tally);
 });
 
+test.each([58, 94])('joint-majority.%i names the side with a majority, despite split votes', async (variant) => {
+  const [, { text }] = await questionAndAnswerOf('joint-majority', variant);
+  expect(text).toContain('Only S1, S2, and S4 can commit');
+});
+
 test('the check notices each kind of gap', () => {
   const text = 'S1 is cut off while x←1 and “tea” are in flight.';
   expect(gapsIn({ text, marks: [] })).toHaveLength(5);

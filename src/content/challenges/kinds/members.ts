@@ -138,7 +138,9 @@ export const jointMajorityChallenge: Challenge = {
     );
     const isBoth = answers[0] && answers[1];
     if (parts === null || isBoth !== (mode === 'jump')) return null;
-    const able: readonly number[] = sides[answers.indexOf(true)];
+    const able = sides.filter((_, i) => answers[i]).flat();
+    // One side always has a majority, but split votes can keep it from committing before the run ends.
+    if (able.length === 0) return null;
     const lastCommit = runTransitionsBetween(run, instant, until).findLast(on.rule('commitByCounting'));
     return {
       run,
