@@ -41,6 +41,7 @@ test('Rules names what the run depended on, and its link plays the run beside th
   await page.getByRole('button', { name: en.app.few.crash(5) }).click();
   for (const title of [comparison.yours, WITHOUT])
     await expect(serverIn(page, title, 5)).toHaveAccessibleName(inState('crashed'));
+  await expect(page.locator('.notice')).toHaveCount(0);
 
   await page.getByRole('button', { name: comparison.keepOf(WITHOUT) }).click();
   await expect(page.getByRole('button', { name: en.app.header.rulesOff(1) })).toBeVisible();
