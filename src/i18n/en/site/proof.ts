@@ -3,8 +3,8 @@ export const proofTexts = {
   name: 'The proof so far',
   goal: (word: string) => `Elect the first leader without the committed “${word}”`,
   impossible: (word: string) => `No later leader can be missing “${word}”`,
-  earlierLeaders: 'All earlier leaders have it:',
-  allLeaders: 'Every leader has it:',
+  earlierLeaders: 'Earlier leaders from term 2 on have it:',
+  allLeaders: 'Every leader from term 2 on has it:',
   cases: 'Every election is one of these cases:',
   /** What the reader tries, why it fails, and which elections it covers. */
   ways: {

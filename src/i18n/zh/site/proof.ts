@@ -4,8 +4,8 @@ export const proofTexts: typeof english = {
   name: '证明的进展',
   goal: (word) => `选出第一个缺少已提交的“${word}”的领导者`,
   impossible: (word) => `以后的领导者不可能缺少“${word}”`,
-  earlierLeaders: '此前的领导者都有它：',
-  allLeaders: '每个领导者都有它：',
+  earlierLeaders: '任期 2 起，此前的领导者都有它：',
+  allLeaders: '任期 2 起，每个领导者都有它：',
   cases: '任何一次选举都属于下面某种情况：',
   ways: {
     avoid: { attempt: '不靠 S1、S2、S3 当选', reason: '多数派必有交集', covers: '这三个都没投票给它' },
