@@ -2,7 +2,11 @@ import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { drawSequenceDiagram, type SequenceOptions } from '../draw';
 import { compileScenario } from '../engine/scenario-text';
+import { planSequence, sequenceAt } from '../picture/sequence/build-sequence';
+import { SequenceReader } from '../picture/sequence/sequence-reader';
 import { expectGoldenFile } from '../testing/golden';
+import { diagramOfLink } from '../testing/pictures/diagram-helpers';
+import { findFalseRows } from '../testing/pictures/find-false-rows';
 import { PHONE_WIDTH } from './draw-sequence';
 import { storyOfRun } from './lesson-sequence';
 
@@ -62,6 +66,21 @@ test('a message that was sent before the range has a label where it ends', () =>
     expect(drawSequenceDiagram(textOf(`${lines} / ${end}`), { from: 1, width: 2000 })).toMatch(
       />AppendEntries #1\sy←7 \(from S1\)<\/text>/,
     );
+});
+
+test('a message that a caption interrupts arrives, and is labeled once', () => {
+  const lines =
+    'S1: 1 1 3 3 / S2: 1 1 3 3 / S3: 1 1 2 2 2 / > A / S1 times out, until S1 leads / > B / go on until S3 answers / > C / go on until S3 answers / > D / go on';
+  const svg = drawSequenceDiagram(textOf(lines), { width: 2000 }).replace(/<desc>.*<\/desc>/s, '');
+  for (const text of [svg, mermaid(lines)]) expect(text.match(/is from term 2, not 3/g)).toHaveLength(2);
+  expect(svg.match(/heartbeat, after/g)).toHaveLength(1);
+  expect(mermaid(lines)).not.toMatch(/sends|sent earlier/);
+  expect(svg).not.toContain('arrives later');
+  const { trace, sequence } = diagramOfLink(textOf(lines));
+  const reader = new SequenceReader(trace, sequence.texts, undefined, storyOfRun(trace.run));
+  const captioned = sequenceAt(planSequence(reader, sequence.until), sequence.until);
+  expect(captioned.rows.filter(({ band }) => band?.kind === 'caption')).toHaveLength(4);
+  expect(findFalseRows(captioned, trace)).toEqual([]);
 });
 
 test('the messages that `elect` drops to stop in time aren’t drawn', () =>

@@ -46,9 +46,9 @@ export function arrangeRows(events: readonly SequenceEvent[], slow: Microseconds
     }
     queues = [];
   };
-  for (const event of events) {
+  for (const event of withArrivalsAboveCaptions(events)) {
     if (event.type === 'band') {
-      // Nothing moves across a band.
+      // Nothing else moves across a band.
       drain();
       const { at, text, links } = event;
       rows.push({
@@ -67,6 +67,28 @@ export function arrangeRows(events: readonly SequenceEvent[], slow: Microseconds
   }
   drain();
   return rows;
+}
+
+/**
+ * Finishes an arrow above the caption that interrupts it, if its arrival is the next thing that happens to its receiver.
+ * A request that has an effect stays below, because the caption is probably about that effect. So does whatever follows
+ * the first caption, where a range may start.
+ */
+function withArrivalsAboveCaptions(events: readonly SequenceEvent[]): SequenceEvent[] {
+  const moved: SequenceEvent[] = [];
+  const first = events.find((event) => event.type === 'band' && event.kind === 'caption');
+  for (const event of events) {
+    if (event.type === 'end' && event.arrow.meetsCaption && (event.arrow.request || !event.arrow.matters)) {
+      const barrier = moved.findLastIndex((other) =>
+        other.type === 'band'
+          ? other === first || other.kind !== 'caption'
+          : other.column === event.column || (other.type === 'send' && other.arrow === event.arrow),
+      );
+      const place = moved.findIndex((other, i) => i > barrier && other.type === 'band');
+      moved.splice(place < 0 ? moved.length : place, 0, event);
+    } else moved.push(event);
+  }
+  return moved;
 }
 
 export const arrowsSentIn = (events: readonly ColumnEvent[]): SequenceArrow[] =>
@@ -112,11 +134,13 @@ function spareArrows(events: readonly SequenceEvent[], slow: Microseconds): Set<
     if (event.type !== 'end' || event.column === CLIENTS) return;
     const { request, reply, isHeartbeat, from, loss, matters, positive, exchange, sent } = event.arrow;
     if (from === CLIENTS || loss !== undefined || event.at - sent.at > slow) return;
+    // A stub above a caption would look as if the step had ended without it.
+    const isSpare = !matters && !event.arrow.meetsCaption;
     if (request === undefined) {
-      if (!matters && (isHeartbeat || reply?.positive === false)) spare.add(event.arrow);
+      if (isSpare && (isHeartbeat || reply?.positive === false)) spare.add(event.arrow);
       return;
     }
-    if (!matters && (!positive || settled.has(exchange))) spare.add(event.arrow);
+    if (isSpare && (!positive || settled.has(exchange))) spare.add(event.arrow);
     const next = events[i + 1];
     if (next?.type === 'note' && next.transition === event.transition) settled.add(exchange);
   });

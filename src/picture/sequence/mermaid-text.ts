@@ -46,14 +46,18 @@ export function mermaidText(sequence: Sequence, warning = ''): string {
       if (event.type === 'note') return note(event.column, event.text);
       if (event.type === 'send') return [];
       if (event.arrow.loss) return line(event.arrow, 'x', texts.message.lost);
-      return line(event.arrow, '>>', sent.length === 0 ? texts.message.earlier : undefined);
+      return line(
+        event.arrow,
+        '>>',
+        sent.length === 0 && !event.arrow.meetsCaption ? texts.message.earlier : undefined,
+      );
     });
     for (const arrow of sent) {
       const fate = fateIn(row, arrow, until);
       if (fate !== 'arrived' && !ending.has(arrow))
         lines.push(line(arrow, fate === 'lost' ? 'x' : ')', fate === 'stub' ? undefined : texts.message[fate]));
     }
-    if (lines.length > 0) return lines;
+    if (lines.length > 0 || sent.every(({ meetsCaption }) => meetsCaption)) return lines;
     const receiversOf = (from: number) => sent.flatMap((arrow) => (arrow.from === from ? nameOf(arrow.to) : []));
     return [...new Set(sent.map(({ from, label }) => note(from, texts.message.sends(label, receiversOf(from)))))];
   };

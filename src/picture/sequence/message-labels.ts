@@ -139,6 +139,14 @@ export function serverMessageLabel(
   return 'lastIncludedIndex' in message ? `${message.type} #${message.lastIncludedIndex}` : message.type;
 }
 
+/** Adds the entry that a request's consistency check looks for. */
+export function checkLabelOf(packet: object, label: string, { kit, texts }: SequenceWording): string | undefined {
+  if (!kit.hasRoles || !('prevLogIndex' in packet && 'prevLogTerm' in packet)) return undefined;
+  const { after, fromStart } = texts.message;
+  const index = Number(packet.prevLogIndex);
+  return texts.parts([label, index === 0 ? fromStart : after(index, Number(packet.prevLogTerm))]);
+}
+
 /** The fact that made a server say no. */
 function rejectionReason(
   { rules, before, flight }: AnyTransition,

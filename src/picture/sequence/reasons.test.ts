@@ -27,6 +27,12 @@ test.each([
   [`with sticky-leader / ${LEADER} / S3 times out`, 'S2 ignores the request'],
   ['S1: 1 3 3, leader / S2: 1 2 / S3: 1 3 3 / S1 sends heartbeats', 'no: I don’t have #3'],
   ['S1: 1 3 3, leader / S2: 1 2 / S3: 1 3 3 / S1 sends heartbeats', 'no: my #2 is from term 2, not 3'],
+  ['S1: 1 3 3, leader / S2: 1 2 / S3: 1 3 3 / S1 sends heartbeats', '“heartbeat, after #3 (term 3)”'],
+  ['S1: 1 3 3, leader / S2: 1 2 / S3: 1 3 3 / S1 sends heartbeats', '“AppendEntries #2, #3, after #1 (term 1)”'],
+  ['S1: 3, leader / S2: 2 / S3: 3 / S1 sends heartbeats', '“AppendEntries #1, from the start of the log”'],
+  ['S1: 3, leader / S2: 2 / S3: 3 / S1 sends heartbeats', 'S2 deletes #1 and stores the new #1.'],
+  ['S1: 1 1 / S2: 1 1 / S3: 1 / S3 times out', 'S3 got only 1 of 3 votes.'],
+  [`${LEADER} / isolate S3 / write x=1 at S1 / heal / S1 sends heartbeats`, 'S3 learns that #1 is committed.'],
   [`${LEADER} / write x++ at S1, answer lost / retry at S1`, 'S1 applies x++ only once, because #2 is a retry of #1.'],
   [`without deduplication / ${LEADER} / write x++ at S1, answer lost / retry at S1`, 'S1 applies x++ again'],
   [

@@ -32,7 +32,7 @@ function newsworthyExchanges(events: readonly SequenceEvent[], slow: Microsecond
     }
     if (event.type !== 'send') continue;
     const { arrow } = event;
-    const { from, to, label, decided, exchange, isHeartbeat } = arrow;
+    const { from, to, content: label, decided, exchange, isHeartbeat } = arrow;
     if (arrow.matters || (to === CLIENTS && arrow.positive)) news.add(exchange);
     if (arrow.request !== undefined || arrow.original !== undefined) continue;
     if (arrow.isRequested || decided.seq === noted) news.add(exchange);
@@ -68,7 +68,7 @@ function redundantArrows(
     if (event.type !== 'end') continue;
     const { request, from, term, label, matters, exchange } = event.arrow;
     if (request === undefined || !acknowledgesEntries(event.arrow) || !news.has(exchange)) continue;
-    const subject = `${from} ${term} ${request.label} ${label}`;
+    const subject = `${from} ${term} ${request.content} ${label}`;
     const isRepeat = request.sent.at < (acknowledgedAt.get(subject) ?? 0);
     if (!isRepeat) acknowledgedAt.set(subject, event.at);
     else if (!matters && event.at - request.sent.at <= slow) {

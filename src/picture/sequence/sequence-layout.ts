@@ -194,8 +194,8 @@ function labelsOf(
         term: transition.after?.currentTerm ?? 0,
       });
     }
-    const { from, term, loss, isStale } = event.arrow;
-    if (loss !== undefined && isDrawn(event.arrow)) return [];
+    const { from, term, loss, isStale, meetsCaption } = event.arrow;
+    if ((loss !== undefined || meetsCaption) && isDrawn(event.arrow)) return [];
     const way = Math.sign(column - from);
     const text = texts.aside(event.arrow.label, texts.message.from(nameOf(from)));
     const look = isStale ? 'stale' : 'reply';

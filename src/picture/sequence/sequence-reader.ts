@@ -16,7 +16,14 @@ import { serverName } from '../../i18n/server-display-names';
 import { CommitHistory } from './commit-history';
 import { connectivityNote, connectivityOf, onlyReconnects } from './connectivity';
 import type { NoteContext } from './leader-obstacles';
-import { clientMessageLabel, lastIndexIn, operationLabel, serverMessageLabel, valueMissedBy } from './message-labels';
+import {
+  checkLabelOf,
+  clientMessageLabel,
+  lastIndexIn,
+  operationLabel,
+  serverMessageLabel,
+  valueMissedBy,
+} from './message-labels';
 import {
   CLIENTS,
   type Connectivity,
@@ -80,6 +87,11 @@ export class SequenceReader {
   private readonly writes = new Map<number | null, AnyTransition>();
   /** The numbers of the actions that made a timer expire. */
   private readonly expiries = new Set<number>();
+  /** The requests of each exchange, which share a label. */
+  private readonly broadcasts = new Map<number, SequenceArrow[]>();
+  /** The links on which the latest consistency check failed, each with its term. */
+  private readonly repairs = new Set<string>();
+  private captionedAt: Microseconds = Number.NEGATIVE_INFINITY;
   private links: Connectivity;
   private latestChange: { readonly band: SequenceEvent; readonly before: Connectivity } | null = null;
 
@@ -114,6 +126,7 @@ export class SequenceReader {
   private addCaptions(until: Microseconds): void {
     while (this.captions.length > 0 && this.captions[0].after < until) {
       const [{ after, text }] = this.captions.splice(0, 1);
+      this.captionedAt = after;
       const spoken = this.wording.texts.spoken.caption(text);
       this.events.push({ type: 'band', kind: 'caption', at: after + 1, text, spoken, links: this.links });
     }
@@ -128,13 +141,15 @@ export class SequenceReader {
     const arrived = transition.kind === 'deliver' ? this.byFlight.get(transition.flight?.key) : undefined;
     const notes = this.notesOn(transition);
     // Followers learn of commits all the time, but it's the reason that somebody asks for a round of heartbeats.
-    const learned = arrived?.isHeartbeat && arrived.isRequested ? commitIndexAdvance(transition) : null;
+    const learned = arrived?.type === 'AppendEntries' && arrived.isRequested ? commitIndexAdvance(transition) : null;
     if (learned !== null && this.wording.kit.hasRoles)
       notes.push({ kind: 'reason', text: this.wording.texts.note.learnsCommit(learned.to) });
     const roleNote = notes.findLast(({ kind }) => ROLE_NOTES.includes(kind));
     let keepsLifeline = roleNote !== undefined;
     if (arrived !== undefined) {
       arrived.ended = transition;
+      arrived.meetsCaption = arrived.sent.at <= this.captionedAt && at - arrived.sent.at <= this.slow;
+      this.readCheck(arrived, transition);
       arrived.matters = notes.length > 0 || WATCHED.some((field) => before?.[field] !== after?.[field]);
       this.events.push({ type: 'end', column: arrived.to, transition, at, arrow: arrived, keepsLifeline });
     }
@@ -162,6 +177,15 @@ export class SequenceReader {
       }
     }
     for (const note of notes) if (note.followsSends) addNote(note);
+  }
+
+  /** A request says what it checks if it fails the consistency check, or if it's the first to pass after a failure. */
+  private readCheck({ from, to, term, exchange, checkLabel }: SequenceArrow, { rules }: AnyTransition): void {
+    if (checkLabel === undefined || rules.includes('refuseOlderTerm')) return;
+    const link = `${from} ${to} ${term}`;
+    if (rules.includes('failConsistencyCheck')) this.repairs.add(link);
+    else if (!this.repairs.delete(link)) return;
+    for (const arrow of this.broadcasts.get(exchange) ?? []) arrow.label = arrow.checkLabel ?? arrow.label;
   }
 
   private readBands(transition: AnyTransition): void {
@@ -216,7 +240,8 @@ export class SequenceReader {
       look === null
         ? clientMessageLabel(packet as ClientRequest | ClientResponse, call, transition.at, this.wording)
         : serverMessageLabel(packet, decided, request?.lastIndex, this.context);
-    const exchange = request?.exchange ?? exchanges.get(label) ?? key;
+    const checkLabel = checkLabelOf(packet, label, this.wording);
+    const exchange = request?.exchange ?? exchanges.get(checkLabel ?? label) ?? key;
     const term = look === null ? 0 : (transition.after?.currentTerm ?? 0);
     const isDoomed = dropReason !== null;
     const { type } = packet;
@@ -226,6 +251,8 @@ export class SequenceReader {
       to,
       type,
       label,
+      content: label,
+      checkLabel,
       term,
       sent: transition,
       decided,
@@ -240,7 +267,8 @@ export class SequenceReader {
       isStale: look === null && valueMissedBy(packet as ClientResponse, call) !== undefined,
     };
     if (request !== undefined) request.reply = arrow;
-    else exchanges.set(label, exchange);
+    else exchanges.set(checkLabel ?? label, exchange);
+    if (checkLabel !== undefined) this.broadcasts.set(exchange, [...(this.broadcasts.get(exchange) ?? []), arrow]);
     if (cause !== undefined && !isReply && from !== CLIENTS) cause.matters = true;
     this.byFlight.set(key, arrow);
     this.byPacket.set(packet.id, arrow);
@@ -265,10 +293,21 @@ export class SequenceReader {
     );
     const original = this.events[place];
     if (original?.type !== 'send') return;
-    const { reply, ended, loss, matters, ...shared } = original.arrow;
-    const label = texts.aside(shared.label, texts.message.duplicate);
-    const arrow = { ...shared, key, exchange: key, label, isDoomed: dropReason !== null, original: original.arrow };
+    const { reply, ended, loss, matters, meetsCaption, ...shared } = original.arrow;
+    const label = texts.aside(shared.content, texts.message.duplicate);
+    const checkLabel = shared.checkLabel && texts.aside(shared.checkLabel, texts.message.duplicate);
+    const arrow = {
+      ...shared,
+      key,
+      exchange: key,
+      label,
+      content: label,
+      checkLabel,
+      isDoomed: dropReason !== null,
+      original: original.arrow,
+    };
     this.byFlight.set(key, arrow);
+    this.broadcasts.set(key, [arrow]);
     this.events.splice(place + 1, 0, { ...original, at, arrow });
   }
 }

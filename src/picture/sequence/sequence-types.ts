@@ -40,7 +40,12 @@ export interface SequenceArrow {
   readonly from: number;
   readonly to: number;
   readonly type: string;
-  readonly label: string;
+  /** Becomes `checkLabel` if the consistency check turns out to decide something. */
+  label: string;
+  /** The label without the entry that the message checks. */
+  readonly content: string;
+  /** The label with the entry that an AppendEntries request checks. */
+  readonly checkLabel: string | undefined;
   readonly term: number;
   readonly sent: AnyTransition;
   /** The transition that decided to send it, which is before `sent` if it had to wait for the disk. */
@@ -66,6 +71,8 @@ export interface SequenceArrow {
   loss?: MessageLossReason;
   /** Whether its arrival caused a note or a new request, or changed the receiver's role, term, vote, or log. */
   matters?: boolean;
+  /** Whether a caption falls during its flight, although it isn't delayed. */
+  meetsCaption?: boolean;
 }
 
 export interface SequenceNote {

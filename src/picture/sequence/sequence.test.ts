@@ -231,8 +231,8 @@ test.each([en.diagram, zh])('the labels of nine servers fit a phone without over
 
 test('Mermaid labels wrap to the length of their arrows', async () => {
   const text = mermaidText(diagramOf(await traceOf('figure-8'), SECOND));
-  expect(text).toContain('S5->>S4: AppendEntries<br/>#35;2 x←3\n');
-  expect(text).toContain('S5->>S2: AppendEntries #35;2 x←3\n');
+  expect(text).toContain('S5->>S4: AppendEntries<br/>#35;2 x←3,<br/>after #35;1 (term 1)\n');
+  expect(text).toContain('S5->>S2: AppendEntries #35;2 x←3, after #35;1 (term 1)\n');
 });
 
 test('Mermaid keeps a word that is too long for a line', async () => {

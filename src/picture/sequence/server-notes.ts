@@ -1,6 +1,6 @@
 /** The notes on the servers' lifelines. */
 import { entriesBetween } from '../../engine/cluster-model';
-import type { AnyServerSummary, AnyTransition } from '../../engine/sim';
+import { type AnyServerSummary, type AnyTransition, isLinkCut } from '../../engine/sim';
 import * as change from '../../engine/trace/explain/detect-server-changes';
 import type { Commit } from './commit-history';
 import { commitObstacle, type NoteContext, readObstacle } from './leader-obstacles';
@@ -19,6 +19,8 @@ export function createNoteTaker(context: NoteContext, knowsLogs: boolean) {
   const texts = context.texts.note;
   /** Each candidate's share of the votes so far. The transition that ends an election also erases its votes. */
   const defeats = new Map<number, readonly string[]>();
+  /** The candidates whose current election already has its tally. */
+  const conceded = new Set<number>();
   const obstacles = new Map<number, string>();
   /** What each crashed server knew when it crashed. */
   const memories = new Map<number, AnyServerSummary>();
@@ -29,14 +31,31 @@ export function createNoteTaker(context: NoteContext, knowsLogs: boolean) {
     const commit = history.read(transition);
     const defeat = defeats.get(server);
     defeats.delete(server);
+    let earlyDefeat: string | undefined;
+    if (!isCampaigning(after) || after.currentTerm !== before.currentTerm) conceded.delete(server);
     // A recording may leave out votes, so a count could be too low.
-    if (kit.hasRoles && !recorded && isCampaigning(after)) {
+    if (kit.hasRoles && !recorded && isCampaigning(after) && !(after.role === 'candidate' && conceded.has(server))) {
       const { votes, configuration } = kit.viewOf(cluster.hosts[server - 1], cluster, transition.at);
       const sets = configuration.next === null ? [configuration.voters] : [configuration.voters, configuration.next];
       const shares = sets.map((ids) =>
         texts.share(ids.filter((id) => votes?.[id - 1] === 'granted').length, ids.length),
       );
-      defeats.set(server, shares);
+      const isDenied = (id: number) => votes?.[id - 1] === 'refused';
+      const isSettled = (id: number) =>
+        isDenied(id) ||
+        votes?.[id - 1] === 'granted' ||
+        cluster.hosts[id - 1]?.status !== 'up' ||
+        isLinkCut(cluster.network, id, server);
+      // The election is over once the denials rule out a majority and everyone who can answer has answered.
+      const isLost =
+        after.role === 'candidate' &&
+        transition.flight?.packet.type === 'RequestVoteResponse' &&
+        sets.some((ids) => 2 * ids.filter(isDenied).length >= ids.length) &&
+        sets.flat().every(isSettled);
+      if (isLost) {
+        conceded.add(server);
+        earlyDefeat = texts.loses(shares, false);
+      } else defeats.set(server, shares);
     }
     if (action?.type === 'wipe') {
       memories.delete(server);
@@ -59,6 +78,7 @@ export function createNoteTaker(context: NoteContext, knowsLogs: boolean) {
       const text = texts.loses(defeat, before.role === 'precandidate');
       notes.unshift({ kind: 'defeat', text: isLate ? texts.inTerm(text, before.currentTerm) : text });
     }
+    if (earlyDefeat !== undefined) notes.push({ kind: 'defeat', text: earlyDefeat });
     const { votedFor } = after;
     const isSameTerm = after.currentTerm === before.currentTerm;
     if (transition.flight === null && (votedFor !== before.votedFor || !isSameTerm) && votedFor && votedFor !== server)
@@ -161,10 +181,13 @@ function logNotes(transition: AnyTransition, commit: Commit | null, wording: Not
   const notes: SequenceNote[] = [];
   const deleted = change.truncatedEntriesOf(transition)?.lost ?? wording.kit.deletedIn?.(transition) ?? [];
   if (deleted.length > 0) {
-    const [{ term, command }] = deleted;
+    const [{ index, term, command }] = deleted;
     // Only its term tells a no-op from the one that replaces it.
     const needsTerm = wording.kit.hasRoles && command.type === 'noop' && deleted.at(-1)?.term === term;
-    notes.push({ kind: 'fault', text: texts.deletes(entriesLabel(deleted, wording), needsTerm ? term : null) });
+    const text = texts.deletes(entriesLabel(deleted, wording), needsTerm ? term : null);
+    const log = wording.kit.hasRoles && transition.flight?.packet.type === 'AppendEntries' ? after?.log : undefined;
+    const stored = log && log.index >= index ? entriesBetween(log, index, log.index) : [];
+    notes.push({ kind: 'fault', text: stored.length > 0 ? texts.replaces(text, entriesLabel(stored, wording)) : text });
   }
   // A recording may have no message that brings an entry.
   const added = transition.recorded && transition.flight === null ? change.appendedIndexRange(transition) : null;

@@ -111,6 +111,11 @@ export function findFalseRows(sequence: Sequence, trace: Trace): string[] {
       for (const [, count] of band.text.matchAll(/commits (\d+)/g)) counted.commits += Number(count);
       counted.timeouts += Number(/out (\d+)/.exec(band.text)?.[1] ?? 0);
     }
+    for (const { sent, key, label } of stubs ?? []) {
+      const arrivedAt = delivered.get(key)?.at ?? 0;
+      if (rows.some((row) => row.band?.kind === 'caption' && sent.at < row.from && row.from <= arrivedAt))
+        errors.push(`stub above a caption at ${from}: ${label}`);
+    }
     for (const { key, to: receiver, request, label } of stubs ?? [])
       if (!request && (delivered.get(key)?.seq ?? Infinity) < latest[receiver])
         errors.push(`arrived earlier at ${from}: ${label}`);
@@ -151,6 +156,9 @@ export function findFalseRows(sequence: Sequence, trace: Trace): string[] {
         check(!loss || !delivered.has(key), 'not lost');
         const original = launched.find((one) => one.packet.id === packet.id)!.key;
         check(sent.has(original) || !drawn.has(original), 'duplicate above its original');
+        const arrival = delivered.get(key);
+        if (isRaft && arrival?.rules.includes('failConsistencyCheck'))
+          check(/, after #|, from the start/.test(text), 'hidden check');
         check(isTrueLabel(text, flight, facts, isRaft), 'false label');
       } else {
         const isLost = transition.events.some((one) => one.type === 'lose' && one.flight.key === key);

@@ -134,7 +134,10 @@ export function isTrueLabel(text: string, flight: Flight, facts: RunFacts, isRaf
   const { packet, key } = flight;
   const isCopy = facts.launched.find((one) => one.packet.id === packet.id)?.key !== key;
   if (isCopy !== text.endsWith(' (duplicate)')) return false;
-  const label = text.replace(/ \(duplicate\)$/, '');
+  const [, label, check, index = '0', term = '0'] =
+    /^(.*?)(, after #(\d+) \(term (\d+)\)|, from the start of the log)?(?: \(duplicate\))?$/s.exec(text) ?? [];
+  if (check && !(packet.type === 'AppendEntries' && packet.prevLogIndex === +index && packet.prevLogTerm === +term))
+    return false;
   if (packet.type === 'ClientRequest' || packet.type === 'ClientResponse')
     return isTrueClientLabel(label, facts.launched.find((one) => one.packet.id === packet.id)!, facts, isRaft);
   if (!isRaft) return /^(?:heartbeat|yes|no)$/.test(label) || label.split(/[ :]/)[0] === packet.type;

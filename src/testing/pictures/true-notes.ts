@@ -85,6 +85,12 @@ function claimsOfRaft(transition: Transition, facts: RunFacts, trace: Trace): Cl
       (packet) => 'matchIndex' in packet && packet.term === before.currentTerm && packet.matchIndex >= index,
       ids,
     );
+  const staysCandidate = after.role === 'candidate' && after.currentTerm === before.currentTerm;
+  const denials = (ids: readonly number[]) =>
+    backers(
+      (packet) => packet.type === 'RequestVoteResponse' && !packet.voteGranted && packet.term === before.currentTerm,
+      ids.filter((id) => id !== server),
+    );
   const tally = (isPreVote: boolean) => {
     const round = isPreVote ? since((one) => one.rules.includes('askPreVote')) : inTerm;
     const isYes = (packet: Flight['packet']) =>
@@ -94,7 +100,7 @@ function claimsOfRaft(transition: Transition, facts: RunFacts, trace: Trace): Cl
           packet.nextTerm === before.currentTerm + 1 &&
           (packet.term === before.currentTerm || !cluster().options.off.includes('preVoteIgnoresLowerTerm'))
         : packet.type === 'RequestVoteResponse' && packet.voteGranted && packet.term === before.currentTerm;
-    const earlier = round.filter((one) => one.seq < seq);
+    const earlier = round.filter((one) => one.seq < seq || (!isPreVote && staysCandidate));
     return [voters, ...(next ? [next] : [])]
       .map((ids) => `${backers(isYes, ids, earlier)} of ${ids.length}`)
       .join(' and ');
@@ -154,6 +160,9 @@ function claimsOfRaft(transition: Transition, facts: RunFacts, trace: Trace): Cl
       (shares, pre, term = `${before.currentTerm}`) =>
         before.role === (pre ? 'precandidate' : 'candidate') &&
         after.role !== 'leader' &&
+        (!staysCandidate ||
+          flight === null ||
+          [voters, next ?? voters].some((ids) => 2 * denials(ids) >= ids.length)) &&
         +term === before.currentTerm &&
         shares === tally(Boolean(pre)),
     ],
@@ -236,8 +245,11 @@ function claimsOfRaft(transition: Transition, facts: RunFacts, trace: Trace): Cl
       (term) => isReadWaiting && after.currentTerm === +term && entryAt(after.log, after.commitIndex)?.term !== +term,
     ],
     [
-      /deletes (#(\d+).*?)(?: from term (\d+))?/,
-      (named, index, term = `${before.log.term}`) =>
+      /deletes (#(\d+).*?)(?: from term (\d+))?(?: and stores the new (.+))?/,
+      (named, index, term = `${before.log.term}`, stored = '') =>
+        (flight?.packet.type === 'AppendEntries' && after.log.index >= +index
+          ? namesEntries(stored, after.log, +index, after.log.index)
+          : stored === '') &&
         namesEntries(named, before.log, +index, before.log.index) &&
         before.log.term === +term &&
         entryAt(after.log, +index) !== entryAt(before.log, +index),

@@ -87,6 +87,8 @@ export const sequenceDiagramTexts = {
     hasLeader: 'there may still be a leader',
     missing: (index: number): string => `I don’t have #${index}`,
     mismatch: (index: number, mine: number, yours: number): string => `my #${index} is from term ${mine}, not ${yours}`,
+    after: (index: number, term: number): string => `after #${index} (term ${term})`,
+    fromStart: 'from the start of the log',
     readIndex: (index: number): string => `read index ${index}`,
     write: 'write',
     retry: 'retry',
@@ -131,6 +133,7 @@ export const sequenceDiagramTexts = {
     appends: (entries: string): string => `appends ${entries}`,
     deletes: (entries: string, term: number | null): string =>
       `deletes ${entries}${term === null ? '' : ` from term ${term}`}`,
+    replaces: (deletion: string, entries: string): string => `${deletion} and stores the new ${entries}`,
     commits: (entries: string): string => `commits ${entries}`,
     stuck: (entry: string, acks: number, all: number): string => `can’t commit ${entry} with ${acks} of ${all} acks`,
     heldBack: (entry: string, term: number): string =>
