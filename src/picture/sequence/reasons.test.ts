@@ -61,7 +61,7 @@ test.each([
   'S1: 1 |, down / S2: 1 / S3: 1 / S2 times out / write x=2 at S2',
 ])('an entry stays committed when the servers that knew it crash: %s', (lines) => {
   const words = told(lines);
-  expect(words).not.toContain('not committed');
+  expect(words).not.toContain('can’t commit it yet');
   expect(words).toContain('S2 commits #2 x←2.');
 });
 

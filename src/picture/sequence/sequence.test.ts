@@ -94,7 +94,7 @@ test('the checker notices wrong words, a wrong order, and missing rows', async (
 test.each([
   ['split-vote', 'S4 got only 2 of 5 votes'],
   ['split-vote', 'S2 and S4 time out 2 more times in total without winning an election'],
-  ['figure-8', 'S1 has #2 x←2 on a majority, but it’s from term 2, so it’s not committed'],
+  ['figure-8', 'S1 has #2 x←2 on a majority, but it’s from term 2, so it can’t commit it yet'],
   ['two-leaders', 'S1 can’t commit #4 x←7 with 2 of 5 acks'],
 ])('%s makes its point', async (name, point) => {
   expect(linesOf(diagramOf(await traceOf(name), 2 * SECOND)).join('\n')).toContain(point);

@@ -199,7 +199,7 @@ function claimsOfRaft(transition: Transition, facts: RunFacts, trace: Trace): Cl
         +count <= +all / 2,
     ],
     [
-      /has (#(\d+).*) on a majority, but it’s from term (\d+), so it’s not committed/,
+      /has (#(\d+).*) on a majority, but it’s from term (\d+), so it can’t commit it yet/,
       (named, index, term) =>
         isOpen(named) &&
         acks(+index) > voters.length / 2 &&

@@ -137,7 +137,7 @@ export const sequenceDiagramTexts = {
     commits: (entries: string): string => `commits ${entries}`,
     stuck: (entry: string, acks: number, all: number): string => `can’t commit ${entry} with ${acks} of ${all} acks`,
     heldBack: (entry: string, term: number): string =>
-      `has ${entry} on a majority, but it’s from term ${term}, so it’s not committed`,
+      `has ${entry} on a majority, but it’s from term ${term}, so it can’t commit it yet`,
     appliesOnce: (command: string, index: number, first: number): string =>
       `applies ${command} only once, because #${index} is a retry of #${first}`,
     appliesAgain: (command: string, index: number, first: number): string =>
