@@ -32,7 +32,7 @@ export const challengeTexts = {
     },
     parts: {
       committed: 'Does {leader} consider entry {entry} committed right now',
-      survives: 'Is it still on a majority at the end',
+      survives: 'Is entry {entry} still on a majority at the end',
     },
     why: {
       overwritten:

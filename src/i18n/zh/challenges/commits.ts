@@ -31,7 +31,7 @@ export const challengeTexts: typeof en = {
         '任期 {old} 的条目 {entry} 在{holders}个节点上。接着 {leader} 把新条目复制到多数派后宕机，随后 {last} 重启并最先参选。',
       off: '有一条规则被关闭：旧条目也数副本。条目 {entry} 在{holders}个节点上。接着 {leader} 还没把新条目复制出去就宕机了，随后 {last} 重启并最先参选。',
     },
-    parts: { committed: '{leader} 此刻认为条目 {entry} 已提交吗', survives: '它最终还在多数派上吗' },
+    parts: { committed: '{leader} 此刻认为条目 {entry} 已提交吗', survives: '条目 {entry} 最终还在多数派上吗' },
     why: {
       overwritten:
         '旧任期的条目不能只凭副本数提交。{last} 最后一个条目的任期 {between} 更大，所以仍能当选并覆盖它。没有客户端收到过写入成功的回复。',
