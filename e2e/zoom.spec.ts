@@ -12,6 +12,8 @@ test('at 400%, a tour shows each new caption, and the vertical keys scroll', asy
   const next = page.locator('.controls__next');
   await next.focus();
   for (const key of ['ArrowDown', 'PageDown', 'End']) await page.keyboard.press(key);
+  // The keys scroll smoothly, and the browser would finish that after the next caption had been scrolled into view.
+  await page.waitForFunction(() => scrollY + innerHeight >= document.documentElement.scrollHeight - 1);
   await expect(caption).not.toBeInViewport();
   await expect(caption).toHaveText(captionOf('tour/followers'));
   await page.keyboard.press('Enter');
