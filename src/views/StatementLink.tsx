@@ -7,7 +7,9 @@ export function StatementLink() {
   return (
     hasArticle() && (
       <p>
-        <a href={statementAddress(language)}>{pages.accessibility}</a>
+        <a className="button" href={statementAddress(language)}>
+          {pages.accessibility}
+        </a>
       </p>
     )
   );

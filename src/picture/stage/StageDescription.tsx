@@ -9,7 +9,7 @@ interface Described extends StageMoment, Pick<StageOptions, 'texts' | 'broken'> 
 export interface StageDescriptionProps extends Described {
   readonly isPlaying?: boolean;
   readonly heading: string;
-  /** A figure is a small part of someone else's page, so it gets a lower heading and no landmark. */
+  /** A figure is a small part of someone else's page, so it gets no landmark. */
   readonly isInFigure?: boolean;
 }
 
@@ -36,11 +36,10 @@ export function StageDescription({ isPlaying = false, heading, isInFigure, ...mo
       clearInterval(next);
     };
   }, [place, isPlaying || trace, texts, isPlaying || broken]);
-  const Heading = isInFigure ? 'h3' : 'h2';
   const isStale = shown === null || (!isPlaying && (shown.place !== place || shown.moment.trace !== trace));
   return (
     <section className="unseen" aria-label={isInFigure ? undefined : heading} data-stale={isStale}>
-      <Heading>{heading}</Heading>
+      <h2>{heading}</h2>
       {shown && <DescribedMoment moment={shown.moment} />}
     </section>
   );
