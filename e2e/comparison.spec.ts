@@ -94,7 +94,7 @@ test('two branches use the same screen, and closing it returns to where the read
 });
 
 test('a link with an unknown rule opens the run by itself and says why @slow', async ({ page }) => {
-  await presetSettings(page, { language: 'zh' });
+  await presetSettings(page, { language: 'zh-CN' });
   await page.goto(`./${LAGGING}&t=2000&compare=noElectionRestriction`);
   await expect(page.getByText(zh.dialogs.comparison.harm(LOST))).toBeVisible();
   await goTo(page, `${LAGGING}&t=900&compare=toString`);

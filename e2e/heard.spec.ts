@@ -118,7 +118,7 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
   const elected = en.tables.timeline.mark(facts({ kind: 'leader', others: 0, said: undefined }));
   await page
     .getByRole('button', { name: matching(elected) })
-    .last()
+    .first()
     .press('Enter');
   await page.keyboard.press('e');
   const dialog = page.getByRole('dialog', { name: en.app.regions.why });
