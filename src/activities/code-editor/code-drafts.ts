@@ -52,7 +52,7 @@ export function saveVerdict(id: UserFunctionId, tested: CodeDraft): void {
  * Merges the drafts from a file. A solution takes the place of an unsolved draft, and whichever code doesn't go in the
  * editor is set aside. Like a link's code, a file's code doesn't run until the reader says so.
  *
- * @returns whether the drafts were saved
+ * @returns whether everything was saved. It stops at the first failure, before any draft is overwritten.
  */
 export function mergeCodeDrafts(drafts: CodeDrafts): boolean {
   return USER_FUNCTION_IDS.every((id) => {
@@ -60,8 +60,8 @@ export function mergeCodeDrafts(drafts: CodeDrafts): boolean {
     if (other === undefined) return true;
     const isTaken = own === undefined || (other.isRight && !own.isRight);
     if (own?.source !== other.source) {
-      setUnapproved(other.source, true);
-      if (own !== undefined) setDraftAside(id, (isTaken ? own : other).source);
+      if (!setUnapproved(other.source, true)) return false;
+      if (own !== undefined && !setDraftAside(id, (isTaken ? own : other).source)) return false;
     }
     return !isTaken || stored.update(() => ({ [id]: other }));
   });

@@ -1,14 +1,17 @@
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
-import { afterEach, expect, onTestFinished, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { compressUserCode } from '../../engine/share/compress-text';
 import { currentHash } from '../../store/address/url-writer';
+import { failedSaves, needsSaveWarning } from '../../store/failed-saves';
 import { enableReactAct } from '../../testing/react-act';
 import { isUserCodeAllowed, useProtocolDraft } from '../user-protocol/draft-and-consent';
 import type { RestorableDraft } from './useRestorableDraft';
 
 enableReactAct();
 afterEach(() => {
+  vi.unstubAllGlobals();
+  failedSaves.setState(failedSaves.getInitialState());
   localStorage.clear();
   history.replaceState(null, '', location.pathname);
 });
@@ -53,4 +56,44 @@ test('a link’s code needs consent until it’s run, even after it’s edited, 
   act(() => reloaded.edit('theirs 123'));
   expect(openEditor().needsConsent).toBe(false);
   expect(isAllowed('theirs 123')).toBe(true);
+});
+
+/** Makes writes to one key fail, as when storage is nearly full. */
+function leaveNoRoomFor(fullKey: string) {
+  const real = localStorage;
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => real.getItem(key),
+    setItem(key: string, text: string) {
+      if (key === fullKey) throw new Error('full');
+      real.setItem(key, text);
+    },
+  });
+}
+
+test('a draft isn’t overwritten until there’s room to set it aside', () => {
+  const editor = openEditor();
+  act(() => editor.edit('mine'));
+  leaveNoRoomFor('raftarium.replaced-code');
+  act(() => editor.replace('example'));
+  act(() => editor.edit('example 1'));
+  expect(editor).toMatchObject({ source: 'example 1', replaced: [{ source: 'mine' }] });
+  expect(needsSaveWarning(failedSaves.getState())).toBe(true);
+  expect(openEditor().source).toBe('mine');
+  vi.unstubAllGlobals();
+  act(() => editor.edit('example 12'));
+  expect(openEditor()).toMatchObject({ source: 'example 12', replaced: [{ source: 'mine' }] });
+  expect(needsSaveWarning(failedSaves.getState())).toBe(false);
+});
+
+test('an edited link still needs consent when its mark can’t be saved, and isn’t stored without the mark', () => {
+  leaveNoRoomFor('raftarium.unapproved-code');
+  const linked = openEditor('theirs');
+  for (const typed of ['theirs 1', 'theirs 12']) act(() => linked.edit(typed));
+  expect(linked).toMatchObject({ source: 'theirs 12', needsConsent: true });
+  act(() => linked.replace('example'));
+  expect(openEditor()).toMatchObject({ source: 'starter', replaced: [] });
+  act(() => linked.replace('theirs 12'));
+  expect(linked.needsConsent).toBe(true);
+  act(() => linked.approve());
+  expect(openEditor()).toMatchObject({ source: 'theirs 12', needsConsent: false });
 });

@@ -1,7 +1,8 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { hashText, isRecord } from '../../engine/utils';
 import { currentHash, replaceUrl } from '../../store/address/url-writer';
 import { storedJson } from '../../store/browser-storage';
+import { reportSave } from '../../store/failed-saves';
 import { type DraftStorage, useSavedDraft } from '../../store/useSavedDraft';
 import { useInCurrentLanguage } from './useInCurrentLanguage';
 
@@ -13,10 +14,13 @@ const unapproved = storedJson('raftarium.unapproved-code', (saved): unknown[] =>
 
 export const isUnapproved = (source: string): boolean => unapproved.load().includes(hashText(source));
 
-export function setUnapproved(source: string, isOn: boolean): void {
+/** Returns whether the mark, or its removal, was saved. */
+export function setUnapproved(source: string, isOn: boolean): boolean {
   const hash = hashText(source);
-  if (isUnapproved(source) !== isOn)
-    unapproved.update((all) => (isOn ? [...all, hash] : all.filter((one) => one !== hash)));
+  return (
+    isUnapproved(source) === isOn ||
+    unapproved.update((all) => (isOn ? [...all, hash] : all.filter((one) => one !== hash)))
+  );
 }
 
 interface ReplacedDraft {
@@ -30,11 +34,13 @@ const isReplacedDraft = (value: unknown): value is ReplacedDraft =>
 
 const loadReplaced = (id: string) => [stored.load()[id]].flat().filter(isReplacedDraft);
 
-/** Lists code among an editor's replaced drafts, from which the reader can restore it. */
-export function setDraftAside(id: string, source: string): void {
+/** Lists code among an editor's replaced drafts, from which the reader can restore it. Returns whether it was saved. */
+export function setDraftAside(id: string, source: string): boolean {
   const known = loadReplaced(id);
-  if (!known.some((one) => one.source === source))
-    stored.update(() => ({ [id]: [{ source, at: Date.now() }, ...known] }));
+  return (
+    known.some((one) => one.source === source) ||
+    stored.update(() => ({ [id]: [{ source, at: Date.now() }, ...known] }))
+  );
 }
 
 export type RestorableDraft = ReturnType<typeof useRestorableDraft>;
@@ -51,13 +57,27 @@ export function useRestorableDraft(
   builtIn: readonly string[],
   linked: string | null,
 ) {
-  const [saved, save] = useSavedDraft(storage);
-  const draft = useInCurrentLanguage(saved, builtIn);
-  const [replaced, saveReplaced] = useSavedDraft({
-    key: KEY,
-    load: () => loadReplaced(id),
-    save: (drafts) => stored.update(() => ({ [id]: drafts })),
+  /** The replaced drafts, if they couldn't be saved. */
+  const unsavedReplaced = useRef<readonly ReplacedDraft[] | null>(null);
+  /** The code that needs consent although storage had no room for its mark. */
+  const [unmarked] = useState(() => new Set<string>());
+  const tryToMark = (code: string) => !unmarked.has(code) || setUnapproved(code, true);
+  const storeReplaced = (drafts: readonly ReplacedDraft[]) => {
+    const isSaved = drafts.every(({ source }) => tryToMark(source)) && stored.update(() => ({ [id]: drafts }));
+    unsavedReplaced.current = isSaved ? null : drafts;
+    return isSaved;
+  };
+  const [replaced, saveReplaced] = useSavedDraft({ key: KEY, load: () => loadReplaced(id), save: storeReplaced });
+  const [saved, save] = useSavedDraft({
+    ...storage,
+    // New code must not overwrite the only copy of a draft, or come back after a reload as if it had been approved.
+    save: (next) => {
+      const isAside = unsavedReplaced.current === null || storeReplaced(unsavedReplaced.current);
+      if (isAside && tryToMark(next)) storage.save(next);
+      else reportSave(storage.key, false);
+    },
   });
+  const draft = useInCurrentLanguage(saved, builtIn);
   const [isEdited, setEdited] = useState(false);
   // Opening the same link again doesn't change the route's `code`.
   useEffect(() => {
@@ -81,9 +101,10 @@ export function useRestorableDraft(
   const hidesDraft = isFromLink && isOwn && draft !== linked;
   const source = isFromLink ? linked : draft;
   const [approved, setApproved] = useState<string | null>(null);
-  const needsConsent = source !== approved && (source !== draft || isUnapproved(source));
+  const needsConsent = source !== approved && (source !== draft || isUnapproved(source) || unmarked.has(source));
   const edit = (next: string) => {
-    if (needsConsent && !builtIn.includes(next)) setUnapproved(next, true);
+    if (!needsConsent) unmarked.delete(next);
+    else if (!builtIn.includes(next) && !setUnapproved(next, true)) unmarked.add(next);
     if (hidesDraft) return replace(next);
     write(next);
     const isKept = [storage.load(), ...replaced.map((one) => one.source)].includes(draft);
@@ -95,6 +116,7 @@ export function useRestorableDraft(
     needsConsent,
     approve: () => {
       setUnapproved(source, false);
+      if (unmarked.delete(source)) save(source);
       setApproved(source);
     },
     /** The saved draft, while a link's code is shown in its place. */

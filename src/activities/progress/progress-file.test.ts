@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { changeDevice, giveEachTestADevice, stored } from '../../testing/teaching/reader-device';
 import { loadCodeDrafts, saveVerdict } from '../code-editor/code-drafts';
 import { isUnapproved } from '../code-editor/useRestorableDraft';
@@ -33,3 +33,17 @@ test.each([
   expect(loadCodeDrafts()).toEqual({ grantVote: SOLVED });
   expect(JSON.parse(stored.get('raftarium.replaced-code')!)).toMatchObject({ grantVote: [{ source: BEGUN.source }] });
 });
+
+test.each(['raftarium.unapproved-code', 'raftarium.replaced-code', 'raftarium.written'])(
+  'with no room for %s, an import says so and leaves the draft alone',
+  (fullKey) => {
+    const file = backupOf(SOLVED);
+    saveVerdict('grantVote', BEGUN);
+    vi.spyOn(window.localStorage, 'setItem').mockImplementation((key, text) => {
+      if (key === fullKey) throw new Error('full');
+      stored.set(key, text);
+    });
+    expect(openProgressFile(file)).toBe('notSaved');
+    expect(loadCodeDrafts()).toEqual({ grantVote: BEGUN });
+  },
+);
