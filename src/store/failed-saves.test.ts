@@ -35,6 +35,15 @@ test('a dismissed warning comes back for other work, but not with every keystrok
   expect(isWarning()).toBe(true);
 });
 
+test('a new lesson counts as the same work under each key that it tries', () => {
+  storeText('raftarium.example.1', 'S', full);
+  dismissSaveWarning();
+  storeText('raftarium.example.2', 'S1', full);
+  expect(isWarning()).toBe(false);
+  storeText('raftarium.example.3', 'S1:', working);
+  expect(failedSaves.getState().failed).toEqual([]);
+});
+
 test('blocked storage is reported, but a store that was given none is not', () => {
   vi.stubGlobal('window', { localStorage: working });
   storeText('raftarium.settings', 'dark', null);

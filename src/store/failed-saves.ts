@@ -15,7 +15,9 @@ interface FailedSaves {
 export const failedSaves = createStore<FailedSaves>(() => ({ failed: [], dismissed: [] }));
 
 /** Records the outcome of a save, and returns it. */
-export function reportSave(key: string, isSaved: boolean): boolean {
+export function reportSave(storageKey: string, isSaved: boolean): boolean {
+  // A new lesson tries a new numbered key with each keystroke until one is saved.
+  const key = storageKey.replace(/\.\d+$/, '');
   const { failed, dismissed } = failedSaves.getState();
   if (isSaved && failed.includes(key))
     failedSaves.setState({
