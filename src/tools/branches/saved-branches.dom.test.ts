@@ -1,8 +1,9 @@
 import fc from 'fast-check';
-import { beforeEach, expect, test, vi } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { parseJson } from '../../engine/utils';
 import { type AppStore, createAppStore, type SavedBranches } from '../../store';
+import { failedSaves } from '../../store/failed-saves';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { loadedScenario } from '../../store/loading/preload-for-address';
 import { parseBranches, persistBranches, serializeBranches } from './saved-branches';
@@ -28,9 +29,9 @@ test('branches are restored with their own run only', async () => {
   persistBranches(left)();
 
   const other = open('#seed=8');
-  persistBranches(other);
+  onTestFinished(persistBranches(other));
   const reloaded = open(left.address() ?? '');
-  persistBranches(reloaded);
+  onTestFinished(persistBranches(reloaded));
   const kept = keptOf(left.getState().session);
   await expect.poll(() => keptOf(reloaded.getState().session)).toEqual(kept);
   expect(other.getState().session.branches).toEqual([]);
@@ -87,12 +88,53 @@ test('a branch is stored as soon as the reader saves it, and a deleted one doesn
   const store = open('#seed=7&t=900');
   const end = persistBranches(store);
   store.branchHere();
-  await Promise.resolve();
-  expect(sessionStorage).toHaveLength(1);
+  await expect.poll(() => sessionStorage.length).toBe(1);
   store.act({ type: 'crash', server: 2 });
   store.deleteBranch(1);
   end();
   expect(titlesOf(reopened('#seed=7&t=900'))).toEqual([]);
+});
+
+test('a branch that an action saved is reported if it can’t be stored, before the reader leaves', async () => {
+  const reset = () => failedSaves.setState(failedSaves.getInitialState());
+  const setItem = () => {
+    throw new Error('full');
+  };
+  reset();
+  onTestFinished(reset);
+  const store = open('#seed=7&t=900');
+  onTestFinished(persistBranches(store, { getItem: () => null, setItem }));
+  store.seek(400_000);
+  store.act({ type: 'crash', server: 2 });
+  await expect.poll(() => failedSaves.getState().failed).toEqual(['raftarium.branches']);
+});
+
+test('reaching a run in a second way keeps the branches from the first', () => {
+  const first = open('#seed=7&t=900');
+  first.branchHere();
+  first.renameBranch(1, 'First');
+  persistBranches(first)();
+  const crashed = open('#seed=7&t=900');
+  crashed.act({ type: 'crash', server: 2 });
+  const second = open(crashed.address() ?? '');
+  const end = persistBranches(second);
+  second.undo();
+  window.dispatchEvent(new Event('pagehide'));
+  end();
+  for (const _ of ['reload', 'again']) expect(titlesOf(reopened('#seed=7&t=900'))).toEqual([null, 'First']);
+});
+
+test('a branch with bookmarks outlasts the runs whose branches were only saved automatically', () => {
+  const addresses = Array.from({ length: 22 }, (_, seed) => {
+    const store = open(`#seed=${seed}&t=100`);
+    const bookmarks = [{ at: 90_000, name: 'Here', caption: '', notes: '' }];
+    if (seed === 0) store.openRun({ ...store.getState().session.run, bookmarks }, 100_000);
+    store.seek(10_000);
+    store.act({ type: 'crash', server: 2 });
+    persistBranches(store)();
+    return store.address() ?? '';
+  });
+  expect([1, 0].map((seed) => titlesOf(reopened(addresses[seed])).length)).toEqual([0, 1]);
 });
 
 test('a branch made before the saved ones have loaded joins them', () => {

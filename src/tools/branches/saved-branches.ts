@@ -25,55 +25,73 @@ const stored = storedJson(
 );
 /** How many runs keep their branches if the reader saved none of them on purpose. */
 const AUTOMATIC_TREES_MAX = 20;
+/** Encoding the branches is slow, so the browser gets to paint the action first. */
+const SAVE_DELAY_MS = 100;
 /** The format of a branch's name. `TITLE` is the maximum length of its title. */
 const NAME = /^[A-Z]{1,4}$/;
 const TITLE = 60;
 
-/** The `run` that each open tree is stored under. It changes with every action. */
-const storedUnder = new WeakMap<RunSession['tree'], unknown>();
+/** The JSON of the stored trees that each open tree replaces. A `run` can't identify them, because two trees may share one. */
+const storedAs = new WeakMap<RunSession['tree'], readonly string[]>();
 
 const isKept = (name: unknown): boolean => readName(name)?.isKept === true;
+
+const isSameBranch = (a: RunBranch, b: RunBranch): boolean =>
+  a.title === b.title && encodeAnyRun(a.run) === encodeAnyRun(b.run);
 
 const hasKept = ({ current, branches }: StoredTree): boolean => [current, branches].flat().some(isKept);
 
 /**
- * Restores the branches saved with this run. They're saved whenever the reader keeps one, the page is hidden, or the run
- * is left.
+ * Restores the branches saved with this run. They're saved whenever they change, the page is hidden, or the run is
+ * left.
  *
  * @returns a function that saves once more and stops listening
  */
 export function persistBranches(store: AppStore, storage: StorageArea = 'sessionStorage'): () => void {
   const restore = () => {
     const { run, trace, tree } = store.getState().session;
-    if (isImportedRecording(trace) || storedUnder.has(tree)) return;
+    if (isImportedRecording(trace) || storedAs.has(tree)) return;
     const trees = stored.load(storage);
     const link = encodeAnyRun(run);
-    for (const one of [...trees.filter((one) => one.run === link), ...trees]) {
-      const saved = parseBranches(one, run);
-      if (saved === null) continue;
-      storedUnder.set(tree, one.run);
-      store.restoreBranches(saved);
-      // The URL of a changed run doesn't name its scenario, so opening it didn't load the scenario.
-      for (const { scenario } of saved.branches) if (scenario !== null) void preloadForAddress(`#scenario=${scenario}`);
-      return;
+    const [exact, ...twins] = trees.filter((one) => one.run === link);
+    const found = exact ?? trees.find((one) => parseBranches(one, run) !== null);
+    const saved = parseBranches(found, run);
+    if (saved === null) return;
+    storedAs.set(
+      tree,
+      [found, ...twins].map((one) => JSON.stringify(one)),
+    );
+    // The reader can reach one run in two ways, and keep branches each time.
+    for (const twin of twins) {
+      const known = [...saved.branches, ...store.getState().session.branches];
+      const isNew = (branch: RunBranch) => branch.isKept && !known.some((one) => isSameBranch(one, branch));
+      store.restoreBranches({ branches: parseBranches(twin, run)?.branches.filter(isNew) ?? [], current: null });
     }
+    store.restoreBranches(saved);
+    // The URL of a changed run doesn't name its scenario, so opening it didn't load the scenario.
+    for (const { scenario } of store.getState().session.branches)
+      if (scenario !== null) void preloadForAddress(`#scenario=${scenario}`);
   };
   const saveSession = (session: RunSession) => {
     const { tree, branches, current } = session;
     const own = branches.length > 0 || current?.isKept;
     // No URL leads back to a recording, so its branches couldn't be restored.
-    if (isImportedRecording(session.trace) || !(own || storedUnder.has(tree))) return;
-    const run = encodeAnyRun(session.run);
+    if (isImportedRecording(session.trace) || !(own || storedAs.has(tree))) return;
+    const added = own ? [serializeBranches(encodeAnyRun(session.run), session)] : [];
     const isSaved = stored.update((trees) => {
-      const others = trees.filter((one) => one.run !== storedUnder.get(tree));
-      const all = own ? [serializeBranches(run, session), ...others] : others;
+      const all = [...added, ...trees.filter((one) => !storedAs.get(tree)?.includes(JSON.stringify(one)))];
       const [latest, ...earlier] = all.filter((one, i) => i < AUTOMATIC_TREES_MAX || hasKept(one));
       return latest === undefined ? null : { ...latest, earlier };
     }, storage);
-    if (isSaved) storedUnder.set(tree, own ? run : null);
+    if (isSaved)
+      storedAs.set(
+        tree,
+        added.map((one) => JSON.stringify(one)),
+      );
   };
   const save = () => saveSession(store.getState().session);
   restore();
+  let timer: ReturnType<typeof setTimeout> | undefined;
   const unsubscribe = store.subscribe(({ session }, { session: left }) => {
     // Let the store finish opening the run first.
     if (session.tree !== left.tree)
@@ -81,17 +99,17 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
         saveSession(left);
         if (store.getState().session.current === null) restore();
       });
-    else if (
-      session.branches !== left.branches &&
-      session.branches.some((one) => one.isKept && !left.branches.includes(one))
-    )
-      queueMicrotask(save);
+    else if (session.branches !== left.branches) {
+      clearTimeout(timer);
+      timer = setTimeout(save, SAVE_DELAY_MS);
+    }
   });
   // Phones may close a hidden page without further events.
   const leaving = ['pagehide', 'visibilitychange'];
   for (const event of leaving) window.addEventListener(event, save);
   return () => {
     unsubscribe();
+    clearTimeout(timer);
     for (const event of leaving) window.removeEventListener(event, save);
     save();
   };
@@ -102,7 +120,12 @@ export function serializeBranches(run: string, { branches, current }: SavedBranc
   return {
     run,
     current,
-    branches: branches.map(({ waiting, group, client, ...branch }) => ({ ...branch, run: encodeAnyRun(branch.run) })),
+    branches: branches.map(({ waiting, group, client, ...branch }) => ({
+      ...branch,
+      // Bookmarks are the reader's work too.
+      isKept: branch.isKept || branch.run.bookmarks !== undefined,
+      run: encodeAnyRun(branch.run),
+    })),
   };
 }
 
