@@ -46,14 +46,7 @@ export function answersInQuiz(
     questions.flatMap(({ id, variant }) => {
       const { right = false, inQuiz, confidence = 'fair', times: total = 0 } = answerTo({ id, variant }, saved) ?? {};
       const times = Math.max(total - (timesBefore[id] ?? 0), id in results ? 1 : 0);
-      return times === 0
-        ? []
-        : [
-            [
-              `${id}.${variant}`,
-              { right: results[id] ?? (typeof inQuiz === 'boolean' ? inQuiz : right), confidence, times },
-            ],
-          ];
+      return times === 0 ? [] : [[`${id}.${variant}`, { right: results[id] ?? inQuiz ?? right, confidence, times }]];
     }),
   );
 }

@@ -50,6 +50,7 @@ it('invalid parts are dropped, and nothing throws', () => {
       'twice.2': { right: 'yes', confidence: 'fair', times: 1 },
       'twice.3': { right: true, confidence: 'sure', times: 1 },
       'twice.4': { right: true, confidence: 'fair', times: 0.5 },
+      'twice.6': { right: true, confidence: 'fair', times: 1, inQuiz: 'yes' },
       '<b>': { right: true, confidence: 'fair', times: 1 },
       'twice.5': null,
     },

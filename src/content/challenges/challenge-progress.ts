@@ -106,7 +106,8 @@ const isAnswer = (value: unknown, name: string): value is SavedAnswer =>
   typeof value.right === 'boolean' &&
   ANSWER_CONFIDENCES.some((one) => one === value.confidence) &&
   Number.isInteger(value.times) &&
-  Number(value.times) >= 1;
+  Number(value.times) >= 1 &&
+  (value.inQuiz === undefined || typeof value.inQuiz === 'boolean');
 
 const isLink = (value: unknown, name: string): value is string =>
   NAME.test(name) && typeof value === 'string' && value.startsWith('#run=');
