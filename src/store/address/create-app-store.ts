@@ -14,7 +14,7 @@ import { showRaftGroup } from '../raft-groups';
 import { ALGORITHM_ADDRESS, SANDBOX_ADDRESS } from '../route';
 import { openNewCluster, replaceRun } from '../session-actions';
 import { patchAppState, type StoreInternals, showNotice, syncAddressBar, syncAfterSeek } from '../store-internals';
-import { comparisonOf, parseAddress, protocolForNewCluster, sideViewOf } from './parse-address';
+import { parseAddress, protocolForNewCluster, sideViewOf } from './parse-address';
 
 /** Creates a store that opens the current URL and follows hash changes. An empty hash starts a new cluster. */
 export const createAppStore = (environment: StoreEnvironment): AppStore =>
@@ -43,7 +43,7 @@ function openAddress(core: StoreInternals): void {
   const kept = state.view.sideView === 'algorithm' ? 'algorithm' : null;
   patchAppState(core, 'view', { sideView: sideViewOf(hash) ?? kept });
   const address = parseAddress(hash, core.links ?? MISSING_LINK_CODEC);
-  const compared = comparisonOf(hash);
+  const { compared } = address;
   const [left, leftAt] = [state.session.run, core.playhead.time];
   switch (address.type) {
     case 'none':
@@ -81,7 +81,7 @@ function openAddress(core: StoreInternals): void {
         showNotice(core, { type: 'badLink', part: 'scenario', error: null });
         return;
       }
-      const isReturn = address.time !== null || compared !== null;
+      const isReturn = address.time !== null || compared !== undefined;
       if (isReturn && state.session.scenario !== null && isOpen(core, found.run))
         returnTo(core, address.time ?? leftAt);
       else openScenario(core, found, address.time, address.id);
@@ -91,7 +91,7 @@ function openAddress(core: StoreInternals): void {
   regainBranches(core);
   const { run } = core.state.getState().session;
   if (address.fault !== null) showNotice(core, { type: 'badLink', ...address.fault });
-  else if (compared === null) return;
+  else if (compared === undefined) return;
   else if (!canSwitchRule(run, compared.rule)) showNotice(core, { type: 'badLink', part: 'compare', error: null });
   else openComparison(core, { rule: compared.rule }, run === left ? leftAt : null, !compared.hasTime);
 }
@@ -113,8 +113,12 @@ function returnTo(core: StoreInternals, time: Microseconds): void {
 
 /** Restores a run's branches after the browser's Back button is used, because the URL doesn't contain them. */
 function regainBranches(core: StoreInternals): void {
-  if (core.state.getState().session.current !== null) return;
-  const left = core.past.findLast(({ session }) => session.branches.length > 0 && isOpen(core, session.run))?.session;
+  const { links, state, past } = core;
+  const { run, current } = state.getState().session;
+  const branched = past.map(({ session }) => session).filter(({ branches }) => branches.length > 0);
+  if (links === null || current !== null || branched.length === 0) return;
+  const link = links.encodeRun(run);
+  const left = branched.findLast((session) => links.encodeRun(session.run) === link);
   if (left !== undefined)
     patchAppState(core, 'session', { branches: left.branches, current: left.current, tree: left.tree });
 }

@@ -15,7 +15,7 @@ import type { LinkCodec } from '../link-codec-type';
 import { SERVER_COUNT_RANGE } from '../new-cluster-run';
 import { ALGORITHM_ADDRESS } from '../route';
 
-type Address =
+type Target =
   /** The hash names no run, as on a first visit. */
   | { readonly type: 'none' }
   | {
@@ -44,6 +44,11 @@ type Address =
       readonly fault: AddressFault | null;
     };
 
+type Address = Target & {
+  /** The rule that the link compares its run with. Without a time, the link plays the difference. */
+  readonly compared?: { readonly rule: string; readonly hasTime: boolean };
+};
+
 /** What is wrong with a link. */
 interface AddressFault {
   readonly part: InvalidLinkPart;
@@ -56,14 +61,18 @@ const LENGTH_MAX = RUN_LIMITS.link + 1000;
 
 const SEEDS = 2 ** 32;
 
-/** Email clients often include trailing punctuation in a link. */
-const fieldsTextOf = (hash: string): string => hash.replace(/^#/, '').replace(/[>)\].,;:!?]{1,4}$/, '');
-
-export function parseAddress(hash: string, { decodeRun }: Pick<LinkCodec, 'decodeRun'>): Address {
-  const text = fieldsTextOf(hash);
+export function parseAddress(hash: string, links: Pick<LinkCodec, 'decodeRun'>): Address {
+  // Email clients often include trailing punctuation in a link.
+  const text = hash.replace(/^#/, '').replace(/[>)\].,;:!?]{1,4}$/, '');
   if (text === '') return { type: 'none' };
   if (text.length > LENGTH_MAX) return fresh({ part: 'link', error: null });
   const fields = new URLSearchParams(text);
+  const target = readTarget(fields, links);
+  const rule = fields.get('compare');
+  return rule === null ? target : { ...target, compared: { rule, hasTime: fields.has('t') } };
+}
+
+function readTarget(fields: URLSearchParams, { decodeRun }: Pick<LinkCodec, 'decodeRun'>): Target {
   const named = fields.get('protocol') ?? DEFAULT_PROTOCOL;
   const protocol = protocolForNewCluster(named);
   const time = parseLinkTime(fields.get('t'));
@@ -97,19 +106,12 @@ export const protocolForNewCluster = (named: string): string =>
 export const sideViewOf = (hash: string): SideView | null =>
   hash === ALGORITHM_ADDRESS ? 'algorithm' : ((/&view=(diagram|algorithm)(?:&|$)/.exec(hash)?.[1] as SideView) ?? null);
 
-/** The rule that a link compares its run with, or null. Without a time, the link plays the difference. */
-export function comparisonOf(hash: string): { readonly rule: string; readonly hasTime: boolean } | null {
-  const fields = new URLSearchParams(fieldsTextOf(hash));
-  const rule = fields.get('compare');
-  return rule === null ? null : { rule, hasTime: fields.has('t') };
-}
-
 function readFresh(
   protocol: string,
   fields: URLSearchParams,
   time: Microseconds,
   timeFault: AddressFault | null,
-): Address {
+): Target {
   const servers = readInteger(fields.get('servers'), SERVER_COUNT_RANGE.min, SERVER_COUNT_RANGE.max);
   const seed = readInteger(fields.get('seed'), 0, SEEDS - 1);
   const fault = (value: number | null, part: InvalidLinkPart): AddressFault | null =>
@@ -131,6 +133,6 @@ function readInteger(text: string | null, min: number, max: number): number | nu
   return value >= min && value <= max ? value : null;
 }
 
-function fresh(fault: AddressFault, protocol: string = DEFAULT_PROTOCOL): Address {
+function fresh(fault: AddressFault, protocol: string = DEFAULT_PROTOCOL): Target {
   return { type: 'fresh', protocol, servers: SERVER_COUNT_RANGE.usual, seed: null, time: 0, fault };
 }
