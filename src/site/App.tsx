@@ -11,6 +11,7 @@ import {
 } from '../i18n';
 import { StoreProvider } from '../store';
 import { rememberLastRun } from '../store/address/last-viewed-run';
+import { rememberPreviousPage } from '../store/address/previous-page';
 import { currentHash } from '../store/address/url-writer';
 import { failedSaves, needsSaveWarning } from '../store/failed-saves';
 import { bufferKeyPresses, KeyPressBuffer } from '../store/loading/KeyPressBuffer';
@@ -164,7 +165,9 @@ function useRoute({ texts: { language }, initialRoute, takeNavigation }: AppProp
   useEffect(() => {
     let wanted: Route | null = null;
     const onHashChange = ({ oldURL }: HashChangeEvent) => {
-      rememberLastRun(oldURL);
+      const left = /#.*/.exec(oldURL)?.[0] ?? '';
+      rememberLastRun(left);
+      rememberPreviousPage(left);
       const { hash } = window.location;
       const next = parseRoute(hash) ?? NOT_FOUND;
       const isAnchor = next === NOT_FOUND && document.getElementById(hash.slice(1)) !== null;

@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { openSitting, type SavedSitting } from '../../activities/progress/saved-sittings';
 import { type Sitting, SittingContext, useSitting, useSittingValue } from '../../steps/sitting';
-import { isBackFromSandbox } from '../../store/address/last-viewed-run';
+import { isBackFromSandbox } from '../../store/address/previous-page';
 import { currentHistoryEntry } from '../shell/useScrollRestoration';
 
 /** @param link the page's route, for a page that stays mounted when the reader opens another link to it */

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTexts } from '../../i18n';
-import { previousExerciseAddress } from '../../store/address/last-viewed-run';
+import { previousExerciseAddress } from '../../store/address/previous-page';
 import { historyState, updateHistoryState } from '../../store/address/url-writer';
 import { type SandboxOrigin, sandboxOriginAddress } from '../../store/route';
 import { Icon } from '../../ui';

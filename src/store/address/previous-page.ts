@@ -1,0 +1,21 @@
+/** Remembers the page that the reader came from, so that they can go back to where they were. */
+import { parseRoute } from '../route';
+
+let previous = '';
+
+/** @param hash the URL hash of the page that the reader is leaving */
+export function rememberPreviousPage(hash: string): void {
+  previous = hash;
+}
+
+/** The URL hash of the page that the reader came from, if it's one that asks questions. */
+export function previousExerciseAddress(): string | null {
+  const page = parseRoute(previous)?.page;
+  return page === 'challenge' || page === 'quiz' || page === 'practise' ? previous : null;
+}
+
+/** Whether the reader is coming back from a sandbox that another page opened. */
+export function isBackFromSandbox(): boolean {
+  const route = parseRoute(previous);
+  return route?.page === 'play' && route.back !== null;
+}
