@@ -24,6 +24,7 @@ test('a run and a lecture that are not JSON say where', () => {
   expect(!run.ok && parseRunLinkError(run.error)).toEqual({
     code: 'notJson',
     detail: 'This is not JSON. Check line 2, column 15.',
+    position: { line: 2, column: 15 },
   });
-  expect(lectureFromJson(text)).toEqual({ ok: false, fault: { code: 'notJson', detail: 'line 2, column 15' } });
+  expect(lectureFromJson(text)).toMatchObject({ fault: { code: 'notJson', position: { line: 2, column: 15 } } });
 });

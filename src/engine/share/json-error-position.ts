@@ -1,9 +1,6 @@
 /** Finds where a text stops being JSON. `JSON.parse` doesn't say in every browser, or for every mistake. */
 
-interface TextPosition {
-  readonly line: number;
-  readonly column: number;
-}
+import type { TextPosition } from './link-errors';
 
 const TOKEN =
   /[{}[\],:]|"(?:[^"\\\n\r\t]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null|[^ \t\r\n]/g;
@@ -33,14 +30,8 @@ function errorOffset(text: string): number {
   return text.trimEnd().length;
 }
 
-/** Lines and columns start at 1. */
 export function jsonErrorPosition(text: string): TextPosition {
   const json = text.replace(/^\uFEFF/, '');
   const lines = json.slice(0, errorOffset(json)).split('\n');
   return { line: lines.length, column: lines[lines.length - 1].length + 1 };
-}
-
-export function describeJsonError(text: string): string {
-  const { line, column } = jsonErrorPosition(text);
-  return `line ${line}, column ${column}`;
 }

@@ -8,8 +8,8 @@ import type { Microseconds } from '../sim';
 import { parseJson } from '../utils';
 import { compressText, decompressText } from './compress-text';
 import { forAudience } from './for-audience';
-import { describeJsonError } from './json-error-position';
-import { parseRunLinkError } from './link-errors';
+import { jsonErrorPosition } from './json-error-position';
+import { parseRunLinkError, type TextPosition } from './link-errors';
 import { RUN_LIMITS } from './run-limits';
 import { jsonErrorOf } from './text-damage';
 import { crc16, fromBase64Url, toBase64Url } from './text-encoding';
@@ -108,10 +108,12 @@ export const LECTURE_LIMITS = {
   scenario: RUN_LIMITS.scenario + 5000,
 } as const;
 
-/** What's wrong with a file or link. For `invalid`, `detail` names the field, and for `notJson`, the position. */
+/** What's wrong with a file or link. For `invalid`, `detail` names the field. */
 export interface LectureFileError {
   readonly code: ReturnType<typeof jsonErrorOf> | 'notALecture' | 'newer' | 'damaged' | 'tooLong' | 'invalid';
   readonly detail: string;
+  /** Where the text stops being JSON. */
+  readonly position?: TextPosition;
 }
 
 type LectureReading =
@@ -138,7 +140,8 @@ export function lectureFromJson(json: string): LectureReading {
   const value = parseJson(json.trim());
   if (value === undefined) {
     const code = jsonErrorOf(json);
-    return fault(code, code === 'notJson' ? describeJsonError(json) : '');
+    if (code !== 'notJson') return fault(code);
+    return { ok: false, fault: { code, detail: '', position: jsonErrorPosition(json) } };
   }
   if (!isObject(value) || value.format !== LECTURE_FORMAT) return fault('notALecture');
   if (typeof value.version === 'number' && value.version > VERSION) return fault('newer');

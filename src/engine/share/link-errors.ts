@@ -18,20 +18,30 @@ const SENTENCES = {
 
 type LinkErrorCode = keyof typeof SENTENCES | 'invalid';
 
+/** Lines and columns start at 1. */
+export interface TextPosition {
+  readonly line: number;
+  readonly column: number;
+}
+
 export interface RunLinkError {
   readonly code: LinkErrorCode;
   /** The full message in English. For `invalid`, it names the field. */
   readonly detail: string;
+  /** Where the text stops being JSON. */
+  readonly position?: TextPosition;
 }
 
-export function runLinkErrorMessage(code: keyof typeof SENTENCES): string {
-  return SENTENCES[code];
+export function runLinkErrorMessage(code: keyof typeof SENTENCES, position?: TextPosition): string {
+  return position ? `${SENTENCES[code]} Check line ${position.line}, column ${position.column}.` : SENTENCES[code];
 }
 
-/** Finds the code of an error from this folder, so that it can be translated. */
+/** Finds the code and position of an error from this folder, so that it can be translated. */
 export function parseRunLinkError(error: string): RunLinkError {
   const found = (Object.keys(SENTENCES) as (keyof typeof SENTENCES)[]).find((code) =>
     error.startsWith(SENTENCES[code]),
   );
-  return { code: found ?? 'invalid', detail: error };
+  const [, line, column] = /line (\d+), column (\d+)/.exec(error) ?? [];
+  const position = found === 'notJson' && line ? { line: Number(line), column: Number(column) } : undefined;
+  return { code: found ?? 'invalid', detail: error, position };
 }

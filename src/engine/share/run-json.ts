@@ -2,7 +2,7 @@
 
 import type { Run } from '../sim';
 import { errorResult, parseJson, type Result } from '../utils';
-import { describeJsonError } from './json-error-position';
+import { jsonErrorPosition } from './json-error-position';
 import { runLinkErrorMessage } from './link-errors';
 import { LINK_V1_BASE_CONFIG } from './link-format-v1';
 import { RUN_LIMITS } from './run-limits';
@@ -44,8 +44,7 @@ export function runFromJson(text: string): Result<Run> {
   const value = parseJson(text.trim());
   if (value === undefined) {
     const code = jsonErrorOf(text);
-    const where = code === 'notJson' ? ` Check ${describeJsonError(text)}.` : '';
-    return errorResult(runLinkErrorMessage(code) + where);
+    return errorResult(runLinkErrorMessage(code, code === 'notJson' ? jsonErrorPosition(text) : undefined));
   }
   if (!isObject(value) || value.version === undefined) return validateRunWithBookmarks(complete(value));
   const problem = oneOfValidator(Object.values(VERSIONS))(value.version, 'version');

@@ -23,9 +23,8 @@ import { type AnyRun, type Microseconds, withBookmarks } from '../../engine/sim'
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
 import { parseLectureAddress } from '../lecture-address';
 
-interface StepsFault {
+export interface StepsFault extends Omit<LectureFileError, 'code'> {
   readonly code: LectureFileError['code'] | 'nothing' | 'unknown';
-  readonly detail: string;
 }
 
 type StepsFound =

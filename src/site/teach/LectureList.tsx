@@ -10,6 +10,7 @@ import {
 import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import { latestFirst } from '../../presenting/lecture-copies';
+import type { StepsFault } from '../../presenting/plan/create-lecture-steps';
 import { getSavedLectureStore, lectureAddress, type SavedLecture } from '../../presenting/saved-lectures';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { exampleAddress } from '../../store/route';
@@ -132,10 +133,8 @@ export function LectureList() {
 
 const nameOfFile = (name: string) => name.replace(/(\.lecture)?\.json$/, '').slice(0, 80);
 
-export function lectureFileErrorText(
-  { code, detail }: { readonly code: keyof LectureEditorTexts['faults']; readonly detail: string },
-  { faults }: LectureEditorTexts,
-): string {
+export function lectureFileErrorText({ code, detail, position }: StepsFault, { faults }: LectureEditorTexts): string {
+  if (position) return faults.notJson(position);
   const text = faults[code];
   return typeof text === 'string' ? text : text(detail as never);
 }

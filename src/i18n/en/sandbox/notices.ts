@@ -1,3 +1,4 @@
+import type { RunLinkError } from '../../../engine/share/link-errors';
 import { MAX_JSON_DEPTH } from '../../../engine/utils';
 import { formatInstant } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
@@ -84,25 +85,25 @@ const PARTS = {
 /** Why a link couldn't be opened. `detail` names the invalid field, in English. */
 interface LinkFaultFacts {
   readonly part: keyof typeof PARTS;
-  readonly error: { readonly code: keyof typeof RUN_FAULTS; readonly detail: string } | null;
+  readonly error: RunLinkError | null;
 }
 
 /** Why a run from a link or a file cannot be opened. */
 const RUN_FAULTS = {
-  tooLong: (_detail: string): string => 'it’s too long to be a run',
-  notALink: (_detail: string): string => 'it contains invalid characters',
-  damaged: (_detail: string): string => 'it’s incomplete or corrupted',
-  newer: (_detail: string): string => 'it was made by a newer version of Raftarium',
-  notJson: (detail: string): string =>
-    `it isn’t valid JSON${/ line \d+, column \d+/.exec(detail)?.[0].replace(' ', ' at ') ?? ''}`,
-  comment: (_detail: string): string => 'it has a comment, which JSON doesn’t allow',
-  tooDeep: (_detail: string): string => `its JSON is nested more than ${MAX_JSON_DEPTH} levels deep`,
-  colorCodes: (_detail: string): string => 'it contains terminal color codes, so save it again with colors turned off',
-  neither: (_detail: string): string => 'it isn’t a saved run, a link, or a recording with one JSON object per line',
-  noRun: (_detail: string): string => 'it doesn’t contain a run',
-  noTime: (_detail: string): string => 'its time isn’t valid',
-  trace: (_detail: string): string => 'it’s a trace, and the run itself is saved in a separate file',
-  invalid: (detail: string): string => `it isn’t valid (${detail.replace(/\.$/, '')})`,
+  tooLong: (): string => 'it’s too long to be a run',
+  notALink: (): string => 'it contains invalid characters',
+  damaged: (): string => 'it’s incomplete or corrupted',
+  newer: (): string => 'it was made by a newer version of Raftarium',
+  notJson: ({ position }: RunLinkError): string =>
+    `it isn’t valid JSON${position ? ` at line ${position.line}, column ${position.column}` : ''}`,
+  comment: (): string => 'it has a comment, which JSON doesn’t allow',
+  tooDeep: (): string => `its JSON is nested more than ${MAX_JSON_DEPTH} levels deep`,
+  colorCodes: (): string => 'it contains terminal color codes, so save it again with colors turned off',
+  neither: (): string => 'it isn’t a saved run, a link, or a recording with one JSON object per line',
+  noRun: (): string => 'it doesn’t contain a run',
+  noTime: (): string => 'its time isn’t valid',
+  trace: (): string => 'it’s a trace, and the run itself is saved in a separate file',
+  invalid: ({ detail }: RunLinkError): string => `it isn’t valid (${detail.replace(/\.$/, '')})`,
 };
 
 /** `name` is null for pasted text. If `part` and `error` are both null, the file couldn't be read at all. */
@@ -114,9 +115,9 @@ interface NotOpenedFacts {
 
 export const noticeTexts = {
   branchKept: (facts: { readonly name: string }): string =>
-    `The run takes a different path from here. The original is saved as branch ${facts.name}.`,
+    `The run takes a different path from here. The original is now branch ${facts.name}.`,
   branchOpened: (facts: { readonly name: string }): string => `Switched to ${facts.name}.`,
-  branchMade: (facts: { readonly name: string }): string => `Saved as branch ${facts.name}.`,
+  branchMade: (facts: { readonly name: string }): string => `Created branch ${facts.name}.`,
   branchDeleted: (facts: { readonly name: string }): string => `Deleted ${facts.name}. Use Undo to restore it.`,
   noServer: (): string => 'Select a server first, then step through its events.',
   noStep: (): string => 'Nothing like that happens in the next ten simulated seconds.',
@@ -127,15 +128,15 @@ export const noticeTexts = {
     `${count === 1 ? 'This request waits' : `${count} requests wait`} behind your earlier one until there’s a leader.`,
   howToCut: (): string =>
     'Drag a line across the ring to partition it. Drag from one server to another to cut only that link.',
-  /** The button that leads to a branch that was just saved. */
-  savedBranch: (name: string): string => `Branch ${name} saved`,
+  /** The button that leads to a branch that was just created. */
+  savedBranch: (name: string): string => `Branch ${name} created`,
   noMoment: (facts: { readonly direction: -1 | 1 }): string =>
     facts.direction < 0
       ? 'There is no earlier key moment.'
       : 'There is no key moment in the next ten simulated seconds.',
   noEvent: (): string => 'Nothing else will happen until you do something.',
   badLink: (facts: LinkFaultFacts): string => {
-    const why = facts.error === null ? '' : `: ${RUN_FAULTS[facts.error.code](facts.error.detail)}`;
+    const why = facts.error === null ? '' : `: ${RUN_FAULTS[facts.error.code](facts.error)}`;
     const what = PARTS[facts.part] + why;
     if (facts.part === 'compare') return `${what}, so here’s the run by itself.`;
     return facts.part === 'time'
@@ -144,7 +145,7 @@ export const noticeTexts = {
   },
   notOpened: ({ name, part, error }: NotOpenedFacts): string => {
     const what = name ?? 'the pasted text';
-    if (error !== null) return `Couldn’t open ${what}: ${RUN_FAULTS[error.code](error.detail)}.`;
+    if (error !== null) return `Couldn’t open ${what}: ${RUN_FAULTS[error.code](error)}.`;
     return part === null ? `Couldn’t read ${what}.` : `${PARTS[part]}, so nothing was opened.`;
   },
   opened: (facts: { readonly name: string | null }): string =>

@@ -42,8 +42,8 @@ export const lectureEditorTexts = {
   stepRemoved: 'Step removed.',
   undo: 'Undo',
   faults: {
-    notJson: (position: string) =>
-      `This file isn’t valid JSON at ${position}, so it can’t be opened as a lecture or a run.`,
+    notJson: ({ line, column }: { readonly line: number; readonly column: number }) =>
+      `This file isn’t valid JSON at line ${line}, column ${column}, so it can’t be opened as a lecture or a run.`,
     comment: 'This file has a comment, which JSON doesn’t allow. Remove it and try again.',
     tooDeep: `This file’s JSON is nested more than ${MAX_JSON_DEPTH} levels deep, so it can’t be a lecture or a run.`,
     colorCodes: 'This file contains terminal color codes. Save it again with colors turned off.',

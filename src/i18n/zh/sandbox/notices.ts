@@ -1,3 +1,4 @@
+import type { RunLinkError } from '../../../engine/share/link-errors';
 import { MAX_JSON_DEPTH } from '../../../engine/utils';
 import type {
   branchTexts as enBranches,
@@ -76,8 +77,8 @@ const RUN_FAULTS = {
   notALink: () => '其中含有运行记录不会使用的字符',
   damaged: () => '内容已损坏，其中一部分缺失或被改动',
   newer: () => '它来自更高版本的 Raftarium',
-  notJson: (detail: string) =>
-    `它不是有效的 JSON${/line \d+, column \d+/.exec(detail)?.[0].replace(/\D+(\d+)\D+(\d+)/, '（第 $1 行第 $2 列）') ?? ''}`,
+  notJson: ({ position }: RunLinkError) =>
+    `它不是有效的 JSON${position ? `（第 ${position.line} 行第 ${position.column} 列）` : ''}`,
   comment: () => '其中有注释，而 JSON 不允许注释',
   tooDeep: () => `其中的 JSON 嵌套超过了 ${MAX_JSON_DEPTH} 层`,
   colorCodes: () => '其中含有终端的颜色代码，请关闭彩色输出后重新保存',
@@ -85,13 +86,13 @@ const RUN_FAULTS = {
   noRun: () => '其中没有运行记录',
   noTime: () => '其中的时刻不是有效的时间',
   trace: () => '这是运行的轨迹；要打开的运行记录保存在另一个文件里',
-  invalid: (detail: string) => `内容不合规（${detail.replace(/\.$/, '')}）`,
+  invalid: ({ detail }: RunLinkError) => `内容不合规（${detail.replace(/\.$/, '')}）`,
 };
 
 export const noticeTexts: typeof enNotices = {
-  branchKept: (facts) => `你改动了之前的操作，原来的走向已存为分支 ${facts.name}。`,
+  branchKept: (facts) => `你改动了之前的操作，原来的走向现在是分支 ${facts.name}。`,
   branchOpened: (facts) => `现在打开的是：${facts.name}。`,
-  branchMade: ({ name }) => `已保留为分支 ${name}。`,
+  branchMade: ({ name }) => `已创建分支 ${name}。`,
   branchDeleted: ({ name }) => `已删除：${name}。撤销即可恢复。`,
   noServer: () => '请先选择一个节点，之后便可逐个浏览它的事件。',
   noStep: () => '接下来十个虚拟秒内没有这样的时刻。',
@@ -100,17 +101,17 @@ export const noticeTexts: typeof enNotices = {
   nothingToUndo: () => '没有可以撤销的操作。',
   queued: ({ count }) => `${count === 1 ? '这个请求' : `有 ${count} 个请求`}排在你之前的请求后面，等选出领导者再发送。`,
   howToCut: () => '在节点之间划一条线，就能制造网络分区。从一个节点拖到另一个节点，则只切断这条链路。',
-  savedBranch: (name) => `已存为分支 ${name}`,
+  savedBranch: (name) => `已创建分支 ${name}`,
   noMoment: (facts) => (facts.direction < 0 ? '此前没有更早的关键时刻。' : '接下来的十个虚拟秒内没有关键时刻。'),
   noEvent: () => '除非你进行操作，否则不会再发生任何事。',
   badLink: ({ part, error }) => {
-    const what = PARTS[part] + (error === null ? '' : `：${RUN_FAULTS[error.code](error.detail)}`);
+    const what = PARTS[part] + (error === null ? '' : `：${RUN_FAULTS[error.code](error)}`);
     if (part === 'compare') return `${what}，因此只显示这次运行。`;
     return part === 'time' ? `${what}，因此停在开头。` : `${what}，因此打开了一个全新的集群。`;
   },
   notOpened: ({ name, part, error }) => {
     const what = name === null ? '这段文字' : `文件 ${name} `;
-    if (error !== null) return `${what}没有打开：${RUN_FAULTS[error.code](error.detail)}。`;
+    if (error !== null) return `${what}没有打开：${RUN_FAULTS[error.code](error)}。`;
     return part === null ? `${what}没有打开：无法读取。` : `${PARTS[part]}，因此什么也没有打开。`;
   },
   opened: ({ name }) => `已打开${name === null ? '' : ` ${name}`}。撤销即可回到之前打开的内容。`,

@@ -39,8 +39,8 @@ export const lectureEditorTexts: typeof english = {
   stepRemoved: '这一步已移除。',
   undo: '撤销',
   faults: {
-    notJson: (position) =>
-      `这个文件不是有效的 JSON（${position.replace(/\D+(\d+)\D+(\d+)/, '第 $1 行第 $2 列')}），无法作为课或运行记录打开。`,
+    notJson: ({ line, column }) =>
+      `这个文件不是有效的 JSON（第 ${line} 行第 ${column} 列），无法作为课或运行记录打开。`,
     comment: '这个文件里有注释，而 JSON 不允许注释。请删掉后再试。',
     tooDeep: `这个文件的 JSON 嵌套超过了 ${MAX_JSON_DEPTH} 层，无法打开。`,
     colorCodes: '这个文件含有终端的颜色代码。请关闭彩色输出后重新保存。',
