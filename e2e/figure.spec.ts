@@ -239,7 +239,7 @@ test('the Embed page exports a chosen range of steps @slow', async ({ page }) =>
   await page.locator('.builder__source').fill('servers 3\n> One.\n> Two.\n> Three.\n> Four.');
   await expect(sentence(page.getByRole('figure'))).toHaveText('One.');
   await page.getByRole('button', { name: en.embedBuilder.withoutScripts }).click();
-  const dialog = page.getByRole('dialog');
+  const dialog = page.getByRole('dialog').locator('.download', { hasText: en.download.post });
   await dialog.getByRole('combobox', { name: en.download.steps }).selectOption(en.download.range);
   await dialog.getByLabel(en.download.firstStep).selectOption({ index: 1 });
   await dialog.getByLabel(en.download.lastStep).selectOption({ index: 2 });
