@@ -95,6 +95,15 @@ const commitsOldTerm = ({ transitions }: RunRecord, id: number) =>
       cellsOf(after.log)[after.commitIndex - 1].term < after.currentTerm,
   );
 
+/** Whether a leader ever committed an entry before any other server had it. */
+const commitsAlone = ({ transitions }: RunRecord, id: number) =>
+  transitions.some(({ server, before, after }, i) => {
+    if (server !== id || before?.role !== 'leader' || !after || after.commitIndex <= before.commitIndex) return false;
+    const cell = cellsOf(after.log)[after.commitIndex - 1];
+    const others = transitions.slice(0, i).filter((one) => one.server !== id && one.after !== null);
+    return !others.some((one) => isSame(cellsOf(one.after?.log)[cell.index - 1], cell));
+  });
+
 const lostCommits = ({ commits, servers }: RunRecord) =>
   commits.filter(({ request }) => !servers.some(({ cells }) => cells.some((cell) => cell.request === request)));
 
@@ -285,6 +294,8 @@ const CHECKS: readonly (readonly [string, Check])[] = [
     'SERVER committed an entry from an earlier term by counting its replicas',
     (record, id) => commitsOldTerm(record, +id),
   ],
+  ['SERVER waited for acknowledgments', (record, id) => !commitsAlone(record, +id)],
+  ['SERVER counted each request that it sent as an acknowledgment', (record, id) => commitsAlone(record, +id)],
 
   [
     '(\\S+) is committed and safe',

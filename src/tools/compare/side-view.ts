@@ -1,5 +1,8 @@
+import { entryAt } from '../../engine/cluster-model';
+import { isSameCommand } from '../../engine/invariants/safety-property';
 import type { Microseconds } from '../../engine/sim';
-import { transitionAt } from '../../engine/trace/trace-operations';
+import { clusterAt, transitionAt } from '../../engine/trace/trace-operations';
+import type { RaftTrace } from '../../engine/trace/trace-types';
 import type { Arrangement, StagePart, StageView } from '../../picture/stage/stage-view';
 import type { ComparedRuns } from './compared-runs';
 
@@ -18,6 +21,22 @@ function isAboutLogs(runs: ComparedRuns, time: Microseconds): boolean {
   return requestsIn(runs).some(({ at }) => at >= (scene?.start ?? 0));
 }
 
+/** The two entries that a side's harm is about, for as long as the logs still show what's wrong with them. */
+function wrongEntriesOf({ traces, contrast }: ComparedRuns, side: number, time: Microseconds) {
+  const harm = contrast.harms[side];
+  if ((harm?.type !== 'differentCommands' && harm?.type !== 'differentLogs') || time < harm.at) return undefined;
+  const { index } = harm;
+  const servers = harm.type === 'differentLogs' ? harm.servers : [harm.server, harm.other ?? harm.server];
+  const { hosts } = clusterAt(traces[side] as RaftTrace, time);
+  const [one, other] = servers.map((id) => entryAt(hosts[id - 1].server.log, index));
+  if (!one || !other) return undefined;
+  const isShown =
+    harm.type === 'differentLogs'
+      ? one.term === harm.term && other.term === harm.term
+      : one.term !== other.term || !isSameCommand(one.command, other.command);
+  return isShown ? servers.map((server) => ({ server, index })) : undefined;
+}
+
 /**
  * How to draw one side.
  *
@@ -34,7 +53,7 @@ export function sideView(
   const deletion = lost ?? (decision?.rule === 'truncateConflict' ? decision : undefined);
   // The captions mention the deleted entries, so they stay in the picture.
   const deletedAt = deletion && deletion.at <= time ? deletion.at : undefined;
-  const shared = { isNarrated: true, showsPoorLinks: true, deletedAt };
+  const shared = { isNarrated: true, showsPoorLinks: true, deletedAt, wrongEntries: wrongEntriesOf(runs, side, time) };
   const ringAlone: StageView = { ...shared, arrangement: 'ring', without: ['logs', 'values', 'client'] };
   if (!isAboutLogs(runs, time) && (arrangement === null || (arrangement === 'ring' && requestsIn(runs).length === 0)))
     return ringAlone;
@@ -42,7 +61,10 @@ export function sideView(
   const without: StagePart[] = harms.some((harm) => harm?.type === 'wrongAnswer') ? [] : ['client'];
   // On a phone, the end of a row has room for its deleted entries only if nothing else is there.
   if (deletion) without.push('values');
-  if (deletedAt && transitionAt(runs.traces[side], deletedAt)?.rules.includes('truncateConflict'))
+  if (
+    deletedAt &&
+    (lost === undefined || transitionAt(runs.traces[side], deletedAt)?.rules.includes('truncateConflict'))
+  )
     without.push('tallies');
   return { ...shared, arrangement: 'rows', without };
 }

@@ -84,6 +84,38 @@ test.each([
   expect(falseSentences(planted, record)).toHaveLength(1);
 });
 
+describe('when both sides of a partition get writes', () => {
+  const run = runOf('AQBQiG3Bq4LAAAEBDfOuYEBFWZPgwGRp');
+
+  test('the captions say that the leader counted what it had only sent', () => {
+    const [own, other] = captionsOf(run, 'countSentAsAcked').sides;
+    const [waited, counted] = [
+      'S4 waited for acknowledgments',
+      'S4 counted each request that it sent as an acknowledgment',
+    ];
+    expect(own.caption).toContain(waited);
+    expect(other.caption).toContain(counted);
+    expect(falseSentences(waited, other.record)).toEqual([waited]);
+    expect(falseSentences(counted, own.record)).toEqual([counted]);
+  });
+
+  test('the two entries that were applied at one index are outlined, once that has happened', () => {
+    const { runs } = captionsOf(run, 'noTruncate');
+    const { start, end } = runs.contrast.scene!;
+    const outlined = (side: number, time: number) => sideView(runs, side, time, 'ring').wrongEntries;
+    expect(outlined(1, end)).toEqual([
+      { server: 4, index: 2 },
+      { server: 3, index: 2 },
+    ]);
+    expect([outlined(1, start), outlined(0, end)]).toEqual([undefined, undefined]);
+  });
+});
+
+test('with two leaders in one term, the captions name a voter that both of them counted', () => {
+  const { sides } = captionsOf(runOf('AQBQiUnBqQENsNQA7VzAgIqYagFgOY8'), 'voteTwice');
+  expect(sides[1].caption).toMatch(/^S[12] voted a second time, for S5\. S3 and S5 both/);
+});
+
 describe('after a comparison of two leaders in one term', () => {
   const run = runOf('AcFACzSRCGNxIAwl36AoUBq_iBAAB8YCOQAAdwpq66g37qybjE_xgJbAeYo');
 

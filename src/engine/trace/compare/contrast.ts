@@ -63,7 +63,7 @@ export function contrastOf(traces: readonly Trace[], rule: string | null, seen: 
   const end = harm ? harm.at + landing : Math.min(comparedUntil, Math.max(parting, acted) + 2 * timeout);
   // A decision can take a round trip or two to change what a server stores.
   const decision =
-    rule === null ? null : findRuleDecision(rule, [withRule, without], parting - timeout / 2, harm?.at ?? end);
+    rule === null ? null : findRuleDecision(rule, [withRule, without], parting - timeout / 2, harm?.at ?? end, harm);
   const decidedAt = Math.min(parting, decision?.at ?? parting);
   const start = Math.max(0, decidedAt - latency.max);
   return { harms, decision, scene: { start, decidedAt, end }, comparedUntil };

@@ -1,9 +1,10 @@
 /** Finds the events in which a rule that can be switched off decides something. */
-import type { ServerId } from '../../cluster-model';
+import { entryAt, type Log, type LogIndex, type ServerId } from '../../cluster-model';
 import type { RuleId, RuleSwitch } from '../../raft';
 import type { AnyTransition, Microseconds } from '../../sim';
-import { transitionAt, transitionsBetween } from '../trace-operations';
-import type { Trace } from '../trace-types';
+import { clusterAt, transitionAt, transitionsBetween } from '../trace-operations';
+import type { RaftTrace, Trace } from '../trace-types';
+import { hasWrite, type RequestName, type RunHarm } from './harm';
 
 interface Decision {
   /** The switches that take this decision away. */
@@ -33,10 +34,13 @@ const DECISIONS = {
   holdBackOldTerm: { switches: ['commitOldTerm'], on: 'AppendEntriesResponse', instead: ['commitByCounting'] },
 } as const satisfies Partial<Record<RuleId, Decision>>;
 
-export type DecidingRule = keyof typeof DECISIONS;
+type MessageRule = keyof typeof DECISIONS;
+
+/** Waiting for acknowledgments is a decision too, but no event of the run that has the rule marks it. */
+export type DecidingRule = MessageRule | 'awaitAcknowledgments';
 
 const decisionsIn = ({ rules, flight }: AnyTransition) =>
-  (Object.keys(DECISIONS) as DecidingRule[]).filter(
+  (Object.keys(DECISIONS) as MessageRule[]).filter(
     (rule) => rules.includes(rule) && flight?.packet.type === DECISIONS[rule].on,
   );
 
@@ -54,13 +58,19 @@ export interface RuleDecision {
   readonly isReversed: boolean;
 }
 
-/** The rule's first decision between two times, preferring one that the run without the rule reverses. */
+/**
+ * The rule's first decision between two times. It prefers one that the run without the rule reverses, and among those,
+ * one that leads to the harm.
+ */
 export function findRuleDecision(
   rule: string,
   [withRule, without]: readonly Trace[],
   from: Microseconds,
   until: Microseconds,
+  harm: RunHarm | null,
 ): RuleDecision | null {
+  if (rule === 'countSentAsAcked' && harm?.type === 'lostWrite')
+    return findEarlyCommit(harm.write, withRule as RaftTrace, without as RaftTrace, from, until);
   const found = transitionsBetween(withRule, from, until).flatMap((transition) =>
     decisionsIn(transition).flatMap((deciding): RuleDecision | [] => {
       const { switches, instead }: Decision = DECISIONS[deciding];
@@ -77,5 +87,36 @@ export function findRuleDecision(
       return { rule: deciding, at, server, sender: flight.packet.from, isReversed };
     }),
   );
-  return found.find(({ isReversed }) => isReversed) ?? found[0] ?? null;
+  const reversed = found.filter(({ isReversed }) => isReversed);
+  // Two candidates may also vote for each other, but the story is the voter that both of them counted.
+  const forSecondLeader = ({ server, sender }: RuleDecision) =>
+    harm?.type === 'twoLeaders' && sender === transitionAt(without, harm.at)?.server && !harm.servers.includes(server);
+  return reversed.find(forSecondLeader) ?? reversed[0] ?? found[0] ?? null;
+}
+
+/** The moment when a leader commits the write by counting a server that doesn't have it, but only without the rule. */
+function findEarlyCommit(
+  write: RequestName,
+  withRule: RaftTrace,
+  without: RaftTrace,
+  from: Microseconds,
+  until: Microseconds,
+): RuleDecision | null {
+  const hasUpTo = (log: Log, index: LogIndex) => hasWrite(entryAt(log, Math.min(index, log.index)) ?? log, write);
+  const { at, server, after } =
+    transitionsBetween(without, from, until).find(
+      ({ before, after }) =>
+        before !== null &&
+        after?.role === 'leader' &&
+        hasUpTo(after.log, after.commitIndex) &&
+        !hasUpTo(before.log, before.commitIndex),
+    ) ?? {};
+  if (at === undefined || !server || !after) return null;
+  const { hosts } = clusterAt(without, at);
+  const { matchIndex } = hosts[server - 1].server;
+  const missing = hosts.find(({ server: { id, log } }) => hasUpTo(after.log, matchIndex[id]) && !hasWrite(log, write));
+  const twin = clusterAt(withRule, at).hosts[server - 1].server;
+  const isWaiting = twin.role === 'leader' && hasWrite(twin.log, write) && !hasUpTo(twin.log, twin.commitIndex);
+  if (missing === undefined || !isWaiting) return null;
+  return { rule: 'awaitAcknowledgments', at, server, sender: missing.server.id, isReversed: true };
 }

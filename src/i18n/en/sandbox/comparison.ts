@@ -6,11 +6,14 @@ import { commonPhrases } from '../core/common-phrases';
 
 const { capital, server, servers } = commonPhrases;
 
-/** The rules that have a well-known name. The others go by the label of their switch. */
+/** Short names for the rules that runs most often need. The others go by the label of their switch. */
 const NAMES: Readonly<Partial<Record<string, string>>> = {
   voteTwice: 'one vote per term',
   noElectionRestriction: 'the election restriction',
   noConsistencyCheck: 'the consistency check',
+  noTruncate: 'deleting conflicts',
+  countSentAsAcked: 'waiting for acknowledgments',
+  acceptStaleLeader: 'rejecting old terms',
   noPreVote: 'PreVote',
   noCheckQuorum: 'CheckQuorum',
 };
@@ -55,6 +58,7 @@ const withRule: DecisionTexts = {
   truncateConflict: (follower, leader) => `${follower} deleted what conflicted with ${leader}’s log.`,
   refuseOlderTerm: (follower, leader) => `${follower} rejected ${leader}’s request from an older term.`,
   holdBackOldTerm: (leader) => `${leader} wouldn’t commit an entry from an earlier term by counting its replicas.`,
+  awaitAcknowledgments: (leader) => `${leader} waited for acknowledgments.`,
 };
 
 const withoutRule: DecisionTexts = {
@@ -65,6 +69,7 @@ const withoutRule: DecisionTexts = {
   truncateConflict: (follower, leader) => `${follower} kept an entry that conflicted with ${leader}’s log.`,
   refuseOlderTerm: (follower, leader) => `${follower} accepted ${leader}’s request from an older term.`,
   holdBackOldTerm: (leader) => `${leader} committed an entry from an earlier term by counting its replicas.`,
+  awaitAcknowledgments: (leader) => `${leader} counted each request that it sent as an acknowledgment.`,
 };
 
 const MESSAGE_ACTIONS: Readonly<Record<string, string>> = {

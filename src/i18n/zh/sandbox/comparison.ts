@@ -68,6 +68,7 @@ export const comparisonTexts: typeof en = {
       truncateConflict: (follower, leader) => `${follower} 删掉了与 ${leader} 的日志冲突的部分。`,
       refuseOlderTerm: (follower, leader) => `${follower} 拒绝了 ${leader} 来自旧任期的请求。`,
       holdBackOldTerm: (leader) => `${leader} 不肯靠清点副本来提交旧任期的条目。`,
+      awaitAcknowledgments: (leader) => `${leader} 要等收到确认才肯提交。`,
     },
     withoutRule: {
       refuseSecondVote: (voter, candidate) => `${voter} 在同一任期又投了一票，投给 ${candidate}。`,
@@ -76,6 +77,7 @@ export const comparisonTexts: typeof en = {
       truncateConflict: (follower, leader) => `${follower} 留下了与 ${leader} 的日志冲突的条目。`,
       refuseOlderTerm: (follower, leader) => `${follower} 接受了 ${leader} 来自旧任期的请求。`,
       holdBackOldTerm: (leader) => `${leader} 靠清点副本提交了旧任期的条目。`,
+      awaitAcknowledgments: (leader) => `${leader} 请求一发出，就当作对方已经确认。`,
     },
   },
   harm: (harm) => `${clause(harm)}。`,

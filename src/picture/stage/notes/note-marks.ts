@@ -71,6 +71,7 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
   }
   const said = [
     ...disagreementMarks(scene),
+    ...(view.wrongEntries ?? []).flatMap((cell) => outlineMarks(scene, 'violation outline', cell, 'broken')),
     ...claimMarks(scene, scene.note),
     ...(hasVerdicts ? verdictMarks(scene) : []),
   ];
