@@ -20,6 +20,9 @@ test('at 400%, a tour shows each new caption, and the vertical keys scroll', asy
   await expect(caption).not.toHaveText(captionOf('tour/followers'));
   await expect(caption).toBeInViewport({ ratio: 0.99 });
   await expect(next).toBeInViewport();
+  // The top of the picture shows above the footer, so the reader knows to scroll.
+  const [stage, footer] = [await page.locator('.tour__stage').boundingBox(), await next.boundingBox()];
+  expect(footer!.y - stage!.y).toBeGreaterThan(50);
 });
 
 test('at 200%, a slide’s caption grows, the arrows scroll, and a clicker still advances', async ({ page }) => {
