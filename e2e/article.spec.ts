@@ -3,7 +3,7 @@ import { figureTexts } from '../src/i18n/en/embed/figure';
 import { answerTexts } from '../src/i18n/en/scenario-text/answers';
 import { exampleTexts } from '../src/i18n/en/scenario-text/example';
 import { articleTexts as words } from '../src/i18n/en/site/article';
-import { en, startingWith } from '../src/testing/wording';
+import { ANY, en, matching, startingWith } from '../src/testing/wording';
 import { test } from './helpers';
 
 const figureOf = (page: Page, source: string) => page.locator(`figure[data-source="${source}"]`);
@@ -78,6 +78,15 @@ test('under Save-Data, the engine loads on first use, and figures work without m
   const cluster = figureOf(page, 'experiment#cluster');
   await cluster.getByRole('button', { name: startingWith(en.clusterAction.partition) }).click();
   await expect(cluster.getByRole('button', { name: startingWith(en.clusterAction.heal) })).toBeVisible();
+  await expect(cluster.getByRole('heading', { name: figureTexts.description })).toBeAttached();
+  await expect(cluster.locator('section')).toContainText(
+    matching(
+      en.decisionCard.spoken.partition([
+        [ANY, ANY],
+        [ANY, ANY, ANY],
+      ]),
+    ),
+  );
 
   await expect(steps.getByRole('button', { name: figureTexts.play })).toBeVisible();
   expect(await heightOf(page)).toBe(height);

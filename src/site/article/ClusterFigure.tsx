@@ -7,6 +7,7 @@ import { LiveControls } from '../../figure/LiveControls';
 import { playWhileVisible } from '../../figure/useHostPage';
 import type { Language } from '../../i18n';
 import { figureTextsIn, type ScenarioFigureTexts } from '../../i18n/figure-texts';
+import { StageDescription } from '../../picture/stage/StageDescription';
 import type { StageSelectionTarget } from '../../picture/stage/scene/decision-to-show';
 import { ArticleStage } from './ArticleStage';
 import type { ArticleFigureProps } from './figure-props';
@@ -48,14 +49,27 @@ function ClusterStage({ player, language }: { readonly player: FigurePlayer; rea
     (target: StageSelectionTarget | null) => target?.type === 'server' && player.crashOrRestart(target.id),
     [player],
   );
-  // In the static picture, servers aren't buttons, because they would do nothing without JavaScript.
+  const { stage, description } = figureTextsIn(language);
+  // In the static picture, servers aren't buttons, because they would do nothing without JavaScript. It has alt text.
+  const isLive = picture !== still;
   return (
-    <ArticleStage
-      still={still}
-      moving={picture}
-      height={HEIGHT}
-      language={language}
-      onSelect={picture === still ? undefined : onSelect}
-    />
+    <>
+      <ArticleStage
+        still={still}
+        moving={picture}
+        height={HEIGHT}
+        language={language}
+        onSelect={isLive ? onSelect : undefined}
+      />
+      {isLive && (
+        <StageDescription
+          {...picture}
+          texts={stage}
+          isPlaying={player.state().isLooping}
+          heading={description}
+          isInFigure
+        />
+      )}
+    </>
   );
 }

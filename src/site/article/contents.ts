@@ -7,7 +7,7 @@ export function followReader(): void {
   const show = (section: Element) => {
     for (const link of contents.querySelectorAll('a'))
       link.setAttribute('aria-current', String(link.hash === `#${section.id}`));
-    button.querySelector('span')!.textContent = section.querySelector('h2')?.textContent ?? '';
+    button.querySelector('span')!.textContent = section.querySelector(':scope > h2')?.textContent ?? '';
     for (const link of document.querySelectorAll<HTMLAnchorElement>('a[hreflang]')) link.hash = section.id;
     layOutThrough(section);
   };
@@ -17,7 +17,7 @@ export function followReader(): void {
     },
     { rootMargin: '-30% 0px -70%' },
   );
-  for (const section of document.querySelectorAll('section')) observer.observe(section);
+  for (const section of document.querySelectorAll('section[id]')) observer.observe(section);
 
   const isOpen = () => button.getAttribute('aria-expanded') === 'true';
   const setOpen = (open: boolean) => button.setAttribute('aria-expanded', String(open));
