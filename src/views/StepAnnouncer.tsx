@@ -49,8 +49,8 @@ export function StepAnnouncer({ hasCaption }: { readonly hasCaption: boolean }) 
       // The caption already says what the reader's action did.
       const isOther = hasActed ? !hasCaption : hasMoved;
       before = state;
-      // A focused slider announces its own value.
-      if (isOther && document.activeElement?.role !== 'slider') {
+      // A focused slider announces its own value, and the sequence diagram its selected row.
+      if (isOther && !document.activeElement?.matches('[role=slider], [role=listbox]')) {
         latest.current(wasPlaying).then(announce, () => undefined);
       }
     };

@@ -32,7 +32,10 @@ export function RuleThatActed({ situation, event }: AnswerSubject) {
     <div className="rule-that-acted">
       {needed && name && (
         <>
-          <b>{name}</b> <RuleConsequence {...needed} name={name} />
+          <p>
+            <b>{name}</b>
+          </p>
+          <RuleConsequence {...needed} name={name} />
         </>
       )}
     </div>
