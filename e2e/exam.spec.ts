@@ -65,13 +65,9 @@ test('on a phone, a quiz has its answers in sight, and the logs are there in wor
   await page.setViewportSize({ width: 390, height: 700 });
   await page.goto('./#quiz=short-log.99');
   await expect(answersIn(page).last()).toBeInViewport({ ratio: 1 });
-  await expect(
-    page.getByText(
-      exactly(
-        `${en.challenges.logOf('S2', [ANY_TEXT, `${en.challenges.choices.entry(3, 1)}: ${en.challenges.values[1]}`])} S2: ${en.challenges.timeLeft(ANY)}`,
-      ),
-    ),
-  ).toBeAttached();
+  const description = page.getByRole('region', { name: en.app.regions.describe });
+  await expect(description.getByRole('row', { name: 'S2' })).toContainText(en.challenges.values[1]);
+  await expect(description).toContainText(matching(en.challenges.timeLeft(ANY)));
 });
 
 test('on a small phone, an exercise opens with its answers in sight', async ({ page }) => {

@@ -18,7 +18,6 @@ import { useRaftGroups } from '../../views/raft/useRaftGroups';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { type ExerciseAction, type ExerciseView, menuItem } from '../exercise/ExerciseFrame';
 import { Answer, OpenPart, PartResult } from './ChallengeAnswers';
-import { ChallengeDescription } from './ChallengeDescription';
 import { ChallengeRule, WhyButton } from './ChallengeRule';
 import type { ChallengePlayer } from './challenge-player';
 import { type PosedChallenge, questionStep } from './challenge-steps';
@@ -195,7 +194,6 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
             selection={null}
             onSelect={part?.form === 'one' && part.choices[0].type === 'server' ? onSingleClick(pick) : undefined}
           />
-          {!isRevealed && <ChallengeDescription situation={situation} frame={frame} wordOf={picture.wordOf} />}
           <ScreenReaderText announces={phase === 'running'} />
         </>
       ),
@@ -203,7 +201,9 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
 
   if (!isRevealed) {
     const yours = answers.map((chosen, i) => (
-      <strong key={parts[i].id}>{table ? null : <Answer {...said} part={parts[i]} chosen={chosen} />}</strong>
+      <strong key={parts[i].id} data-unspoken>
+        {table ? null : <Answer {...said} part={parts[i]} chosen={chosen} />}
+      </strong>
     ));
     const sure: MenuItem = {
       type: 'group',
@@ -225,7 +225,13 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
         conditions.map((text) => <span key={text}>{text}</span>)
       ) : (
         <>
-          {isAnswered && !table && [<span key="">{contents.yours}</span>, ...yours]}
+          {isAnswered &&
+            !table && [
+              <span key="" data-unspoken>
+                {contents.yours}
+              </span>,
+              ...yours,
+            ]}
           {phase !== 'running' && <span>{poll?.message}</span>}
         </>
       ),
@@ -263,7 +269,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
       </span>
     ) : (
       <>
-        <strong className={isObvious ? 'unseen' : undefined}>
+        <strong className={isObvious ? 'unseen' : undefined} data-verdict>
           {isAnswered ? headline(right, count, confidence, contents) : contents.late}
         </strong>
         {missed.map((one) => (

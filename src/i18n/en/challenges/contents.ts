@@ -87,9 +87,6 @@ export const challengeListTexts = {
     noNoop: 'New leaders don’t append a no-op here.',
     luck: 'There’s some luck involved, so pick the most likely outcome.',
   },
-  /** A server's log for screen readers. */
-  logOf: (server: string, entries: readonly string[]) => `Log of ${server}: ${entries.join('; ') || 'empty'}.`,
-  emptyEntry: 'no-op entry',
   choices: {
     yes: 'Yes',
     no: 'No',

@@ -84,8 +84,6 @@ export const challengeListTexts: typeof en = {
     noNoop: '这里新领导者不追加空条目。',
     luck: '结果有运气成分，选最可能的。',
   },
-  logOf: (server, entries) => `${server} 的日志：${entries.join('；') || '空'}。`,
-  emptyEntry: '空条目',
   choices: {
     yes: '是',
     no: '否',
