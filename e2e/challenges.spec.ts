@@ -48,7 +48,7 @@ test('a challenge by keyboard: answered, taken back, watched, explained, saved, 
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: en.challenges.skip })).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('status')).toContainText(
+  await expect(page.locator('.tour__hand')).toContainText(
     inOrder(
       `${en.challenges.partly(1, 2)} ${en.challenges.overconfident}`,
       en.electionsChallenges['first-candidate'].parts.wins,
@@ -82,7 +82,8 @@ test('a level of “Be a server” by keyboard: two votes break the term, taken 
   await page.goto('./#levels');
   await page.getByRole('link', { name: en.levels.titles['second-candidate'], exact: true }).press('Enter');
   await page.getByRole('button', { name: en.levels.answers.grantVote[0] }).press('Enter');
-  await expect(page.getByRole('group', { name: en.levels.ask.grantVote(4, 1) })).toBeFocused();
+  await expect(page.locator('#narration')).toContainText(en.levels.ask.grantVote(4, 1));
+  await expect(page.getByRole('group', { name: en.levels.question, exact: true })).toBeFocused();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect(page.locator('#narration')).toContainText(

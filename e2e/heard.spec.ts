@@ -1,6 +1,7 @@
 /** The page with a screen reader: announcements are whole sentences, and the focus is never lost. */
 import type { Page } from '@playwright/test';
 import { ANY, ANY_TEXT, en, exactly, facts, matching } from '../src/testing/wording';
+import { guess } from './exercises.ts';
 import {
   displayedTime,
   expect,
@@ -156,6 +157,38 @@ test('the outcome of a wrong answer is heard as one', async ({ page }) => {
   await heardUntil(page, matching(en.tour.detour));
   await page.locator('.controls__next').click();
   await expect(page.getByText(en.tour.detour)).toHaveCount(0);
+});
+
+test('a question is heard once, after the focus has moved, and the verdict comes before the reason', async ({
+  page,
+}) => {
+  await recordAnnouncements(page);
+  await goTo(page, '#story=partition&cue=down');
+  const { question, options } = en.partitionChapter.steps.down.predict;
+  await heardUntil(page, matching(question));
+  await page.keyboard.press('ArrowLeft');
+  await heardUntil(page, /\S/);
+  await page.locator('.controls__next').press('Enter');
+  await heardUntil(page, matching(question));
+  expect(await page.evaluate(() => document.activeElement?.ariaLabel)).toBe(en.stepQuestion.question);
+  await page.getByRole('button', { name: options[0] }).press('Enter');
+  await expect(page.getByText(en.stepQuestion.right)).toBeVisible();
+  const reason = await page.locator('.tour__sentence').innerText();
+  expect((await heardUntil(page, matching(reason))).join(' ')).toMatch(exactly(`${en.stepQuestion.right} ${reason}`));
+});
+
+test('a test question’s verdict is heard before its reason', async ({ page }) => {
+  await recordAnnouncements(page);
+  await presetSettings(page, { motion: 'reduce' });
+  await goTo(page, '#quiz=short-log.99');
+  await heardUntil(page, /\S/);
+  await guess(page);
+  const verdict = (await page.locator('[data-verdict]').textContent()) ?? '';
+  const reason = await page.locator('.tour__sentence > span').evaluate((span) => span.firstChild?.textContent ?? '');
+  const said = await heardUntil(page, matching(verdict));
+  expect(said.at(-1)?.startsWith(verdict)).toBe(true);
+  expect(said.at(-1)).toMatch(matching(reason));
+  expect(said.slice(0, -1).join(' ')).not.toMatch(matching(reason));
 });
 
 test('the sandbox says that there are two leaders and that a write was lost, and nothing of older writes', async ({

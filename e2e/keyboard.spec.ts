@@ -322,7 +322,7 @@ test('whoever reads by Enter stops at a turn, and Tab reaches its first answer',
   await openPage(page, '#story=tour&cue=lacks');
   await page.keyboard.press('ArrowLeft');
   await page.locator('.controls__next').press('Enter');
-  await expect(page.getByRole('group', { name: turnOf('tour/lacks').question })).toBeFocused();
+  await expect(page.getByRole('group', { name: en.stepQuestion.question, exact: true })).toBeFocused();
   await page.keyboard.press('Enter');
   await page.keyboard.press('Tab');
   await expect(page.getByRole('button', { name: turnOf('tour/lacks').wrong, exact: true })).toBeFocused();

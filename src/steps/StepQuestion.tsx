@@ -4,6 +4,7 @@ import { type ReactNode, type Ref, useLayoutEffect, useRef, useState, useSyncExt
 import type { QuestionOption, Sentence } from '../engine/scenario-text';
 import { STEP_QUESTION_TEXTS, useTexts } from '../i18n';
 import { Button, Icon, onSingleClick, UnstyledButton } from '../ui';
+import { announce } from '../ui/announcer';
 import { SentenceText } from './SentenceText';
 import { isIndexList, useSitting, useSittingValue } from './sitting';
 import { rightChoicesOf, type Voice } from './step';
@@ -12,11 +13,12 @@ import { isTurnAt } from './turns';
 
 interface QuestionOptionsProps {
   readonly boxRef?: Ref<HTMLFieldSetElement>;
-  /** The question, for screen readers. */
   readonly label: Sentence;
   readonly voice?: Voice;
   /** Whether to repeat the question, for when the caption above no longer shows it. */
   readonly repeatsLabel?: boolean;
+  /** Whether to speak the verdict as soon as the reader chooses, ahead of the caption that gives the reason. */
+  readonly announcesVerdict?: boolean;
   readonly options: readonly QuestionOption[];
   /** The indexes of the selected options. */
   readonly chosen: readonly number[];
@@ -30,7 +32,15 @@ interface QuestionOptionsProps {
   readonly onChoose: ((chosen: readonly number[]) => void) | null;
 }
 
-const SIGNS = { right: '✓', wrong: '✕', confirm: '✓', several: '☑ ☑', rightOption: '✓', wrongOption: '✕' };
+const SIGNS = {
+  question: '?',
+  right: '✓',
+  wrong: '✕',
+  confirm: '✓',
+  several: '☑ ☑',
+  rightOption: '✓',
+  wrongOption: '✕',
+};
 
 export function QuestionOptions(props: QuestionOptionsProps) {
   const { label, voice, repeatsLabel = false, options, chosen, isMultiple, isRevealed, missed, onChoose } = props;
@@ -40,6 +50,9 @@ export function QuestionOptions(props: QuestionOptionsProps) {
   const right = isRevealed ? rightChoicesOf(options) : [];
   const confirm = (choice: readonly number[]) => {
     setDraft(null);
+    const answer = rightChoicesOf(options);
+    if (props.announcesVerdict && answer.length > 0)
+      announce(choice.join() === answer.join() ? words.right : words.wrong);
     onChoose?.(choice);
   };
   const press = (i: number) => {
@@ -54,7 +67,7 @@ export function QuestionOptions(props: QuestionOptionsProps) {
       ref={props.boxRef}
       tabIndex={-1}
       className={`step-question wrap${onChoose ? ' is-open' : isCorrected ? ' is-corrected' : ''}`}
-      aria-label={label.text}
+      aria-label={repeatsLabel ? label.text : words.question}
       lang={voice?.language}
     >
       {repeatsLabel ? (
@@ -94,7 +107,7 @@ export function QuestionOptions(props: QuestionOptionsProps) {
           {words.confirm}
         </Button>
       ) : null}
-      <p role="status">
+      <p role={props.announcesVerdict ? undefined : 'status'}>
         {isJudged ? (isRight ? words.right : words.wrong) : null}
         {isMultiple && onChoose !== null ? words.several : null}
       </p>
@@ -140,7 +153,7 @@ export function StepQuestion({ player, onAnswered, isAsked = false, children }: 
   }, [openId, onAnswered]);
   return (
     <>
-      {question && <QuestionOptions key={question.id} {...question} boxRef={box} />}
+      {question && <QuestionOptions key={question.id} {...question} boxRef={box} announcesVerdict />}
       {children?.(Boolean(question?.onChoose))}
     </>
   );

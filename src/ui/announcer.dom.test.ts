@@ -48,6 +48,24 @@ test('a paragraph that stays or is rendered again is spoken once', async () => {
   expect(heard).toEqual(['Who wins?', 'S2 does.']);
 });
 
+test('an unspoken caption is spoken once it’s released', async () => {
+  const { caption, heard } = showCaption('<p data-unspoken>Who wins?</p>');
+  await pass();
+  expect(heard).toEqual([]);
+  caption.firstElementChild?.removeAttribute('data-unspoken');
+  await pass();
+  expect(heard).toEqual(['Who wins?']);
+});
+
+test('a verdict is spoken before the reason above it', async () => {
+  const { caption, heard } = showCaption('S2’s log is behind.');
+  const aside = caption.parentNode!.appendChild(document.createElement('div'));
+  aside.innerHTML = '<div data-lines><b data-verdict>Not quite.</b><span>S3 wins.</span></div>';
+  announceRef(aside);
+  await pass();
+  expect(heard).toEqual(['Not quite. S3 wins. S2’s log is behind.']);
+});
+
 test('a caption that is gone before its turn is not spoken', async () => {
   const { caption, stop, heard } = showCaption('One.');
   await pass(300);

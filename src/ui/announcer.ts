@@ -12,7 +12,7 @@ const SETTLE_MS = 200;
 const CLEAR_MS = 5000;
 
 /** Returns what's new since the last call. It's called only when the announcer is ready to speak. */
-type Source = () => { readonly lines: readonly string[]; readonly language?: string };
+type Source = () => { readonly lines: readonly string[]; readonly language?: string; readonly isVerdict?: boolean };
 
 interface Announcer {
   readonly host: HTMLElement;
@@ -34,7 +34,9 @@ function createAnnouncer(): Announcer {
     waiting.clear();
     isBusy = news.length > 0;
     if (!isBusy) return;
-    region.lang = news[0].language ?? region.ownerDocument.documentElement.lang;
+    // A listener wants to know whether the answer was right before hearing why.
+    news.sort((a, b) => Number(b.isVerdict === true) - Number(a.isVerdict === true));
+    region.lang = news.find(({ language }) => language)?.language ?? region.ownerDocument.documentElement.lang;
     // When the caption is an event's sentence, stepping to that event gives the same sentence with its time.
     const isRepeated = (line: string, own: readonly string[]) =>
       news.some(({ lines }) => lines !== own && lines.some((other) => other !== line && other.endsWith(line)));
@@ -77,11 +79,17 @@ function follow(caption: HTMLElement | null, saysFirst: boolean): (() => void) |
     const lines = skipsNext ? [] : shown.filter((line) => !known.includes(line));
     skipsNext &&= shown.length === 0;
     known = shown;
-    return { lines, language: (caption.querySelector<HTMLElement>('[lang]') ?? caption.closest('[lang]'))?.lang };
+    const language = (caption.querySelector<HTMLElement>('[lang]') ?? caption.closest('[lang]'))?.lang;
+    return { lines, language, isVerdict: caption.querySelector('[data-verdict]') !== null };
   };
   const request = () => announcerIn(caption.getRootNode()).request(source);
   const observer = new MutationObserver(request);
-  observer.observe(caption, { childList: true, characterData: true, subtree: true });
+  observer.observe(caption, {
+    childList: true,
+    characterData: true,
+    attributeFilter: ['data-unspoken'],
+    subtree: true,
+  });
   // Preact sets a ref before the element is in the page.
   queueMicrotask(() => isFollowed && request());
   return () => {

@@ -59,7 +59,7 @@ export function ExerciseScene({ exercise }: { readonly exercise: ExerciseView })
         <p className="tour__sentence is-long" data-longest={longest} ref={announceRef}>
           <span>{sentence}</span>
         </p>
-        <div className="tour__hand" ref={announceRef}>
+        <div className="tour__hand" ref={announceRef} data-lines>
           {aside}
         </div>
       </section>
@@ -129,7 +129,7 @@ export function ExerciseMenu({ items }: Pick<ExerciseView, 'items'>) {
 
 interface OpenQuestionProps {
   readonly label: string;
-  /** Whether the caption above already asks the question, so that it isn't repeated here. */
+  /** Whether the caption above asks the question. Then `label` isn't shown, and shouldn't repeat the question. */
   readonly isInCaption?: boolean;
   /** A button that confirms several answers. */
   readonly confirm?: ReactNode;

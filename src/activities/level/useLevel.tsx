@@ -33,9 +33,11 @@ export function useLevel(level: BeAServerLevel, player: LevelPlayer, end: Exerci
   const last = made.at(-1);
   const goal = words.goals[level.id];
   const verdict = last && (
-    <Marked isRight={last.isRight}>
-      {judgedDecisionText(last, words)} {last.isRight ? words.right : words.wrong}
-    </Marked>
+    <span data-verdict>
+      <Marked isRight={last.isRight}>
+        {judgedDecisionText(last, words)} {last.isRight ? words.right : words.wrong}
+      </Marked>
+    </span>
   );
   const scene = {
     moment: `${phase} ${made.length}`,
@@ -65,7 +67,7 @@ export function useLevel(level: BeAServerLevel, player: LevelPlayer, end: Exerci
         </>
       ),
       answers: (
-        <OpenQuestion key={due.at} label={asked.question} isInCaption>
+        <OpenQuestion key={due.at} label={words.question} isInCaption>
           {due.choices.map((choice) => (
             <Button key={String(choice)} onClick={onSingleClick(() => player.decide(choice))}>
               {decisionAnswerText(due, choice, words)}

@@ -80,6 +80,8 @@ export function LessonScene(props: LessonSceneProps) {
   const explains = position.goal === null && !question && hint === undefined && !voice?.isForeign;
   // A listener doesn't see the red marks that tell a wrong answer's outcome from the story itself.
   const isDetour = position.turn?.detour != null && step === player.steps[position.turn.index + 1];
+  // The focus moves to a question's answers when its step has played, which would cut off a screen reader midsentence.
+  const isHeld = question !== undefined && position.goal !== null;
   const caption = useSentenceInView(usualWord === undefined ? id + sentence.text : id);
   const usual = <Words sentence={{ ...sentence, spans }} />;
   return (
@@ -104,7 +106,11 @@ export function LessonScene(props: LessonSceneProps) {
       <section id="narration" ref={caption} className="tour__words" aria-label={pages.story.narration} tabIndex={-1}>
         {above}
         <p className={`tour__sentence${isLong ? ' is-long' : ''}`} data-longest={longest} ref={announceRef}>
-          <span key={id} className={question?.sentence ? 'tour__preamble' : undefined}>
+          <span
+            key={id}
+            className={question?.sentence ? 'tour__preamble' : undefined}
+            data-unspoken={isHeld || undefined}
+          >
             {explains && pointed ? (
               <MarkSentence mark={pointed} without={step.picture?.without} usual={usual} />
             ) : (

@@ -1,5 +1,7 @@
 /** The texts for a step that asks a question. */
 export const stepQuestionTexts = {
+  /** Names the group of answers when the caption already asks the question. */
+  question: 'Question',
   several: 'Select all that apply.',
   confirm: 'Check answer',
   rightOption: 'correct',

@@ -55,6 +55,8 @@ export const levelTexts = {
     members:
       'You’re the leader, replacing S1 and S2 with S4 and S5. During the change, decisions need both configurations.',
   },
+  /** Names the group of answers. The caption asks the question. */
+  question: 'Question',
   watching: 'Watch the other servers until it’s your turn to decide.',
   harming: 'The run continues. Watch what happens.',
   skip: 'Skip',

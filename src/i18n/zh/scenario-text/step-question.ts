@@ -1,6 +1,7 @@
 import type { stepQuestionTexts as english } from '../../en/scenario-text/step-question';
 
 export const stepQuestionTexts: typeof english = {
+  question: '问题',
   several: '正确答案不止一个。',
   confirm: '就选这些',
   rightOption: '正确答案',

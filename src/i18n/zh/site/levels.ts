@@ -39,6 +39,7 @@ export const levelTexts: typeof en = {
     restart: '你投过票，宕机，刚刚重启。你知道的一切都在磁盘上。',
     members: '你领导 S1 和 S2，要用 S4 和 S5 替换它们。在提交之前，新旧两组都要同意。',
   },
+  question: '问题',
   watching: '其他节点在行动。轮到你时会问你。',
   harming: '运行继续，看看后果。',
   skip: '跳过',
