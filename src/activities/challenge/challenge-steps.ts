@@ -118,19 +118,24 @@ const LONGEST_WITH_MESSAGES = 2 * SECOND;
 export function outcomeSteps(posed: PosedChallenge, { run: played, from, until }: RunSegment): [Step, Step] {
   const picture = pictureOf(posed);
   const run = drawnRun(played, picture);
-  const hidden: StagePart[] =
-    needsCounts(posed) || picture.showsVotes || RULES_THAT_COUNT.includes(posed.situation.rule) ? [] : ['tallies'];
+  const { decidedAt, play, rule, tally, parts } = posed.situation;
+  const counts = needsCounts(posed) || picture.showsVotes || RULES_THAT_COUNT.includes(rule);
+  const hidden: StagePart[] = counts && tally === undefined ? [] : ['tallies'];
+  // Without a tally, the reader counts the votes from the servers' labels.
+  const showsVotes = picture.showsVotes || (tally === null && parts.some(({ id }) => id === 'votes'));
   if (until - from > LONGEST_WITH_MESSAGES) hidden.push('messages');
   const question = questionStep(posed);
-  const { decidedAt, play } = posed.situation;
   const isDecided = decidedAt !== undefined && played === play.run;
   const last = {
     id: 'outcome',
     run,
     time: isDecided ? decidedAt : until,
     sentence: SILENCE,
-    picture: leavingOut(picture, ...hidden),
-    about: isDecided ? { timers: true, messages: true } : { since: until + 1, messages: false },
+    picture: leavingOut({ ...picture, showsVotes }, ...hidden),
+    about: {
+      ...(isDecided ? { timers: true, messages: true } : { since: until + 1, messages: false }),
+      claim: tally ?? undefined,
+    },
   };
   return [{ ...question, run, time: from === posed.situation.instant ? question.time : from }, last];
 }

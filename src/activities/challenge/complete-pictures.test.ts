@@ -76,16 +76,31 @@ describe.each(CORE_CHALLENGE_IDS.filter((id) => !WITHOUT_STAGE.includes(id)))('%
   test.each([...inFirstTest, ...range(1, runsOf(8) + 1)])('variant %i has no gaps', async (variant) => {
     const [question, answer] = await questionAndAnswerOf(id, variant);
     expect([...gapsIn(question), ...gapsIn(answer, question.marks)]).toEqual([]);
+    const [before, after] = [question, answer].map(({ marks }) => marks.some(({ key }) => key.startsWith('cut')));
+    if (before && !after) expect(question.text).toContain('heals');
   });
 });
 
 test.each([
+  ['four-or-five', 99, '3 of 6'],
+  ['first-candidate', 98, '1 of 5'],
   ['figure-8', 98, '2 of 5'],
   ['safe-read', 99, '3 of 5'],
   ['joint-majority', 99, '2 of 3'],
 ])('the answer to %s.%i shows the tally that decides it', async (id, variant, tally) => {
   const [, { marks }] = await questionAndAnswerOf(id, variant);
   expect(wordsOf(marks).join(' | ')).toContain(tally);
+});
+
+test.each([
+  ['long-log', 98, 'voted S2', 3],
+  ['healing', 98, 'pie', 2],
+  ['figure-8', 97, 'cake', 4],
+  ['slow-votes', 99, 'times out', 1],
+])('the answer to %s.%i shows “%s” %i times, and no tally', async (id, variant, label, count) => {
+  const [, { marks }] = await questionAndAnswerOf(id, variant);
+  expect(wordsOf(marks).filter((words) => words.includes(label))).toHaveLength(count);
+  expect(wordsOf(marks).join(' | ')).not.toMatch(/\d of \d/);
 });
 
 test.each([58, 94])('joint-majority.%i names the side with a majority, despite split votes', async (variant) => {

@@ -6,6 +6,7 @@
 import type { LogIndex, ServerId, Term } from '../../engine/cluster-model';
 import type { RuleId } from '../../engine/raft';
 import type { AnyRun, Microseconds } from '../../engine/sim';
+import type { StepClaim } from '../../engine/trace/step-subject';
 import { seededRandom } from '../../engine/utils';
 import type { StepCaptionValues } from '../chapters';
 import { SeededRandom } from './seeded-random';
@@ -65,6 +66,8 @@ interface PosedSituation {
   readonly drawn?: readonly ServerId[];
   /** The moment that the answer describes, if that's before the end of `play`. The picture stops there, with its messages. */
   readonly decidedAt?: Microseconds;
+  /** The tally to draw with the answer, or null if any would mislead. By default, the stage picks one. */
+  readonly tally?: StepClaim | null;
   /** The rejections that the reader is asked to count, which are over by the time of the answer's picture. */
   readonly rejections?: { readonly by: ServerId; readonly count: number };
 }

@@ -204,7 +204,8 @@ export const figureEightChallenge: Challenge = {
     };
     const run = { ...moved, config };
     const instant = ending === 'committed' ? ms(396) : ms(398);
-    const { until } = source;
+    // The scenario goes on to restart the old leader, which the question doesn't mention.
+    const until = ending === 'committed' ? source.until : ms(600) - 1;
     const start = runStateAt(run, instant);
     const [leader, last] = [name(1), name(5)];
     const old = 2 + offset;
@@ -233,6 +234,7 @@ export const figureEightChallenge: Challenge = {
         term: fact.number(4 + offset),
         between: fact.number(3 + offset),
       },
+      tally: ending === 'committed' ? undefined : null,
       outcome: ending,
       rule: ending === 'off' ? 'commitByCounting' : 'holdBackOldTerm',
       section: '§5.4.2, Figure 8',

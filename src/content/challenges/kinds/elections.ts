@@ -21,6 +21,9 @@ import {
   withRaftOptions,
 } from '../run-queries';
 
+/** A winner stops counting at a majority, so its tally would contradict an answer of more votes than that. */
+const tallyOfVotes = (votes: number, majority: number) => (votes > majority ? null : undefined);
+
 /** The leader crashed. Whose timer expires first, and is that enough to win? */
 export const firstCandidateChallenge: Challenge = {
   id: 'first-candidate',
@@ -62,10 +65,13 @@ export const firstCandidateChallenge: Challenge = {
       yesOrNoQuestion('wins', isWon),
     );
     if (parts === null) return null;
+    const lastReply = runTransitionsBetween(run, stood.at, won.at).findLast(
+      ({ server, kind, after }) => server === stood.server && kind === 'deliver' && after?.role === 'candidate',
+    );
     return {
       run,
       instant,
-      play: { run, from: instant, until: won.at },
+      play: { run, from: instant, until: (isWon ? won : (lastReply ?? won)).at },
       parts,
       facts: {
         leader: fact.servers(leader),
@@ -195,6 +201,7 @@ export const shortLogCandidateChallenge: Challenge = {
         holders: fact.count(others.filter(has).length + 1),
         all: fact.count(5),
       },
+      tally: tallyOfVotes(votes, start.majority),
       outcome: won.server === stale ? 'minority' : 'refused',
       rule: 'refuseStaleLog',
       change: raftRunForkedWithAction(run, instant, act.expireTimer(holder)),
@@ -236,6 +243,7 @@ export const longLogChallenge: Challenge = {
       play: { run, from: instant, until },
       parts,
       facts: { leader: fact.servers(leader), candidate: fact.servers(candidate), rival: fact.servers(rival) },
+      tally: tallyOfVotes(votes, runStateAt(run, instant).majority),
       outcome: wins ? 'later' : 'longer',
       rule: 'refuseStaleLog',
       change: raftRunForkedWithAction(run, instant, act.expireTimer(rival)),
@@ -297,6 +305,7 @@ export const forgottenVoteChallenge: Challenge = {
         leaders: fact.count(leaders),
         term: fact.number(1),
       },
+      tally: tallyOfVotes(votes, start.majority),
       outcome: !isOff ? 'kept' : leaders > 1 ? 'two' : 'enough',
       rule: 'persistBeforeSend',
       section: 'Figure 2, State; §5.2',

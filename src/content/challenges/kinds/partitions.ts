@@ -1,6 +1,7 @@
 /** Challenges about partitions, crashes and what clients see (§5.3, §8, D§6). */
 import { entriesBetween } from '../../../engine/raft/log';
 import { createRaftRun, type Microseconds, type Run, SECOND } from '../../../engine/sim';
+import { truncatedEntriesOf } from '../../../engine/trace/explain/detect-server-changes';
 import { randomTimeoutConfig, toRecordedActions } from '../../scenarios';
 import { act, fact, ms, on } from '../../vocabulary';
 import {
@@ -152,10 +153,12 @@ export const partitionHealingChallenge: Challenge = {
       multipleChoiceQuestion('gone', shuffled, (choice) => choice.type === 'text' && isGone(choice.text)),
     );
     if (parts === null) return null;
+    // The answer's picture shows the deleted entries only if it stops soon after the last deletion.
+    const deletion = runTransitionsBetween(run, instant, until).findLast(truncatedEntriesOf);
     return {
       run,
       instant,
-      play: { run, from: instant, until },
+      play: { run, from: instant, until: deletion?.at ?? until },
       parts,
       facts: {
         leader: fact.servers(leader),
@@ -226,7 +229,9 @@ export const clusterSizeChallenge: Challenge = {
         survived: fact.count(survived),
         left: fact.count(servers - survived - 1),
         fewer: fact.count(servers - 1),
+        fatal: fact.count(survived + 1),
       },
+      tally: { type: 'members', of: [order[servers - 1]], count: 'running' },
       outcome: servers % 2 === 0 ? 'even' : 'odd',
       rule: 'commitByCounting',
       section: '§2, §5.2',

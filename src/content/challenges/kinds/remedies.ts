@@ -166,6 +166,8 @@ export const slowVotesChallenge: Challenge = {
     return {
       ...usual.situation,
       decidedAt: again?.at,
+      // The requests in flight would cover the tally.
+      tally: usual.wins ? undefined : null,
       parts,
       facts: {
         candidate: fact.servers(candidate),

@@ -25,10 +25,10 @@ export const challengeTexts = {
   'figure-8': {
     ask: {
       overwritten:
-        'Entry {entry}, from term {old}, is on {holders} servers. Next, {leader} crashes before replicating a new entry. Then {last} restarts and times out first.',
+        'Entry {entry}, from term {old}, is on {holders} servers. Next, {leader} crashes before replicating a new entry. The network heals, and {last} restarts and times out first.',
       committed:
-        'Entry {entry}, from term {old}, is on {holders} servers. Next, {leader} replicates a new entry to a majority and crashes. Then {last} restarts and times out first.',
-      off: 'With one rule disabled, any majority commits an entry. Entry {entry} is on {holders} servers. Next, {leader} crashes before replicating a new entry. Then {last} restarts and times out first.',
+        'Entry {entry}, from term {old}, is on {holders} servers. Next, {leader} replicates a new entry to a majority and crashes. The network heals, and {last} restarts and times out first.',
+      off: 'With one rule disabled, any majority commits an entry. Entry {entry} is on {holders} servers. Next, {leader} crashes before replicating a new entry. The network heals, and {last} restarts and times out first.',
     },
     parts: {
       committed: 'Does {leader} consider entry {entry} committed right now',
@@ -36,10 +36,10 @@ export const challengeTexts = {
     },
     why: {
       overwritten:
-        'Counting replicas can’t commit an entry from an earlier term. {last}’s log ends in a later term ({between}), so it can win and overwrite the entry. No client was told that the write succeeded.',
+        'Counting replicas can’t commit an entry from an earlier term, and once the network heals, {last} wins and overwrites it. {last} can win because its log ends in a later term ({between}). No client was told that the write succeeded.',
       committed:
-        'Entry {entry} commits only once a majority has a term {term} entry, and that majority won’t vote for {last}. Its log ends in term {between}, so it can’t become the leader and overwrite the entry.',
-      off: '{leader} counted replicas and declared the entry committed, but {last} overwrote it anyway. Being on a majority wasn’t enough, and a committed entry is now lost.',
+        'Entry {entry} commits only once a majority has a term {term} entry, and that majority won’t vote for {last} when the network heals. Its log ends in term {between}, so it can’t become the leader and overwrite the entry.',
+      off: '{leader} counted replicas and declared the entry committed, but {last} overwrote it once the network healed. Being on a majority wasn’t enough, and a committed entry is now lost.',
     },
     change: {
       overwritten: 'Replay with the rule off',

@@ -5,7 +5,7 @@ export const challengeTexts = {
     why: {
       wins: '{first} timed out first, and its log isn’t missing anything. A majority voted for it before another server timed out.',
       behind:
-        '{first} timed out first, but the others voted no because it’s missing an entry that they have. {winner} won term {newTerm}.',
+        '{first} timed out first, but the others voted no because it’s missing an entry that they have. {winner} goes on to win term {newTerm}.',
     },
     change: { ask: 'Make {second} time out first' },
   },
@@ -26,7 +26,7 @@ export const challengeTexts = {
     parts: { votes: 'How many votes does {stale} get, including its own', leader: 'Who ends up as the leader' },
     why: {
       refused:
-        'Servers that have entry {entry} won’t vote for a candidate whose log is behind theirs. {stale} got {votes} of the {majority} votes it needed, and {winner} won term {newTerm}.',
+        'Servers that have entry {entry} won’t vote for {stale}, so {winner} wins term {newTerm} instead. {stale}’s log was behind theirs, and it got {votes} of the {majority} votes it needed.',
       minority:
         'Entry {entry} was on only {holders} of {all} servers, which isn’t a majority. It was never committed, so {stale} can safely win without it.',
     },

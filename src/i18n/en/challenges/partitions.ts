@@ -3,8 +3,8 @@ export const challengeTexts = {
     ask: { ask: 'These {all} servers crash one by one. A client sends a write after each crash.' },
     parts: { crashes: 'How many crashes can the cluster tolerate' },
     why: {
-      odd: 'A majority of {all} is {majority}, no matter how many servers have crashed. That means the cluster can lose {survived}, but no more.',
-      even: 'A majority of {all} is {majority}, so the cluster can lose {survived}. A cluster of {fewer} can lose just as many. The extra server only raises the majority.',
+      odd: 'A majority of {all} is {majority}, so the cluster can lose {survived}, but writes stop once it has lost {fatal}. Crashed servers still count toward the total.',
+      even: 'A majority of {all} is {majority}, so the cluster can lose {survived}, but writes stop once it has lost {fatal}. A cluster of {fewer} can lose just as many. The extra server only raises the majority.',
     },
     change: { ask: 'Crash them yourself' },
   },

@@ -26,18 +26,18 @@ export const challengeTexts: typeof en = {
   'figure-8': {
     ask: {
       overwritten:
-        '任期 {old} 的条目 {entry} 在{holders}个节点上。接着领导者 {leader} 还没把新条目复制出去就宕机了，随后 {last} 重启并最先参选。',
+        '任期 {old} 的条目 {entry} 在{holders}个节点上。接着领导者 {leader} 还没把新条目复制出去就宕机了，随后网络恢复，{last} 重启并最先参选。',
       committed:
-        '任期 {old} 的条目 {entry} 在{holders}个节点上。接着 {leader} 把新条目复制到多数派后宕机，随后 {last} 重启并最先参选。',
-      off: '有一条规则被关闭：旧条目也数副本。条目 {entry} 在{holders}个节点上。接着 {leader} 还没把新条目复制出去就宕机了，随后 {last} 重启并最先参选。',
+        '任期 {old} 的条目 {entry} 在{holders}个节点上。接着 {leader} 把新条目复制到多数派后宕机，随后网络恢复，{last} 重启并最先参选。',
+      off: '有一条规则被关闭：旧条目也数副本。条目 {entry} 在{holders}个节点上。接着 {leader} 还没把新条目复制出去就宕机了，随后网络恢复，{last} 重启并最先参选。',
     },
     parts: { committed: '{leader} 此刻认为条目 {entry} 已提交吗', survives: '条目 {entry} 最终还在多数派上吗' },
     why: {
       overwritten:
-        '旧任期的条目不能只凭副本数提交。{last} 最后一个条目的任期 {between} 更大，所以仍能当选并覆盖它。没有客户端收到过写入成功的回复。',
+        '旧任期的条目不能只凭副本数提交，网络恢复后，{last} 当选并覆盖了它。{last} 能当选，是因为最后一个条目的任期 {between} 更大。没有客户端收到过写入成功的回复。',
       committed:
-        '多数派有了任期 {term} 的条目，条目 {entry} 才随之提交，而这个多数派不会投给 {last}。{last} 的末尾任期只有 {between}，选不上，也就覆盖不了它。',
-      off: '{leader} 认为条目已提交，{last} 却照样覆盖了它。只数副本靠不住：已提交的条目丢了。',
+        '多数派有了任期 {term} 的条目，条目 {entry} 才随之提交，网络恢复后，这个多数派不会投给 {last}。{last} 的末尾任期只有 {between}，选不上，也就覆盖不了它。',
+      off: '{leader} 认为条目已提交，网络恢复后，{last} 却照样覆盖了它。只数副本靠不住：已提交的条目丢了。',
     },
     change: {
       overwritten: '同样的情形，但关闭规则',

@@ -6,7 +6,7 @@ export const challengeTexts: typeof en = {
     parts: { first: '谁最先参选', wins: '它这次能当选吗' },
     why: {
       wins: '{first} 的定时器最先到期，日志也不比别人旧。别的节点还没来得及参选，它就得到了多数票。',
-      behind: '{first} 最先参选，但它的日志缺少其他节点已有的条目，所以被拒绝。{winner} 在任期 {newTerm} 当选。',
+      behind: '{first} 最先参选，但它的日志缺少其他节点已有的条目，所以被拒绝。{winner} 随后在任期 {newTerm} 当选。',
     },
     change: { ask: '让 {second} 的定时器先到期' },
   },
@@ -25,7 +25,7 @@ export const challengeTexts: typeof en = {
     parts: { votes: '算上自己，{stale} 能得几票', leader: '最后谁当领导者' },
     why: {
       refused:
-        '有条目 {entry} 的节点不会投给日志比自己落后的候选人。{stale} 需要{majority}票，只得{votes}票；{winner} 在任期 {newTerm} 当选。',
+        '有条目 {entry} 的节点不会投给 {stale}，结果是 {winner} 在任期 {newTerm} 当选。{stale} 的日志比它们落后，需要{majority}票，只得{votes}票。',
       minority: '条目 {entry} 只在{all}个节点中的{holders}个上，不是多数派，所以从未提交。{stale} 没有它也可以当选。',
     },
     change: { ask: '让有这个条目的 {holder} 先参选' },

@@ -5,8 +5,8 @@ export const challengeTexts: typeof en = {
     ask: { ask: '这{all}个节点一个接一个地宕机，每次宕机后客户端写入一次。' },
     parts: { crashes: '集群能承受几次宕机' },
     why: {
-      odd: '{all}个节点的多数派是{majority}个，宕机的也计入总数。所以能承受{survived}个节点宕机，再多一个就不行了。',
-      even: '{all}个节点的多数派是{majority}个，只能承受{survived}个宕机，和{fewer}个节点一样。多出来的节点只是抬高了多数派。',
+      odd: '{all}个节点的多数派是{majority}个，所以能承受{survived}个宕机，宕机{fatal}个就写不进去了。宕机的节点也计入总数。',
+      even: '{all}个节点的多数派是{majority}个，所以能承受{survived}个宕机，宕机{fatal}个就写不进去了。这和{fewer}个节点一样，多出来的节点只是抬高了多数派。',
     },
     change: { ask: '亲手让它们宕机' },
   },

@@ -6,7 +6,7 @@ export const challengeTexts: typeof en = {
     parts: { wins: '它这次能当选吗', timeout: '能让它当选的最短超时是多少毫秒' },
     why: {
       wins: '选票 {broadcast} 毫秒就能回来，只要超时比这更长，{candidate} 就等得到。超时从 {enough} 毫秒起刚好够用；实际中要取广播时间的十倍。',
-      late: '选票还没回来，{candidate} 就又超时了；超时从 {enough} 毫秒起，才等得到选票。这只是刚好够用，实际中要取广播时间的十倍。',
+      late: '选票还没回来，{candidate} 就又超时了，所以超时必须长于往返的 {broadcast} 毫秒。从 {enough} 毫秒起只是刚好够用，实际中要取广播时间的十倍。',
     },
     change: { wins: '同样的情形，用最短的超时', late: '同样的情形，用最长的超时' },
   },
