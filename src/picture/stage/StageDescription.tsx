@@ -28,14 +28,18 @@ export function StageDescription({ isPlaying = false, heading, isInFigure, ...mo
   // biome-ignore lint/correctness/useExhaustiveDependencies: the timers read the rest of the moment from `latest`.
   useEffect(() => {
     const show = () => setShown({ moment: latest.current, place });
-    // Playback stops and starts many times in a step, so starting it doesn't count as a change.
-    const first = !isPlaying || shown === null ? setTimeout(show, AFTER_PAINT_MS) : undefined;
+    // Playback stops and starts many times in a step, so starting it doesn't count as a change. Lifting a veil
+    // does, or the answer would still say that the reader sees only what one server knows.
+    const first =
+      !isPlaying || shown === null || shown.moment.view.isVeiled !== view.isVeiled
+        ? setTimeout(show, AFTER_PAINT_MS)
+        : undefined;
     const next = isPlaying ? setInterval(show, READING_PACE_MS) : undefined;
     return () => {
       clearTimeout(first);
       clearInterval(next);
     };
-  }, [place, isPlaying || trace, texts, isPlaying || broken]);
+  }, [place, isPlaying || trace, texts, isPlaying || broken, view.isVeiled]);
   const isStale = shown === null || (!isPlaying && (shown.place !== place || shown.moment.trace !== trace));
   return (
     <section className="unseen" aria-label={isInFigure ? undefined : heading} data-stale={isStale}>
