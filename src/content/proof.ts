@@ -19,6 +19,15 @@ export const PROOF = {
   /** The step that shows that the ways cover every election. */
   cases: 'no-first',
   conclusion: ['through-later', 'leader-completeness'],
+  /** The steps whose pictures state the reasoning, since the run alone doesn't show it. */
+  remarks: {
+    'first-without': 'first',
+    assumption: 'assumption',
+    'still-has': 'noConflict',
+    winner: 'fromS1',
+    'later-terms': 'earlierLeader',
+    'passed-on': 'fromS2',
+  },
   /** The committed entry. */
   entry: { index: 2, term: 2 },
 } as const;

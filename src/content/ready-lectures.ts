@@ -20,6 +20,8 @@ export interface TourSection {
   readonly omitsRule?: true;
   /** A step whose question is too easy to spend a poll on. */
   readonly omitsPoll?: string;
+  /** A step that has a poll in this section, although the tour asks nothing there. */
+  readonly addsPoll?: string;
   /**
    * For each line of the parts' speaker notes, the name of the step that it's about. The names are separated by spaces.
    */
@@ -75,6 +77,8 @@ const proof: TourSection = {
   parts: ['completeness'],
   slides:
     'completeness late-copy first-without assumption overlap early-vote+voter still-has fails winner later-terms passed-on no-first through-later leader-completeness',
+  // The tour's question is at `early-vote`, and a slide for it would renumber the released ones.
+  addsPoll: 'fails',
   notes: 'assumption voter',
 };
 const disk: TourSection = {
@@ -271,7 +275,7 @@ export const LECTURE_OUTLINES: Readonly<Record<LectureEdition, readonly LectureS
   ],
   'second-lecture-core-2': [
     { minutes: 2, text: 'proof-outline' },
-    { ...coreProof, slides: coreProof.slides.replace('early-vote+', 'early-vote ') },
+    { ...coreProof, slides: coreProof.slides.replace('early-vote+', 'early-vote '), addsPoll: undefined },
     ...coreAfterProof,
   ],
   'second-lecture-core': [coreProof, { minutes: 2, text: 'proof-outline' }, ...coreAfterProof],

@@ -3,7 +3,7 @@ import { loadTour } from '../activities/chapter/load-lesson';
 import { PROOF, PROOF_WAYS, type ProofWay } from '../content/proof';
 import { frameAt } from '../engine/trace/frame-at';
 import { leadersOf } from '../engine/trace/reach';
-import { filmOf, PHONE_STAGE, stillsOfChapter } from '../testing/pictures/chapter-films';
+import { filmOf, PHONE_STAGE, stillsOfChapter, wordsOf } from '../testing/pictures/chapter-films';
 import { findMotionFaults } from '../testing/pictures/find-motion-faults';
 import { leadersWithEntry } from '../views/proof/proof-leaders';
 import { isWayList, openWaysOf, withWaysInOrder } from './proof-steps';
@@ -94,6 +94,15 @@ test('each step changes the marks on the stage', async () => {
   );
   const pictures = stills.slice(first, last + 1).map(({ marks }) => marks.map(({ key }) => key).join());
   expect(new Set(pictures).size).toBe(17);
+});
+
+test.each(['en', 'zh-CN'] as const)('in %s, a phone has room for every remark and its reason', async (language) => {
+  const { steps } = await loadTour(language, PROOF.tour);
+  const stills = await stillsOfChapter(PROOF.tour, language, PHONE_STAGE);
+  for (const name of Object.keys(PROOF.remarks)) {
+    const { text, reason } = steps.find(({ id }) => id === name)?.picture?.remark ?? expect.fail(name);
+    expect(wordsOf(stills.find(({ id }) => id === name)!.marks), name).toEqual(expect.arrayContaining([text, reason]));
+  }
 });
 
 test('the list names every leader so far, except the one that won before the entry committed', () => {

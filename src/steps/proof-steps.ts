@@ -1,7 +1,12 @@
 /** Adds the proof's list of ways to its steps, and puts those steps in the order that the reader picked. */
 import { PROOF, PROOF_WAYS, type ProofWay } from '../content/proof';
+import type { proofTexts } from '../i18n/en/site/proof';
 import type { TextStep } from './scenario-steps';
 import type { ProofProgress, Step } from './step';
+
+export type ProofTexts = typeof proofTexts;
+
+const REMARKS: Partial<Record<string, keyof ReturnType<ProofTexts['remarks']>>> = PROOF.remarks;
 
 const nameOf = ({ id }: Step) => id.replace(`${PROOF.tour}-`, '');
 
@@ -28,7 +33,8 @@ function withFailures(steps: readonly Step[]): readonly Step[] {
 }
 
 /** @param word the committed entry's word */
-export function withProofIn(steps: readonly Step[], word: string): readonly Step[] {
+export function withProofIn(steps: readonly Step[], word: string, texts: ProofTexts): readonly Step[] {
+  const remarks = texts.remarks(word);
   return withFailures(
     steps.map((step, i) => {
       const place = placeOf(step);
@@ -36,7 +42,9 @@ export function withProofIn(steps: readonly Step[], word: string): readonly Step
       const before = steps[i - 1];
       const playsFrom =
         before.run !== step.run ? (step as TextStep).scene.start : place.way === 'avoid' ? before.time : undefined;
-      return { ...step, playsFrom, proof: { ...place, word, failed: [] } };
+      const remark = REMARKS[nameOf(step)];
+      const picture = remark && step.picture ? { ...step.picture, remark: remarks[remark] } : step.picture;
+      return { ...step, playsFrom, picture, proof: { ...place, word, failed: [] } };
     }),
   );
 }

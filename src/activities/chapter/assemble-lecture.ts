@@ -34,20 +34,28 @@ export async function loadReadyLecture(language: Language, edition: LectureEditi
   const assembled = { ...tours[0], title: contents[id].title, text: '', scenes };
   const optional = sections.flatMap(slidesOfSection).flatMap((slide) => (slide.isOptional ? slide.id : []));
   const sequels = sections.flatMap(({ tour, sequel }) => (sequel ? `${tour}-${sequel}` : []));
+  const polled = sections.flatMap(({ tour, addsPoll }) => (addsPoll ? `${tour}-${addsPoll}` : []));
+  const tourCaptions = new Map(
+    sections.flatMap(({ tour }, i) =>
+      tours[i].scenes.flatMap(({ steps }) => steps.map(({ name, sentence }) => [`${tour}-${name}`, sentence.text])),
+    ),
+  );
   const completed = (steps: readonly Step[], word?: string) => {
     const { inText } = wordingWith(assembled, word);
     return steps.map((step): Step => {
-      const speech = script[step.id]?.[1];
+      const speech = script[step.id] && (script[step.id]?.[1] ?? tourCaptions.get(step.id));
       const background = edition === id && SLIDES_WITH_BACKGROUND.includes(step.id) && text.script[step.id]?.[1];
       return {
         ...step,
         ...(speech && { speech: inText(speech) }),
         ...(background && { notes: [inText(background), step.notes].filter(Boolean).join('\n') }),
+        ...(polled.includes(step.id) && { question: questionOf(text.polls[step.id]) }),
         ...(sequels.includes(step.id) && { isSequel: true }),
       };
     });
   };
-  const { steps, lesson, ...story } = withDirection(storyOfLesson(assembled, edition), assembled.word ?? '');
+  const written = storyOfLesson(assembled, edition);
+  const { steps, lesson, ...story } = await withDirection(written, assembled.word ?? '', language);
   return {
     ...story,
     steps: completed(steps),
@@ -129,6 +137,12 @@ function scenesOfSection(
       steps: scene.steps.map((step) => slides.get(step) ?? { ...withoutPart(step), isSkipped: true }),
     }));
 }
+
+const questionOf = (poll: ReadyLectureText['polls'][string]): Step['question'] =>
+  poll && {
+    sentence: parseSentence(poll.question),
+    options: poll.options.map((option, i) => ({ ...parseSentence(option), correct: i === poll.answer })),
+  };
 
 /** Removes a step's part details and `isKey` flag. A lecture has its own sections and exports every slide. */
 const withoutPart = ({ part, teaching: _, isKey: __, note, ...step }: ScenarioStep): ScenarioStep => ({

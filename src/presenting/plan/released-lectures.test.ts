@@ -54,6 +54,16 @@ describe.each([...new Set(rows.map(([edition]) => edition))])('as released, %s',
   });
 });
 
+test.each(['second-lecture', 'second-lecture-short', 'second-lecture-core'])(
+  '%s keeps the proof’s poll on its released slide, and answers it on the next',
+  async (edition) => {
+    const polled = (await slidesOf(edition)).filter(({ poll, proof }) => poll && proof);
+    expect(polled.map(({ id }) => id)).toEqual(['tour-2-fails', 'tour-2-winner']);
+    const [{ choices, answer }] = polled[0].poll!.parts;
+    expect(choices[answer[0]]).toBe('B. Terms 1, 2');
+  },
+);
+
 test('a copy that a released version stored opens with exactly its slides', async () => {
   const [{ lecture }] = createSavedLectureStore({ getItem: () => storedLectures, setItem() {} }).getState();
   const { steps } = await loadCustomLecturePlan(lecture, context);

@@ -1,9 +1,9 @@
-/** The list that stays on screen during the proof of Leader Completeness. */
+/** The list and the picture's labels for the proof of Leader Completeness. */
 export const proofTexts = {
   name: 'The proof so far',
-  goal: (word: string) => `Elect the first leader without the committed “${word}”`,
+  goal: (word: string) => `Make S4 the first leader without the committed “${word}”`,
   impossible: (word: string) => `No later leader can be missing “${word}”`,
-  earlierLeaders: 'Earlier leaders from term 2 on have it:',
+  earlierLeaders: 'From term 2 until then, every leader has it:',
   allLeaders: 'Every leader from term 2 on has it:',
   cases: 'Every election is one of these cases:',
   /** What the reader tries, why it fails, and which elections it covers. */
@@ -11,7 +11,7 @@ export const proofTexts = {
     avoid: { attempt: 'Win without S1, S2, or S3', reason: 'majorities overlap', covers: 'no vote from those three' },
     early: {
       attempt: 'Get S3 to vote before the entry reaches it',
-      reason: 'then it isn’t committed',
+      reason: 'then S1 can’t commit it',
       covers: 'S3 votes before getting it',
     },
     delete: { attempt: 'Make S3 delete it', reason: 'no earlier leader would', covers: 'S3 votes after losing it' },
@@ -22,6 +22,22 @@ export const proofTexts = {
     },
   },
   lastTerms: { same: 'case 1: same last term', higher: 'case 2: higher last term' },
+  remarks: (word: string) => {
+    const brings = (leader: string) => ({
+      text: `Log Matching: entry 3 brings “${word}” along`,
+      reason: `S4 accepts it only if all earlier entries match ${leader}’s`,
+    });
+    const earlier = `S2 is a leader before S4, so it has “${word}”`;
+    const otherwise = 'Otherwise, S4 wouldn’t be the first without it';
+    return {
+      first: { text: `Suppose some later leaders are missing “${word}”`, reason: 'One of them has to be the first' },
+      assumption: { text: `Every leader between S1 and S4 has “${word}”`, reason: otherwise },
+      noConflict: { text: earlier, reason: 'Nothing that S2 sends can conflict with it' },
+      earlierLeader: { text: earlier, reason: otherwise },
+      fromS1: brings('S1'),
+      fromS2: brings('S2'),
+    };
+  },
   /** The same rows as whole sentences, for screen readers. */
   spoken: {
     leaders: (lead: string, leaders: readonly { name: string; term: number }[]) =>

@@ -12,13 +12,20 @@ export interface ReadyLectureText {
   readonly subtitle: string;
   /**
    * Captions and speaker notes for the slides of the core editions, by slide ID. These captions take priority over
-   * the ones below.
+   * the ones below. If the speech is omitted, it's the step's caption in the tour.
    */
-  readonly script: Readonly<Record<string, readonly [caption: string, speech: string] | undefined>>;
+  readonly script: Readonly<Record<string, readonly [caption: string, speech?: string] | undefined>>;
   /** Replacement captions, needed only for a slide that merges steps or is next to a skipped step. */
   readonly captions: BySlide;
   /** Like `captions`, but for slides where the short edition merges or skips more steps. */
   readonly shortCaptions: BySlide;
+  /** The polls that a section adds, by slide ID. `answer` is the index of the right option. */
+  readonly polls: Readonly<
+    Record<
+      string,
+      { readonly question: string; readonly options: readonly string[]; readonly answer: number } | undefined
+    >
+  >;
   /** Section titles, keyed by the section's `title`. */
   readonly sectionTitles: BySlide;
   /** Openings, keyed by the section's first part. Each introduces the property that the section is about to break. */
@@ -337,6 +344,7 @@ const first: ReadyLectureText = {
     'tour-2-with-it':
       'S1 commits “cake” in term 3. Any log with “cake” also has “{word}”, so both are committed. To avoid waiting for a write, real leaders append an empty **no-op** entry.',
   },
+  polls: {},
   sectionTitles: { roles: 'The three roles (Figure 4)', consistency: 'Log consistency and repair' },
   textSections: [
     {
@@ -418,35 +426,29 @@ const second: ReadyLectureText = {
     ],
     'tour-2-early-vote': [
       'If S3 votes before its copy arrives, S4 wins without “{word}”.',
-      'It only counts if the entry is committed.',
+      'That counts only if S1 commits the entry in term 2.',
     ],
     'tour-2-voter': [
-      'Once S3 has helped elect S4, it rejects “{word}”, so S1 can’t commit it.',
+      'Once S3 has helped elect S4, it rejects “{word}”, so S1 can’t commit it in term 2.',
       'The vote moved S3 to term 3. A copy counts toward the commit only if it arrives before the vote.',
     ],
     'tour-2-still-has': [
       'Even if we elect another leader first, S3 keeps “{word}”.',
-      'Only a leader without the entry could make S3 delete it, and S4 would be the first.',
+      'Only a conflicting entry could remove it. Until S3 votes for S4, it can follow only earlier leaders from term 2 on, and they all have it.',
     ],
     'tour-2-fails': [
       'S3 votes no, because S4’s log is less up-to-date than its own.',
       'There are two ways to be at least as up-to-date.',
     ],
-    'tour-2-winner': [
-      'A log that ends in the **same term** as S3’s and is at least as long has “{word}”.',
-      'Both logs are prefixes of one leader’s log.',
-    ],
+    'tour-2-winner': ['Any log that has the **same last term** as S3’s and is at least as long has “{word}”.'],
     'tour-2-later-terms': [
       'To end in a **higher term**, S4 needs an entry from a new leader, like “cake”.',
       'That’s the only other way to be as up-to-date as S3.',
     ],
-    'tour-2-passed-on': [
-      'S4 can’t get “cake” without getting “{word}” too.',
-      'S2 is an earlier leader, so it has “{word}”, and Log Matching does the rest.',
-    ],
+    'tour-2-passed-on': ['S4 can’t get “cake” without getting “{word}” too.'],
     'tour-2-no-first': [
       'S3 has to vote before it gets “{word}”, after losing it, or while it has it.',
-      'All three fail, so no leader can be the first without the entry.',
+      'The same goes for any voter that helped commit it. All three fail, so no leader can be the first without the entry.',
     ],
     'tour-2-leader-completeness': [
       'Any server that wins has every entry committed in an earlier term (**Leader Completeness**).',
@@ -682,11 +684,16 @@ const second: ReadyLectureText = {
   },
   captions: {
     'tour-2-voter':
-      'If S3 votes before its copy arrives, S4 wins. But S3 then rejects “{word}” from term 2, so S1 can’t commit it.',
+      'If S3 votes before its copy arrives, S4 wins. But S3 then rejects “{word}” from term 2, so S1 can’t commit it in that term.',
     'tour-2-still-has':
-      'You elect S2 first, but its “honey” goes after “{word}”. Only a leader without “{word}” could make S3 delete it, and S4 would be the first.',
+      'You elect S2, but only a conflicting entry could remove “{word}”. Until S3 votes for S4, it can follow only earlier leaders from term 2 on, and they all have it.',
+    'tour-2-winner':
+      'Say S4’s log has the **same last term** as S3’s and is at least as long. Whatever that term is, it had one leader, so both logs are prefixes of that leader’s log, and S4 has “{word}”.',
   },
   shortCaptions: {},
+  polls: {
+    'tour-2-fails': { question: 'Which log would get S3’s vote?', options: ['Terms 1, 1, 1', 'Terms 1, 2'], answer: 1 },
+  },
   sectionTitles: {},
   textSections: [
     {
@@ -697,7 +704,7 @@ const second: ReadyLectureText = {
         'Majorities overlap, so one of that leader’s voters **accepted** the entry.',
         'That voter accepted it **before** voting and still had it.',
         'The winner’s log ended in the **same term** as the voter’s and was at least as long, or it ended in a **higher term**.',
-        'Either way, the winner had the entry, which is a **contradiction**.',
+        'Either way, by Log Matching, the winner had the entry, which is a **contradiction**.',
       ],
       speech:
         'The third step relies on the commit rule, and the fourth is the election restriction. Log Matching extends the result to earlier entries. State Machine Safety follows, because servers apply only committed entries.',

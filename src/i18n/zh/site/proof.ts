@@ -2,18 +2,34 @@ import type { proofTexts as english } from '../../en/site/proof';
 
 export const proofTexts: typeof english = {
   name: '证明的进展',
-  goal: (word) => `选出第一个缺少已提交的“${word}”的领导者`,
+  goal: (word) => `让 S4 成为第一个缺少已提交的“${word}”的领导者`,
   impossible: (word) => `以后的领导者不可能缺少“${word}”`,
-  earlierLeaders: '任期 2 起，此前的领导者都有它：',
+  earlierLeaders: '从任期 2 到那之前，领导者都有它：',
   allLeaders: '任期 2 起，每个领导者都有它：',
   cases: '任何一次选举都属于下面某种情况：',
   ways: {
     avoid: { attempt: '不靠 S1、S2、S3 当选', reason: '多数派必有交集', covers: '这三个都没投票给它' },
-    early: { attempt: '让 S3 在收到条目前投票', reason: '那样它就没提交', covers: 'S3 投票时还没收到' },
+    early: { attempt: '让 S3 在收到条目前投票', reason: '那样 S1 就提交不了', covers: 'S3 投票时还没收到' },
     delete: { attempt: '让 S3 把它删掉', reason: '此前的领导者不会这么做', covers: 'S3 投票时已经删掉' },
     upToDate: { attempt: '让日志不比 S3 的旧', reason: '这样的日志必然有它', covers: 'S3 投票时正存着' },
   },
   lastTerms: { same: '情况一：末尾任期相同', higher: '情况二：末尾任期更大' },
+  remarks: (word) => {
+    const brings = (leader: string) => ({
+      text: `日志匹配：有条目 3 就必有“${word}”`,
+      reason: `前面的条目都与 ${leader} 一致，S4 才会接受它`,
+    });
+    const earlier = `S2 比 S4 先当选，所以有“${word}”`;
+    const otherwise = '否则第一个缺少它的就不是 S4 了';
+    return {
+      first: { text: `假设以后有些领导者缺少“${word}”`, reason: '其中总有一个是最早的' },
+      assumption: { text: `S1 和 S4 之间的领导者都有“${word}”`, reason: otherwise },
+      noConflict: { text: earlier, reason: 'S2 发来的条目不可能与它冲突' },
+      earlierLeader: { text: earlier, reason: otherwise },
+      fromS1: brings('S1'),
+      fromS2: brings('S2'),
+    };
+  },
   spoken: {
     leaders: (lead, leaders) => `${lead}${leaders.map(({ name, term }) => `任期 ${term} 的 ${name}`).join('、')}。`,
     untried: (attempt) => `${attempt}。这个办法还没试过。`,
