@@ -191,6 +191,14 @@ test('a test question’s verdict is heard before its reason', async ({ page }) 
   expect(said.slice(0, -1).join(' ')).not.toMatch(matching(reason));
 });
 
+test('the proof says which ways the reader can pick', async ({ page }) => {
+  await recordAnnouncements(page);
+  await goTo(page, '#story=tour-2&cue=assumption');
+  const ways = page.locator('.proof__way.is-open');
+  await expect(ways).toHaveCount(4);
+  await heardUntil(page, matching(en.proof.spoken.choices(await ways.allTextContents())));
+});
+
 test('the sandbox says that there are two leaders and that a write was lost, and nothing of older writes', async ({
   page,
 }) => {

@@ -7,6 +7,7 @@ import { TermChip } from '../../picture/marks/badges';
 import { openWaysOf } from '../../steps/proof-steps';
 import type { ProofProgress, Step } from '../../steps/step';
 import { Icon, onSingleClick, UnstyledButton } from '../../ui';
+import { announceRef } from '../../ui/announcer';
 import { leadersWithEntry } from './proof-leaders';
 
 export interface ProofListProps {
@@ -66,6 +67,11 @@ export function ProofList({ step, proof, from, onPick, stage }: ProofListProps) 
               <li key={way}>{rowOf(way)}</li>
             ))}
           </ul>
+          {open.length > 0 && (
+            <p hidden ref={announceRef}>
+              {texts.spoken.choices(open.map((way) => texts.ways[way].attempt))}
+            </p>
+          )}
         </section>
       </div>
     </div>

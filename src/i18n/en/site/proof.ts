@@ -42,6 +42,8 @@ export const proofTexts = {
   spoken: {
     leaders: (lead: string, leaders: readonly { name: string; term: number }[]) =>
       `${lead} ${leaders.map(({ name, term }) => `${name} in term ${term}`).join(', ')}.`,
+    choices: (attempts: readonly string[]) =>
+      `You can pick from the list in “The proof so far.” ${attempts.map((attempt) => `${attempt}.`).join(' ')}`,
     untried: (attempt: string) => `${attempt}. This hasn’t been tried yet.`,
     trying: (attempt: string) => `${attempt}. This is being tried now.`,
     tryingCase: (attempt: string, name: string) => `${attempt}. This is being tried now, in ${name}.`,

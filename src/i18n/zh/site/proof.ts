@@ -32,6 +32,7 @@ export const proofTexts: typeof english = {
   },
   spoken: {
     leaders: (lead, leaders) => `${lead}${leaders.map(({ name, term }) => `任期 ${term} 的 ${name}`).join('、')}。`,
+    choices: (attempts) => `可以在“证明的进展”的列表里选一个办法：${attempts.join('；')}。`,
     untried: (attempt) => `${attempt}。这个办法还没试过。`,
     trying: (attempt) => `${attempt}。正在试这个办法。`,
     tryingCase: (attempt, name) => `${attempt}。正在试这个办法的${name}。`,
