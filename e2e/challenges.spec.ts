@@ -52,7 +52,7 @@ test('a challenge by keyboard: answered, taken back, watched, explained, saved, 
     inOrder(
       `${en.challenges.partly(1, 2)} ${en.challenges.overconfident}`,
       en.electionsChallenges['first-candidate'].parts.wins,
-      `${en.challenges.yours} ${en.challenges.choices.yes} ${en.challenges.truth} ${en.challenges.choices.no}`,
+      `${en.challenges.yours} ${en.challenges.choices.yes}; ${en.challenges.truth} ${en.challenges.choices.no}`,
     ),
   );
   await expect(page.getByRole('button', { name: en.challenges.next })).toBeFocused();

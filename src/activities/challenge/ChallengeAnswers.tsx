@@ -68,6 +68,7 @@ export function PartResult({ chosen, ...props }: PartProps & { readonly chosen: 
           <Marked isRight={false}>
             <span className="unseen">{contents.yours} </span>
             <Answer {...props} chosen={chosen} />
+            <span className="unseen">;</span>
           </Marked>
         )}{' '}
         <Marked isRight>
