@@ -128,7 +128,7 @@ test('menus, command list and dialogs open by key, close with Esc and restore th
 
   await page.keyboard.press('p');
   const sheet = page.getByRole('dialog', { name: en.panels.panels.partition });
-  await expect(sheet).toBeFocused();
+  await expect(sheet.getByRole('heading', { level: 2 })).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(sheet).toBeHidden();
   await expect(serverLocator(page, 2)).toBeFocused();
@@ -136,7 +136,7 @@ test('menus, command list and dialogs open by key, close with Esc and restore th
   // The menu closes at the moment in which the panel opens.
   await menu.press('Enter');
   await page.getByRole('menuitem', { name: startingWith(en.commands.settings.label) }).press('Enter');
-  await expect(page.getByRole('dialog', { name: en.panels.panels.settings })).toBeFocused();
+  await expect(page.getByRole('heading', { name: en.panels.panels.settings, exact: true })).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(menu).toBeFocused();
 });

@@ -6,12 +6,15 @@ import { useFocusInside } from './useFocusInside';
 import { useLatest } from './useLatest';
 import { usePanelMotion } from './usePanelMotion';
 
-const firstIn = (sheet: HTMLElement) => sheet.querySelector<HTMLElement>('[data-first]') ?? sheet;
+const firstIn = (sheet: HTMLElement) =>
+  sheet.querySelector<HTMLElement>('[data-first]') ?? sheet.querySelector<HTMLElement>('h2[tabindex]') ?? sheet;
 
 interface SheetProps {
   readonly title: string;
   readonly closeLabel: string;
   readonly onClose: () => void;
+  /** Orca reads all of a focused dialog's text. That suits an explanation, so other sheets focus their title instead. */
+  readonly isReadWhole?: boolean;
   readonly children: ReactNode;
 }
 
@@ -25,7 +28,7 @@ export function PanelBody({ label, children }: { readonly label: string; readonl
 }
 
 /** A side panel that leaves the rest of the page usable. It takes the focus and restores it. */
-export function SideSheet({ title, closeLabel, onClose, children }: SheetProps) {
+export function SideSheet({ title, closeLabel, onClose, isReadWhole = false, children }: SheetProps) {
   const ref = useRef<HTMLElement>(null);
   const id = useId();
   usePanelMotion(ref);
@@ -34,7 +37,9 @@ export function SideSheet({ title, closeLabel, onClose, children }: SheetProps) 
   return (
     <section ref={ref} className="sheet" role="dialog" aria-labelledby={id} tabIndex={-1}>
       <div className="panel-head">
-        <h2 id={id}>{title}</h2>
+        <h2 id={id} tabIndex={isReadWhole ? undefined : -1}>
+          {title}
+        </h2>
         <IconButton label={closeLabel} tip="end" icon={<Icon name="close" />} onClick={onClose} />
       </div>
       <PanelBody key={title} label={title}>

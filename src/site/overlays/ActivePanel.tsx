@@ -67,7 +67,7 @@ export function ActivePanel({ onClose }: ActivePanelProps) {
     );
   }
   return (
-    <SideSheet {...frame}>
+    <SideSheet {...frame} isReadWhole={panel === 'why'}>
       {task === null ? null : <p className="sheet__task">{task}</p>}
       {body}
     </SideSheet>

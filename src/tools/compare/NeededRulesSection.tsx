@@ -4,14 +4,17 @@ import type { NeededRulesState } from './useNeededRules';
 
 interface NeededRulesSectionProps {
   readonly found: NeededRulesState;
-  /** Whether there are no rules to list. */
-  readonly isEmpty: boolean;
+  /** The names of the rules that are listed. */
+  readonly names: readonly string[];
   readonly children: ReactNode;
 }
 
 /** The top of the Rules panel: the rules that this run depended on, and what the replays left unchecked. */
-export function NeededRulesSection({ found, isEmpty, children }: NeededRulesSectionProps) {
+export function NeededRulesSection({ found, names, children }: NeededRulesSectionProps) {
   const { needed: texts, sentences } = useTexts(DIALOG_TEXTS).comparison;
+  const { labeled, list } = useTexts().common;
+  const { sentence } = useTexts().stage.verdicts.spoken;
+  const isEmpty = names.length === 0;
   if (found.phase === 'none') return null;
   const status = () => {
     if (found.phase === 'failed') return texts.failed(found.reason);
@@ -25,6 +28,9 @@ export function NeededRulesSection({ found, isEmpty, children }: NeededRulesSect
       <h3>{texts.title}</h3>
       {children}
       <p className="quiet" role="status">
+        {found.phase === 'done' && !isEmpty && (
+          <span className="unseen">{sentence(labeled(texts.title, list(names.map((name) => `“${name}”`))))} </span>
+        )}
         {status()}
       </p>
     </section>

@@ -1,3 +1,4 @@
+import { useId } from 'react';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import type { NeededRule } from '../../lab';
 import { ComparisonLink } from '../../views/ComparisonLink';
@@ -6,10 +7,11 @@ import { ComparisonLink } from '../../views/ComparisonLink';
 export function RuleConsequence({ rule, harm, name }: NeededRule & { readonly name: string }) {
   const { needed } = useTexts(DIALOG_TEXTS).comparison;
   const { labeled } = useTexts().common;
+  const id = useId();
   return (
     <p className="rule-consequence">
-      {needed.consequence(harm)}{' '}
-      <ComparisonLink rule={rule} aria-label={labeled(needed.seeWithout, name)}>
+      <span id={id}>{needed.consequence(harm)}</span>{' '}
+      <ComparisonLink rule={rule} aria-label={labeled(needed.seeWithout, name)} aria-describedby={id}>
         {needed.seeWithout}
       </ComparisonLink>
     </p>

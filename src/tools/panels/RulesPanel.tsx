@@ -68,9 +68,12 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
   const hasOptions = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setOptions'));
   const asksFor = (name: OnOffOption) => task.toLowerCase().includes(optionWords[name].toLowerCase());
   const { found, listed } = useListedRules(all);
-  const row = (id: string) => {
+  const nameOf = (id: string) => {
     const option = optionOfRule(id);
-    const name = option ? optionWords[option] : switches[id].name;
+    return option ? optionWords[option] : switches[id].name;
+  };
+  const row = (id: string) => {
+    const [option, name] = [optionOfRule(id), nameOf(id)];
     const needed = found.phase === 'done' ? found.needed.find(({ rule }) => rule === id) : undefined;
     const toggle = (on: boolean) => leaveOut(all.filter((one) => (one === id ? !on : off.includes(one))));
     return (
@@ -88,7 +91,7 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
   const shown = [...listed, ...usual];
   return (
     <div className="panel-stack rules">
-      <NeededRulesSection found={found} isEmpty={listed.length === 0}>
+      <NeededRulesSection found={found} names={listed.map(nameOf)}>
         {listed.map(row)}
       </NeededRulesSection>
       {usual.filter((id) => !listed.includes(id)).map(row)}
