@@ -442,3 +442,13 @@ test('a slide keeps its first stage so that no click is lost, and the sandbox’
   await page.keyboard.press('Escape');
   await expect(panel).toHaveCount(0);
 });
+
+test('opening a lecture’s link again returns to its slide', async ({ page }) => {
+  const link = './#lecture=45-minutes&cue=tour-lacks';
+  await page.goto(link);
+  const first = (await step(page).textContent()) ?? '';
+  await page.keyboard.press('End');
+  await expect(step(page)).not.toHaveText(first);
+  await page.goto(link);
+  await expect(step(page)).toHaveText(first);
+});

@@ -304,7 +304,7 @@ function PageOf({ route }: { readonly route: Route }) {
     case 'server':
       return <PAGES.server id={route.level} />;
     case 'lecture':
-      return <PAGES.lecture address={route.address} />;
+      return <PAGES.lecture link={route} />;
     case 'teach':
       return <PAGES.teach lecture={route.lecture} />;
     case 'course':

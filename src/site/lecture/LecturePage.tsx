@@ -52,8 +52,11 @@ type LoadState =
   | LoadError
   | { readonly type: 'lecture'; readonly session: LectureSession; readonly address: LectureAddress };
 
-/** Presents a chapter, a saved lecture, or a run with bookmarks. */
-export function LecturePage({ address }: { readonly address: string }) {
+/**
+ * Presents a chapter, a saved lecture, or a run with bookmarks. Each navigation brings a new `link`, so opening the same
+ * URL again returns to its slide.
+ */
+export function LecturePage({ link }: { readonly link: { readonly address: string } }) {
   // Use the texts without the protocol's overrides. Those change with the run, which would reopen the lecture.
   const here = useTexts();
   const texts = here.protocolOverrides?.others ?? here;
@@ -62,7 +65,7 @@ export function LecturePage({ address }: { readonly address: string }) {
   const [found, setFound] = useState<LoadState>({ type: 'loading' });
   // Loads during the first render; an effect would only run after the empty page is painted.
   // biome-ignore lint/correctness/useExhaustiveDependencies: a retry loads again.
-  const opening = useMemo(() => open(address, store, texts), [address, store, texts, tries]);
+  const opening = useMemo(() => open(link.address, store, texts), [link, store, texts, tries]);
   useEffect(() => {
     let wanted = true;
     let session: LectureSession | null = null;
