@@ -57,10 +57,11 @@ function useVotes(poll: ClassPollQuestion) {
 
 function ClassPollContent({ poll, lines, isRevealed, played }: ClassPollProps) {
   const words = usePollWords();
-  const { place, phase, rounds, isPartial } = useVotes(poll);
+  const { place, phase, rounds, isPartial, isEarlier } = useVotes(poll);
   const { index, goal, turn } = place;
   const { choices } = poll.parts[0];
-  const wrong = played ?? (turn?.index === index ? turn.detour : null);
+  // An earlier class's wrong choice would give the answer away.
+  const wrong = played ?? (turn?.index === index && !isEarlier ? turn.detour : null);
   const isPlaying = goal !== null && goal > index;
   const say = (option: number) => {
     const verdict =

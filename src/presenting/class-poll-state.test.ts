@@ -63,9 +63,9 @@ test.each([
   });
 });
 
-test('a show of hands replaces the round that an outage interrupted', () => {
+test.each(['away', null] as const)('a show of hands replaces an interrupted round, with the outage %s', (outage) => {
   const session = sessionOf({ polls: { 'q.1': { round: 2, isOpen: true } } });
-  const desk = deskOf('running', { outage: 'away', votes: { 'q.1': [result(1, 2), result(1, 0)] } });
+  const desk = deskOf('running', { outage, votes: { 'q.1': [result(1, 2), result(1, 0)] } });
   classPollStateOf(poll, session, desk).countHands([[4, 5]]);
   for (const outage of ['away', null] as const) {
     const { phase, rounds } = classPollStateOf(poll, session, { ...desk, outage });

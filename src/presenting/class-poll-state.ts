@@ -70,9 +70,10 @@ export function classPollStateOf({ question }: ClassPollQuestion, session: PollS
       session.setPoll(question, { round: votes.length + 1, isOpen: true });
     },
     close: () => session.setPoll(question, { ...phase, isOpen: false, isCutShort }),
-    /** Records a show of hands. It replaces a round by phone that an outage has interrupted. */
+    /** Records a show of hands. It replaces a round by phone that's still open, or that an outage cut short. */
     countHands: (tally: PollTally) => {
-      session.setHands(question, [...(isPartial ? rounds.slice(0, -1) : rounds), tally]);
+      const isUnfinished = isPartial || (isByPhone && phase.isOpen && answered > 0);
+      session.setHands(question, [...(isUnfinished ? rounds.slice(0, -1) : rounds), tally]);
       if (phase.round > 0) session.setPoll(question, { round: phase.round, isOpen: false, isByHand: true });
     },
   };

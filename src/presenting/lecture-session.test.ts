@@ -394,6 +394,19 @@ test('polls and hands last as long as the sitting of the class', () => {
   expect([session.state().show.hands, session.state().show.polls]).toEqual([{}, {}]);
 });
 
+test('a new sitting of the class forgets the wrong choice of the one before', async () => {
+  const plan = await chapterPlan('tour');
+  const question = plan.steps.findIndex(({ id }) => id === 'lacks');
+  const wrong = plan.steps[question].question!.options.findIndex(({ correct }) => !correct);
+  const { session } = begin(plan, '#lecture=tour&cue=lacks', { reduced: true });
+  session.enterSitting('code.1');
+  session.choose(wrong);
+  session.enterSitting('code.1');
+  expect(session.state().place).toMatchObject({ index: question + 1, turn: { detour: wrong } });
+  session.enterSitting('code.2');
+  expect(session.state().place).toEqual({ index: question, goal: null });
+});
+
 test('an edit moves both windows to the same new channel, with their roles, polls, and timer', async () => {
   const [audience, presenter] = ['', '&role=presenter'].map((role) => begin(own, `${ownAddress}&with=edits${role}`));
   await vi.waitUntil(() => presenter.session.state().others !== 'none', 20_000);

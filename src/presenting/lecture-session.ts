@@ -475,14 +475,19 @@ export class LectureSession {
   readonly setHands = (question: string, rounds: readonly PollTally[]) =>
     this.setShow({ hands: { ...this.current.show.hands, [question]: rounds } });
 
-  /** Makes the polls belong to this sitting of a class, and forgets those of any other. */
+  /** Makes the polls belong to this sitting of a class, and forgets the votes and choices of any other. */
   readonly enterSitting = (sitting: string) => {
     const { show } = this.current;
     if (show.sitting === undefined) {
       // A window that has just opened must not replace the other window's polls with its empty ones.
       this.put({ show: { ...show, sitting } });
       this.save();
-    } else if (show.sitting !== sitting) this.setShow({ sitting, hands: {}, polls: {} });
+    } else if (show.sitting !== sitting) {
+      this.setShow({ sitting, hands: {}, polls: {} });
+      const { index, turn } = this.player.position();
+      // In place of a wrong choice's outcome, the slide would show the right answer, so go back to the question.
+      if (turn !== undefined) this.player.goTo(index === turn.index + 1 && turn.detour !== null ? turn.index : index);
+    }
   };
 
   readonly closePolls = () => {

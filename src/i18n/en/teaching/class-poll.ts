@@ -33,7 +33,7 @@ export const classPollTexts = {
   /** Texts for a class that holds answers from a trial or an earlier section. */
   earlier: {
     held: (answers: number): string =>
-      `This class holds ${answerCount(answers)} from earlier. For another section, or after a trial, start a new class. The link stays the same, and you can still save the earlier answers.`,
+      `This class has ${answerCount(answers)} so far. For another section, or after a trial, start a new class. The link stays the same, and you can still save these answers.`,
     onSlide: (answers: number): string =>
       `This class holds ${answerCount(answers)} from earlier. Next starts a new class and opens the vote.`,
     startNew: 'Start a new class',

@@ -29,7 +29,7 @@ export const classPollTexts: typeof en = {
     `这次投票收到 ${formatNumber(answers)} 份答案，在场的手机却只有约 ${formatNumber(phones)} 台，可能有人重复投票。`,
   earlier: {
     held: (answers) =>
-      `这个课堂里有之前的 ${formatNumber(answers)} 份答案。如果换了一个班，或者刚才只是试用，请开始新课堂。地址不会变，之前的答案也仍然可以保存。`,
+      `这个课堂目前有 ${formatNumber(answers)} 份答案。如果换了一个班，或者刚才只是试用，请开始新课堂。地址不会变，这些答案也仍然可以保存。`,
     onSlide: (answers) => `课堂里有之前的 ${formatNumber(answers)} 份答案。按“下一步”会开始新课堂并发起投票。`,
     startNew: '开始新课堂',
     resume: '继续之前的课堂',
