@@ -24,8 +24,8 @@ import {
 } from './helpers.ts';
 
 type Fault = NonNullable<Parameters<typeof en.notices.notOpened>[0]['error']>['code'];
-const notOpened = (name: string | null, code: Fault, detail = '') =>
-  en.notices.notOpened({ name, part: null, error: { code, detail } });
+const notOpened = (name: string | null, code: Fault, detail = '', position?: { line: number; column: number }) =>
+  en.notices.notOpened({ name, part: null, error: { code, detail, position } });
 
 test.use({ drawers: ['timeline'] });
 
@@ -168,7 +168,7 @@ test('a long export shows its progress and can be canceled, and the page stays r
 const good = runToJson(quietRun());
 
 const BROKEN: readonly (readonly [name: string, text: string | number, sentence: string | RegExp])[] = [
-  ['cut.json', good.slice(0, -9), notOpened('cut.json', 'notJson')],
+  ['cut.json', good.slice(0, -9), notOpened('cut.json', 'notJson', '', { line: 1, column: good.length - 8 })],
   ['notes.txt', 'milk, bread', notOpened('notes.txt', 'neither')],
   [
     'far.json',

@@ -56,7 +56,7 @@ test('on a first visit the servers remember a word after their leader crashes, a
   await page.goto('./');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(en.home.title);
   const live = page.getByRole('region', { name: en.home.stage });
-  const says = live.locator('p');
+  const says = live.locator('.hero__say');
   await expect(says).toHaveText(en.home.say.kept(facts({ word: en.home.words[2], leader: 4, isFirst: true })));
   await live.focus();
   await expect(live.getByText(`S1 ${en.home.stored(en.home.words)}`)).toBeAttached();
@@ -197,8 +197,8 @@ test.describe('on a phone', () => {
       await expect(drawn.locator('.stage-svg .server__disc')).toHaveCount(5);
       const said = await drawn.locator(sentence).textContent();
       release();
-      await expect(serverLocator(page, 1)).toBeVisible();
       await expect(drawn).toHaveCount(0);
+      await expect(page.getByLabel(/^S1, /).first()).toBeVisible();
       await expect(page.locator(sentence)).toHaveText(said ?? '');
     });
   }

@@ -135,9 +135,10 @@ test('the copies of an embed in a speaker view follow each other, and the next s
 
   // Stepping in the speaker view also steps the deck, and vice versa, even when the chapter switches to another run.
   await ask(current, { type: 'step', by: 'cue', n: 2 });
-  const on = await expectSame(current, main);
+  const on = await atRest(current);
   expect(on.cue).not.toBe(before.cue);
-  expect((await stateOf(main)).cue).toBe((await stateOf(current)).cue);
+  await expectSame(current, main);
+  expect((await stateOf(main)).cue).toBe(on.cue);
   await ask(main, { type: 'seek', t: 'cue:counted' });
   await ask(main, { type: 'step', by: 'cue', n: -1 });
   await expectSame(main, current);
