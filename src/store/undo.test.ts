@@ -217,8 +217,10 @@ test('after a reload, a changed scenario keeps its name, and the reader’s acti
 test('a link to the open run only goes to its time', async () => {
   const { store, page } = createFakeEnvironment({ hash: '#seed=7&t=600' });
   store.act(crash(1));
+  store.showSideView('diagram');
   page.goTo((store.address() ?? '').replace(/t=.*/, 't=700'));
-  expect([store.time(), store.getState().view.notice]).toEqual([700 * MS, null]);
+  expect(store.time()).toBe(700 * MS);
+  expect(store.getState().view).toMatchObject({ notice: null, sideView: 'diagram' });
   store.undo();
   expect(runOf(store).actions).toEqual([]);
 });

@@ -51,6 +51,21 @@ function useFocusAfterClosing(sideView: SideView | null): void {
   }, [sideView]);
 }
 
+/** The arrangement that the reader chose for each run. The run outlasts the page, as when they present it and exit. */
+const chosenArrangements = new WeakMap<object, Arrangement | undefined>();
+
+function useChosenArrangement() {
+  const store = useAppStore();
+  const [chosen, arrange] = useState(
+    (historyState().arrangement as Arrangement | undefined) ?? chosenArrangements.get(store.getState().session.tree),
+  );
+  useEffect(() => {
+    updateHistoryState({ arrangement: chosen });
+    return () => void chosenArrangements.set(store.getState().session.tree, chosen);
+  }, [chosen, store]);
+  return [chosen, arrange] as const;
+}
+
 export function ToolsProvider({ startsClosed, usualArrangement, children }: ToolsProviderProps) {
   const store = useAppStore();
   const stored = useAppState(({ settings }) => settings.drawers);
@@ -60,8 +75,7 @@ export function ToolsProvider({ startsClosed, usualArrangement, children }: Tool
   useFocusAfterClosing(sideView);
   const [hasOpened, setOpened] = useState(false);
   const [latest, setLatest] = useState<Tool | null>(null);
-  const [chosen, arrange] = useState(historyState().arrangement as Arrangement | undefined);
-  useEffect(() => updateHistoryState({ arrangement: chosen }), [chosen]);
+  const [chosen, arrange] = useChosenArrangement();
   const hasRoles = useHasRoles();
   const isWide = usePageLayout().form === 'wide';
   useEffect(() => {
@@ -86,7 +100,7 @@ export function ToolsProvider({ startsClosed, usualArrangement, children }: Tool
       store.setSettings({ drawers: open.includes(tool) ? [] : [tool] });
     };
     return { open, latest, toggle, arrangement, arrange };
-  }, [startsClosed, hasOpened, latest, stored, sideView, arrangement, isWide, store]);
+  }, [startsClosed, hasOpened, latest, stored, sideView, arrangement, arrange, isWide, store]);
   return <ToolsContext.Provider value={value}>{children}</ToolsContext.Provider>;
 }
 

@@ -59,9 +59,11 @@ function openAddress(core: StoreInternals): void {
       patchAppState(core, 'view', { line: line === undefined ? null : { id: line, at: time } });
       const found = scenario === null ? null : core.environment.findScenario(scenario);
       const isScenario = found !== null && core.links?.encodeRun(found.run) === core.links?.encodeRun(run);
-      if (isOpen(core, run) && (!isScenario || state.session.scenario === (found.id ?? scenario)))
+      if (isOpen(core, run) && (!isScenario || state.session.scenario === (found.id ?? scenario))) {
+        // A lecture's Exit link doesn't know which side view the reader left open.
+        if (compared === undefined) patchAppState(core, 'view', { sideView: sideViewOf(hash) ?? state.view.sideView });
         returnTo(core, compared?.hasTime === false ? leftAt : time);
-      else if (isScenario) openScenario(core, found, time, scenario);
+      } else if (isScenario) openScenario(core, found, time, scenario);
       else replaceRun(core, run, time, core.environment.scenarioOfHash?.() ?? null);
       showRaftGroup(core, group);
       break;
