@@ -51,6 +51,10 @@ test.describe('with reduced motion', () => {
     }
     await page.reload();
     await expect(heading(page)).toHaveText(en.worksheet.quiz.result(2, 2));
+    const otherTab = await page.context().newPage();
+    await otherTab.goto(page.url());
+    await expect(heading(otherTab)).toHaveText(en.worksheet.quiz.result(2, 2));
+    await otherTab.close();
     await link(page, en.worksheet.quiz.again).click();
     await guess(page);
     await page.goto('./#learn');

@@ -1,7 +1,7 @@
 /** What the reader made or chose is still there afterward, and if it can't be saved, they're told. */
 import { newVersionTexts } from '../src/i18n/en/site/new-version';
 import { en, startingWith, zh } from '../src/testing/wording';
-import { expect, openPage, test } from './helpers.ts';
+import { chooseFromMenu, expect, openPage, serverLocator, test, toggleTool } from './helpers.ts';
 
 for (const fault of ['full', 'blocked']) {
   test(`code typed while storage is ${fault} gets a warning`, async ({ page }) => {
@@ -62,6 +62,7 @@ test('a scenario keeps its name and its rows after an action and a reload', asyn
   await expect(page).toHaveURL(/#run=/);
   await page.reload();
   await expect(name).toBeVisible();
+  await expect(page.locator('#root .stage-svg.is-rows')).toBeVisible();
 });
 
 test('the exact timeouts can be typed in either order', async ({ page }) => {
@@ -77,4 +78,28 @@ test('the exact timeouts can be typed in either order', async ({ page }) => {
     await field(name).press('Enter');
   }
   await expect(page.getByText('50–100 ms')).toBeVisible();
+});
+
+test('Exit returns to the run as the reader left it, with its undo history', async ({ page }) => {
+  await openPage(page, '#run=AQBAAP-4&t=600');
+  await chooseFromMenu(page, en.app.tools.label, en.app.few.arrange.rows);
+  await toggleTool(page, en.app.tools.names.diagram);
+  await page.locator('#stage').press('c');
+  await expect(page).not.toHaveURL(/#run=AQBAAP-4&/);
+  await page.keyboard.press('s');
+  await page.getByRole('link', { name: en.lecture.leave }).press('Enter');
+  await expect(page).toHaveURL(/#run=.*&view=diagram/);
+  await expect(page.locator('#root .stage-svg.is-rows')).toBeVisible();
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(page).toHaveURL(/#run=AQBAAP-4&/);
+});
+
+test('a membership change that would be refused starts no servers', async ({ page }) => {
+  const { members } = en.dialogs;
+  await openPage(page, '#run=AQBAAP-4&t=600');
+  await page.keyboard.press('Shift+M');
+  for (const id of [4, 5]) await page.getByRole('button', { name: members.votes(id) }).click();
+  await page.getByRole('radio', { name: members.single }).check();
+  await expect(page.getByRole('button', { name: members.change, exact: true })).toBeDisabled();
+  await expect(serverLocator(page, 4)).toHaveCount(0);
 });

@@ -28,3 +28,10 @@ test('a run and a lecture that are not JSON say where', () => {
   });
   expect(lectureFromJson(text)).toMatchObject({ fault: { code: 'notJson', position: { line: 2, column: 15 } } });
 });
+
+test('a null in place of a string is named', () => {
+  expect(runFromJson('{"version": 4, "seed": 1, "text": null}')).toEqual({
+    ok: false,
+    error: expect.stringContaining('text must be a string, not null'),
+  });
+});
