@@ -85,8 +85,10 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
 }
 
 function remarkMarks(scene: StageScene, { text, reason }: NonNullable<StageView['remark']>): readonly Mark[] {
-  const { time, progress, texts } = scene;
-  const title = { key: `remark ${text}`, text, says: texts.verdicts.withReason(text, reason), look: 'strong' } as const;
+  const { time, progress, texts, layout, note } = scene;
+  const says = texts.verdicts.withReason(text, reason);
+  const size = note !== null && note.lines > 1 && { font: layout.sizes.cause };
+  const title = { key: `remark ${text}`, text, says, look: 'strong', ...size } as const;
   return faded(lineMarks(scene, title, reason), time === progress.until ? progress.settle : 0);
 }
 
