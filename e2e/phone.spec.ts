@@ -180,7 +180,7 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
   await page.getByRole('button', { name: startingWith(en.app.few.crash(ANY)) }).tap();
   await goTo(page, '#protocol=zab');
   await expect(page.locator('.head__run')).toHaveText(startingWith(en.app.header.protocols.zab));
-  await expect(page.locator('.slot').getByRole('button', { name: en.commands.undo.label })).toBeInViewport();
+  await expect(page.locator('.slot').getByRole('button', { name: en.notices.back })).toBeInViewport();
   await openPage(page, '#story=split-votes');
   await page.getByRole('button', { name: startingWith(en.pages.story.next) }).tap();
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '2');
