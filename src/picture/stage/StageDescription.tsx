@@ -34,12 +34,16 @@ export function StageDescription({ isPlaying = false, heading, isInFigure, ...mo
       !isPlaying || shown === null || shown.moment.view.isVeiled !== view.isVeiled
         ? setTimeout(show, AFTER_PAINT_MS)
         : undefined;
-    const next = isPlaying ? setInterval(show, READING_PACE_MS) : undefined;
-    return () => {
-      clearTimeout(first);
-      clearInterval(next);
-    };
+    return () => clearTimeout(first);
   }, [place, isPlaying || trace, texts, isPlaying || broken, view.isVeiled]);
+  // Time stands still in a hidden tab, even during playback, so no timer runs there.
+  const isBehind = isPlaying && shown?.moment.time !== time;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each description starts the wait for the next.
+  useEffect(() => {
+    if (!isBehind) return;
+    const next = setTimeout(() => setShown({ moment: latest.current, place: '' }), READING_PACE_MS);
+    return () => clearTimeout(next);
+  }, [isBehind, shown]);
   const isStale = shown === null || (!isPlaying && (shown.place !== place || shown.moment.trace !== trace));
   return (
     <section className="unseen" aria-label={isInFigure ? undefined : heading} data-stale={isStale}>
