@@ -104,7 +104,7 @@ test('in a post its size never changes, lets an unknown host only read, and lets
   await expect.poll(() => page.evaluate('heard.join()')).toContain('raft:leader');
   await expect.poll(() => page.evaluate('heard.join()')).toContain('ended');
   expect(await ask(page, 'e.describe()')).toEqual(
-    expect.arrayContaining([expect.stringMatching(/^S3 is the leader in term 4\./)]),
+    expect.arrayContaining([expect.stringContaining(en.decisionCard.spoken.leader(3, 4, null))]),
   );
   expect(await ask(page, 'e.screenshot()')).toMatch(/^<svg /);
   expect(await ask(page, "e.screenshot('png')")).toMatch(/^data:image\/png/);
