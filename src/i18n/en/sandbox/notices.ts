@@ -156,7 +156,7 @@ export const noticeTexts = {
   notSaved: (): string => 'There is not enough memory for this file.',
   offerPlay: (): string => 'Your system is set to reduce motion. Press Play to start.',
   /** Labels of the buttons in notices. */
-  back: 'Back to your run',
+  back: 'Back to the previous run',
   play: 'Play',
   dismiss: 'Dismiss',
 };

@@ -119,7 +119,7 @@ export const noticeTexts: typeof enNotices = {
   oneFile: ({ name }) => `只打开了 ${name}。多个节点的日志须先按时间顺序合并为一个文件。`,
   notSaved: () => '内存不足，无法生成这个文件。',
   offerPlay: () => '系统要求减少动态效果，按“播放”才开始。',
-  back: '回到你的运行',
+  back: '回到上一次运行',
   play: '播放',
   dismiss: '关闭',
 };
