@@ -42,6 +42,7 @@ function keptColumns(scene: StageInstant, logs: readonly Log[], last: number): n
   const named = (scene.view.subject?.cells ?? []).flatMap(({ servers: [id], from, to }) =>
     range(to, Math.max(from - 1, to - 12), -1).map((index) => scene.columnAt(logs[id - 1] ?? logs[0], index)),
   );
+  const wrong = (scene.view.wrongEntries ?? []).map(({ server, index }) => scene.columnAt(logs[server - 1], index));
   const deleted = scene.frame.servers.flatMap(({ id }) =>
     scene.view.deletedAt === undefined
       ? []
@@ -53,7 +54,7 @@ function keptColumns(scene: StageInstant, logs: readonly Log[], last: number): n
       return shared < Math.min(log.index, other.index) ? scene.columnAt(log, shared) + 1 : [];
     }),
   );
-  return [...(scene.view.running ? named : named.slice(0, 1)), ...deleted, last, ...partings, ...named];
+  return [...(scene.view.running ? named : named.slice(0, 1)), ...wrong, ...deleted, last, ...partings, ...named];
 }
 
 function widthOfColumn(

@@ -30,9 +30,9 @@ export function outcomeOf(runs: ComparedRuns, side: number, frame: Frame, texts:
   // Once a later term has begun, a sentence about who won this one no longer describes the picture.
   if (harms.some((harm) => harm?.type === 'twoLeaders' && isPastTerm(harm.term, frame, scene?.end))) return '';
   const sentences: string[] = [];
-  const hasRule = side === runs.withRule;
-  if (decision !== null && frame.time >= decision.at && (hasRule || decision.isReversed)) {
-    const say = comparison.decisions[hasRule ? 'withRule' : 'withoutRule'][decision.rule];
+  const run = side === runs.withRule ? 'withRule' : 'withoutRule';
+  if (decision !== null && frame.time >= decision.at && [run, 'both'].includes(decision.madeIn)) {
+    const say = comparison.decisions[run][decision.rule];
     sentences.push(say(serverName(decision.server), serverName(decision.sender)));
   }
   const [own, avoided] = [harms[side], harms[1 - side]];

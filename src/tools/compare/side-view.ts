@@ -1,6 +1,7 @@
 import { entryAt } from '../../engine/cluster-model';
 import { isSameCommand } from '../../engine/invariants/safety-property';
 import type { Microseconds } from '../../engine/sim';
+import { isInTheLogs } from '../../engine/trace/compare/contrast';
 import { clusterAt, transitionAt } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
 import type { Arrangement, StagePart, StageView } from '../../picture/stage/stage-view';
@@ -48,12 +49,13 @@ export function sideView(
   time: Microseconds,
   arrangement: Arrangement | null,
 ): StageView {
-  const { harms, decision } = runs.contrast;
+  const { harms, decision, scene } = runs.contrast;
   const lost = harms.find((harm) => harm?.type === 'lostWrite');
-  const deletion = lost ?? (decision?.rule === 'truncateConflict' ? decision : undefined);
+  const deletion = lost ?? (decision?.rule === 'truncateConflict' && side === runs.withRule ? decision : undefined);
   // The captions mention the deleted entries, so they stay in the picture.
   const deletedAt = deletion && deletion.at <= time ? deletion.at : undefined;
-  const shared = { isNarrated: true, showsPoorLinks: true, deletedAt, wrongEntries: wrongEntriesOf(runs, side, time) };
+  const wrongEntries = wrongEntriesOf(runs, side, time);
+  const shared = { isNarrated: true, showsPoorLinks: true, deletedAt, wrongEntries };
   const ringAlone: StageView = { ...shared, arrangement: 'ring', without: ['logs', 'values', 'client'] };
   if (!isAboutLogs(runs, time) && (arrangement === null || (arrangement === 'ring' && requestsIn(runs).length === 0)))
     return ringAlone;
@@ -61,10 +63,9 @@ export function sideView(
   const without: StagePart[] = harms.some((harm) => harm?.type === 'wrongAnswer') ? [] : ['client'];
   // On a phone, the end of a row has room for its deleted entries only if nothing else is there.
   if (deletion) without.push('values');
-  if (
-    deletedAt &&
-    (lost === undefined || transitionAt(runs.traces[side], deletedAt)?.rules.includes('truncateConflict'))
-  )
+  if (wrongEntries || (deletedAt && transitionAt(runs.traces[side], deletedAt)?.rules.includes('truncateConflict')))
     without.push('tallies');
+  // Between such close rows, a message would cover the entries that the comparison rests on.
+  if (time === scene?.end && harms.some(isInTheLogs)) without.push('messages');
   return { ...shared, arrangement: 'rows', without };
 }

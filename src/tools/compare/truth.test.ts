@@ -111,6 +111,15 @@ describe('when both sides of a partition get writes', () => {
   });
 });
 
+test.each([
+  ['lengthOnly', 'S3 voted for S2, whose log was behind.'],
+  ['countSentAsAcked', 'S1 counted each request that it sent as an acknowledgment.'],
+])('without %s, the caption says how two entries came to be applied at one index', (rule, cause) => {
+  const { sides } = captionsOf(runOf('AehKtQ6Q6GJng-MBRFMIvghgAA-MBHGXp6-MBLFfqsMAAG0a_RY-Uw'), rule);
+  expect(sides[1].caption).toContain(cause);
+  for (const { caption, record } of sides) expect(falseSentences(caption, record)).toEqual([]);
+});
+
 test('with two leaders in one term, the captions name a voter that both of them counted', () => {
   const { sides } = captionsOf(runOf('AQBQiUnBqQENsNQA7VzAgIqYagFgOY8'), 'voteTwice');
   expect(sides[1].caption).toMatch(/^S[12] voted a second time, for S5\. S3 and S5 both/);

@@ -11,7 +11,8 @@ import { findRuleDecision, type RuleDecision } from './rule-decisions';
 /** The rules that keep a leader in place, rather than keeping the cluster safe. */
 export const protectsLeader = (rule: string): boolean => rule === 'noPreVote' || rule === 'stickyLeader';
 
-const IN_THE_LOGS: readonly RunHarm['type'][] = ['lostWrite', 'differentCommands', 'differentLogs'];
+export const isInTheLogs = (harm: RunHarm | null): boolean =>
+  harm?.type === 'lostWrite' || harm?.type === 'differentCommands' || harm?.type === 'differentLogs';
 
 export interface Contrast {
   /** What goes wrong in each run, the reader's first. */
@@ -59,7 +60,7 @@ export function contrastOf(traces: readonly Trace[], rule: string | null, seen: 
   const timeout = timeoutAt(own, parting);
   const { latency } = clusterAt(own, parting).network.quality;
   // Entries that are still in flight would cover the logs that show the harm.
-  const landing = harm !== null && IN_THE_LOGS.includes(harm.type) ? latency.max - latency.min : 0;
+  const landing = isInTheLogs(harm) ? latency.max - latency.min : 0;
   const end = harm ? harm.at + landing : Math.min(comparedUntil, Math.max(parting, acted) + 2 * timeout);
   // A decision can take a round trip or two to change what a server stores.
   const decision =

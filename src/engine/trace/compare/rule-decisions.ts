@@ -1,10 +1,11 @@
 /** Finds the events in which a rule that can be switched off decides something. */
-import { entryAt, type Log, type LogIndex, type ServerId } from '../../cluster-model';
+import { entryAt, type Log, type ServerId } from '../../cluster-model';
 import type { RuleId, RuleSwitch } from '../../raft';
 import type { AnyTransition, Microseconds } from '../../sim';
+import type { ServerSummary } from '../../sim/raft-types';
 import { clusterAt, transitionAt, transitionsBetween } from '../trace-operations';
 import type { RaftTrace, Trace } from '../trace-types';
-import { hasWrite, type RequestName, type RunHarm } from './harm';
+import { hasWrite, type RunHarm } from './harm';
 
 interface Decision {
   /** The switches that take this decision away. */
@@ -54,13 +55,13 @@ export interface RuleDecision {
   readonly at: Microseconds;
   readonly server: ServerId;
   readonly sender: ServerId;
-  /** Whether, in the run without the rule, the same server got the same message then and decided otherwise. */
-  readonly isReversed: boolean;
+  /** The run in which it's made. In `both`, the same server faces the same choice at once and decides differently. */
+  readonly madeIn: 'withRule' | 'withoutRule' | 'both';
 }
 
 /**
- * The rule's first decision between two times. It prefers one that the run without the rule reverses, and among those,
- * one that leads to the harm.
+ * The rule's first decision between two times. It prefers one that both runs face, and among those, one that leads to
+ * the harm.
  */
 export function findRuleDecision(
   rule: string,
@@ -69,8 +70,8 @@ export function findRuleDecision(
   until: Microseconds,
   harm: RunHarm | null,
 ): RuleDecision | null {
-  if (rule === 'countSentAsAcked' && harm?.type === 'lostWrite')
-    return findEarlyCommit(harm.write, withRule as RaftTrace, without as RaftTrace, from, until);
+  if (rule === 'countSentAsAcked' && harm !== null)
+    return findEarlyCommit(harm, withRule as RaftTrace, without as RaftTrace, from, until);
   const found = transitionsBetween(withRule, from, until).flatMap((transition) =>
     decisionsIn(transition).flatMap((deciding): RuleDecision | [] => {
       const { switches, instead }: Decision = DECISIONS[deciding];
@@ -84,39 +85,59 @@ export function findRuleDecision(
         twin.before?.log?.index === before?.log?.index &&
         !twin.rules.includes(deciding) &&
         instead.some((one) => twin.rules.includes(one));
-      return { rule: deciding, at, server, sender: flight.packet.from, isReversed };
+      return { rule: deciding, at, server, sender: flight.packet.from, madeIn: isReversed ? 'both' : 'withRule' };
     }),
   );
-  const reversed = found.filter(({ isReversed }) => isReversed);
+  const inBoth = found.filter(({ madeIn }) => madeIn === 'both');
   // Two candidates may also vote for each other, but the story is the voter that both of them counted.
   const forSecondLeader = ({ server, sender }: RuleDecision) =>
     harm?.type === 'twoLeaders' && sender === transitionAt(without, harm.at)?.server && !harm.servers.includes(server);
-  return reversed.find(forSecondLeader) ?? reversed[0] ?? found[0] ?? null;
+  const isAboutVotes = harm !== null && DECISIONS.refuseStaleLog.switches.some((one) => one === rule);
+  return (
+    inBoth.find(forSecondLeader) ??
+    inBoth[0] ??
+    (isAboutVotes ? findStaleVote(without as RaftTrace, from, until) : null) ??
+    found[0] ??
+    null
+  );
 }
 
-/** The moment when a leader commits the write by counting a server that doesn't have it, but only without the rule. */
+/** The first vote that helps a candidate win although its log is behind the voter's. */
+function findStaleVote(without: RaftTrace, from: Microseconds, until: Microseconds): RuleDecision | null {
+  const reigns = without.spans.flat().filter((span) => span.role === 'leader' && span.from <= until);
+  for (const { at, server, flight, before, rules } of transitionsBetween(without, from, until)) {
+    const packet = flight?.packet;
+    if (packet?.type !== 'RequestVote' || server === null || before === null || !rules.includes('grantVote')) continue;
+    const isBehind = (packet.lastLogTerm - before.log.term || packet.lastLogIndex - before.log.index) < 0;
+    if (isBehind && reigns.some(({ server, term }) => server === packet.from && term === packet.term))
+      return { rule: 'refuseStaleLog', at, server, sender: packet.from, madeIn: 'withoutRule' };
+  }
+  return null;
+}
+
+/** The moment when a leader commits the harm's entry by counting a server that doesn't have it. */
 function findEarlyCommit(
-  write: RequestName,
+  harm: RunHarm,
   withRule: RaftTrace,
   without: RaftTrace,
   from: Microseconds,
   until: Microseconds,
 ): RuleDecision | null {
-  const hasUpTo = (log: Log, index: LogIndex) => hasWrite(entryAt(log, Math.min(index, log.index)) ?? log, write);
+  const isCommitted = ({ log, commitIndex }: ServerSummary) =>
+    harm.type === 'lostWrite'
+      ? hasWrite(entryAt(log, commitIndex) ?? log, harm.write)
+      : 'index' in harm && commitIndex >= harm.index;
   const { at, server, after } =
     transitionsBetween(without, from, until).find(
-      ({ before, after }) =>
-        before !== null &&
-        after?.role === 'leader' &&
-        hasUpTo(after.log, after.commitIndex) &&
-        !hasUpTo(before.log, before.commitIndex),
+      ({ before, after }) => before !== null && after?.role === 'leader' && isCommitted(after) && !isCommitted(before),
     ) ?? {};
   if (at === undefined || !server || !after) return null;
+  const index = after.commitIndex;
+  const hasEntry = (log: Log) => entryAt(log, index)?.term === after.currentTerm;
   const { hosts } = clusterAt(without, at);
   const { matchIndex } = hosts[server - 1].server;
-  const missing = hosts.find(({ server: { id, log } }) => hasUpTo(after.log, matchIndex[id]) && !hasWrite(log, write));
+  const missing = hosts.find(({ server: { id, log } }) => matchIndex[id] >= index && !hasEntry(log));
   const twin = clusterAt(withRule, at).hosts[server - 1].server;
-  const isWaiting = twin.role === 'leader' && hasWrite(twin.log, write) && !hasUpTo(twin.log, twin.commitIndex);
-  if (missing === undefined || !isWaiting) return null;
-  return { rule: 'awaitAcknowledgments', at, server, sender: missing.server.id, isReversed: true };
+  if (missing === undefined || twin.role !== 'leader' || !hasEntry(twin.log) || twin.commitIndex >= index) return null;
+  return { rule: 'awaitAcknowledgments', at, server, sender: missing.server.id, madeIn: 'both' };
 }
