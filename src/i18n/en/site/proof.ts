@@ -31,7 +31,7 @@ export const proofTexts = {
     const otherwise = 'Otherwise, S4 wouldn’t be the first without it';
     return {
       first: { text: `Suppose some later leaders are missing “${word}”`, reason: 'One of them has to be the first' },
-      assumption: { text: `From term 2 until S4 wins, every leader has “${word}”`, reason: otherwise },
+      assumption: { text: `From term 2 until S4’s term, every leader has “${word}”`, reason: otherwise },
       noConflict: { text: earlier, reason: 'Nothing that S2 sends can conflict with it' },
       earlierLeader: { text: earlier, reason: otherwise },
       fromS1: brings('S1'),

@@ -421,7 +421,7 @@ const second: ReadyLectureText = {
       'If there’s any such leader, one has the lowest term. So every earlier leader from term 2 on has the entry.',
     ],
     'tour-2-overlap': [
-      'Without the three servers that committed “{word}”, S4 gets only two votes.',
+      'Without the three servers that stored “{word}”, S4 gets only two votes.',
       'Majorities overlap, so S4 needs one of them. Say it’s S3.',
     ],
     'tour-2-early-vote': [
@@ -451,7 +451,7 @@ const second: ReadyLectureText = {
       'The same goes for any voter that helped commit it. All three fail, so no leader can be the first without the entry.',
     ],
     'tour-2-leader-completeness': [
-      'Any server that wins has every entry committed in an earlier term (**Leader Completeness**).',
+      'A winner has “{word}” and all that precedes it, so it has every entry committed in an earlier term (**Leader Completeness**).',
       'That includes “milk”, which committed along with “{word}”, because any log with “{word}” has the entries before it.',
     ],
     'tour-2-disk': [

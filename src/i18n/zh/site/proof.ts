@@ -23,7 +23,7 @@ export const proofTexts: typeof english = {
     const otherwise = '否则第一个缺少它的就不是 S4 了';
     return {
       first: { text: `假设以后有些领导者缺少“${word}”`, reason: '其中总有一个是最早的' },
-      assumption: { text: `从任期 2 到 S4 当选前，领导者都有“${word}”`, reason: otherwise },
+      assumption: { text: `从任期 2 到 S4 的任期前，领导者都有“${word}”`, reason: otherwise },
       noConflict: { text: earlier, reason: 'S2 发来的条目不可能与它冲突' },
       earlierLeader: { text: earlier, reason: otherwise },
       fromS1: brings('S1'),

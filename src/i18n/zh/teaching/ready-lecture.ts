@@ -330,7 +330,7 @@ export const readyLectureTexts: typeof english = {
         '只要有这样的领导者，其中必有任期最小的一个。所以从任期 2 起，在它之前的领导者都有这个条目。',
       ],
       'tour-2-overlap': [
-        '不靠提交“{word}”的那三个节点，S4 只能拿到两票。',
+        '不靠存有“{word}”的那三个节点，S4 只能拿到两票。',
         '多数派必有交集，所以 S4 需要它们中的一票，比如 S3 的。',
       ],
       'tour-2-early-vote': [
@@ -357,7 +357,7 @@ export const readyLectureTexts: typeof english = {
         '换成别的参与提交的投票者也一样。三种情况都行不通，所以第一个缺少它的领导者不存在。',
       ],
       'tour-2-leader-completeness': [
-        '不论谁当选，都有以前各任期提交的全部条目，这叫**领导者完整性**（Leader Completeness）。',
+        '不论谁当选，都有“{word}”和它之前的条目，也就有以前各任期提交的全部条目，这叫**领导者完整性**（Leader Completeness）。',
         '随“{word}”一起提交的“牛奶”也不例外，因为有“{word}”的日志必有它之前的条目。',
       ],
       'tour-2-disk': ['假设节点只把投票记在内存里。', '写磁盘很慢，所以很容易想省掉这一次。'],
