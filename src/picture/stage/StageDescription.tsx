@@ -63,7 +63,9 @@ const DescribedMoment = memo(({ moment: { texts, broken, ...moment } }: { readon
   const words = verdicts.spoken.logs;
   return (
     <>
-      <Sentences sentences={[...situation, ...subject, ...servers, ...(isAbridged ? [words.abridged] : [])]} />
+      <Sentences sentences={[...situation, ...subject]} />
+      {/* A separate list, so that a new sentence above doesn't rewrite every server's and flood a screen reader. */}
+      <Sentences sentences={[...servers, ...(isAbridged ? [words.abridged] : [])]} />
       {logs.length > 0 && (
         <table aria-label={words.name}>
           {!moment.view.without?.includes('indexes') && (
