@@ -180,7 +180,7 @@ test('a level shows no verdict while its question is open', async ({ page }) => 
 // The sandbox reports a safety violation below the stage, so an exported picture needs its own label for it.
 for (const [address, onStage, verdict] of [
   ['#scenario=figure-8&t=395', en.decisionCard.butTerm(2, 4), en.decisionCard.butTerm(2, 4)],
-  ['#scenario=figure-8-unsafe&t=600', en.decisionCard.lost, en.decisionCard.broken('stateMachineSafety')],
+  ['#scenario=figure-8-unsafe&t=600', en.decisionCard.lost, en.safety.properties.stateMachineSafety.name],
 ]) {
   test(`an exported picture says “${verdict}”`, async ({ page }) => {
     await openPage(page, address);

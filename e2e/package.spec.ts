@@ -167,7 +167,7 @@ test('a figure renders on the server and comes alive, with no copied file; and d
     await page.goto(`${server.resolvedUrls?.local[0]}still.html`);
     await expect(page.getByRole('img', { name: serverLabel(1, 'follower') })).toBeVisible();
     const box = await page.getByRole('figure').boundingBox();
-    await page.getByRole('heading').click();
+    await page.getByRole('heading', { level: 1 }).click();
     await expect(page.locator('main style')).toHaveCount(0);
     await page.getByRole('button', { name: en.figure.next }).click();
     await expect(page.getByRole('img', { name: serverLabel(1, 'leader') })).toBeVisible();
