@@ -279,3 +279,14 @@ test('a step is told as it is shown: the words that the servers hold, and nothin
     exactly(...['tea', 'milk'].map((word) => `S1, ${en.stage.holds([word])}`)),
   );
 });
+
+test('a comparison announces the outcome on each side', async ({ page }) => {
+  const { comparison } = en.dialogs;
+  const lost = { type: 'lostWrite', at: 0, write: { client: 1, serial: 1, text: 'x←1' }, isByHand: true } as const;
+  await recordAnnouncements(page);
+  await goTo(page, '#run=AQBQaG3Bq4wAACAhvkT4GMAe&t=2021.996');
+  await page.getByRole('button', { name: en.proposal.rules }).click();
+  await page.locator('.rule-consequence').first().getByRole('link').click();
+  const heard = await heardUntil(page, matching(comparison.harm(lost)));
+  expect(heard.join(' ')).toContain(comparison.spared.writeCommitted('x←1'));
+});
