@@ -77,7 +77,7 @@ export const playbackToolTexts = {
 
   branches: {
     intro:
-      'When you undo an action or change the past, the rest of the original run is saved as a branch, unless it was very short.',
+      'When you undo an action or change the past, the rest of the original run is saved as a branch, unless it was very short. Branches last until you close this tab, so copy a branch’s link to keep it longer.',
     none: 'No branches yet. To create one, select “Branch here”, or rewind and change something.',
     tree: 'All branches and where they split',
     /** @param at when the runs diverge, or infinity if they haven't yet */
