@@ -209,3 +209,13 @@ test('unreadable data is ignored and never throws', () => {
     }),
   );
 });
+
+test.each([
+  [600_833.35, 600_833],
+  [null, 0],
+])('a branch that was seen up to %s is still restored', (seen, read) => {
+  const { session } = forked().getState();
+  const branches = session.branches.map((branch) => ({ ...branch, seen: seen as number }));
+  const tree = serializeBranches(encodeAnyRun(session.run), { ...session, branches });
+  expect(parseBranches(tree, session.run)?.branches).toMatchObject([{ name: 'A', seen: read }]);
+});

@@ -146,11 +146,10 @@ export function parseBranches(saved: unknown, run: AnyRun): SavedBranches | null
 function readBranch(value: unknown): RunBranch | null {
   const name = readName(value);
   if (name === null || !isRecord(value) || typeof value.run !== 'string') return null;
-  const { leftAt, seen } = value;
   const scenario = typeof value.scenario === 'string' ? value.scenario : null;
   const run = decodeAnyRun(value.run);
-  return run.ok && isInstant(leftAt) && isInstant(seen)
-    ? { ...name, ...newlyOpened(run.value, scenario), leftAt, seen }
+  return run.ok
+    ? { ...name, ...newlyOpened(run.value, scenario), leftAt: readInstant(value.leftAt), seen: readInstant(value.seen) }
     : null;
 }
 
@@ -162,7 +161,11 @@ function readName(value: unknown): BranchName | null {
   return { id, name, title: isNamed ? title.slice(0, TITLE) : null, isKept: isNamed || value.isKept === true };
 }
 
-const isInstant = (value: unknown): value is number => isCount(value, RUN_LIMITS.time);
+/** Playback can stop between two microseconds. A bad time only affects where a branch opens, so it's no reason to drop one. */
+function readInstant(value: unknown): number {
+  const whole = typeof value === 'number' ? Math.floor(value) : null;
+  return isCount(whole, RUN_LIMITS.time) ? whole : 0;
+}
 
 const isCount = (value: unknown, most: number): value is number =>
   Number.isInteger(value) && Number(value) >= 0 && Number(value) <= most;
