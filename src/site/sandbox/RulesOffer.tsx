@@ -1,4 +1,4 @@
-import { useCallback, useEffect } from 'react';
+import { useCallback } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { ableLeaderOf, leadersOf } from '../../engine/trace/reach';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -18,25 +18,12 @@ function hasRecovered({ run, marks }: Trace, frame: Frame): boolean {
   return marks.some(({ type, at }) => at > fault.at && at <= frame.time && RECOVERIES.includes(type));
 }
 
-let hasEverOpenedRules = false;
-
-function useHasOpenedRules(): boolean {
-  const isOpen = useAppState(({ view }) => view.panel === 'rules');
-  useEffect(() => {
-    hasEverOpenedRules ||= isOpen;
-  }, [isOpen]);
-  return hasEverOpenedRules || isOpen;
-}
-
-/** After the cluster recovers from a failure, offers to show which rules it needed, until the reader has seen them. */
+/** After the cluster recovers from a failure, offers to show which rules it needed. */
 export function RulesOffer() {
   const store = useAppStore();
   const { proposals } = useTexts(EXPLANATION_TEXTS);
-  const hasOpenedRules = useHasOpenedRules();
   const trace = useAppState(({ session }) => session.trace);
-  const isDue = useFrameSelector(
-    useCallback((frame: Frame) => !hasOpenedRules && hasRecovered(trace, frame), [hasOpenedRules, trace]),
-  );
+  const isDue = useFrameSelector(useCallback((frame: Frame) => hasRecovered(trace, frame), [trace]));
   if (!isDue || !hasSituations(trace)) return null;
   return (
     <Button aria-haspopup="dialog" onClick={() => store.showPanel('rules')}>
