@@ -95,6 +95,7 @@ function labeledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageTe
     doneYetLost: '✓ → ✕',
     lost: `${committed} ✕`,
     deletedCopy: `${committed} ✕`,
+    sentBy: (server) => `${server} →`,
     deletedBy: (server) => `${server} ✕`,
     stalls: { noLeader: `${leader} ✕`, clientWaits: `${client} …`, noCommit: `${committed} ✕` },
     changes: {
