@@ -149,7 +149,11 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
     const next = pieces.findIndex((_, k) => k > i && heads[k].termNumber !== termNumber);
     const last = pieces[(next < 0 ? pieces.length : next) - 1].to;
     if (isNamedAbove(scene, table, id, from, last, termNumber)) return [cell];
-    const run = scene.columns.width(from, last);
+    // The label of the server above may reach into the first column, so a repeated term starts only where it's needed.
+    const needing =
+      i === 0 ? pieces.find(({ to }) => !isNamedAbove(scene, table, id, from, to, termNumber)) : undefined;
+    const start = needing?.from ?? from;
+    const run = scene.columns.width(start, last);
     const font = scene.view.subject !== undefined && table.gap >= 3.5 * sizes.line ? sizes.cause : sizes.note;
     const text = firstThatFits(
       [isTerse(scene) && !(i === 0 && id === table.rows[0]) ? '' : termText, ...terms.slice(1), termNumber],
@@ -157,7 +161,8 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
       font,
     );
     if (text === '') return [cell];
-    const [x, y] = [box.x - box.width / 2 + 1, box.y - cellHeight / 2 - liftOfTerm(scene)];
+    const shift = scene.columns.left(start) - scene.columns.left(from);
+    const [x, y] = [box.x - box.width / 2 + shift + 1, box.y - cellHeight / 2 - liftOfTerm(scene)];
     const above = textMark({ key: `term ${mark.key}`, text, look: 'term', term: mark.term }, x, y, font, 'start');
     return [cell, { ...above, opacity: scene.effect(landedAt(scene, id, entry)) ** 3 }];
   });
