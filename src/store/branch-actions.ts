@@ -1,5 +1,5 @@
 /** Saving, naming and deleting branches. Each change can be undone. */
-import type { SavedBranches } from './app-state';
+import type { RunBranch, SavedBranches } from './app-state';
 import { changeSession, nextBranchName, sessionWithRunAsBranch } from './session-actions';
 import { patchAppState, type StoreInternals, showNotice } from './store-internals';
 
@@ -14,9 +14,12 @@ export function saveAsBranch(core: StoreInternals): void {
   showNotice(core, { type: 'branchMade', branch: id, name });
 }
 
-/** Restores the branches from the last visit. Any that the reader has made since then come after them. */
-export function restoreBranches(core: StoreInternals, { branches, current }: SavedBranches): void {
-  const added = core.state.getState().session.branches;
+/** Replaces the branches with saved ones. The `added` ones come after them, with new letters. */
+export function restoreBranches(
+  core: StoreInternals,
+  { branches, current }: SavedBranches,
+  added: readonly RunBranch[],
+): void {
   patchAppState(core, 'session', { branches, current });
   patchAppState(core, 'session', {
     current: current ?? nextBranchName(core),

@@ -84,6 +84,29 @@ test('the original link brings back a named branch, and the run that was left', 
   expect(branches).toMatchObject([{ title: 'Nobody crashes' }, { name: 'B', run: store.getState().session.run }]);
 });
 
+test('Back keeps a branch that was named on a second visit to the same link', async () => {
+  const { environment, page } = createFakeEnvironment({ hash: '#seed=7&t=900' });
+  const store = createAppStore(environment);
+  const end = persistBranches(store);
+  const keep = (server: number, title: string) => {
+    store.seek(400_000);
+    store.act({ type: 'crash', server });
+    store.branchHere();
+    store.renameBranch(store.getState().session.branches.at(-1)!.id, title);
+    return store.address() ?? '';
+  };
+  const first = keep(2, 'First');
+  page.goTo('#seed=7&t=900');
+  await expect.poll(() => titlesOf(store)).toContain('First');
+  const second = keep(3, 'Second');
+  page.goTo(first);
+  await expect.poll(() => store.getState().session.run.actions).toMatchObject([{ action: { server: 2 } }]);
+  await expect.poll(() => titlesOf(store).filter(Boolean)).toEqual(['First', 'Second']);
+  end();
+  for (const link of [first, second, '#seed=7&t=900'])
+    expect(titlesOf(reopened(link)).filter(Boolean).sort()).toEqual(['First', 'Second']);
+});
+
 test('a branch is stored as soon as the reader saves it, and a deleted one doesn’t come back', async () => {
   const store = open('#seed=7&t=900');
   const end = persistBranches(store);

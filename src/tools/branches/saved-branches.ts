@@ -36,8 +36,16 @@ const storedAs = new WeakMap<RunSession['tree'], readonly string[]>();
 
 const isKept = (name: unknown): boolean => readName(name)?.isKept === true;
 
-const isSameBranch = (a: RunBranch, b: RunBranch): boolean =>
-  a.title === b.title && encodeAnyRun(a.run) === encodeAnyRun(b.run);
+/**
+ * Whether a branch adds anything to the known ones. An automatic branch doesn't if its run is already there.
+ *
+ * @param link the current run, encoded as in a link
+ */
+function isNew({ run, title, isKept }: RunBranch, known: readonly RunBranch[], link: string): boolean {
+  const own = encodeAnyRun(run);
+  const twins = known.filter((one) => encodeAnyRun(one.run) === own);
+  return isKept ? !twins.some((one) => one.isKept && one.title === title) : twins.length === 0 && own !== link;
+}
 
 const hasKept = ({ current, branches }: StoredTree): boolean => [current, branches].flat().some(isKept);
 
@@ -49,25 +57,26 @@ const hasKept = ({ current, branches }: StoredTree): boolean => [current, branch
  */
 export function persistBranches(store: AppStore, storage: StorageArea = 'sessionStorage'): () => void {
   const restore = () => {
-    const { run, trace, tree } = store.getState().session;
-    if (isImportedRecording(trace) || storedAs.has(tree)) return;
-    const trees = stored.load(storage);
+    const { run, trace, tree, branches, current } = store.getState().session;
+    if (isImportedRecording(trace)) return;
+    const own = storedAs.get(tree);
     const link = encodeAnyRun(run);
-    const [exact, ...twins] = trees.filter((one) => one.run === link);
-    const found = exact ?? trees.find((one) => parseBranches(one, run) !== null);
-    const saved = parseBranches(found, run);
-    if (saved === null) return;
-    storedAs.set(
-      tree,
-      [found, ...twins].map((one) => JSON.stringify(one)),
-    );
-    // The reader can reach one run in two ways, and keep branches each time.
-    for (const twin of twins) {
-      const known = [...saved.branches, ...store.getState().session.branches];
-      const isNew = (branch: RunBranch) => branch.isKept && !known.some((one) => isSameBranch(one, branch));
-      store.restoreBranches({ branches: parseBranches(twin, run)?.branches.filter(isNew) ?? [], current: null });
-    }
-    store.restoreBranches(saved);
+    // The reader can reach one run in several ways, and keep branches each time.
+    const related = stored
+      .load(storage)
+      .toSorted((a, b) => Number(b.run === link) - Number(a.run === link))
+      .flatMap((one) => {
+        const json = JSON.stringify(one);
+        const saved = own?.includes(json) ? null : parseBranches(one, run);
+        return saved === null ? [] : { json, saved };
+      });
+    if (related.length === 0) return;
+    storedAs.set(tree, [...(own ?? []), ...related.map(({ json }) => json)]);
+    const [base, ...others] = [...(own ? [{ branches, current }] : []), ...related.map(({ saved }) => saved)];
+    const added = own ? [] : [...branches];
+    for (const branch of others.flatMap((other) => other.branches))
+      if (isNew(branch, [...base.branches, ...added], link)) added.push(branch);
+    store.restoreBranches(base, added);
     // The URL of a changed run doesn't name its scenario, so opening it didn't load the scenario.
     for (const { scenario } of store.getState().session.branches)
       if (scenario !== null) void preloadForAddress(`#scenario=${scenario}`);
@@ -97,7 +106,8 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
     if (session.tree !== left.tree)
       queueMicrotask(() => {
         saveSession(left);
-        if (store.getState().session.current === null) restore();
+        const { current, tree } = store.getState().session;
+        if (current === null || storedAs.has(tree)) restore();
       });
     else if (session.branches !== left.branches) {
       clearTimeout(timer);
