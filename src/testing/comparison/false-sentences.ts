@@ -95,13 +95,20 @@ const commitsOldTerm = ({ transitions }: RunRecord, id: number) =>
       cellsOf(after.log)[after.commitIndex - 1].term < after.currentTerm,
   );
 
-/** Whether a leader ever committed an entry before any other server had it. */
-const commitsAlone = ({ transitions }: RunRecord, id: number) =>
+/** Whether a leader ever committed an entry before a majority had acknowledged it. */
+const commitsEarly = ({ transitions }: RunRecord, id: number) =>
   transitions.some(({ server, before, after }, i) => {
-    if (server !== id || before?.role !== 'leader' || !after || after.commitIndex <= before.commitIndex) return false;
-    const cell = cellsOf(after.log)[after.commitIndex - 1];
-    const others = transitions.slice(0, i).filter((one) => one.server !== id && one.after !== null);
-    return !others.some((one) => isSame(cellsOf(one.after?.log)[cell.index - 1], cell));
+    if (server !== id || before?.role !== 'leader' || after?.role !== 'leader') return false;
+    if (after.commitIndex <= before.commitIndex) return false;
+    const senders = transitions.slice(0, i + 1).flatMap(({ kind, server, flight }) => {
+      const packet = kind === 'deliver' && server === id ? flight?.packet : undefined;
+      if (packet?.type !== 'AppendEntriesResponse' || packet.term !== before.currentTerm) return [];
+      return packet.success && packet.matchIndex >= after.commitIndex ? packet.from : [];
+    });
+    return [before, after].every(
+      ({ configuration: { voters } }) =>
+        voters.filter((one) => one === id || senders.includes(one)).length <= voters.length / 2,
+    );
   });
 
 const lostCommits = ({ commits, servers }: RunRecord) =>
@@ -294,8 +301,8 @@ const CHECKS: readonly (readonly [string, Check])[] = [
     'SERVER committed an entry from an earlier term by counting its replicas',
     (record, id) => commitsOldTerm(record, +id),
   ],
-  ['SERVER waited for acknowledgments', (record, id) => !commitsAlone(record, +id)],
-  ['SERVER counted each request that it sent as an acknowledgment', (record, id) => commitsAlone(record, +id)],
+  ['SERVER waited for acknowledgments', (record, id) => !commitsEarly(record, +id)],
+  ['SERVER counted each request that it sent as an acknowledgment', (record, id) => commitsEarly(record, +id)],
 
   [
     '(\\S+) is committed and safe',
