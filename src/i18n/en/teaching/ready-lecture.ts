@@ -451,7 +451,7 @@ const second: ReadyLectureText = {
       'The same goes for any voter that helped commit it. All three fail, so no leader can be the first without the entry.',
     ],
     'tour-2-leader-completeness': [
-      'A winner has “{word}” and all that precedes it, so it has every entry committed in an earlier term (**Leader Completeness**).',
+      'Any server that wins has “{word}” and all before it, so it has every entry committed in an earlier term (**Leader Completeness**).',
       'That includes “milk”, which committed along with “{word}”, because any log with “{word}” has the entries before it.',
     ],
     'tour-2-disk': [
