@@ -166,9 +166,11 @@ test('a long export shows its progress and can be canceled, and the page stays r
 });
 
 const good = runToJson(quietRun());
+/** It ends inside a string, so the error points at that string's opening quote. */
+const cut = good.slice(0, -9);
 
 const BROKEN: readonly (readonly [name: string, text: string | number, sentence: string | RegExp])[] = [
-  ['cut.json', good.slice(0, -9), notOpened('cut.json', 'notJson', '', { line: 1, column: good.length - 8 })],
+  ['cut.json', cut, notOpened('cut.json', 'notJson', '', { line: 1, column: cut.lastIndexOf('"') + 1 })],
   ['notes.txt', 'milk, bread', notOpened('notes.txt', 'neither')],
   [
     'far.json',
