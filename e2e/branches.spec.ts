@@ -5,6 +5,7 @@ import {
   displayedTime,
   expect,
   openAt,
+  openPage,
   pageState,
   quietRun,
   serverLocator,
@@ -96,3 +97,26 @@ test('a reload keeps the other futures too', async ({ page }) => {
   await expect(serverLocator(page, 2)).not.toHaveAccessibleName(inState('crashed'));
   await expect.poll(() => timeInAddress(page)).toBe(900);
 });
+
+for (const address of ['#scenario=replication&t=500', '#protocol=paxos&scenario=duel&t=100']) {
+  test(`a branch of ${address} that the reader saved opens after its tab has closed`, async ({ page, context }) => {
+    const texts = en.playback.branches;
+    const first = await context.newPage();
+    await openPage(first, address);
+    await first.keyboard.press('y');
+    await first.keyboard.press('Shift+Y');
+    await first.getByRole('button', { name: texts.renameOf(en.branch.name('1')) }).press('Enter');
+    await first.keyboard.type('Mine');
+    await first.keyboard.press('Enter');
+    await expect(first.getByRole('button', { name: texts.renameOf('Mine') })).toBeFocused();
+    const saved = first.url();
+    await first.close();
+
+    await openPage(page, '#run=AQBAAP-4&t=600');
+    await page.keyboard.press('Shift+Y');
+    await page.getByRole('button', { name: texts.openOf('Mine') }).click();
+    await expect(page).toHaveURL(saved);
+    await page.goBack();
+    await expect(page).toHaveURL(/#run=AQBAAP-4&t=600$/);
+  });
+}

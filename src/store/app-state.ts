@@ -52,9 +52,9 @@ export interface WaitingAction {
 export interface RunSession extends OpenRun {
   /** The trace of the group that's shown. It grows in place, and `revision` changes when it's replaced. */
   readonly trace: Trace;
-  /** The other branches. The one that was added or left most recently comes last. */
+  /** The other temporary branches. The one that was added or left most recently comes last. */
   readonly branches: readonly RunBranch[];
-  /** The name of the current branch, or null until the run first gets another branch. */
+  /** The name of the current branch, or null if it hasn't needed one yet. */
   readonly current: BranchName | null;
   /** An identity token that a run shares with all of its branches. Opening another run makes a new one. */
   readonly tree: object;
@@ -67,7 +67,7 @@ export interface RunSession extends OpenRun {
 
 export interface BranchName {
   readonly id: number;
-  /** One or more letters, starting at A, which the translations turn into a display name. */
+  /** Letters for a temporary branch or a number for a saved one, which the translations turn into a display name. */
   readonly name: string;
   /** A title to show instead of the name, such as one that the user typed, or null. */
   readonly title: string | null;
@@ -83,7 +83,7 @@ export interface RunBranch extends BranchName, OpenRun {
 }
 
 /** A session's branches and the name of the current one, which are saved and restored together. */
-export type SavedBranches = Pick<RunSession, 'branches' | 'current'>;
+export type SessionBranches = Pick<RunSession, 'branches' | 'current'>;
 
 /** A part of the run that repeats. `to` is null until the user has chosen an end. */
 export interface PlaybackLoop {
@@ -150,10 +150,10 @@ export interface ViewState {
   readonly comparison: Comparison | null;
 }
 
-/** What's shown beside the reader's run: the same run with one rule switched, or the branch with this ID. */
+/** What's shown beside the reader's run: the same run with one rule switched, or a branch. */
 export type ComparedWith =
   | { readonly rule: string; readonly branch?: never }
-  | { readonly branch: number; readonly rule?: never };
+  | { readonly branch: RunBranch; readonly rule?: never };
 
 export type Comparison = ComparedWith & {
   /** The reader's run when the comparison opened. What they've done since then applies to both sides. */
@@ -220,7 +220,7 @@ export type NoticeContent =
   | { readonly type: 'refused'; readonly reason: ActionRefusalReason; readonly action: AnyAction }
   /** The user acted at an earlier point in the run, so the original timeline was saved as a branch. */
   | { readonly type: 'branchKept'; readonly branch: number; readonly name: string }
-  | { readonly type: 'branchMade'; readonly branch: number; readonly name: string }
+  | { readonly type: 'branchMade'; readonly name: string }
   | { readonly type: 'branchOpened' | 'branchDeleted'; readonly branch: BranchName }
   | { readonly type: 'undone'; readonly at: Microseconds }
   | { readonly type: 'nothingToUndo' | 'nothingToDrop' }
@@ -313,6 +313,9 @@ export const DEFAULT_BREAKPOINTS: readonly Breakpoint[] = [{ type: 'violation' }
 export const canShowAlgorithm = ({ session: { trace } }: AppState): boolean =>
   trace.kit.hasListing === true && trace.source.origin === null;
 
-/** Whether two runs are side by side. Undo can take away the branch that was being compared. */
+/** Whether two runs are side by side. Undo can take away a temporary branch that was being compared. */
 export const isComparing = ({ view: { comparison }, session }: AppState): boolean =>
-  comparison !== null && (comparison.rule !== undefined || session.branches.some(({ id }) => id === comparison.branch));
+  comparison !== null &&
+  (comparison.rule !== undefined ||
+    comparison.branch.isKept ||
+    session.branches.some(({ id }) => id === comparison.branch.id));

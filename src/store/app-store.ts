@@ -113,9 +113,8 @@ const COMMANDS = {
   openRecording: session.openRecording,
   leaveRecording: session.leaveRecording,
   switchBranch: session.switchBranch,
-  branchHere: branches.saveAsBranch,
+  openBranch: session.openBranch,
   restoreBranches: branches.restoreBranches,
-  renameBranch: branches.renameBranch,
   deleteBranch: branches.deleteBranch,
   compareWith: (core: StoreInternals, other: ComparedWith) =>
     comparison.openComparison(core, other, core.playhead.time),

@@ -76,6 +76,7 @@ export function keepOtherRun(core: StoreInternals, run: AnyRun): void {
     ...newlyOpened(run),
     seen: time,
   };
-  const left = openBranch(core, { ...branch, group: Math.min(group, run.config.groups ?? 1), leftAt: time });
+  openBranch(core, { ...branch, group: Math.min(group, run.config.groups ?? 1), leftAt: time });
+  const [left] = core.state.getState().session.branches.slice(-1);
   showNotice(core, { type: 'branchKept', branch: left.id, name: left.name });
 }

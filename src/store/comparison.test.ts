@@ -9,7 +9,10 @@ const SCENE = { start: 1000 * MS, decidedAt: 1020 * MS, end: 1100 * MS };
 function comparing() {
   const { store, page } = createFakeEnvironment({ hash: `${RUN}&t=2000` });
   store.subscribeFrame(() => {});
-  store.branchHere();
+  store.act({ type: 'addServer' });
+  store.seek(2010 * MS);
+  // The undone action becomes branch A.
+  store.undo();
   page.goTo(store.address('voteTwice') ?? '');
   const playFor = (frames: number) => {
     for (let i = 0; i < frames; i++) page.pass(50);
@@ -66,10 +69,10 @@ test('keeping the other run saves the reader’s as a branch, and Undo returns t
 
 test('a comparison with a branch ends with the branch, or when a side view opens', () => {
   const { store } = comparing();
-  const [{ id }] = store.getState().session.branches;
-  store.compareWith({ branch: id });
+  const [branch] = store.getState().session.branches;
+  store.compareWith({ branch });
   expect(store.address()).not.toContain('compare');
-  store.deleteBranch(id);
+  store.deleteBranch(branch);
   expect(isComparing(store.getState())).toBe(false);
   store.compareWith({ rule: 'voteTwice' });
   store.showSideView('diagram');

@@ -5,6 +5,7 @@ import { RAFT_KIT } from '../engine/protocols/raft';
 import { createRaftRun, defaultRunConfig, MILLISECOND, type Run } from '../engine/sim';
 import { rpcExchangePhaseOf } from '../engine/trace/find-adjacent-event';
 import { clusterHashAt, transitionAt } from '../engine/trace/trace-operations';
+import { changeThePast } from '../testing/change-the-past';
 import type { AppStore } from './app-store';
 import { createFakeEnvironment } from './fake-environment';
 
@@ -201,41 +202,37 @@ describe('branches', () => {
     store.act({ type: 'crash', server: 1 });
     const [a] = store.getState().session.branches;
     expect(a).toMatchObject({ name: 'A', seen: 900 * MS });
-    store.renameBranch(a.id, '  without   the crash ');
     store.switchBranch(a.id);
-    expect(store.getState().session.current).toMatchObject({ name: 'A', title: 'without the crash' });
+    expect(store.getState().session.current).toMatchObject({ name: 'A' });
     const [b] = store.getState().session.branches;
     expect(b.name).toBe('B');
     store.switchBranch(b.id);
-    expect(store.getState().session.branches).toMatchObject([{ id: a.id, name: 'A', title: 'without the crash' }]);
+    expect(store.getState().session.branches).toMatchObject([{ id: a.id, name: 'A' }]);
   });
 
-  test('can be deleted and renamed, and undo reverts it', () => {
+  test('can be deleted, and undo reverts it', () => {
     const { store } = paused(500 * MS);
-    store.branchHere();
-    const [a] = store.getState().session.branches;
-    store.renameBranch(a.id, 'before');
-    store.deleteBranch(a.id);
+    const branch = changeThePast(store);
+    const time = store.time();
+    store.deleteBranch(branch);
     expect(store.getState().session.branches).toEqual([]);
     store.undo();
-    expect(store.getState().session.branches).toMatchObject([{ title: 'before' }]);
-    store.undo();
-    expect(store.getState().session.branches).toMatchObject([{ title: null }]);
-    expect(store.time()).toBe(500 * MS);
+    expect(store.getState().session.branches).toEqual([branch]);
+    expect(store.time()).toBe(time);
   });
 });
 
 test('the branches of each run are named from A, and go on from their last name after undo', () => {
   const { store } = paused(300 * MS);
   const names = () => store.getState().session.branches.map(({ name }) => name);
-  store.branchHere();
-  store.branchHere();
+  changeThePast(store, 1);
+  changeThePast(store, 2);
   expect(names()).toEqual(['A', 'C']);
   store.replaceRun({ ...run, seed: 8 }, 0);
-  store.branchHere();
+  changeThePast(store, 3);
   expect(names()).toEqual(['A']);
   store.undo();
   store.undo();
-  store.branchHere();
+  changeThePast(store, 4);
   expect(names()).toEqual(['A', 'C', 'D']);
 });

@@ -37,8 +37,8 @@ import {
   type OpenRun,
   type RunBranch,
   type RunSession,
-  type SavedBranches,
   type ScenarioClimaxState,
+  type SessionBranches,
 } from './app-state';
 import { createNewClusterRun, type NewClusterOptions } from './new-cluster-run';
 import { actionOutcomeDeadline, actionOutcomeTime } from './playback/action-outcome-time';
@@ -199,6 +199,7 @@ function restore(core: StoreInternals, last: UndoRecord): void {
   const saved = savedBefore(core, last);
   if (last.session.run.config !== core.state.getState().session.run.config) resetView(core);
   core.past.pop();
+  last.onUndo?.();
   core.opened = last.opened;
   // Playback that the action started stops when it is undone.
   if (core.state.getState().playback.climax?.hasTriedSuggestion) pause(core);
@@ -209,7 +210,7 @@ function restore(core: StoreInternals, last: UndoRecord): void {
 }
 
 /** The branches after an undo. The undone future becomes a branch if the reader saw any of it. */
-function savedBefore(core: StoreInternals, last: UndoRecord): SavedBranches {
+function savedBefore(core: StoreInternals, last: UndoRecord): SessionBranches {
   const { session } = core.state.getState();
   const { run: before, branches, current } = last.session;
   const isAction = session.run.actions !== before.actions && core.opened === last.opened;
@@ -413,32 +414,31 @@ function playUnlessStill(core: StoreInternals): void {
 /** Switches to a branch and saves the current run as one. */
 export function switchBranch(core: StoreInternals, id: number): void {
   const branch = core.state.getState().session.branches.find((other) => other.id === id);
-  if (branch === undefined) return;
-  openBranch(core, branch);
-  showNotice(core, { type: 'branchOpened', branch });
+  if (branch !== undefined) openBranch(core, branch);
 }
 
-/** Makes a branch the current run, and returns the branch that the previous run was saved as. */
-export function openBranch(core: StoreInternals, branch: RunBranch): RunBranch {
+/**
+ * Makes a branch the current run, and adds the previous run as the newest branch. A branch from outside the session
+ * opens as a copy without a name.
+ *
+ * @param isLeftSaved whether the reader has saved the previous run, in which case it doesn't need another branch
+ */
+export function openBranch(core: StoreInternals, branch: RunBranch, isLeftSaved = false): void {
   const { session } = core.state.getState();
+  const others = session.branches.filter(({ id }) => id !== branch.id);
+  const current = others.length < session.branches.length ? nameOf(branch) : null;
+  const branches = isLeftSaved ? others : [...others, branchOf(core, session.current)];
   pause(core);
   core.past = undoStackWithCurrent(core);
   core.opened = {};
-  const left = branchOf(core, session.current);
-  const branches = [...session.branches.filter(({ id }) => id !== branch.id), left];
   const trace = forkTrace(core.playhead.trace, runOfRaftGroup(branch.run, branch.group));
   patchAppState(core, 'view', { comparison: null });
-  replaceSession(
-    core,
-    { ...session, ...openRunOf(branch), trace, branches, current: nameOf(branch) },
-    0,
-    branch.leftAt,
-  );
+  replaceSession(core, { ...session, ...openRunOf(branch), trace, branches, current }, 0, branch.leftAt);
   const climax = scenarioClimaxTime(core);
   if (climax === null) patchAppState(core, 'playback', { climax });
   else pauseAtScenarioClimax(core, climax);
   syncAfterSeek(core);
-  return left;
+  showNotice(core, { type: 'branchOpened', branch });
 }
 
 /**
@@ -469,10 +469,10 @@ function isFutureWorthSaving({ actions, bookmarks = [] }: AnyRun, horizon: Micro
 /**
  * Returns the session with the current run added as the newest branch. The continuing run gets a name if it has none.
  */
-export function sessionWithRunAsBranch(core: StoreInternals, isOnPurpose = false): RunSession {
+function sessionWithRunAsBranch(core: StoreInternals): RunSession {
   const { session } = core.state.getState();
   // The future of a branch that the reader saved is theirs too.
-  const isKept = isOnPurpose || session.current?.isKept === true;
+  const isKept = session.current?.isKept === true;
   const branches = withoutOldest([...session.branches, { ...branchOf(core, null), isKept }]);
   return { ...session, branches, current: session.current ?? nextBranchName(core) };
 }
@@ -518,10 +518,10 @@ function letters(n: number): string {
 }
 
 /** The undo stack with the current session on top. Sessions share keyframes, so this is cheap. */
-export function undoStackWithCurrent(core: StoreInternals): UndoRecord[] {
+export function undoStackWithCurrent(core: StoreInternals, onUndo?: () => void): UndoRecord[] {
   const { session, playback } = core.state.getState();
   clearTraceCache(session.trace);
-  const now = { opened: core.opened, session, time: core.playhead.time, climax: playback.climax };
+  const now = { opened: core.opened, session, time: core.playhead.time, climax: playback.climax, onUndo };
   return [...core.past, now].slice(-UNDO_MAX);
 }
 

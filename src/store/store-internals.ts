@@ -75,6 +75,8 @@ export interface UndoRecord {
   readonly session: RunSession;
   readonly time: Microseconds;
   readonly climax: ScenarioClimaxState | null;
+  /** Reverts what the change did outside the session. */
+  readonly onUndo?: () => void;
 }
 
 export function createStoreInternals(

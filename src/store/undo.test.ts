@@ -5,6 +5,7 @@ import { emptyRun } from '../engine/protocols/default-config';
 import { loadProtocol } from '../engine/protocols/kit-registry';
 import { BUILT_IN_PROTOCOL_IDS } from '../engine/protocols/protocol-registry';
 import { type Action, type AnyRun, createRaftRun } from '../engine/sim';
+import { changeThePast } from '../testing/change-the-past';
 import { linkCodec } from './address/link-codec';
 import { serializeAddress } from './address/serialize-address';
 import type { AppStore } from './app-store';
@@ -148,43 +149,20 @@ test('who does the same again has one branch of it', async () => {
   }
 });
 
-test('who comes back to the address of a run finds its branches', () => {
-  const { page, store } = createFakeEnvironment({ reduced: true });
-  store.openRun(run, 900 * MS);
-  store.seek(100 * MS);
-  store.act(crash(2));
-  const { branches } = store.getState().session;
-  const address = serializeAddress(runOf(store), store.time(), linkCodec);
-  expect(branches).toHaveLength(1);
-  page.goTo('#seed=8');
-  expect(store.getState().session.branches).toEqual([]);
-  page.goTo(address);
-  expect(store.getState().session.branches).toEqual(branches);
-});
-
 test('branches stay when a run begins anew without a rule', async () => {
   await loadProtocol('paxos');
   const { store } = createFakeEnvironment({ hash: '#servers=3&seed=1&t=1' });
   store.openRun(emptyRun('paxos', 1, 3), 1000);
-  store.branchHere();
+  changeThePast(store);
   await vi.waitFor(() => expect(store.getState().session.branches).toHaveLength(1), 20_000);
   const { branches } = store.getState().session;
   store.setDisabledRules(['randomWait']);
   expect(store.getState().session).toMatchObject({ branches, run: { config: { options: { off: ['randomWait'] } } } });
 });
 
-test('Undo leaves a branch that the reader saved, even one that it returns to', async () => {
+test('only branches without bookmarks make room for new ones', async () => {
   const store = await paused(600 * MS);
-  store.branchHere();
-  store.renameBranch(1, 'Before the crash');
-  store.act(crash(1));
-  store.undo();
-  expect(store.getState().session.branches).toContainEqual(expect.objectContaining({ title: 'Before the crash' }));
-});
-
-test('only branches that were saved automatically make room for new ones', async () => {
-  const store = await paused(600 * MS);
-  store.branchHere();
+  store.setBookmarks([{ at: 600 * MS, name: '', caption: '', notes: '' }]);
   for (let i = 0; i < 60; i++) {
     store.seek((500 - i) * MS);
     store.act(crash(1));

@@ -95,7 +95,7 @@ const CASES: Readonly<Record<string, () => void>> = {
     expectAll(Object.keys(getPractice().attempts));
     expect(getPractice().explanations).toMatchObject({ reading: { text: 'abc' }, 'from-memory': { text: 'ac' } });
   },
-  'progress-store.ts'() {
+  'stored-record.ts'() {
     const openRecord = () => progressRecord('raftarium.challenges', challengeProgressOf, 1);
     inTurn(() => {
       const { change } = openRecord();

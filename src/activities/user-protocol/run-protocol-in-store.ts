@@ -42,9 +42,9 @@ export function runUserProtocolInStore(
    * The next run that needs more recording. Only runs with the current run's code qualify, because that's the code that
    * the reader has allowed.
    */
-  const nextOf = ({ session: { run, branches }, view }: AppState): AnyRun | undefined => {
+  const nextOf = ({ session: { run }, view }: AppState): AnyRun | undefined => {
     const time = store.goal() ?? store.time();
-    const beside = branches.filter(({ id }) => id === view.comparison?.branch).map((branch) => branch.run);
+    const beside = view.comparison?.branch ? [view.comparison.branch.run] : [];
     return [run, ...beside].find(
       (one) =>
         run.config.code !== undefined &&

@@ -8,6 +8,7 @@ import { noticeTextBundle } from '../../i18n/en/sandbox/notice-bundle';
 import { userProtocolTexts as en } from '../../i18n/en/user-code/user-protocol';
 import { userProtocolTexts as zh } from '../../i18n/zh/user-code/user-protocol';
 import { runGeneratorToEnd } from '../../lab';
+import { newlyOpened } from '../../store';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { videoFrameTimes } from '../../tools/export/video-frame-times';
 import {
@@ -62,13 +63,10 @@ test('a branch beside the run is told as far as the run', async () => {
   const thread = { start: (_: string, [input]: [never]) => ({ result: result(input) }) } as unknown as WorkerPool;
   store.openRun(createUserProtocolRun({ source, code: compressUserCode(source) }, 1, 5), 0);
   const stop = runUserProtocolInStore(store, thread, (fault) => expect(fault).toBeNull());
-  store.branchHere();
-  const [{ id, run }] = await vi.waitUntil(() => {
-    const { branches } = store.getState().session;
-    return branches.length > 0 ? branches : null;
-  });
+  const { run } = store.getState().session;
+  const branch = { ...newlyOpened(run), id: 1, name: '1', title: null, isKept: true, leftAt: 0, seen: 0 };
   store.act({ type: 'crash', server: 3 });
-  store.compareWith({ branch: id });
+  store.compareWith({ branch });
   store.seek(13_000_000);
   await vi.waitUntil(
     () => {

@@ -90,7 +90,6 @@ function openAddress(core: StoreInternals): void {
       break;
     }
   }
-  regainBranches(core);
   const { run } = core.state.getState().session;
   if (address.fault !== null) showNotice(core, { type: 'badLink', ...address.fault });
   else if (compared === undefined) return;
@@ -111,18 +110,6 @@ function returnTo(core: StoreInternals, time: Microseconds): void {
   patchAppState(core, 'view', { comparison: null, notice: null });
   pause(core);
   seek(core, time);
-}
-
-/** Restores a run's branches after the browser's Back button is used, because the URL doesn't contain them. */
-function regainBranches(core: StoreInternals): void {
-  const { links, state, past } = core;
-  const { run, current } = state.getState().session;
-  const branched = past.map(({ session }) => session).filter(({ branches }) => branches.length > 0);
-  if (links === null || current !== null || branched.length === 0) return;
-  const link = links.encodeRun(run);
-  const left = branched.findLast((session) => links.encodeRun(session.run) === link);
-  if (left !== undefined)
-    patchAppState(core, 'session', { branches: left.branches, current: left.current, tree: left.tree });
 }
 
 /** @param time the time to open at, or null for the scenario's key moment */

@@ -15,6 +15,7 @@ import {
   useFrameSelector,
 } from '..';
 import { openAsLectureOrHandout } from '../address/open-as-lecture';
+import { branchHere } from '../saved-branches';
 
 /** Downloads the run or its trace. The export code loads on first use. */
 function save(store: AppStore, what: 'run' | 'trace'): void {
@@ -30,6 +31,7 @@ export function uiCommandContextOf(store: AppStore, target?: StageSelection | nu
     target,
     toggleFullScreen: hasFullScreen() ? toggleFullScreen : undefined,
     save: (what) => save(store, what),
+    branchHere: () => void branchHere(store),
     openLecture: () => openAsLectureOrHandout('lecture', store),
   };
 }

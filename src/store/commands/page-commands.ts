@@ -1,4 +1,5 @@
 /** Commands for playback, clients, the view and the run. */
+
 import type { Operation } from '../../engine/cluster-model';
 import { type Action, SECOND } from '../../engine/sim';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
@@ -214,7 +215,7 @@ export const runUiCommands = [
     'run',
     'branchHere',
     ['y'],
-    ({ store }) => store.branchHere(),
+    ({ branchHere }) => branchHere?.(),
     ({ store }) => !isImportedRecording(store.getState().session.trace),
   ),
   definePanelCommand('run', 'branches', 'branches', [], ['Shift+y']),

@@ -15,6 +15,7 @@ export interface UiCommandContext {
   toggleFullScreen?(): void;
   /** Downloads the run, or the trace simulated so far. */
   save(what: 'run' | 'trace'): void;
+  branchHere?(): void;
   /** Shows the run as a lecture. */
   openLecture?(): void;
   /** Controls of the lecture; absent on other pages. */

@@ -12,10 +12,10 @@ const known = new WeakMap<Trace, { readonly of: unknown; readonly runs: Compared
 
 function comparedRunsOf({ session, view: { comparison } }: AppState): ComparedRuns | null {
   const { run, trace, group } = session;
-  const branch = session.branches.find(({ id }) => id === comparison?.branch)?.run;
+  const branch = comparison?.branch?.run;
   const rule = comparison?.rule ?? null;
   const cached = known.get(trace);
-  if (comparison === null || (rule ?? branch) === undefined) return null;
+  if (comparison === null) return null;
   if (cached !== undefined && cached.of === (rule ?? branch)) return cached.runs;
   const runs = compareRuns(run, group, trace, branch ? { branch, before: comparison.run } : { rule: rule ?? '' });
   known.set(trace, { of: rule ?? branch, runs });
@@ -36,12 +36,11 @@ export function useSideTitles(): readonly string[] {
   const nameOf = useBranchName();
   const comparison = useAppState(({ view }) => view.comparison);
   const run = useAppState(({ session }) => session.run);
-  const branch = useAppState(({ session }) => session.branches.find(({ id }) => id === comparison?.branch));
   const rule = comparison?.rule;
   const option = rule === undefined ? undefined : optionOfRule(rule);
   const other =
     rule === undefined
-      ? nameOf(branch ?? null)
+      ? nameOf(comparison?.branch ?? null)
       : texts.title(rule, option ? options[option] : switches[rule].name, !isRuleOn(run, rule));
   return useMemo(() => [texts.yours, other], [texts, other]);
 }

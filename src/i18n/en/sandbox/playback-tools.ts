@@ -77,7 +77,7 @@ export const playbackToolTexts = {
 
   branches: {
     intro:
-      'When you undo an action or change the past, the rest of the original run is saved as a branch, unless it was very short. Branches last until you close this tab, so copy a branch’s link to keep it longer.',
+      'When you undo an action or change the past, the rest of the original run becomes a temporary branch, unless it was very short. Branches that you create or rename stay in this browser until you delete them.',
     none: 'No branches yet. To create one, select “Branch here”, or rewind and change something.',
     tree: 'All branches and where they split',
     /** @param at when the runs diverge, or infinity if they haven't yet */
@@ -85,6 +85,8 @@ export const playbackToolTexts = {
       if (!Number.isFinite(at)) return 'no difference yet';
       return at === 0 ? 'different from the start' : `splits at ${formatInstant(at)}`;
     },
+    temporary: 'temporary',
+    elsewhere: 'From other runs',
     keep: 'Branch here',
     rename: 'Rename',
     renameOf: (name: string): string => `Rename ${name}`,

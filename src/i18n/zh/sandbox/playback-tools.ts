@@ -74,13 +74,15 @@ export const playbackToolTexts: typeof en = {
 
   branches: {
     intro:
-      '撤销操作，或在过去进行操作时，原来的未来会保留为分支，只有一瞬间的除外。分支只保留到关闭这个标签页为止，想长期保存，请复制它的链接。',
+      '撤销操作，或在过去进行操作时，原来的走向会成为临时分支，只有一瞬间的除外。你自己创建或重命名的分支会一直留在这个浏览器里，直到你删除为止。',
     none: '目前只有一种未来。回到过去做点什么，或选择“在此处分支”，就有两种了。',
     tree: '所有分支及其分叉时刻',
     parts: (at) => {
       if (!Number.isFinite(at)) return '目前没有差异';
       return at === 0 ? '从起点就不同' : `分叉于 ${formatInstant(at)}`;
     },
+    temporary: '临时',
+    elsewhere: '其他运行的分支',
     keep: '在此处分支',
     rename: '重命名',
     renameOf: (name) => `重命名${name}`,

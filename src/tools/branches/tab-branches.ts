@@ -1,14 +1,14 @@
-/** Saves the branches in the tab's session storage, because the URL only identifies the current run. */
+/** Stores the temporary branches in the tab's session storage, because the URL only identifies the current run. */
 
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { type AnyRun, earliestDivergenceTime, lastActionTime } from '../../engine/sim';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { isRecord } from '../../engine/utils';
-import { type AppStore, type BranchName, newlyOpened, type RunBranch, type SavedBranches } from '../../store';
+import { type AppStore, type BranchName, newlyOpened, type RunBranch, type SessionBranches } from '../../store';
 import type { RunSession } from '../../store/app-state';
 import { type StorageArea, storedJson } from '../../store/browser-storage';
-import { preloadForAddress } from '../../store/loading/preload-for-address';
+import { BRANCH_TITLE_MAX } from '../../store/saved-branches';
 
 /** One run's branches as they're stored. `run` is the current one, encoded as in a link. */
 type StoredTree = Readonly<Record<string, unknown>>;
@@ -23,29 +23,16 @@ const stored = storedJson(
   },
   1,
 );
-/** How many runs keep their branches if the reader saved none of them on purpose. */
+/** How many runs keep their branches if none of them has bookmarks or a title. */
 const AUTOMATIC_TREES_MAX = 20;
 /** Encoding the branches is slow, so the browser gets to paint the action first. */
 const SAVE_DELAY_MS = 100;
-/** The format of a branch's name. `TITLE` is the maximum length of its title. */
 const NAME = /^[A-Z]{1,4}$/;
-const TITLE = 60;
 
 /** The JSON of the stored trees that each open tree replaces. A `run` can't identify them, because two trees may share one. */
 const storedAs = new WeakMap<RunSession['tree'], readonly string[]>();
 
 const isKept = (name: unknown): boolean => readName(name)?.isKept === true;
-
-/**
- * Whether a branch adds anything to the known ones. An automatic branch doesn't if its run is already there.
- *
- * @param link the current run, encoded as in a link
- */
-function isNew({ run, title, isKept }: RunBranch, known: readonly RunBranch[], link: string): boolean {
-  const own = encodeAnyRun(run);
-  const twins = known.filter((one) => encodeAnyRun(one.run) === own);
-  return isKept ? !twins.some((one) => one.isKept && one.title === title) : twins.length === 0 && own !== link;
-}
 
 const hasKept = ({ current, branches }: StoredTree): boolean => [current, branches].flat().some(isKept);
 
@@ -64,6 +51,7 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
     // The reader can reach one run in several ways, and keep branches each time.
     const related = stored
       .load(storage)
+      .filter((one) => one.run === link || hasKept(one))
       .toSorted((a, b) => Number(b.run === link) - Number(a.run === link))
       .flatMap((one) => {
         const json = JSON.stringify(one);
@@ -74,12 +62,14 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
     storedAs.set(tree, [...(own ?? []), ...related.map(({ json }) => json)]);
     const [base, ...others] = [...(own ? [{ branches, current }] : []), ...related.map(({ saved }) => saved)];
     const added = own ? [] : [...branches];
-    for (const branch of others.flatMap((other) => other.branches))
-      if (isNew(branch, [...base.branches, ...added], link)) added.push(branch);
+    const keyOf = ({ run, title }: RunBranch) => `${encodeAnyRun(run)}${title ?? ''}`;
+    const known = new Set([link, ...base.branches.map(keyOf), ...added.map(keyOf)]);
+    for (const branch of others.flatMap((other) => other.branches)) {
+      const key = keyOf(branch);
+      if (!known.has(key)) added.push(branch);
+      known.add(key);
+    }
     store.restoreBranches(base, added);
-    // The URL of a changed run doesn't name its scenario, so opening it didn't load the scenario.
-    for (const { scenario } of store.getState().session.branches)
-      if (scenario !== null) void preloadForAddress(`#scenario=${scenario}`);
   };
   const saveSession = (session: RunSession) => {
     const { tree, branches, current } = session;
@@ -126,7 +116,7 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
 }
 
 /** @param run the current run, encoded as in a link */
-export function serializeBranches(run: string, { branches, current }: SavedBranches): StoredTree {
+export function serializeBranches(run: string, { branches, current }: SessionBranches): StoredTree {
   return {
     run,
     current,
@@ -143,7 +133,7 @@ export function serializeBranches(run: string, { branches, current }: SavedBranc
  * The valid branches of a stored tree, or null if this run isn't part of it. The run may also be the start of one of
  * them, as when the reader opens their original link again. The run that they left is then one more branch.
  */
-export function parseBranches(saved: unknown, run: AnyRun): SavedBranches | null {
+export function parseBranches(saved: unknown, run: AnyRun): SessionBranches | null {
   if (!isRecord(saved) || !Array.isArray(saved.branches)) return null;
   const branches = saved.branches.flatMap((branch) => readBranch(branch) ?? []);
   if (saved.run === encodeAnyRun(run)) return { branches, current: readName(saved.current) };
@@ -168,7 +158,12 @@ function readName(value: unknown): BranchName | null {
   const { id, name, title } = value;
   if (!isCount(id, 1_000_000) || typeof name !== 'string' || !NAME.test(name)) return null;
   const isNamed = typeof title === 'string';
-  return { id, name, title: isNamed ? title.slice(0, TITLE) : null, isKept: isNamed || value.isKept === true };
+  return {
+    id,
+    name,
+    title: isNamed ? title.slice(0, BRANCH_TITLE_MAX) : null,
+    isKept: isNamed || value.isKept === true,
+  };
 }
 
 /** Playback can stop between two microseconds. A bad time only affects where a branch opens, so it's no reason to drop one. */

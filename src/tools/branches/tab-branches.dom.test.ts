@@ -2,22 +2,30 @@ import fc from 'fast-check';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { parseJson } from '../../engine/utils';
-import { type AppStore, createAppStore, type SavedBranches } from '../../store';
+import { type AppStore, createAppStore, type SessionBranches } from '../../store';
 import { failedSaves } from '../../store/failed-saves';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { loadedScenario } from '../../store/loading/preload-for-address';
-import { parseBranches, persistBranches, serializeBranches } from './saved-branches';
+import { changeThePast } from '../../testing/change-the-past';
+import { openListedBranch } from './listed-branches';
+import { parseBranches, persistBranches, serializeBranches } from './tab-branches';
 
 const open = (hash: string): AppStore => createAppStore(createFakeEnvironment({ hash }).environment);
 
-const keptOf = ({ branches, current }: SavedBranches): SavedBranches => ({ branches, current });
+const keptOf = ({ branches, current }: SessionBranches): SessionBranches => ({ branches, current });
+
+/** Gives the newest branch a title, as released versions did before named branches moved to localStorage. */
+function nameNewest(store: AppStore, title: string): void {
+  const { branches, current } = store.getState().session;
+  store.restoreBranches({ branches: branches.with(-1, { ...branches.at(-1)!, title, isKept: true }), current }, []);
+}
 
 /** A store in which the user has acted at an earlier time, and has named the branch that keeps the previous run. */
 function forked(): AppStore {
   const store = open('#seed=7&t=900');
   store.seek(400_000);
   store.act({ type: 'crash', server: 2 });
-  store.renameBranch(1, 'Nobody crashes');
+  nameNewest(store, 'Nobody crashes');
   return store;
 }
 
@@ -37,7 +45,7 @@ test('branches are restored with their own run only', async () => {
   expect(other.getState().session.branches).toEqual([]);
 
   // New branches get unused names.
-  reloaded.branchHere();
+  changeThePast(reloaded);
   expect(reloaded.getState().session.branches.map(({ name }) => name)).toEqual(['A', 'C']);
 });
 
@@ -56,6 +64,18 @@ test('branches survive opening another run, reloading, and going back', async ()
   expect(keptOf(reloaded.getState().session)).toEqual(keptOf(left));
 });
 
+test('Back restores a run’s branches', async () => {
+  const { page, store } = createFakeEnvironment({ hash: '#seed=7&t=100' });
+  onTestFinished(persistBranches(store));
+  const branch = changeThePast(store);
+  const address = store.address() ?? '';
+  page.goTo('#seed=8');
+  await Promise.resolve();
+  expect(store.getState().session.branches).toEqual([]);
+  page.goTo(address);
+  await expect.poll(() => store.getState().session.branches).toEqual([branch]);
+});
+
 const titlesOf = (store: AppStore) => store.getState().session.branches.map(({ title }) => title);
 
 function reopened(hash: string): AppStore {
@@ -70,8 +90,8 @@ test('branching in a second run keeps the first run’s branches', async () => {
   const end = persistBranches(store);
   store.newCluster(3, 8);
   await Promise.resolve();
-  store.branchHere();
-  store.renameBranch(1, 'Second');
+  changeThePast(store);
+  nameNewest(store, 'Second');
   end();
   expect(titlesOf(reopened(store.address() ?? ''))).toEqual(['Second']);
   expect(titlesOf(reopened(first))).toEqual(['Nobody crashes']);
@@ -91,8 +111,7 @@ test('Back keeps a branch that was named on a second visit to the same link', as
   const keep = (server: number, title: string) => {
     store.seek(400_000);
     store.act({ type: 'crash', server });
-    store.branchHere();
-    store.renameBranch(store.getState().session.branches.at(-1)!.id, title);
+    nameNewest(store, title);
     return store.address() ?? '';
   };
   const first = keep(2, 'First');
@@ -107,15 +126,15 @@ test('Back keeps a branch that was named on a second visit to the same link', as
     expect(titlesOf(reopened(link)).filter(Boolean).sort()).toEqual(['First', 'Second']);
 });
 
-test('a branch is stored as soon as the reader saves it, and a deleted one doesn’t come back', async () => {
+test('a branch is stored as soon as it’s created, and a deleted one doesn’t come back', async () => {
   const store = open('#seed=7&t=900');
   const end = persistBranches(store);
-  store.branchHere();
+  const branch = changeThePast(store);
   await expect.poll(() => sessionStorage.length).toBe(1);
   store.act({ type: 'crash', server: 2 });
-  store.deleteBranch(1);
+  store.deleteBranch(branch);
   end();
-  expect(titlesOf(reopened('#seed=7&t=900'))).toEqual([]);
+  expect(titlesOf(reopened(store.address() ?? ''))).toEqual([]);
 });
 
 test('a branch that an action saved is reported if it can’t be stored, before the reader leaves', async () => {
@@ -134,8 +153,8 @@ test('a branch that an action saved is reported if it can’t be stored, before 
 
 test('reaching a run in a second way keeps the branches from the first', () => {
   const first = open('#seed=7&t=900');
-  first.branchHere();
-  first.renameBranch(1, 'First');
+  first.switchBranch(changeThePast(first).id);
+  nameNewest(first, 'First');
   persistBranches(first)();
   const crashed = open('#seed=7&t=900');
   crashed.act({ type: 'crash', server: 2 });
@@ -164,7 +183,7 @@ test('a branch made before the saved ones have loaded joins them', () => {
   const store = forked();
   persistBranches(store)();
   const hasty = open(store.address() ?? '');
-  hasty.branchHere();
+  hasty.switchBranch(changeThePast(hasty).id);
   persistBranches(hasty)();
   expect(hasty.getState().session.branches).toMatchObject([{ name: 'A', title: 'Nobody crashes' }, { title: null }]);
   expect(new Set(hasty.getState().session.branches.map(({ id }) => id)).size).toBe(2);
@@ -172,15 +191,13 @@ test('a branch made before the saved ones have loaded joins them', () => {
 
 test('a restored branch still names its scenario in the URL', async () => {
   const left = open('#scenario=known&t=100');
-  left.branchHere();
-  left.act({ type: 'crash', server: 2 });
+  changeThePast(left, 2);
   expect(left.address()).not.toContain('scenario=');
   persistBranches(left)();
   const reloaded = open(left.address() ?? '');
   persistBranches(reloaded)();
-  await vi.dynamicImportSettled();
+  await openListedBranch(reloaded, reloaded.getState().session.branches[0]);
   expect(loadedScenario('joint-consensus')).not.toBeNull();
-  reloaded.switchBranch(reloaded.getState().session.branches[0].id);
   expect(reloaded.address()).toContain('scenario=known');
 });
 
@@ -189,7 +206,7 @@ test('deleting the last branch clears the storage', async () => {
   const end = persistBranches(store);
   window.dispatchEvent(new Event('pagehide'));
   expect(sessionStorage).toHaveLength(1);
-  store.deleteBranch(1);
+  store.deleteBranch(store.getState().session.branches[0]);
   await expect.poll(() => store.getState().session.branches).toEqual([]);
   end();
   expect(sessionStorage).toHaveLength(0);

@@ -1,0 +1,132 @@
+import fc from 'fast-check';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { emptyRun } from '../../engine/protocols/default-config';
+import { loadProtocol } from '../../engine/protocols/kit-registry';
+import { type AppStore, isComparing } from '../../store';
+import { failedSaves } from '../../store/failed-saves';
+import { createFakeEnvironment } from '../../store/fake-environment';
+import { branchHere, savedBranches } from '../../store/saved-branches';
+import { deleteListedBranch, listSavedBranches, openListedBranch, renameListedBranch } from './listed-branches';
+
+const KEY = 'raftarium.saved-branches';
+const LINK = '#run=AQBAAP-4&t=600';
+
+const open = (hash = LINK) => createFakeEnvironment({ hash }).store;
+const sessionOf = (store: AppStore) => store.getState().session;
+const listOf = (store: AppStore) => listSavedBranches(sessionOf(store), savedBranches.get().branches);
+const crash = (store: AppStore, server: number) => store.act({ type: 'crash', server });
+const storedTitles = () => savedBranches.getSaved().branches.map(({ title }) => title);
+
+async function saveAs(store: AppStore, title: string) {
+  await branchHere(store);
+  renameListedBranch(store, listOf(store).here.at(-1)!, title);
+  return listOf(store).here.at(-1)!;
+}
+
+function reset(): void {
+  vi.unstubAllGlobals();
+  savedBranches.close();
+  localStorage.clear();
+  failedSaves.setState(failedSaves.getInitialState());
+}
+beforeEach(reset);
+afterEach(reset);
+
+test('a saved branch outlasts Undo and the tab', async () => {
+  const store = open();
+  crash(store, 2);
+  await saveAs(store, '  S2   is down ');
+  crash(store, 1);
+  store.undo();
+  store.undo();
+  expect(sessionOf(store).run.actions).toEqual([]);
+  savedBranches.close();
+  expect(listOf(open()).here).toMatchObject([{ title: 'S2 is down', run: { actions: [{ action: { server: 2 } }] } }]);
+  expect(listOf(open('#seed=8'))).toMatchObject({ here: [], elsewhere: [{ title: 'S2 is down' }] });
+});
+
+test('acting on an opened branch leaves it as it was saved, and only unsaved runs become temporary branches', async () => {
+  const store = open();
+  const calm = await saveAs(store, 'Calm');
+  crash(store, 1);
+  const crashed = await saveAs(store, 'Crashed');
+  await openListedBranch(store, calm);
+  expect([store.address(), sessionOf(store).branches]).toEqual([LINK, []]);
+  crash(store, 2);
+  const { run } = sessionOf(store);
+  await openListedBranch(store, crashed);
+  expect(sessionOf(store)).toMatchObject({ run: crashed.run, branches: [{ run }] });
+  expect(listOf(store).here).toEqual([calm, crashed]);
+});
+
+test('naming a temporary branch saves it', () => {
+  const store = open();
+  store.seek(300_000);
+  crash(store, 1);
+  renameListedBranch(store, sessionOf(store).branches[0], 'Calm');
+  expect(sessionOf(store).branches).toEqual([]);
+  expect(savedBranches.getSaved().branches).toMatchObject([{ title: 'Calm', link: 'AQBAAP-4', leftAt: 300_000 }]);
+});
+
+test('deleting a saved branch ends its comparison, and Undo puts the branch back in its place', async () => {
+  const store = open();
+  const branch = await saveAs(store, 'First');
+  await saveAs(store, 'Second');
+  store.compareWith({ branch });
+  expect(isComparing(store.getState())).toBe(true);
+  deleteListedBranch(store, branch);
+  expect([storedTitles(), isComparing(store.getState())]).toEqual([['Second'], false]);
+  store.undo();
+  expect(storedTitles()).toEqual(['First', 'Second']);
+});
+
+test('saving keeps what another tab stored in version 1 of the format', async () => {
+  const store = open();
+  expect(listOf(store).here).toEqual([]);
+  localStorage.setItem(
+    KEY,
+    '{"version":1,"branches":[{"id":1798934400000,"name":"1","title":"计划","link":"AQBAAP-4","scenario":null,"group":1,"leftAt":250000}]}',
+  );
+  await branchHere(store);
+  expect(storedTitles()).toHaveLength(2);
+  await openListedBranch(store, listOf(store).here.find(({ title }) => title === '计划')!);
+  expect(store.address()).toBe('#run=AQBAAP-4&t=250');
+});
+
+test('a branch that can’t be stored is reported, stays usable, and is stored with the next one', async () => {
+  const setItem = () => {
+    throw new Error('full');
+  };
+  vi.stubGlobal('localStorage', { getItem: () => null, setItem });
+  const store = open();
+  expect(await saveAs(store, 'First')).toMatchObject({ title: 'First' });
+  expect(failedSaves.getState().failed).toEqual([KEY]);
+  vi.unstubAllGlobals();
+  await saveAs(store, 'Second');
+  expect([storedTitles(), failedSaves.getState().failed]).toEqual([['First', 'Second'], []]);
+});
+
+test('a saved branch stays with a run that restarts without a rule', async () => {
+  await loadProtocol('paxos');
+  const store = open();
+  store.openRun(emptyRun('paxos', 1, 3), 1000);
+  await branchHere(store);
+  store.setDisabledRules(['randomWait']);
+  expect(listOf(store).here).toHaveLength(1);
+});
+
+test('a damaged branch doesn’t affect the others', async () => {
+  const store = open();
+  await saveAs(store, 'Intact');
+  const [intact] = savedBranches.get().branches;
+  fc.assert(
+    fc.property(fc.constantFrom(...Object.keys(intact)), fc.jsonValue(), (field, value) => {
+      localStorage.setItem(
+        KEY,
+        JSON.stringify({ version: 1, branches: [value, { ...intact, [field]: value }, intact] }),
+      );
+      savedBranches.close();
+      expect(listOf(store).here.at(-1)).toMatchObject(intact);
+    }),
+  );
+});

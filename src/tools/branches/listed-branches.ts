@@ -1,0 +1,77 @@
+/** The tab's branches and the saved ones as a single list, and what the reader can do with each. */
+import { parseScenarioName } from '../../engine/protocols/scenario-name';
+import { formatLinkTime } from '../../engine/share/link-time-format';
+import { type AnyRun, earliestDivergenceTime } from '../../engine/sim';
+import { isImportedRecording } from '../../engine/trace/trace-operations';
+import { type AppStore, newlyOpened, type RunBranch, type RunSession } from '../../store';
+import { linkCodec } from '../../store/address/link-codec';
+import { navigate, updateHistoryState } from '../../store/address/url-writer';
+import { preloadForAddress } from '../../store/loading/preload-for-address';
+import {
+  BRANCH_TITLE_MAX,
+  newSavedBranch,
+  putSavedBranch,
+  type SavedBranch,
+  savedBranches,
+} from '../../store/saved-branches';
+
+/** A branch has a `link` if the reader saved it, and a `run` if it belongs with the open run. */
+export type ListedBranch = RunBranch | SavedBranch;
+
+/** Ignores the options, because some protocols restart the run to turn off a rule. */
+function isSameCluster(a: AnyRun, b: AnyRun): boolean {
+  const start = (run: AnyRun) => ({ ...run, actions: [], config: { ...run.config, options: a.config.options } });
+  return a.protocol === b.protocol && earliestDivergenceTime(start(a), start(b)) > 0;
+}
+
+/** Splits the saved branches into those of the open run and the rest. */
+export function listSavedBranches({ run, scenario, trace }: RunSession, saved: readonly SavedBranch[]) {
+  const here: (RunBranch & SavedBranch)[] = [];
+  const elsewhere: SavedBranch[] = [];
+  for (const branch of saved) {
+    const read = linkCodec.decodeRun(branch.link);
+    // Several scenarios start from the same cluster.
+    const isOtherScenario = scenario !== null && branch.scenario !== null && scenario !== branch.scenario;
+    if (read.ok && isSameCluster(run, read.value) && !isOtherScenario && !isImportedRecording(trace))
+      here.push({ ...newlyOpened(read.value), ...branch, seen: branch.leftAt, isKept: true });
+    else elsewhere.push(branch);
+  }
+  return { here, elsewhere };
+}
+
+function addressOf({ link, leftAt, group, scenario }: SavedBranch): string {
+  const name = scenario === null ? '' : `&scenario=${parseScenarioName(scenario).scenario}`;
+  return `#run=${link}&t=${formatLinkTime(leftAt)}${name}${group > 1 ? `&g=${group}` : ''}`;
+}
+
+export async function openListedBranch(store: AppStore, branch: ListedBranch): Promise<void> {
+  if (!('run' in branch)) {
+    navigate(addressOf(branch));
+    updateHistoryState({ scenario: branch.scenario });
+    return;
+  }
+  // The URL of a changed run doesn't name its scenario, so the scenario may not have loaded.
+  if (branch.scenario !== null) await preloadForAddress(`#scenario=${branch.scenario}`);
+  const left = linkCodec.encodeRun(store.getState().session.run);
+  const isLeftSaved = savedBranches.get().branches.some(({ link }) => link === left);
+  store.openBranch(branch, isLeftSaved);
+}
+
+const latestOf = ({ id }: ListedBranch) => savedBranches.get().branches.find((one) => one.id === id);
+
+/** Sets a branch's title, which also saves a temporary branch. With an empty title, the branch goes by its number. */
+export function renameListedBranch(store: AppStore, branch: ListedBranch, text: string): void {
+  const title = text.replaceAll(/\s+/g, ' ').trim().slice(0, BRANCH_TITLE_MAX) || null;
+  const saved = 'link' in branch ? latestOf(branch) : newSavedBranch(branch, linkCodec);
+  const isStored = saved !== undefined && putSavedBranch({ ...saved, title });
+  // If the browser couldn't store the branch, the tab's copy may be the only one to survive a reload.
+  if (!isStored || 'link' in branch) return;
+  const { branches, current } = store.getState().session;
+  store.restoreBranches({ branches: branches.filter(({ id }) => id !== branch.id), current }, []);
+}
+
+export function deleteListedBranch(store: AppStore, branch: ListedBranch): void {
+  const saved = latestOf(branch);
+  if (saved) savedBranches.change(({ branches }) => ({ branches: branches.filter(({ id }) => id !== saved.id) }));
+  store.deleteBranch(branch, saved && (() => putSavedBranch(saved)));
+}
