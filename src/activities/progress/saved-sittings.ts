@@ -36,6 +36,8 @@ function saveAll(records: readonly SittingRecord[]): void {
   unsaved = stored.update(() => records, 'sessionStorage') ? null : records;
 }
 
+export const areSittingsSaved = (): boolean => unsaved === null;
+
 const isFromToday = ({ changedAt }: SittingRecord) => daysUntil(changedAt, Date.now()) === 0;
 
 /** Today's unfinished sittings, with the most recent last. */

@@ -1,7 +1,9 @@
 import { type Explanation, getPractice, saveExplanation } from '../../activities/progress/practice-record';
 import { useProgressValue } from '../../activities/progress/progress-store';
+import { areSittingsSaved } from '../../activities/progress/saved-sittings';
 import { isRecord } from '../../engine/utils';
 import { isIndexList, useSitting, useSittingValue } from '../../steps/sitting';
+import { reportSave } from '../../store/failed-saves';
 
 type WrittenAnswer = Omit<Explanation, 'at'>;
 
@@ -21,6 +23,8 @@ export function useWrittenAnswer(part: string, isFromMemory: boolean) {
   const save = (next: WrittenAnswer) => {
     if (isFromMemory) {
       setDraft(next);
+      // Sittings don't warn when they fail to save, because most hold nothing that the reader typed.
+      reportSave('answer-from-memory', areSittingsSaved());
       if (saved.text !== (sitting.get('savedText') ?? '')) return;
       sitting.set('savedText', next.text);
     }
