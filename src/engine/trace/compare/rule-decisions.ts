@@ -1,6 +1,7 @@
 /** Finds the events in which a rule that can be switched off decides something. */
-import { entryAt, type Log, type ServerId } from '../../cluster-model';
+import { entryAt, type Log, type ServerId, termAt } from '../../cluster-model';
 import type { RuleId, RuleSwitch } from '../../raft';
+import { isUpToDate } from '../../raft/log';
 import type { AnyTransition, Microseconds } from '../../sim';
 import type { ServerSummary } from '../../sim/raft-types';
 import { clusterAt, transitionAt, transitionsBetween } from '../trace-operations';
@@ -108,7 +109,7 @@ function findStaleVote(without: RaftTrace, from: Microseconds, until: Microsecon
   for (const { at, server, flight, before, rules } of transitionsBetween(without, from, until)) {
     const packet = flight?.packet;
     if (packet?.type !== 'RequestVote' || server === null || before === null || !rules.includes('grantVote')) continue;
-    const isBehind = (packet.lastLogTerm - before.log.term || packet.lastLogIndex - before.log.index) < 0;
+    const isBehind = !isUpToDate(packet.lastLogTerm, packet.lastLogIndex, before.log);
     if (isBehind && reigns.some(({ server, term }) => server === packet.from && term === packet.term))
       return { rule: 'refuseStaleLog', at, server, sender: packet.from, madeIn: 'withoutRule' };
   }
@@ -133,7 +134,7 @@ function findEarlyCommit(
     ) ?? {};
   if (at === undefined || !server || !after) return null;
   const index = after.commitIndex;
-  const hasEntry = (log: Log) => entryAt(log, index)?.term === after.currentTerm;
+  const hasEntry = (log: Log) => termAt(log, index) === after.currentTerm;
   const { hosts } = clusterAt(without, at);
   const { matchIndex } = hosts[server - 1].server;
   const missing = hosts.find(({ server: { id, log } }) => matchIndex[id] >= index && !hasEntry(log));
