@@ -36,7 +36,7 @@ export const challengeTexts = {
     },
     why: {
       overwritten:
-        'Counting replicas can’t commit an earlier term’s entry, and {last} overwrites it once the network heals. {last} can win because its log ends in a later term ({between}). No client was told that it succeeded.',
+        'Counting replicas can’t commit an earlier term’s entry, and {last} overwrites it once the network heals. {last} can win because its log ends in a later term ({between}). The client’s write was never acknowledged.',
       committed:
         'Entry {entry} commits only once a majority has a term {term} entry, and that majority won’t vote for {last}. Even after the network heals, a log that ends in term {between} can’t win, so nobody overwrites the entry.',
       off: '{leader} counted replicas and declared the entry committed, but {last} overwrote it once the network healed. Being on a majority wasn’t enough, and a committed entry is now lost.',

@@ -3,7 +3,7 @@ export const proofTexts = {
   name: 'The proof so far',
   goal: (word: string) => `Make S4 the first leader without the committed “${word}”`,
   impossible: (word: string) => `No later leader can be missing “${word}”`,
-  earlierLeaders: 'From term 2 until then, every leader has it:',
+  earlierLeaders: 'Leaders from term 2 until S4’s term have it:',
   allLeaders: 'Every leader from term 2 on has it:',
   cases: 'Every election is one of these cases:',
   /** What the reader tries, why it fails, and which elections it covers. */

@@ -4,7 +4,7 @@ export const proofTexts: typeof english = {
   name: '证明的进展',
   goal: (word) => `让 S4 成为第一个缺少已提交的“${word}”的领导者`,
   impossible: (word) => `以后的领导者不可能缺少“${word}”`,
-  earlierLeaders: '从任期 2 到那之前，领导者都有它：',
+  earlierLeaders: '任期 2 起、S4 任期前的领导者都有它：',
   allLeaders: '任期 2 起，每个领导者都有它：',
   cases: '任何一次选举都属于下面某种情况：',
   ways: {
@@ -19,7 +19,7 @@ export const proofTexts: typeof english = {
       text: `日志匹配：有条目 3 就必有“${word}”`,
       reason: `前面的条目都与 ${leader} 一致，S4 才会接受它`,
     });
-    const earlier = `S2 比 S4 先当选，所以有“${word}”`;
+    const earlier = `S2 是更早任期的领导者，所以有“${word}”`;
     const otherwise = '否则第一个缺少它的就不是 S4 了';
     return {
       first: { text: `假设以后有些领导者缺少“${word}”`, reason: '其中总有一个是最早的' },
