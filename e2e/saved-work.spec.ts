@@ -94,6 +94,17 @@ test('Exit returns to the run as the reader left it, with its undo history', asy
   await expect(page).toHaveURL(/#run=AQBAAP-4&/);
 });
 
+test('Exit returns to the reader’s time instead of the slide’s, even after a reload', async ({ page }) => {
+  await openPage(page, '#run=AQBAAP-4&t=612');
+  await page.keyboard.press('s');
+  const exit = page.getByRole('link', { name: en.lecture.leave });
+  await expect(exit).toBeAttached();
+  await page.keyboard.press('Home');
+  await page.reload();
+  await exit.press('Enter');
+  await expect(page).toHaveURL(/#run=AQBAAP-4&t=612$/);
+});
+
 test('a membership change that would be refused starts no servers', async ({ page }) => {
   const { members } = en.dialogs;
   await openPage(page, '#run=AQBAAP-4&t=600');

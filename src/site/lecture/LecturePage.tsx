@@ -24,6 +24,7 @@ import type { LecturePlan, SlideStep } from '../../presenting/plan/lecture-plan'
 import { loadLecturePlan } from '../../presenting/plan/load-plan';
 import { useLecturerState } from '../../presenting/sync/lecturer-client';
 import { type AppStore, importLinkCodec, SINGLE_CLUSTER_ONLY_COMMAND_IDS, useAppState, useAppStore } from '../../store';
+import { sandboxBeforeLecture } from '../../store/address/open-as-lecture';
 import { currentHash, historyState, navigate, replaceUrl, updateHistoryState } from '../../store/address/url-writer';
 import { KeyPressBuffer } from '../../store/loading/KeyPressBuffer';
 import { LoadBoundary } from '../../store/loading/LoadBoundary';
@@ -297,6 +298,9 @@ function LeaveLink({ address, onEdit, onUndo }: LeaveLinkProps) {
 function wayBack(source: LectureAddress['source'], { home }: LecturePlan, { id, time }: SlideStep): string {
   if (source.type === 'named' || home !== undefined) return home ?? '#teach';
   if (source.type === 'own')
-    return `#run=${source.run}&t=${formatLinkTime(time)}${source.of ? `&scenario=${parseScenarioName(source.of).scenario}` : ''}`;
+    return (
+      sandboxBeforeLecture() ??
+      `#run=${source.run}&t=${formatLinkTime(time)}${source.of ? `&scenario=${parseScenarioName(source.of).scenario}` : ''}`
+    );
   return chapterAddress({ chapter: source.id, stepId: id });
 }

@@ -1,5 +1,6 @@
 import type { AppStore } from '..';
-import { navigate } from './url-writer';
+import { parseRoute } from '../route';
+import { currentHash, historyState, navigate, updateHistoryState } from './url-writer';
 
 /**
  * Opens the run as a lecture or a printable handout, starting at the play head. A user who is at or past the last
@@ -13,8 +14,16 @@ export function openAsLectureOrHandout(page: 'lecture' | 'handout', store: AppSt
   store.link().then(
     (link) => {
       const whole = hasReachedAllBookmarks ? link.replace(/&t=[^&]*/, '') : link;
+      const left = currentHash();
       navigate(`#${page}=own&${whole.slice(1)}${scenario === null ? '' : `&of=${scenario}`}`);
+      if (parseRoute(left)?.page === 'play') updateHistoryState({ sandbox: left });
     },
     () => undefined,
   );
+}
+
+/** The URL hash of the sandbox that this lecture was opened from, or null. */
+export function sandboxBeforeLecture(): string | null {
+  const { sandbox } = historyState();
+  return typeof sandbox === 'string' ? sandbox : null;
 }
