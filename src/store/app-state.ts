@@ -75,6 +75,9 @@ export interface BranchName {
   readonly isKept?: boolean;
 }
 
+/** The longest title of a branch, in characters. */
+export const BRANCH_TITLE_MAX = 60;
+
 export interface RunBranch extends BranchName, OpenRun {
   /** The position of the play head when the branch was saved or left. */
   readonly leftAt: Microseconds;

@@ -2,14 +2,12 @@
  * Owns the branches that the reader saved on purpose. They're outside the session, so Undo, Back, and closing the tab
  * can't take one away. Opening one makes a copy, so acting on it doesn't change it either.
  */
+
+import { encodeAnyRun } from '../engine/protocols/run-link';
 import type { Microseconds } from '../engine/sim';
 import { isRecord } from '../engine/utils';
-import { isCount } from '../steps/sitting';
 import type { BranchName, RunBranch } from './app-state';
 import type { AppStore } from './app-store';
-import { importLinkCodec } from './browser-environment';
-import { reportSave } from './failed-saves';
-import type { LinkCodec } from './link-codec-type';
 import { storedRecord } from './stored-record';
 
 /** Its `id` is the time of saving, in milliseconds since 1970, and its `name` is a number. */
@@ -21,18 +19,14 @@ export interface SavedBranch extends BranchName {
   readonly leftAt: Microseconds;
 }
 
-const KEY = 'raftarium.saved-branches';
-/** The longest title, in characters. */
-export const BRANCH_TITLE_MAX = 60;
-
 const isSavedBranch = (value: unknown): value is SavedBranch =>
   isRecord(value) &&
-  [value.id, value.group, value.leftAt].every(isCount) &&
+  [value.id, value.group, value.leftAt].every((count) => Number.isSafeInteger(count) && Number(count) >= 0) &&
   [value.name, value.link].every((text) => typeof text === 'string') &&
   [value.title, value.scenario].every((text) => text === null || typeof text === 'string');
 
 export const savedBranches = storedRecord(
-  KEY,
+  'raftarium.saved-branches',
   (saved): { readonly branches: readonly SavedBranch[] } => ({
     branches: isRecord(saved) && Array.isArray(saved.branches) ? saved.branches.filter(isSavedBranch) : [],
   }),
@@ -45,16 +39,18 @@ export const putSavedBranch = (branch: SavedBranch): boolean =>
     branches: [...branches.filter(({ id }) => id !== branch.id), branch].sort((a, b) => a.id - b.id),
   }));
 
-export function newSavedBranch(
-  { run, scenario, group, leftAt }: Pick<RunBranch, 'run' | 'scenario' | 'group' | 'leftAt'>,
-  { encodeRun }: LinkCodec,
-): SavedBranch {
+export function newSavedBranch({
+  run,
+  scenario,
+  group,
+  leftAt,
+}: Pick<RunBranch, 'run' | 'scenario' | 'group' | 'leftAt'>): SavedBranch {
   const { id = 0, name } = savedBranches.get().branches.at(-1) ?? {};
   return {
     id: Math.max(Date.now(), id + 1),
     name: String((Number(name) || 0) + 1),
     title: null,
-    link: encodeRun(run),
+    link: encodeAnyRun(run),
     scenario,
     group,
     leftAt: Math.floor(leftAt),
@@ -62,11 +58,8 @@ export function newSavedBranch(
 }
 
 /** Saves the current run as a branch and continues. */
-export async function branchHere(store: AppStore): Promise<void> {
-  const here = { ...store.getState().session, leftAt: store.time() };
-  const links = await importLinkCodec().catch(() => null);
-  if (links === null) return void reportSave(KEY, false);
-  const branch = newSavedBranch(here, links);
+export function branchHere(store: AppStore, session = store.getState().session, leftAt = store.time()): void {
+  const branch = newSavedBranch({ ...session, leftAt });
   putSavedBranch(branch);
   store.notify({ type: 'branchMade', name: branch.name });
 }

@@ -15,7 +15,7 @@ import {
   useFrameSelector,
 } from '..';
 import { openAsLectureOrHandout } from '../address/open-as-lecture';
-import { branchHere } from '../saved-branches';
+import { reportSave } from '../failed-saves';
 
 /** Downloads the run or its trace. The export code loads on first use. */
 function save(store: AppStore, what: 'run' | 'trace'): void {
@@ -25,13 +25,22 @@ function save(store: AppStore, what: 'run' | 'trace'): void {
   );
 }
 
+/** Saves the run as it is now, even if the reader acts again while the code for branches loads. */
+function saveBranch(store: AppStore): void {
+  const [{ session }, time] = [store.getState(), store.time()];
+  import('../saved-branches').then(
+    ({ branchHere }) => branchHere(store, session, time),
+    () => reportSave('raftarium.saved-branches', false),
+  );
+}
+
 export function uiCommandContextOf(store: AppStore, target?: StageSelection | null): UiCommandContext {
   return {
     store,
     target,
     toggleFullScreen: hasFullScreen() ? toggleFullScreen : undefined,
     save: (what) => save(store, what),
-    branchHere: () => void branchHere(store),
+    branchHere: () => saveBranch(store),
     openLecture: () => openAsLectureOrHandout('lecture', store),
   };
 }

@@ -5,8 +5,8 @@ import { lastActionTime } from '../../engine/sim';
 import { findForkPoints } from '../../engine/trace/fork-points';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
-import { useAppState, useAppStore } from '../../store';
-import { BRANCH_TITLE_MAX, branchHere, savedBranches } from '../../store/saved-branches';
+import { BRANCH_TITLE_MAX, useAppState, useAppStore } from '../../store';
+import { branchHere, savedBranches } from '../../store/saved-branches';
 import { Button, Icon, IconButton, onSingleClick } from '../../ui';
 import { BranchTree, type TreeRow } from './BranchTree';
 import {
@@ -64,7 +64,7 @@ export function BranchesPanel() {
       </ul>
       {isImportedRecording(trace) ? null : (
         <div className="wrap">
-          <Button onClick={onSingleClick(() => void branchHere(store))}>{texts.keep}</Button>
+          <Button onClick={onSingleClick(() => branchHere(store))}>{texts.keep}</Button>
         </div>
       )}
       {elsewhere.length > 0 && (

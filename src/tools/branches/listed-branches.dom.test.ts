@@ -17,8 +17,8 @@ const listOf = (store: AppStore) => listSavedBranches(sessionOf(store), savedBra
 const crash = (store: AppStore, server: number) => store.act({ type: 'crash', server });
 const storedTitles = () => savedBranches.getSaved().branches.map(({ title }) => title);
 
-async function saveAs(store: AppStore, title: string) {
-  await branchHere(store);
+function saveAs(store: AppStore, title: string) {
+  branchHere(store);
   renameListedBranch(store, listOf(store).here.at(-1)!, title);
   return listOf(store).here.at(-1)!;
 }
@@ -32,10 +32,10 @@ function reset(): void {
 beforeEach(reset);
 afterEach(reset);
 
-test('a saved branch outlasts Undo and the tab', async () => {
+test('a saved branch outlasts Undo and the tab', () => {
   const store = open();
   crash(store, 2);
-  await saveAs(store, '  S2   is down ');
+  saveAs(store, '  S2   is down ');
   crash(store, 1);
   store.undo();
   store.undo();
@@ -47,9 +47,9 @@ test('a saved branch outlasts Undo and the tab', async () => {
 
 test('acting on an opened branch leaves it as it was saved, and only unsaved runs become temporary branches', async () => {
   const store = open();
-  const calm = await saveAs(store, 'Calm');
+  const calm = saveAs(store, 'Calm');
   crash(store, 1);
-  const crashed = await saveAs(store, 'Crashed');
+  const crashed = saveAs(store, 'Crashed');
   await openListedBranch(store, calm);
   expect([store.address(), sessionOf(store).branches]).toEqual([LINK, []]);
   crash(store, 2);
@@ -68,10 +68,10 @@ test('naming a temporary branch saves it', () => {
   expect(savedBranches.getSaved().branches).toMatchObject([{ title: 'Calm', link: 'AQBAAP-4', leftAt: 300_000 }]);
 });
 
-test('deleting a saved branch ends its comparison, and Undo puts the branch back in its place', async () => {
+test('deleting a saved branch ends its comparison, and Undo puts the branch back in its place', () => {
   const store = open();
-  const branch = await saveAs(store, 'First');
-  await saveAs(store, 'Second');
+  const branch = saveAs(store, 'First');
+  saveAs(store, 'Second');
   store.compareWith({ branch });
   expect(isComparing(store.getState())).toBe(true);
   deleteListedBranch(store, branch);
@@ -87,22 +87,22 @@ test('saving keeps what another tab stored in version 1 of the format', async ()
     KEY,
     '{"version":1,"branches":[{"id":1798934400000,"name":"1","title":"计划","link":"AQBAAP-4","scenario":null,"group":1,"leftAt":250000}]}',
   );
-  await branchHere(store);
+  branchHere(store);
   expect(storedTitles()).toHaveLength(2);
   await openListedBranch(store, listOf(store).here.find(({ title }) => title === '计划')!);
   expect(store.address()).toBe('#run=AQBAAP-4&t=250');
 });
 
-test('a branch that can’t be stored is reported, stays usable, and is stored with the next one', async () => {
+test('a branch that can’t be stored is reported, stays usable, and is stored with the next one', () => {
   const setItem = () => {
     throw new Error('full');
   };
   vi.stubGlobal('localStorage', { getItem: () => null, setItem });
   const store = open();
-  expect(await saveAs(store, 'First')).toMatchObject({ title: 'First' });
+  expect(saveAs(store, 'First')).toMatchObject({ title: 'First' });
   expect(failedSaves.getState().failed).toEqual([KEY]);
   vi.unstubAllGlobals();
-  await saveAs(store, 'Second');
+  saveAs(store, 'Second');
   expect([storedTitles(), failedSaves.getState().failed]).toEqual([['First', 'Second'], []]);
 });
 
@@ -110,14 +110,14 @@ test('a saved branch stays with a run that restarts without a rule', async () =>
   await loadProtocol('paxos');
   const store = open();
   store.openRun(emptyRun('paxos', 1, 3), 1000);
-  await branchHere(store);
+  branchHere(store);
   store.setDisabledRules(['randomWait']);
   expect(listOf(store).here).toHaveLength(1);
 });
 
-test('a damaged branch doesn’t affect the others', async () => {
+test('a damaged branch doesn’t affect the others', () => {
   const store = open();
-  await saveAs(store, 'Intact');
+  saveAs(store, 'Intact');
   const [intact] = savedBranches.get().branches;
   fc.assert(
     fc.property(fc.constantFrom(...Object.keys(intact)), fc.jsonValue(), (field, value) => {

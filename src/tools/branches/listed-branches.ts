@@ -3,17 +3,11 @@ import { parseScenarioName } from '../../engine/protocols/scenario-name';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { type AnyRun, earliestDivergenceTime } from '../../engine/sim';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
-import { type AppStore, newlyOpened, type RunBranch, type RunSession } from '../../store';
+import { type AppStore, BRANCH_TITLE_MAX, newlyOpened, type RunBranch, type RunSession } from '../../store';
 import { linkCodec } from '../../store/address/link-codec';
 import { navigate, updateHistoryState } from '../../store/address/url-writer';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
-import {
-  BRANCH_TITLE_MAX,
-  newSavedBranch,
-  putSavedBranch,
-  type SavedBranch,
-  savedBranches,
-} from '../../store/saved-branches';
+import { newSavedBranch, putSavedBranch, type SavedBranch, savedBranches } from '../../store/saved-branches';
 
 /** A branch has a `link` if the reader saved it, and a `run` if it belongs with the open run. */
 export type ListedBranch = RunBranch | SavedBranch;
@@ -62,7 +56,7 @@ const latestOf = ({ id }: ListedBranch) => savedBranches.get().branches.find((on
 /** Sets a branch's title, which also saves a temporary branch. With an empty title, the branch goes by its number. */
 export function renameListedBranch(store: AppStore, branch: ListedBranch, text: string): void {
   const title = text.replaceAll(/\s+/g, ' ').trim().slice(0, BRANCH_TITLE_MAX) || null;
-  const saved = 'link' in branch ? latestOf(branch) : newSavedBranch(branch, linkCodec);
+  const saved = 'link' in branch ? latestOf(branch) : newSavedBranch(branch);
   const isStored = saved !== undefined && putSavedBranch({ ...saved, title });
   // If the browser couldn't store the branch, the tab's copy may be the only one to survive a reload.
   if (!isStored || 'link' in branch) return;

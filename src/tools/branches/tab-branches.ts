@@ -5,10 +5,16 @@ import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { type AnyRun, earliestDivergenceTime, lastActionTime } from '../../engine/sim';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { isRecord } from '../../engine/utils';
-import { type AppStore, type BranchName, newlyOpened, type RunBranch, type SessionBranches } from '../../store';
+import {
+  type AppStore,
+  BRANCH_TITLE_MAX,
+  type BranchName,
+  newlyOpened,
+  type RunBranch,
+  type SessionBranches,
+} from '../../store';
 import type { RunSession } from '../../store/app-state';
 import { type StorageArea, storedJson } from '../../store/browser-storage';
-import { BRANCH_TITLE_MAX } from '../../store/saved-branches';
 
 /** One run's branches as they're stored. `run` is the current one, encoded as in a link. */
 type StoredTree = Readonly<Record<string, unknown>>;
