@@ -98,7 +98,8 @@ export async function main([folder, deepLinks]: readonly string[]): Promise<numb
   let embeds: PrerenderedEmbeds | undefined;
   for (const form of ['narrow', 'wide'] as const) {
     const happyDOM = { url: 'https://localhost/', ...WINDOWS[form] };
-    const { teardown } = await builtinEnvironments['happy-dom'].setup(globalThis, { happyDOM });
+    // The window stays until the process exits, because a page can leave a timer behind, such as a delayed URL update.
+    await builtinEnvironments['happy-dom'].setup(globalThis, { happyDOM });
     // Disable randomness, so that every build prerenders the same cluster.
     globalThis.crypto.getRandomValues = (numbers) => numbers;
     const { prerenderPageHtml } = await import('./prerender-to-html');
@@ -108,7 +109,6 @@ export async function main([folder, deepLinks]: readonly string[]): Promise<numb
       pages.push({ address, language, form, html });
     }
     if (form === 'narrow') embeds = await renderEmbeds(language);
-    await teardown(globalThis);
   }
   process.stdout.write(JSON.stringify({ pages, embeds }));
   return 0;
