@@ -17,7 +17,7 @@ const TOP = 16;
 /** Draws the branches on one time axis, with the current one first. Each starts where it left its parent. */
 export function BranchTree({ rows }: { readonly rows: readonly TreeRow[] }) {
   const end = Math.max(1, ...rows.map(({ until }) => until));
-  const x = (time: Microseconds) => 6 + (Math.min(time, end) / end) * (WIDTH - 12);
+  const x = (time: Microseconds) => 6 + (Math.min(time, end) / end) * (WIDTH - 18);
   const y = (row: number) => TOP + row * PITCH;
   const height = TOP + rows.length * PITCH;
   return (

@@ -55,6 +55,11 @@ export function BranchesPanel() {
   return (
     <div className="panel-stack branches-panel" ref={panel} tabIndex={-1}>
       <p>{texts.intro}</p>
+      {isImportedRecording(trace) ? null : (
+        <div className="wrap">
+          <Button onClick={onSingleClick(() => branchHere(store))}>{texts.keep}</Button>
+        </div>
+      )}
       {branches.length === 0 ? <p>{texts.none}</p> : <BranchTree rows={rows} />}
       <ul className="branches" aria-label={texts.tree}>
         {branches
@@ -62,11 +67,6 @@ export function BranchesPanel() {
           // The saved branches come first, and then the one that the reader just came from.
           .toReversed()}
       </ul>
-      {isImportedRecording(trace) ? null : (
-        <div className="wrap">
-          <Button onClick={onSingleClick(() => branchHere(store))}>{texts.keep}</Button>
-        </div>
-      )}
       {elsewhere.length > 0 && (
         <section>
           <h3>{texts.elsewhere}</h3>
