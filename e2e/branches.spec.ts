@@ -98,6 +98,16 @@ test('a reload keeps the other futures too', async ({ page }) => {
   await expect.poll(() => timeInAddress(page)).toBe(900);
 });
 
+test('each branch says where it differs from the current run', async ({ page }) => {
+  const texts = en.playback.branches;
+  await openPage(page, '#run=AQBAAP-4&t=600');
+  for (const key of ['y', 'c', 'y', 'y', 'Shift+Y']) await page.keyboard.press(key);
+  const same = page.getByText(texts.parts(Number.POSITIVE_INFINITY));
+  await expect(same).toHaveCount(2);
+  await page.getByRole('button', { name: texts.openOf(en.branch.name('1')) }).click();
+  await expect(same).toHaveCount(1);
+});
+
 for (const address of ['#scenario=replication&t=500', '#protocol=paxos&scenario=duel&t=100']) {
   test(`a branch of ${address} that the reader saved opens after its tab has closed`, async ({ page, context }) => {
     const texts = en.playback.branches;
@@ -105,7 +115,7 @@ for (const address of ['#scenario=replication&t=500', '#protocol=paxos&scenario=
     await openPage(first, address);
     await first.keyboard.press('y');
     await first.keyboard.press('Shift+Y');
-    await first.getByRole('button', { name: texts.renameOf(en.branch.name('1')) }).press('Enter');
+    await first.getByRole('button', { name: texts.renameOf(en.branch.name('1')) }).dblclick();
     await first.keyboard.type('Mine');
     await first.keyboard.press('Enter');
     await expect(first.getByRole('button', { name: texts.renameOf('Mine') })).toBeFocused();

@@ -224,7 +224,7 @@ export type NoticeContent =
   /** The user acted at an earlier point in the run, so the original timeline was saved as a branch. */
   | { readonly type: 'branchKept'; readonly branch: number; readonly name: string }
   | { readonly type: 'branchMade'; readonly name: string }
-  | { readonly type: 'branchOpened' | 'branchDeleted'; readonly branch: BranchName }
+  | { readonly type: 'branchOpened' | 'branchCopied' | 'branchDeleted' | 'branchRestored'; readonly branch: BranchName }
   | { readonly type: 'undone'; readonly at: Microseconds }
   | { readonly type: 'nothingToUndo' | 'nothingToDrop' }
   | { readonly type: 'queued'; readonly count: number }

@@ -22,7 +22,11 @@ export function restoreBranches(
 export function deleteBranch(core: StoreInternals, branch: BranchName, onUndo?: () => void): void {
   const { session, view } = core.state.getState();
   if (view.comparison?.branch?.id === branch.id) patchAppState(core, 'view', { comparison: null });
-  core.past = undoStackWithCurrent(core, onUndo);
+  core.past = undoStackWithCurrent(core, () => {
+    onUndo?.();
+    patchAppState(core, 'session', { branches: session.branches, undoable: session.undoable });
+    showNotice(core, { type: 'branchRestored', branch });
+  });
   changeSession(core, { branches: session.branches.filter(({ id }) => id !== branch.id) }, true);
   showNotice(core, { type: 'branchDeleted', branch });
 }

@@ -32,4 +32,7 @@ export function reportSave(storageKey: string, isSaved: boolean): boolean {
 export const needsSaveWarning = ({ failed, dismissed }: FailedSaves): boolean =>
   failed.some((key) => !dismissed.includes(key));
 
+/** Shows a dismissed warning again, for a save that the reader asked for. */
+export const repeatSaveWarning = (): void => failedSaves.setState({ dismissed: [] });
+
 export const dismissSaveWarning = (): void => failedSaves.setState(({ failed }) => ({ dismissed: failed }));

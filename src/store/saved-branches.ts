@@ -8,6 +8,7 @@ import type { Microseconds } from '../engine/sim';
 import { isRecord } from '../engine/utils';
 import type { BranchName, RunBranch } from './app-state';
 import type { AppStore } from './app-store';
+import { repeatSaveWarning } from './failed-saves';
 import { storedRecord } from './stored-record';
 
 /** Its `id` is the time of saving, in milliseconds since 1970, and its `name` is a number. */
@@ -34,10 +35,13 @@ export const savedBranches = storedRecord(
 );
 
 /** Adds a branch, or replaces the one with its ID. Returns whether the browser stored it. */
-export const putSavedBranch = (branch: SavedBranch): boolean =>
-  savedBranches.change(({ branches }) => ({
+export function putSavedBranch(branch: SavedBranch): boolean {
+  const isStored = savedBranches.change(({ branches }) => ({
     branches: [...branches.filter(({ id }) => id !== branch.id), branch].sort((a, b) => a.id - b.id),
   }));
+  if (!isStored) repeatSaveWarning();
+  return isStored;
+}
 
 export function newSavedBranch({
   run,

@@ -190,7 +190,8 @@ export function refusalReasonAtPlayhead(
 export function undo(core: StoreInternals): void {
   const last = core.past.at(-1);
   const recorded = lastOwnAction(core, core.state.getState().session);
-  if (last !== undefined) restore(core, last);
+  if (last?.onUndo) core.past.pop()?.onUndo?.();
+  else if (last !== undefined) restore(core, last);
   else if (recorded !== null && recorded.at <= core.playhead.time) takeOut(core, recorded);
   else showNotice(core, { type: 'nothingToUndo' });
 }
@@ -199,7 +200,6 @@ function restore(core: StoreInternals, last: UndoRecord): void {
   const saved = savedBefore(core, last);
   if (last.session.run.config !== core.state.getState().session.run.config) resetView(core);
   core.past.pop();
-  last.onUndo?.();
   core.opened = last.opened;
   // Playback that the action started stops when it is undone.
   if (core.state.getState().playback.climax?.hasTriedSuggestion) pause(core);
@@ -438,7 +438,7 @@ export function openBranch(core: StoreInternals, branch: RunBranch, isLeftSaved 
   if (climax === null) patchAppState(core, 'playback', { climax });
   else pauseAtScenarioClimax(core, climax);
   syncAfterSeek(core);
-  showNotice(core, { type: 'branchOpened', branch });
+  showNotice(core, { type: current === null ? 'branchCopied' : 'branchOpened', branch });
 }
 
 /**

@@ -75,7 +75,7 @@ export interface UndoRecord {
   readonly session: RunSession;
   readonly time: Microseconds;
   readonly climax: ScenarioClimaxState | null;
-  /** Reverts what the change did outside the session. */
+  /** Reverts a change that didn't affect the run, so that undoing it leaves playback alone. */
   readonly onUndo?: () => void;
 }
 

@@ -16,15 +16,22 @@ const TOP = 16;
 
 /** Draws the branches on one time axis, with the current one first. Each starts where it left its parent. */
 export function BranchTree({ rows }: { readonly rows: readonly TreeRow[] }) {
-  const end = Math.max(1, ...rows.map(({ until }) => until));
-  const x = (time: Microseconds) => 6 + (Math.min(time, end) / end) * (WIDTH - 18);
+  // A branch that's the same as its parent leaves it where the branch ends.
+  const startOf = ({ fork, until }: TreeRow): Microseconds =>
+    fork.parent === null ? 0 : Math.max(startOf(rows[fork.parent]), Number.isFinite(fork.at) ? fork.at : until);
+  const starts = rows.map(startOf);
+  const ends = rows.map(({ until }, i) =>
+    Math.max(until, ...starts.filter((_, child) => rows[child].fork.parent === i)),
+  );
+  const end = Math.max(1, ...starts, ...ends);
+  const x = (time: Microseconds) => 6 + (time / end) * (WIDTH - 18);
   const y = (row: number) => TOP + row * PITCH;
   const height = TOP + rows.length * PITCH;
   return (
     <svg className="branch-tree" viewBox={`0 0 ${WIDTH} ${height}`} aria-hidden="true">
-      {rows.map(({ id, name, until, fork }, i) => {
-        const from = x(fork.parent === null ? 0 : fork.at);
-        const to = Math.max(from + 4, x(until));
+      {rows.map(({ id, name, fork }, i) => {
+        const from = x(starts[i]);
+        const to = Math.max(from + 4, x(ends[i]));
         const isLate = from > WIDTH * 0.55;
         const turn = fork.parent === null ? '' : `M${from} ${y(fork.parent)}V${y(i) - 6}q0 6 6 6`;
         return (

@@ -1,10 +1,11 @@
 import './branches.css';
-import { useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { flushSync } from 'react-dom';
-import { lastActionTime } from '../../engine/sim';
+import { type AnyRun, earliestDivergenceTime, lastActionTime } from '../../engine/sim';
 import { findForkPoints } from '../../engine/trace/fork-points';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
+import { useScenarioName } from '../../i18n/scenario-text-hooks';
 import { BRANCH_TITLE_MAX, useAppState, useAppStore } from '../../store';
 import { branchHere, savedBranches } from '../../store/saved-branches';
 import { Button, Icon, IconButton, onSingleClick } from '../../ui';
@@ -42,6 +43,11 @@ export function BranchesPanel() {
   );
   const dateOf = ({ id }: ListedBranch) =>
     new Date(id).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' });
+  const factsOf = (other: AnyRun) => [
+    texts.parts(earliestDivergenceTime(run, other)),
+    words.actions(other.actions.length),
+    ...(other.bookmarks ? [texts.bookmarks(other.bookmarks.length)] : []),
+  ];
   const forks = findForkPoints([run, ...branches.map((branch) => branch.run)]);
   const rows: readonly TreeRow[] = [
     { id: 0, name: nameOf(current), until: Math.max(trace.horizon, lastActionTime(run)), fork: forks[0] },
@@ -60,13 +66,13 @@ export function BranchesPanel() {
           <Button onClick={onSingleClick(() => branchHere(store))}>{texts.keep}</Button>
         </div>
       )}
-      {branches.length === 0 ? <p>{texts.none}</p> : <BranchTree rows={rows} />}
       <ul className="branches" aria-label={texts.tree}>
         {branches
-          .map((branch, i) => item(branch, [texts.parts(forks[i + 1].at), words.actions(branch.run.actions.length)]))
+          .map((branch) => item(branch, factsOf(branch.run)))
           // The saved branches come first, and then the one that the reader just came from.
           .toReversed()}
       </ul>
+      {branches.length === 0 ? <p>{texts.none}</p> : <BranchTree rows={rows} />}
       {elsewhere.length > 0 && (
         <section>
           <h3>{texts.elsewhere}</h3>
@@ -89,6 +95,7 @@ function BranchItem({ branch, facts, onRemoved }: BranchItemProps) {
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
   const { common } = useTexts();
   const name = useBranchName()(branch);
+  const scenario = useScenarioName('run' in branch ? null : branch.scenario);
   const [renaming, setRenaming] = useState(false);
   const renameButton = useRef<HTMLButtonElement>(null);
   const endRenaming = () => {
@@ -102,18 +109,18 @@ function BranchItem({ branch, facts, onRemoved }: BranchItemProps) {
       <span>
         <strong>{name}</strong>
         <br />
-        {common.parts(facts)}
+        {common.parts(scenario === null ? facts : [scenario, ...facts])}
       </span>
       <span className="wrap">
         {'run' in branch && (
-          <Button aria-label={texts.besideOf(name)} onClick={() => store.compareWith({ branch })}>
+          <Button aria-label={texts.besideOf(name)} onClick={onSingleClick(() => store.compareWith({ branch }))}>
             {texts.beside}
           </Button>
         )}
         <Button aria-label={texts.openOf(name)} onClick={onSingleClick(() => void openListedBranch(store, branch))}>
           {texts.open}
         </Button>
-        <Button ref={renameButton} aria-label={texts.renameOf(name)} onClick={() => setRenaming(true)}>
+        <Button ref={renameButton} aria-label={texts.renameOf(name)} onClick={onSingleClick(() => setRenaming(true))}>
           {texts.rename}
         </Button>
         <IconButton
@@ -133,11 +140,20 @@ function BranchItem({ branch, facts, onRemoved }: BranchItemProps) {
 /** Focuses the field when renaming starts. */
 const takeFocus = (field: HTMLElement | null) => field?.focus();
 
+/** The second half of a double-click on Rename would take the focus, and the reader's typing would run shortcuts. */
+function keepFocus(event: MouseEvent): void {
+  if (event.detail > 1 && event.target !== document.activeElement) event.preventDefault();
+}
+
 function Renaming({ branch, onDone }: { readonly branch: ListedBranch; readonly onDone: () => void }) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
   const [title, setTitle] = useState(branch.title ?? '');
   const name = useBranchName()(branch);
+  useLayoutEffect(() => {
+    document.addEventListener('mousedown', keepFocus);
+    return () => document.removeEventListener('mousedown', keepFocus);
+  }, []);
   return (
     <li>
       <form
@@ -155,13 +171,18 @@ function Renaming({ branch, onDone }: { readonly branch: ListedBranch; readonly 
           maxLength={BRANCH_TITLE_MAX}
           placeholder={name}
           value={title}
+          onKeyDown={(event) => {
+            if (event.key !== 'Escape' || event.nativeEvent.isComposing) return;
+            event.preventDefault();
+            onDone();
+          }}
           onFocus={(event) => event.target.select()}
           onChange={(event) => setTitle(event.target.value)}
         />
         <Button type="submit" variant="primary">
           {texts.save}
         </Button>
-        <Button onClick={onDone}>{texts.cancel}</Button>
+        <Button onClick={onSingleClick(onDone)}>{texts.cancel}</Button>
       </form>
     </li>
   );

@@ -1,12 +1,13 @@
 import fc from 'fast-check';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { emptyRun } from '../../engine/protocols/default-config';
 import { loadProtocol } from '../../engine/protocols/kit-registry';
 import { type AppStore, isComparing } from '../../store';
-import { failedSaves } from '../../store/failed-saves';
+import { dismissSaveWarning, failedSaves, needsSaveWarning } from '../../store/failed-saves';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { branchHere, savedBranches } from '../../store/saved-branches';
 import { deleteListedBranch, listSavedBranches, openListedBranch, renameListedBranch } from './listed-branches';
+import { persistBranches } from './tab-branches';
 
 const KEY = 'raftarium.saved-branches';
 const LINK = '#run=AQBAAP-4&t=600';
@@ -68,6 +69,20 @@ test('naming a temporary branch saves it', () => {
   expect(savedBranches.getSaved().branches).toMatchObject([{ title: 'Calm', link: 'AQBAAP-4', leftAt: 300_000 }]);
 });
 
+test.each([
+  [200_000, 0, 'A'],
+  [500_000, 1, '1'],
+])('changing the past saves the old run only if that removes its bookmark at %i', async (at, count, name) => {
+  const store = open();
+  onTestFinished(persistBranches(store, null));
+  store.setBookmarks([{ at, name: 'Here', caption: '', notes: '' }]);
+  store.seek(300_000);
+  crash(store, 1);
+  await vi.dynamicImportSettled();
+  expect([storedTitles().length, sessionOf(store).branches.length]).toEqual([count, 1 - count]);
+  expect(store.getState().view.notice).toMatchObject({ type: 'branchKept', name });
+});
+
 test('deleting a saved branch ends its comparison, and Undo puts the branch back in its place', () => {
   const store = open();
   const branch = saveAs(store, 'First');
@@ -76,8 +91,9 @@ test('deleting a saved branch ends its comparison, and Undo puts the branch back
   expect(isComparing(store.getState())).toBe(true);
   deleteListedBranch(store, branch);
   expect([storedTitles(), isComparing(store.getState())]).toEqual([['Second'], false]);
+  store.seek(900_000);
   store.undo();
-  expect(storedTitles()).toEqual(['First', 'Second']);
+  expect([storedTitles(), store.time()]).toEqual([['First', 'Second'], 900_000]);
 });
 
 test('saving keeps what another tab stored in version 1 of the format', async () => {
@@ -101,6 +117,9 @@ test('a branch that can’t be stored is reported, stays usable, and is stored w
   const store = open();
   expect(saveAs(store, 'First')).toMatchObject({ title: 'First' });
   expect(failedSaves.getState().failed).toEqual([KEY]);
+  dismissSaveWarning();
+  renameListedBranch(store, listOf(store).here[0], 'First');
+  expect(needsSaveWarning(failedSaves.getState())).toBe(true);
   vi.unstubAllGlobals();
   saveAs(store, 'Second');
   expect([storedTitles(), failedSaves.getState().failed]).toEqual([['First', 'Second'], []]);

@@ -46,9 +46,29 @@ export async function openListedBranch(store: AppStore, branch: ListedBranch): P
   }
   // The URL of a changed run doesn't name its scenario, so the scenario may not have loaded.
   if (branch.scenario !== null) await preloadForAddress(`#scenario=${branch.scenario}`);
-  const left = linkCodec.encodeRun(store.getState().session.run);
-  const isLeftSaved = savedBranches.get().branches.some(({ link }) => link === left);
-  store.openBranch(branch, isLeftSaved);
+  store.openBranch(branch, isSaved(store.getState().session.run));
+}
+
+function isSaved(run: AnyRun): boolean {
+  const link = linkCodec.encodeRun(run);
+  return savedBranches.get().branches.some((branch) => branch.link === link);
+}
+
+function saveTemporaryBranch(store: AppStore, branch: RunBranch): void {
+  const saved = { ...newSavedBranch(branch), title: branch.title };
+  // If the browser couldn't store the branch, the tab's copy may be the only one to survive a reload.
+  if (!putSavedBranch(saved)) return;
+  const { session, view } = store.getState();
+  store.restoreBranches({ ...session, branches: session.branches.filter(({ id }) => id !== branch.id) }, []);
+  if (view.notice?.type === 'branchKept' && view.notice.branch === branch.id)
+    store.notify({ type: 'branchKept', branch: saved.id, name: saved.name });
+}
+
+/** Saves a new temporary branch if it has bookmarks that the open run doesn't, because the reader made them on purpose. */
+export function saveIfBookmarked(store: AppStore, branch: RunBranch): void {
+  const open = new Set(store.getState().session.run.bookmarks?.map((one) => JSON.stringify(one)));
+  const hasOwn = branch.run.bookmarks?.some((one) => !open.has(JSON.stringify(one)));
+  if (hasOwn && !isSaved(branch.run)) saveTemporaryBranch(store, branch);
 }
 
 const latestOf = ({ id }: ListedBranch) => savedBranches.get().branches.find((one) => one.id === id);
@@ -56,12 +76,9 @@ const latestOf = ({ id }: ListedBranch) => savedBranches.get().branches.find((on
 /** Sets a branch's title, which also saves a temporary branch. With an empty title, the branch goes by its number. */
 export function renameListedBranch(store: AppStore, branch: ListedBranch, text: string): void {
   const title = text.replaceAll(/\s+/g, ' ').trim().slice(0, BRANCH_TITLE_MAX) || null;
-  const saved = 'link' in branch ? latestOf(branch) : newSavedBranch(branch);
-  const isStored = saved !== undefined && putSavedBranch({ ...saved, title });
-  // If the browser couldn't store the branch, the tab's copy may be the only one to survive a reload.
-  if (!isStored || 'link' in branch) return;
-  const { branches, current } = store.getState().session;
-  store.restoreBranches({ branches: branches.filter(({ id }) => id !== branch.id), current }, []);
+  const saved = latestOf(branch);
+  if (saved) putSavedBranch({ ...saved, title });
+  else if ('run' in branch) saveTemporaryBranch(store, { ...branch, title });
 }
 
 export function deleteListedBranch(store: AppStore, branch: ListedBranch): void {

@@ -15,6 +15,7 @@ import {
 } from '../../store';
 import type { RunSession } from '../../store/app-state';
 import { type StorageArea, storedJson } from '../../store/browser-storage';
+import { reportSave } from '../../store/failed-saves';
 
 /** One run's branches as they're stored. `run` is the current one, encoded as in a link. */
 type StoredTree = Readonly<Record<string, unknown>>;
@@ -108,6 +109,12 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
     else if (session.branches !== left.branches) {
       clearTimeout(timer);
       timer = setTimeout(save, SAVE_DELAY_MS);
+      const newest = session.branches.at(-1);
+      if (newest?.run.bookmarks && newest.run === left.run)
+        import('./listed-branches').then(
+          ({ saveIfBookmarked }) => saveIfBookmarked(store, newest),
+          () => reportSave('raftarium.saved-branches', false),
+        );
     }
   });
   // Phones may close a hidden page without further events.

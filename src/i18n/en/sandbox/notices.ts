@@ -117,6 +117,8 @@ export const noticeTexts = {
   branchKept: (facts: { readonly name: string }): string =>
     `The run takes a different path from here. The original is now branch ${facts.name}.`,
   branchOpened: (facts: { readonly name: string }): string => `Switched to ${facts.name}.`,
+  branchCopied: (facts: { readonly name: string }): string => `Opened a copy of ${facts.name}.`,
+  branchRestored: (facts: { readonly name: string }): string => `Restored ${facts.name}.`,
   branchMade: (facts: { readonly name: string }): string => `Created branch ${facts.name}.`,
   branchDeleted: (facts: { readonly name: string }): string => `Deleted ${facts.name}. Use Undo to restore it.`,
   noServer: (): string => 'Select a server first, then step through its events.',

@@ -85,6 +85,7 @@ export const playbackToolTexts = {
       if (!Number.isFinite(at)) return 'no difference yet';
       return at === 0 ? 'different from the start' : `splits at ${formatInstant(at)}`;
     },
+    bookmarks: (count: number): string => (count === 1 ? '1 bookmark' : `${count} bookmarks`),
     temporary: 'temporary',
     elsewhere: 'From other runs',
     keep: 'Branch here',

@@ -81,6 +81,7 @@ export const playbackToolTexts: typeof en = {
       if (!Number.isFinite(at)) return '目前没有差异';
       return at === 0 ? '从起点就不同' : `分叉于 ${formatInstant(at)}`;
     },
+    bookmarks: (count) => `${count} 个书签`,
     temporary: '临时',
     elsewhere: '其他运行的分支',
     keep: '在此处分支',
