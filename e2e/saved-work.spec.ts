@@ -37,6 +37,15 @@ test('switching language translates untouched code, and keeps the undo history o
   await expect(editor).not.toContainText('mine');
 });
 
+test('the editor completes code, but leaves comments as they were typed', async ({ page }) => {
+  await page.goto('./#write=grantVote');
+  const editor = page.getByRole('textbox', { name: en.userFunction.editor });
+  await editor.press('ControlOrMeta+End');
+  await editor.pressSequentially('\n// term\nterm', { delay: 300 });
+  await expect(page.getByRole('option', { name: 'request.term' })).toBeVisible();
+  await expect(editor.getByText('// term', { exact: true })).toBeVisible();
+});
+
 for (const address of ['#challenge=who-waits&v=1', '#quiz=who-waits.1,twice.1']) {
   test(`the way back from the sandbox leads to ${address}, without asking again`, async ({ page }) => {
     await page.goto(`./${address}`);

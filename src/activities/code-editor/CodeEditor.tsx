@@ -1,5 +1,5 @@
 /** The code editor, which completes the fields of a function's parameters and shows errors on their lines. */
-import { autocompletion, type CompletionContext } from '@codemirror/autocomplete';
+import { autocompletion, type CompletionContext, ifNotIn } from '@codemirror/autocomplete';
 import { javascript } from '@codemirror/lang-javascript';
 import { type Diagnostic, linter } from '@codemirror/lint';
 import { useLatest } from '../../ui/useLatest';
@@ -29,7 +29,11 @@ export function CodeEditor({ fields, syntaxError, ...editor }: CodeEditorProps) 
       const message = current.current.syntaxError(line.number);
       return [{ from: line.from, to: line.to, severity: 'error', message }];
     });
-    return [javascript(), autocompletion({ override: [complete] }), check];
+    return [
+      javascript(),
+      autocompletion({ override: [ifNotIn(['LineComment', 'BlockComment', 'String'], complete)] }),
+      check,
+    ];
   };
   return <TextEditor {...editor} language={language} />;
 }
