@@ -1,6 +1,5 @@
 import type { Microseconds } from '../../engine/sim';
 import type { ForkPoint } from '../../engine/trace/fork-points';
-import { formatInstant } from '../../i18n';
 
 export interface TreeRow {
   readonly id: number;
@@ -29,23 +28,25 @@ export function BranchTree({ rows }: { readonly rows: readonly TreeRow[] }) {
   const height = TOP + rows.length * PITCH;
   return (
     <svg className="branch-tree" viewBox={`0 0 ${WIDTH} ${height}`} aria-hidden="true">
-      {rows.map(({ id, name, fork }, i) => {
-        const from = x(starts[i]);
-        const to = Math.max(from + 4, x(ends[i]));
-        const isLate = from > WIDTH * 0.55;
-        const turn = fork.parent === null ? '' : `M${from} ${y(fork.parent)}V${y(i) - 6}q0 6 6 6`;
-        return (
-          <g key={id} className={i === 0 ? 'is-on-stage' : undefined}>
-            <path d={fork.parent === null ? `M${from} ${y(i)}H${to}` : `${turn}H${Math.max(from + 6, to)}`} />
-            {fork.parent === null ? null : <circle cx={from} cy={y(fork.parent)} r={3.5} />}
-            <circle cx={Math.max(from + 6, to)} cy={y(i)} r={i === 0 ? 5 : 3.5} />
-            <text x={isLate ? from - 6 : from + 10} y={y(i) - 6} textAnchor={isLate ? 'end' : 'start'}>
-              {name}
-              {fork.parent === null || fork.at === 0 || !Number.isFinite(fork.at) ? '' : ` · ${formatInstant(fork.at)}`}
-            </text>
-          </g>
-        );
-      })}
+      {rows
+        .map(({ id, name, fork }, i) => {
+          const from = x(starts[i]);
+          const to = Math.max(from + 4, x(ends[i]));
+          const isLate = from > WIDTH * 0.55;
+          const turn = fork.parent === null ? '' : `M${from} ${y(fork.parent)}V${y(i) - 6}q0 6 6 6`;
+          return (
+            <g key={id} className={i === 0 ? 'is-on-stage' : undefined}>
+              <path d={fork.parent === null ? `M${from} ${y(i)}H${to}` : `${turn}H${Math.max(from + 6, to)}`} />
+              {fork.parent === null ? null : <circle cx={from} cy={y(fork.parent)} r={3.5} />}
+              <circle cx={Math.max(from + 6, to)} cy={y(i)} r={i === 0 ? 5 : 3.5} />
+              <text x={isLate ? from - 6 : from + 10} y={y(i) - 6} textAnchor={isLate ? 'end' : 'start'}>
+                {name}
+              </text>
+            </g>
+          );
+        })
+        // A row's line passes the rows above it, so their labels are drawn later.
+        .toReversed()}
     </svg>
   );
 }

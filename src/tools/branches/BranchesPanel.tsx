@@ -1,13 +1,14 @@
 import './branches.css';
 import { useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { flushSync } from 'react-dom';
+import { protocolInLink } from '../../engine/protocols/detect-protocol';
 import { type AnyRun, earliestDivergenceTime, lastActionTime } from '../../engine/sim';
 import { findForkPoints } from '../../engine/trace/fork-points';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
 import { useScenarioName } from '../../i18n/scenario-text-hooks';
 import { BRANCH_TITLE_MAX, useAppState, useAppStore } from '../../store';
-import { branchHere, savedBranches } from '../../store/saved-branches';
+import { branchHere, type SavedBranch, savedBranches } from '../../store/saved-branches';
 import { Button, Icon, IconButton, onSingleClick } from '../../ui';
 import { BranchTree, type TreeRow } from './BranchTree';
 import {
@@ -27,7 +28,7 @@ export function BranchesPanel() {
   const { language } = useTexts();
   const nameOf = useBranchName();
   const session = useAppState((state) => state.session);
-  const { run, current, trace } = session;
+  const { run, trace } = session;
   const saved = useSyncExternalStore(savedBranches.subscribe, savedBranches.get).branches;
   const { here, elsewhere } = useMemo(() => listSavedBranches(session, saved), [session, saved]);
   const branches = [...session.branches, ...here];
@@ -50,7 +51,7 @@ export function BranchesPanel() {
   ];
   const forks = findForkPoints([run, ...branches.map((branch) => branch.run)]);
   const rows: readonly TreeRow[] = [
-    { id: 0, name: nameOf(current), until: Math.max(trace.horizon, lastActionTime(run)), fork: forks[0] },
+    { id: 0, name: texts.current, until: Math.max(trace.horizon, lastActionTime(run)), fork: forks[0] },
     ...branches.map((branch, i) => ({
       id: branch.id,
       name: nameOf(branch),
@@ -60,7 +61,6 @@ export function BranchesPanel() {
   ];
   return (
     <div className="panel-stack branches-panel" ref={panel} tabIndex={-1}>
-      <p>{texts.intro}</p>
       {isImportedRecording(trace) ? null : (
         <div className="wrap">
           <Button onClick={onSingleClick(() => branchHere(store))}>{texts.keep}</Button>
@@ -72,15 +72,25 @@ export function BranchesPanel() {
           // The saved branches come first, and then the one that the reader just came from.
           .toReversed()}
       </ul>
-      {branches.length === 0 ? <p>{texts.none}</p> : <BranchTree rows={rows} />}
+      {branches.length > 0 && <BranchTree rows={rows} />}
       {elsewhere.length > 0 && (
         <section>
           <h3>{texts.elsewhere}</h3>
           <ul className="branches">{elsewhere.toReversed().map((branch) => item(branch, [dateOf(branch)]))}</ul>
         </section>
       )}
+      {branches.length + elsewhere.length === 0 && <p>{texts.none}</p>}
+      <p>{texts.intro}</p>
     </div>
   );
+}
+
+/** The Raft scenario or the other protocol that a branch comes from, or null. */
+function useOriginName(branch: SavedBranch | null): string | null {
+  const protocols: Readonly<Record<string, string>> = useTexts().app.header.protocols;
+  const scenario = useScenarioName(branch?.scenario ?? null);
+  const protocol = branch && protocolInLink(branch.link);
+  return protocol === null ? scenario : (protocols[protocol] ?? null);
 }
 
 interface BranchItemProps {
@@ -95,7 +105,7 @@ function BranchItem({ branch, facts, onRemoved }: BranchItemProps) {
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
   const { common } = useTexts();
   const name = useBranchName()(branch);
-  const scenario = useScenarioName('run' in branch ? null : branch.scenario);
+  const origin = useOriginName('run' in branch ? null : branch);
   const [renaming, setRenaming] = useState(false);
   const renameButton = useRef<HTMLButtonElement>(null);
   const endRenaming = () => {
@@ -109,7 +119,7 @@ function BranchItem({ branch, facts, onRemoved }: BranchItemProps) {
       <span>
         <strong>{name}</strong>
         <br />
-        {common.parts(scenario === null ? facts : [scenario, ...facts])}
+        {common.parts(origin === null ? facts : [origin, ...facts])}
       </span>
       <span className="wrap">
         {'run' in branch && (

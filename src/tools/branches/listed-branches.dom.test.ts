@@ -83,6 +83,20 @@ test.each([
   expect(store.getState().view.notice).toMatchObject({ type: 'branchKept', name });
 });
 
+test('opening another run saves the reader’s own bookmarks, but not those that came with a link', async () => {
+  const own = open();
+  onTestFinished(persistBranches(own, null));
+  own.setBookmarks([{ at: 200_000, name: 'Here', caption: '', notes: '' }]);
+  const linked = open(own.address()!);
+  onTestFinished(persistBranches(linked, null));
+  linked.newCluster(3, 8);
+  await vi.dynamicImportSettled();
+  expect(storedTitles()).toEqual([]);
+  own.newCluster(3, 8);
+  await vi.dynamicImportSettled();
+  expect(listOf(open()).here).toMatchObject([{ run: { bookmarks: [{ name: 'Here' }] } }]);
+});
+
 test('deleting a saved branch ends its comparison, and Undo puts the branch back in its place', () => {
   const store = open();
   const branch = saveAs(store, 'First');

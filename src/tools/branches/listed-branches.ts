@@ -64,7 +64,7 @@ function saveTemporaryBranch(store: AppStore, branch: RunBranch): void {
     store.notify({ type: 'branchKept', branch: saved.id, name: saved.name });
 }
 
-/** Saves a new temporary branch if it has bookmarks that the open run doesn't, because the reader made them on purpose. */
+/** Saves a branch if it has bookmarks that the open run doesn't, because the reader made them on purpose. */
 export function saveIfBookmarked(store: AppStore, branch: RunBranch): void {
   const open = new Set(store.getState().session.run.bookmarks?.map((one) => JSON.stringify(one)));
   const hasOwn = branch.run.bookmarks?.some((one) => !open.has(JSON.stringify(one)));

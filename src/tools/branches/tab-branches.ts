@@ -15,7 +15,7 @@ import {
 } from '../../store';
 import type { RunSession } from '../../store/app-state';
 import { type StorageArea, storedJson } from '../../store/browser-storage';
-import { reportSave } from '../../store/failed-saves';
+import { rescueBookmarks } from './rescue-bookmarks';
 
 /** One run's branches as they're stored. `run` is the current one, encoded as in a link. */
 type StoredTree = Readonly<Record<string, unknown>>;
@@ -98,7 +98,9 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
   const save = () => saveSession(store.getState().session);
   restore();
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const unsubscribe = store.subscribe(({ session }, { session: left }) => {
+  const unsubscribe = store.subscribe((state, before) => {
+    rescueBookmarks(store, state, before);
+    const [{ session }, { session: left }] = [state, before];
     // Let the store finish opening the run first.
     if (session.tree !== left.tree)
       queueMicrotask(() => {
@@ -109,12 +111,6 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
     else if (session.branches !== left.branches) {
       clearTimeout(timer);
       timer = setTimeout(save, SAVE_DELAY_MS);
-      const newest = session.branches.at(-1);
-      if (newest?.run.bookmarks && newest.run === left.run)
-        import('./listed-branches').then(
-          ({ saveIfBookmarked }) => saveIfBookmarked(store, newest),
-          () => reportSave('raftarium.saved-branches', false),
-        );
     }
   });
   // Phones may close a hidden page without further events.

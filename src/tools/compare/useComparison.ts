@@ -40,7 +40,7 @@ export function useSideTitles(): readonly string[] {
   const option = rule === undefined ? undefined : optionOfRule(rule);
   const other =
     rule === undefined
-      ? nameOf(comparison?.branch ?? null)
+      ? comparison?.branch && nameOf(comparison.branch)
       : texts.title(rule, option ? options[option] : switches[rule].name, !isRuleOn(run, rule));
-  return useMemo(() => [texts.yours, other], [texts, other]);
+  return useMemo(() => [texts.yours, other ?? ''], [texts, other]);
 }

@@ -2,7 +2,8 @@
 import { formatInstant } from '../../format-numbers';
 
 export const bookmarkTexts = {
-  intro: 'Bookmark moments in this run in the order you want to present them. They’re included in the link.',
+  intro:
+    'Bookmark moments in this run in the order you want to present them. They’re stored in the link, so copy it before you close this tab.',
   none: 'No bookmarks yet. Add one to come back to this moment later.',
   add: 'Bookmark this moment',
   list: 'Bookmarks, in presentation order',

@@ -165,8 +165,6 @@ export const noticeTexts = {
 
 export const branchTexts = {
   name: (letter: string): string => `Branch ${letter}`,
-  current: 'Current run',
   leftAt: (at: number): string => `left at ${formatInstant(at)}`,
   actions: (count: number): string => (count === 1 ? '1 action' : `${count} actions`),
-  none: 'No branches yet. If you rewind and change something, the original run is saved here.',
 };

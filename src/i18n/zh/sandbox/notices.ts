@@ -128,8 +128,6 @@ export const noticeTexts: typeof enNotices = {
 
 export const branchTexts: typeof enBranches = {
   name: (letter) => `分支 ${letter}`,
-  current: '当前运行',
   leftAt: (at) => `离开于 ${formatInstant(at)}`,
   actions: (count) => `${count} 个操作`,
-  none: '目前只有一种未来。回到过去做点什么，原来的未来会保留在这里。',
 };

@@ -74,7 +74,7 @@ export const playbackToolTexts: typeof en = {
 
   branches: {
     intro:
-      '撤销操作，或在过去进行操作时，原来的走向会成为临时分支，只有一瞬间的除外。你自己创建或重命名的分支会一直留在这个浏览器里，直到你删除为止。',
+      '撤销操作，或在过去进行操作时，原来的走向会成为临时分支（太短的不保留）。你自己创建或重命名的分支会一直留在这个浏览器里，直到你删除为止。',
     none: '目前只有一种未来。回到过去做点什么，或选择“在此处分支”，就有两种了。',
     tree: '所有分支及其分叉时刻',
     parts: (at) => {
@@ -82,6 +82,7 @@ export const playbackToolTexts: typeof en = {
       return at === 0 ? '从起点就不同' : `分叉于 ${formatInstant(at)}`;
     },
     bookmarks: (count) => `${count} 个书签`,
+    current: '当前运行',
     temporary: '临时',
     elsewhere: '其他运行的分支',
     keep: '在此处分支',
