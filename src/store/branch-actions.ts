@@ -1,6 +1,6 @@
 /** Restoring and deleting branches. */
 import type { BranchName, RunBranch, SessionBranches } from './app-state';
-import { changeSession, nextBranchName, undoStackWithCurrent } from './session-actions';
+import { changeSession, nextBranchName, undoStackWithCurrent, withLaterBranches } from './session-actions';
 import { patchAppState, type StoreInternals, showNotice } from './store-internals';
 
 /** Replaces the branches with stored ones. The `added` ones come after them, with new letters. */
@@ -24,7 +24,8 @@ export function deleteBranch(core: StoreInternals, branch: BranchName, onUndo?: 
   if (view.comparison?.branch?.id === branch.id) patchAppState(core, 'view', { comparison: null });
   core.past = undoStackWithCurrent(core, () => {
     onUndo?.();
-    patchAppState(core, 'session', { branches: session.branches, undoable: session.undoable });
+    const branches = withLaterBranches(session, core.state.getState().session);
+    patchAppState(core, 'session', { branches, undoable: session.undoable });
     showNotice(core, { type: 'branchRestored', branch });
   });
   changeSession(core, { branches: session.branches.filter(({ id }) => id !== branch.id) }, true);

@@ -214,7 +214,7 @@ function savedBefore(core: StoreInternals, last: UndoRecord): SessionBranches {
   const { session } = core.state.getState();
   const { run: before, branches, current } = last.session;
   const isAction = session.run.actions !== before.actions && core.opened === last.opened;
-  if (!isAction) return { branches, current };
+  if (!isAction) return { branches: withLaterBranches(last.session, session), current };
   // Only the branch that the action itself saved is no longer needed.
   const restored = session.branches.find(({ id, run }) => run === before && !branches.some((one) => one.id === id));
   const others = session.branches.filter((branch) => branch !== restored);
@@ -226,6 +226,12 @@ function savedBefore(core: StoreInternals, last: UndoRecord): SessionBranches {
     branches: withoutOldest([...others, ...left]),
     current: current ?? (restored ? nameOf(restored) : session.current) ?? (isSeen ? nextBranchName(core) : null),
   };
+}
+
+/** An earlier session's branches, plus those that the reader has gained since by undoing actions. */
+export function withLaterBranches({ run, branches, tree }: RunSession, now: RunSession): readonly RunBranch[] {
+  const later = now.branches.filter((one) => one.run !== run && !branches.some(({ id }) => id === one.id));
+  return now.tree === tree ? [...branches, ...later] : branches;
 }
 
 /** Whether one of the branches already contains all of the run's actions. */

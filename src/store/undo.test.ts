@@ -8,6 +8,7 @@ import { type Action, type AnyRun, createRaftRun } from '../engine/sim';
 import { changeThePast } from '../testing/change-the-past';
 import { linkCodec } from './address/link-codec';
 import { serializeAddress } from './address/serialize-address';
+import type { RunBranch } from './app-state';
 import type { AppStore } from './app-store';
 import { createFakeEnvironment } from './fake-environment';
 
@@ -158,6 +159,22 @@ test('branches stay when a run begins anew without a rule', async () => {
   const { branches } = store.getState().session;
   store.setDisabledRules(['randomWait']);
   expect(store.getState().session).toMatchObject({ branches, run: { config: { options: { off: ['randomWait'] } } } });
+});
+
+test.each<[string, (store: AppStore, branch: RunBranch) => void]>([
+  ['a bookmark', (store) => store.setBookmarks([{ at: MS, name: '', caption: '', notes: '' }])],
+  ['a switch of branches', (store, { id }) => store.switchBranch(id)],
+  ['a deletion', (store, branch) => store.deleteBranch(branch)],
+])('undoing %s keeps the branch that the previous Undo made', async (_, change) => {
+  const store = await paused(600 * MS);
+  const first = changeThePast(store);
+  change(store, first);
+  store.act(crash(2));
+  const undone = runOf(store);
+  store.seek(900 * MS);
+  store.undo();
+  store.undo();
+  expect(store.getState().session.branches.map(({ run }) => run)).toEqual([first.run, undone]);
 });
 
 test('only branches without bookmarks make room for new ones', async () => {
