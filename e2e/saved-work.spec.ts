@@ -22,6 +22,14 @@ for (const fault of ['full', 'blocked']) {
   });
 }
 
+test('the warning about an unsaved branch leaves Copy link within reach', async ({ page }) => {
+  await page.addInitScript(() => Object.defineProperty(window, 'localStorage', { value: null }));
+  await openPage(page, '#run=AQBAAP-4&t=600');
+  await page.keyboard.press('y');
+  await expect(page.getByText(newVersionTexts.notSaved)).toBeVisible();
+  await page.getByRole('button', { name: en.app.header.copy }).click({ trial: true });
+});
+
 test('switching language translates untouched code, and keeps the undo history of edited code', async ({ page }) => {
   const editor = page.locator('.cm-content');
   await page.goto('./#write=own');
