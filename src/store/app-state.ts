@@ -40,11 +40,17 @@ export const newlyOpened = (run: AnyRun, scenario: string | null = null): OpenRu
 });
 
 /** A client operation or a new server's join that has to wait for a leader. */
-export interface WaitingAction {
+export interface QueuedAction {
   /** When the reader asked for it. */
   readonly at: Microseconds;
   readonly group: number;
   readonly operation?: Operation;
+  readonly client?: number;
+  /** The server that joins, or the one that the reader chose for the operation. */
+  readonly server: ServerId | null;
+}
+
+export interface WaitingAction extends QueuedAction {
   isReady(): boolean;
   perform(): void;
 }

@@ -11,6 +11,7 @@ import type {
   TimeDirection,
   UserSettings,
   ViewState,
+  WaitingAction,
 } from './app-state';
 import * as branches from './branch-actions';
 import * as comparison from './comparison-actions';
@@ -98,6 +99,8 @@ const COMMANDS = {
   act: session.performAction,
   undo: session.undo,
   actWhenReady: addWaitingAction,
+  restoreWaiting: (core: StoreInternals, waiting: readonly WaitingAction[]) =>
+    patchAppState(core, 'session', { waiting }),
   setBookmarks: (core: StoreInternals, bookmarks: readonly Bookmark[], continued = false) =>
     session.changeSession(core, { run: withBookmarks(core.state.getState().session.run, bookmarks) }, continued),
   /** Opens another run, paused at the given time. The previous run is lost. */

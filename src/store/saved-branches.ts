@@ -6,7 +6,7 @@
 import { encodeAnyRun } from '../engine/protocols/run-link';
 import type { Microseconds } from '../engine/sim';
 import { isRecord } from '../engine/utils';
-import type { BranchName, RunBranch } from './app-state';
+import type { BranchName, QueuedAction, RunBranch } from './app-state';
 import type { AppStore } from './app-store';
 import { repeatSaveWarning } from './failed-saves';
 import { storedRecord } from './stored-record';
@@ -18,10 +18,14 @@ export interface SavedBranch extends BranchName {
   readonly scenario: string | null;
   readonly group: number;
   readonly leftAt: Microseconds;
+  /** The actions that were waiting for a leader, which a link doesn't include. */
+  readonly queue: readonly QueuedAction[];
 }
 
 const isSavedBranch = (value: unknown): value is SavedBranch =>
   isRecord(value) &&
+  Array.isArray(value.queue) &&
+  value.queue.every(isRecord) &&
   [value.id, value.group, value.leftAt].every((count) => Number.isSafeInteger(count) && Number(count) >= 0) &&
   [value.name, value.link].every((text) => typeof text === 'string') &&
   [value.title, value.scenario].every((text) => text === null || typeof text === 'string');
@@ -48,7 +52,8 @@ export function newSavedBranch({
   scenario,
   group,
   leftAt,
-}: Pick<RunBranch, 'run' | 'scenario' | 'group' | 'leftAt'>): SavedBranch {
+  waiting,
+}: Pick<RunBranch, 'run' | 'scenario' | 'group' | 'leftAt' | 'waiting'>): SavedBranch {
   const { id = 0, name } = savedBranches.get().branches.at(-1) ?? {};
   return {
     id: Math.max(Date.now(), id + 1),
@@ -58,6 +63,7 @@ export function newSavedBranch({
     scenario,
     group,
     leftAt: Math.floor(leftAt),
+    queue: waiting.map(({ isReady, perform, ...action }) => action),
   };
 }
 

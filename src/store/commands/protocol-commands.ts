@@ -39,7 +39,13 @@ function changeMembership(context: UiCommandContext): Action | null {
 function addMember(context: UiCommandContext): void {
   const { store } = context;
   if (!store.act({ type: 'addServer' }).ok) return;
-  const id = store.cluster().hosts.length;
+  const joining = waitingJoin(context, store.cluster().hosts.length);
+  if (joining.isReady()) joining.perform();
+  else store.actWhenReady(joining, true);
+}
+
+export function waitingJoin(context: UiCommandContext, id: ServerId) {
+  const { store } = context;
   const join = () => changeMembership({ ...context, target: { type: 'server', id } });
   // The reader may add the server in some other way while this waits.
   const hasJoined = () => isIn(leaderOf(context), id);
@@ -47,8 +53,7 @@ function addMember(context: UiCommandContext): void {
   const perform = (action = join()) => {
     if (action !== null && !hasJoined()) store.act(action, true);
   };
-  if (isReady()) perform();
-  else store.actWhenReady({ isReady, perform }, true);
+  return { server: id, isReady, perform };
 }
 
 function transferLeadership(context: UiCommandContext): Action | null {

@@ -18,18 +18,20 @@ import { waitingRequests } from '../waiting-actions';
 export function sendByHand(store: AppStore, operation: Operation, chosen: ServerId | null = null): boolean {
   const { client } = store.getState().session;
   const queued = waitingRequests(store.getState()).filter(({ at }) => at <= store.time());
-  const request = { client, operation, chosen };
+  const request = { client, operation, server: chosen };
   // A stale read needs no leader.
   const isLocal = operation.type === 'read' && operation.mode === 'stale';
   if (isLocal || (queued.length === 0 && !isBlocked(store, client))) return send(store, request);
-  store.actWhenReady({
-    operation,
-    isReady: () => !isBlocked(store, client) && requestsInFlight(store).length === 0,
-    perform: () => send(store, request, true),
-  });
+  store.actWhenReady(waitingRequest(store, request));
   store.notify({ type: 'queued', count: queued.length + 1 });
   return true;
 }
+
+export const waitingRequest = (store: AppStore, request: Request) => ({
+  ...request,
+  isReady: () => !isBlocked(store, request.client) && requestsInFlight(store).length === 0,
+  perform: () => send(store, request, true),
+});
 
 /** Whether a client has a request that's still looking for a leader, and there's no leader to send the next one to. */
 function isBlocked(store: AppStore, client: number): boolean {
@@ -46,16 +48,16 @@ const requestsInFlight = (store: AppStore) =>
 interface Request {
   readonly client: number;
   readonly operation: Operation;
-  readonly chosen: ServerId | null;
+  readonly server: ServerId | null;
 }
 
 /**
  * Sends a request now. If it goes to a leader while an earlier request is still looking for one, the earlier request is
  * sent first, so that it can't overwrite this one later.
  */
-function send(store: AppStore, { client, operation, chosen }: Request, continued = false): boolean {
+function send(store: AppStore, { client, operation, server }: Request, continued = false): boolean {
   const { session, playback } = store.getState();
-  const request = requestByHand(session.trace, store.frame(), client, operation, chosen);
+  const request = requestByHand(session.trace, store.frame(), client, operation, server);
   const { pending = [], interval } = store.frame().clients[client - 1] ?? {};
   const waiting = pending.at(-1);
   const to = request.type === 'clientRequest' && request.once ? request.to : null;

@@ -10,6 +10,7 @@ import { useScenarioName } from '../../i18n/scenario-text-hooks';
 import { BRANCH_TITLE_MAX, useAppState, useAppStore } from '../../store';
 import { branchHere, type SavedBranch, savedBranches } from '../../store/saved-branches';
 import { Button, Icon, IconButton, onSingleClick } from '../../ui';
+import { useSandboxContext } from '../../views/useSandboxContext';
 import { BranchTree, type TreeRow } from './BranchTree';
 import {
   deleteListedBranch,
@@ -105,6 +106,7 @@ function BranchItem({ branch, facts, onRemoved }: BranchItemProps) {
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
   const { common } = useTexts();
   const name = useBranchName()(branch);
+  const sandbox = useSandboxContext();
   const origin = useOriginName('run' in branch ? null : branch);
   const [renaming, setRenaming] = useState(false);
   const renameButton = useRef<HTMLButtonElement>(null);
@@ -127,7 +129,10 @@ function BranchItem({ branch, facts, onRemoved }: BranchItemProps) {
             {texts.beside}
           </Button>
         )}
-        <Button aria-label={texts.openOf(name)} onClick={onSingleClick(() => void openListedBranch(store, branch))}>
+        <Button
+          aria-label={texts.openOf(name)}
+          onClick={onSingleClick(() => void openListedBranch(store, branch, sandbox))}
+        >
           {texts.open}
         </Button>
         <Button ref={renameButton} aria-label={texts.renameOf(name)} onClick={onSingleClick(() => setRenaming(true))}>

@@ -2,7 +2,9 @@ import fc from 'fast-check';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { emptyRun } from '../../engine/protocols/default-config';
 import { loadProtocol } from '../../engine/protocols/kit-registry';
-import { type AppStore, isComparing } from '../../store';
+import { type AppStore, isComparing, uiCommandById } from '../../store';
+import { uiCommandContextOf } from '../../store/commands/command-hooks';
+import { sendByHand } from '../../store/commands/send-by-hand';
 import { dismissSaveWarning, failedSaves, needsSaveWarning } from '../../store/failed-saves';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { branchHere, savedBranches } from '../../store/saved-branches';
@@ -60,6 +62,33 @@ test('acting on an opened branch leaves it as it was saved, and only unsaved run
   expect(listOf(store).here).toEqual([calm, crashed]);
 });
 
+test.each([LINK, '#seed=8&t=1'])(
+  'actions that waited for a leader happen when their branch is opened from %s',
+  async (hash) => {
+    const first = open();
+    crash(first, 1);
+    for (const value of ['a', 'b']) sendByHand(first, { type: 'put', key: 'x', value });
+    uiCommandById('addServer').run(uiCommandContextOf(first));
+    expect(sessionOf(first).waiting).toHaveLength(2);
+    branchHere(first);
+    savedBranches.close();
+
+    const { store, page } = createFakeEnvironment({ hash });
+    onTestFinished(() => history.replaceState(null, '', '/'));
+    const { here, elsewhere } = listOf(store);
+    await openListedBranch(store, here[0] ?? elsewhere[0]);
+    if (elsewhere.length > 0) page.goTo(location.hash);
+    store.play();
+    for (let i = 0; i < 600; i++) await Promise.resolve(page.pass(50));
+    expect(sessionOf(store).run.actions.map(({ action }) => action)).toEqual(
+      expect.arrayContaining([
+        expect.objectContaining({ operation: { type: 'put', key: 'x', value: 'b' } }),
+        expect.objectContaining({ type: 'changeMembers', voters: [1, 2, 3, 4] }),
+      ]),
+    );
+  },
+);
+
 test('naming a temporary branch saves it', () => {
   const store = open();
   store.seek(300_000);
@@ -115,7 +144,7 @@ test('saving keeps what another tab stored in version 1 of the format', async ()
   expect(listOf(store).here).toEqual([]);
   localStorage.setItem(
     KEY,
-    '{"version":1,"branches":[{"id":1798934400000,"name":"1","title":"计划","link":"AQBAAP-4","scenario":null,"group":1,"leftAt":250000}]}',
+    '{"version":1,"branches":[{"id":1798934400000,"name":"1","title":"计划","link":"AQBAAP-4","scenario":null,"group":1,"leftAt":250000,"queue":[]}]}',
   );
   branchHere(store);
   expect(storedTitles()).toHaveLength(2);

@@ -3,9 +3,19 @@ import { parseScenarioName } from '../../engine/protocols/scenario-name';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { type AnyRun, earliestDivergenceTime } from '../../engine/sim';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
-import { type AppStore, BRANCH_TITLE_MAX, newlyOpened, type RunBranch, type RunSession } from '../../store';
+import {
+  type AppStore,
+  BRANCH_TITLE_MAX,
+  newlyOpened,
+  type OpenRun,
+  type RunBranch,
+  type RunSession,
+} from '../../store';
 import { linkCodec } from '../../store/address/link-codec';
 import { navigate, updateHistoryState } from '../../store/address/url-writer';
+import { uiCommandContextOf } from '../../store/commands/command-hooks';
+import { waitingJoin } from '../../store/commands/protocol-commands';
+import { waitingRequest } from '../../store/commands/send-by-hand';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
 import { newSavedBranch, putSavedBranch, type SavedBranch, savedBranches } from '../../store/saved-branches';
 
@@ -38,20 +48,41 @@ function addressOf({ link, leftAt, group, scenario }: SavedBranch): string {
   return `#run=${link}&t=${formatLinkTime(leftAt)}${name}${group > 1 ? `&g=${group}` : ''}`;
 }
 
-export async function openListedBranch(store: AppStore, branch: ListedBranch): Promise<void> {
-  if (!('run' in branch)) {
-    navigate(addressOf(branch));
-    updateHistoryState({ scenario: branch.scenario });
-    return;
-  }
-  // The URL of a changed run doesn't name its scenario, so the scenario may not have loaded.
-  if (branch.scenario !== null) await preloadForAddress(`#scenario=${branch.scenario}`);
-  store.openBranch(branch, isSaved(store.getState().session.run));
+function restoreQueue(store: AppStore, { queue }: SavedBranch): void {
+  const waiting = queue.map(({ at, group, operation, client = 1, server }) => ({
+    at,
+    group,
+    ...(operation
+      ? waitingRequest(store, { client, operation, server })
+      : waitingJoin(uiCommandContextOf(store), Number(server))),
+  }));
+  store.restoreWaiting(waiting);
 }
 
-function isSaved(run: AnyRun): boolean {
+/** Opens a branch of another run by its URL, so that Back returns to this run. */
+function openInSandbox(sandbox: AppStore, branch: SavedBranch): void {
+  const unsubscribe = sandbox.subscribe(({ session }, before) => {
+    if (session.run === before.session.run) return;
+    unsubscribe();
+    if (linkCodec.encodeRun(session.run) === branch.link) restoreQueue(sandbox, branch);
+  });
+  navigate(addressOf(branch));
+  updateHistoryState({ scenario: branch.scenario });
+}
+
+/** @param sandbox returns the store of `#play`, which isn't `store` in a cluster that was taken over from another page */
+export async function openListedBranch(store: AppStore, branch: ListedBranch, sandbox = () => store): Promise<void> {
+  if (!('run' in branch)) return openInSandbox(sandbox(), branch);
+  // The URL of a changed run doesn't name its scenario, so the scenario may not have loaded.
+  if (branch.scenario !== null) await preloadForAddress(`#scenario=${branch.scenario}`);
+  store.openBranch(branch, isSaved(store.getState().session));
+  const saved = latestOf(branch);
+  if (saved) restoreQueue(store, saved);
+}
+
+function isSaved({ run, waiting }: OpenRun): boolean {
   const link = linkCodec.encodeRun(run);
-  return savedBranches.get().branches.some((branch) => branch.link === link);
+  return savedBranches.get().branches.some((branch) => branch.link === link && branch.queue.length === waiting.length);
 }
 
 function saveTemporaryBranch(store: AppStore, branch: RunBranch): void {
@@ -68,7 +99,7 @@ function saveTemporaryBranch(store: AppStore, branch: RunBranch): void {
 export function saveIfBookmarked(store: AppStore, branch: RunBranch): void {
   const open = new Set(store.getState().session.run.bookmarks?.map((one) => JSON.stringify(one)));
   const hasOwn = branch.run.bookmarks?.some((one) => !open.has(JSON.stringify(one)));
-  if (hasOwn && !isSaved(branch.run)) saveTemporaryBranch(store, branch);
+  if (hasOwn && !isSaved(branch)) saveTemporaryBranch(store, branch);
 }
 
 const latestOf = ({ id }: ListedBranch) => savedBranches.get().branches.find((one) => one.id === id);
