@@ -89,7 +89,12 @@ export interface RunBranch extends BranchName, OpenRun {
   readonly leftAt: Microseconds;
   /** How far the branch had been simulated by then. */
   readonly seen: Microseconds;
+  /** Stands in for `waiting` in a branch that was read from storage, which can't hold functions. */
+  readonly queue?: readonly QueuedAction[];
 }
+
+export const queueOf = ({ queue, waiting }: Pick<RunBranch, 'queue' | 'waiting'>): readonly QueuedAction[] =>
+  queue ?? waiting.map(({ isReady, perform, ...action }) => action);
 
 /** A session's branches and the name of the current one, which are saved and restored together. */
 export type SessionBranches = Pick<RunSession, 'branches' | 'current'>;

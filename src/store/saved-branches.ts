@@ -6,7 +6,7 @@
 import { encodeAnyRun } from '../engine/protocols/run-link';
 import type { Microseconds } from '../engine/sim';
 import { isRecord } from '../engine/utils';
-import type { BranchName, QueuedAction, RunBranch } from './app-state';
+import { type BranchName, type QueuedAction, queueOf, type RunBranch } from './app-state';
 import type { AppStore } from './app-store';
 import { repeatSaveWarning } from './failed-saves';
 import { storedRecord } from './stored-record';
@@ -47,13 +47,8 @@ export function putSavedBranch(branch: SavedBranch): boolean {
   return isStored;
 }
 
-export function newSavedBranch({
-  run,
-  scenario,
-  group,
-  leftAt,
-  waiting,
-}: Pick<RunBranch, 'run' | 'scenario' | 'group' | 'leftAt' | 'waiting'>): SavedBranch {
+export function newSavedBranch(branch: Omit<RunBranch, keyof BranchName | 'seen'>): SavedBranch {
+  const { run, scenario, group, leftAt } = branch;
   const { id = 0, name } = savedBranches.get().branches.at(-1) ?? {};
   return {
     id: Math.max(Date.now(), id + 1),
@@ -63,7 +58,7 @@ export function newSavedBranch({
     scenario,
     group,
     leftAt: Math.floor(leftAt),
-    queue: waiting.map(({ isReady, perform, ...action }) => action),
+    queue: queueOf(branch),
   };
 }
 

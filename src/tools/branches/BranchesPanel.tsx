@@ -2,12 +2,12 @@ import './branches.css';
 import { useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { flushSync } from 'react-dom';
 import { protocolInLink } from '../../engine/protocols/detect-protocol';
-import { type AnyRun, earliestDivergenceTime, lastActionTime } from '../../engine/sim';
+import { earliestDivergenceTime, lastActionTime } from '../../engine/sim';
 import { findForkPoints } from '../../engine/trace/fork-points';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
 import { useScenarioName } from '../../i18n/scenario-text-hooks';
-import { BRANCH_TITLE_MAX, useAppState, useAppStore } from '../../store';
+import { BRANCH_TITLE_MAX, queueOf, type RunBranch, useAppState, useAppStore } from '../../store';
 import { branchHere, type SavedBranch, savedBranches } from '../../store/saved-branches';
 import { Button, Icon, IconButton, onSingleClick } from '../../ui';
 import { useSandboxContext } from '../../views/useSandboxContext';
@@ -45,9 +45,10 @@ export function BranchesPanel() {
   );
   const dateOf = ({ id }: ListedBranch) =>
     new Date(id).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' });
-  const factsOf = (other: AnyRun) => [
+  const factsOf = ({ run: other, ...branch }: RunBranch) => [
     texts.parts(earliestDivergenceTime(run, other)),
     words.actions(other.actions.length),
+    ...(queueOf(branch).length > 0 ? [texts.queued(queueOf(branch).length)] : []),
     ...(other.bookmarks ? [texts.bookmarks(other.bookmarks.length)] : []),
   ];
   const forks = findForkPoints([run, ...branches.map((branch) => branch.run)]);
@@ -69,7 +70,7 @@ export function BranchesPanel() {
       )}
       <ul className="branches" aria-label={texts.tree}>
         {branches
-          .map((branch) => item(branch, factsOf(branch.run)))
+          .map((branch) => item(branch, factsOf(branch)))
           // The saved branches come first, and then the one that the reader just came from.
           .toReversed()}
       </ul>

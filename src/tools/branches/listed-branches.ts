@@ -7,17 +7,16 @@ import {
   type AppStore,
   BRANCH_TITLE_MAX,
   newlyOpened,
-  type OpenRun,
+  type QueuedAction,
+  queueOf,
   type RunBranch,
   type RunSession,
 } from '../../store';
 import { linkCodec } from '../../store/address/link-codec';
 import { navigate, updateHistoryState } from '../../store/address/url-writer';
-import { uiCommandContextOf } from '../../store/commands/command-hooks';
-import { waitingJoin } from '../../store/commands/protocol-commands';
-import { waitingRequest } from '../../store/commands/send-by-hand';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
 import { newSavedBranch, putSavedBranch, type SavedBranch, savedBranches } from '../../store/saved-branches';
+import { restoreQueue } from './restore-queue';
 
 /** A branch has a `link` if the reader saved it, and a `run` if it belongs with the open run. */
 export type ListedBranch = RunBranch | SavedBranch;
@@ -48,23 +47,12 @@ function addressOf({ link, leftAt, group, scenario }: SavedBranch): string {
   return `#run=${link}&t=${formatLinkTime(leftAt)}${name}${group > 1 ? `&g=${group}` : ''}`;
 }
 
-function restoreQueue(store: AppStore, { queue }: SavedBranch): void {
-  const waiting = queue.map(({ at, group, operation, client = 1, server }) => ({
-    at,
-    group,
-    ...(operation
-      ? waitingRequest(store, { client, operation, server })
-      : waitingJoin(uiCommandContextOf(store), Number(server))),
-  }));
-  store.restoreWaiting(waiting);
-}
-
 /** Opens a branch of another run by its URL, so that Back returns to this run. */
 function openInSandbox(sandbox: AppStore, branch: SavedBranch): void {
   const unsubscribe = sandbox.subscribe(({ session }, before) => {
     if (session.run === before.session.run) return;
     unsubscribe();
-    if (linkCodec.encodeRun(session.run) === branch.link) restoreQueue(sandbox, branch);
+    if (linkCodec.encodeRun(session.run) === branch.link) restoreQueue(sandbox, branch.queue);
   });
   navigate(addressOf(branch));
   updateHistoryState({ scenario: branch.scenario });
@@ -75,14 +63,14 @@ export async function openListedBranch(store: AppStore, branch: ListedBranch, sa
   if (!('run' in branch)) return openInSandbox(sandbox(), branch);
   // The URL of a changed run doesn't name its scenario, so the scenario may not have loaded.
   if (branch.scenario !== null) await preloadForAddress(`#scenario=${branch.scenario}`);
-  store.openBranch(branch, isSaved(store.getState().session));
-  const saved = latestOf(branch);
-  if (saved) restoreQueue(store, saved);
+  const { run, waiting } = store.getState().session;
+  store.openBranch(branch, isSaved(run, waiting));
+  restoreQueue(store, queueOf(branch));
 }
 
-function isSaved({ run, waiting }: OpenRun): boolean {
+function isSaved(run: AnyRun, queue: readonly QueuedAction[]): boolean {
   const link = linkCodec.encodeRun(run);
-  return savedBranches.get().branches.some((branch) => branch.link === link && branch.queue.length === waiting.length);
+  return savedBranches.get().branches.some((branch) => branch.link === link && branch.queue.length === queue.length);
 }
 
 function saveTemporaryBranch(store: AppStore, branch: RunBranch): void {
@@ -99,7 +87,7 @@ function saveTemporaryBranch(store: AppStore, branch: RunBranch): void {
 export function saveIfBookmarked(store: AppStore, branch: RunBranch): void {
   const open = new Set(store.getState().session.run.bookmarks?.map((one) => JSON.stringify(one)));
   const hasOwn = branch.run.bookmarks?.some((one) => !open.has(JSON.stringify(one)));
-  if (hasOwn && !isSaved(branch)) saveTemporaryBranch(store, branch);
+  if (hasOwn && !isSaved(branch.run, queueOf(branch))) saveTemporaryBranch(store, branch);
 }
 
 const latestOf = ({ id }: ListedBranch) => savedBranches.get().branches.find((one) => one.id === id);

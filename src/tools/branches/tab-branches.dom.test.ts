@@ -3,6 +3,7 @@ import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { parseJson } from '../../engine/utils';
 import { type AppStore, createAppStore, type SessionBranches } from '../../store';
+import { sendByHand } from '../../store/commands/send-by-hand';
 import { failedSaves } from '../../store/failed-saves';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { loadedScenario } from '../../store/loading/preload-for-address';
@@ -83,6 +84,28 @@ function reopened(hash: string): AppStore {
   persistBranches(store)();
   return store;
 }
+
+test('a write that waits for a leader survives reloads, in the open run and in a branch', async () => {
+  const queued = [{ operation: { value: 'b' }, perform: expect.any(Function) }];
+  let store = open('#run=AQBAAP-4&t=1');
+  for (const value of ['a', 'b']) sendByHand(store, { type: 'put', key: 'x', value });
+  const reload = async () => {
+    persistBranches(store)();
+    store = open(store.address() ?? '');
+    const end = persistBranches(store);
+    await vi.dynamicImportSettled();
+    end();
+  };
+  await reload();
+  await reload();
+  expect(store.getState().session.waiting).toMatchObject(queued);
+  store.seek(10);
+  store.act({ type: 'crash', server: 1 });
+  await reload();
+  expect(store.getState().session.waiting).toEqual([]);
+  await openListedBranch(store, store.getState().session.branches[0]);
+  expect(store.getState().session.waiting).toMatchObject(queued);
+});
 
 test('branching in a second run keeps the first run’s branches', async () => {
   const store = forked();

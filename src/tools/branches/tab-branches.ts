@@ -1,4 +1,4 @@
-/** Stores the temporary branches in the tab's session storage, because the URL only identifies the current run. */
+/** Stores temporary branches and waiting actions in sessionStorage, because the URL only holds the current run. */
 
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
@@ -10,6 +10,7 @@ import {
   BRANCH_TITLE_MAX,
   type BranchName,
   newlyOpened,
+  type QueuedAction,
   type RunBranch,
   type SessionBranches,
 } from '../../store';
@@ -25,8 +26,8 @@ const stored = storedJson(
   'raftarium.branches',
   (saved): readonly StoredTree[] => {
     if (!isRecord(saved)) return [];
-    const { run, current, branches, earlier } = saved;
-    return [{ run, current, branches }, ...(Array.isArray(earlier) ? earlier.filter(isRecord) : [])];
+    const { run, current, branches, queue, earlier } = saved;
+    return [{ run, current, branches, queue }, ...(Array.isArray(earlier) ? earlier.filter(isRecord) : [])];
   },
   1,
 );
@@ -63,7 +64,7 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
       .flatMap((one) => {
         const json = JSON.stringify(one);
         const saved = own?.includes(json) ? null : parseBranches(one, run);
-        return saved === null ? [] : { json, saved };
+        return saved === null ? [] : { json, saved, queue: one.run === link ? readQueue(one.queue) : undefined };
       });
     if (related.length === 0) return;
     storedAs.set(tree, [...(own ?? []), ...related.map(({ json }) => json)]);
@@ -77,17 +78,26 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
       known.add(key);
     }
     store.restoreBranches(base, added);
+    const { queue } = related[0];
+    if (queue && !own)
+      import('./restore-queue').then(
+        ({ restoreQueue }) => {
+          const now = store.getState().session;
+          if (now.run === run && now.waiting.length === 0) restoreQueue(store, queue);
+        },
+        () => undefined,
+      );
   };
   const saveSession = (session: RunSession) => {
-    const { tree, branches, current } = session;
-    const own = branches.length > 0 || current?.isKept;
+    const { tree, branches, current, waiting } = session;
+    const own = branches.length + waiting.length > 0 || current?.isKept;
     // No URL leads back to a recording, so its branches couldn't be restored.
     if (isImportedRecording(session.trace) || !(own || storedAs.has(tree))) return;
     const added = own ? [serializeBranches(encodeAnyRun(session.run), session)] : [];
     const isSaved = stored.update((trees) => {
       const all = [...added, ...trees.filter((one) => !storedAs.get(tree)?.includes(JSON.stringify(one)))];
       const [latest, ...earlier] = all.filter((one, i) => i < AUTOMATIC_TREES_MAX || hasKept(one));
-      return latest === undefined ? null : { ...latest, earlier };
+      return latest === undefined ? null : { ...latest, queue: latest.queue, earlier };
     }, storage);
     if (isSaved)
       storedAs.set(
@@ -125,16 +135,18 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
 }
 
 /** @param run the current run, encoded as in a link */
-export function serializeBranches(run: string, { branches, current }: SessionBranches): StoredTree {
+export function serializeBranches(run: string, { branches, current, waiting }: RunSession): StoredTree {
   return {
     run,
     current,
     branches: branches.map(({ waiting, group, client, ...branch }) => ({
       ...branch,
+      queue: branch.queue ?? waiting,
       // Bookmarks are the reader's work too.
       isKept: branch.isKept || branch.run.bookmarks !== undefined,
       run: encodeAnyRun(branch.run),
     })),
+    queue: waiting,
   };
 }
 
@@ -158,9 +170,21 @@ function readBranch(value: unknown): RunBranch | null {
   const scenario = typeof value.scenario === 'string' ? value.scenario : null;
   const run = decodeAnyRun(value.run);
   return run.ok
-    ? { ...name, ...newlyOpened(run.value, scenario), leftAt: readInstant(value.leftAt), seen: readInstant(value.seen) }
+    ? {
+        ...name,
+        ...newlyOpened(run.value, scenario),
+        leftAt: readInstant(value.leftAt),
+        seen: readInstant(value.seen),
+        queue: readQueue(value.queue),
+      }
     : null;
 }
+
+/** The store validates each action when its turn comes. */
+const readQueue = (value: unknown) =>
+  Array.isArray(value) && value.length > 0 && value.every((one) => isCount(one?.group, RUN_LIMITS.groups))
+    ? (value as QueuedAction[])
+    : undefined;
 
 function readName(value: unknown): BranchName | null {
   if (!isRecord(value)) return null;
