@@ -101,3 +101,16 @@ test('a link with an unknown rule opens the run by itself and says why @slow', a
   await expect(page.getByText(zh.notices.badLink({ part: 'compare', error: null }))).toBeVisible();
   await expect(page.locator('.compare')).toHaveCount(0);
 });
+
+test('a reload keeps a comparison with a branch, and what the reader did to both sides @slow', async ({ page }) => {
+  const branch = en.branch.name('1');
+  await openPage(page, '#run=AQBAAP-4&t=600');
+  for (const key of ['ArrowRight', 'y', '2', 'c', 'l', 'Shift+Y']) await page.keyboard.press(key);
+  await page.getByRole('button', { name: en.playback.branches.besideOf(branch) }).click();
+  await expect(serverIn(page, branch, 1)).toBeVisible();
+  for (const key of ['l', 'ArrowRight', '3', 'c', 'l']) await page.keyboard.press(key);
+  await expect(serverIn(page, branch, 3)).toHaveAccessibleName(inState('crashed'));
+  await page.reload();
+  await expect(serverIn(page, branch, 3)).toHaveAccessibleName(inState('crashed'));
+  await expect(serverIn(page, branch, 2)).not.toHaveAccessibleName(inState('crashed'));
+});

@@ -121,6 +121,8 @@ const COMMANDS = {
   deleteBranch: branches.deleteBranch,
   compareWith: (core: StoreInternals, other: ComparedWith) =>
     comparison.openComparison(core, other, core.playhead.time),
+  restoreComparison: (core: StoreInternals, comparison: ViewState['comparison']) =>
+    patchAppState(core, 'view', { comparison }),
   playDifference: comparison.playDifference,
   closeComparison: comparison.closeComparison,
   keepOtherRun: comparison.keepOtherRun,

@@ -67,13 +67,6 @@ test('keeping the other run saves the reader’s as a branch, and Undo returns t
   expect(store.getState().session.run).toBe(run);
 });
 
-test('the URL keeps the reader’s time while a comparison with a branch plays', () => {
-  const { store, page } = comparing();
-  store.compareWith({ branch: store.getState().session.branches[0] });
-  store.playDifference(SCENE);
-  expect([store.time(), page.hash]).toEqual([SCENE.start, `${RUN}&t=2000`]);
-});
-
 test('a comparison with a branch ends with the branch, or when a side view opens', () => {
   const { store } = comparing();
   const [branch] = store.getState().session.branches;

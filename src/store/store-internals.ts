@@ -244,13 +244,10 @@ export function syncAddressBar(core: StoreInternals): void {
   // A recording has no link, so the URL keeps pointing to the previous run.
   if (links === null || isImportedRecording(playhead.trace)) return;
   core.addressedAt = environment.now();
-  const { session, view } = core.state.getState();
-  // A URL can't name a branch, so a reload closes its comparison and should return to the reader's time.
-  const leftAt = view.comparison?.branch && view.comparison.run === session.run ? view.comparison.leftAt : null;
-  const address = runAddressAt(core, leftAt ?? playhead.goal ?? playhead.time, links);
+  const address = runAddressAt(core, playhead.goal ?? playhead.time, links);
   if (address === core.address) return;
   core.address = address;
-  environment.replaceHash(address, session.scenario);
+  environment.replaceHash(address, core.state.getState().session.scenario);
 }
 
 export function isAddressUpdateDue({ environment, addressedAt, publisher }: StoreInternals): boolean {

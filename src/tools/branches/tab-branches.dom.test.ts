@@ -9,7 +9,8 @@ import { createFakeEnvironment } from '../../store/fake-environment';
 import { loadedScenario } from '../../store/loading/preload-for-address';
 import { changeThePast } from '../../testing/change-the-past';
 import { openListedBranch } from './listed-branches';
-import { parseBranches, persistBranches, serializeBranches } from './tab-branches';
+import { parseBranches, serializeBranches } from './stored-tree';
+import { persistBranches } from './tab-branches';
 
 const open = (hash: string): AppStore => createAppStore(createFakeEnvironment({ hash }).environment);
 

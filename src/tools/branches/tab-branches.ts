@@ -1,33 +1,21 @@
-/** Stores temporary branches and waiting actions in sessionStorage, because the URL only holds the current run. */
+/** Stores in sessionStorage what the URL can't hold: temporary branches, a comparison with a branch, and waiting actions. */
 
-import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
-import { RUN_LIMITS } from '../../engine/share/run-limits';
-import { type AnyRun, earliestDivergenceTime, lastActionTime } from '../../engine/sim';
+import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { isRecord } from '../../engine/utils';
-import {
-  type AppStore,
-  BRANCH_TITLE_MAX,
-  type BranchName,
-  newlyOpened,
-  type QueuedAction,
-  type RunBranch,
-  type SessionBranches,
-} from '../../store';
+import type { AppState, AppStore, RunBranch } from '../../store';
 import type { RunSession } from '../../store/app-state';
 import { type StorageArea, storedJson } from '../../store/browser-storage';
 import { rescueBookmarks } from './rescue-bookmarks';
-
-/** One run's branches as they're stored. `run` is the current one, encoded as in a link. */
-type StoredTree = Readonly<Record<string, unknown>>;
+import { parseBranches, readComparison, readName, readQueue, type StoredTree, serializeBranches } from './stored-tree';
 
 /** The latest tree's fields are at the top level, and the other trees are in `earlier`, newest first. */
 const stored = storedJson(
   'raftarium.branches',
   (saved): readonly StoredTree[] => {
     if (!isRecord(saved)) return [];
-    const { run, current, branches, queue, earlier } = saved;
-    return [{ run, current, branches, queue }, ...(Array.isArray(earlier) ? earlier.filter(isRecord) : [])];
+    const { run, current, branches, queue, compared, earlier } = saved;
+    return [{ run, current, branches, queue, compared }, ...(Array.isArray(earlier) ? earlier.filter(isRecord) : [])];
   },
   1,
 );
@@ -35,7 +23,6 @@ const stored = storedJson(
 const AUTOMATIC_TREES_MAX = 20;
 /** Encoding the branches is slow, so the browser gets to paint the action first. */
 const SAVE_DELAY_MS = 100;
-const NAME = /^[A-Z]{1,4}$/;
 
 /** The JSON of the stored trees that each open tree replaces. A `run` can't identify them, because two trees may share one. */
 const storedAs = new WeakMap<RunSession['tree'], readonly string[]>();
@@ -64,7 +51,7 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
       .flatMap((one) => {
         const json = JSON.stringify(one);
         const saved = own?.includes(json) ? null : parseBranches(one, run);
-        return saved === null ? [] : { json, saved, queue: one.run === link ? readQueue(one.queue) : undefined };
+        return saved === null ? [] : { json, saved, one };
       });
     if (related.length === 0) return;
     storedAs.set(tree, [...(own ?? []), ...related.map(({ json }) => json)]);
@@ -78,8 +65,13 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
       known.add(key);
     }
     store.restoreBranches(base, added);
-    const { queue } = related[0];
-    if (queue && !own)
+    const { one: latest } = related[0];
+    if (own || latest.run !== link) return;
+    const { session, view } = store.getState();
+    const comparison = readComparison(latest.compared, session);
+    if (comparison !== null && view.comparison === null && view.sideView === null) store.restoreComparison(comparison);
+    const queue = readQueue(latest.queue);
+    if (queue)
       import('./restore-queue').then(
         ({ restoreQueue }) => {
           const now = store.getState().session;
@@ -88,16 +80,17 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
         () => undefined,
       );
   };
-  const saveSession = (session: RunSession) => {
+  const saveSession = ({ session, view }: AppState) => {
     const { tree, branches, current, waiting } = session;
-    const own = branches.length + waiting.length > 0 || current?.isKept;
+    const own = branches.length + waiting.length > 0 || current?.isKept || view.comparison?.branch;
     // No URL leads back to a recording, so its branches couldn't be restored.
     if (isImportedRecording(session.trace) || !(own || storedAs.has(tree))) return;
-    const added = own ? [serializeBranches(encodeAnyRun(session.run), session)] : [];
+    const added = own ? [serializeBranches(encodeAnyRun(session.run), session, view.comparison)] : [];
     const isSaved = stored.update((trees) => {
       const all = [...added, ...trees.filter((one) => !storedAs.get(tree)?.includes(JSON.stringify(one)))];
       const [latest, ...earlier] = all.filter((one, i) => i < AUTOMATIC_TREES_MAX || hasKept(one));
-      return latest === undefined ? null : { ...latest, queue: latest.queue, earlier };
+      // `update` keeps the fields that are left out, and those would belong to another tree.
+      return latest === undefined ? null : { queue: undefined, compared: undefined, ...latest, earlier };
     }, storage);
     if (isSaved)
       storedAs.set(
@@ -105,7 +98,7 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
         added.map((one) => JSON.stringify(one)),
       );
   };
-  const save = () => saveSession(store.getState().session);
+  const save = () => saveSession(store.getState());
   restore();
   let timer: ReturnType<typeof setTimeout> | undefined;
   const unsubscribe = store.subscribe((state, before) => {
@@ -114,7 +107,7 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
     // Let the store finish opening the run first.
     if (session.tree !== left.tree)
       queueMicrotask(() => {
-        saveSession(left);
+        saveSession(before);
         const { current, tree } = store.getState().session;
         if (current === null || storedAs.has(tree)) restore();
       });
@@ -133,77 +126,3 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
     save();
   };
 }
-
-/** @param run the current run, encoded as in a link */
-export function serializeBranches(run: string, { branches, current, waiting }: RunSession): StoredTree {
-  return {
-    run,
-    current,
-    branches: branches.map(({ waiting, group, client, ...branch }) => ({
-      ...branch,
-      queue: branch.queue ?? waiting,
-      // Bookmarks are the reader's work too.
-      isKept: branch.isKept || branch.run.bookmarks !== undefined,
-      run: encodeAnyRun(branch.run),
-    })),
-    queue: waiting,
-  };
-}
-
-/**
- * The valid branches of a stored tree, or null if this run isn't part of it. The run may also be the start of one of
- * them, as when the reader opens their original link again. The run that they left is then one more branch.
- */
-export function parseBranches(saved: unknown, run: AnyRun): SessionBranches | null {
-  if (!isRecord(saved) || !Array.isArray(saved.branches)) return null;
-  const branches = saved.branches.flatMap((branch) => readBranch(branch) ?? []);
-  if (saved.run === encodeAnyRun(run)) return { branches, current: readName(saved.current) };
-  const left = readBranch({ ...readName(saved.current), run: saved.run, leftAt: 0, seen: 0 });
-  const all = left === null ? branches : [...branches, { ...left, leftAt: lastActionTime(left.run) }];
-  const isStartOf = (branch: RunBranch) => earliestDivergenceTime(branch.run, run) > lastActionTime(run);
-  return all.some(({ isKept }) => isKept) && all.some(isStartOf) ? { branches: all, current: null } : null;
-}
-
-function readBranch(value: unknown): RunBranch | null {
-  const name = readName(value);
-  if (name === null || !isRecord(value) || typeof value.run !== 'string') return null;
-  const scenario = typeof value.scenario === 'string' ? value.scenario : null;
-  const run = decodeAnyRun(value.run);
-  return run.ok
-    ? {
-        ...name,
-        ...newlyOpened(run.value, scenario),
-        leftAt: readInstant(value.leftAt),
-        seen: readInstant(value.seen),
-        queue: readQueue(value.queue),
-      }
-    : null;
-}
-
-/** The store validates each action when its turn comes. */
-const readQueue = (value: unknown) =>
-  Array.isArray(value) && value.length > 0 && value.every((one) => isCount(one?.group, RUN_LIMITS.groups))
-    ? (value as QueuedAction[])
-    : undefined;
-
-function readName(value: unknown): BranchName | null {
-  if (!isRecord(value)) return null;
-  const { id, name, title } = value;
-  if (!isCount(id, 1_000_000) || typeof name !== 'string' || !NAME.test(name)) return null;
-  const isNamed = typeof title === 'string';
-  return {
-    id,
-    name,
-    title: isNamed ? title.slice(0, BRANCH_TITLE_MAX) : null,
-    isKept: isNamed || value.isKept === true,
-  };
-}
-
-/** Playback can stop between two microseconds. A bad time only affects where a branch opens, so it's no reason to drop one. */
-function readInstant(value: unknown): number {
-  const whole = typeof value === 'number' ? Math.floor(value) : null;
-  return isCount(whole, RUN_LIMITS.time) ? whole : 0;
-}
-
-const isCount = (value: unknown, most: number): value is number =>
-  Number.isInteger(value) && Number(value) >= 0 && Number(value) <= most;
