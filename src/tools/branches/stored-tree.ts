@@ -23,7 +23,7 @@ const NAME = /^[A-Z\d]{1,6}$/;
 /** @param run the current run, encoded as in a link */
 export function serializeBranches(
   run: string,
-  { branches, current, waiting }: RunSession,
+  { branches, current, waiting, trace }: RunSession,
   comparison: Comparison | null = null,
 ): StoredTree {
   const compared = comparison?.branch && {
@@ -31,7 +31,7 @@ export function serializeBranches(
     run: encodeAnyRun(comparison.run),
     leftAt: comparison.leftAt,
   };
-  return { run, current, branches: branches.map(serializeBranch), queue: waiting, compared };
+  return { run, current, branches: branches.map(serializeBranch), queue: waiting, compared, seen: trace.horizon };
 }
 
 const serializeBranch = ({ waiting, group, client, ...branch }: RunBranch) => ({
@@ -105,7 +105,7 @@ export function readName(value: unknown): BranchName | null {
 }
 
 /** Playback can stop between two microseconds. A bad time only affects where a branch opens, so it's no reason to drop one. */
-function readInstant(value: unknown): number {
+export function readInstant(value: unknown): number {
   const whole = typeof value === 'number' ? Math.floor(value) : null;
   return isCount(whole, RUN_LIMITS.time) ? whole : 0;
 }

@@ -108,6 +108,16 @@ test('a write that waits for a leader survives reloads, in the open run and in a
   expect(store.getState().session.waiting).toMatchObject(queued);
 });
 
+test('after a rewind and a reload, the timeline still reaches as far as the reader had seen', () => {
+  const store = open('#seed=7&t=900');
+  store.act({ type: 'crash', server: 2 });
+  store.seek(2_000_000);
+  store.seek(400_000);
+  persistBranches(store)();
+  const reloaded = reopened(store.address() ?? '');
+  expect([reloaded.time(), reloaded.getState().session.trace.horizon]).toEqual([400_000, 2_000_000]);
+});
+
 test('branching in a second run keeps the first run’s branches', async () => {
   const store = forked();
   const first = store.address() ?? '';

@@ -1,21 +1,33 @@
 /** Stores in sessionStorage what the URL can't hold: temporary branches, a comparison with a branch, and waiting actions. */
 
 import { encodeAnyRun } from '../../engine/protocols/run-link';
-import { isImportedRecording } from '../../engine/trace/trace-operations';
+import { SECOND } from '../../engine/sim';
+import { extendTrace, isImportedRecording } from '../../engine/trace/trace-operations';
 import { isRecord } from '../../engine/utils';
 import type { AppState, AppStore, RunBranch } from '../../store';
 import type { RunSession } from '../../store/app-state';
 import { type StorageArea, storedJson } from '../../store/browser-storage';
 import { rescueBookmarks } from './rescue-bookmarks';
-import { parseBranches, readComparison, readName, readQueue, type StoredTree, serializeBranches } from './stored-tree';
+import {
+  parseBranches,
+  readComparison,
+  readInstant,
+  readName,
+  readQueue,
+  type StoredTree,
+  serializeBranches,
+} from './stored-tree';
 
 /** The latest tree's fields are at the top level, and the other trees are in `earlier`, newest first. */
 const stored = storedJson(
   'raftarium.branches',
   (saved): readonly StoredTree[] => {
     if (!isRecord(saved)) return [];
-    const { run, current, branches, queue, compared, earlier } = saved;
-    return [{ run, current, branches, queue, compared }, ...(Array.isArray(earlier) ? earlier.filter(isRecord) : [])];
+    const { run, current, branches, queue, compared, seen, earlier } = saved;
+    return [
+      { run, current, branches, queue, compared, seen },
+      ...(Array.isArray(earlier) ? earlier.filter(isRecord) : []),
+    ];
   },
   1,
 );
@@ -23,6 +35,8 @@ const stored = storedJson(
 const AUTOMATIC_TREES_MAX = 20;
 /** Encoding the branches is slow, so the browser gets to paint the action first. */
 const SAVE_DELAY_MS = 100;
+/** How far ahead a restored run is simulated, which blocks the page. */
+const RESTORED_FUTURE_MAX = 60 * SECOND;
 
 /** The JSON of the stored trees that each open tree replaces. A `run` can't identify them, because two trees may share one. */
 const storedAs = new WeakMap<RunSession['tree'], readonly string[]>();
@@ -67,6 +81,11 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
     store.restoreBranches(base, added);
     const { one: latest } = related[0];
     if (own || latest.run !== link) return;
+    // The timeline only shows what has been simulated, so the actions after a rewind would look lost.
+    if (store.goal() === null) {
+      extendTrace(trace, Math.min(readInstant(latest.seen), store.time() + RESTORED_FUTURE_MAX));
+      store.seek(store.time());
+    }
     const { session, view } = store.getState();
     const comparison = readComparison(latest.compared, session);
     if (comparison !== null && view.comparison === null && view.sideView === null) store.restoreComparison(comparison);
@@ -80,9 +99,10 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
         () => undefined,
       );
   };
-  const saveSession = ({ session, view }: AppState) => {
+  const saveSession = ({ session, view, playback }: AppState) => {
     const { tree, branches, current, waiting } = session;
-    const own = branches.length + waiting.length > 0 || current?.isKept || view.comparison?.branch;
+    const isRewound = session.undoable && session.run.actions.some(({ at }) => at > playback.time);
+    const own = isRewound || branches.length + waiting.length > 0 || current?.isKept || view.comparison?.branch;
     // No URL leads back to a recording, so its branches couldn't be restored.
     if (isImportedRecording(session.trace) || !(own || storedAs.has(tree))) return;
     const added = own ? [serializeBranches(encodeAnyRun(session.run), session, view.comparison)] : [];
@@ -90,7 +110,9 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
       const all = [...added, ...trees.filter((one) => !storedAs.get(tree)?.includes(JSON.stringify(one)))];
       const [latest, ...earlier] = all.filter((one, i) => i < AUTOMATIC_TREES_MAX || hasKept(one));
       // `update` keeps the fields that are left out, and those would belong to another tree.
-      return latest === undefined ? null : { queue: undefined, compared: undefined, ...latest, earlier };
+      return latest === undefined
+        ? null
+        : { queue: undefined, compared: undefined, seen: undefined, ...latest, earlier };
     }, storage);
     if (isSaved)
       storedAs.set(
