@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { isRuleOn, optionOfRule } from '../../engine/protocols/rule-state';
 import type { Trace } from '../../engine/trace/trace-types';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { type AppState, useAppState, useAppStore } from '../../store';
+import { type AppState, queueOf, useAppState, useAppStore } from '../../store';
 import { useBranchName } from '../branches/useBranchName';
 import { type ComparedRuns, compareRuns } from './compared-runs';
 
@@ -36,11 +36,11 @@ export function useSideTitles(): readonly string[] {
   const nameOf = useBranchName();
   const comparison = useAppState(({ view }) => view.comparison);
   const run = useAppState(({ session }) => session.run);
-  const rule = comparison?.rule;
+  const { rule, branch } = comparison ?? {};
   const option = rule === undefined ? undefined : optionOfRule(rule);
   const other =
     rule === undefined
-      ? comparison?.branch && nameOf(comparison.branch)
+      ? branch && texts.branch(nameOf(branch), queueOf(branch).length)
       : texts.title(rule, option ? options[option] : switches[rule].name, !isRuleOn(run, rule));
   return useMemo(() => [texts.yours, other ?? ''], [texts, other]);
 }

@@ -11,6 +11,8 @@ import {
   withBookmarks,
 } from '../../sim';
 import { createLookaheadTrace } from '../find-transitions';
+import { frameAt } from '../frame-at';
+import { leadersOf } from '../reach';
 import { clusterAt, forkTrace } from '../trace-operations';
 import type { Trace } from '../trace-types';
 
@@ -49,25 +51,28 @@ function sameFlight(key: number, own: AnyCluster, other: AnyCluster): number | u
  *
  * @param own the reader's run, with all of its Raft groups
  * @param trace the trace of one of its groups, which saves simulating the past again
+ * @param followsLeader whether a request to the reader's leader goes to whichever server leads the other run
  */
 export function withSharedActions(
   start: AnyRun,
   shared: readonly RecordedAction[],
   own: AnyRun,
   trace: Trace,
+  followsLeader = false,
 ): OtherRun {
   const { kit } = trace;
   const actions = [...start.actions];
   const skipped: RecordedAction[] = [];
   const traces = new Map<number, readonly Trace[]>();
-  const clustersBefore = (at: Microseconds, group: number) => {
+  const tracesOf = (group: number) => {
     const known = traces.get(group) ?? Array<Trace>(2).fill(createLookaheadTrace(trace));
     const next = [own, { ...start, actions: [...actions] }].map((run, i) =>
       forkTrace(known[i], runOfRaftGroup(run, group)),
     );
     traces.set(group, next);
-    return next.map((one) => clusterAt(one, at - 1));
+    return next;
   };
+  const clustersBefore = (at: Microseconds, group: number) => tracesOf(group).map((one) => clusterAt(one, at - 1));
   const translated = (at: Microseconds, action: AnyAction, group = 1): AnyAction | null => {
     if (action.type === 'inGroup') {
       const inner = translated(at, action.action, action.group);
@@ -77,6 +82,13 @@ export function withSharedActions(
       const [here, there] = clustersBefore(at, group);
       const message = sameFlight(action.message, here, there);
       return message === undefined ? null : { ...action, message };
+    }
+    // A request that's sent only once would end at a follower's redirect.
+    if (followsLeader && action.type === 'clientRequest' && action.once) {
+      const leaders = leadersOf(frameAt(tracesOf(group)[1], at - 1));
+      const leader = leaders.find(({ id }) => id === action.to) ?? leaders.at(0);
+      const { once, ...retried } = action;
+      return leader ? { ...action, to: leader.id } : { ...retried, to: null };
     }
     if (!['changeMembers', 'transfer', 'askVote'].includes(action.type)) return action;
     const [here, there] = clustersBefore(at, group).map((cluster) => kit.refuse?.(cluster, action as never));
@@ -106,5 +118,5 @@ export function withActionsSince(before: AnyRun, branch: AnyRun, own: AnyRun, tr
   if (shared.length === 0) return { run: branch, skipped: [] };
   // Acting in the past drops the later actions, so the runs can part before the reader's first new one.
   const actions = branch.actions.filter(({ at }) => at < shared[0].at);
-  return withSharedActions({ ...branch, actions }, shared, own, trace);
+  return withSharedActions({ ...branch, actions }, shared, own, trace, true);
 }

@@ -1,6 +1,7 @@
 import { range } from 'd3';
 import { expect, test } from 'vitest';
 import { sampleUnlessFull } from '../../../testing/seeded-sample';
+import { entriesBetween } from '../../cluster-model';
 import { createSafetyMonitor } from '../../invariants';
 import { decodeAnyRun, encodeAnyRun } from '../../protocols/run-link';
 import { type Action, createRaftRun, defaultRunConfig, MILLISECOND as MS, type Run, simulateRaftRun } from '../../sim';
@@ -101,4 +102,16 @@ test('a branch gets the reader’s new actions, except a request to a server tha
   expect(other.skipped).toEqual([acted.actions[0]]);
   expect(other.run.actions).toEqual([...branch.actions, acted.actions[1]]);
   expect(clusterAt(forkTrace(traceOf(acted), other.run), 1600 * MS).hosts[1].status).toBe('crashed');
+});
+
+test.each([510, 1500])('a write at %i ms also commits in a branch whose leader crashed', (at) => {
+  const own = createRaftRun(1);
+  const to = ableLeaderOf(frameAt(traceOf(own), 500 * MS))?.id ?? 0;
+  const operation = { type: 'put', key: 'x', value: 'tea' } as const;
+  const acted = runWith(1, [at * MS, { type: 'clientRequest', client: 1, operation, to, once: true }]);
+  const { run } = withActionsSince(own, runWith(1, [500 * MS, { type: 'crash', server: to }]), acted, traceOf(acted));
+  const { log, commitIndex } = ableLeaderOf(frameAt(traceOf(run as Run), 4000 * MS))!;
+  expect(entriesBetween(log, 1, commitIndex).map(({ command }) => command)).toContainEqual(
+    expect.objectContaining({ operation }),
+  );
 });

@@ -98,6 +98,8 @@ export const comparisonTexts = {
   },
 
   region: 'Two runs side by side',
+  /** @param queued how many of the branch's actions are waiting for a leader. A comparison doesn't run them. */
+  branch: (name: string, queued: number): string => (queued === 0 ? name : `${name}, without its queued requests`),
   yours: 'Your run',
   title: (rule: string, label: string, isOn: boolean): string =>
     `${isOn ? 'With' : 'Without'} ${NAMES[rule] ?? `“${label}”`}`,

@@ -53,6 +53,7 @@ export const comparisonTexts: typeof en = {
   },
 
   region: '两次运行并排对比',
+  branch: (name, queued) => (queued === 0 ? name : `${name}（不含排队中的请求）`),
   yours: '你的运行',
   title: (rule, label, isOn) => `${isOn ? '启用' : '关掉'}${NAMES[rule] ?? `“${label}”`}`,
   keep: '保留这一边',
