@@ -244,6 +244,7 @@ group.each(languages)('%s', (language, texts) => {
       { type: 'noEvent' },
       { type: 'noServer' },
       { type: 'noStep' },
+      { type: 'bookmarkUndone' },
       { type: 'branchMade', name: 'A' },
       { type: 'branchDeleted', branch: { id: 1, name: 'A', title: null } },
       { type: 'oneFile', name: 'n1.jsonl' },

@@ -198,14 +198,18 @@ export function undo(core: StoreInternals): void {
 
 function restore(core: StoreInternals, last: UndoRecord): void {
   const saved = savedBefore(core, last);
-  if (last.session.run.config !== core.state.getState().session.run.config) resetView(core);
+  const { run } = core.state.getState().session;
+  const before = last.session.run;
+  const isBookmarkEdit =
+    core.opened === last.opened && run.actions === before.actions && run.bookmarks !== before.bookmarks;
+  if (before.config !== run.config) resetView(core);
   core.past.pop();
   core.opened = last.opened;
   // Playback that the action started stops when it is undone.
   if (core.state.getState().playback.climax?.hasTriedSuggestion) pause(core);
   replaceSession(core, { ...last.session, ...saved }, last.time);
   patchAppState(core, 'playback', { climax: last.climax });
-  showNotice(core, { type: 'undone', at: last.time });
+  showNotice(core, isBookmarkEdit ? { type: 'bookmarkUndone' } : { type: 'undone', at: last.time });
   syncAfterSeek(core);
 }
 

@@ -177,6 +177,16 @@ test.each<[string, (store: AppStore, branch: RunBranch) => void]>([
   expect(store.getState().session.branches.map(({ run }) => run)).toEqual([first.run, undone]);
 });
 
+test('Undo says when it took back a change to the bookmarks instead of an action', async () => {
+  const store = await paused(600 * MS);
+  store.act(crash(1));
+  store.setBookmarks([{ at: MS, name: '', caption: '', notes: '' }]);
+  for (const type of ['bookmarkUndone', 'undone']) {
+    store.undo();
+    expect(store.getState().view.notice).toMatchObject({ type });
+  }
+});
+
 test('only branches without bookmarks make room for new ones', async () => {
   const store = await paused(600 * MS);
   store.setBookmarks([{ at: 600 * MS, name: '', caption: '', notes: '' }]);

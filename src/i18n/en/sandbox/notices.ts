@@ -125,6 +125,7 @@ export const noticeTexts = {
   noStep: (): string => 'Nothing like that happens in the next ten simulated seconds.',
   undone: ({ at }: { readonly at: number }): string => `Undone. You’re back at ${formatInstant(at)}.`,
   nothingToDrop: () => 'There’s no message to drop, because none can get through right now.',
+  bookmarkUndone: (): string => 'Undid your last change to the bookmarks.',
   nothingToUndo: (): string => 'There is nothing to undo.',
   queued: ({ count }: { readonly count: number }): string =>
     `${count === 1 ? 'This request waits' : `${count} requests wait`} behind your earlier one until there’s a leader.`,

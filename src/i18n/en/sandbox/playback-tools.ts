@@ -86,7 +86,7 @@ export const playbackToolTexts = {
       return at === 0 ? 'different from the start' : `splits at ${formatInstant(at)}`;
     },
     bookmarks: (count: number): string => (count === 1 ? '1 bookmark' : `${count} bookmarks`),
-    queued: (count: number): string => `${count} more on hold until you open it`,
+    queued: (count: number): string => `${count} more waiting for a leader`,
     current: 'Current run',
     temporary: 'temporary',
     elsewhere: 'From other runs',

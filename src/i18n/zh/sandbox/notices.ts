@@ -100,6 +100,7 @@ export const noticeTexts: typeof enNotices = {
   noStep: () => '接下来十个虚拟秒内没有这样的时刻。',
   undone: ({ at }) => `已撤销，回到了 ${formatInstant(at)}。`,
   nothingToDrop: () => '现在没有任何消息能送达，所以也没有可丢弃的消息。',
+  bookmarkUndone: () => '已撤销对书签的上一次修改。',
   nothingToUndo: () => '没有可以撤销的操作。',
   queued: ({ count }) => `${count === 1 ? '这个请求' : `有 ${count} 个请求`}排在你之前的请求后面，等选出领导者再发送。`,
   howToCut: () => '在节点之间划一条线，就能制造网络分区。从一个节点拖到另一个节点，则只切断这条链路。',

@@ -82,7 +82,7 @@ export const playbackToolTexts: typeof en = {
       return at === 0 ? '从起点就不同' : `分叉于 ${formatInstant(at)}`;
     },
     bookmarks: (count) => `${count} 个书签`,
-    queued: (count) => `另有 ${count} 个在排队，打开分支后才会执行`,
+    queued: (count) => `另有 ${count} 个在等待领导者`,
     current: '当前运行',
     temporary: '临时',
     elsewhere: '其他运行的分支',
