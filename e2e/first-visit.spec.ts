@@ -176,6 +176,32 @@ test('a first visit has the fonts before the scripts', async ({ page }) => {
   release();
 });
 
+for (const address of ['#story=tour', '#learn']) {
+  test(`the largest paint of ${address} doesn’t wait for the scripts when the fonts are late`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.addInitScript(() => {
+      const paints: string[] = [];
+      new PerformanceObserver((list) => {
+        for (const { element } of list.getEntries() as LargestContentfulPaint[])
+          paints.push(element?.closest('#root') ? 'page' : 'prerendered');
+      }).observe({ type: 'largest-contentful-paint' });
+      Object.assign(window, { paints });
+    });
+    const releaseScripts = await holdScripts(page);
+    const releaseFonts = await delayRequests(page, /\.woff2$/);
+    await page.goto(`./${address}`, { waitUntil: 'commit' });
+    await expect.poll(() => page.evaluate('paints')).toContain('prerendered');
+    releaseFonts();
+    await page.waitForFunction(() => [...document.fonts].every(({ status }) => status !== 'loading'));
+    await waitForPaint(page);
+    releaseScripts();
+    await expect(page.locator('[data-prerendered]')).toHaveCount(0);
+    await page.waitForLoadState('networkidle');
+    await waitForPaint(page);
+    expect(await page.evaluate('paints')).not.toContain('page');
+  });
+}
+
 test.describe('on a phone', () => {
   // With `isMobile`, the layout is as wide as a desktop's until the viewport meta tag applies.
   test.use({ viewport: { width: 390, height: 844 }, isMobile: true });

@@ -92,12 +92,17 @@ export function showPrerendered(root: HTMLElement, drawn: Node, { language, them
   // For screen readers that do not support `inert`.
   cover.setAttribute('aria-hidden', 'true');
   cover.appendChild(drawn);
-  root.after(cover);
+  const attach = () => root.after(cover);
+  attach();
+  // Browsers measure a text's paint only once, here in the fallback font. Without a second measurement, the real page's
+  // copy of the same text would be reported as the largest paint, seconds after the reader saw it.
+  document.fonts?.addEventListener('loadingdone', attach);
   // Invisible content does not count toward layout shift.
   root.style.opacity = '0';
   const pressAgain = keepPress(cover);
   const observer = new MutationObserver(() => {
     if (!isReady(root)) return;
+    document.fonts?.removeEventListener('loadingdone', attach);
     cover.remove();
     root.style.opacity = '';
     observer.disconnect();
