@@ -117,18 +117,6 @@ export function TimingPanel() {
           }
         />
       )}
-      {interval > 0 && interval < FLIGHTS_PER_REQUEST * mean && <p className="quiet">{words.waitsForReplies}</p>}
-      {isNarrow && leader !== undefined && (
-        <p className="wrap apart">
-          {words.needsElection}{' '}
-          <Button onClick={() => act({ type: 'crash', server: leader })}>{few.crash(leader)}</Button>
-        </p>
-      )}
-      {inVain !== undefined && (
-        <p className="warning">
-          {inVain} <Button onClick={() => store.newCluster(store.frame().servers.length)}>{texts.clients.usual}</Button>
-        </p>
-      )}
       <Fold label={words.more}>
         <div className="field-grid">
           <RangeSetting
@@ -174,6 +162,19 @@ export function TimingPanel() {
       <Fold label={network.links}>
         <NetworkLinkMatrix />
       </Fold>
+      {/* These hints come and go as the reader types, so they're last, where they can't move a field. */}
+      {interval > 0 && interval < FLIGHTS_PER_REQUEST * mean && <p className="quiet">{words.waitsForReplies}</p>}
+      {isNarrow && leader !== undefined && (
+        <p className="wrap apart">
+          {words.needsElection}{' '}
+          <Button onClick={() => act({ type: 'crash', server: leader })}>{few.crash(leader)}</Button>
+        </p>
+      )}
+      {inVain !== undefined && (
+        <p className="warning">
+          {inVain} <Button onClick={() => store.newCluster(store.frame().servers.length)}>{texts.clients.usual}</Button>
+        </p>
+      )}
     </div>
   );
 }
