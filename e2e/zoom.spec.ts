@@ -1,6 +1,6 @@
 /** The site at 200% and 400% zoom, which leave a 1280 px window 640 or 320 CSS pixels wide, and where the focus goes. */
 import { captionOf, en } from '../src/testing/wording';
-import { displayedTime, expect, openPage, presetSettings, test } from './helpers.ts';
+import { displayedTime, expect, openPage, presetSettings, test, waitForPaint } from './helpers.ts';
 
 const SPLIT = '#run=AeUvbZjQSatVxwWHOZv4wFEgcEg&t=1474.666';
 
@@ -24,6 +24,16 @@ test('at 400%, a tour shows each new caption, and the vertical keys scroll', asy
   const [stage, footer] = [await page.locator('.tour__stage').boundingBox(), await next.boundingBox()];
   expect(footer!.y - stage!.y).toBeGreaterThan(50);
 });
+
+for (const address of ['#challenges', '#question=bug-vote-cleared']) {
+  test(`${address} is long at any zoom, so it doesn’t scroll to its caption`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await page.goto(`./${address}`);
+    await expect(page.locator('#root .tour__sentence')).toBeVisible();
+    await waitForPaint(page);
+    expect(await page.evaluate(() => scrollY)).toBe(0);
+  });
+}
 
 test('at 200%, a slide’s caption grows, the arrows scroll, and a clicker still advances', async ({ page }) => {
   await presetSettings(page, { motion: 'reduce' });

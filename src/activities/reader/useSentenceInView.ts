@@ -6,8 +6,9 @@ export function useSentenceInView(sentence: string): RefObject<HTMLElement | nul
   const caption = useRef<HTMLElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the caption shows the sentence.
   useEffect(() => {
-    // In a frame, this would scroll the host page too.
-    if (window === top && pageOverflows()) caption.current?.scrollIntoView({ block: 'start' });
+    // If the scene is only part of a page, such as a list or an iframe's host, the reader decides where to scroll.
+    const isWholePage = window === top && caption.current?.closest('.learn.tour') != null;
+    if (isWholePage && pageOverflows()) caption.current?.scrollIntoView({ block: 'start' });
   }, [sentence]);
   return caption;
 }
