@@ -87,13 +87,15 @@ test('the exact timeouts can be typed in either order', async ({ page }) => {
   await page.keyboard.press('o');
   await page.getByText(en.panels.sliders.more).click();
   const field = (name: string) => page.getByRole('textbox', { name });
-  for (const [name, value] of [
-    [en.panels.timing.electionMax, '100'],
-    [en.panels.timing.electionMin, '50'],
-  ]) {
-    await field(name).fill(value);
-    await field(name).press('Enter');
-  }
+  const [min, max] = [field(en.panels.timing.electionMin), field(en.panels.timing.electionMax)];
+  await max.fill('100');
+  const place = await min.boundingBox();
+  await max.press('Enter');
+  // A hint that moved the fields would send the reader's next click to the wrong one.
+  await expect(page.getByText(en.panels.sliders.needsElection)).toBeAttached();
+  expect(await min.boundingBox()).toEqual(place);
+  await min.fill('50');
+  await min.press('Enter');
   await expect(page.getByText('50–100 ms')).toBeVisible();
 });
 
@@ -130,4 +132,20 @@ test('a membership change that would be refused starts no servers', async ({ pag
   await page.getByRole('radio', { name: members.single }).check();
   await expect(page.getByRole('button', { name: members.change, exact: true })).toBeDisabled();
   await expect(serverLocator(page, 4)).toHaveCount(0);
+});
+
+test('a double click on Edit a copy doesn’t press whatever the editor shows in its place', async ({ page }) => {
+  await page.goto('./#teach');
+  const button = page.locator('#root').getByRole('button', { name: en.teach.editCopy }).first();
+  const { x, y } = (await button.boundingBox())!;
+  await page.mouse.move(x + 5, y + 5);
+  const name = page.getByRole('textbox', { name: en.lectureEditor.name });
+  await page.evaluate(() => document.addEventListener('click', () => Object.assign(window, { clicked: true })));
+  for (const clickCount of [1, 2]) {
+    await page.evaluate('window.clicked = false');
+    await page.mouse.down({ clickCount });
+    await page.mouse.up({ clickCount });
+    expect(await page.evaluate('clicked')).toBe(clickCount === 1);
+    await expect(name).toBeVisible();
+  }
 });

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { LECTURE_EDITOR_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { LazyClassDialog, LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import { navigate } from '../../store/address/url-writer';
-import { Button, Icon, MenuButton, type MenuItem } from '../../ui';
+import { Button, Icon, MenuButton, type MenuItem, onSingleClick } from '../../ui';
 import { availablePages } from '../../views/layout/site-sections';
 
 interface LectureOutletsProps {
@@ -74,7 +74,9 @@ export function LectureOutlets(props: LectureOutletsProps) {
           {isCopy ? texts.presentCopy : texts.present}
         </Button>
         {edit && (
-          <Button onClick={() => navigate(`#teach=${edit()}`)}>{isCopy ? texts.editOwnCopy : texts.editCopy}</Button>
+          <Button onClick={onSingleClick(() => navigate(`#teach=${edit()}`))}>
+            {isCopy ? texts.editOwnCopy : texts.editCopy}
+          </Button>
         )}
         <Button onClick={show('download')}>{texts.download}</Button>
         <MenuButton hideArrow className="button button--plain button--icon" label={editor.more(name)} items={items}>
