@@ -215,7 +215,7 @@ export const userFunctionTexts = {
   done: 'solved',
   unknown: 'This link points to an exercise that doesn’t exist.',
   badCode: 'Couldn’t read the code in this link, so here’s the starter code instead.',
-  fromLink: 'Someone else wrote this code. It won’t run until you press a button.',
+  fromLink: 'This code came from a link or a file. It won’t run until you press a button.',
   drafts: {
     back: 'Back to your draft',
     restore: 'Restore a draft',

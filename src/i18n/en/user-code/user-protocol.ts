@@ -75,7 +75,7 @@ export const userProtocolTexts = {
   lost: 'Your code didn’t respond and was stopped. Try making it do less work.',
   unread: 'Couldn’t read the code in this link, so here’s the starter code instead.',
   changed: 'The code has changed. Run it to update the cluster.',
-  fromLink: 'This code came with the link. It won’t run until you press a button.',
+  fromLink: 'This code came from a link or a file. It won’t run until you press a button.',
   /** Shown in the sandbox before code from a link runs. */
   brings: 'This run includes custom code',
   allow: 'These servers use custom code. It runs in isolation from the rest of the page.',

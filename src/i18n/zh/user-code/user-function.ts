@@ -180,7 +180,7 @@ export const userFunctionTexts: typeof en = {
   done: '正确',
   unknown: '链接里的函数这里没有。',
   badCode: '链接里的代码读不出来，所以显示原来的开头。',
-  fromLink: '这段代码是别人写的，按下按钮才会运行。',
+  fromLink: '这段代码来自链接或文件，按下按钮才会运行。',
   drafts: {
     back: '回到你的草稿',
     restore: '恢复草稿',

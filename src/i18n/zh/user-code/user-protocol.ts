@@ -67,7 +67,7 @@ export const userProtocolTexts: typeof en = {
   lost: '你的代码迟迟没有回应，已经停掉了。请减少工作量再试。',
   unread: '链接里的代码读不出来，所以显示原来的开头。',
   changed: '代码已修改，要重新运行才会在集群中生效。',
-  fromLink: '这段代码来自链接，按下按钮才会运行。',
+  fromLink: '这段代码来自链接或文件，按下按钮才会运行。',
   brings: '这次运行自带代码',
   allow: '这些节点使用自定义代码。代码运行时与本页隔离。',
   run: '运行代码',
