@@ -5,6 +5,7 @@ import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { loadCodeDrafts, saveVerdict, useCodeDraft } from '../activities/code-editor/code-drafts';
+import { forgetUnsavedCode } from '../activities/code-editor/saved-code';
 import type { RestorableDraft } from '../activities/code-editor/useRestorableDraft';
 import { latestText, removeText, restoreText, savedTexts, saveText } from '../activities/example/saved-texts';
 import { getPractice, saveAttempt } from '../activities/progress/practice-record';
@@ -26,6 +27,7 @@ import { enableReactAct } from './react-act';
 enableReactAct();
 afterEach(() => {
   localStorage.clear();
+  forgetUnsavedCode();
   closeProgress();
 });
 
@@ -130,6 +132,7 @@ const CASES: Readonly<Record<string, () => void>> = {
     const [id] = USER_FUNCTION_IDS;
     inTurn(tabWith(() => appending(editing(useCodeDraft(id, '', null)))));
     saveVerdict(id, { source: 'ab', isRight: true });
+    forgetUnsavedCode();
     expect(loadCodeDrafts()[id]).toEqual({ source: 'abc', isRight: false });
   },
   'draft-and-consent.ts'() {
@@ -161,7 +164,7 @@ const CASES: Readonly<Record<string, () => void>> = {
     first.restoreBreakpoints();
     expect(first.getState().playback.breakpoints).toEqual([{ type: 'termAbove', term: 3 }]);
   },
-  'useRestorableDraft.ts'() {
+  'saved-code.ts'() {
     inTurn(tabWith(() => useCodeDraft(USER_FUNCTION_IDS[0], '', null).replace));
     expect(localStorage.getItem('raftarium.replaced-code')).toMatch(/"b".*"a"/);
   },

@@ -3,7 +3,8 @@
 import { isRecord } from '../../engine/utils';
 import { storedJson } from '../../store/browser-storage';
 import { USER_FUNCTION_IDS, type UserFunctionId } from '../../user-code/rules';
-import { setDraftAside, setUnapproved, useRestorableDraft } from './useRestorableDraft';
+import { type CodeStorage, loadDraft, mergeCode } from './saved-code';
+import { useRestorableDraft } from './useRestorableDraft';
 
 const KEY = 'raftarium.written';
 
@@ -28,41 +29,44 @@ export function codeDraftsOf(saved: unknown): CodeDrafts {
 
 const stored = storedJson(KEY, codeDraftsOf);
 
-export const loadCodeDrafts = (): CodeDrafts => stored.load();
+/** The latest verdicts, which a draft needs if it couldn't be saved. */
+const verdicts = new Map<UserFunctionId, CodeDraft>();
+
+const storageOf = (id: UserFunctionId): CodeStorage => ({
+  id,
+  key: KEY,
+  load: () => stored.load()[id]?.source ?? null,
+  save: (source) =>
+    stored.update((all) => (all[id]?.source === source ? undefined : { [id]: { source, isRight: false } })),
+});
+
+export function loadCodeDrafts(): CodeDrafts {
+  const saved = stored.load();
+  return Object.fromEntries(
+    USER_FUNCTION_IDS.flatMap((id) => {
+      const source = loadDraft(storageOf(id));
+      const known = [saved[id], verdicts.get(id)].find((draft) => draft?.source === source);
+      return source === null ? [] : [[id, known ?? { source, isRight: false }]];
+    }),
+  );
+}
 
 export const useCodeDraft = (id: UserFunctionId, start: string, linked: string | null) =>
-  useRestorableDraft(
-    id,
-    {
-      key: KEY,
-      load: () => loadCodeDrafts()[id]?.source ?? start,
-      save: (source) =>
-        stored.update((all) => (all[id]?.source === source ? undefined : { [id]: { source, isRight: false } })),
-    },
-    [start],
-    linked,
-  );
+  useRestorableDraft(storageOf(id), start, [start], linked);
 
 /** Testing takes a while, so a verdict is dropped if the saved draft is no longer the code that was tested. */
 export function saveVerdict(id: UserFunctionId, tested: CodeDraft): void {
+  verdicts.set(id, tested);
   stored.update((drafts) => ((drafts[id] ?? tested).source === tested.source ? { [id]: tested } : undefined));
 }
 
-/**
- * Merges the drafts from a file. A solution takes the place of an unsolved draft, and whichever code doesn't go in the
- * editor is set aside. Like a link's code, a file's code doesn't run until the reader says so.
- *
- * @returns whether everything was saved. It stops at the first failure, before any draft is overwritten.
- */
+/** Merges the drafts from a file, where a solution takes the place of an unsolved draft. Returns whether all were saved. */
 export function mergeCodeDrafts(drafts: CodeDrafts): boolean {
+  const own = loadCodeDrafts();
   return USER_FUNCTION_IDS.every((id) => {
-    const [own, other] = [loadCodeDrafts()[id], drafts[id]];
+    const other = drafts[id];
     if (other === undefined) return true;
-    const isTaken = own === undefined || (other.isRight && !own.isRight);
-    if (own?.source !== other.source) {
-      if (!setUnapproved(other.source, true)) return false;
-      if (own !== undefined && !setDraftAside(id, (isTaken ? own : other).source)) return false;
-    }
-    return !isTaken || stored.update(() => ({ [id]: other }));
+    const isBetter = other.isRight && !own[id]?.isRight;
+    return mergeCode(storageOf(id), other.source, isBetter) && (!isBetter || stored.update(() => ({ [id]: other })));
   });
 }

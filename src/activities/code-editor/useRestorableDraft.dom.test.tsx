@@ -5,7 +5,10 @@ import { compressUserCode } from '../../engine/share/compress-text';
 import { currentHash } from '../../store/address/url-writer';
 import { failedSaves, needsSaveWarning } from '../../store/failed-saves';
 import { enableReactAct } from '../../testing/react-act';
+import { progressFileText } from '../progress/progress-file';
 import { isUserCodeAllowed, useProtocolDraft } from '../user-protocol/draft-and-consent';
+import { saveVerdict, useCodeDraft } from './code-drafts';
+import { forgetUnsavedCode } from './saved-code';
 import type { RestorableDraft } from './useRestorableDraft';
 
 enableReactAct();
@@ -13,13 +16,18 @@ afterEach(() => {
   vi.unstubAllGlobals();
   failedSaves.setState(failedSaves.getInitialState());
   localStorage.clear();
+  forgetUnsavedCode();
   history.replaceState(null, '', location.pathname);
 });
 
 function openEditor(linked: string | null = null) {
   history.replaceState(null, '', linked === null ? '#write=own' : `#write=own&code=${compressUserCode(linked)}`);
+  return mount(() => useProtocolDraft('starter', linked, ['starter', 'example']));
+}
+
+function mount(useDraft: () => RestorableDraft) {
   const draft = {} as RestorableDraft;
-  const Page = () => void Object.assign(draft, useProtocolDraft('starter', linked, ['starter', 'example']));
+  const Page = () => void Object.assign(draft, useDraft());
   const root = createRoot(document.createElement('div'));
   act(() => root.render(<Page />));
   onTestFinished(() => act(() => root.unmount()));
@@ -78,9 +86,11 @@ test('a draft isn’t overwritten until there’s room to set it aside', () => {
   act(() => editor.edit('example 1'));
   expect(editor).toMatchObject({ source: 'example 1', replaced: [{ source: 'mine' }] });
   expect(needsSaveWarning(failedSaves.getState())).toBe(true);
-  expect(openEditor().source).toBe('mine');
+  expect(localStorage.getItem('raftarium.protocol')).toBe('mine');
+  expect(openEditor()).toMatchObject({ source: 'example 1', replaced: [{ source: 'mine' }] });
   vi.unstubAllGlobals();
   act(() => editor.edit('example 12'));
+  forgetUnsavedCode();
   expect(openEditor()).toMatchObject({ source: 'example 12', replaced: [{ source: 'mine' }] });
   expect(needsSaveWarning(failedSaves.getState())).toBe(false);
 });
@@ -90,10 +100,32 @@ test('an edited link still needs consent when its mark can’t be saved, and isn
   const linked = openEditor('theirs');
   for (const typed of ['theirs 1', 'theirs 12']) act(() => linked.edit(typed));
   expect(linked).toMatchObject({ source: 'theirs 12', needsConsent: true });
+  expect(openEditor()).toMatchObject({ source: 'theirs 12', needsConsent: true });
   act(() => linked.replace('example'));
-  expect(openEditor()).toMatchObject({ source: 'starter', replaced: [] });
+  expect(['protocol', 'replaced-code'].map((name) => localStorage.getItem(`raftarium.${name}`))).toEqual([null, null]);
   act(() => linked.replace('theirs 12'));
   expect(linked.needsConsent).toBe(true);
   act(() => linked.approve());
+  forgetUnsavedCode();
   expect(openEditor()).toMatchObject({ source: 'theirs 12', needsConsent: false });
+});
+
+test('a solution that can’t be stored is still there after leaving its page, and goes into a backup', () => {
+  leaveNoRoomFor('raftarium.written');
+  const useDraft = () => useCodeDraft('grantVote', 'starter', null);
+  const editor = mount(useDraft);
+  act(() => editor.edit('solved'));
+  saveVerdict('grantVote', { source: 'solved', isRight: true });
+  expect(mount(useDraft)).toMatchObject({ source: 'solved', needsConsent: false });
+  expect(JSON.parse(progressFileText()).code).toEqual({ grantVote: { source: 'solved', isRight: true } });
+});
+
+test('a link’s code keeps its mark while an edit of it can’t be stored', () => {
+  const linked = openEditor('theirs');
+  act(() => linked.edit('theirs 1'));
+  leaveNoRoomFor('raftarium.protocol');
+  act(() => linked.edit('theirs 12'));
+  expect(openEditor()).toMatchObject({ source: 'theirs 12', needsConsent: true });
+  forgetUnsavedCode();
+  expect(openEditor()).toMatchObject({ source: 'theirs 1', needsConsent: true });
 });

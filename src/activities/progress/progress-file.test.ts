@@ -1,7 +1,8 @@
 import { expect, test, vi } from 'vitest';
 import { changeDevice, giveEachTestADevice, stored } from '../../testing/teaching/reader-device';
 import { loadCodeDrafts, saveVerdict } from '../code-editor/code-drafts';
-import { isUnapproved } from '../code-editor/useRestorableDraft';
+import { isUnapproved, loadDraft, loadReplaced, saveDraft } from '../code-editor/saved-code';
+import { PROTOCOL_STORAGE } from '../user-protocol/draft-and-consent';
 import { openProgressFile, progressFileText } from './progress-file';
 
 giveEachTestADevice();
@@ -47,3 +48,17 @@ test.each(['raftarium.unapproved-code', 'raftarium.replaced-code', 'raftarium.wr
     expect(loadCodeDrafts()).toEqual({ grantVote: BEGUN });
   },
 );
+
+test('a backup restores the reader’s protocol, or sets it aside if the device has another', () => {
+  saveDraft(PROTOCOL_STORAGE, 'in the file');
+  const file = progressFileText();
+  changeDevice();
+  expect(openProgressFile(file)).toBe('opened');
+  expect([loadDraft(PROTOCOL_STORAGE), isUnapproved('in the file')]).toEqual(['in the file', true]);
+  saveDraft(PROTOCOL_STORAGE, 'on the device');
+  expect(openProgressFile(file)).toBe('opened');
+  expect([loadDraft(PROTOCOL_STORAGE), loadReplaced('own')]).toMatchObject([
+    'on the device',
+    [{ source: 'in the file' }],
+  ]);
+});

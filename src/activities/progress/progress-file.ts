@@ -2,6 +2,8 @@
 import { CHALLENGE_PROGRESS_FORMAT_VERSION, challengeProgressOf } from '../../content/challenges/challenge-progress';
 import { isRecord, parseJson } from '../../engine/utils';
 import { codeDraftsOf, loadCodeDrafts, mergeCodeDrafts } from '../code-editor/code-drafts';
+import { loadDraft, mergeCode } from '../code-editor/saved-code';
+import { PROTOCOL_STORAGE } from '../user-protocol/draft-and-consent';
 import { changeChallengeProgress, getChallengeProgress } from './challenge-record';
 import { changePractice, getPractice, PRACTICE_VERSION, type PracticeRecord, practiceOf } from './practice-record';
 import { isProgressSaved } from './progress-store';
@@ -17,6 +19,7 @@ export const progressFileText = (): string =>
     puzzles: solvedPuzzles(),
     games: wonGames(),
     code: loadCodeDrafts(),
+    protocol: loadDraft(PROTOCOL_STORAGE),
     practice: { version: PRACTICE_VERSION, ...getPractice() },
   });
 
@@ -42,7 +45,10 @@ export function openProgressFile(text: string): OpeningResult {
     answers: joined(answers, own.answers, (theirs, ours) => ({ ...ours, times: Math.max(ours.times, theirs.times) })),
     tasks: { ...tasks, ...own.tasks },
   }));
-  return mergeCodeDrafts(codeDraftsOf(file.code)) && isProgressSaved() ? 'opened' : 'notSaved';
+  const isCodeSaved =
+    mergeCodeDrafts(codeDraftsOf(file.code)) &&
+    (typeof file.protocol !== 'string' || mergeCode(PROTOCOL_STORAGE, file.protocol));
+  return isCodeSaved && isProgressSaved() ? 'opened' : 'notSaved';
 }
 
 /** Merges two records, calling `choose` for the keys that both have. */

@@ -3,17 +3,20 @@ import { createStore } from 'zustand/vanilla';
 import { compressUserCode, decompressUserCode } from '../../engine/share/compress-text';
 import { loadText, storeText } from '../../store/browser-storage';
 import type { UserCodeError } from '../../user-code/rules';
-import { isUnapproved, useRestorableDraft } from '../code-editor/useRestorableDraft';
+import { type CodeStorage, isUnapproved } from '../code-editor/saved-code';
+import { useRestorableDraft } from '../code-editor/useRestorableDraft';
 
 const KEY = 'raftarium.protocol';
 
+export const PROTOCOL_STORAGE: CodeStorage = {
+  id: 'own',
+  key: KEY,
+  load: () => loadText(KEY),
+  save: (source) => storeText(KEY, source),
+};
+
 export const useProtocolDraft = (start: string, linked: string | null, examples: readonly string[] = [start]) =>
-  useRestorableDraft(
-    'own',
-    { key: KEY, load: () => loadText(KEY) ?? start, save: (source) => storeText(KEY, source) },
-    examples,
-    linked,
-  );
+  useRestorableDraft(PROTOCOL_STORAGE, start, examples, linked);
 
 /** An error in the user's code, or `lost` if its worker stopped for some other reason. */
 export type UserProtocolFault = UserCodeError | 'lost';

@@ -1,5 +1,6 @@
 /** A reader's device with its storage and its calendar, for tests without a DOM. */
 import { afterEach, beforeEach, vi } from 'vitest';
+import { forgetUnsavedCode } from '../../activities/code-editor/saved-code';
 import { saveTourStep } from '../../activities/progress/practice-record';
 import { closeProgress } from '../../activities/progress/progress-store';
 import { COURSE } from '../../content/course';
@@ -10,6 +11,7 @@ export const goToDay = (day: number) => vi.setSystemTime(new Date(2027, 0, 10 + 
 
 export function changeDevice() {
   stored.clear();
+  forgetUnsavedCode();
   closeProgress();
 }
 
