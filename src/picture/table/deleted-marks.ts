@@ -107,12 +107,12 @@ function marksOf(
   const { verdicts } = scene.texts;
   const lost = gone.find(isFault);
   const word = lost === undefined ? verdicts.changes.deleted : isGone(lost) ? verdicts.lost : verdicts.deletedCopy;
-  const nameOf = (entry: Entry) => (scene.view.hidesCommands ? String(entry.term) : scene.labelOf(entry));
+  const commandOf = (entry: Entry) => (scene.view.hidesCommands ? '' : scene.labelOf(entry));
+  const nameOf = (entry: Entry) => commandOf(entry) || String(entry.term);
   const labels = gone.map(nameOf).join(', ');
   const named = verdicts.withReason(lost ? nameOf(lost) : labels, word);
   const { spoken } = verdicts;
-  const saidOf = (entry: Entry) =>
-    (!scene.view.hidesCommands && nameOf(entry)) || verdicts.entries(entry.index, entry.index);
+  const saidOf = (entry: Entry) => commandOf(entry) || verdicts.entries(entry.index, entry.index);
   const says = spoken.join([
     spoken.changes.deleted(scene.nameOf(id), spoken.entries(gone.map(saidOf))),
     lost ? spoken.lost(spoken.entries([saidOf(lost)]), isGone(lost)) : '',

@@ -5,16 +5,19 @@ import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { stillOfStep } from '../../steps/step-stage';
 import { stagePicture } from '../stage/stage-picture';
 
-/** The term labels of these logs, each as its server, index, and term. */
-function termLabelsOf(...logs: string[]): string[] {
-  const compiled = compileLesson(logs.map((log, i) => `S${i + 1}: ${log}`).join('\n'));
+/** The marks of a scenario's last step, in rows. */
+function marksOf(lines: readonly string[], size = { width: 1200, height: 700 }) {
+  const compiled = compileLesson(lines.join('\n'));
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
   const steps = stepsOfFigure(compiled.value);
-  const { trace, time } = stillOfStep(steps[0], steps);
-  const options = { size: { width: 1200, height: 700 }, texts: loadAllTextsSync('en').stage };
-  const { marks } = stagePicture({ trace, time, view: { arrangement: 'rows' } }, null, options);
-  return marks.flatMap(({ key }) => /^term cell (.*)/.exec(key)?.[1] ?? []);
+  const { trace, time, view } = stillOfStep(steps[steps.length - 1], steps);
+  const options = { size, texts: loadAllTextsSync('en').stage };
+  return stagePicture({ trace, time, view: { ...view, arrangement: 'rows' } }, null, options).marks;
 }
+
+/** The term labels of these logs, each as its server, index, and term. */
+const termLabelsOf = (...logs: string[]): string[] =>
+  marksOf(logs.map((log, i) => `S${i + 1}: ${log}`)).flatMap(({ key }) => /^term cell (.*)/.exec(key)?.[1] ?? []);
 
 test('rows with the same terms share their labels', () => {
   expect(termLabelsOf('1:x←a 2:x←b 3:x←c', '1:x←a 2:x←b 3:x←c', '1:x←a 2:x←b')).toEqual(['1 1 1', '1 2 2', '1 3 3']);
@@ -23,4 +26,9 @@ test('rows with the same terms share their labels', () => {
 test('entries below another term’s label get their own, even past a shorter row', () => {
   expect(termLabelsOf('1:x←a 2:x←b 3:x←c', '1:x←a 2:x←b 2:x←d', '1:x←a')).toContain('2 2 2');
   expect(termLabelsOf('1:x←a 2:x←b 3:x←c', '1:x←a 2:x←b', '1:x←a 2:x←b 2:x←d')).toContain('3 2 2');
+});
+
+test('a deleted entry without a command goes by its term', () => {
+  const marks = marksOf(['S1: 3', 'S2: 3 3 4', 'S3: 3 3 5', '> Repair.', 'S3 times out'], { width: 358, height: 210 });
+  expect(marks.find(({ key }) => key === 'deleted 2')).toMatchObject({ text: expect.stringContaining('4') });
 });
