@@ -211,7 +211,8 @@ test('a lecture gets a title, a question and a changed cluster', async ({ page }
   await page.goto('./#teach');
   await button(page, en.lectureEditor.new).click();
   await button(page, en.lectureEditor.addText).click();
-  await page.getByLabel(en.lectureEditor.heading, { exact: true }).fill('Week 5');
+  await page.keyboard.type('Week 5');
+  await expect(page.getByLabel(en.lectureEditor.heading, { exact: true })).toHaveValue('Week 5');
   await button(page, en.lectureEditor.addQuestion).click();
   await button(page, en.example.table.add('S3')).click();
   await expect(editorOf(page)).toContainText('S3: 1 2 2');

@@ -1,4 +1,5 @@
 import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { protocolInLink } from '../../engine/protocols/detect-protocol';
 import {
   LECTURE_LIMITS,
@@ -234,9 +235,15 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
           change((one) => ({ ...one, steps: one.steps.toSpliced(place ?? one.steps.length, 0, ...steps) }));
           if (place !== null) setPlace(place + steps.length);
           // Open a new text or scenario step right away, since the instructor still has to write it.
-          if (steps.length === 1 && ['scenario', 'text'].includes(steps[0].type))
-            setOpen(place ?? lecture.steps.length);
-          else if (place !== null && place <= open) setOpen(-1);
+          if (steps.length === 1 && ['scenario', 'text'].includes(steps[0].type)) {
+            const at = place ?? lecture.steps.length;
+            flushSync(() => setOpen(at));
+            // If the button kept the focus, each space that the instructor typed would add another step.
+            const row = rows.current?.children[at];
+            const heading = row?.querySelector<HTMLInputElement>('.editor__heading input');
+            (heading ?? row?.querySelector<HTMLElement>('.editor__what'))?.focus();
+            heading?.select();
+          } else if (place !== null && place <= open) setOpen(-1);
         }}
       />
     </>
