@@ -65,6 +65,5 @@ export function newSavedBranch(branch: Omit<RunBranch, keyof BranchName | 'seen'
 /** Saves the current run as a branch and continues. */
 export function branchHere(store: AppStore, session = store.getState().session, leftAt = store.time()): void {
   const branch = newSavedBranch({ ...session, leftAt });
-  putSavedBranch(branch);
-  store.notify({ type: 'branchMade', name: branch.name });
+  if (putSavedBranch(branch)) store.notify({ type: 'branchMade', name: branch.name });
 }

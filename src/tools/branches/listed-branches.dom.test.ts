@@ -160,12 +160,14 @@ test('a branch that can’t be stored is reported, stays usable, and is stored w
   const store = open();
   expect(saveAs(store, 'First')).toMatchObject({ title: 'First' });
   expect(failedSaves.getState().failed).toEqual([KEY]);
+  expect(store.getState().view.notice).toBeNull();
   dismissSaveWarning();
   renameListedBranch(store, listOf(store).here[0], 'First');
   expect(needsSaveWarning(failedSaves.getState())).toBe(true);
   vi.unstubAllGlobals();
   saveAs(store, 'Second');
   expect([storedTitles(), failedSaves.getState().failed]).toEqual([['First', 'Second'], []]);
+  expect(store.getState().view.notice).toMatchObject({ type: 'branchMade', name: '2' });
 });
 
 test('a saved branch stays with a run that restarts without a rule', async () => {

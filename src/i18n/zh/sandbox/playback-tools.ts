@@ -96,7 +96,7 @@ export const playbackToolTexts: typeof en = {
     open: '打开',
     openOf: (name) => `打开：${name}`,
     beside: '并排对比',
-    besideOf: (name) => `与${name}并排对比`,
+    besideOf: (name) => `并排对比：${name}`,
   },
 
   share: {
