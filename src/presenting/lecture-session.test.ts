@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { LECTURE_EDITIONS, TOURS } from '../content/tours/catalog';
 import { decodeRun, encodeRun } from '../engine/share/run-link';
 import { validateAction } from '../engine/share/validate-run';
 import { createRaftRun, type Run, SECOND, withBookmarks } from '../engine/sim';
@@ -131,6 +132,33 @@ describe('with the four buttons of a remote', () => {
     }
     lecture.session.controls.back();
     expect(lecture.index()).toBe(0);
+  });
+
+  test.each([...LECTURE_EDITIONS, ...TOURS.map(({ id }) => id)])(
+    'quick presses only move %s forward, and never take it off script',
+    async (id) => {
+      const plan = await chapterPlan(id);
+      for (const pause of [200, 1200]) {
+        const { session, page } = begin(plan, `#lecture=${id}`);
+        for (let n = 1; n < plan.steps.length; n++) {
+          session.controls.next();
+          for (let passed = 0; passed < pause; passed += 100) page.pass(100);
+          const { place, improvised } = session.state();
+          expect([place.goal ?? place.index, improvised], plan.steps[n].id).toEqual([n, false]);
+        }
+      }
+    },
+  );
+
+  test('on the way into another scene, a reload opens that slide, and a crash goes off script', async () => {
+    const plan = await chapterPlan('second-lecture');
+    const { session, store, page, reload } = begin(plan, '#lecture=second-lecture&cue=tour-2-overlap');
+    session.controls.next();
+    for (let n = 0; n < 12; n++) page.pass(100);
+    const goal = session.state().place.goal!;
+    expect(reload().session.state()).toMatchObject({ place: { index: goal }, side: 0, improvised: false });
+    store.act({ type: 'crash', server: 2 });
+    expect(session.state().improvised).toBe(true);
   });
 
   test('it plays to the next step and pauses exactly there', async () => {

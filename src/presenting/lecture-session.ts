@@ -170,15 +170,19 @@ export class LectureSession {
 
   private position(): Pick<LectureState, 'place' | 'side' | 'improvised'> {
     const place = this.player.position();
-    return {
-      place,
-      side: Math.sign(this.store.time() - this.plan.steps[place.index].time) as LectureState['side'],
-      improvised: this.isImprovised(),
-    };
+    const side = this.isEnteringScene() ? 1 : Math.sign(this.store.time() - this.plan.steps[place.index].time);
+    return { place, side: side as LectureState['side'], improvised: this.isImprovised() };
+  }
+
+  /** Whether playback is heading to a step of another run, which is on the stage before the position moves. */
+  private isEnteringScene(): boolean {
+    const { index, goal } = this.player.position();
+    return goal !== null && this.plan.steps[goal].run !== this.plan.steps[index].run;
   }
 
   private isImprovised(): boolean {
-    return !this.runs.isSame(this.store.getState().session.run, this.plan.steps[this.player.position().index].run);
+    const { index, goal } = this.player.position();
+    return !this.runs.isSame(this.store.getState().session.run, this.plan.steps[goal ?? index].run);
   }
 
   private put(fields: Partial<LectureState>): void {
@@ -202,15 +206,15 @@ export class LectureSession {
 
   private addressNow(role = this.address.role): string {
     const { index, goal } = this.current.place;
-    // A reload doesn't resume a rewind, so put the destination step in the URL.
-    const rewound = goal !== null && goal < index ? this.player.written[goal] : null;
+    // A reload doesn't resume a rewind or a change of scene, so put the destination step in the URL.
+    const destination = goal !== null && (goal < index || this.isEnteringScene()) ? this.player.written[goal] : null;
     // A reload also forgets which answer was chosen, so use the original step instead of that answer's outcome.
     const written = this.player.written[index];
     const unchosen = written.run === this.plan.steps[index].run ? null : written;
     return serializeLectureAddress({
       ...this.address,
-      stepId: (rewound ?? this.plan.steps[index]).id,
-      time: (rewound ?? unchosen)?.time ?? this.store.time(),
+      stepId: (destination ?? this.plan.steps[index]).id,
+      time: (destination ?? unchosen)?.time ?? this.store.time(),
       now: this.isImprovised() ? this.runs.textOf(this.store.getState().session.run) : null,
       channel: this.channel,
       role,
