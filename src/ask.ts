@@ -20,14 +20,13 @@ import type { RaftOptions } from './engine/raft';
 import {
   compileLesson,
   isImpossibleRow,
-  isScenarioText,
+  isRunText,
   type LogTable,
   notesOfLesson,
   parseScenario,
   printTable,
 } from './engine/scenario-text';
-import { linkFragmentOf, runFromText } from './engine/share/parse-run-text';
-import { jsonDamageOf } from './engine/share/text-damage';
+import { runFromText } from './engine/share/parse-run-text';
 import { type Run, runOfRaftGroup } from './engine/sim';
 import { frameAt } from './engine/trace/frame-at';
 import type { Frame } from './engine/trace/frame-types';
@@ -78,10 +77,7 @@ type Texts = typeof ASK_TEXTS.en;
 export function ask(text: string, { language = 'en', step }: AskOptions = {}): AskReport {
   if (!Object.hasOwn(ASK_TEXTS, language)) throw new RangeError('language must be en or zh');
   const texts = ASK_TEXTS[language];
-  const isRun =
-    !isScenarioText(text) &&
-    (/^\s*\{/.test(text) || jsonDamageOf(text) !== null || (linkFragmentOf(text) ?? '').includes('='));
-  if (!isRun) return askScenario(text, step, texts);
+  if (!isRunText(text)) return askScenario(text, step, texts);
   if (step !== undefined) throw new RangeError('step is for the text of a scenario; a link has its own instant');
   return askRun(text, texts);
 }

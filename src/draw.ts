@@ -1,5 +1,5 @@
 /** Draws a scenario as SVG, for the package and `raftarium draw`. */
-import { compileLesson } from './engine/scenario-text';
+import { compileLesson, type Lesson } from './engine/scenario-text';
 import { drawSequence } from './figure/draw-sequence';
 import { drawEachStill, drawStills, type Still } from './figure/draw-stills';
 import { figureTextsFor, indexOfStep, stepsOfFigure, stillOfFigure, wordsOf } from './figure/figure-content';
@@ -22,8 +22,10 @@ export interface DrawOptions {
 }
 
 /** Draws a step of a scenario, and returns the SVG source. Throws a RangeError if the text or an option is invalid. */
-export function draw(text: string, { step, ...given }: DrawOptions = {}): string {
-  const { steps, stillOf, options, stepAt } = prepare(text, given);
+export const draw = (text: string, options: DrawOptions = {}): string => drawLesson(lessonIn(text, options), options);
+
+export function drawLesson(lesson: Lesson, { step, ...given }: DrawOptions): string {
+  const { steps, stillOf, options, stepAt } = prepare(lesson, given);
   if (step === 'all') {
     const stills = steps.map((one) => stillOf(one, one.question?.sentence ? wordsOf(one) : one.sentence.text));
     return drawStills(stills, options).svg;
@@ -42,11 +44,11 @@ export interface SequenceOptions extends Omit<DrawOptions, 'step'> {
 export const SEQUENCE_TEXTS = { en: englishSequenceTexts, zh: chineseSequenceTexts };
 
 /** Draws a scenario as a sequence diagram, and returns SVG or Mermaid text. Throws the same errors as `draw`. */
-export function drawSequenceDiagram(
-  text: string,
-  { from, step, format = 'svg', ...given }: SequenceOptions = {},
-): string {
-  const { steps, options, stepAt } = prepare(text, given);
+export const drawSequenceDiagram = (text: string, options: SequenceOptions = {}): string =>
+  drawLessonSequence(lessonIn(text, options), options);
+
+export function drawLessonSequence(lesson: Lesson, { from, step, format = 'svg', ...given }: SequenceOptions): string {
+  const { steps, options, stepAt } = prepare(lesson, given);
   const last = stepAt(step);
   const first = from === undefined ? undefined : stepAt(from);
   if (first !== undefined && (first.scene !== last.scene || first.number > last.number))
@@ -58,11 +60,14 @@ export function drawSequenceDiagram(
 }
 
 /** Draws every step at the same size, for use as slides. Throws the same errors as `draw`. */
-export function drawSteps(
-  text: string,
-  given: Omit<DrawOptions, 'step'> = {},
+export const drawSteps = (text: string, options: Omit<DrawOptions, 'step'> = {}) =>
+  drawLessonSteps(lessonIn(text, options), options);
+
+export function drawLessonSteps(
+  lesson: Lesson,
+  given: Omit<DrawOptions, 'step'>,
 ): readonly { readonly step: number; readonly svg: string }[] {
-  const { steps: all, stillOf, options } = prepare(text, given);
+  const { steps: all, stillOf, options } = prepare(lesson, given);
   // The start of a later scene is not a numbered step, so it is left out.
   const steps = all.filter(({ line }, i) => i === 0 || line !== null);
   return drawEachStill(
@@ -71,13 +76,16 @@ export function drawSteps(
   ).map(({ svg }, i) => ({ step: steps[i].number, svg }));
 }
 
-function prepare(text: string, { theme = 'auto', width, language = 'en' }: DrawOptions) {
+export function lessonIn(text: string, { language = 'en' }: Pick<DrawOptions, 'language'>): Lesson {
+  const compiled = compileLesson(text);
+  if (!compiled.ok) throw new RangeError(figureTextsIn(language).errors.error(compiled.error));
+  return compiled.value;
+}
+
+function prepare(lesson: Lesson, { theme = 'auto', width, language = 'en' }: DrawOptions) {
   if (!['auto', 'light', 'dark'].includes(theme)) throw new RangeError('theme must be auto, light or dark');
   if (width !== undefined && !(width >= 320 && width <= 2000)) throw new RangeError('width must be from 320 to 2000');
   const texts = figureTextsIn(language);
-  const compiled = compileLesson(text);
-  if (!compiled.ok) throw new RangeError(texts.errors.error(compiled.error));
-  const lesson = compiled.value;
   const steps = stepsOfFigure(lesson);
   const stillOf = (step: TextStep, sentence = ''): Still => ({
     ...stillOfFigure(step, steps, options.texts),

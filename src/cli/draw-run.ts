@@ -2,7 +2,7 @@
 import { type DrawOptions, SEQUENCE_TEXTS } from '../draw';
 import { findProtocolViolations } from '../engine/protocols/find-violations';
 import { loadAllProtocols } from '../engine/protocols/kit-registry';
-import { lessonOfRun } from '../engine/scenario-text';
+import { type Lesson, lessonOfRun } from '../engine/scenario-text';
 import { timeInName } from '../engine/share/link-time-format';
 import { linkFragmentOf } from '../engine/share/parse-run-text';
 import { type AnyRun, MILLISECOND, type Microseconds, type Run, runOfRaftGroup, SECOND } from '../engine/sim';
@@ -28,7 +28,7 @@ interface RunToDraw {
   /** The letter of the Raft group, if the run has several. */
   readonly group?: string;
   /** The scenario that the run was compiled from, if no time was asked for. It's drawn by its steps instead. */
-  readonly lesson: string | null;
+  readonly lesson: Lesson | null;
 }
 
 /**
@@ -49,7 +49,7 @@ export async function readRunToDraw(
   if (run.protocol === 'own') throw new RangeError(USER_CODE_ERROR);
   const asked = lengthMs * MILLISECOND || read.value.time || timeInName(name);
   const time = asked || (run.actions.at(-1)?.at ?? 0) + SECOND;
-  const lesson = asked ? null : (lessonOfRun(run)?.text ?? null);
+  const lesson = asked ? null : lessonOfRun(run);
   const { groups = 1 } = run.config;
   if (groups === 1) return { run, time, lesson };
   const group = Number(link.get('g') ?? 1);

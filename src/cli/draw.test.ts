@@ -85,3 +85,13 @@ test('draw reads a link or a saved run', async () => {
   save('#run=AAAA');
   expect(await drawWith()).toEqual([2, expect.stringMatching(/^draw: .*a\.raft: .*\n$/)]);
 });
+
+test.each([
+  ['', 'is empty'],
+  ['// Saved on Monday.\n{"version":1}', 'has a comment'],
+  ['servers 3\nS9 times out', 'Line 2'],
+  ['servers 3', '--for works only'],
+])('draw --for names what is wrong with %j', async (text, cause) => {
+  writeFileSync(join(folder, 'a.raft'), text);
+  expect(await drawWith('--for', '100')).toEqual([2, expect.stringContaining(cause)]);
+});

@@ -2,9 +2,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileErrorMessage } from '../class-server/file-errors';
 import { requireOptional } from '../class-server/optional-package';
-import { type DrawOptions, draw, drawSequenceDiagram, drawSteps } from '../draw';
-import { isScenarioText } from '../engine/scenario-text';
-import { linkFragmentOf } from '../engine/share/parse-run-text';
+import { type DrawOptions, drawLesson, drawLessonSequence, drawLessonSteps, lessonIn } from '../draw';
+import { isRunText, isScenarioText } from '../engine/scenario-text';
 import { okResult } from '../engine/utils';
 import { parseCommandLine, printHelpIfAsked, printUsageError, readIntegerFlag } from './arguments';
 import { drawRun, readRunToDraw } from './draw-run';
@@ -92,27 +91,27 @@ export async function main(argv: string[]): Promise<number> {
     return 0;
   };
   try {
-    let { text } = input.value;
-    if (!isScenarioText(text) && (linkFragmentOf(text) !== null || /^\s*\{/.test(text))) {
-      const given = await readRunToDraw(input.value, length.value);
-      if (given.lesson === null) {
-        if (from !== undefined || step !== undefined)
-          return refuse('this run has no steps, so use --for MS instead of --step or --from');
-        return await write(await drawRun(given, { ...options, format: kind === 'cluster' ? kind : format }));
-      }
-      text = given.lesson;
-    } else if (length.value > 0)
-      return refuse('--for works only with a link or a saved run; for a scenario, use --step');
+    const { text } = input.value;
+    if (text.trim() === '') return refuse(`${input.value.name} is empty`);
+    const isRun = isRunText(text) || (length.value > 0 && !isScenarioText(text));
+    const given = isRun ? await readRunToDraw(input.value, length.value) : null;
+    if (given?.lesson === null) {
+      if (from !== undefined || step !== undefined)
+        return refuse('this run has no steps, so use --for MS instead of --step or --from');
+      return await write(await drawRun(given, { ...options, format: kind === 'cluster' ? kind : format }));
+    }
+    const lesson = given?.lesson ?? lessonIn(text, options);
+    if (length.value > 0) return refuse('--for works only with a link or a saved run; for a scenario, use --step');
     if (step === 'each') {
-      for (const one of drawSteps(text, options))
+      for (const one of drawLessonSteps(lesson, options))
         await save(`${out?.slice(0, -4)}-${one.step}${out?.slice(-4)}`, one.svg);
       return 0;
     }
     const [first, last] = [from, step].map((one) => (one === undefined ? one : Number(one)));
     const drawn =
       kind === 'cluster'
-        ? draw(text, { ...options, step: step === 'all' ? step : last })
-        : drawSequenceDiagram(text, { ...options, from: first, step: last, format });
+        ? drawLesson(lesson, { ...options, step: step === 'all' ? step : last })
+        : drawLessonSequence(lesson, { ...options, from: first, step: last, format });
     return await write(drawn);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'MODULE_NOT_FOUND')

@@ -10,7 +10,7 @@ export { notesOfLesson } from './lesson-notes';
 export { FIGURE_MARKS, type FigureOptions, VIEW_MARKS, type ViewMark } from './parse/figure-options';
 export { hasPuzzle, linesOf, parseLesson, parseScenario } from './parse/parse-lesson';
 export { SCENARIO_OPTIONS } from './parse/parse-scenario';
-export { beginsAsScenario, isScenarioText, runFromAnyText } from './read-run';
+export { beginsAsScenario, isRunText, isScenarioText, runFromAnyText } from './read-run';
 export {
   isImpossibleRow,
   printable,

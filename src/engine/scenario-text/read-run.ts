@@ -27,6 +27,11 @@ export function isScenarioText(text: string): boolean {
   return linesOf(head.replace(COLOR_CODES, '')).some((line) => isTelling(inEnglish(normalize(line))));
 }
 
+/** Whether a text is meant as a link or a saved run, even a damaged one. */
+export const isRunText = (text: string): boolean =>
+  !isScenarioText(text) &&
+  (/^\s*\{/.test(text) || jsonDamageOf(text) !== null || (linkFragmentOf(text) ?? '').includes('='));
+
 /**
  * A stricter `isScenarioText`, for input that might be a program's log. If the text has errors, its first two
  * statements must look like a table.
