@@ -2,6 +2,8 @@
 
 import type { FoundMistake } from '../diagnose/causes';
 import { withRulesDisabled } from '../engine/protocols/default-config';
+import { actionsToTurnOff } from '../engine/protocols/raft/without-rule';
+import type { RuleSwitch } from '../engine/raft';
 import { roundestTimeBetween } from '../engine/share/link-time-format';
 import {
   type AnyAction,
@@ -27,7 +29,7 @@ import {
   transitionAt,
   transitionsBetween,
 } from '../engine/trace/trace-operations';
-import type { Trace } from '../engine/trace/trace-types';
+import type { RaftTrace, Trace } from '../engine/trace/trace-types';
 import { errorResult, okResult, type Result } from '../engine/utils';
 import { violationBetween } from '../steps/safety-status';
 import { actionRefusalReason } from './action-refusal';
@@ -400,8 +402,8 @@ export function openNewCluster(
 export function setDisabledRules(core: StoreInternals, off: readonly string[], isInvited = false): void {
   const { session } = core.state.getState();
   if (protocolSupportsAction(session.trace.kit, 'setOptions')) {
-    const { options } = clusterAt(session.trace, core.playhead.time);
-    performAction(core, { type: 'setOptions', options: { ...options, off } } as AnyAction, false);
+    const actions = actionsToTurnOff(clusterAt(session.trace as RaftTrace, core.playhead.time), off as RuleSwitch[]);
+    actions.every((action, i) => performAction(core, action, i > 0).ok);
     return;
   }
   openRun(

@@ -1,8 +1,9 @@
 /** Finds likely mistakes in a lesson. The lesson still plays, so they are reported as notes, not as errors. */
+import { findViolations } from '../invariants/safety-monitor';
 import { closestSpelling } from '../spelling-suggestions';
 import { harmlessOptionsIn } from './compile/harmless-options';
 import { excerpt, type ScenarioError } from './scenario-errors';
-import type { Lesson, ReadingNote } from './scenario-types';
+import type { CompiledScenario, Lesson, ReadingNote } from './scenario-types';
 import { WORD_PLACEHOLDER } from './syntax/lesson-words';
 import { stepLineOf } from './syntax/line-kinds';
 import { optionOf } from './syntax/typography';
@@ -117,6 +118,10 @@ function unknownPlace(place: string, chapters: StepIds): Omit<ReadingNote, 'line
   return { type: 'unknownStep', text: place, hint: near === null ? undefined : `${chapter}/${near}` };
 }
 
+/** Leaves out the note on why a crash did no harm if the scene does break safety. */
+const notesOfScene = ({ notes, run, end }: CompiledScenario): ReadingNote[] =>
+  notes.filter(({ type }) => (type !== 'disksFinished' && type !== 'luckyWrite') || !findViolations(run, end).length);
+
 /** The notes for all scenes, in line order. The engine doesn't know the chapters, so the caller passes them in. */
 export function notesOfLesson({ scenes }: Lesson, chapters: StepIds): ReadingNote[] {
   const unknown = scenes
@@ -125,7 +130,7 @@ export function notesOfLesson({ scenes }: Lesson, chapters: StepIds): ReadingNot
       const note = chapter === undefined ? null : unknownPlace(chapter, chapters);
       return note === null ? [] : [{ ...note, line: detailLines.chapter ?? line }];
     });
-  return [...scenes.flatMap(({ notes }) => notes), ...unknown, ...scenes.flatMap(harmlessOptionsIn)].sort(
+  return [...scenes.flatMap(notesOfScene), ...unknown, ...scenes.flatMap(harmlessOptionsIn)].sort(
     (a, b) => a.line - b.line,
   );
 }

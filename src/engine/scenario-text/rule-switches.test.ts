@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
-import { RULE_SWITCHES } from '../raft';
-import { compileScenario, RULE_NAMES } from '.';
+import { findNeededRules } from '../../lab/raft/needed-rules';
+import { findViolations } from '../invariants';
+import { actionsToTurnOff } from '../protocols/raft/without-rule';
+import { RULE_SWITCHES, type RuleSwitch } from '../raft';
+import { decodeRun } from '../share/run-link';
+import { simulateRaftRun } from '../sim';
+import { compileLesson, compileScenario, type Lesson, lessonOfRun, notesOfLesson, RULE_NAMES } from '.';
 import { RunRecorder } from './compile/run-recorder';
 
 // Turning a rule off should hurt only when something fails. Otherwise, the reader sees a bug in our engine instead.
@@ -16,4 +21,91 @@ test.each(RULE_SWITCHES.map((rule) => RULE_NAMES[rule]))('without %s, ordinary w
       expect([server.log.index, server.commitIndex, hosts[0].server.nextIndex[id]]).toEqual([last, last, last + 1]);
     }
   }
+});
+
+function lessonOf(story: string): Lesson {
+  const compiled = compileLesson(story.replaceAll(' / ', '\n'));
+  return compiled.ok ? compiled.value : expect.fail(JSON.stringify(compiled.error));
+}
+
+const brokenIn = ({ scenes: [{ run, end }] }: Lesson) => findViolations(run, end)[0]?.property;
+
+const NO_FSYNC = 'without fsync-before-reply / servers 3';
+const POWER_CUT = 'crash all / restart all / elect S3';
+
+test.each([
+  `elect S1 / write k=7 at S1 / ${POWER_CUT}`,
+  `slow disk 5000 ms / elect S1 / write k=7 at S1 / ${POWER_CUT}`,
+  `delay 1 ms / elect S1 / write 3 entries / ${POWER_CUT}`,
+  `with no-op / elect S1 / write k=7 / ${POWER_CUT}`,
+  `S1 times out / > One. / write k=7 / > Two. / crash S1 / crash S2 / > Three. / ${POWER_CUT}`,
+  'elect S1 / write k=7 / S2 crashes and restarts / S3 crashes and restarts / crash S1 / S2 times out',
+  `elect S1 / slow disk S2 S3 5000 ms / write k=7 / wait 100 ms / ${POWER_CUT}`,
+])('without fsync, the client is told that its write succeeded, and the write is lost: %s', (story) => {
+  const lesson = lessonOf(`${NO_FSYNC} / ${story}`);
+  const [{ run, end }] = lesson.scenes;
+  expect(brokenIn(lesson)).toBe('leaderCompleteness');
+  expect(simulateRaftRun(run, end).clients[0].recent.at(-1)?.status).toBe('ok');
+  expect(notesOfLesson(lesson, {})).toEqual([]);
+});
+
+test.each([
+  ['elect S1 / write k=7 / wait 100 ms', POWER_CUT],
+  ['elect S1 / write k=7, until the client hears', POWER_CUT],
+  ['delay 50 ms / elect S1 / write k=7', POWER_CUT],
+])('if the disks finish first, a note says so, and its advice loses the write: %s', (before, after) => {
+  const story = `${NO_FSYNC} / ${before} / ${after}`;
+  const line = story.split(' / ').indexOf('crash all') + 1;
+  expect(notesOfLesson(lessonOf(story), {})).toEqual([{ type: 'disksFinished', line, text: 'S2 S3' }]);
+  expect(brokenIn(lessonOf(story.replace('write', 'slow disk S2 S3 5000 ms / write')))).toBe('leaderCompleteness');
+});
+
+test('if only the old leader keeps the write and wins again, a note says that it was luck', () => {
+  const lesson = lessonOf(`${NO_FSYNC} / elect S1 / write k=7 / crash all / restart all / elect S1`);
+  expect(notesOfLesson(lesson, {})).toMatchObject([{ type: 'luckyWrite', line: 5 }]);
+});
+
+test('a released link still waits for the disks, and so does a text that can’t run otherwise', () => {
+  const run = decodeRun(
+    'BgBRLcpBCoAgEEbhvaeYC7gIF606RScw-UVpyJiZEm8fSLv34OvVSnuMso4r-QO5Cbzg5uEU8kKUggMjGe2L61INdG4rxflJohaKzE6gFsVm_zx8AQBH_gu8R5SMhp6AnxBxBxAwD7Nq6R_vwWP-IUZBi1zx_w2jAAAIAF9-AQAEgBX34DTfdQ',
+  );
+  const released = (run.ok && lessonOfRun(run.value)) || expect.fail();
+  expect([brokenIn(released), brokenIn(lessonOf(released.text))]).toEqual([undefined, 'leaderCompleteness']);
+  expect(brokenIn(lessonOf(`${NO_FSYNC} / elect S1 / write k=7 / ${POWER_CUT} / copy S3 to S1 up to entry 1`))).toBe(
+    undefined,
+  );
+});
+
+test.each<[RuleSwitch, boolean, string]>([
+  [
+    'ackBeforeFsync',
+    true,
+    'servers 3 / elect S1 / write x=1 at S1, only to S2, until S2 answers / crash S2 / go on / restart S2 / crash S1 / S2 times out',
+  ],
+  ['ackBeforeFsync', true, `servers 3 / elect S1 / write k=7 / ${POWER_CUT}`],
+  ['ackBeforeFsync', true, `servers 3 / slow disk 5000 ms / elect S1 / write k=7 / ${POWER_CUT}`],
+  ['ackBeforeFsync', true, 'servers 3 / elect S1 by S2 / S2 crashes and restarts / S3 times out, only to S2'],
+  ['ackBeforeFsync', false, `servers 3 / elect S1 / write k=7 / wait 100 ms / ${POWER_CUT}`],
+  ['ackBeforeFsync', false, `servers 3 / elect S1 / write k=7 / read k / ${POWER_CUT}`],
+  ['ackBeforeFsync', false, `servers 3 / delay 50 ms / elect S1 / write k=7 / ${POWER_CUT}`],
+  ['noPersistVote', true, 'S1:, leader / S2: / S3:, term 0 / S2 crashes and restarts / S3 times out, only to S2'],
+  ['noPersistTerm', true, 'S1: 1, leader / S2: 1 / S3:, term 0 / S2 crashes and restarts / S2 times out, only to S3'],
+  ['sameTermClearsVote', true, 'S1:, leader / S2: / S3:, term 0 / S3 times out, only to S2'],
+  ['configJump', true, 'servers 3 / elect S1 / write x=1 / add S4 S5, only to S4 S5 / S2 times out, only to S3'],
+])('a line and a replay under Rules agree about %s (harm: %s) in %s', (rule, isHarmful, story) => {
+  const [{ run, end }] = lessonOf(story).scenes;
+  const search = findNeededRules({ run, group: 1, seen: end, rules: [rule] });
+  let found = search.next();
+  while (!found.done) found = search.next();
+  const typed = brokenIn(lessonOf(`without ${RULE_NAMES[rule]} / ${story}`));
+  expect([typed !== undefined, found.value.needed.length > 0]).toEqual([isHarmful, isHarmful]);
+});
+
+test('turning fsync off in a running cluster slows only the disks that take no time', () => {
+  const [{ run, end }] = lessonOf('servers 3 / slow disk S2 5 ms').scenes;
+  expect(actionsToTurnOff(simulateRaftRun(run, end), ['ackBeforeFsync'])).toMatchObject([
+    { options: { off: ['ackBeforeFsync'] } },
+    { server: 1, latency: { max: 30_000 } },
+    { server: 3, latency: { max: 30_000 } },
+  ]);
 });

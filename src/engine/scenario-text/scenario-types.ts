@@ -57,6 +57,8 @@ export interface ReadingNote {
     | 'cutsUnnamed'
     | 'endsCut'
     | 'knowsNoLeader'
+    | 'disksFinished'
+    | 'luckyWrite'
     | 'neverDecided'
     | 'decidedLate'
     | 'appendsText'

@@ -10,6 +10,7 @@ import { isAnswer, type LineEnds } from './line-ends';
 import type { RunRecorder, Watch } from './run-recorder';
 import type { ScenarioServers } from './scenario-servers';
 import { refuseUnreached } from './unreached-end';
+import type { UnsyncedDisks } from './unsynced-disks';
 
 export class ExchangeRunner {
   /**
@@ -22,16 +23,18 @@ export class ExchangeRunner {
   private readonly recorder: RunRecorder;
   private readonly servers: ScenarioServers;
   private readonly ends: LineEnds;
+  private readonly disks: UnsyncedDisks;
   private readonly isExact: boolean;
   /** Which messages the latest exchange loses. It also applies to later lines that continue the exchange. */
   private loses: Watch['loses'];
-  /** Finishes a request that ended early, for `go on`. Returns whether it ended early again. */
-  private rest: ((watch: Watch) => boolean) | null = null;
+  /** The leader of the latest request, which may still have to send a heartbeat to finish it. */
+  private rest: { readonly id: ServerId; readonly isNeeded: () => boolean } | null = null;
 
-  constructor(recorder: RunRecorder, servers: ScenarioServers, ends: LineEnds, isExact: boolean) {
+  constructor(recorder: RunRecorder, servers: ScenarioServers, ends: LineEnds, disks: UnsyncedDisks, isExact: boolean) {
     this.recorder = recorder;
     this.servers = servers;
     this.ends = ends;
+    this.disks = disks;
     this.isExact = isExact;
   }
 
@@ -57,7 +60,8 @@ export class ExchangeRunner {
     const subject = line.type === 'goOn' ? null : senders[0];
     const last = recorder.isLegacy ? line : this.prepare(line, senders);
     const watch = { loses: this.loses, ...(line.until && { ends: this.ends.endOf(subject, line.until) }) };
-    if (!this.start(last, senders, watch)) refuseUnreached(this.servers, subject, line.until, null);
+    const early = this.disks.endingEarly(watch, (hasOutcome) => hasOutcome || !this.rest?.isNeeded());
+    if (!this.start(last, senders, early)) refuseUnreached(this.servers, subject, line.until, null);
     if (line.until?.type === 'answers') this.sentSince = recorder.now;
     if (line.until?.type !== 'sent') return;
     const sent = this.ends.justSent();
@@ -79,7 +83,7 @@ export class ExchangeRunner {
   }
 
   /**
-   * Carries out what must happen before `until` applies, such as all writes but the last. Returns the rest of the line.
+   * Carries out what must happen before the line can end early, such as all writes but the last. Returns the rest of the line.
    */
   private prepare(line: Exchange, senders: readonly ServerId[]): Exchange {
     if (line.type === 'add' || line.type === 'remove') {
@@ -88,7 +92,7 @@ export class ExchangeRunner {
       const awaitsNoop = log.command.type === 'noop' && log.term === currentTerm && commitIndex < log.index;
       if (awaitsNoop && !isRuleDisabled(options, 'configBeforeNoop')) this.recorder.fire(senders[0], {});
     }
-    if (line.type !== 'request' || line.until === null || line.until.type === 'commits') return line;
+    if (line.type !== 'request' || line.until?.type === 'commits') return line;
     this.start({ ...line, operations: line.operations.slice(0, -1) }, senders, { loses: this.loses });
     return { ...line, operations: line.operations.slice(-1) };
   }
@@ -156,7 +160,7 @@ export class ExchangeRunner {
       case 'goOn':
         if (line.until !== null && this.ends.holds(line.until)) return true;
         if (recorder.isQuiet && this.rest === null) refuse({ type: 'nothingUnderWay' });
-        return recorder.settle(watch) || (!recorder.isLegacy && (this.rest?.(watch) ?? false));
+        return recorder.settle(watch) || (!recorder.isLegacy && this.finishRequest(watch));
       default:
         return this.changeMembers(line, id, watch);
     }
@@ -186,15 +190,21 @@ export class ExchangeRunner {
     };
     const wasStuck = isStuck();
     const mayGetStuck = !recorder.isQuiet && !recorder.isLegacy;
-    const rest = (later: Watch) => {
-      this.rest = null;
+    const isNeeded = () => {
       const { status, server } = this.servers.host(id);
       // A single-server cluster also needs a heartbeat to commit.
       const needsHeartbeat = wasStuck || (mayGetStuck && isStuck()) || server.peers.length === 0;
-      return needsHeartbeat && appends && this.servers.leads(id) && status === 'up' && this.recorder.fire(id, later);
+      return needsHeartbeat && appends && this.servers.leads(id) && status === 'up';
     };
-    this.rest = rest;
-    return this.send(action, line, watch) || recorder.settle(watch) || rest(watch);
+    this.rest = { id, isNeeded };
+    return this.send(action, line, watch) || recorder.settle(watch) || this.finishRequest(watch);
+  }
+
+  /** Returns whether the line ended early. */
+  private finishRequest(watch: Watch): boolean {
+    const { rest } = this;
+    this.rest = null;
+    return rest?.isNeeded() ? this.recorder.fire(rest.id, watch) : false;
   }
 
   /** Sends the client's request. Returns whether the line ends there. */

@@ -7,6 +7,7 @@ import type { InstructionOf } from '../scenario-types';
 import { forgetLeader } from './carry-out-timing';
 import type { RunRecorder, Watch } from './run-recorder';
 import type { ScenarioServers } from './scenario-servers';
+import type { UnsyncedDisks } from './unsynced-disks';
 import { type NonVoter, voteObstacles } from './vote-obstacles';
 
 /**
@@ -18,11 +19,13 @@ const ELECTION_TRIES = 4;
 export class GoalRunner {
   private readonly recorder: RunRecorder;
   private readonly servers: ScenarioServers;
+  private readonly disks: UnsyncedDisks;
   private readonly isExact: boolean;
 
-  constructor(recorder: RunRecorder, servers: ScenarioServers, isExact: boolean) {
+  constructor(recorder: RunRecorder, servers: ScenarioServers, disks: UnsyncedDisks, isExact: boolean) {
     this.recorder = recorder;
     this.servers = servers;
+    this.disks = disks;
     this.isExact = isExact;
   }
 
@@ -51,7 +54,10 @@ export class GoalRunner {
     forgetLeader(this.recorder, this.isExact);
     if (term !== null) this.raiseTerm(id, term, hears);
     for (let tries = term === null ? ELECTION_TRIES : 1; tries > 0; tries--) {
-      this.recorder.fire(id, watch);
+      this.recorder.fire(
+        id,
+        this.disks.endingEarly(watch, () => this.servers.leads(id)),
+      );
       if (this.servers.leads(id)) return;
     }
     const obstacles = voteObstacles(this.servers.host(id).server.log, this.nonVoters(id, hears));
@@ -118,7 +124,10 @@ export class GoalRunner {
     const { options } = recorder.cluster;
     // Send one entry per message, so that the copy can stop at any index.
     if (last < log.index) recorder.act({ type: 'setOptions', options: { ...options, batchMax: 1 } });
-    this.recorder.fire(id, watch);
+    this.recorder.fire(
+      id,
+      this.disks.endingEarly(watch, () => followers.every(hasEnough)),
+    );
     if (last < log.index) recorder.act({ type: 'setOptions', options });
     const missed = followers.filter((other) => this.servers.silenceOf(id, other) || !hasEnough(other));
     if (missed.length === 0) return;

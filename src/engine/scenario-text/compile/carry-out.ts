@@ -1,6 +1,7 @@
 /** Turns an instruction into actions on the real engine, or rejects it with the reason why Raft doesn't allow it. */
 import type { ServerId } from '../../cluster-model';
 import { raftActionRefusalReason } from '../../protocols/raft/action-refusals';
+import { actionsToTurnOff } from '../../protocols/raft/without-rule';
 import { MILLISECOND, type Microseconds, SECOND, type ServerHost, type Transition } from '../../sim';
 import { refuse, SCENARIO_LIMITS } from '../scenario-errors';
 import type { Instruction, InstructionOf, ReadingNote, ScenarioView, ServerRef, Until } from '../scenario-types';
@@ -12,6 +13,7 @@ import { LineEnds } from './line-ends';
 import { type RunRecorder, TIE } from './run-recorder';
 import { ScenarioServers } from './scenario-servers';
 import { refuseUnreached } from './unreached-end';
+import { UnsyncedDisks } from './unsynced-disks';
 
 /** The pause between two lines, so that the effect of each can be seen separately. */
 const GAP = 8 * MILLISECOND;
@@ -36,6 +38,7 @@ export function startsFromSending(later: readonly Instruction[], isExact: boolea
 export class InstructionRunner {
   readonly exchanges: ExchangeRunner;
   readonly goals: GoalRunner;
+  readonly disks: UnsyncedDisks;
   readonly notes: Omit<ReadingNote, 'line'>[] = [];
   private readonly recorder: RunRecorder;
   private readonly servers: ScenarioServers;
@@ -48,8 +51,9 @@ export class InstructionRunner {
     this.servers = new ScenarioServers(recorder, names);
     this.ends = new LineEnds(recorder, this.servers);
     this.isExact = isExact;
-    this.exchanges = new ExchangeRunner(recorder, this.servers, this.ends, isExact);
-    this.goals = new GoalRunner(recorder, this.servers, isExact);
+    this.disks = new UnsyncedDisks(recorder, this.servers);
+    this.exchanges = new ExchangeRunner(recorder, this.servers, this.ends, this.disks, isExact);
+    this.goals = new GoalRunner(recorder, this.servers, this.disks, isExact);
   }
 
   carryOut(instruction: Instruction): void {
@@ -90,11 +94,9 @@ export class InstructionRunner {
         recorder.act({ ...instruction, server: this.servers.id(instruction.server) });
         return;
       case 'without': {
-        const { options } = recorder.cluster;
-        recorder.act({
-          type: 'setOptions',
-          options: { ...options, off: [...new Set([...options.off, instruction.rule])] },
-        });
+        const off = [...new Set([...recorder.cluster.options.off, instruction.rule])];
+        const actions = actionsToTurnOff(recorder.cluster, off);
+        for (const action of recorder.version >= 6 ? actions : actions.slice(0, 1)) recorder.act(action);
         return;
       }
       case 'delay':

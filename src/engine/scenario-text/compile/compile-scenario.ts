@@ -1,4 +1,5 @@
 /** Compiles a scenario's text into a run and a list of steps, each at a point in that run. */
+import { diskWithout, stateWithout } from '../../protocols/raft/without-rule';
 import { RUN_LIMITS } from '../../share/run-limits';
 import { type AnyRun, createRaftRun, defaultRunConfig, MILLISECOND, type Microseconds, type Run } from '../../sim';
 import { namesAfter, parseInstruction } from '../parse/parse-instruction';
@@ -27,8 +28,6 @@ import { lateCaptions, unsettledEnding } from './story-notes';
 
 /** This range makes messages that are sent together arrive one after another, but before any reply. */
 const LATENCY = { min: 12 * MILLISECOND, max: 18 * MILLISECOND };
-/** The disk latency when `ackBeforeFsync` is in effect. In other scenarios, disks take no time by default. */
-const SLOW_DISK = 30 * MILLISECOND;
 
 /**
  * The instructions that give a scenario exact times, because they set a specific duration or wait until a specific
@@ -46,6 +45,9 @@ const EXACT: readonly Instruction['type'][] = [
 export function compileLesson(text: string): ScenarioResult<Lesson> {
   const compile = (source: string) => attempt(() => lessonOf(source, COMPILER_VERSIONS[0]));
   const result = compile(text);
+  // A published figure must keep playing, even if it relies on a write that a crash would now lose.
+  const released = result.ok || !/fsync/i.test(text) ? result : attempt(() => lessonOf(text, 5));
+  if (released.ok) return released;
   const { line = 0, hint = null } = result.ok || result.error.type !== 'unknownLine' ? {} : result.error;
   if (hint === null || !/^(?:(?:crash and )?restart|resume|rejoin|add|加入) |重启$|重新联网$/.test(hint)) return result;
   // The parser doesn't know what state a server is in, so try its suggestion for bringing one back.
@@ -156,7 +158,8 @@ function compileScene(
     for (const [i, { line, instruction }] of lines.entries()) {
       later.shift();
       atLine(line, () => {
-        decisions.watch(lines, i, () => runner.carryOut(instruction));
+        const carryOut = () => runner.disks.watch(line, instruction, later, () => runner.carryOut(instruction));
+        decisions.watch(lines, i, carryOut);
         if (recorder.isLegacy || !startsFromSending(later, isExact)) runner.exchanges.goHalfWay();
       });
       notes.push(...runner.notes.splice(0).map((note) => ({ ...note, line })));
@@ -193,7 +196,7 @@ function compileScene(
   const lastLine = [...setup, ...linesOfSteps(parsedSteps)].at(-1);
   if (!goesOn) notes.push(...unsettledEnding(lastLine, new ScenarioServers(recorder, names)));
   const run = recorder.finish();
-  notes.push(...decisions.notesAt(run, end, goesOn), ...lateCaptions(scene));
+  notes.push(...decisions.notesAt(run, end, goesOn), ...lateCaptions(scene), ...runner.disks.notes);
   // If `until sent` took no time, the step still stops with the messages in flight, before the next line acts.
   const instants = stops.map(({ now, halfWay }) => {
     if (halfWay === null) return now;
@@ -260,17 +263,10 @@ function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
   // With a rule off, any server could have won the highest term, so a leader defaults to that term.
   const term = highestTermOf(table);
   const given = options.off.length === 0 ? rows : rows.map((row) => (row.leader ? { term, ...row } : row));
-  // With `sameTermClearsVote`, a follower clears its vote when it hears from the leader, so don't assume that it has
-  // one.
-  const clearsVotes = version >= 4 && options.off.includes('sameTermClearsVote');
-  const forgets = version >= 4 && options.off.some((rule) => rule === 'noPersistTerm' || rule === 'noPersistVote');
-  const states = initialStatesOf({ firstIndex, rows: given }).map((state, i) => ({
-    ...state,
-    ...(clearsVotes && rows[i].votedFor === undefined && state.votedFor !== i + 1 && { votedFor: null }),
-    ...(forgets && state.currentTerm > 0 && { inMemory: true }),
-  }));
+  const states = initialStatesOf({ firstIndex, rows: given }).map((state, i) =>
+    stateWithout(version >= 4 ? options.off : [], state, rows[i].votedFor === undefined && state.votedFor !== i + 1),
+  );
   const usual = defaultRunConfig(servers);
-  const disk = options.off.includes('ackBeforeFsync') ? SLOW_DISK : 0;
   // A leader in the table starts its timer before any line runs, so the interval must be in the run's config.
   const [heartbeat = usual.timing.heartbeat] = timing
     .flatMap(({ instruction }) => (instruction.type === 'heartbeatInterval' ? instruction.duration : []))
@@ -282,7 +278,7 @@ function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
     timing: { ...usual.timing, heartbeat },
     network: { ...usual.network, latency: LATENCY },
     clients: { ...usual.clients, count: Math.max(1, ...clients) },
-    disk: { min: disk, max: disk },
+    disk: diskWithout(options.off, { min: 0, max: 0 }),
     initial: Array.from({ length: servers }, (_, i) => states[i] ?? { currentTerm: 0, votedFor: null, log: [] }),
     ...ownNames(names),
     ...(firstIndex > 1 && { firstIndex }),

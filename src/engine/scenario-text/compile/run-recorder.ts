@@ -50,9 +50,10 @@ export interface Watch {
 
 /**
  * The compiler's versions, newest first. Released links hold runs from older versions, bugs included, and recovering
- * their steps needs the same behavior. Versions 1 to 4 were last used in 536c8a58, 9b781bf4, c71ab2ec, and 3a2c1ca2.
+ * their steps needs the same behavior. Versions 1 to 5 were last used in 536c8a58, 9b781bf4, c71ab2ec, 3a2c1ca2, and
+ * 1575834f.
  */
-export const COMPILER_VERSIONS = [5, 4, 3, 2, 1] as const;
+export const COMPILER_VERSIONS = [6, 5, 4, 3, 2, 1] as const;
 export type CompilerVersion = (typeof COMPILER_VERSIONS)[number];
 
 export class RunRecorder {
@@ -85,9 +86,13 @@ export class RunRecorder {
     this.actionsBefore = this.actions.length;
   }
 
+  get nextTime(): Microseconds {
+    return nextTransitionTime(this.cluster, this.run);
+  }
+
   /** Whether nothing more will happen by itself. */
   get isQuiet(): boolean {
-    return nextTransitionTime(this.cluster, this.run) >= OPEN_END;
+    return this.nextTime >= OPEN_END;
   }
 
   get isLegacy(): boolean {
@@ -117,7 +122,7 @@ export class RunRecorder {
   /** Simulates until nothing more happens or the line ends early. Returns whether it ended early. */
   settle(watch: Watch, limit = OPEN_END - 1): boolean {
     for (;;) {
-      const next = nextTransitionTime(this.cluster, this.run);
+      const next = this.nextTime;
       const [drop] = this.drops;
       const isDropNext = drop !== undefined && drop.at <= next;
       const at = isDropNext ? Math.max(drop.at, this.now + 1) : next;

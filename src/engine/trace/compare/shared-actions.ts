@@ -4,6 +4,7 @@ import {
   type AnyCluster,
   type AnyRun,
   allMessagesInFlight,
+  areTimersStopped,
   earliestDivergenceTime,
   findFlight,
   type Microseconds,
@@ -17,6 +18,7 @@ import { clusterAt, forkTrace } from '../trace-operations';
 import type { Trace } from '../trace-types';
 
 type RecordedAction = AnyRun['actions'][number];
+type Flight = AnyCluster['flights'][number];
 
 /** The run that's compared with the reader's. */
 export interface OtherRun {
@@ -28,18 +30,20 @@ export interface OtherRun {
 /** The fields of a message that count or link to what was sent before it, and so say nothing about the message. */
 const BOOKKEEPING = ['id', 're', 'stamp', 'previous', 'jump', 'image'];
 
-const contentOf = ({ packet, sentAt }: AnyCluster['flights'][number]): string =>
+const contentOf = ({ packet, sentAt }: Flight): string =>
   JSON.stringify([sentAt, packet], (key, value) => (BOOKKEEPING.includes(key) ? undefined : value));
 
+const routeOf = ({ packet: { type, from, to }, sentAt }: Flight): string => `${[sentAt, type, from, to]}`;
+
 /** The key of the same message in the other cluster, or undefined if it isn't in flight there. */
-function sameFlight(key: number, own: AnyCluster, other: AnyCluster): number | undefined {
+function sameFlight(key: number, own: AnyCluster, other: AnyCluster, describe = contentOf): number | undefined {
   const flight = findFlight(own, key);
   if (flight === null) return undefined;
-  const content = contentOf(flight);
+  const content = describe(flight);
   // A duplicated message has several flights with the same content.
   const [owns, others] = [own, other].map((cluster) =>
     allMessagesInFlight(cluster)
-      .filter((one) => contentOf(one) === content)
+      .filter((one) => describe(one) === content)
       .map((one) => one.key)
       .sort((a, b) => a - b),
   );
@@ -80,7 +84,9 @@ export function withSharedActions(
     }
     if ('message' in action) {
       const [here, there] = clustersBefore(at, group);
-      const message = sameFlight(action.message, here, there);
+      // A scenario's line, such as `only to S2`, loses a link's messages whatever they contain.
+      const isTyped = own.text !== undefined && areTimersStopped(own.config.timerStops, at);
+      const message = sameFlight(action.message, here, there, isTyped ? routeOf : contentOf);
       return message === undefined ? null : { ...action, message };
     }
     // A request that's sent only once would end at a follower's redirect.
