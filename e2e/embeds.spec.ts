@@ -120,9 +120,12 @@ test('in a post its size never changes, lets an unknown host only read, and lets
   await expect(
     embed.getByRole('region', { name: en.embed.safety }).getByText(en.propertyNames.electionSafety).first(),
   ).toBeVisible();
-  // The logs are normally part of the stage. Without the cluster view, they become a table.
+  // The logs are normally part of the stage. Without the cluster view, they appear alone, with the leader's indexes.
   await ask(page, "e.setViews(['log'])");
-  await expect(embed.getByRole('region', { name: en.tables.log.title }).getByRole('rowheader').first()).toBeVisible();
+  const logs = embed.getByRole('region', { name: en.embed.logs, exact: true });
+  await expect(logs.locator('[data-server="1"]')).toBeVisible();
+  await expect(logs.getByRole('rowheader')).toHaveCount(5);
+  await expect(logs.locator('p', { hasText: 'nextIndex' })).toHaveCount(4);
   await ask(page, "e.setViews(['cluster'])");
   await ask(page, "e.setLang('zh-CN')");
   await expect(embed.getByRole('button', { name: matching(zh.embed.play) })).toBeVisible();

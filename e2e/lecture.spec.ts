@@ -383,7 +383,7 @@ test('nothing on paper leads to this computer', async ({ page }) => {
 
 test('exercises are printed two on a page, on any paper', async ({ page }) => {
   await page.goto('./#sheet');
-  await expect(page.locator('.exercise .logs-table')).toHaveCount(8);
+  await expect(page.locator('.exercise__logs table')).toHaveCount(8);
   // Students need these timer values to answer the question.
   for (const [number, time] of [
     [0, en.challenges.timeLeft(208)],

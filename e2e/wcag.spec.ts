@@ -77,7 +77,7 @@ test('2.1.4, 2.2.2, 2.5.7, 4.1.3: keys can be turned off, motion stops, nothing 
   expect(await displayedTime(page)).toBe(stopped);
 });
 
-test('1.4.12 and forced colors: with spaced letters nothing is cut, and log entries can be read', async ({ page }) => {
+test('1.4.12: with spaced letters nothing is cut', async ({ page }) => {
   await openPage(page, '#scenario=two-leaders&t=1400');
   await expect(page.locator('.why__sentence')).toHaveText(/S\d/);
   // WCAG requires support for a user's own style sheet.
@@ -95,11 +95,4 @@ test('1.4.12 and forced colors: with spaced letters nothing is cut, and log entr
       .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.outerHTML));
     expect(cut).toEqual([]);
   }
-
-  await page.emulateMedia({ forcedColors: 'active' });
-  await page.goto('./embed.html?scenario=two-leaders&t=1400&views=log');
-  const uncommitted = page.locator('.log-cell.is-open');
-  await expect(uncommitted.first()).toBeVisible();
-  const strokes = await uncommitted.evaluateAll((all) => all.map((one) => getComputedStyle(one).webkitTextStrokeWidth));
-  expect(new Set(strokes)).toEqual(new Set(['0px']));
 });

@@ -56,8 +56,6 @@ export type Texts = typeof english & {
 
 export interface ProtocolTextOverrides {
   readonly name: string;
-  /** The heading of the column that shows what servers have promised. Empty if there's no such column. */
-  readonly pledge: string;
   /** What a message says. */
   readonly describeMessage: (message: AnyProtocolTypes['message']) => string;
   readonly examples?: (kit: ProtocolKit) => readonly LegendMessageExample[];

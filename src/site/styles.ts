@@ -12,7 +12,6 @@ import '../picture/primitives/symbols.css';
 import '../picture/marks/marks.css';
 import '../picture/stage/stage.css';
 import '../views/client/operations.css';
-import '../picture/logs/LogTable.css';
 import './home/home.css';
 import '../activities/chapter/chapter.css';
 import './chapters/chapter-reader.css';

@@ -60,8 +60,6 @@ interface PosedSituation {
   readonly needsLuck?: boolean;
   /** Notes to show beside the servers. */
   readonly notes?: ChallengeServerAnnotation;
-  /** The server to select in the worksheet's log table. */
-  readonly select?: ServerId;
   /** The only servers to draw, when the others would add nothing. */
   readonly drawn?: readonly ServerId[];
   /** The moment that the answer describes, if that's before the end of `play`. The picture stops there, with its messages. */

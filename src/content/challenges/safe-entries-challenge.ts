@@ -117,7 +117,6 @@ export const safeToApplyChallenge: Challenge = {
       rule: 'refuseStaleLog',
       section: '§5.4.1, §5.4.2',
       change: raftRunForkedWithAction(start.run, start.instant, act.partition(majorityOf(worst.run))),
-      select: owner,
     };
   },
 };

@@ -5,9 +5,9 @@ import { nonRaftScenarioById } from '../../content/protocols';
 import { type ScenarioPlan, scenarioFromPlan } from '../../content/protocols/scenario-plan';
 import { act, on } from '../../content/vocabulary';
 import { chaosProtocolRun, faultFreeProtocolRun } from '../../lab/random-protocol-runs';
-import { columnEntries } from '../../picture/logs/log-table-layout';
 import { findProtocolViolations, transitionsOf } from '../../testing/runs/protocol-run-helpers';
 import { sampleUnlessFull } from '../../testing/seeded-sample';
+import { entriesBetween } from '../cluster-model';
 import { type AnyAction, type AnyRun, type AnyTransition, isServerToServerPacket, MILLISECOND, SECOND } from '../sim';
 import { createTraceFromSource, extendTrace, simulateRun } from '../trace/trace-operations';
 import { createProtocolKit } from './create-kit';
@@ -182,8 +182,7 @@ test.each(sampleUnlessFull(KEEPING, 1))(
     simulateRun(run, 2 * SECOND, ({ at }, cluster) => {
       for (const host of cluster.hosts) {
         const { log, stored } = protocolKitOf(run).viewOf(host, cluster, at);
-        const columns = Array.from({ length: log.index }, (_, i) => ({ type: 'entry', index: i + 1 }) as const);
-        const shown = columnEntries(log, columns).flatMap((entry) => entry ?? []);
+        const shown = entriesBetween(log, 0, log.index);
         const sure = shown.filter((entry) => stored?.get(entry)?.look === 'sure');
         const now = new Set(sure.map(({ index, command }) => `${index} ${command.type === 'opaque' && command.text}`));
         // A protocol that writes nothing to disk loses its decisions in a crash.

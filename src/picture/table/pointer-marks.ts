@@ -137,8 +137,12 @@ function progressMarks(scene: StageScene): Mark[] {
     const next = leader.nextIndex?.[id] ?? 0;
     const match = view.onlyPointer === 'nextIndex' ? 0 : (leader.matchIndex?.[id] ?? 0);
     const key = `${id} in ${leader.term}`;
+    // Only one row has a label, but a screen reader needs the numbers for every follower.
+    const says = view.tracked === undefined ? undefined : texts.verdicts.progress(id, next, match);
     const marks = [
-      ...(hasNext ? [pointer(scene, `nextIndex ${key} ${next}`, below(scene, id, next), 'pointer', term)] : []),
+      ...(hasNext
+        ? [{ ...pointer(scene, `nextIndex ${key} ${next}`, below(scene, id, next), 'pointer', term), says }]
+        : []),
       ...(match > 0 || subject.matchIndex
         ? [pointer(scene, `matchIndex ${key} ${match}`, below(scene, id, match), 'filled-pointer', term)]
         : []),

@@ -63,7 +63,7 @@ export function protocolPageTexts(texts: Texts, words: ProtocolTexts, protocol: 
   const describeMessage: ProtocolTextOverrides['describeMessage'] = (message) =>
     messageSentence(words, protocol, message);
   const first = protocolStageTexts(texts, words, protocol, describeMessage);
-  const { app, common, tables } = texts;
+  const { app, tables } = texts;
   return {
     ...first,
     protocolOverrides: {
@@ -81,18 +81,6 @@ export function protocolPageTexts(texts: Texts, words: ProtocolTexts, protocol: 
     },
     tables: {
       ...tables,
-      log: {
-        ...tables.log,
-        title: words.disks,
-        row: (id) => common.server(id),
-        cell: ({ command, note, committed }) => {
-          const status =
-            note in words.diskNotes ? [words.diskNotes[note]] : [note, committed ? words.legend.committed : ''];
-          return common.parts([command, ...status].filter(Boolean));
-        },
-        // A narrow cell omits the note, because its style already shows the entry's status.
-        narrowCell: (_, command) => command,
-      },
       timeline: {
         ...tables.timeline,
         legend: { ...tables.timeline.legend, ...words.momentKinds },

@@ -19,7 +19,6 @@ export function protocolStageTexts(
     protocolOverrides: {
       others: texts,
       name: words.names[protocol as ProtocolId],
-      pledge: words.pledges[protocol] ?? '',
       describeMessage,
       bundles: null,
     },

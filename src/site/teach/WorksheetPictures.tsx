@@ -7,16 +7,28 @@ import { runOfRaftGroup } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
-import { LogTable } from '../../picture/logs/LogTable';
 import { Stage } from '../../picture/stage/Stage';
+import { StageDescription } from '../../picture/stage/StageDescription';
+import type { StagePart, StageView } from '../../picture/stage/stage-view';
 import { ProtocolTextsProvider } from '../../store/texts/ProtocolTextsProvider';
 import { latestOperations } from '../../views/client/latest-operations';
 import { OperationList } from '../../views/client/RecentOperations';
-import { minReadableLogHeight } from '../../views/log-pane-height';
 
 const STAGE = { width: 352, height: 256 };
 /** The width of the paper between its margins. */
 const WIDTH = 696;
+const heightOfLogs = (servers: number) => 32 + 24 * servers;
+/** What the logs' picture leaves to the ring above it. */
+const BESIDE_LOGS: readonly StagePart[] = [
+  'messages',
+  'client',
+  'values',
+  'timers',
+  'tallies',
+  'captions',
+  'verdicts',
+  'clock',
+];
 /** How many of the clients' latest operations to show. */
 const OPERATIONS = 2;
 
@@ -59,7 +71,7 @@ export const WorksheetPictures = (props: PicturesProps) => (
 );
 
 function SituationPictures({ situation, challenge: { logs, hidesCommits }, clients, name, children }: PicturesProps) {
-  const { stage } = useTexts();
+  const { app, common, stage } = useTexts();
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { trace, frame, groups } = useMemo(() => stillOf(situation), [situation]);
   if (frame.time === 0) return <div className="exercise__parts">{children}</div>;
@@ -76,6 +88,9 @@ function SituationPictures({ situation, challenge: { logs, hidesCommits }, clien
       groups={groups}
     />
   );
+  const without: readonly StagePart[] = hidesCommits ? [...BESIDE_LOGS, 'commit'] : BESIDE_LOGS;
+  const view: StageView = { arrangement: 'rows', without, isQuestion: true };
+  const rows = { trace, time: frame.time, view, texts: stage };
   return (
     <>
       <Row stage={cluster}>
@@ -83,15 +98,12 @@ function SituationPictures({ situation, challenge: { logs, hidesCommits }, clien
         {children}
       </Row>
       {logs ? (
-        <LogTable
-          frame={frame}
-          trace={trace}
-          of={name}
-          hidesCommits={hidesCommits}
-          selected={situation.select ?? null}
-          width={WIDTH}
-          height={minReadableLogHeight(frame.servers.length)}
-        />
+        <div className="exercise__logs">
+          <div aria-hidden="true" inert>
+            <Stage {...rows} size={{ width: WIDTH, height: heightOfLogs(frame.servers.length) }} reducedMotion />
+          </div>
+          <StageDescription {...rows} heading={common.labeled(app.regions.describe, name)} isInFigure />
+        </div>
       ) : null}
       {hidesCommits ? <p>{stage.verdicts.commitsHidden}</p> : null}
       {operations.length === 0 ? null : (

@@ -167,7 +167,6 @@ export const deposedLeaderChallenge: Challenge = {
       rule: isDone ? 'commitByCounting' : 'leaderStepsDown',
       section: '§5.1, §5.4.3',
       change: raftRunForkedWithAction(run, instant, act.crash(next)),
-      select: leader,
     };
   },
 };
@@ -303,7 +302,6 @@ export const stuckCommitIndexChallenge: Challenge = {
         run: withRaftOptions({ ...run, actions: run.actions.slice(0, -1) }, { noop: !noop }),
         time: told.at + ms(34),
       },
-      select: next,
     };
   },
 };
@@ -362,7 +360,6 @@ export const whoseAckCommitsChallenge: Challenge = {
         type: 'roundTrips',
         values: serversExcept(servers).map((id) => (alive.includes(id) ? 2 * trips[followers.indexOf(id)] : null)),
       },
-      select: leader,
     };
   },
 };
@@ -443,7 +440,6 @@ export const fullClusterRestartChallenge: Challenge = {
       change: { run: withRaftOptions(run, { noop: !noop }), time: instant },
       // Draw three servers, so that the picture doesn't reveal whether the same one becomes the leader again.
       drawn: [...new Set([leader, apply.server ?? leader, ...serversExcept(5)])].slice(0, 3).sort((a, b) => a - b),
-      select: leader,
     };
   },
 };

@@ -265,7 +265,6 @@ function repairSituation(
     outcome,
     rule: outcome === 'small' ? 'keepEntries' : 'stepBack',
     change: { run: hinting, time: instant },
-    select: leader,
   };
 }
 
@@ -331,7 +330,6 @@ export const reorderedAppendEntriesChallenge: Challenge = {
         },
         time: instant,
       },
-      select: follower,
     };
   },
 };
@@ -409,7 +407,6 @@ export const snapshotGapChallenge: Challenge = {
       outcome: gap ? 'gap' : 'reaches',
       rule: gap ? 'sendSnapshot' : 'sendEntries',
       change: raftRunForkedWithAction(run, instant, act.put('z', '9', { to: leader })),
-      select: leader,
     };
   },
 };

@@ -62,7 +62,6 @@ export const leaderRemovesItselfEarlyChallenge: Challenge = {
       outcome: !isOff ? 'stays' : now === null ? 'stuck' : 'luck',
       rule: 'leaveCluster',
       change: { run: withRaftOptions(run, { off: isOff ? [] : ['removeSelfEarly'] }), time: instant },
-      select: leader,
     };
   },
 };
@@ -163,7 +162,6 @@ export const jointMajorityChallenge: Challenge = {
       rule: mode === 'joint' ? 'beginJoint' : 'changeMember',
       section: mode === 'single' ? 'D§4.1' : '§6',
       change: { run: withRaftOptions(run, { off: mode === 'jump' ? [] : ['configJump'] }), time: ms(184) },
-      select: 3,
       // When only S4 joins, S5 is a spare that plays no part.
       ...(mode === 'single' && { drawn: voters }),
     };

@@ -174,7 +174,6 @@ export const partitionHealingChallenge: Challenge = {
         run: { ...run, actions: [...run.actions.slice(0, -1), { at: instant + 1, action: act.crash(next) }] },
         time: instant + 1,
       },
-      select: next,
     };
   },
 };

@@ -161,7 +161,6 @@ export const oneWayLinkFailureChallenge: Challenge = {
       outcome: growth === 0 ? 'calm' : growth > 2 ? 'restless' : 'settles',
       rule: preVote ? 'refusePreVote' : 'adoptNewerTerm',
       change: { run: withRaftOptions(run, { preVote: !preVote }), time: instant },
-      select: deaf,
     };
   },
 };
@@ -221,7 +220,6 @@ export const inflatedTermChallenge: Challenge = {
       outcome: preVote ? 'calm' : now === away ? 'takesOver' : now === leader ? 'again' : 'deposed',
       rule: preVote ? 'refusePreVote' : 'leaderStepsDown',
       change: { run: withRaftOptions(run, { preVote: !preVote }), time: instant },
-      select: away,
     };
   },
 };

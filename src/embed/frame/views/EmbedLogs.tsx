@@ -1,38 +1,22 @@
-import { useRef } from 'react';
-import { LogTable } from '../../../picture/logs/LogTable';
-import { useAppState, useAppStore, useSettledFrame } from '../../../store';
-import { useSize } from '../../../ui';
-import { minMobileLogHeight, mobileLogHeight } from '../../../views/log-pane-height';
-import { useDecisionToShow } from './useDecisionToShow';
+import { useCallback } from 'react';
+import type { Frame } from '../../../engine/trace/frame-types';
+import { EMBED_TEXTS, useTexts } from '../../../i18n';
+import { leaderWhoseIndexesAreShown } from '../../../picture/primitives/geometry';
+import type { StagePart } from '../../../picture/stage/stage-view';
+import { useAppState, useFrameSelector } from '../../../store';
+import { LiveStage } from '../../../views/LiveStage';
 
-/** The logs of all the servers, at the embed's full width. The rows shrink if several views share a short frame. */
-export function EmbedLogs() {
-  const store = useAppStore();
-  const box = useRef<HTMLDivElement>(null);
-  const { width, height } = useSize(box) ?? { width: 0, height: 0 };
-  const frame = useSettledFrame();
-  const trace = useAppState(({ session }) => session.trace);
+const WITHOUT: readonly StagePart[] = ['messages', 'client', 'values', 'timers', 'tallies', 'verdicts', 'clock'];
+
+/** The logs without the rest of the cluster. The triangles are the leader's nextIndex and matchIndex. */
+export function EmbedLogs({ height }: { readonly height: number }) {
   const selected = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
-  const decision = useDecisionToShow(frame);
-  const servers = frame.servers.length;
+  const tracked = useFrameSelector(
+    useCallback(({ servers }: Frame) => leaderWhoseIndexesAreShown(servers, selected)?.id, [selected]),
+  );
   return (
-    <div
-      ref={box}
-      className="embed__logs"
-      style={{ height: mobileLogHeight(servers), minHeight: minMobileLogHeight(servers) }}
-    >
-      {width === 0 ? null : (
-        <LogTable
-          frame={frame}
-          trace={trace}
-          selected={selected}
-          onSelect={(id) => store.select({ type: 'server', id })}
-          width={width}
-          height={height}
-          compact
-          decision={decision}
-        />
-      )}
-    </div>
+    <section className="embed__logs" style={{ height }} aria-label={useTexts(EMBED_TEXTS).logs}>
+      <LiveStage view={{ arrangement: 'rows', without: WITHOUT, tracked, isNarrated: true }} />
+    </section>
   );
 }

@@ -2,12 +2,11 @@ import type { EmbedView } from '../../../engine/share/embed-options';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { useAppState } from '../../../store';
 import { type LazyPlaceholder, lazyComponent } from '../../../store/loading/lazy-component';
-import { minMobileLogHeight, mobileLogHeight } from '../../../views/log-pane-height';
 import { InteractiveEmbedCluster } from './EmbedCluster';
 import { type EmbedPane, EmbedViewPane } from './EmbedViewPane';
 import type { LazyEmbedViewProps } from './LazyEmbedView';
 import type { StackOrTabsProps } from './StackOrTabs';
-import { minViewHeight } from './view-layout';
+import { logsHeight, minViewHeight } from './view-layout';
 
 /** A placeholder that reserves a view's height while the view loads. */
 const ViewPlaceholder: LazyPlaceholder<{ readonly height: number }> = ({ height, children }) => (
@@ -53,13 +52,13 @@ export function EmbedViews({ views, folded }: ViewsProps) {
   };
   const nodeOf = (view: EmbedView, height: number) => {
     if (view === 'cluster') return <InteractiveEmbedCluster key={view} />;
-    if (view === 'log') return <Logs key={view} height={mobileLogHeight(servers)} />;
+    if (view === 'log') return <Logs key={view} height={height} />;
     if (view === 'sequence') return <Sequence key={view} />;
     return <OtherView key={view} view={view} height={height} />;
   };
   const panes = views.map((view): EmbedPane => {
     const height = minViewHeight(view, servers);
-    const least = view === 'log' ? minMobileLogHeight(servers) + 5 : undefined;
+    const least = view === 'log' ? logsHeight(servers, 20) : undefined;
     return { id: view, label: labels[view], node: nodeOf(view, height), height, least };
   });
   if (folded) return <Fold className="embed__views" panes={panes} />;

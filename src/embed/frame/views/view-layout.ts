@@ -1,7 +1,6 @@
 /** Decides whether the views can be stacked, or have to go side by side or in tabs. */
 import { useState, useSyncExternalStore } from 'react';
 import type { EmbedView } from '../../../engine/share/embed-options';
-import { mobileLogHeight } from '../../../views/log-pane-height';
 
 /** The minimum height at which each view is useful, in pixels. */
 const MIN_VIEW_HEIGHTS: Readonly<Record<Exclude<EmbedView, 'log'>, number>> = {
@@ -14,8 +13,11 @@ const MIN_VIEW_HEIGHTS: Readonly<Record<Exclude<EmbedView, 'log'>, number>> = {
   safety: 240,
 };
 
+/** The height of the logs, with the indexes above them, in pixels. */
+export const logsHeight = (servers: number, rowHeight = 30): number => 31 + rowHeight * servers;
+
 export const minViewHeight = (view: EmbedView, servers: number): number =>
-  view === 'log' ? mobileLogHeight(servers) + 5 : MIN_VIEW_HEIGHTS[view];
+  view === 'log' ? logsHeight(servers) : MIN_VIEW_HEIGHTS[view];
 
 /**
  * The cluster's preferred height, followed by the heights of the control bar, the action buttons, and a narrow frame's

@@ -1,8 +1,6 @@
 import { formatInstant, formatNumber } from '../../format-numbers';
 import { commonPhrases } from './common-phrases';
 
-type Badge = 'follower' | 'precandidate' | 'learner' | 'spare' | 'candidate' | 'leader' | 'paused' | 'crashed';
-
 export type TimelineMarkerTextParams = {
   readonly kind:
     | 'election'
@@ -35,19 +33,7 @@ export type TimelineMarkerTextParams = {
   readonly others: number;
 };
 
-type EntryFacts = {
-  readonly index: number;
-  readonly term: number;
-  readonly command: string;
-  /** The entry's term in Raft. Other protocols put their own number or the entry's state here. */
-  readonly note: string;
-  readonly committed: boolean;
-  readonly durable: boolean;
-};
-
 const { server } = commonPhrases;
-
-const BADGES: Partial<Record<Badge, string>> = { precandidate: 'pre-candidate' };
 
 /** "S3", or "the cluster". */
 const somebody = (id: number | null): string => (id === null ? 'the cluster' : server(id));
@@ -96,39 +82,6 @@ const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextPa
 };
 
 export const logAndTimelineTexts = {
-  log: {
-    title: 'Logs',
-    /** The text in the cell of a no-op entry. */
-    noop: 'no-op',
-    match: 'match',
-    nextSeenBy: (id: number) => `next, according to ${server(id)}`,
-    /** Column headings for screen readers. */
-    serverColumn: 'Server',
-    column: (index: number) => `Entry ${formatNumber(index)}`,
-    hidden: (from: number, to: number) =>
-      from === to
-        ? `entry ${formatNumber(from)} not shown`
-        : `entries ${formatNumber(from)} to ${formatNumber(to)} not shown`,
-    cell: ({ index, term, command, committed, durable }: EntryFacts) =>
-      `entry ${formatNumber(index)}, term ${term}, ${command}, ${committed ? 'committed' : 'not committed'}${durable ? '' : ', not on disk yet'}`,
-    /** The text of a cell that has room for one line: the term, which matters more than the command. */
-    narrowCell: (note: string, _command: string): string => note,
-    empty: 'empty',
-    /** The label of the snapshot block in a cell. Screen readers get `snapshot` instead. */
-    snapshotCell: (index: number, wide: boolean) =>
-      wide ? `snapshot to ${formatNumber(index)}` : `to ${formatNumber(index)}`,
-    snapshot: (index: number, term: number) => `snapshot through entry ${formatNumber(index)}, from term ${term}`,
-    /** Describes a configuration entry by listing its voters. */
-    members: (voters: readonly number[], next: readonly number[] | null) =>
-      next === null
-        ? `members ${commonPhrases.servers(voters)}`
-        : `joint configuration: old members ${commonPhrases.servers(voters)}; new members ${commonPhrases.servers(next)}`,
-    row: (id: number, badge: Badge, last: number, commit: number) =>
-      `${server(id)}, ${BADGES[badge] ?? badge}, ${formatNumber(last)} ${last === 1 ? 'entry' : 'entries'}, commit index ${formatNumber(commit)}`,
-    progress: (match: number, next: number) => `match index ${formatNumber(match)}, next index ${formatNumber(next)}`,
-    latest: 'Latest',
-    earlier: 'Earlier entries',
-  },
   timeline: {
     title: 'Timeline',
     slider: 'Time',

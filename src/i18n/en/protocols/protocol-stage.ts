@@ -25,8 +25,6 @@ export const nonRaftStageTexts = {
     'viewstamped-replication': (n) => `view ${n}`,
     own: (n) => `term ${n}`,
   } as Readonly<Record<string, (n: number) => string>>,
-  /** The heading of the table's column that shows what servers have promised. */
-  pledges: { paxos: 'promised', zab: 'its epoch' } as Readonly<Record<string, string>>,
   /** Each protocol's wording of its tallies, where Raft's doesn't fit. */
   tallies: {
     'two-phase-commit': {

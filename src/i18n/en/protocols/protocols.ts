@@ -96,13 +96,6 @@ export const nonRaftProtocolTexts = {
     laneCrashed: 'Down',
     lanePaused: 'Paused',
   },
-  disks: 'Stored data',
-  diskNotes: {
-    begin: 'asked',
-    prepared: 'prepared',
-    commit: 'done',
-    abort: 'aborted',
-  } as Readonly<Record<string, string>>,
   why: 'What just happened',
   promises: {
     agreement: promise('Agreement', 'No two servers decide differently.', 'two servers reached different decisions'),

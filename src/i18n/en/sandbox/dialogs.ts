@@ -33,7 +33,7 @@ export const legendTexts = {
   snapshot: 'Snapshot: the state that replaces all entries up to its index',
   pushedOut: 'Overwritten by the leader’s entry',
   harm: 'Overwritten after being committed, which Raft never allows',
-  unsaved: 'In the log table: not on disk yet, so a crash would lose it',
+  unsaved: 'Not on disk yet, so a crash would lose it',
   calledOff: 'Aborted',
   compared: 'Outline: the entry being checked, compared, or discussed',
   nextIndex: 'The leader’s nextIndex: the next entry to send to this follower',

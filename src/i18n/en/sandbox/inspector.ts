@@ -161,7 +161,7 @@ const app = {
     storeEmpty: 'empty',
     /**
      * Labels for the state of other protocols' servers, by the field's name in their traces. The inspector's title and
-     * the log table show the remaining fields.
+     * the picture show the remaining fields.
      */
     fields: {
       open: 'open transaction IDs',

@@ -5,17 +5,6 @@ import { formatInstant } from './format-times';
 
 const { server } = commonPhrases;
 
-const ROLES = {
-  follower: '跟随者',
-  precandidate: '预候选人',
-  learner: '学习者',
-  spare: '备用',
-  candidate: '候选人',
-  leader: '领导者',
-  paused: '已暂停',
-  crashed: '已宕机',
-} as const;
-
 const somebody = (id: number | null): string => (id === null ? '集群' : server(id));
 
 const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextParams): string => {
@@ -61,31 +50,6 @@ const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextPa
 };
 
 export const logAndTimelineTexts: typeof en = {
-  log: {
-    title: '日志',
-    noop: '空',
-    match: 'matchIndex',
-    nextSeenBy: (id) => `nextIndex，据 ${server(id)} 所知`,
-    serverColumn: '节点',
-    column: (index) => `条目 ${formatNumber(index)}`,
-    hidden: (from, to) =>
-      from === to ? `条目 ${formatNumber(from)} 未显示` : `条目 ${formatNumber(from)} 至 ${formatNumber(to)} 未显示`,
-    cell: ({ index, term, command, committed, durable }) =>
-      `条目 ${formatNumber(index)}，任期 ${term}，${command}，${committed ? '已提交' : '未提交'}${durable ? '' : '，尚未写入磁盘'}`,
-    narrowCell: (note) => note,
-    empty: '空位',
-    snapshotCell: (index, wide) => (wide ? `快照至 ${formatNumber(index)}` : `至 ${formatNumber(index)}`),
-    snapshot: (index, term) => `快照，直到任期 ${term} 的条目 ${formatNumber(index)}`,
-    members: (voters, next) =>
-      next === null
-        ? `成员 ${commonPhrases.servers(voters)}`
-        : `成员 ${commonPhrases.servers(voters)}，与 ${commonPhrases.servers(next)} 联合`,
-    row: (id, badge, last, commit) =>
-      `${server(id)}，${ROLES[badge]}，共 ${formatNumber(last)} 个条目，commitIndex 为 ${formatNumber(commit)}`,
-    progress: (match, next) => `matchIndex 为 ${formatNumber(match)}，nextIndex 为 ${formatNumber(next)}`,
-    latest: '最新',
-    earlier: '更早的条目',
-  },
   timeline: {
     title: '时间线',
     slider: '时间',

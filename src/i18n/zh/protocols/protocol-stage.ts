@@ -16,7 +16,6 @@ export const nonRaftStageTexts: typeof english = {
     'viewstamped-replication': (n) => `视图 ${n}`,
     own: (n) => `任期 ${n}`,
   },
-  pledges: { paxos: '已承诺', zab: '所在纪元' },
   tallies: {
     'two-phase-commit': {
       counts: { votes: '赞成票' },

@@ -72,8 +72,6 @@ export const nonRaftProtocolTexts: typeof english = {
     laneCrashed: '已宕机',
     lanePaused: '卡住了',
   },
-  disks: '各节点存了什么',
-  diskNotes: { begin: '已询问', prepared: '已准备', commit: '已提交', abort: '已中止' },
   why: '刚刚发生了什么',
   promises: {
     agreement: promise('一致性', '任何两个节点都不会得出不同的结论。', '两个节点得出了不同的结论'),

@@ -55,7 +55,7 @@ const legend: typeof en = {
   snapshot: '快照：取代直到其索引的条目',
   pushedOut: '被领导者的条目覆盖',
   harm: '提交之后还被覆盖，Raft 绝不允许',
-  unsaved: '“日志表”中：还没写入磁盘，一宕机就会丢失',
+  unsaved: '还没写入磁盘，一宕机就会丢失',
   calledOff: '已取消，不会再变',
   compared: '加框：正在检查、比较或讲到的条目',
   nextIndex: '领导者记的 nextIndex：下次从这里发起',

@@ -1,4 +1,4 @@
-/** Chooses which of a frame's decisions a picture shows, and finds the log cells that the decision is based on. */
+/** Finds the log cells that a decision is based on, and where a violation happened. */
 
 import type { LogIndex, ServerId, Term } from '../../../engine/cluster-model';
 import type { Violation } from '../../../engine/invariants/safety-property';
@@ -9,41 +9,6 @@ import { EVENT_HIGHLIGHT_DURATION, type Frame } from '../../../engine/trace/fram
 export type StageSelectionTarget =
   | { readonly type: 'server'; readonly id: ServerId }
   | { readonly type: 'message'; readonly key: number };
-
-/**
- * The maximum age of a decision to show. The caption describes the latest event, so an older decision would be mistaken
- * for its subject.
- */
-const MAX_DECISION_AGE: Readonly<Record<'named' | 'unnamed', Microseconds>> = { named: 15_000, unnamed: 1_000 };
-
-/**
- * The decision that the selected message carries, if any. With no message selected, it's usually the latest decision
- * that isn't routine, by the selected server, the `named` servers, or any server.
- *
- * @param named the servers that the caption mentions, or null if there's no caption
- */
-export function decisionToShow(
-  { decisions, messages, time }: Frame,
-  selection: StageSelectionTarget | null,
-  named: readonly ServerId[] | null = null,
-): DecisionView | null {
-  const selected = selection?.type === 'message' ? messages.find(({ key }) => key === selection.key) : undefined;
-  if (selected !== undefined) {
-    const { from, to, positive, sentAt } = selected;
-    if (positive === null) return null;
-    return decisions.findLast(({ server, asker, at }) => server === from && asker === to && at <= sentAt) ?? null;
-  }
-  const isSelected = selection?.type === 'server';
-  const subjects = isSelected ? [selection.id] : (named ?? []);
-  const own = decisions.filter(({ server }) => subjects.length === 0 || subjects.includes(server));
-  const last = own.findLast(({ isRoutine }) => !isRoutine) ?? null;
-  const isCounting = last?.evidence?.type === 'count' && last.answer !== 'yes';
-  if (named === null || isCounting) return last;
-  const fresh = own.filter(
-    ({ at }) => time - at <= (subjects.length > 0 ? MAX_DECISION_AGE.named : MAX_DECISION_AGE.unnamed),
-  );
-  return fresh.findLast(({ isRoutine }) => !isRoutine) ?? (isSelected ? fresh.at(-1) : null) ?? null;
-}
 
 /** A position in a server's log, which may or may not hold an entry. */
 export interface LogCellPosition {
