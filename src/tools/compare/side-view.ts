@@ -7,10 +7,16 @@ import type { RaftTrace } from '../../engine/trace/trace-types';
 import type { Arrangement, StagePart, StageView } from '../../picture/stage/stage-view';
 import type { ComparedRuns } from './compared-runs';
 
-const requestsIn = ({ traces }: ComparedRuns) =>
-  traces.flatMap(({ run }) =>
-    run.actions.filter(({ action }) => ['clientRequest', 'setClients'].includes(action.type)),
-  );
+/** Whether a client sends a request in either run from this time on, by hand or automatically. */
+const hasRequestsSince = ({ traces }: ComparedRuns, time: Microseconds): boolean =>
+  traces.some(({ run: { config, actions } }) => {
+    let { interval } = config.clients;
+    for (const { at, action } of actions) {
+      if (at >= time && (interval > 0 || action.type === 'clientRequest')) return true;
+      if (action.type === 'setClients') interval = action.interval;
+    }
+    return interval > 0;
+  });
 
 /** Whether the difference, or a request that came after it, shows in the logs rather than in who is the leader. */
 function isAboutLogs(runs: ComparedRuns, time: Microseconds): boolean {
@@ -19,7 +25,7 @@ function isAboutLogs(runs: ComparedRuns, time: Microseconds): boolean {
   if (scene !== null && latest?.action.type === 'clientRequest' && latest.at >= scene.end) return true;
   const harm = harms[1] ?? harms[0];
   if (harm !== null) return harm.type !== 'twoLeaders' && harm.type !== 'deposed';
-  return requestsIn(runs).some(({ at }) => at >= (scene?.start ?? 0));
+  return hasRequestsSince(runs, scene?.start ?? 0);
 }
 
 /** The two entries that a side's harm is about, for as long as the logs still show what's wrong with them. */
@@ -57,7 +63,7 @@ export function sideView(
   const wrongEntries = wrongEntriesOf(runs, side, time);
   const shared = { isNarrated: true, showsPoorLinks: true, deletedAt, wrongEntries };
   const ringAlone: StageView = { ...shared, arrangement: 'ring', without: ['logs', 'values', 'client'] };
-  if (!isAboutLogs(runs, time) && (arrangement === null || (arrangement === 'ring' && requestsIn(runs).length === 0)))
+  if (!isAboutLogs(runs, time) && (arrangement === null || (arrangement === 'ring' && !hasRequestsSince(runs, 0))))
     return ringAlone;
   if (arrangement !== null) return { ...shared, arrangement };
   const without: StagePart[] = harms.some((harm) => harm?.type === 'wrongAnswer') ? [] : ['client'];
