@@ -31,5 +31,5 @@ export function compareRuns(
       : withActionsSince(other.before, other.branch, run, trace);
   const traces = [trace, forkTrace(trace, runOfRaftGroup(built.run, Math.min(group, built.run.config.groups ?? 1)))];
   const withRule = rule === null || isRuleOn(run, rule) ? 0 : 1;
-  return { ...built, traces, rule, withRule, contrast: contrastOf(traces, rule, trace.horizon) };
+  return { ...built, traces, rule, withRule, contrast: contrastOf(traces, rule) };
 }

@@ -2,9 +2,9 @@ import { range } from 'd3';
 import { describe, expect, test } from 'vitest';
 import { createSafetyMonitor } from '../../engine/invariants';
 import { decodeAnyRun } from '../../engine/protocols/run-link';
-import type { Run } from '../../engine/sim';
+import { type Run, SECOND } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
-import { createTrace } from '../../engine/trace/trace-operations';
+import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { findNeededRules, runGeneratorToEnd } from '../../lab';
 import { falseSentences, recordOf } from '../../testing/comparison/false-sentences';
@@ -138,4 +138,26 @@ describe('after a comparison of two leaders in one term', () => {
     const times = [runs.contrast.scene!.end, run.actions.at(-1)!.at];
     expect(times.map((time) => sideView(runs, 0, time, null).arrangement)).toEqual(['ring', 'rows']);
   });
+});
+
+test('a comparison doesn’t depend on how far the reader’s run has been simulated', () => {
+  const run = runOf('AQBANFvPFnY1AKlm');
+  for (const rule of ['voteTwice', 'configJump']) {
+    const [fresh, ...others] = [0, 10 * SECOND, 200 * SECOND].map((seen) => {
+      const trace = createTrace(run, createSafetyMonitor) as Trace;
+      extendTrace(trace, seen);
+      return compareRuns(run, 1, trace, { rule }).contrast;
+    });
+    expect(others).toEqual([fresh, fresh]);
+    expect(fresh.harms[1]?.type).toBe(rule === 'voteTwice' ? 'twoLeaders' : undefined);
+  }
+});
+
+test('the logs are drawn if a client writes, even if no action started it', () => {
+  const hasLogs = (link: string) => {
+    const { runs } = captionsOf(runOf(link), 'noElectionRestriction');
+    return (['ring', null] as const).map((one) => !sideView(runs, 0, 400_000, one).without?.includes('logs'));
+  };
+  expect(hasLogs('AQDXhwskAK9f')).toEqual([true, true]);
+  expect(hasLogs('AQBAAP-4')).toEqual([false, false]);
 });

@@ -1,8 +1,6 @@
-import { earliestDivergenceTime } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { transitionAt } from '../../engine/trace/trace-operations';
 import { DIALOG_TEXTS, type DialogTexts, EXPLANATION_TEXTS, NOTICE_TEXTS, useTexts } from '../../i18n';
-import { useAppState } from '../../store';
 import { useNarrator } from '../../views/explain/load-narrator';
 import { hasSituations, narrateSituation } from '../../views/why/narrate-situation';
 import type { ComparedRuns } from './compared-runs';
@@ -14,14 +12,11 @@ export function useSideCaption(): (runs: ComparedRuns, side: number, frame: Fram
   const { safety } = useTexts(NOTICE_TEXTS);
   const texts = useTexts(EXPLANATION_TEXTS);
   const narrator = useNarrator();
-  const run = useAppState(({ session }) => session.run);
-  const opened = useAppState(({ view }) => view.comparison?.run ?? run);
-  const actedAt = earliestDivergenceTime(opened, run);
   return (runs, side, frame) => {
     const trace = runs.traces[side];
-    const since = Math.max(actedAt, runs.contrast.scene?.end ?? 0);
+    const since = runs.contrast.scene?.end ?? 0;
     // A reader who acts after the outcome wants to know what their action does.
-    const hasMovedOn = run.actions.some(({ at }) => at >= since && at <= frame.time);
+    const hasMovedOn = runs.traces[0].run.actions.some(({ at }) => at > since && at <= frame.time);
     const outcome = hasMovedOn ? '' : outcomeOf(runs, side, frame, { comparison, safety });
     if (outcome !== '') return outcome;
     if (hasSituations(trace)) return narrateSituation(trace, frame, { texts, narrator, isOwn: side === 0 }).says;
@@ -42,6 +37,6 @@ export function noteOf(
     const { type } = last.action.type === 'inGroup' ? last.action.action : last.action;
     return notes.skipped(type, last.at, past.length - 1);
   }
-  if (scene === null) return notes.same(comparedUntil);
+  if (scene === null) return Number.isFinite(comparedUntil) ? notes.same(comparedUntil) : notes.identical;
   return rule !== null && withRule === 0 && harms.every((harm) => harm === null) ? notes.harmless(comparedUntil) : '';
 }

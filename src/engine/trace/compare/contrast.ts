@@ -1,6 +1,7 @@
 /** Works out how two runs differ: where they part ways, and what comes of it. */
 
 import { isRuleOn } from '../../protocols/rule-state';
+import { RUN_LIMITS } from '../../share/run-limits';
 import { type AnyTransition, earliestDivergenceTime, lastActionTime, type Microseconds } from '../../sim';
 import { clusterAt, forkTrace, transitionsBetween } from '../trace-operations';
 import type { Trace } from '../trace-types';
@@ -21,6 +22,7 @@ export interface Contrast {
   readonly decision: RuleDecision | null;
   /** The stretch to show, or null if no server or client does anything different up to `comparedUntil`. */
   readonly scene: ContrastScene | null;
+  /** Infinity if the runs are identical. */
   readonly comparedUntil: Microseconds;
 }
 
@@ -33,17 +35,33 @@ export interface ContrastScene {
 }
 
 /**
+ * The result depends only on the two runs, not on how far their traces have been simulated, so a link shows everyone
+ * the same thing.
+ *
  * @param traces the reader's run and the other one, both with their safety monitors. Neither is extended.
  * @param rule the rule that's switched in the other run, or null if it's a branch
- * @param seen how much of the run the reader has watched
  */
-export function contrastOf(traces: readonly Trace[], rule: string | null, seen: Microseconds): Contrast {
-  const both = traces.map((trace) => forkTrace(trace, trace.run));
-  const [own, other] = both;
-  const from = earliestDivergenceTime(own.run, other.run);
+export function contrastOf(traces: readonly Trace[], rule: string | null): Contrast {
+  const from = earliestDivergenceTime(traces[0].run, traces[1].run);
+  if (!Number.isFinite(from)) return { harms: [null, null], decision: null, scene: null, comparedUntil: from };
+  const shared = forkTrace(traces[0], traces[1].run);
+  const both = traces.map(({ run }) => forkTrace(shared, run));
   const acted = Math.max(...both.map(({ run }) => lastActionTime(run)));
-  const wanted = Math.max(seen, acted + aftermathOf(own));
-  if (from > wanted) return { harms: [null, null], decision: null, scene: null, comparedUntil: wanted };
+  replay(both[0], from, acted);
+  const soon = contrastUntil(both, rule, from, acted, acted + aftermathOf(both[0]));
+  const isFound = rule === null ? soon.scene !== null : soon.harms.some((harm) => harm !== null);
+  // On a lossy network, a rule may first matter long after the last action.
+  return isFound ? soon : contrastUntil(both, rule, from, acted, RUN_LIMITS.time);
+}
+
+function contrastUntil(
+  both: readonly Trace[],
+  rule: string | null,
+  from: Microseconds,
+  acted: Microseconds,
+  wanted: Microseconds,
+): Contrast {
+  const [own, other] = both;
   const comparedUntil = Math.min(...both.map((trace) => replay(trace, from, wanted)));
   const [withRule, without] = rule === null || isRuleOn(own.run, rule) ? both : [other, own];
   const harms = both.map(

@@ -35,7 +35,7 @@ test.each(sampleUnlessFull(range(200), 20))(
     const run = runWith(seed, [1500 * MS, { type: 'isolate', server: by }], [2100 * MS, { type: 'heal' }]);
     const other = switched(run, 'noPreVote').run as Run;
     expect(eventsOf(other, 1500 * MS)).toEqual(eventsOf(run, 1500 * MS));
-    expect(contrastOf([run, other].map(traceOf), 'noPreVote', 0).harms).toMatchObject([
+    expect(contrastOf([run, other].map(traceOf), 'noPreVote').harms).toMatchObject([
       { type: 'deposed', leader, by, survivor: leader },
       null,
     ]);
@@ -48,7 +48,7 @@ test('a rule that never acts changes no event, even if one happens just before t
   const other = switched(run, 'configJump').run as Run;
   expect(eventsOf(other, 2000 * MS)).toEqual(eventsOf(run, 2000 * MS));
   expect(decodeAnyRun(encodeAnyRun(other))).toEqual({ ok: true, value: other });
-  expect(contrastOf([run, other].map(traceOf), 'configJump', 0).scene).toBeNull();
+  expect(contrastOf([run, other].map(traceOf), 'configJump').scene).toBeNull();
 });
 
 test('the rule stays switched through a later change of options', () => {

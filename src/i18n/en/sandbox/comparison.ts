@@ -139,6 +139,7 @@ export const comparisonTexts = {
   sentences: (sentences: readonly string[]): string => sentences.join(' '),
 
   notes: {
+    identical: 'The two runs are identical so far.',
     same: (until: number): string => `The servers do the same in both runs, at least until ${formatInstant(until)}.`,
     harmless: (until: number): string =>
       `No safety property is violated by ${formatInstant(until)}, but another run may need this rule.`,

@@ -104,6 +104,7 @@ export const comparisonTexts: typeof en = {
   sentences: (sentences) => sentences.join(''),
 
   notes: {
+    identical: '到目前为止，两边的运行完全相同。',
     same: (until) => `至少到 ${formatInstant(until)}为止，两边节点的行为完全相同。`,
     harmless: (until) => `到 ${formatInstant(until)}为止没有违反安全性，但别的运行可能少不了这条规则。`,
     skipped: (type, at, more) => {
