@@ -97,7 +97,7 @@ const termFontOf = (r: number): number => clamp(r * 0.36, MIN_FONT, 17);
 
 /** The first wording of a term that fits in a disc, or an empty string if none does. */
 export const termInDisc = (wordings: readonly string[], r: number): string =>
-  r < MIN_RADIUS_FOR_TERM ? '' : firstThatFits(wordings, r * 1.62, termFontOf(r));
+  r < MIN_RADIUS_FOR_TERM ? '' : firstThatFits(wordings, r * 1.8, termFontOf(r));
 
 /** The font sizes and vertical positions of the name, value, and term inside a server's disc. */
 function linesInDisc({ r, name, value, termText, termNumber }: ServerMark) {
@@ -107,7 +107,7 @@ function linesInDisc({ r, name, value, termText, termNumber }: ServerMark) {
   const valueFont = value === undefined ? 0 : fontOf(value, Math.min(25, r * 0.5), r * 1.7);
   const half = (nameFont + valueFont + (term === '' ? 0 : termFont)) / 2;
   // The term is the longest line, so in a small disc it moves up to where the disc is wider.
-  const top = -half - (term === termText && term !== '' && value === undefined ? clamp((30 - r) / 4, 0, 2.5) : 0);
+  const top = -half - (term === termText && term !== '' && value === undefined ? clamp((30 - r) / 3, 0, 3.5) : 0);
   return {
     term,
     termAt: textAt(0, top + 2 * half - termFont / 2, termFont),
