@@ -193,9 +193,9 @@ test('a test question’s verdict is heard before its reason', async ({ page }) 
 
 test('the proof says which ways the reader can pick', async ({ page }) => {
   await recordAnnouncements(page);
-  await goTo(page, '#story=tour-2&cue=assumption');
+  await goTo(page, '#story=tour-2&cue=overlap');
   const ways = page.locator('.proof__way.is-open');
-  await expect(ways).toHaveCount(4);
+  await expect(ways).toHaveCount(3);
   await heardUntil(page, matching(en.proof.spoken.choices(await ways.allTextContents())));
 });
 

@@ -99,7 +99,10 @@ const PLANS = {
     thumbnail: ['overlap'],
     line: 'leader-completeness',
     offered: [...challenges('safe-to-apply'), ...puzzles('old-leader')],
-    asides: ['voted-first', 'gap-in-proof', 'slow-confirmation', 'replaced', 'late-commit', 'older-term'],
+    asides: [
+      ...['voted-first', 'gap-in-proof', 'slow-confirmation', 'replaced', 'late-commit', 'older-term'],
+      ...withAnswers('turn-late', 'turn-late-2'),
+    ],
     afterAsides: challenges('deposed-leader'),
   },
   'tour-2/disk': {

@@ -17,7 +17,7 @@ const REVERSED = [1, 0] as const;
 export const PRACTICE_RULES: readonly PracticeRule[] = [
   {
     id: 'one-vote',
-    cases: { 'tour-2/turn-save-2': AS_WRITTEN, 'practice/new-term': AS_WRITTEN },
+    cases: { 'tour-2/turn-save-2': REVERSED, 'practice/new-term': AS_WRITTEN },
     others: ['puzzle/two-votes', 'challenge/forgotten-vote', 'puzzle/forgotten-vote', 'written/tour/raft'],
   },
   {

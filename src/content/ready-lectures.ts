@@ -77,8 +77,9 @@ const proof: TourSection = {
   parts: ['completeness'],
   slides:
     'completeness late-copy first-without assumption overlap early-vote+voter still-has fails winner later-terms passed-on no-first through-later leader-completeness',
-  // The tour's question is at `early-vote`, and a slide for it would renumber the released ones.
+  // A slide for one of the tour's later questions would renumber the released ones.
   addsPoll: 'fails',
+  omitsPoll: 'assumption',
   notes: 'assumption voter',
 };
 const disk: TourSection = {

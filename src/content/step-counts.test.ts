@@ -58,7 +58,7 @@ export interface OutlinedPart {
   /** The part's title in each language, keyed by the language's folder in \`src/i18n\`. */
   readonly titles: Readonly<Record<string, string>>;
   readonly steps: readonly string[];
-  /** The IDs of the steps that ask the reader to make a decision. */
+  /** The IDs of the steps that ask the reader to make a decision, except in the proof, where they can't stand alone. */
   readonly turns: readonly string[];
   /** The number of words in the part's English captions and questions, not counting its optional steps. */
   readonly words: number;
@@ -76,7 +76,7 @@ test('the outline is that of the tours', async () => {
       tour,
       titles: Object.fromEntries(LANGUAGES.map((language, n) => [languageFolder(language), translations[n][i].title])),
       steps: steps.map((step) => step.id),
-      turns: steps.flatMap((step) => (step.question?.turn ? step.id : [])),
+      turns: steps.flatMap((step) => (step.question?.turn && !step.proof ? step.id : [])),
       words: steps
         .filter((step) => !isAside(tour, step.id))
         .flatMap(({ sentence, question }) =>

@@ -68,9 +68,8 @@ function Picture({ step, still, width = WIDTH, ...given }: PrintedStepPicturePro
       <div className="handout__picture" aria-hidden="true" inert>
         <div style={{ ...size, height: size.height + PROOF_HEIGHT, zoom: scale }}>
           <ProofList
-            step={step}
             proof={step.proof}
-            from={still.time < step.time ? { ...step, time: still.time } : undefined}
+            isPlaying={still.time < step.time}
             stage={<StageDrawing {...still} texts={stage} size={size} />}
           />
         </div>
@@ -93,7 +92,7 @@ function Picture({ step, still, width = WIDTH, ...given }: PrintedStepPicturePro
 
 /** The height of the line below a picture that says that a rule is off. */
 const NOTE_HEIGHT = 18;
-const PROOF_HEIGHT = 160;
+const PROOF_HEIGHT = 44;
 
 /**
  * @param steps all the steps of the lecture

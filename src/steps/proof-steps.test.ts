@@ -3,15 +3,15 @@ import { loadTour } from '../activities/chapter/load-lesson';
 import { PROOF, PROOF_WAYS, type ProofWay } from '../content/proof';
 import { frameAt } from '../engine/trace/frame-at';
 import { leadersOf } from '../engine/trace/reach';
+import { entryAtIndex } from '../picture/logs/log-lookup';
 import { filmOf, PHONE_STAGE, stillsOfChapter, wordsOf } from '../testing/pictures/chapter-films';
 import { findMotionFaults } from '../testing/pictures/find-motion-faults';
-import { leadersWithEntry } from '../views/proof/proof-leaders';
-import { isWayList, openWaysOf, withWaysInOrder } from './proof-steps';
+import { isWayList, withWaysInOrder } from './proof-steps';
 import { createStandalonePlayback } from './standalone-playback';
-import { stepsWithWord } from './step';
 import { planAnimation } from './step-animation';
 import { createStepPlayer } from './step-player';
 import { traceOfStep } from './step-stage';
+import { stepsBehindTurn, stepsInTurn } from './turns';
 
 const tour = await loadTour('en', PROOF.tour);
 const proofIn = (picked: readonly ProofWay[]) => withWaysInOrder(tour.steps, picked).filter(({ proof }) => proof);
@@ -22,44 +22,42 @@ const ordersOf = (ways: readonly ProofWay[]): ProofWay[][] =>
     ? [[]]
     : ways.flatMap((way) => ordersOf(ways.filter((one) => one !== way)).map((rest) => [way, ...rest]));
 
-test('in any order, a way is crossed off at its last step, and only then can the reader pick another', () => {
-  for (const order of ordersOf(PROOF_WAYS)) {
-    const steps = proofIn(order);
+test('in any order, the overlap comes first, and the list appears only when a way is crossed off', () => {
+  for (const picked of ordersOf(PROOF_WAYS)) {
+    const steps = proofIn(picked);
+    const order = ['avoid' as const, ...picked.filter((way) => way !== 'avoid')];
     expect(steps.map(({ id }) => id)).toEqual([
-      PROOF.dare,
-      PROOF.assumption,
+      ...PROOF.opening,
       ...order.flatMap((way) => PROOF.ways[way]),
       PROOF.cases,
       ...PROOF.conclusion,
     ]);
-    const choices = steps.flatMap(({ id, proof }) => (openWaysOf(proof!).length > 0 ? [[id, proof!.failed]] : []));
-    const ends = [PROOF.assumption, ...order.slice(0, 3).map((way) => PROOF.ways[way].at(-1))];
-    expect(choices).toEqual(ends.map((id, i) => [id, order.slice(0, i)]));
-    expect(steps.at(-1)?.proof?.failed).toEqual(order);
+    expect(steps.flatMap(({ id, proof }) => (proof?.failed ? [[id, proof.failed]] : []))).toEqual([
+      ...order.map((way, i) => [PROOF.ways[way].at(-1), order.slice(0, i + 1)]),
+      [PROOF.cases, order],
+    ]);
   }
+});
+
+test('the reader answers one question in each way', () => {
+  const steps = proofIn([]);
+  expect(steps.flatMap(({ question }, i) => (question ? steps[i + 1].proof?.way : []))).toEqual(PROOF_WAYS);
+});
+
+test('a wrong answer doesn’t cross its way off', () => {
+  const steps = proofIn([]);
+  const outcomes = steps.flatMap((_, i) => stepsBehindTurn(steps, i));
+  expect(outcomes.map(({ index, turn }) => stepsInTurn(steps, turn)[index].proof)).toEqual([
+    { way: 'delete' },
+    { way: 'upToDate' },
+  ]);
 });
 
 test('a saved order with an unknown way is ignored', () => {
   expect([['delete'], ['bribe'], 'delete'].map(isWayList)).toEqual([true, false, false]);
 });
 
-test('the list’s case is how S4’s last term compares with S3’s', () => {
-  for (const [name, lastTerm, difference] of [
-    ['fails', undefined, -1],
-    ['winner', 'same', 0],
-    ['passed-on', 'higher', 1],
-  ] as const) {
-    const step = stepNamed(name);
-    const [, , voter, candidate] = frameAt(traceOfStep(step), step.time).servers;
-    expect([step.proof?.lastTerm, candidate.log.term - voter.log.term]).toEqual([lastTerm, difference]);
-  }
-});
-
-test('the list uses the reader’s word', () => {
-  expect(new Set(stepsWithWord(tour, 'figs').flatMap(({ proof }) => proof?.word ?? []))).toEqual(new Set(['figs']));
-});
-
-describe.each(PROOF_WAYS)('the way “%s”', (way) => {
+describe.each(PROOF_WAYS.slice(1))('the way “%s”', (way) => {
   const first = stepNamed(PROOF.ways[way][0]);
   const steps = proofIn([way === 'delete' ? 'early' : 'delete', way]);
   const index = steps.findIndex(({ id }) => id === first.id);
@@ -96,25 +94,16 @@ test('each step changes the marks on the stage', async () => {
   expect(new Set(pictures).size).toBe(17);
 });
 
-test.each(['en', 'zh-CN'] as const)('in %s, a phone has room for every remark and its reason', async (language) => {
-  const { steps } = await loadTour(language, PROOF.tour);
-  const stills = await stillsOfChapter(PROOF.tour, language, PHONE_STAGE);
-  for (const name of Object.keys(PROOF.remarks)) {
-    const { text, reason } = steps.find(({ id }) => id === name)?.picture?.remark ?? expect.fail(name);
-    expect(wordsOf(stills.find(({ id }) => id === name)!.marks), name).toEqual(expect.arrayContaining([text, reason]));
-  }
+test('a leader is missing the entry only where the entry isn’t committed', () => {
+  const without = proofIn([]).flatMap((step) => {
+    const frame = frameAt(traceOfStep(step), step.time);
+    const isMissing = leadersOf(frame).some(({ log }) => entryAtIndex(log, 2)?.term !== 2);
+    return isMissing ? [[step.id, Math.max(...frame.servers.map(({ commitIndex }) => commitIndex))]] : [];
+  });
+  expect(without).toEqual(PROOF.ways.early.map((name) => [name, 1]));
 });
 
-test('the list names every leader so far, except the one that won before the entry committed', () => {
-  const namesAt = (name: string) => leadersWithEntry(stepNamed(name), stepNamed(name).time).map((one) => one.name);
-  expect(['assumption', 'voter', 'still-has', 'leader-completeness'].map(namesAt)).toEqual([
-    ['S1'],
-    ['S1'],
-    ['S1', 'S2'],
-    ['S1', 'S2', 'S4'],
-  ]);
-  const without = proofIn([]).filter((step) =>
-    leadersOf(frameAt(traceOfStep(step), step.time)).some(({ name }) => !namesAt(step.id).includes(name)),
-  );
-  expect(without.map(({ id }) => id)).toEqual(PROOF.ways.early);
+test.each(['overlap', 'fails', 'no-first'])('at %s, a phone labels the losing S4 as a candidate', async (name) => {
+  const stills = await stillsOfChapter(PROOF.tour, 'en', { width: 390, height: 387 });
+  expect(wordsOf(stills.find(({ id }) => id === name)!.marks)).toEqual(expect.arrayContaining(['Leader', 'Candidate']));
 });

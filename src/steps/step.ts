@@ -1,7 +1,7 @@
 /** The lesson step format shared by pages, embeds, lectures, phones, slides, handouts, videos, and figures. */
 
 import type { Chapter, ChapterFigure, LocatedStep, SideBySideRun } from '../content/chapters';
-import type { ProofLastTerm, ProofWay } from '../content/proof';
+import type { ProofWay } from '../content/proof';
 import type { RuleSwitch } from '../engine/raft';
 import type { Lesson, QuestionOption, Sentence, StepDetails } from '../engine/scenario-text';
 import type { AnyRun, Microseconds } from '../engine/sim';
@@ -52,15 +52,10 @@ export interface TurnState {
 
 /** How far the proof of Leader Completeness has come at a step. */
 export interface ProofProgress {
-  readonly phase: 'dare' | 'assumption' | 'trying' | 'cases' | 'proved';
   /** The way that this step tries. */
   readonly way?: ProofWay;
-  /** How the candidate's last term compares with the voter's, in the steps that try to look up-to-date. */
-  readonly lastTerm?: ProofLastTerm;
-  /** The ways that are crossed off once this step has played, in the order that they were tried. */
-  readonly failed: readonly ProofWay[];
-  /** The committed entry's word. */
-  readonly word: string;
+  /** Set if the step shows the list. These ways are crossed off, in the order that they were tried. */
+  readonly failed?: readonly ProofWay[];
 }
 
 /** A lesson's language, and its author's replacements for the built-in labels. */
@@ -100,7 +95,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly playsFrom?: Microseconds;
   /** Whether the step describes a steady state, in which case its picture keeps looping. */
   readonly isSteady?: boolean;
-  /** Set if the step shows the proof's list of ways. */
+  /** Set if the step has room for the proof's list of ways. */
   readonly proof?: ProofProgress;
   /** What the instructor says in addition to the sentence. Unlike other notes, it's meant for the audience. */
   readonly speech?: string;

@@ -92,13 +92,17 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
       {...handlers}
     />
   );
-  const from = step && motion !== null && time < step.time ? motion.from : undefined;
   return (
     <>
       {step?.proof === undefined ? (
         stage
       ) : (
-        <LazyProofList step={step} proof={step.proof} from={from} onPick={onPick} stage={stage} />
+        <LazyProofList
+          proof={step.proof}
+          isPlaying={motion !== null && time < step.time}
+          onPick={onPick}
+          stage={stage}
+        />
       )}
       {loop?.button}
       <StageDescription

@@ -54,8 +54,7 @@ export async function loadReadyLecture(language: Language, edition: LectureEditi
       };
     });
   };
-  const written = storyOfLesson(assembled, edition);
-  const { steps, lesson, ...story } = await withDirection(written, assembled.word ?? '', language);
+  const { steps, lesson, ...story } = withDirection(storyOfLesson(assembled, edition));
   return {
     ...story,
     steps: completed(steps),
@@ -134,7 +133,8 @@ function scenesOfSection(
     .filter(({ steps }) => steps.some((step) => slides.has(step)))
     .map((scene) => ({
       ...scene,
-      steps: scene.steps.map((step) => slides.get(step) ?? { ...withoutPart(step), isSkipped: true }),
+      // Without its turn, a skipped question doesn't mark a server as “You” on the slide that answers it.
+      steps: scene.steps.map((step) => slides.get(step) ?? { ...withoutPart(step), turn: undefined, isSkipped: true }),
     }));
 }
 

@@ -26,7 +26,7 @@ export const COMPILED_TOURS = createLazyCache(async (language, id = ''): Promise
 const TOURS = createLazyCache(async (language, id = '') => {
   const lesson = await COMPILED_TOURS.load(language, id);
   const story = storyOfLesson(lesson, id);
-  return isTour(id) ? withDirection(story, lesson.word ?? '', language) : story;
+  return isTour(id) ? withDirection(story) : story;
 });
 
 export const loadTour = (language: Language, id: string): Promise<Story> => TOURS.load(language, id);

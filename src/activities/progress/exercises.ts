@@ -27,8 +27,11 @@ function taughtAt(kind: CourseExercise['kind'], id: string, place = ''): CourseE
 }
 
 export const COURSE_EXERCISES: readonly CourseExercise[] = [
-  ...COURSE.flatMap(({ tour, turns }) =>
-    turns.flatMap((turn) => taughtAt('turn', `${tour}/${turn}`, `${tour}/${turn}`)),
+  // A rule's Yes/No cases need only what their part teaches, even if the tour asks them in an aside.
+  ...COURSE.flatMap(({ key, tour, turns }) =>
+    turns
+      .map((turn) => `${tour}/${turn}`)
+      .flatMap((id) => taughtAt('turn', id, PRACTICE_RULES.some(({ cases }) => id in cases) ? key : id)),
   ),
   // Practice-only questions aren't in any tour, so they go in the same part as the first question for their rule.
   ...PRACTICE_RULES.flatMap((rule) => {

@@ -1,6 +1,7 @@
 /** The row of controls below a story, on its page or in an embed with full controls. */
 import './reader.css';
-import { type ReactNode, useEffect, useState, useSyncExternalStore } from 'react';
+import { type ReactNode, use, useEffect, useState, useSyncExternalStore } from 'react';
+import { PROOF_WAYS } from '../../content/proof';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
 import { readingTimeOf } from '../../steps/pacing';
 import { StepProgress } from '../../steps/StepProgress';
@@ -9,6 +10,7 @@ import { narratedStepIndex } from '../../steps/step';
 import { pressNext, type StepPlayer } from '../../steps/step-player';
 import { onlyOptionLeft, sequelOf } from '../../steps/turns';
 import { Button, Icon, IconButton, MenuButton, type MenuItem, onSingleClick } from '../../ui';
+import { PickWayContext } from '../../views/proof/lazy-proof-list';
 
 interface ReaderControlsProps {
   readonly player: StepPlayer;
@@ -38,8 +40,10 @@ export function ReaderControls({ player, autoplay, end, isEnd = false, hasShortc
   const texts = useTexts(TOUR_TEXTS);
   const position = useSyncExternalStore(player.subscribe, player.position);
   const index = narratedStepIndex(position);
-  const { next, voice } = player.steps[index];
-  const labels = { next: story.next, back: story.back, ...voice?.labels };
+  const { next, voice, proof } = player.steps[index];
+  const openWays = proof?.failed && position.goal === null ? PROOF_WAYS.length - proof.failed.length : 0;
+  const canPick = use(PickWayContext) !== undefined && openWays > 1;
+  const labels = { next: canPick ? texts.pickForMe : story.next, back: story.back, ...voice?.labels };
   const sequel = sequelOf(player.steps, position);
   const isLast = isEnd || (index + 1 === player.steps.length && sequel === null);
   const hasChoice = onlyOptionLeft(player.steps, position) === null;

@@ -6,6 +6,7 @@ import { stepsOfLesson } from '../../steps/scenario-steps';
 import type { Step, StepPair } from '../../steps/step';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { type Claim, factsAt, tourText, withChineseWords } from '../../testing/teaching/tour-helpers';
+import { PROOF } from '../proof';
 import { TOURS } from './catalog';
 
 const LOST = 'leaderCompleteness';
@@ -71,6 +72,18 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     { commits: '1 1 0', answers: '?', flying: '' },
     { terms: '124 124 13', commits: '3 1 0', answers: 'tea' },
   ],
+  'other-leader': [
+    { roles: 'down l3 f3 f3 f3', terms: '12 123 123 1 1' },
+    { roles: 'down f3 f3 f3 c3', flying: '' },
+  ],
+  'same-last-term': [
+    { terms: '122 12 12 122 1' },
+    {
+      roles: 'l2 f2 f3 l3 f3',
+      words: 'milk tea jam / milk tea / milk tea / milk jam / milk',
+      broken: `logMatching stateMachineSafety ${LOST}`,
+    },
+  ],
   'turn-late': [
     { words: 'milk tea / milk cake / milk cake', answers: 'tea / ?', broken: LOST },
     { roles: 'f2 f2 l2', answers: '? / ' },
@@ -84,8 +97,8 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     { roles: 'l1 f2 l2', terms: '11 12 12', answers: 'tea / ?', broken: LOST },
   ],
   'turn-save-2': [
-    { roles: 'l2 f2 l2', broken: 'electionSafety' },
     { roles: 'l2 f2 c2', votes: '1 1 3' },
+    { roles: 'l2 f2 l2', broken: 'electionSafety' },
   ],
   'turn-retry': [
     { words: 'jam tea / jam tea jam / jam tea jam', values: '- jam tea' },
@@ -185,8 +198,10 @@ describe.each(['en', 'zh'] as const)('in %s', (language) => {
 });
 
 test('each part of the later tours ends with its turns, and everybody gets at least two', () => {
+  const inProof: readonly string[] = Object.values(PROOF.ways).flat();
   for (const { title, steps } of TOLD.en.slice(1).flatMap(partsOf)) {
-    const told = steps.filter(({ id }) => id !== 'end');
+    // The proof also asks along the way.
+    const told = steps.filter(({ id }) => id !== 'end' && !inProof.includes(id));
     const turns = told.filter(({ question }) => question?.turn);
     expect(turns.length, title).toBeGreaterThanOrEqual(2);
     expect(told.indexOf(turns[0]), title).toBe(told.length - 2 * turns.length);

@@ -45,6 +45,7 @@ export const tourTexts = {
   play: 'Autoplay',
   pause: 'Pause',
   skip: 'Skip',
+  pickForMe: 'Pick for me',
   more: 'More',
   makeItYours: 'Edit a copy',
   chapter: (title: string) => `More on this: ${title}`,

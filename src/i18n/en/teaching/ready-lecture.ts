@@ -425,34 +425,40 @@ const second: ReadyLectureText = {
       'Majorities overlap, so S4 needs one of them. Say it’s S3.',
     ],
     'tour-2-early-vote': [
-      'If S3 votes before its copy arrives, S4 wins without “{word}”.',
-      'That counts only if S1 commits the entry in term 2.',
+      'If S3 votes before its copy arrives, S4 wins, but “{word}” isn’t committed yet.',
+      'The win counts only if S1 still commits the entry in term 2.',
     ],
     'tour-2-voter': [
-      'Once S3 has helped elect S4, it rejects “{word}”, so S1 can’t commit it in term 2.',
+      'Once S3 has helped elect S4, it rejects “{word}”, so the entry never commits and the win doesn’t count.',
       'The vote moved S3 to term 3. A copy counts toward the commit only if it arrives before the vote.',
     ],
     'tour-2-still-has': [
       'Even if we elect another leader first, S3 keeps “{word}”.',
-      'Only a conflicting entry could remove it. Until S3 votes for S4, it can follow only earlier leaders from term 2 on, and they all have it.',
+      'Only a conflicting entry could remove it, and any new leader before S4 has it. Why not elect S5? Then S5 would be the first without it, and the same list would apply.',
     ],
     'tour-2-fails': [
       'S3 votes no, because S4’s log is less up-to-date than its own.',
       'There are two ways to be at least as up-to-date.',
     ],
-    'tour-2-winner': ['Any log that has the **same last term** as S3’s and is at least as long has “{word}”.'],
+    'tour-2-winner': [
+      'To end in **term 2** like S3, S4 needs an entry like “jam”, which brings “{word}” along.',
+      'Its log has to be at least as long as S3’s, and it rejects “jam” until the entries before it match S1’s.',
+    ],
     'tour-2-later-terms': [
       'To end in a **higher term**, S4 needs an entry from a new leader, like “cake”.',
-      'That’s the only other way to be as up-to-date as S3.',
+      'That’s the only other way to be as up-to-date as S3. If we elected S5, it would be the first without the entry, not S4.',
     ],
-    'tour-2-passed-on': ['S4 can’t get “cake” without getting “{word}” too.'],
+    'tour-2-passed-on': [
+      'S4 rejects “cake” until “{word}” comes along with it.',
+      'That entry’s leader comes after term 2 but before S4, so it has “{word}”.',
+    ],
     'tour-2-no-first': [
       'S3 has to vote before it gets “{word}”, after losing it, or while it has it.',
       'The same goes for any voter that helped commit it. All three fail, so no leader can be the first without the entry.',
     ],
     'tour-2-leader-completeness': [
       'Any server that wins has “{word}” and all before it, so it has every entry committed in an earlier term (**Leader Completeness**).',
-      'That includes “milk”, which committed along with “{word}”, because any log with “{word}” has the entries before it.',
+      'That includes an entry that commits after its own term, because it commits only along with a newer one like “{word}”.',
     ],
     'tour-2-disk': [
       'Suppose servers keep their votes only in memory.',
@@ -684,11 +690,11 @@ const second: ReadyLectureText = {
   },
   captions: {
     'tour-2-voter':
-      'If S3 votes before its copy arrives, S4 wins. But S3 then rejects “{word}” from term 2, so S1 can’t commit it in that term.',
+      'If S3 votes before its copy arrives, S4 wins. But S3 then rejects “{word}” from term 2, so it was never committed, and the win doesn’t count.',
     'tour-2-still-has':
-      'You elect S2, but only a conflicting entry could remove “{word}”. Until S3 votes for S4, it can follow only earlier leaders from term 2 on, and they all have it.',
+      'You elect S2, but only a conflicting entry could remove “{word}”, and any new leader before S4 has it. Electing S5 would make S5 the first, facing this same list.',
     'tour-2-winner':
-      'Say S4’s log has the **same last term** as S3’s and is at least as long. Whatever that term is, it had one leader, so both logs are prefixes of that leader’s log, and S4 has “{word}”.',
+      'One option is a log that ends in **term 2**, like S3’s, and is at least as long. But S4 rejects “jam” until the entries before it match S1’s, so “jam” brings “{word}” along.',
   },
   shortCaptions: {},
   polls: {

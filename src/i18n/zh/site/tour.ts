@@ -36,6 +36,7 @@ export const tourTexts: typeof english = {
   play: '自动播放',
   pause: '暂停',
   skip: '跳过',
+  pickForMe: '替我选一个',
   more: '更多',
   makeItYours: '改成你自己的',
   chapter: (title) => `细讲：${title}`,

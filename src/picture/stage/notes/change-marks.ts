@@ -14,9 +14,17 @@ import type { StageScene } from '../scene/stage-scene';
 /** The gap between a label and its log cell, in pixels. */
 const MARGIN = 11;
 
+/** In rows, an event's label takes the place of the server's role. */
+const hidesRole = (scene: StageScene, change: LabeledChange): boolean =>
+  scene.layout.arrangement === 'rows' && fitsLabel(scene, change);
+
+const votesOn = ({ history }: StageScene, id: ServerId) =>
+  history.decisions.filter(({ question }) => question.type === 'vote' && question.candidate === id);
+
 /**
  * An event's label disappears when its server changes state or a later event replaces it, if it hasn't timed out by
- * then. The label for an election win can be replaced only by another win.
+ * then. The label for an election win can be replaced only by another win. A timeout's label gives way to “Candidate”
+ * at the first vote, so that a candidate that loses isn't taken for a leader.
  */
 function opacityOf(scene: StageScene, labeledChange: LabeledChange): number {
   const { kind, server, at } = labeledChange;
@@ -25,6 +33,7 @@ function opacityOf(scene: StageScene, labeledChange: LabeledChange): number {
     ...scene.events('status', server),
     ...(isInLog(labeledChange) ? [] : scene.events('role', server)),
     ...(kind === 'refuses' ? scene.events('append', server) : []),
+    ...(kind === 'timesOut' && hidesRole(scene, labeledChange) ? votesOn(scene, server) : []),
   ].filter((change) => change.at > at + SAME_EVENT);
   const isTrue = (status === 'crashed') === (kind === 'crashes') && (kind !== 'leads' || role === 'leader');
   if (!isTrue && changes.length === 0) return 0;

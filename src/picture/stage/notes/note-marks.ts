@@ -13,7 +13,6 @@ import { decisionEvidenceCells, type ViolationLocation, violationLocationOf } fr
 import { LINGER } from '../scene/effects';
 import type { StageScene } from '../scene/stage-scene';
 import { misappliedIn } from '../servers/machine-marks';
-import type { StageView } from '../stage-view';
 import { disagreementMarks, stallMarks } from './harm-marks';
 
 /** If a step isn't about a specific server, it shows only decisions this recent, which belong to its last event. */
@@ -53,8 +52,8 @@ const showsVerdicts = (scene: StageScene): boolean =>
 
 /**
  * Draws the line below the picture. A safety violation or a stuck cluster takes priority, then the tallies or
- * comparisons that a step asks for (its `claim`) and the servers' decisions, then a remark or a notice. `isHarmMarked`
- * means that the picture already has a red label for what went wrong.
+ * comparisons that a step asks for (its `claim`) and the servers' decisions, then a notice. `isHarmMarked` means that
+ * the picture already has a red label for what went wrong.
  */
 export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Mark[] {
   const { frame, options, view, texts, time } = scene;
@@ -77,19 +76,10 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
     ...(hasVerdicts ? verdictMarks(scene) : []),
   ];
   if (said.length > 0) return said;
-  if (view.remark && view.subject) return remarkMarks(scene, view.remark);
   if (view.isQuestion && scene.shows('logs') && !scene.shows('commit'))
     return lineMarks(scene, { key: 'notice', text: texts.verdicts.commitsHidden, look: 'plain' });
   if (!view.notice) return networkNote(scene);
   return lineMarks(scene, { key: 'notice', text: texts.verdicts.notices[view.notice], look: 'quiet' });
-}
-
-function remarkMarks(scene: StageScene, { text, reason }: NonNullable<StageView['remark']>): readonly Mark[] {
-  const { time, progress, texts, layout, note } = scene;
-  const says = texts.verdicts.withReason(text, reason);
-  const size = note !== null && note.lines > 1 && { font: layout.sizes.cause };
-  const title = { key: `remark ${text}`, text, says, look: 'strong', ...size } as const;
-  return faded(lineMarks(scene, title, reason), time === progress.until ? progress.settle : 0);
 }
 
 /** Whether the step's final picture needs the note line, to explain a server's decision or what went wrong. */

@@ -12,7 +12,7 @@ const STRESSED = [
   'commits',
   'kept',
   'first-without',
-  'voter',
+  'assumption',
   'winner',
   'later-terms',
   'both',
