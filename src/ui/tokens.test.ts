@@ -161,6 +161,12 @@ describe.each(THEMES)('in the %s theme', (theme) => {
     },
   );
 
+  test('the series of a plot differ pairwise by ΔE00 of 18 at least', () => {
+    const at = (name: string) => tokens.get(name) ?? fail(name);
+    const pairs = across(SERIES, SERIES).filter(([one, other]) => one < other);
+    expect(pairs.filter(([one, other]) => distance(at(one), at(other), 'usual') < 18)).toEqual([]);
+  });
+
   test.each(Object.keys(VISIONS))('a term differs from the next by ΔE00 of 8 at least (%s vision)', (vision) => {
     const deep = (term: number) => tokens.get(`term-${term}-deep`) ?? fail(`term ${term}`);
     expect(TERMS.filter((term) => distance(deep(term), deep((term % TERMS.length) + 1), vision) < 8)).toEqual([]);

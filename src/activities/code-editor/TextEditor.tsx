@@ -37,7 +37,7 @@ const EDITOR_THEME = [
   }),
   syntaxHighlighting(
     HighlightStyle.define([
-      { tag: [tags.keyword, tags.controlKeyword], color: 'var(--series-6)', fontWeight: '600' },
+      { tag: [tags.keyword, tags.controlKeyword], color: 'var(--series-2)', fontWeight: '600' },
       { tag: [tags.string, tags.number, tags.bool, tags.null], color: 'var(--series-3)' },
       { tag: tags.quote, color: 'var(--series-5)' },
       { tag: tags.comment, color: 'var(--ink-3)' },

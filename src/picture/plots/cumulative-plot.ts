@@ -1,11 +1,10 @@
 /** Cumulative curves: the share of trials that took at most a given time. */
 import { polylinePath } from '../primitives/polyline';
-import { type CurveLabel, type PlotPoint, placeCurveLabels, placePlotTooltip } from './curve-labels';
 import { linearAxis, logarithmicAxis, logarithmicDomain, type PlotAxis, type PlotBox } from './plot-axis';
+import type { PlotPoint } from './plot-points';
 
 interface CumulativeLine {
   readonly id: string;
-  readonly name: string;
   /** The measured values, ascending. */
   readonly sorted: readonly number[];
   /** The number of trials, including those that never ended. */
@@ -21,22 +20,14 @@ interface ReferenceLine {
   readonly curve: readonly (readonly [share: number, value: number])[];
 }
 
-/** An annotation about one trial. Curve labels avoid it. */
-interface CumulativeNote {
-  readonly value: number;
-  /** The share of trials, from 0 to 1. */
-  readonly share: number;
-  readonly lines: readonly string[];
-}
-
 export interface CumulativePlotLayout {
   readonly box: PlotBox;
   readonly x: PlotAxis;
   /** In percent, from 0 to 100. */
   readonly y: PlotAxis;
-  readonly lines: readonly { readonly id: string; readonly path: string }[];
+  /** `mark` is where a curve gets its symbol. Each has it at another height, because the curves run close together. */
+  readonly lines: readonly { readonly id: string; readonly path: string; readonly mark?: PlotPoint }[];
   readonly references: readonly { readonly id: string; readonly path: string; readonly points: readonly PlotPoint[] }[];
-  readonly labels: readonly CurveLabel[];
   /** The series in which no trial finished. They lie flat on the axis. */
   readonly flat: readonly string[];
 }
@@ -47,27 +38,26 @@ export function cumulativePlotLayout(
   references: readonly ReferenceLine[],
   box: PlotBox,
   limit: number,
-  note: CumulativeNote | null = null,
 ): CumulativePlotLayout {
   const ours = lines.flatMap(({ sorted }) => (sorted.length === 0 ? [] : [sorted[0], sorted[sorted.length - 1]]));
   const theirs = references.flatMap(({ curve }) => curve.map(([, value]) => Math.min(value, limit)));
   const [low, high] = logarithmicDomain([...ours, ...theirs]);
   const x = logarithmicAxis(low, Math.min(high, limit), [box.left, box.right]);
   const y = linearAxis(0, 100, [box.bottom, box.top], 4);
-  const curves = lines.map(({ id, name, sorted, count }) => ({ id, name, points: stepsOf(sorted, count, x, y) }));
-  const taken =
-    note === null ? [] : [placePlotTooltip({ x: x.of(note.value), y: y.of(note.share * 100) }, note.lines, box).covers];
   return {
     box,
     x,
     y,
-    lines: curves.map(({ id, points }) => ({ id, path: polylinePath(points) })),
+    lines: lines.map(({ id, sorted, count }, i) => {
+      const points = stepsOf(sorted, count, x, y);
+      const height = y.of((100 * (i + 0.5)) / lines.length);
+      return { id, path: polylinePath(points), mark: points.find(([, at]) => at <= height) ?? points.at(-1) };
+    }),
     references: references.map(({ id, curve }) => {
       const shown = curve.filter(([, value]) => value <= limit);
       const points = shown.map(([share, value]): PlotPoint => [x.of(value), y.of(share * 100)]);
       return { id, path: polylinePath(points), points };
     }),
-    labels: placeCurveLabels(curves, box, taken),
     flat: lines.filter(({ sorted, count }) => count > 0 && sorted.length === 0).map(({ id }) => id),
   };
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { cumulativePlotLayout } from './cumulative-plot';
-import { nearestPlotPointIndex, placePlotTooltip } from './curve-labels';
 import { dotJitter, dotPlotLayout, sharedValueAxis } from './dot-plot';
 import { linearAxis, logarithmicAxis, tickLabelRows } from './plot-axis';
+import { nearestPlotPointIndex } from './plot-points';
 import { trendPlotLayout } from './trend-plot';
 
 const BOX = { left: 50, right: 650, top: 20, bottom: 420 };
@@ -34,7 +34,7 @@ describe('texts below an axis', () => {
 });
 
 describe('cumulative curves', () => {
-  const line = { id: 'a', name: 'a line', sorted: [100, 200, 200, 400], count: 8 };
+  const line = { id: 'a', sorted: [100, 200, 200, 400], count: 8 };
 
   it('rise at the value of each trial, and end with the last finished one', () => {
     const { lines, y, x } = cumulativePlotLayout([line], [], BOX, 1000);
@@ -65,70 +65,15 @@ describe('cumulative curves', () => {
     expect(cumulativePlotLayout([{ ...line, sorted: [], count: 0 }], [], BOX, 1000).flat).toEqual([]);
   });
 
-  it('have labels inside the frame that do not overlap', () => {
-    const names = ['one', 'two', 'three', 'four', 'five'];
-    const lines = names.map((name, i) => ({
-      id: name,
-      name: `${name} of the lines`,
-      sorted: Array.from({ length: 100 }, (_, k) => 100 + i * 8 + k * 3),
-      count: 100,
-    }));
-    const { labels, x, y } = cumulativePlotLayout(lines, [], BOX, 10_000);
-    expect(labels.map(({ id }) => id)).toEqual(names);
-    // Put a note where a label would otherwise go, and check that the label moves.
-    const note = { value: 240, share: 0.35, lines: ['half of all elections', 'end within 240 ms'] };
-    const { covers } = placePlotTooltip({ x: x.of(note.value), y: y.of(35) }, note.lines, BOX);
-    const isCovered = ({ x: start, y: base }: { x: number; y: number }) =>
-      start < covers.x + covers.width &&
-      start + 90 > covers.x &&
-      base > covers.y &&
-      base - 14 < covers.y + covers.height;
-    expect(labels.some(isCovered)).toBe(true);
-    expect(cumulativePlotLayout(lines, [], BOX, 10_000, note).labels.some(isCovered)).toBe(false);
-    for (const [i, one] of labels.entries()) {
-      expect(one.y).toBeGreaterThan(BOX.top);
-      expect(one.y).toBeLessThan(BOX.bottom + 8);
-      for (const other of labels.slice(i + 1)) {
-        expect(Math.abs(one.y - other.y) >= 15 || Math.abs(one.x - other.x) >= 90).toBe(true);
-      }
-    }
-  });
-});
-
-describe('labels of close curves', () => {
-  // Sample times from the Figure 16 experiment, in milliseconds.
-  const TIMES = {
-    '150–151 ms': [
-      92, 458, 696, 763, 900, 1039, 1189, 1337, 1484, 1641, 1803, 2052, 2203, 2402, 2667, 2974, 3307, 3742, 4459, 5659,
-      11990,
-    ],
-    '150–155 ms': [
-      86, 103, 118, 129, 141, 158, 245, 256, 271, 284, 301, 320, 407, 426, 446, 473, 573, 607, 754, 905, 1797,
-    ],
-    '150–175 ms': [
-      85, 97, 102, 108, 112, 117, 121, 125, 130, 134, 139, 144, 149, 154, 159, 165, 174, 263, 295, 316, 647,
-    ],
-    '150–200 ms': [
-      85, 99, 107, 112, 117, 123, 127, 130, 134, 139, 142, 146, 151, 156, 160, 164, 170, 176, 190, 288, 540,
-    ],
-    '150–300 ms': [
-      87, 108, 120, 127, 136, 142, 147, 153, 158, 165, 170, 175, 182, 191, 198, 206, 216, 226, 243, 263, 468,
-    ],
-  };
-  const lines = Object.entries(TIMES).map(([id, times]) => {
-    const between = (from: number, i: number) =>
-      Array.from({ length: 20 }, (_, k) => from + (((times[i + 1] ?? from) - from) * k) / 20);
-    const sorted = times.flatMap(between);
-    return { id, name: id, sorted, count: sorted.length };
-  });
-
-  it('stand on the side of their own', () => {
-    const frame = { left: 54, right: 810, top: 40, bottom: 298 };
-    const { labels } = cumulativePlotLayout(lines, [{ id: 'paper', curve: [[1, 80_000]] }], frame, 100_000);
-    const sideOf = (name: string) =>
-      labels.filter(({ id }) => id === name).map(({ x, to }) => (x < to[0] ? 'left' : 'right'));
-    expect(sideOf('150–200 ms')).toEqual(['left']);
-    expect(sideOf('150–300 ms')).toEqual(['right']);
+  it('have their symbols on the curves, at different heights', () => {
+    const sorted = Array.from({ length: 100 }, (_, k) => 100 + k * 3);
+    const { lines, x, y } = cumulativePlotLayout(
+      ['a', 'b'].map((id) => ({ id, sorted, count: 100 })),
+      [],
+      BOX,
+      1000,
+    );
+    expect(lines.map(({ mark }) => mark)).toEqual([25, 75].map((share) => [x.of(sorted[share - 1]), y.of(share)]));
   });
 });
 
@@ -136,7 +81,7 @@ describe('trends', () => {
   const point = (x: number, y: number) => ({ x, y, low: y * 0.9, high: y * 1.1 });
 
   it('have a mark with its spread for each measured value', () => {
-    const line = { id: 'a', name: 'a', points: [point(0, 10), point(10, Number.NaN), point(20, 40)] };
+    const line = { id: 'a', points: [point(0, 10), point(10, Number.NaN), point(20, 40)] };
     const { lines, x } = trendPlotLayout([line], [0, 10, 20], BOX, false, null);
     expect(lines[0].marks.map(({ index }) => index)).toEqual([0, 2]);
     expect(lines[0].marks[0].x).toBe(x.of(0));
@@ -144,9 +89,9 @@ describe('trends', () => {
     expect(lines[0].marks[1].high).toBeLessThan(lines[0].marks[1].y);
   });
 
-  it('have evenly spaced places without a line, and sizes on a log axis', () => {
+  it('have evenly spaced places joined by a line, and sizes on a log axis', () => {
     const places = trendPlotLayout(
-      [{ id: 'a', name: 'a', points: [1, 2, 4].map((x) => point(x, 5)) }],
+      [{ id: 'a', points: [1, 2, 4].map((x) => point(x, 5)) }],
       [1, 2, 4],
       BOX,
       true,
@@ -154,9 +99,9 @@ describe('trends', () => {
     );
     const [one, two, three] = places.lines[0].marks;
     expect(two.x - one.x).toBe(three.x - two.x);
-    expect(places.lines[0].path).toBe('');
+    expect(places.lines[0].path.match(/L/g)).toHaveLength(2);
     const sizes = trendPlotLayout(
-      [{ id: 'a', name: 'a', points: [1, 30, 900].map((x) => point(x, x)) }],
+      [{ id: 'a', points: [1, 30, 900].map((x) => point(x, x)) }],
       [1, 30, 900],
       BOX,
       false,
@@ -166,13 +111,7 @@ describe('trends', () => {
   });
 
   it('show differences near 100%', () => {
-    const { y } = trendPlotLayout(
-      [{ id: 'a', name: 'a', points: [point(3, 88), point(9, 97)] }],
-      [3, 9],
-      BOX,
-      false,
-      100,
-    );
+    const { y } = trendPlotLayout([{ id: 'a', points: [point(3, 88), point(9, 97)] }], [3, 9], BOX, false, 100);
     expect(y.ticks[0].value).toBeGreaterThanOrEqual(70);
     expect(y.ticks.at(-1)?.value).toBe(100);
   });

@@ -1,7 +1,6 @@
 /** How a measurement depends on a parameter: a line for each variant, with the spread of its trials. */
 
 import { polylinePath } from '../primitives/polyline';
-import { type CurveLabel, type PlotPoint, placeCurveLabels } from './curve-labels';
 import {
   linearAxis,
   logarithmicAxis,
@@ -23,7 +22,6 @@ interface TrendPoint {
 
 interface TrendLine {
   readonly id: string;
-  readonly name: string;
   readonly points: readonly TrendPoint[];
 }
 
@@ -41,7 +39,6 @@ export interface TrendPlotLayout {
   readonly x: PlotAxis;
   readonly y: PlotAxis;
   readonly lines: readonly { readonly id: string; readonly path: string; readonly marks: readonly TrendMark[] }[];
-  readonly labels: readonly CurveLabel[];
 }
 
 /**
@@ -60,26 +57,15 @@ export function trendPlotLayout(
   const y = yAxis(lines, box, top);
   // Offset each line slightly, so that marks at the same value sit side by side.
   const shift = (i: number): number => (lines.length === 1 ? 0 : (i - (lines.length - 1) / 2) * 4);
-  const drawn = lines.map(({ id, name, points }, i) => {
+  const drawn = lines.map(({ id, points }, i) => {
     const marks = points.flatMap((point, index): TrendMark[] =>
       Number.isFinite(point.y)
         ? [{ x: x.of(point.x) + shift(i), y: y.of(point.y), low: y.of(point.low), high: y.of(point.high), index }]
         : [],
     );
-    return { id, name, marks };
+    return { id, marks, path: polylinePath(marks.map((mark) => [mark.x, mark.y])) };
   });
-  const curves = drawn.map(({ id, name, marks }) => ({
-    id,
-    name,
-    points: marks.map((mark): PlotPoint => [mark.x, mark.y]),
-  }));
-  return {
-    box,
-    x,
-    y,
-    lines: drawn.map(({ id, marks }, i) => ({ id, marks, path: places ? '' : polylinePath(curves[i].points) })),
-    labels: lines.length > 1 ? placeCurveLabels(curves, box) : [],
-  };
+  return { box, x, y, lines: drawn };
 }
 
 /** The x axis, which spaces categories evenly and other values by their size. */

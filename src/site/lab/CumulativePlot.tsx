@@ -4,6 +4,7 @@ import type { Experiment, SeriesResult } from '../../lab';
 import { type CumulativePlotLayout, cumulativePlotLayout } from '../../picture/plots/cumulative-plot';
 import type { PlotBox } from '../../picture/plots/plot-axis';
 import { PlotFrame } from './PlotFrame';
+import { KeySample, PlotKey, SeriesMark } from './PlotKey';
 import { matchesPaperSetup, paperFiguresForSeries } from './paper-comparison';
 import { finishedTrials } from './pick-and-open-trials';
 import type { TrialPlotPoint } from './plot-cursor';
@@ -25,15 +26,12 @@ export function CumulativePlot({ experiment, results, panel, width, height }: Pl
   const texts = useTexts(LAB_TEXTS);
   const lines = useMemo(() => linesOf(results, texts, experiment), [results, texts, experiment]);
   const timeOf = (value: number) => measuredValueText(texts, experiment, value);
-  const note = useMemo(
-    () => noteOf(lines, experiment, (value) => texts.fiveOfRandomness(measuredValueText(texts, experiment, value))),
-    [lines, texts, experiment],
-  );
+  const note = noteOf(lines, experiment);
   const scene = useMemo(() => {
     const papers = lines.flatMap(({ result }) => paperFiguresForSeries(experiment, result) ?? []);
     const references = papers.map(({ range, curve }) => ({ id: range, curve }));
-    return cumulativePlotLayout(lines, references, boxOf(width, height), LIMIT, note);
-  }, [lines, width, height, experiment, note]);
+    return cumulativePlotLayout(lines, references, boxOf(width, height), LIMIT);
+  }, [lines, width, height, experiment]);
   const spots = useMemo(() => lines.map((line) => spotsOf(line, scene)), [lines, scene]);
   const noted = note === null ? undefined : spots[note.line][note.index];
   const describe = (spot: TrialPlotPoint): string[] => {
@@ -43,6 +41,20 @@ export function CumulativePlot({ experiment, results, panel, width, height }: Pl
     return [trialPointText(texts, experiment, spot), within, texts.open];
   };
   const lineOf = (id: string) => lines.find((line) => line.id === id) ?? lines[0];
+  const names = lines.map(({ id, name }) => (scene.flat.includes(id) ? texts.neverWithin(name, timeOf(LIMIT)) : name));
+  const legend = (
+    <>
+      <PlotKey names={names} />
+      {noted && (
+        <p className="plot__note">
+          <KeySample>
+            <circle className="plot__noted" r={6} />
+          </KeySample>
+          {texts.fiveOfRandomness(timeOf(noted.outcome.value ?? 0))}
+        </p>
+      )}
+    </>
+  );
   return (
     <PlotFrame
       experiment={experiment}
@@ -58,7 +70,7 @@ export function CumulativePlot({ experiment, results, panel, width, height }: Pl
       yTitle={experiment.measure === 'leaderless' ? texts.shareAxis : texts.shareOf}
       spots={spots}
       describe={describe}
-      note={note === null || noted === undefined ? null : { spot: noted, lines: note.lines }}
+      legend={legend}
     >
       {scene.references.map(({ id, path, points }) => (
         <g key={id} style={{ stroke: lineOf(id).color, fill: lineOf(id).color }}>
@@ -76,30 +88,17 @@ export function CumulativePlot({ experiment, results, panel, width, height }: Pl
           style={{ stroke: lines[i].color }}
         />
       ))}
-      {/* Series with no finished trials lie on the axis and are labeled there. */}
-      {scene.flat.map((id, i) => (
-        <g key={id}>
-          <path
-            className="plot__flat"
-            d={`M${scene.box.left} ${scene.box.bottom - 1}H${scene.box.right}`}
-            style={{ stroke: lineOf(id).color }}
-          />
-          <text className="plot__name" x={scene.box.right - 4} y={scene.box.bottom - 12 - i * 19} textAnchor="end">
-            {texts.neverWithin(lineOf(id).name, timeOf(LIMIT))}
-          </text>
-        </g>
+      {/* Series with no finished trials lie on the axis. */}
+      {scene.flat.map((id) => (
+        <path
+          key={id}
+          className="plot__flat"
+          d={`M${scene.box.left} ${scene.box.bottom - 1}H${scene.box.right}`}
+          style={{ stroke: lineOf(id).color }}
+        />
       ))}
-      <g className="plot__labels">
-        {scene.labels.map(({ id, x, y, from, to }) => (
-          <g key={id}>
-            <path className="plot__lead" d={`M${from}L${to}`} style={{ stroke: lineOf(id).color }} />
-            <circle cx={to[0]} cy={to[1]} r={3.2} style={{ fill: lineOf(id).color }} />
-            <text className="plot__name" x={x} y={y}>
-              {lineOf(id).name}
-            </text>
-          </g>
-        ))}
-      </g>
+      {scene.lines.map(({ id, mark }, i) => mark && <SeriesMark key={id} place={i} x={mark[0]} y={mark[1]} />)}
+      {noted && <circle className="plot__noted" cx={noted.x} cy={noted.y} r={6} />}
     </PlotFrame>
   );
 }
@@ -118,13 +117,10 @@ const linesOf = (results: readonly SeriesResult[], texts: LabTexts, experiment: 
 type Line = ReturnType<typeof linesOf>[number];
 
 /** The note at the median of the 150–155 ms series. Null with few finished trials or a setup other than the paper's. */
-function noteOf(lines: readonly Line[], experiment: Experiment, say: (value: number) => readonly string[]) {
+function noteOf(lines: readonly Line[], experiment: Experiment) {
   const line = lines.findIndex(({ id }) => id === '150-155');
   if (!matchesPaperSetup(experiment) || line < 0 || lines[line].sorted.length < 20) return null;
-  const { sorted, count } = lines[line];
-  const index = Math.ceil(count / 2) - 1;
-  const value = sorted[index];
-  return value === undefined ? null : { line, index, value, share: (index + 1) / count, lines: say(value) };
+  return { line, index: Math.ceil(lines[line].count / 2) - 1 };
 }
 
 const spotsOf = ({ result, count }: Line, { x, y }: CumulativePlotLayout): TrialPlotPoint[] =>

@@ -12,8 +12,8 @@ import {
 import { Button } from '../../ui';
 import { CustomExperimentForm } from './CustomExperimentForm';
 import { CUSTOM_EXPERIMENT } from './lab-address';
-import { PlotLegend } from './PlotLegend';
 import { parameterUnitText, parameterValueText } from './plot-labels';
+import { RangeList } from './RangeList';
 import { applyTypedSettings, rejectionMessage, type TypedSettings } from './typed-settings';
 import { type TypedField, useTypedField } from './useTypedField';
 
@@ -62,7 +62,7 @@ export function ExperimentSetupForm({ preset, experiment, results, panel, busy, 
           onChange={change}
         />
       ) : null}
-      <PlotLegend experiment={experiment} results={results} panel={panel} busy={busy} onChange={change} />
+      <RangeList experiment={experiment} results={results} panel={panel} busy={busy} onChange={change} />
       <h2 className="set-up__head">{texts.cluster}</h2>
       {fixedExperimentParameters(experiment).map((id) =>
         ['switch', 'place', 'mode'].includes(experimentParameterOf(id).unit) ? (

@@ -1,9 +1,9 @@
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useId, useRef, useState } from 'react';
 import { LAB_TEXTS, useTexts } from '../../i18n';
 import type { Experiment } from '../../lab';
-import { placePlotTooltip } from '../../picture/plots/curve-labels';
 import type { PlotAxis, PlotBox } from '../../picture/plots/plot-axis';
 import { tickLabelRows } from '../../picture/plots/plot-axis';
+import { placePlotTooltip } from '../../picture/plots/plot-points';
 import { openTrialInSandbox } from './pick-and-open-trials';
 import { movePlotCursor, type PlotCursor, plotCursorAt, type TrialPlotPoint } from './plot-cursor';
 
@@ -15,20 +15,19 @@ interface PlotFrameProps extends AxesProps {
   /** The points, grouped by line, in the order that the arrow keys visit them. */
   readonly spots: readonly (readonly TrialPlotPoint[])[];
   readonly describe: (spot: TrialPlotPoint) => readonly string[];
-  /** The annotation shown while no point is selected. */
-  readonly note?: { readonly spot: TrialPlotPoint; readonly lines: readonly string[] } | null;
+  /** The names of the lines and any notes, which stay outside the plot. */
+  readonly legend?: ReactNode;
   readonly children: ReactNode;
 }
 
 /** The axes of a plot, and a cursor that moves between its points by pointer or keyboard. */
 export function PlotFrame(props: PlotFrameProps) {
-  const { experiment, name, width, height, spots, describe, note = null, children } = props;
+  const { experiment, name, width, height, spots, describe, legend, children } = props;
   const texts = useTexts(LAB_TEXTS);
   const id = useId();
   const svg = useRef<SVGSVGElement>(null);
   const [cursor, setCursor] = useState<PlotCursor | null>(null);
   const spot = cursor === null ? undefined : spots[cursor.line]?.[cursor.index];
-  const shown = spot === undefined ? note : { spot, lines: describe(spot) };
   const open = () => {
     if (spot !== undefined) openTrialInSandbox(experiment, spot.result, spot.outcome);
   };
@@ -42,6 +41,7 @@ export function PlotFrame(props: PlotFrameProps) {
   };
   return (
     <div className="plot">
+      {legend && <div>{legend}</div>}
       <svg
         ref={svg}
         className="plot__svg"
@@ -62,7 +62,7 @@ export function PlotFrame(props: PlotFrameProps) {
       >
         <Axes {...props} />
         {children}
-        {shown === null ? null : <CursorMark spot={shown.spot} box={props.box} lines={shown.lines} />}
+        {spot && <CursorMark spot={spot} box={props.box} lines={describe(spot)} />}
       </svg>
       <p id={`${id}-help`} className="unseen">
         {texts.plotHelp}
@@ -130,7 +130,7 @@ interface CursorMarkProps {
   readonly lines: readonly string[];
 }
 
-/** Marks the selected or annotated point and shows its description. */
+/** Marks the selected point and shows its description. */
 function CursorMark({ spot, box, lines }: CursorMarkProps) {
   const { x, y, isRight } = placePlotTooltip(spot, lines, box);
   return (

@@ -4,6 +4,7 @@ import { experimentMeasureById, experimentParameterOf, type SeriesResult, series
 import type { PlotBox } from '../../picture/plots/plot-axis';
 import { type TrendPlotLayout, trendPlotLayout } from '../../picture/plots/trend-plot';
 import { PlotFrame } from './PlotFrame';
+import { PlotKey, SeriesMark } from './PlotKey';
 import { medianTrialOutcome } from './pick-and-open-trials';
 import type { TrialPlotPoint } from './plot-cursor';
 import {
@@ -32,12 +33,11 @@ export function TrendPlot({ experiment, results, panel, width, height }: PlotPro
   const scene = useMemo(() => {
     const lines = variantsInChart(experiment, panel).map((variant) => ({
       id: variant.id,
-      name: variantName(texts, experiment, variant),
       points: resultsOfVariant(results, variant.id).map((result) => pointOf(experiment, result)),
     }));
     const places = sweep !== null && ['place', 'mode', 'switch'].includes(experimentParameterOf(sweep.parameter).unit);
     return trendPlotLayout(lines, sweep?.values ?? [], boxOf(width, height), places, topOf(experiment));
-  }, [experiment, results, panel, width, height, texts, sweep]);
+  }, [experiment, results, panel, width, height, sweep]);
   const spots = useMemo(
     () => scene.lines.map(({ id, marks }) => spotsOf(marks, resultsOfVariant(results, id))),
     [scene, results],
@@ -62,38 +62,20 @@ export function TrendPlot({ experiment, results, panel, width, height }: PlotPro
       yTitle={`${texts.measures[experiment.measure]}${scene.y.log ? ` · ${texts.logScale}` : ''}`}
       spots={spots}
       describe={describe}
+      legend={<PlotKey names={variants.map((variant) => variantName(texts, experiment, variant))} />}
     >
       {scene.lines.map(({ id, path, marks }, i) => (
-        <g key={id} style={{ stroke: seriesColor(i), fill: seriesColor(i) }}>
+        <g key={id} style={{ stroke: seriesColor(i) }}>
           <path className="plot__line" d={path} />
           {marks.map((mark) => (
             <g key={mark.index}>
               <path className="plot__whisker" d={`M${mark.x} ${mark.low}V${mark.high}`} />
-              <circle className="plot__mark" cx={mark.x} cy={mark.y} r={4} />
+              <SeriesMark place={i} x={mark.x} y={mark.y} />
             </g>
           ))}
         </g>
       ))}
-      <Labels scene={scene} names={variants.map((variant) => variantName(texts, experiment, variant))} />
     </PlotFrame>
-  );
-}
-
-function Labels({ scene, names }: { readonly scene: TrendPlotLayout; readonly names: readonly string[] }) {
-  return (
-    <g className="plot__labels">
-      {scene.labels.map(({ id, x, y, from, to }) => {
-        const place = scene.lines.findIndex((line) => line.id === id);
-        return (
-          <g key={id}>
-            <path className="plot__lead" d={`M${from}L${to}`} style={{ stroke: seriesColor(place) }} />
-            <text className="plot__name" x={x} y={y}>
-              {names[place]}
-            </text>
-          </g>
-        );
-      })}
-    </g>
   );
 }
 

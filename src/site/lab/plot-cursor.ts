@@ -1,7 +1,7 @@
 /** Moves the cursor of a plot with pointer and keys. */
 import type { PointerEvent } from 'react';
 import type { SeriesResult, TrialOutcome } from '../../lab';
-import { nearestPlotPointIndex, type SelectablePlotPoint } from '../../picture/plots/curve-labels';
+import { nearestPlotPointIndex, type SelectablePlotPoint } from '../../picture/plots/plot-points';
 
 /** A point of a plot that represents a trial. */
 export interface TrialPlotPoint extends SelectablePlotPoint {

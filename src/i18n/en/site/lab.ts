@@ -323,7 +323,7 @@ export const labTexts = {
     `${line}: ${value}, trial ${trial}, seed ${seed}`,
   within: (percent: number, value: string) => `${Math.round(percent)}% end within ${value}`,
   /** A note beside the median for election timeouts of 150–155 ms, broken into short lines. */
-  fiveOfRandomness: (value: string) => ['5 ms of randomness:', 'half of all elections', `end within ${value}`],
+  fiveOfRandomness: (value: string) => `With 5 ms of randomness, half of all elections end within ${value}.`,
   open: 'Click to open this run',
   paperBehind: 'The faint lines are the paper’s curves, sampled at nine points.',
   table: 'Results table',

@@ -279,7 +279,7 @@ export const labTexts: typeof en = {
   plotHelp: '方向键在点与线之间移动，回车键打开对应的集群。',
   point: (line, value, trial, seed) => `${line}：${value}，第 ${trial} 次试验，种子 ${seed}`,
   within: (percent, value) => `${Math.round(percent)}% 在 ${value}之内结束`,
-  fiveOfRandomness: (value) => ['5 毫秒的随机性：', '一半的选举', `在 ${value}之内结束`],
+  fiveOfRandomness: (value) => `只要 5 毫秒的随机性，一半的选举就能在 ${value}之内结束。`,
   open: '点击打开这个集群',
   paperBehind: '浅色线：论文里的曲线（按九个点描出）。',
   table: '结果数据',

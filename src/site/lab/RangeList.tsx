@@ -3,9 +3,9 @@ import { LAB_TEXTS, useTexts } from '../../i18n';
 import { type Experiment, type SeriesResult, timeoutRangeVariant, validateExperiment } from '../../lab';
 import { Button, Icon, onSingleClick } from '../../ui';
 import { experimentPreset } from './lab-address';
-import { seriesColor, variantName, variantsInChart } from './plot-labels';
+import { variantName, variantsInChart } from './plot-labels';
 
-interface LegendProps {
+interface RangeListProps {
   readonly experiment: Experiment;
   readonly results: readonly SeriesResult[];
   readonly panel: number;
@@ -13,31 +13,29 @@ interface LegendProps {
   readonly onChange: (experiment: Experiment) => void;
 }
 
-/** Lists the chart's variants with their colors and the number of trials that have run. */
-export function PlotLegend({ experiment, results, panel, busy, onChange }: LegendProps) {
+/** Lists Figure 16's ranges of timeouts, with the number of trials that have run, and lets the reader add more. */
+export function RangeList({ experiment, results, panel, busy, onChange }: RangeListProps) {
   const texts = useTexts(LAB_TEXTS);
   const variants = variantsInChart(experiment, panel);
-  const isFigure = experiment.id === 'figure-16';
-  if (variants.length === 1 && !isFigure) return null;
+  if (experiment.id !== 'figure-16') return null;
   const ownRanges = new Set(experiment.variants.slice(experimentPreset(experiment.id)?.variants.length));
   return (
-    <div className="legend-list stack">
+    <div className="range-list stack">
       <div className="set-up__head set-up__head--row">
-        <h2>{isFigure ? texts.ranges : texts.columns.line}</h2>
+        <h2>{texts.ranges}</h2>
         <span>{texts.trials}</span>
       </div>
       <ul>
-        {variants.map((variant, i) => {
+        {variants.map((variant) => {
           const mine = results.filter(({ line }) => line.variant.id === variant.id);
           const name = variantName(texts, experiment, variant);
           return (
-            <li key={variant.id} className="legend-list__line">
-              <span className="legend-list__key" style={{ background: seriesColor(i) }} />
+            <li key={variant.id} className="range-list__line">
               <span>{name}</span>
               {ownRanges.has(variant) ? (
                 <button
                   type="button"
-                  className="button button--plain legend-list__remove"
+                  className="button button--plain range-list__remove"
                   aria-label={texts.removeRange(name)}
                   disabled={busy}
                   onClick={onSingleClick(() =>
@@ -47,20 +45,20 @@ export function PlotLegend({ experiment, results, panel, busy, onChange }: Legen
                   <Icon name="close" size={12} />
                 </button>
               ) : null}
-              <span className="legend-list__count">
+              <span className="range-list__count">
                 {mine.reduce((sum, { outcomes }) => sum + outcomes.length, 0).toLocaleString('en')}
               </span>
             </li>
           );
         })}
       </ul>
-      {isFigure ? <AddRange experiment={experiment} busy={busy} onChange={onChange} /> : null}
+      <AddRange experiment={experiment} busy={busy} onChange={onChange} />
     </div>
   );
 }
 
 /** A form for adding a custom range of timeouts, which is drawn in both charts. */
-function AddRange({ experiment, busy, onChange }: Pick<LegendProps, 'experiment' | 'busy' | 'onChange'>) {
+function AddRange({ experiment, busy, onChange }: Pick<RangeListProps, 'experiment' | 'busy' | 'onChange'>) {
   const texts = useTexts(LAB_TEXTS);
   const { common } = useTexts();
   const id = useId();
