@@ -2,8 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { entriesBetween } from '../../engine/cluster-model';
 import { type Run, SECOND } from '../../engine/sim';
 import { loadAnswerStep } from '../../site/questions/load-answer-step';
+import { REPLACED_CHAPTERS } from '../../store/texts/listed-chapters';
 import { runStateAt } from '../challenges/run-queries';
-import { type ClusterAtStep, clusterAtStep, findChapter } from '../chapters';
+import { type ClusterAtStep, clusterAtStep } from '../chapters';
 import { isBuiltInLesson } from '../tours/catalog';
 import { ms } from '../vocabulary';
 import { FAQ_QUESTIONS, FAQ_TOPICS } from '.';
@@ -38,12 +39,12 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'state-machine-safety': (at) => at.ids.every((id) => at.value(id, 'x') === 'tea'),
   'request-vote': (at) => at.flights('RequestVote', { from: 1 }).length > 0,
   'append-entries': (at) => at.entryFlights().length === 2,
-  liveness: (at) => at.leaders.join() === '3' && at.term === 4 && at.crashed.join() === '1',
+  liveness: (at) => at.leaders.length === 0 && at.term > 2 && at.crashed.length === 0,
   cap: (at) => running(at).length < at.majority && at.client.pending.length === 1,
 
   'two-leaders': (at) => isTwoSided(at) && at.ids.filter((id) => !at.isPartitioned(id, 2)).length < at.majority,
   'odd-number': (at) => at.ids.length === 6 && at.majority === 4 && running(at).length === 3,
-  'one-of-five-down': (at) => at.crashed.join() === '5' && at.majority === 3 && at.server(3).commitIndex === 6,
+  'one-of-five-down': (at) => at.crashed.length === 2 && at.majority === 3 && at.client.recent.at(-1)?.status === 'ok',
   'majority-of-all': (at) => at.holders(1, 1).length === 2 && at.majority === 3 && open(at, 2) === 1,
   'half-down': (at) => at.crashed.length === 3 && at.holders(open(at, 5), 2).length === 2,
   'minority-writes': (at) => at.log(2).join() === '2' && at.cluster.clients[1].pending.length === 1,
@@ -65,7 +66,7 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'win-early': (at) => at.leaders.join() === '1' && at.flights('RequestVoteResponse', { to: 1 }).length === 1,
   'leader-steps-down': (at) => at.crashed.length === 0 && at.server(2).role === 'follower' && termOf(at, 2) === 2,
   'random-timeouts': (at) => at.candidates.map((id) => votes(at, id)).join() === '1,1' && at.majority === 2,
-  'endless-elections': (at) => at.candidates.map((id) => votes(at, id)).join() === '2,2' && at.term === 3,
+  'endless-elections': (at) => at.candidates.map((id) => votes(at, id)).join() === '1,1' && at.leaders.length === 0,
   'short-timeouts': (at) => at.leaders.length === 0 && at.term === 5 && at.crashed.length === 0,
   'no-new-leader': (at) => at.crashed.join() === '1' && at.leaders.includes(2) && termOf(at, 2) === 3,
   'election-pause': (at) => at.crashed.join() === '1' && at.leaders.length + at.candidates.length === 0,
@@ -96,7 +97,8 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   // S1 has already repaired S7's log.
   'faster-back-up': (at) => at.log(7).join() === at.log(1).join() && at.time < ms(100),
   'two-checks': (at) => at.flights('RequestVote', { from: 1 }).length > 0,
-  'saved-vote': (at) => at.server(5).votedFor === 4 && at.flights('RequestVoteResponse', { from: 5 }).length === 1,
+  'saved-vote': (at) =>
+    at.host(2).durable.votedFor === 1 && at.server(2).votedFor === 1 && at.candidates.join() === '3',
 
   'read-from-leader': (at) => isTwoSided(at) && at.value(1, 'x') === 'tea' && at.value(2, 'x') === 'milk',
   'read-index': (at) => at.cluster.clients[0].recent.length === 2 && at.log(1).length === 2,
@@ -126,14 +128,17 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   // The old leader is still up, and the others have elected a new one.
   'etcd-slow-disk': (at) => isTwoSided(at) && at.crashed.length === 0 && at.leaders[1] === 1,
   'late-heartbeat': (at) => at.host(1).writeDoneAt > at.time && at.flights('AppendEntries', { from: 1 }).length === 0,
-  'many-elections': (at) => at.term === 10 && at.crashed.length === 0 && at.time < 3 * SECOND,
+  'many-elections': (at) =>
+    at.term === 2 &&
+    at.crashed.length === 0 &&
+    at.cluster.timing.electionMax < 2 * at.cluster.network.quality.latency.min,
   // A leader steps down while a client waits for a read from it.
   'leader-changed': (at) =>
     at.transition.before?.role === 'leader' &&
     at.cluster.clients.some(({ pending }) => pending.some(({ operation }) => operation.type === 'read')),
-  'slow-apply': (at) => at.value(3, 'x') === '1' && at.value(2, 'x') === null,
-  'timeouts-across-sites': ({ cluster: { timing, network } }) =>
-    timing.electionMin >= 20 * network.quality.latency.min && timing.heartbeat >= network.quality.latency.max,
+  'slow-apply': (at) => at.value(1, 'x') === 'tea' && at.value(2, 'x') === null,
+  'timeouts-across-sites': ({ leaders, cluster: { timing } }) =>
+    timing.electionMin >= 10 * timing.heartbeat && leaders.length === 1,
   'quorum-lost': (at) =>
     at.crashed.join() === '2,3' &&
     at.log(1).length === 3 &&
@@ -172,11 +177,9 @@ async function clusterAt(at: FaqIllustration): Promise<ClusterAtStep> {
   return clusterAtStep(chapter, position);
 }
 
-test('no answer shows a retired chapter', () => {
-  const retired = FAQ_QUESTIONS.filter(
-    ({ at }) => 'chapter' in at && findChapter(at.chapter, at.stepId) !== findChapter(at.chapter),
-  );
-  expect(retired.map(({ id }) => id)).toEqual([]);
+test('no answer shows an unlisted chapter, whose link would open another run', () => {
+  const unlisted = FAQ_QUESTIONS.filter(({ at }) => 'chapter' in at && at.chapter in REPLACED_CHAPTERS);
+  expect(unlisted.map(({ id }) => id)).toEqual([]);
 });
 
 describe('the run of a question shows what its answer says', () => {

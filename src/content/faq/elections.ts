@@ -42,7 +42,7 @@ export const electionFaq: FaqTopic = {
     {
       id: 'endless-elections',
       article: 'leader-failure',
-      at: chapterStepRef('split-votes', 'tie-again'),
+      at: chapterStepRef('tour', 'split'),
       next: ['question=random-timeouts', 'lab=split-votes', 'question=many-elections'],
     },
     {

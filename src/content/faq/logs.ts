@@ -110,7 +110,7 @@ export const logFaq: FaqTopic = {
     {
       id: 'saved-vote',
       article: 'persistence',
-      at: chapterStepRef('leader-election', 'disk'),
+      at: chapterStepRef('tour-2', 'remembers'),
       next: ['scenario=break-noPersistVote', 'scenario=break-ackBeforeFsync', 'question=lying-disk'],
     },
   ],

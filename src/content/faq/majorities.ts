@@ -18,7 +18,7 @@ export const majorityFaq: FaqTopic = {
     {
       id: 'one-of-five-down',
       article: 'guarantees',
-      at: chapterStepRef('consistency-check', 'without'),
+      at: chapterStepRef('tour', 'available'),
       next: ['question=majority-of-all', 'question=odd-number', 'lab=availability'],
     },
     {

@@ -49,7 +49,7 @@ export const raftPaperFaq: FaqTopic = {
     {
       id: 'liveness',
       article: 'guarantees',
-      at: chapterStepRef('split-votes', 'wins'),
+      at: chapterStepRef('tour-3', 'no-leader'),
       next: ['question=endless-elections', 'question=cap', 'story=split-votes'],
     },
     {

@@ -75,7 +75,7 @@ export const operatorFaq: FaqTopic = {
     {
       id: 'many-elections',
       article: 'timeouts',
-      at: chapterStepRef('election-timeouts', 'churn'),
+      at: chapterStepRef('tour-3', 'too-short'),
       next: ['story=election-timeouts', 'question=etcd-slow-disk', 'lab=churn-loss', 'question=timeouts-across-sites'],
       sources: [
         { title: 'etcd: alerts', url: 'https://github.com/etcd-io/etcd/blob/main/contrib/mixin/mixin.libsonnet' },
@@ -92,14 +92,14 @@ export const operatorFaq: FaqTopic = {
     {
       id: 'slow-apply',
       article: 'in-production',
-      at: chapterStepRef('log-replication', 'learn'),
+      at: chapterStepRef('tour-2', 'state-machine'),
       next: ['question=committed-or-applied', 'question=etcd-slow-disk', 'story=slow-disks'],
       sources: [ETCD_FAQ],
     },
     {
       id: 'timeouts-across-sites',
       article: 'timeouts',
-      at: chapterStepRef('election-timeouts', 'matched'),
+      at: chapterStepRef('tour-3', 'longer'),
       next: ['story=election-timeouts', 'lab=churn-latency', 'question=two-sites', 'challenge=go-worldwide'],
       sources: [ETCD_TUNING, CONSUL_PERFORMANCE, KAFKA_SETTINGS, ZOOKEEPER_ADMIN],
     },

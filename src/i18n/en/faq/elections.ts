@@ -44,7 +44,7 @@ export const faqTexts = {
   'endless-elections': {
     ask: 'Can an election go on forever?',
     answer:
-      'In theory, yes. If several servers become candidates in the same term, they can split the vote, and the cluster is stuck for as long as that repeats, as it does here. In practice, servers pick new random timeouts for each election, so a long streak of ties is very unlikely. If your elections never end, look for timeouts that are too short or not random enough, and for servers that can’t reach each other.',
+      'In theory, yes. If several servers become candidates in the same term, they can split the vote, as they do here, and the cluster is stuck for as long as that repeats. In practice, servers pick new random timeouts for each election, so a long streak of ties is very unlikely. If your elections never end, look for timeouts that are too short or not random enough, and for servers that can’t reach each other.',
     tryIt: 'Keep playing. In which term does a candidate finally win?',
     also: 'livelock, infinite election, split votes forever, never elects a leader, keeps electing, election loop, FLP, no winner, nobody wins, terminate, stuck in candidate state',
   },

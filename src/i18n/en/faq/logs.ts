@@ -110,7 +110,7 @@ export const faqTexts = {
     ask: 'What if a server crashes before it has saved its vote?',
     answer:
       'Then no other server knows about the vote, so no harm is done. A server writes its term, its vote, and any new entries to disk before it replies. That way, it never contradicts an earlier reply after a restart.',
-    tryIt: 'Crash this server, restart it, and look at its vote.',
+    tryIt: 'Crash S2 again, restart it, and look at its vote.',
     also: 'persist votedFor, fsync before reply, persistent state, crash before save, write to disk before responding, disk, remember the vote after a restart, what survives a restart, what must be stored on disk, forgets its vote, hard state',
   },
 };

@@ -17,7 +17,7 @@ export const faqTexts = {
     ask: 'One of my five servers failed. Should I remove another to keep the number odd?',
     answer:
       'No, leave the cluster as it is. The failed server is still a member, so a majority is still three of five, and you can lose one more. If the failed server never comes back, remove it and add a new one.',
-    tryIt: 'Crash a second server. Does the cluster still accept writes? What if you crash a third?',
+    tryIt: 'Two servers are down here, and writes still commit. What happens if you crash a third?',
     also: 'five nodes four left, even number after failure, one node down, drop one more',
   },
   'majority-of-all': {

@@ -68,7 +68,7 @@ export const faqTexts = {
     ask: 'Safety and liveness: can Raft get stuck?',
     answer:
       'Yes, but it always stays safe, meaning that no delay or crash can make it give a wrong answer. To make progress, it needs a leader that can both reach a majority and hear back, with message delays well below the election timeout. No deterministic consensus algorithm can guarantee progress without some assumption like this.',
-    tryIt: 'Crash S3 as well. Can the others still elect a leader?',
+    tryIt: 'Open “Timing and loss” and make the election timeouts longer. When does a candidate finally win?',
     also: 'liveness, progress, availability, flp, flp impossibility, deadlock, livelock, timing requirement, safety vs liveness, safety bug, liveness bug, asynchronous network',
   },
   cap: {
