@@ -35,3 +35,9 @@ export const findPuzzle = (id: string): (PuzzleEntry & { readonly id: PuzzleId }
 /** The first unsolved puzzle. If `after` is given, only the puzzles that come after it count. */
 export const nextPuzzleOf = (solved: object, after?: string): PuzzleId | undefined =>
   PUZZLES.slice(PUZZLES.findIndex(({ id }) => id === after) + 1).find(({ id }) => !(id in solved))?.id;
+
+/** Takes a puzzle's title from its first line, so that lists don't have to load the parser. */
+export const puzzleTitleOf = (text: string): string => text.slice('# '.length, text.indexOf('\n'));
+
+/** A puzzle's first caption, up to its goal in bold. */
+export const puzzlePremiseOf = (text: string): string => /^> ([^*\n]*)/m.exec(text)?.[1].trim() ?? '';

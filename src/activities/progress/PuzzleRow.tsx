@@ -1,14 +1,11 @@
 /** Lists all the puzzles from easiest to hardest, with a check mark on the ones that the reader has solved. */
 import './puzzle-row.css';
-import { PUZZLES } from '../../content/puzzles';
+import { PUZZLES, puzzleTitleOf } from '../../content/puzzles';
 import { PROGRESS_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
 import { puzzleAddress } from '../../store/route';
 import { Icon } from '../../ui';
 import { useProgressValue } from './progress-store';
 import { solvedPuzzles } from './solved-puzzles';
-
-/** Takes a puzzle's title from its first line, so that lists don't have to load the parser. */
-export const puzzleTitleOf = (text: string): string => text.slice('# '.length, text.indexOf('\n'));
 
 export function PuzzleRow() {
   const texts = useTexts(PUZZLE_TEXTS);

@@ -1,7 +1,7 @@
 import { useChallengeProgress } from '../../activities/progress/challenge-record';
-import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
 import { exerciseAddress } from '../../activities/progress/way-on';
 import { findPart } from '../../content/course';
+import { puzzleTitleOf } from '../../content/puzzles';
 import { CHALLENGE_LIST_TEXTS, PUZZLE_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
 import { titleOfPart } from '../../store/texts/part-title';
 import { MenuButton, type MenuItem } from '../../ui';

@@ -1,6 +1,6 @@
 import { COURSE, type CoursePart, writtenKeyOf } from '../../content/course';
 import { type ChapterListTexts, TOUR_TEXTS, useTexts } from '../../i18n';
-import { chapterAddress, summaryAddress } from '../../store/route';
+import { chapterAddress, stepAddress, summaryAddress } from '../../store/route';
 import { articleAddress, hasArticle } from '../../store/texts/article-address';
 import { CHAPTER_SUBJECTS } from '../../store/texts/listed-chapters';
 import { linkItem } from '../shell/site-menu';
@@ -23,6 +23,7 @@ export function PartOffers({ part, contents, skip }: PartOffersProps) {
   const untold = COURSE.slice(COURSE.findLastIndex((one) => one.number < number && one.ending) + 1, number);
   const [first, ...others] = [
     skip,
+    number === COURSE.length && { label: pages.running, address: stepAddress(CHAPTER_SUBJECTS.running[0]) },
     asides.length > 0 && {
       label: texts.asides[part.key],
       address: chapterAddress({ chapter: tour, stepId: asides[0], from }),

@@ -1,7 +1,6 @@
-import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
 import { levelChallengeId } from '../../content/levels/catalog';
 import { LEVEL_IDS } from '../../content/levels/level-ids';
-import { PUZZLES } from '../../content/puzzles';
+import { PUZZLES, puzzleTitleOf } from '../../content/puzzles';
 import { BUILT_IN_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';

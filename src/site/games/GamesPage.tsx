@@ -1,9 +1,8 @@
-/** The Play section: the sandbox, the algorithm, the editor, the failure stories, the levels, and the puzzles. */
+/** The Play section, which lists everything that the reader can experiment with or solve. */
 import './games.css';
-import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
 import { useProgressValue } from '../../activities/progress/progress-store';
 import { puzzleStatusOf } from '../../activities/progress/solved-puzzles';
-import { PUZZLES, type PuzzleId } from '../../content/puzzles';
+import { PUZZLES, type PuzzleId, puzzlePremiseOf, puzzleTitleOf } from '../../content/puzzles';
 import { createLazyCache, PROGRESS_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
 import { ALGORITHM_START_ADDRESS, puzzleAddress } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
@@ -57,6 +56,15 @@ export function GamesPage() {
           <PictureCard href="#levels" pictures={PART_THUMBNAILS} id="tour/raft" heading="h2" title={games.levels.title}>
             {games.levels.about}
           </PictureCard>
+          <PictureCard
+            href="#challenges"
+            pictures={PART_THUMBNAILS}
+            id="tour-2/longest"
+            heading="h2"
+            title={games.challenges.title}
+          >
+            {games.challenges.about}
+          </PictureCard>
           <PictureCard href="#example" pictures={PART_THUMBNAILS} id="tour/lacks" heading="h2" title={pages.example}>
             {games.example}
           </PictureCard>
@@ -76,9 +84,6 @@ export function GamesPage() {
   );
 }
 
-/** A puzzle's first caption, up to its goal in bold. */
-const premiseOf = (text: string) => /^> ([^*\n]*)/m.exec(text)?.[1].trim();
-
 function PuzzleCard({ id, number }: { readonly id: PuzzleId; readonly number: number }) {
   const text = useTexts(PUZZLE_TEXTS)[id];
   const { statuses } = useTexts(PROGRESS_TEXTS).games;
@@ -93,7 +98,7 @@ function PuzzleCard({ id, number }: { readonly id: PuzzleId; readonly number: nu
       mark={status && statuses[status]}
       isDone={status === 'solved'}
     >
-      {premiseOf(text)}
+      {puzzlePremiseOf(text)}
     </PictureCard>
   );
 }

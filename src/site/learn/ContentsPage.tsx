@@ -10,6 +10,7 @@ import { type CoursePart, partsOfTour, readingMinutesOf } from '../../content/co
 import { isTour, TOURS } from '../../content/tours/catalog';
 import { CHAPTER_LIST_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { chapterAddress, practiceAddress, SELF_TEST_ADDRESS, stepAddress, summaryAddress } from '../../store/route';
+import { CHAPTER_SUBJECTS } from '../../store/texts/listed-chapters';
 import { titleOfPart } from '../../store/texts/part-title';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { ArticleLink } from '../shell/ArticleLink';
@@ -56,6 +57,7 @@ export function ContentsPage() {
             )}
           </Tour>
         ))}
+        <RunningChapters />
         <footer className="stack quiet">
           <BegunChapters progress={progress} />
           <p className="wrap">
@@ -116,6 +118,30 @@ function Part({
     >
       {course.parts[part.key]}
     </PictureCard>
+  );
+}
+
+/** The chapters for operators, which follow the course but don't count toward it. */
+function RunningChapters() {
+  const { pages } = useTexts();
+  const { course } = useTexts(PROGRESS_TEXTS);
+  const titles = useTexts(CHAPTER_LIST_TEXTS);
+  return (
+    <section className="contents__tour">
+      <header className="contents__tile">
+        <p>{course.afterCourse}</p>
+        <h2 className="voice">{pages.running}</h2>
+        <p>{course.running}</p>
+      </header>
+      {CHAPTER_SUBJECTS.running.map((id, i) => (
+        <a key={id} className="contents__tile contents__chapter" href={stepAddress(id)}>
+          <h3 className="voice">
+            <span className="quiet">{i + 1}</span> {titles[id].title}
+          </h3>
+          <p>{titles[id].about}</p>
+        </a>
+      ))}
+    </section>
   );
 }
 

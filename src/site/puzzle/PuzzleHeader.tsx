@@ -1,10 +1,9 @@
 /** A puzzle's header: its title, which opens the puzzle list, and a menu to save the game or open it elsewhere. */
 
 import type { PuzzleState } from '../../activities/board/puzzle-state';
-import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
 import { puzzleStatusOf } from '../../activities/progress/solved-puzzles';
 import type { WayOnLink } from '../../activities/progress/useWayOn';
-import { PUZZLES } from '../../content/puzzles';
+import { PUZZLES, puzzleTitleOf } from '../../content/puzzles';
 import { positionOf, textOfGame } from '../../engine/board';
 import { encodeRun } from '../../engine/share/run-link';
 import { BOARD_TEXTS, PROGRESS_TEXTS, PUZZLE_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';

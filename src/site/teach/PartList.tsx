@@ -1,7 +1,6 @@
 import { useState } from 'react';
 import { byTour, minutesOf, TOUR_PARTS, type TourPart } from '../../activities/chapter/tour-parts';
-import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
-import { PUZZLES } from '../../content/puzzles';
+import { PUZZLES, puzzleTitleOf } from '../../content/puzzles';
 import { PUZZLE_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { loadText, storeText } from '../../store/browser-storage';
 import { chapterAddress } from '../../store/route';

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { runAddress } from '../../activities/challenge/run-address';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
-import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
 import { findSandboxGoalTask } from '../../content/challenges/sandbox-tasks';
 import { parseWorksheet } from '../../content/challenges/worksheet-items';
+import { puzzleTitleOf } from '../../content/puzzles';
 import { SYLLABI, SYLLABI_OF_CHAPTERS, type SyllabusItem, syllabusItemAddress } from '../../content/syllabi';
 import { escapeHtml } from '../../engine/share/text-encoding';
 import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, PUZZLE_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';

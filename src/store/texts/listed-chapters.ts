@@ -27,13 +27,13 @@ export const REPLACED_CHAPTERS: Readonly<Record<string, PartKey | 'two-phase-com
 export const CHAPTER_SUBJECTS = {
   deeper: COURSE.flatMap(({ deeper }) => deeper?.[0] ?? []).filter((id) => !(id in REPLACED_CHAPTERS)),
   running: [
-    'staying-calm',
-    'many-groups',
-    'slow-disks',
-    'lost-quorum',
-    'replacing-servers',
-    'what-clients-do',
     'cluster-size',
+    'what-clients-do',
+    'staying-calm',
+    'slow-disks',
+    'replacing-servers',
+    'lost-quorum',
+    'many-groups',
   ],
   protocols: ['two-phase-commit', 'paxos', 'zab', 'viewstamped-replication', 'same-trouble'],
 } as const satisfies Record<string, readonly string[]>;

@@ -15,6 +15,7 @@ export const pageTexts = {
   games: 'Play',
   failures: 'See it break',
   reference: 'Reference',
+  running: 'Running a cluster',
   article: { whole: 'Read it as an article', section: 'Read more in the article' },
   accessibility: 'Accessibility statement',
   play: 'Sandbox',

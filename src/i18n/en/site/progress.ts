@@ -87,6 +87,8 @@ export const progressTexts = {
     atTheEnd: 'At the end',
     summary: 'All the rules together, to review before or after the test.',
     anyTime: 'Anytime',
+    afterCourse: 'After the course',
+    running: 'Seven optional chapters on what goes wrong in production, and what to do about it.',
     begun: 'Chapters you’ve started:',
   },
   games: {
@@ -97,6 +99,10 @@ export const progressTexts = {
     play: 'Crash servers, partition the network, and rewind time.',
     failures: 'Twelve short stories show what goes wrong when one line of Raft changes.',
     levels: { title: 'Be a server', about: 'Make one server’s decisions yourself, level by level.' },
+    challenges: {
+      title: 'Challenges',
+      about: 'Predict what a paused cluster does next. Includes questions from the Raft user study.',
+    },
     puzzles: 'One of Raft’s rules is off, and you control the network. Can you break the cluster?',
     example: 'Enter logs from an exam, or make up your own. See who can win an election and which entries are safe.',
   },
@@ -109,7 +115,7 @@ export const progressTexts = {
     subjects: {
       lookUp: 'Look something up',
       implement: 'Implement Raft',
-      running: 'Operate a cluster',
+      running: 'Run a cluster',
       protocols: 'Compare protocols',
     },
     notes,

@@ -16,7 +16,10 @@ export const siteSearchTexts = {
     scenario: 'Scenario',
     rule: 'Rule',
     summary: 'Summary',
+    story: 'See it break',
     challenge: 'Challenge',
+    puzzle: 'Puzzle',
+    level: 'Be a server',
     experiment: 'Experiment',
     page: 'Page',
     command: 'Command',
@@ -29,6 +32,7 @@ export const siteSearchTexts = {
     'tour/five': 'network partitions, split brain',
     'tour/kept': 'majorities, odd number of servers',
     'tour-2/append': 'log consistency, consistency check',
+    'tour-2/on-majority': 'Figure 8',
     'tour-3/timeouts': 'election timeouts',
   },
   chapters: {
@@ -135,7 +139,7 @@ export const siteSearchTexts = {
     games: {
       title: 'Play',
       text: 'The sandbox, puzzles, and your own examples.',
-      also: 'puzzles, puzzle, game, games, break it, free play, sandbox, simulator',
+      also: 'game, games, break it, free play, simulator',
     },
     write: {
       title: 'Write a rule of Raft',

@@ -17,6 +17,7 @@ const pages: typeof enPages = {
   games: '动手',
   failures: '看它如何出错',
   reference: '查阅',
+  running: '运维集群',
   article: { whole: '阅读文章版', section: '到文章里细读' },
   accessibility: '无障碍声明',
   play: '沙盒',

@@ -39,6 +39,8 @@ export const progressTexts: typeof en = {
     atTheEnd: '读完之后',
     summary: '所有规则都在这里，自测前后都可以拿来复习。',
     anyTime: '随时可玩',
+    afterCourse: '学完课程之后',
+    running: '七个选读章节，讲生产环境里会出什么问题，以及怎么应对。',
     begun: '读到一半的章节：',
   },
   games: {
@@ -49,6 +51,7 @@ export const progressTexts: typeof en = {
     play: '让节点宕机，把网络切断，再倒带重来。',
     failures: '十二个小故事：改动 Raft 的一行，会出什么问题？',
     levels: { title: '你来当节点', about: '由你替一个节点做决定，一关一关地闯。' },
+    challenges: { title: '挑战', about: '集群停在某一刻，请你预测接下来会发生什么。其中有 Raft 用户研究的测验题。' },
     puzzles: '少了一条规则，网络由你掌控。找出会出事的走法。',
     example: '输入各节点的日志，考题里的也行。看看谁能当选，哪些条目丢不了。',
   },

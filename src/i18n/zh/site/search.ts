@@ -17,7 +17,10 @@ export const siteSearchTexts: typeof en = {
     scenario: '场景',
     rule: '规则',
     summary: '一页 Raft',
+    story: '看它如何出错',
     challenge: '挑战',
+    puzzle: '谜题',
+    level: '你来当节点',
     experiment: '实验',
     page: '页面',
     command: '命令',
@@ -29,6 +32,7 @@ export const siteSearchTexts: typeof en = {
     'tour/five': '脑裂',
     'tour/kept': '多数派, 奇数个节点',
     'tour-2/append': '日志一致性, 一致性检查',
+    'tour-2/on-majority': '图 8',
     'tour-3/timeouts': '选举超时',
   },
   chapters: {
@@ -130,7 +134,7 @@ export const siteSearchTexts: typeof en = {
     games: {
       title: '动手',
       text: '沙盒、谜题，还有你自己的例子。',
-      also: '谜题, 游戏, 闯关, 沙盒, 模拟器',
+      also: '游戏, 闯关, 模拟器',
     },
     write: {
       title: '自己写一条 Raft 规则',

@@ -39,7 +39,7 @@ interface Library {
 const LIBRARY = createLazyCache(async (language): Promise<Library> => {
   const all = await Promise.all(LANGUAGES.map(loadSearchDocuments));
   const documents = all[LANGUAGES.indexOf(language)];
-  return { documents, index: createSearchIndex(documents, all.flat()) };
+  return { documents, index: await createSearchIndex(documents, all.flat()) };
 });
 
 /** Searches the site's content and commands as you type. */

@@ -3,20 +3,27 @@
 import { articleSectionsIn, notesOf, paragraphsOf } from '../../../activities/chapter/article-sections';
 import { findChallenge, PROTOCOL_CHALLENGE_TOPICS } from '../../../content/challenges/catalog';
 import { COURSE } from '../../../content/course';
+import { FAILURE_RULES } from '../../../content/failure-stories';
 import { FAQ_TOPICS, findFaqQuestion } from '../../../content/faq';
 import { GLOSSARY_TERMS, TERMS_WITH_QUESTION } from '../../../content/faq/glossary';
+import { LEVEL_IDS } from '../../../content/levels/level-ids';
+import { PUZZLES, puzzlePremiseOf, puzzleTitleOf } from '../../../content/puzzles';
 import { SUMMARY_PARTS, type SummaryPartId } from '../../../content/summary/summary-lines';
+import { failureStoryId } from '../../../content/tours/catalog';
 import { BUILT_IN_PROTOCOL_IDS } from '../../../engine/protocols/protocol-registry';
 import { qualifiedScenarioName } from '../../../engine/protocols/scenario-name';
 import {
   CHALLENGE_LIST_TEXTS,
   CHAPTER_LIST_TEXTS,
   DIALOG_TEXTS,
+  FAILURE_TEXTS,
   INSPECTOR_TEXTS,
   LAB_TEXTS,
   type Language,
+  LEVEL_TEXTS,
   loadTexts,
   PROGRESS_TEXTS,
+  PUZZLE_TEXTS,
   SCENARIO_TEXTS,
   SUMMARY_TEXTS,
   USER_FUNCTION_TEXTS,
@@ -27,11 +34,20 @@ import { languageFolder } from '../../../i18n/language';
 import { SEARCH_TEXTS } from '../../../i18n/search-text-loader';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../../picture/texts/protocol-text-adapter';
 import { UI_COMMAND_REGISTRY, type UiCommandId, type UiCommandTexts } from '../../../store';
-import { ALGORITHM_START_ADDRESS, LOOKUP, scenarioAddress, stepAddress, summaryAddress } from '../../../store/route';
+import {
+  ALGORITHM_START_ADDRESS,
+  LOOKUP,
+  levelAddress,
+  puzzleAddress,
+  scenarioAddress,
+  stepAddress,
+  summaryAddress,
+} from '../../../store/route';
 import { articleAddress, hasArticle } from '../../../store/texts/article-address';
 import { CHAPTER_SUBJECTS, LISTED_CHAPTERS, listedAddressOf } from '../../../store/texts/listed-chapters';
 import { titleOfPart } from '../../../store/texts/part-title';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
+import { explanationsOf } from './rule-explanations';
 
 export type SearchDocumentKind =
   | 'term'
@@ -43,7 +59,10 @@ export type SearchDocumentKind =
   | 'scenario'
   | 'rule'
   | 'summary'
+  | 'story'
   | 'challenge'
+  | 'puzzle'
+  | 'level'
   | 'experiment'
   | 'page'
   | 'command';
@@ -62,6 +81,8 @@ export interface SearchDocument {
   readonly isOtherProtocol?: boolean;
   /** The full text of an article section. A result shows the paragraph that best matches the query. */
   readonly paragraphs?: readonly string[];
+  /** The documents that explain a rule, as `KIND:ID`. A query that finds them finds the rule too. */
+  readonly explainedBy?: readonly string[];
 }
 
 type Titles = Readonly<Record<string, string>>;
@@ -92,9 +113,12 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
     { hints },
     speak,
     search,
-    { course },
+    { course, games, reference },
     written,
     summary,
+    failures,
+    puzzles,
+    levels,
     { listedScenariosOf },
   ] = await Promise.all([
     GLOSSARY_TEXTS.load(language),
@@ -114,6 +138,9 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
     PROGRESS_TEXTS.load(language),
     USER_FUNCTION_TEXTS.load(language),
     SUMMARY_TEXTS.load(language),
+    FAILURE_TEXTS.load(language),
+    PUZZLE_TEXTS.load(language),
+    LEVEL_TEXTS.load(language),
     import('../../../content/scenario-registry'),
   ]);
   const made = (
@@ -124,6 +151,7 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
     text: string,
     also: readonly string[] = [],
   ) => ({ kind, id, address, title, text, names: also, isOtherProtocol: isOfOtherProtocol(kind, id, address) });
+  const { pages } = texts;
   const sections = hasArticle() ? articleSectionsIn(languageFolder(language)) : [];
   return [
     ...Object.entries(terms)
@@ -167,13 +195,9 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
             namesIn(search.scenarios, id),
           );
         const { name, says, breaks } = switches[rule as keyof typeof switches];
-        return made(
-          'rule',
-          qualifiedScenarioName(protocol, rule),
-          address,
-          name,
-          said(`${says} ${rules.breaks(breaks)}`),
-        );
+        const text = said(`${says} ${rules.breaks(breaks)}`);
+        const ruleId = qualifiedScenarioName(protocol, rule);
+        return { ...made('rule', ruleId, address, name, text), explainedBy: explanationsOf(ruleId) };
       });
     }),
     ...Object.entries(SUMMARY_PARTS).flatMap(([part, lines]) =>
@@ -183,6 +207,14 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
         return made('summary', id, summaryAddress(id), title, says.replaceAll('`', ''), namesIn(search.lines, id));
       }),
     ),
+    ...FAILURE_RULES.map((rule) => {
+      const { title, outcome } = failures.stories[rule];
+      return made('story', rule, stepAddress(failureStoryId(rule), 'failures'), title, outcome);
+    }),
+    ...PUZZLES.map(({ id }) =>
+      made('puzzle', id, puzzleAddress({ puzzle: id }), puzzleTitleOf(puzzles[id]), puzzlePremiseOf(puzzles[id])),
+    ),
+    ...LEVEL_IDS.map((id) => made('level', id, levelAddress(id), levels.titles[id], levels.goals[id])),
     ...Object.entries(challenges.titles as Titles).map(([id, title]) =>
       made('challenge', id, `#challenge=${id}`, title, ''),
     ),
@@ -192,6 +224,13 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
     ...Object.entries(lab.experiments as TitlesById).map(([id, { title, about }]) =>
       made('experiment', id, `#lab=${id}`, title, about, namesIn(search.experiments, id)),
     ),
+    made('page', 'failures', '#failures', pages.failures, games.failures),
+    made('page', 'levels', '#levels', levels.title, games.levels.about),
+    made('page', 'challenges', '#challenges', games.challenges.title, games.challenges.about, [challenges.title]),
+    made('page', 'puzzles', '#games', pages.puzzles, games.puzzles),
+    made('page', 'play', '#play', pages.play, games.play),
+    made('page', 'questions', '#questions', pages.questions, reference.notes.questions ?? ''),
+    made('page', 'lab', '#lab', pages.lab, reference.notes.lab ?? ''),
     ...Object.entries(search.pages).map(([id, { title, text, also }]) =>
       made('page', id, id === 'algorithm' ? ALGORITHM_START_ADDRESS : `#${id}`, title, text, also.split(', ')),
     ),

@@ -2,10 +2,10 @@
  * The search index: typo-tolerant, and in both languages at once, so that 脑裂 is found on the English page. Exact names
  * rank first, then names with typos, then word matches.
  */
-import { greatest, groups } from 'd3';
+import { greatest, groups, sum } from 'd3';
 import MiniSearch from 'minisearch';
 import type { SearchDocument, SearchDocumentKind } from './search-documents';
-import { completionsOf, describesSymptom, namesOtherProtocol, wordsOf } from './search-words';
+import { completionsOf, describesSymptom, doubtsRule, namesOtherProtocol, wordsOf } from './search-words';
 
 /** A document, or one paragraph of it. A whole section would contain nearly every word that anyone could search for. */
 interface Passage {
@@ -29,7 +29,10 @@ const BOOST_BY_KIND: Readonly<Record<SearchDocumentKind, number>> = {
   scenario: 0.9,
   rule: 0.75,
   summary: 0.9,
+  story: 0.7,
   challenge: 0.7,
+  puzzle: 0.6,
+  level: 0.6,
   experiment: 0.8,
   page: 1,
   command: 0.85,
@@ -40,11 +43,19 @@ const BOOST_FOR_SENTENCE = {
   question: 1.3,
   term: 0.6,
   challenge: 0.5,
+  puzzle: 0.4,
+  level: 0.4,
   command: 0.5,
   experiment: 0.6,
   scenario: 0.7,
   rule: 0.6,
 };
+
+/** Someone who doubts a rule wants its statement, or a case of what went wrong without it. */
+const BOOST_FOR_DOUBT = { bug: 1.3, summary: 1.3 };
+
+/** A rule ranks just below its best explanation, or above it if the rule's own words match well too. */
+const SHARE_FOR_RULE = { explanation: 0.8, own: 0.3 };
 
 const BOOST_FOR_OTHER_PROTOCOL = 0.4;
 
@@ -90,10 +101,10 @@ export interface SearchIndex {
 }
 
 /** @param others the documents in every language, whose names and paragraphs are searched too */
-export function createSearchIndex(
+export async function createSearchIndex(
   documents: readonly SearchDocument[],
   others: readonly SearchDocument[],
-): SearchIndex {
+): Promise<SearchIndex> {
   const keyOf = ({ kind, id }: SearchDocument) => `${kind}:${id}`;
   const entries = new Map(
     documents.map((document) => [keyOf(document), { document, names: [] as string[], body: [] as string[] }]),
@@ -121,7 +132,11 @@ export function createSearchIndex(
     tokenize: wordsOf,
     processTerm: (word) => word,
   });
-  index.addAll(passages.map((passage, id) => ({ ...passage, id })));
+  // Indexing everything in one task would ignore the reader's first keystrokes.
+  await index.addAllAsync(
+    passages.map((passage, id) => ({ ...passage, id })),
+    { chunkSize: 50 },
+  );
   const named = [...entries].map(([key, { names }]) => ({
     key,
     names: names.map(spelling),
@@ -137,12 +152,14 @@ export function createSearchIndex(
       const isPhrase = topic.includes(' ');
       const worth = new Map<string, number>();
       // Don't treat a known word as a mistyped or unfinished name. For example, “leave” isn't a typo for “lease”.
-      const isWord = index.search(query, { combineWith: 'AND' }).length > 0;
+      const withEveryWord = new Set(index.search(query, { combineWith: 'AND' }).map(({ id }) => passages[id].key));
+      const isWord = withEveryWord.size > 0;
       const completions = isWord && isLatin(wanted) ? [] : completionsOf(query);
       const boosts = {
         ...BOOST_BY_KIND,
         ...(isSentence(query) && BOOST_FOR_SENTENCE),
         ...(describesSymptom(query) && { bug: BOOST_BY_KIND.question }),
+        ...(doubtsRule(query) && BOOST_FOR_DOUBT),
       };
       const found = isSentence(query)
         ? searchSentence(index, query)
@@ -155,6 +172,11 @@ export function createSearchIndex(
         const isOffTopic = isOtherProtocol && !namesOtherProtocol(query);
         const weight = boosts[kind] * (isQuoted ? 2 : 1) * (isOffTopic ? BOOST_FOR_OTHER_PROTOCOL : 1);
         worth.set(key, Math.max(worth.get(key) ?? 0, score * weight));
+      }
+      for (const [key, { document }] of entries) {
+        const best = Math.max(0, ...(document.explainedBy ?? []).map((other) => worth.get(other) ?? 0));
+        const own = worth.get(key) ?? 0;
+        if (best > 0) worth.set(key, Math.max(own, SHARE_FOR_RULE.explanation * best + SHARE_FOR_RULE.own * own));
       }
       const slips = isLatin(wanted) && !isWord ? maxTyposIn(wanted) : 0;
       for (const { key, names, topics } of named) {
@@ -178,7 +200,10 @@ export function createSearchIndex(
       const ranked = [...worth]
         .sort(([, one], [, other]) => other - one)
         .flatMap(([key]) => entries.get(key)?.document ?? []);
-      return groups(ranked, subjectOf).map(([, [best]]) => best);
+      // A section has more words than its part of the tour, so it would hide the part even when both match.
+      return groups(ranked, subjectOf).map(
+        ([, same]) => same.find((one) => one.kind === 'part' && withEveryWord.has(keyOf(one))) ?? same[0],
+      );
     },
   };
 }
@@ -201,19 +226,27 @@ function searchSentence(index: MiniSearch, query: string) {
   const tokenize = (words: string) => words.split(' ');
   const counts = new Map(wordsOf(query).map((word) => [word, index.search(word, { tokenize }).length]));
   const isUnknown = (word: string) => isLatin(word) && counts.get(word) === 0;
-  return index.search([...counts.keys()].join(' '), {
+  const rarityOf = (word: string) => Math.log(1 + index.documentCount / ((counts.get(word) ?? 0) + 5));
+  const found = index.search([...counts.keys()].join(' '), {
     tokenize,
     boost: { title: 0.3, also: 1.2, text: 0.5, body: 0.3, others: 0.3 },
-    boostTerm: (word) => Math.log(1 + index.documentCount / ((counts.get(word) ?? 0) + 5)),
+    boostTerm: rarityOf,
     prefix: isUnknown,
     fuzzy: (word) => word.length > 4 && isUnknown(word) && 0.2,
     bm25: { k: 1.5, b: 0.4, d: 0.3 },
   });
+  // MiniSearch multiplies a score by the number of matching words, which lets three common words beat one rare one.
+  return found.map(({ id, score, queryTerms }) => ({
+    id,
+    score: (score / queryTerms.length) * sum(queryTerms, rarityOf),
+  }));
 }
 
 /** A key for removing duplicate results, such as a course part and an article section with the same title. */
 export const subjectOf = ({ kind, id, title }: SearchDocument): string =>
-  kind === 'command' || kind === 'term' ? `${kind}:${id}` : spelling(title.replace(/^\d+\. /, ''));
+  ['command', 'term', 'story', 'puzzle', 'level'].includes(kind)
+    ? `${kind}:${id}`
+    : spelling(title.replace(/^\d+\. /, ''));
 
 /** The text to show under a result's title. */
 export function excerptOf({ text, paragraphs = [] }: SearchDocument, query: string): string {

@@ -1,7 +1,7 @@
 /** Common words that the search ignores in both queries and documents. */
 
 const STOP_WORDS = new Set(
-  'a an the is are was were be been do does did i my me we our you it its in on of to and or for with what why how when which who can could should would will must that this these there if not no from at by as but so then has have had get gets got happen happens raft work works need needs mean means about really just actually ok okay any anything someone something else than them they their whether into through whenever become becomes became give gives cannot'.split(
+  'a an the is are was were be been do does did i my me we our you it its in on of to and or for with what why how when which who can could should would will must that this these there if not no from at by as but so then has have had get gets got happen happens raft work works need needs mean means about really just actually ok okay any anything someone something else than them they their whether into through whenever become becomes became give gives cannot each every necessary needed instead wrong'.split(
     ' ',
   ),
 );
@@ -29,10 +29,13 @@ const SYNONYMS: readonly string[] = [
   'election elect reelection 选举 选主',
   'majority quorum 多数派 大多数 过半',
   'reply respond response answer ack acknowledge 回复 响应 应答',
-  'persist persistent persistence durable save remember 持久化 落盘 刷盘 记住',
+  'persist persistent persistence durable save remember 持久化 记住',
+  'fsync fdatasync flush 落盘 刷盘',
   'disk storage drive volume 磁盘 硬盘',
   'remove delete drop 移除 删除',
   'lose lost loss 丢失',
+  'miss lack 缺少',
+  'link connection 链路',
   'commit 提交',
   'log 日志',
   'term 任期',
@@ -120,3 +123,9 @@ const ASKS_TO_EXPLAIN =
 /** Whether the query reports something that happened, instead of naming a topic or asking for an explanation. */
 export const describesSymptom = (query: string): boolean =>
   OWN_TROUBLE.test(query) || (TELLS_EVENTS.test(query) && !ASKS_TO_EXPLAIN.test(query));
+
+/** Whether the query asks why something is needed, or what happens without it. */
+export const doubtsRule = (query: string): boolean =>
+  /\b(?:skip|omit|without|necessary|optional|needed|must|ha(?:ve|s) to|goes wrong|what (?:happens )?if\b.*(?:\bnot|n['’]?t|\bnever))\b|必须|需要|必要|省略|跳过|如果不|^不/i.test(
+    query,
+  );

@@ -5,7 +5,7 @@ import { loadSearchDocuments } from './search-documents';
 import { createSearchIndex, excerptOf, subjectOf } from './search-index';
 
 const [en, zh] = await Promise.all([loadSearchDocuments('en'), loadSearchDocuments('zh-CN')]);
-const indexes = { en: createSearchIndex(en, zh), 'zh-CN': createSearchIndex(zh, en) };
+const indexes = { en: await createSearchIndex(en, zh), 'zh-CN': await createSearchIndex(zh, en) };
 const first = (language: keyof typeof indexes, query: string) => {
   const [found] = indexes[language].find(query);
   return found === undefined ? undefined : `${found.kind}:${found.id}`;
@@ -169,7 +169,11 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['机房停电后从节点少了已经 ack 的日志', 'bug:bug-reply-before-disk'],
   ['quor', 'term:majority'],
   ['候选', 'term:candidate'],
-  ['how does log repair work', 'section:log-repair'],
+  ['how does log repair work', 'part:tour-2/repair'],
+  ['two votes', 'puzzle:two-votes'],
+  ['be a server', 'page:levels'],
+  ['voting twice', 'story:voteTwice'],
+  ['challenges', 'page:challenges'],
   ['causal consistency', 'section:linearizable-reads'],
   ['故障模型', 'section:why-consensus'],
   ['glossary', 'page:summary=glossary'],
@@ -249,6 +253,35 @@ test.each([
   ['why not give every server the same fixed timeout', 'random-timeouts'],
 ])('the sentence “%s” finds its answer', (query, id) => {
   expect(first('en', query)).toBe(`question:${id}`);
+});
+
+test.each(['figure 8', '图 8'])('“%s” finds the part of the tour that teaches it', (query) => {
+  expect(
+    indexes.en
+      .find(query)
+      .slice(0, 3)
+      .map(({ id }) => id),
+  ).toContain('tour-2/on-majority');
+});
+
+test.each([
+  ['What if we do not fsync when we commit every entry', 'bug-reply-before-disk', 'ackBeforeFsync'],
+  ['why does votedFor have to be persisted', 'voted-for', 'noPersistVote'],
+  ['do I have to reset the election timer on every rpc', 'bug-timer-reset', 'timerOnAnyRpc'],
+  ['why can a server only vote once per term', 'election-safety', 'voteTwice'],
+])('the doubt “%s” finds an answer first, and then its rule', (query, answer, rule) => {
+  const ids = indexes.en.find(query).map(({ id }) => id);
+  expect([ids[0], ids.slice(0, 4)]).toEqual([answer, expect.arrayContaining([rule])]);
+});
+
+test('each of Raft’s rules has explanations, and they’re in the index', () => {
+  const keys = en.map(({ kind, id }) => `${kind}:${id}`);
+  for (const { id, explainedBy = [] } of en.filter(
+    ({ kind, isOtherProtocol }) => kind === 'rule' && !isOtherProtocol,
+  )) {
+    expect(explainedBy, id).not.toEqual([]);
+    expect(keys, id).toEqual(expect.arrayContaining([...explainedBy]));
+  }
 });
 
 test('a part and its section of the article appear only once', () => {
