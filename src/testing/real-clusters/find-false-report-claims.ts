@@ -203,6 +203,12 @@ function isTrue(finding: ReportFinding, past: Past, { lacksLines, isSkewed }: Lo
         (!isRemoved || past.did('remove', past.member(server)))
       );
     }
+    case 'steppedDown': {
+      const server = finding.server || finding.suspect;
+      return past.leaderships.some(
+        (one) => (server === null || one.member === past.member(server)) && (isSkewed || one.from <= from),
+      );
+    }
     case 'transfer':
       return past.did('transferTo', past.member(finding.target)) || past.did('terminate', past.member(finding.server));
     case 'removed':

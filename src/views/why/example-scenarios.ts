@@ -14,6 +14,8 @@ export function exampleScenarioFor(finding: ReportFinding): string | null {
       return 'split-vote';
     case 'searched':
       return finding.refusals.length > 0 ? 'isolated-returns' : 'quorum-lost';
+    case 'steppedDown':
+      return SCENARIO_BY_LEADERSHIP_END[finding.hasLostQuorum ? 'lostQuorum' : 'resigned'];
     case 'transfer':
       return 'transfer';
     case 'removed':

@@ -15,7 +15,7 @@ import {
 } from '../parse/log-facts';
 import { type EvidenceLines, type LogFilePosition, logFilePositionOf, toEvidenceLines } from '../report/evidence-lines';
 import type { LeadershipContext } from './leadership-periods';
-import { isSameStep, type LoggedEvent, UNKNOWN_LOG_WRITER } from './logged-event';
+import { isSameStep, isStepDown, type LoggedEvent, UNKNOWN_LOG_WRITER } from './logged-event';
 
 export interface VoteRefusalGroup {
   /** The servers that denied the vote. Empty if the logs don't identify them. */
@@ -54,6 +54,8 @@ export interface FailedElections extends LogFilePosition {
 
 interface Search {
   readonly requests: LoggedEvent[];
+  /** The candidate's step-down just before its first request. It has had no leader since then. */
+  readonly stepDown: LoggedEvent | null;
   /** The line of the last request. */
   last: LogFilePosition;
   end: LoggedEvent | null;
@@ -108,21 +110,27 @@ const isRefusal = ({ kind }: LoggedEvent): boolean => kind === 'deniedVote' || k
 function searchesOf(seeker: string, events: readonly LoggedEvent[], news: ReadonlySet<LoggedEvent>): Search[] {
   const searches: Search[] = [];
   const openByWriter = new Map<string, Search>();
+  let stepDown: LoggedEvent | null = null;
   for (const event of events) {
     const { kind, server, writer, isOwn, at } = event;
+    if (server === seeker && isOwn && isStepDown(event)) stepDown = event;
     let search = openByWriter.get(writer);
     if (server === seeker && REQUEST_FACTS.has(kind)) {
       const pause = (at ?? 0) - (search?.last.at ?? 0);
       if (search === undefined || pause > (search.isWaiting ? REQUEST_RETRY_WINDOW_MS : NEXT_ROUND_MS)) {
         if (search !== undefined) search.isWaiting = false;
-        search = { requests: [], last: event, end: null, isWaiting: false };
+        const follows = isOwn && stepDown?.at != null && (at ?? 0) - stepDown.at <= REQUEST_RETRY_WINDOW_MS;
+        search = { requests: [], stepDown: follows ? stepDown : null, last: event, end: null, isWaiting: false };
         openByWriter.set(writer, search);
         searches.push(search);
       }
+      if (isOwn) stepDown = null;
       search.requests.push(event);
       search.isWaiting = isOwn;
       if ((event.until ?? 0) >= (search.last.at ?? 0)) search.last = lastLineOf(event);
     } else if (news.has(event) || endsSearch(event, seeker)) {
+      // A leader's threads may keep logging as the leader for a moment after it steps down.
+      if (stepDown !== null && !(server === seeker && isSameStep(stepDown, event))) stepDown = null;
       for (const [witness, open] of openByWriter) {
         // Keep the search open if a lost leader is logged along with the first request, as etcd does, or if the
         // requests keep repeating after this event.
@@ -268,7 +276,8 @@ function summaryOf(
     (found.at ?? 0) - lastRequestAt <= (found.kind === 'led' ? NEXT_ROUND_MS : REQUEST_RETRY_WINDOW_MS);
   const last = isEndExact ? found : search.last;
   // Timestamps in whole seconds are rounded down, so subtract a second to avoid overstating the duration.
-  const length = (last.at ?? 0) - start - (first.isCoarse && !isEndExact ? 1000 : 0);
+  const since = search.stepDown ?? first;
+  const length = (last.at ?? 0) - (since.at ?? 0) - (first.isCoarse && !isEndExact ? 1000 : 0);
   const { asked, answers, refused, outnumbered, unreachable, late, silent } = outcomesOf(first.server, events);
   const listsVoters =
     LOG_ANSWERS.has(first.program) && first.isOwn && asked.size > 0 && lastRequestAt - start >= MAX_RESPONSE_MS;
@@ -288,7 +297,7 @@ function summaryOf(
   const serversOf = (all: readonly LoggedEvent[]) => namesOf(all.map(({ server }) => server));
   const isMajority = refused.length === 0 && outnumbered !== undefined;
   return {
-    ...logFilePositionOf(first),
+    ...logFilePositionOf(since),
     server: nameOf(first.server),
     lasted: first.at === null || length < MAX_RESPONSE_MS ? null : length,
     isEndExact,
@@ -312,6 +321,7 @@ function summaryOf(
     silent: namesOf(silent.keys()),
     voters: listsVoters ? asked.size + 1 : null,
     proof: toEvidenceLines(
+      since,
       first,
       last,
       removal,

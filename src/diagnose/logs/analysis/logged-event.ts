@@ -67,5 +67,9 @@ export const isSameStep = (a: LoggedEvent, b: LoggedEvent): boolean =>
 export const isSameClock = (a: Pick<LoggedEvent, 'clock'>, b: Pick<LoggedEvent, 'clock'>): boolean =>
   a.clock === b.clock && a.clock !== UNKNOWN_LOG_WRITER;
 
+/** Whether a leader says that it's giving up its leadership, without having heard of a newer term. */
+export const isStepDown = ({ kind }: Pick<LoggedEvent, 'kind'>): boolean =>
+  kind === 'lostQuorum' || kind === 'resigned';
+
 export const possibleTermsOf = ({ term, termRange }: LoggedEvent): TermRange =>
   termRange ?? { min: term ?? 0, max: term ?? Number.POSITIVE_INFINITY };

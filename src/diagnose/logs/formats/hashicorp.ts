@@ -12,7 +12,10 @@ import { compileLinePatterns, type ServerLogFormat } from './log-format';
  * vault-0 10.0.4.11:8300}, or {"Suffrage":0,"ID":…}.
  */
 const PEER =
-  /(?:ID:|"ID\\?":\\?"|\{(?:Voter|Nonvoter|Staging) )([^\s"\\]+?)(?: Address:|\\?",\\?"Address\\?":\\?"| )([^\s}"\\]+)/g;
+  /(?:ID:|"ID\\?":\\?"|\{(?:Voter|Nonvoter|Staging) )([^\s"\\]+?)(?: Address:|\\?",\\?"Address\\?":\\?"| )([^\s}"\\]*)/g;
+
+/** An address that a server listens on to accept connections on every interface. Any server may have the same one. */
+const WILDCARD = /(?<![\w.])(?:\[::\]|0\.0\.0\.0)(?::\d+)?(?![\w.])/g;
 
 /** Pairs of fields that hold the address and the ID of the same peer. */
 const PAIRS = [
@@ -25,13 +28,13 @@ const PAIRS = [
 ] as const;
 
 function readServers(text: string, evidence: LogFactCollector): void {
-  const pairs = [...text.matchAll(PEER)].map(([, id, address]) => [address, id] as const);
+  const pairs = [...text.matchAll(PEER)].map(([, id, address]) => [address || id, id] as const);
   // A server mentioned outside a list is a peer, but a one-item list may contain the logging server itself.
   if (pairs.length === 1 && !text.includes('[{')) evidence.isOther(pairs[0][0]);
   else evidence.listsMembers(pairs.map(([address]) => address));
   const named = PAIRS.map(([address, id]) => [parseLogField(text, address), parseLogField(text, id)] as const);
   for (const [address, id] of [...pairs, ...named]) {
-    if (!isHostAndPort(address)) continue;
+    if (address === null || (address !== id && !isHostAndPort(address))) continue;
     evidence.isMember(address);
     if (id !== null) evidence.isSame(address, id);
   }
@@ -58,6 +61,23 @@ function joinOwnId(text: string, term: string | null, evidence: LogFactCollector
   evidence.isMember(id);
 }
 
+/** Identifies a server that doesn't log its address. If it wins with one vote, it's the cluster's only voter. */
+function joinOnlyVoter(text: string, evidence: LogFactCollector): void {
+  const { notes } = evidence;
+  if (/nitial configuration|pdating configuration/.test(text)) {
+    const members = [...text.matchAll(PEER)];
+    notes.set('voter', members.length === 1 ? members[0][1] : '');
+  }
+  if (!/tally(?:=|"?: ?)1\b/i.test(text) || notes.has('candidate')) return;
+  const granted = parseLogField(text, 'from') ?? /granted from (\S+)/.exec(text)?.[1];
+  const voter = notes.get('voter');
+  if (granted) notes.set('voter', granted);
+  else if (voter && /lection won/.test(text)) {
+    evidence.isMe(voter);
+    evidence.isMember(voter);
+  }
+}
+
 /** Messages that only a leader logs. Any other facts in them are extracted by the line patterns. */
 const AS_LEADER =
   /emoved ourself|emoved peer|RemoveServer|dded peer.*starting replication|has newer term, stopping|ew leader elected, stepping down|cluster leadership lost/;
@@ -79,11 +99,12 @@ export const hashicorpLogFormat: ServerLogFormat = {
       'heard',
       'entering {f|F}ollower state…leader-address=$other',
       'entering {f|F}ollower state…leader=$other',
+      'entering {f|F}ollower state…leader-id=$other',
       'entering {f|F}ollower state (Leader: "$other',
     ],
     ['follows', 'entering {f|F}ollower state'],
     ['began', '{i|I}nitial configuration'],
-    ['names', 'voting for self', '{a|A}sking for {vote|pre-vote}…from=$other'],
+    ['names', 'voting for self', 'Election won', '{a|A}sking for {vote|pre-vote}…from=$other'],
     [
       'removed',
       'updating configuration…command=RemoveServer…server-id=$other',
@@ -130,6 +151,7 @@ export const hashicorpLogFormat: ServerLogFormat = {
       'lostLeader',
       '{h|H}eartbeat timeout…last-leader-addr=$other',
       '{h|H}eartbeat timeout…last-leader=$other',
+      '{h|H}eartbeat timeout…last-leader-id=$other',
       'Heartbeat timeout from "$other" reached',
     ],
     [
@@ -160,17 +182,19 @@ export const hashicorpLogFormat: ServerLogFormat = {
       'rqlite server stopped',
     ],
   ]),
+  rewrite: (line) => line.replace(WILDCARD, ''),
   context(text, evidence) {
     const [, name, address] = /EventMemberJoin: (\S+) (\S+)/.exec(text) ?? [];
     if (name !== undefined) evidence.isNamed(address, name.replace(/\.(?:global|dc\d+)$/, ''));
     readServers(text, evidence);
-    // JSON logs leave the server's own address empty.
+    // JSON logs leave the server's own address empty, and so does `rewrite`.
     const me = /Node at (\S+) \[/.exec(text)?.[1] ?? null;
     // Ignore the term in a pre-vote result, because it comes from the last response and may not be this server's term.
     const term = text.includes('pre-vote campaign')
       ? null
       : (parseLogField(text, 'term') ?? /in term (\d+)/.exec(text)?.[1] ?? null);
     joinOwnId(text, term, evidence);
+    joinOnlyVoter(text, evidence);
     if (AS_LEADER.test(text)) evidence.tell('leads', {});
     // Old versions don't say whether a follower that times out had a leader, so record only that it was a follower.
     if (text.trimEnd().endsWith('Heartbeat timeout reached, starting election')) evidence.tell('follows', {});

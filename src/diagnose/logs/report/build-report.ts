@@ -6,7 +6,7 @@
 import { type CheckedRecordedRuns, checkRecordedRuns } from '../analysis/check-recorded-runs';
 import { separateDuplicateServerIds } from '../analysis/duplicate-server-ids';
 import { NOTICEABLE_OUTAGE_MS } from '../analysis/leadership-periods';
-import { type LoggedEvent, UNKNOWN_LOG_WRITER } from '../analysis/logged-event';
+import { isStepDown, type LoggedEvent, UNKNOWN_LOG_WRITER } from '../analysis/logged-event';
 import { type LoggedEventOrder, orderLoggedEvents } from '../analysis/order-logged-events';
 import { isUnknownWriterId, logStreamKey, ServerIdentities } from '../analysis/server-identities';
 import { summarizeTroubles, troublesByServer } from '../analysis/server-troubles';
@@ -19,6 +19,7 @@ import { type LogFilePosition, logFilePositionOf, toEvidenceLines } from './evid
 import { type ReportFinding, reportFindings } from './findings';
 import { buildRaftGroupReport, logTimeSpan, type RaftGroupReport, raftGroupSafetyVerdicts } from './group-report';
 import { type ReportedNotice, reportNotices } from './notices';
+import { strayStepDowns } from './step-downs';
 import { detectFileKind } from './unsupported-files';
 import { unusedEvents } from './unused-events';
 
@@ -84,9 +85,12 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     order,
     found.some(({ leaderships }) => leaderships.length > 0),
   );
+  const unused = unusedEvents(order.happenings, found);
+  const stepDowns = strayStepDowns(unused, evidence, servers, order);
+  const remarks = [...notices, ...stepDowns];
   const hasOnlyFatalErrors =
-    found.length === 0 && notices.length === 0 && files.some(({ warnings }) => warnings.all.some(isFatalError));
-  const lines = hasOnlyFatalErrors ? recognizedLines(order, servers) : notices;
+    found.length === 0 && remarks.length === 0 && files.some(({ warnings }) => warnings.all.some(isFatalError));
+  const lines = hasOnlyFatalErrors ? recognizedLines(order, servers) : remarks;
   const groups = found.length > 0 ? found : placeholderGroups(lines, servers);
   const times = groups.flatMap(({ first, last }) => (first === null || last === null ? [] : [first, last]));
   const writers = [
@@ -125,6 +129,7 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     groups,
     findings: [
       ...notices.map((one) => ({ type: 'notice', group: null, ...one }) as const),
+      ...stepDowns.map((one) => ({ type: 'steppedDown', ...one }) as const),
       ...reportFindings(groups, summarizeTroubles(evidence, servers, order)),
       ...clocksOf(order, servers, evidence),
       ...warningsOf(files, groups, evidence, order),
@@ -138,7 +143,7 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     ),
     unnamed,
     ledAlone: order.ledAlone.map((server) => servers.name(server)),
-    unused: unusedEvents(order.happenings, groups),
+    unused: unused.filter((one) => !isStepDown(one)),
     isMixed,
     assumesOneWriter:
       (recognized.size === 1 || (files.length === 1 && noticers.length > 0)) &&
@@ -170,7 +175,7 @@ function recognizedLines({ happenings }: LoggedEventOrder, servers: ServerIdenti
   }));
 }
 
-/** Builds a placeholder group for logs that have only notices or fatal errors to report. */
+/** Builds a placeholder group for logs that have only notices, step-downs, or fatal errors to report. */
 function placeholderGroups(lines: readonly RecognizedLine[], servers: ServerIdentities): RaftGroupReport[] {
   if (lines.length === 0) return [];
   const writers = [...new Set(lines.flatMap(({ server }) => server || []))];

@@ -877,3 +877,51 @@ test.each([
 ])('a log of %s without elections is called that', (program, line) => {
   expect(detectFileKind(read(line).files[0])).toEqual({ type: 'noElection', program });
 });
+
+describe('a step-down', () => {
+  const STEPS_DOWN = 'raft: failed to contact quorum of nodes, stepping down';
+  const loses = (leader: string) => `raft: heartbeat timeout reached, starting election: last-leader=${leader}`;
+  const standsTwice: Line[] = [
+    [9, enters('a:1', 'Candidate', 4)],
+    [16, enters('a:1', 'Candidate', 5)],
+  ];
+
+  test('starts the time without a leader, unless the server followed another leader since', () => {
+    const stepDown: Line[] = [
+      [1, STEPS_DOWN],
+      [1, enters('a:1', 'Follower')],
+    ];
+    expect(sentencesAbout(['searched'], [...stepDown, ...standsTwice])[0]).toContain('at least 15 s');
+    expect(sentencesAbout(['searched'], [...stepDown, [9, loses('b:1')], ...standsTwice])[0]).toContain('at least 7 s');
+  });
+
+  test.each([
+    [['c:1', 'c:1'], /^A leader, probably c:1, heard from too few/],
+    [['c:1', 'b:1'], /^A leader heard from too few/],
+  ])('is reported from pasted excerpts in which the followers lose %j', ([one, other], sentence) => {
+    const pasted: Line[] = [
+      [8, loses(one)],
+      [10, loses(other)],
+      [2, STEPS_DOWN],
+    ];
+    expect(sentencesAbout(['steppedDown'], pasted)).toEqual([expect.stringMatching(sentence)]);
+  });
+});
+
+describe.each(['[::]:8400', '0.0.0.0:8400'])('the address %s', (address) => {
+  const wins = (second: number, term: number, ...lines: string[]): Line[] =>
+    [enters(address, 'Candidate', term), ...lines, enters(address, 'Leader')].map((text) => [second, text]);
+
+  test.each([
+    'raft: initial configuration: index=1 servers="[{Suffrage:Voter ID:db-0 Address:db-0.test:8400}]"',
+    'raft: vote granted: from=db-0 term=2 tally=1',
+  ])('is the only voter’s if it wins with one vote after %s', (line) => {
+    const { groups, silent } = read(logOf(wins(1, 2, line, 'raft: election won: tally=1')));
+    expect([groups[0].servers, silent]).toEqual([['db-0'], []]);
+  });
+
+  test('doesn’t merge the servers that share it', () => {
+    const logs = [2, 3].map((n) => logOf(wins(9 * n, n, `raft: voting for self: term=${n} id=db-${n}`)));
+    expect(read(...logs).groups[0].leaderships.map(({ server }) => server)).toEqual(['db-2', 'db-3']);
+  });
+});

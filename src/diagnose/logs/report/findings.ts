@@ -16,6 +16,7 @@ import {
 } from './evidence-lines';
 import type { RaftGroupReport, ReportedDataLoss, ReportedMistake, ReportedViolation } from './group-report';
 import type { ReportedNotice } from './notices';
+import type { ReportedStepDown } from './step-downs';
 
 export type ReportFinding = LogFilePosition & {
   /** Null if there is only one group, or if the finding isn't tied to a named group. */
@@ -27,6 +28,7 @@ export type ReportFinding = LogFilePosition & {
     | ({ readonly type: 'lostData' } & ReportedDataLoss)
     | ({ readonly type: 'removed' } & MemberRemoval)
     | ({ readonly type: 'notice' } & ReportedNotice)
+    | ({ readonly type: 'steppedDown' } & ReportedStepDown)
     | ({ readonly type: 'warning' } & ReportedWarning)
     /** A server lost its leadership repeatedly. `withTrouble` is how many of those times followed `trouble`. */
     | {

@@ -26,8 +26,9 @@ test.each([
   expect(left).toEqual([]);
 });
 
-test('a step-down that fits no known leadership is mentioned', () => {
-  expect(read([STEPS_DOWN, LEADS_AGAIN]).left).toEqual([{ type: 'unusedLines', file: 'a.log', lines: [1] }]);
+test('a step-down that fits no known leadership is a finding of its own', () => {
+  const { findings, left } = read([STEPS_DOWN, LEADS_AGAIN]);
+  expect([findings[0], left]).toMatchObject([{ type: 'steppedDown', server: 'a1', line: 1 }, []]);
 });
 
 test('a later term with no known leader or election is mentioned', () => {

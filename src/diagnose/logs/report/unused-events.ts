@@ -1,5 +1,5 @@
 /** Finds what was recognized but isn't in the report, whichever step of the analysis dropped it. */
-import { CLOCK_SKEW_TOLERANCE_MS, type LoggedEvent } from '../analysis/logged-event';
+import { CLOCK_SKEW_TOLERANCE_MS, isStepDown, type LoggedEvent } from '../analysis/logged-event';
 import { isOfProcess } from '../analysis/split-raft-groups';
 import type { RaftGroupReport } from './group-report';
 
@@ -28,8 +28,8 @@ export function unusedEvents(all: readonly LoggedEvent[], groups: readonly RaftG
     const last = leaderships.at(-1)?.end === 'open' ? events.findLast((event) => !isOfProcess(event)) : undefined;
     for (const event of events) {
       if (event === last && event.kind === 'lostLeader' && !isCited(event)) continue;
-      const isEnd = event.kind === 'lostQuorum' || event.kind === 'resigned';
-      if (isCited(event) || (isEnd ? endsListed(event) : (event.term ?? 0) <= lastTerm)) used.add(event.place);
+      if (isCited(event) || (isStepDown(event) ? endsListed(event) : (event.term ?? 0) <= lastTerm))
+        used.add(event.place);
     }
   }
   return all.filter((event) => !used.has(event.place) && !isOfProcess(event));

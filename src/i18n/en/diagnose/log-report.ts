@@ -245,6 +245,12 @@ function finding(f: ReportFinding): string {
       return leadership(f);
     case 'transfer':
       return `${f.server} began to transfer its leadership to ${f.target}; whether that succeeded is not known.`;
+    case 'steppedDown': {
+      const who = f.server || (f.suspect === null ? 'A leader' : `A leader, probably ${f.suspect},`);
+      const what = f.hasLostQuorum ? 'heard from too few of the others and stepped down' : 'resigned';
+      const doubt = f.server === '' ? ' The line itself doesn’t say which server wrote it.' : '';
+      return `${who} ${what}${f.times === 1 ? '' : ` ${times(f.times)}`}.${doubt}`;
+    }
     case 'removed':
       return `${f.server} was removed from the cluster${f.isAddedAgain ? ' and later added again' : ''}.`;
     case 'notice':

@@ -193,6 +193,12 @@ function finding(f: ReportFinding): string {
       return leadership(f);
     case 'transfer':
       return `${f.server} 开始向 ${f.target} 移交领导权，是否成功不得而知。`;
+    case 'steppedDown': {
+      const who = f.server ? `${f.server} ` : `某个领导者${f.suspect === null ? '' : `（很可能是 ${f.suspect}）`}`;
+      const what = f.hasLostQuorum ? '收不到多数节点的回复，主动退位' : '主动退位';
+      const doubt = f.server === '' ? '这一行本身没有注明来自哪个节点。' : '';
+      return `${who}${what}${f.times === 1 ? '' : `，共 ${f.times} 次`}。${doubt}`;
+    }
     case 'removed':
       return `${f.server} 被移出集群${f.isAddedAgain ? '，后来又重新加入' : ''}。`;
     case 'notice':
