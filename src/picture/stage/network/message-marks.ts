@@ -1,4 +1,5 @@
 /** Draws the messages in flight. */
+import type { ServerId } from '../../../engine/cluster-model';
 import {
   type AnyProtocolTypes,
   type ClientRequest,
@@ -9,7 +10,7 @@ import {
 import { boxOfMark } from '../../marks/mark-box';
 import { LAYER, type Mark } from '../../marks/mark-types';
 import { MIN_RADIUS_FOR_TERM } from '../../marks/sizes';
-import { distance, type QuadraticCurve, type Size } from '../../primitives/geometry';
+import { distance, estimateTextWidth, type QuadraticCurve, type Size } from '../../primitives/geometry';
 import { arrowHeadPath, curvePath } from '../../primitives/svg-paths';
 import { boxOfSnapshot, outlineMarks } from '../../table/log-marks';
 import { hasCloseRows, wayBetweenLogEnds, wayThroughTable } from '../../table/table-ways';
@@ -168,6 +169,15 @@ function coversItsArrow({ a, b }: QuadraticCurve, { width, height }: Size): bool
   return distance(a, b) * (1 - coveredShare) < MIN_VISIBLE_ARROW;
 }
 
+/** Moves an arrow to the right of the term that may be written above the checked entry, if the cell is wide enough. */
+function pastTermLabel(scene: StageScene, to: ServerId, { index, term }: { index: number; term: number }, x: number) {
+  const { layout, columns, texts } = scene;
+  if (!layout.logs?.table?.hasTermsAbove) return x;
+  const [middle, half] = [scene.slot(to, index).x, columns.width(index) / 2];
+  const end = middle - half + estimateTextWidth(texts.chip(term), layout.sizes.cause) + layout.sizes.note;
+  return end < middle + half ? Math.max(x, end) : x;
+}
+
 function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel {
   const { layout, kit } = scene;
   const { from, to } = message;
@@ -176,7 +186,8 @@ function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel
   if (carried !== null && isRows) {
     const parts = partsInColumns(scene, journey, carried.request, carried.entries);
     // The arrow points at the entry that is checked, if one is.
-    const { x } = parts.find(({ key }) => key.startsWith('check ')) ?? parts[0];
+    const check = parts.find(({ key }) => key.startsWith('check '));
+    const x = check === undefined ? parts[0].x : pastTermLabel(scene, to, carried.request, check.x);
     const isTaken = journey.end?.isLost === false && !wasRefused(journey);
     // The message's entries fade out as the stored ones appear in their place.
     const opacity = isTaken && journey.end ? 1 - Math.min(1, 4 * scene.effect(journey.end.at)) : 1;
