@@ -41,7 +41,7 @@ const CLAIMS: Record<string, Record<string, Claim>> = {
     roles: { roles: 'l4 f4 f4 f4 f4' },
     available: { roles: 'f2 down down f2 l2', commits: '3 0 0 3 3' },
     waits: { roles: 'down down down f2 l2', terms: '222 22 22 2222 2222', commits: '0 0 0 3 3' },
-    odds: { roles: 'down down down f2 l2 f2', terms: '2 2 2 22 22 22', commits: '0 0 0 1 1 1', answers: '?' },
+    odds: { roles: 'down down down f2 l2 f2', terms: '222 22 22 2222 2222 2222', commits: '0 0 0 3 3 3', answers: '?' },
     end: { words: all('tea cake jam', 5) },
   },
   'tour-2': {
@@ -62,7 +62,7 @@ const CLAIMS: Record<string, Record<string, Claim>> = {
     'steps-back': { nextAndMatchOfS1: '2 0', flying: 'after 1/1' },
     conflict: { words: all('tea cake milk'), nextAndMatchOfS1: '2 0' },
     'match-index': { nextAndMatchOfS1: '4 3' },
-    guess: { terms: '122 1223 122', commits: '3 3 3', nextAndMatchOfS1: '4 3', flying: '' },
+    guess: { terms: '122 1223 122', roles: 'f4 l4 f3', nextAndMatchOfS1: '5 0' },
     piece: { words: 'tea jam / tea cake / tea cake', commits: '0 2 2' },
     capped: { words: 'tea jam / tea cake / tea cake', commits: '1 2 2', values: 'tea cake cake' },
     overtakes: { terms: '11 11 1', answers: 'tea', flying: 'after 1/1' },

@@ -112,7 +112,7 @@ const first: ReadyLectureText = {
     ],
     'tour-first': [
       'Servers pick a **random** timeout every time, so another tie is unlikely.',
-      'This time S3 gets a head start and begins term 3.',
+      'This time S3 gets a head start and begins term 3, in which S2 can vote again.',
     ],
     'tour-lacks': [
       'You’re S2, and S3 wants your vote even though it’s missing “milk”.',
@@ -285,7 +285,7 @@ const first: ReadyLectureText = {
     'tour-silence':
       'S1 crashes, and the heartbeats just stop. The followers wait out a timeout that’s much longer than a round trip but much shorter than the time between crashes.',
     'tour-first':
-      'Servers pick a **random** timeout every time, so another tie is unlikely. This time S3 gets a head start and begins term 3.',
+      'Servers pick a **random** timeout every time, so another tie is unlikely. This time S3 gets a head start and begins term 3, in which S2 can vote again.',
     'tour-stuck':
       'A client sends “milk” to the old leader, S2, which can reach only S3. Two out of five isn’t a majority, so the entry stays uncommitted.',
     'tour-commits':

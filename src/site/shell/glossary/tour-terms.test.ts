@@ -5,18 +5,7 @@ import { GLOSSARY_TEXTS } from '../../../i18n/faq-text-loaders';
 import { markGlossaryTerms } from './find-terms';
 
 /** These steps have bold text that isn't a glossary term, such as a word that's only emphasized. */
-const STRESSED = [
-  'users',
-  'random',
-  'never',
-  'commits',
-  'kept',
-  'first-without',
-  'assumption',
-  'winner',
-  'later-terms',
-  'both',
-];
+const STRESSED = ['users', 'random', 'never', 'commits', 'kept', 'first-without', 'assumption', 'later-terms', 'both'];
 
 test.each(['en', 'zh-CN'])('in %s, each term that a tour sets in bold opens its line', async (language) => {
   const glossary = await GLOSSARY_TEXTS.load(language);
