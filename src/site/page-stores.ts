@@ -1,6 +1,6 @@
 import { setServerNames } from '../i18n/server-display-names';
 import { type AppStore, browserEnvironment, createAppStore, type StoreEnvironment } from '../store';
-import { currentHash, replaceUrl } from '../store/address/url-writer';
+import { addHistoryEntry, currentHash, historyState, replaceUrl } from '../store/address/url-writer';
 import { browserStorage } from '../store/browser-storage';
 import {
   loadedLinkCodec,
@@ -98,7 +98,7 @@ const firstInput = () =>
   });
 
 /** Lets a sandbox's store read and write the URL while its page is open. */
-function sandboxUrl(id: string): Pick<StoreEnvironment, 'hash' | 'replaceHash' | 'scenarioOfHash' | 'onHashChange'> {
+function sandboxUrl(id: string): Partial<StoreEnvironment> {
   let written = '';
   /** The URL hash that's being opened. The run that's still playing must not overwrite it. */
   let opening: string | null = null;
@@ -113,14 +113,20 @@ function sandboxUrl(id: string): Pick<StoreEnvironment, 'hash' | 'replaceHash' |
       // Neither another page's URL nor the one that this store left behind names a run to open.
       return routeHere(hash) === null || hash === written ? SANDBOX_ADDRESS : withoutSandboxOrigin(hash);
     },
-    scenarioOfHash: scenarioOfHistoryEntry,
-    replaceHash: (hash, scenario) => {
+    historyEntry: () => {
+      const { leftAt } = historyState();
+      return { scenario: scenarioOfHistoryEntry(), leftAt: typeof leftAt === 'number' ? leftAt : null };
+    },
+    addHistoryEntry: () => {
+      if (opening === null && routeHere(window.location.hash) !== null) addHistoryEntry();
+    },
+    replaceHash: (hash, entry) => {
       const open = routeHere(window.location.hash);
       if (opening !== null || open === null) return;
       // Without `g`, a reload would show the group that the reader arrived with.
       const isGroupNeeded = open.back !== null && 'group' in open.back && !hash.includes('&g=');
       written = withSandboxOrigin(isGroupNeeded ? `${hash}&g=1` : hash, open.back);
-      replaceUrl(written, { scenario });
+      replaceUrl(written, entry);
     },
     onHashChange: (listener) => {
       const onChange = ({ newURL }: HashChangeEvent) => {

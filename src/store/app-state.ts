@@ -62,7 +62,11 @@ export interface RunSession extends OpenRun {
   readonly branches: readonly RunBranch[];
   /** The name of the current branch, or null if it hasn't needed one yet. */
   readonly current: BranchName | null;
-  /** An identity token that a run shares with all of its branches. Opening another run makes a new one. */
+  /** The saved branches that are related to this run. `savedBranches` owns them, and the sandbox passes them on. */
+  readonly saved: readonly SavedRunBranch[];
+  /** The ID of the saved branch that changes along with this run, because the reader edited its bookmarks, or null. */
+  readonly savedAs: number | null;
+  /** An identity token that a run shares with all of its branches. Opening an unrelated run makes a new one. */
   readonly tree: object;
   /** Increases whenever run and trace are replaced. */
   readonly revision: number;
@@ -72,12 +76,13 @@ export interface RunSession extends OpenRun {
 }
 
 export interface BranchName {
+  /** When the branch was created, in milliseconds since 1970. It stays the same when the branch is named or saved. */
   readonly id: number;
   /** Letters for a temporary branch or a number for a saved one, which the translations turn into a display name. */
   readonly name: string;
   /** A title to show instead of the name, such as one that the user typed, or null. */
   readonly title: string | null;
-  /** Whether the reader saved the branch on purpose, in which case only they can delete it. */
+  /** Whether an earlier version stored the temporary branch as the reader's own, in which case only they can delete it. */
   readonly isKept?: boolean;
 }
 
@@ -89,15 +94,23 @@ export interface RunBranch extends BranchName, OpenRun {
   readonly leftAt: Microseconds;
   /** How far the branch had been simulated by then. */
   readonly seen: Microseconds;
-  /** Stands in for `waiting` in a branch that was read from storage, which can't hold functions. */
-  readonly queue?: readonly QueuedAction[];
 }
 
-export const queueOf = ({ queue, waiting }: Pick<RunBranch, 'queue' | 'waiting'>): readonly QueuedAction[] =>
-  queue ?? waiting.map(({ isReady, perform, ...action }) => action);
+export interface SavedRunBranch extends RunBranch {
+  /** Whether it was saved for its bookmarks, in which case editing them updates it. */
+  readonly isAutomatic?: boolean;
+  /** False if the browser failed to store it. */
+  readonly isStored: boolean;
+}
 
-/** A session's branches and the name of the current one, which are saved and restored together. */
-export type SessionBranches = Pick<RunSession, 'branches' | 'current'>;
+/** A session's temporary branches, and which branch the open run is. */
+export type SessionBranches = Pick<RunSession, 'branches' | 'current' | 'savedAs'>;
+
+/** The temporary branches, and then the saved ones. A branch is both for as long as the browser fails to store it. */
+export const branchesOf = ({ branches, saved }: RunSession): readonly RunBranch[] => [
+  ...branches.filter((branch) => !saved.some(({ id }) => id === branch.id)),
+  ...saved,
+];
 
 /** A part of the run that repeats. `to` is null until the user has chosen an end. */
 export interface PlaybackLoop {
@@ -164,10 +177,10 @@ export interface ViewState {
   readonly comparison: Comparison | null;
 }
 
-/** What's shown beside the reader's run: the same run with one rule switched, or a branch. */
+/** What's shown beside the reader's run: the same run with one rule switched, or the branch with this ID. */
 export type ComparedWith =
   | { readonly rule: string; readonly branch?: never }
-  | { readonly branch: RunBranch; readonly rule?: never };
+  | { readonly branch: number; readonly rule?: never };
 
 export type Comparison = ComparedWith & {
   /** The reader's run when the comparison opened. What they've done since then applies to both sides. */
@@ -327,9 +340,7 @@ export const DEFAULT_BREAKPOINTS: readonly Breakpoint[] = [{ type: 'violation' }
 export const canShowAlgorithm = ({ session: { trace } }: AppState): boolean =>
   trace.kit.hasListing === true && trace.source.origin === null;
 
-/** Whether two runs are side by side. Undo can take away a temporary branch that was being compared. */
-export const isComparing = ({ view: { comparison }, session }: AppState): boolean =>
-  comparison !== null &&
-  (comparison.rule !== undefined ||
-    comparison.branch.isKept ||
-    session.branches.some(({ id }) => id === comparison.branch.id));
+export const isComparing = ({ view }: AppState): boolean => view.comparison !== null;
+
+export const comparedBranch = ({ view: { comparison }, session }: AppState): RunBranch | undefined =>
+  comparison?.branch === undefined ? undefined : branchesOf(session).find(({ id }) => id === comparison.branch);

@@ -300,7 +300,7 @@ test('acting in the past saves the old future as a branch that can be reopened',
   const { branches } = store.getState().session;
   expect(branches).toMatchObject([{ name: 'A', run: old, leftAt: 200 * MS }]);
   expect(notice(store)).toMatchObject({ type: 'branchKept', branch: branches[0].id });
-  store.switchBranch(branches[0].id);
+  store.openBranch(branches[0]);
   expect(store.getState().session.run).toBe(old);
   expect(store.getState().session.branches).toHaveLength(1);
   store.seek(600 * MS);

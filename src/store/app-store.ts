@@ -1,17 +1,18 @@
-import { type AnyRun, type Bookmark, type Microseconds, withBookmarks } from '../engine/sim';
+import type { AnyRun, Microseconds } from '../engine/sim';
 import type { Frame } from '../engine/trace/frame-types';
 import { clusterAt, isImportedRecording } from '../engine/trace/trace-operations';
 import { safetyStatusAt, violationToExplainAt } from '../steps/safety-status';
-import type {
-  AppState,
-  ComparedWith,
-  NoticeContent,
-  PanelId,
-  StageSelection,
-  TimeDirection,
-  UserSettings,
-  ViewState,
-  WaitingAction,
+import {
+  type AppState,
+  type ComparedWith,
+  comparedBranch,
+  type NoticeContent,
+  type PanelId,
+  type StageSelection,
+  type TimeDirection,
+  type UserSettings,
+  type ViewState,
+  type WaitingAction,
 } from './app-state';
 import * as branches from './branch-actions';
 import * as comparison from './comparison-actions';
@@ -27,8 +28,10 @@ import { stepOfRound, stepOfServer } from './step-actions';
 import {
   attachSafetyMonitor,
   createStoreInternals,
+  keepInHistory,
   loadLinkCodec,
   patchAppState,
+  returnTime,
   runAddressAt,
   type StoreInternals,
   showNotice,
@@ -38,6 +41,13 @@ import { addWaitingAction, performWaitingAction } from './waiting-actions';
 
 /** These panels refer to the current moment in the run, so opening one pauses playback. */
 const ABOUT_THE_INSTANT: readonly PanelId[] = ['why', 'ask', 'addToLecture', 'share'];
+
+const afterKeepingInHistory =
+  <Args extends unknown[]>(open: (core: StoreInternals, ...args: Args) => void) =>
+  (core: StoreInternals, ...args: Args) => {
+    keepInHistory(core);
+    open(core, ...args);
+  };
 
 /** The store's methods. Each takes the store's internals as its first argument, which the store binds. */
 const COMMANDS = {
@@ -101,26 +111,24 @@ const COMMANDS = {
   actWhenReady: addWaitingAction,
   restoreWaiting: (core: StoreInternals, waiting: readonly WaitingAction[]) =>
     patchAppState(core, 'session', { waiting }),
-  setBookmarks: (core: StoreInternals, bookmarks: readonly Bookmark[], continued = false) =>
-    session.changeSession(core, { run: withBookmarks(core.state.getState().session.run, bookmarks) }, continued),
+  setBookmarks: session.setBookmarks,
   /** Opens another run, paused at the given time. The previous run is lost. */
   openRun: (core: StoreInternals, run: AnyRun, time: Microseconds, scenario?: string | null) =>
     session.openRun(core, run, time, scenario),
   show: session.showRun,
-  replaceRun: session.replaceRun,
+  replaceRun: afterKeepingInHistory(session.replaceRun),
   amend: session.replaceRunKeepingPast,
-  newCluster: session.openNewCluster,
+  newCluster: afterKeepingInHistory(session.openNewCluster),
   setDisabledRules: session.setDisabledRules,
   showGroup: showRaftGroup,
   importRun,
-  openRecording: session.openRecording,
+  openRecording: afterKeepingInHistory(session.openRecording),
   leaveRecording: session.leaveRecording,
-  switchBranch: session.switchBranch,
   openBranch: session.openBranch,
   restoreBranches: branches.restoreBranches,
+  setSavedBranches: branches.setSavedBranches,
   deleteBranch: branches.deleteBranch,
-  compareWith: (core: StoreInternals, other: ComparedWith) =>
-    comparison.openComparison(core, other, core.playhead.time),
+  compareWith: (core: StoreInternals, other: ComparedWith) => comparison.openComparison(core, other, returnTime(core)),
   restoreComparison: (core: StoreInternals, comparison: ViewState['comparison']) =>
     patchAppState(core, 'view', { comparison }),
   playDifference: comparison.playDifference,
@@ -218,6 +226,8 @@ export function createAppStoreWithEnvironment(
   const core = createStoreInternals(environment, run, (elapsed) => playback.onAnimationFrame(core, elapsed));
   const { state, publisher, clock } = core;
   const endings = [
+    // Undo or another tab can take away the branch that's being compared.
+    state.subscribe((now) => now.view.comparison?.branch && !comparedBranch(now) && comparison.closeComparison(core)),
     environment.settings.subscribe((settings) => state.setState({ settings })),
     environment.onHashChange(() => openAddress(core)),
     environment.onMotionPreference(() => clock.request()),

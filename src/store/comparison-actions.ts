@@ -1,10 +1,11 @@
 /** Opening, playing, and closing the comparison of two runs. */
 import { type AnyRun, MILLISECOND, type Microseconds } from '../engine/sim';
 import type { ContrastScene } from '../engine/trace/compare/contrast';
-import { type ComparedWith, newlyOpened } from './app-state';
+import { type ComparedWith, comparedBranch } from './app-state';
+import { branchLeftBehind } from './branch-list';
 import { pause, playTo, seek } from './playback/playback';
-import { nextBranchName, openBranch } from './session-actions';
-import { patchAppState, type StoreInternals, showNotice, syncAddressBar } from './store-internals';
+import { openBranch } from './session-actions';
+import { patchAppState, returnTime, type StoreInternals, showNotice, syncAddressBar } from './store-internals';
 
 /** The speed around the decision and the outcome, as virtual time divided by real time. */
 const SLOW = 1 / 60;
@@ -12,6 +13,8 @@ const SLOW = 1 / 60;
 const BETWEEN_MS = 6000;
 /** How long the two pictures stand still first, so that the reader can take them in, in real milliseconds. */
 const LEAD_MS = 900;
+
+const UNNAMED = { id: 0, name: '', title: null };
 
 export function openComparison(core: StoreInternals, other: ComparedWith, leftAt: Microseconds | null, isNew = true) {
   const { session } = core.state.getState();
@@ -55,10 +58,9 @@ export function playDifference(core: StoreInternals, scene: ContrastScene | null
 
 /** Closes the comparison and keeps the reader's run. If they haven't acted in it, they're back where they were. */
 export function closeComparison(core: StoreInternals): void {
-  const { view, session } = core.state.getState();
-  const { run, leftAt } = view.comparison ?? {};
+  const leftAt = returnTime(core);
   patchAppState(core, 'view', { comparison: null });
-  if (run !== session.run || leftAt == null) {
+  if (leftAt === null) {
     syncAddressBar(core);
     return;
   }
@@ -68,15 +70,13 @@ export function closeComparison(core: StoreInternals): void {
 
 /** Closes the comparison and continues with the other run. The reader's run is saved as a branch. */
 export function keepOtherRun(core: StoreInternals, run: AnyRun): void {
-  const { branches, current, group } = core.state.getState().session;
-  const { time } = core.playhead;
-  if (current === null) patchAppState(core, 'session', { current: nextBranchName(core) });
-  const branch = branches.find((one) => one.run === run) ?? {
-    ...nextBranchName(core),
-    ...newlyOpened(run),
-    seen: time,
-  };
-  openBranch(core, { ...branch, group: Math.min(group, run.config.groups ?? 1), leftAt: time });
-  const [left] = core.state.getState().session.branches.slice(-1);
-  showNotice(core, { type: 'branchKept', branch: left.id, name: left.name });
+  const state = core.state.getState();
+  const { session } = state;
+  const compared = comparedBranch(state);
+  // The other run is a variant of the compared branch or of the reader's run, and has the same scenario and queue.
+  const branch = compared?.run === run ? compared : { ...(compared ?? session), ...UNNAMED, run, seen: 0 };
+  openBranch(core, { ...branch, group: Math.min(session.group, run.config.groups ?? 1), leftAt: core.playhead.time });
+  const left = branchLeftBehind(session, core.state.getState().session);
+  if (left !== undefined) showNotice(core, { type: 'branchKept', branch: left.id, name: left.name });
+  else if (branch !== compared) patchAppState(core, 'view', { notice: null });
 }

@@ -70,7 +70,7 @@ test('keeping the other run saves the reader’s as a branch, and Undo returns t
 test('a comparison with a branch ends with the branch, or when a side view opens', () => {
   const { store } = comparing();
   const [branch] = store.getState().session.branches;
-  store.compareWith({ branch });
+  store.compareWith({ branch: branch.id });
   expect(store.address()).not.toContain('compare');
   store.deleteBranch(branch);
   expect(isComparing(store.getState())).toBe(false);

@@ -18,6 +18,14 @@ export interface ResolvedScenario {
   readonly start?: Microseconds;
 }
 
+/** What the tab's history remembers about a run besides its link. */
+export type HistoryEntry = {
+  /** The scenario that the run started as. The hash stops naming it once the reader changes the run. */
+  readonly scenario: string | null;
+  /** The time that closing the comparison returns to, or null. */
+  readonly leftAt: Microseconds | null;
+};
+
 export interface StoreEnvironment extends ClockEnvironment {
   /** Runs something in a later task, which gives the browser a chance to paint first. */
   afterFrame(callback: () => void): void;
@@ -28,10 +36,11 @@ export interface StoreEnvironment extends ClockEnvironment {
   isOnStage(): boolean;
   /** The URL hash that names the run to open. */
   hash(): string;
-  /** @param scenario the scenario that the run started as. The hash stops naming it once the reader changes the run. */
-  replaceHash(hash: string, scenario: string | null): void;
-  /** The `scenario` that was stored with the current hash. */
-  scenarioOfHash?(): string | null;
+  replaceHash(hash: string, entry: HistoryEntry): void;
+  /** What was stored with the current hash. */
+  historyEntry?(): HistoryEntry;
+  /** Repeats the current entry in the tab's history, so that the next `replaceHash` leaves one for Back. */
+  addHistoryEntry?(): void;
   /** Each of these adds a listener and returns a function that removes it. */
   onHashChange(listener: () => void): () => void;
   onMotionPreference(listener: () => void): () => void;

@@ -28,6 +28,7 @@ export function createFakeEnvironment({
     written: [] as string[],
     hash,
     scenario,
+    leftAt: null as number | null,
     pending: () => frames.size,
     /** Advances the clock by some milliseconds, then runs the pending frame. */
     pass(ms: number) {
@@ -44,6 +45,7 @@ export function createFakeEnvironment({
     goTo(next: string) {
       page.hash = next;
       page.scenario = null;
+      page.leftAt = null;
       for (const listener of hashes) listener();
     },
   };
@@ -60,11 +62,11 @@ export function createFakeEnvironment({
     settings: createSettingsStore(storage),
     isOnStage: () => true,
     hash: () => page.hash,
-    replaceHash: (next, scenario) => {
+    replaceHash: (next, entry) => {
       page.written.push(next);
-      Object.assign(page, { hash: next, scenario });
+      Object.assign(page, { hash: next, ...entry });
     },
-    scenarioOfHash: () => page.scenario,
+    historyEntry: () => page,
     isHidden: () => page.hidden,
     onVisibility: add(visibility),
     onHashChange: add(hashes),

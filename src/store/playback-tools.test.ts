@@ -202,11 +202,11 @@ describe('branches', () => {
     store.act({ type: 'crash', server: 1 });
     const [a] = store.getState().session.branches;
     expect(a).toMatchObject({ name: 'A', seen: 900 * MS });
-    store.switchBranch(a.id);
+    store.openBranch(a);
     expect(store.getState().session.current).toMatchObject({ name: 'A' });
     const [b] = store.getState().session.branches;
     expect(b.name).toBe('B');
-    store.switchBranch(b.id);
+    store.openBranch(b);
     expect(store.getState().session.branches).toMatchObject([{ id: a.id, name: 'A' }]);
   });
 

@@ -1,17 +1,18 @@
 /**
- * Owns the branches that the reader saved on purpose. They're outside the session, so Undo, Back, and closing the tab
- * can't take one away. Opening one makes a copy, so acting on it doesn't change it either.
+ * Owns the branches that the reader created, named, or bookmarked. They're outside the session, so Undo, Back, and
+ * closing the tab can't take one away. Opening one makes a copy, so acting on it doesn't change it either.
  */
 
 import { encodeAnyRun } from '../engine/protocols/run-link';
 import type { Microseconds } from '../engine/sim';
 import { isRecord } from '../engine/utils';
-import { type BranchName, type QueuedAction, queueOf, type RunBranch } from './app-state';
+import type { BranchName, OpenRun, QueuedAction } from './app-state';
 import type { AppStore } from './app-store';
+import { newBranchId } from './branch-list';
 import { repeatSaveWarning } from './failed-saves';
 import { storedRecord } from './stored-record';
 
-/** Its `id` is the time of saving, in milliseconds since 1970, and its `name` is a number. */
+/** Its `name` is a number. */
 export interface SavedBranch extends BranchName {
   /** The run, encoded as in a link, because it can't be read until its protocol has loaded. */
   readonly link: string;
@@ -20,6 +21,8 @@ export interface SavedBranch extends BranchName {
   readonly leftAt: Microseconds;
   /** The actions that were waiting for a leader, which a link doesn't include. */
   readonly queue: readonly QueuedAction[];
+  /** Whether it was saved for its bookmarks, in which case editing them updates it. */
+  readonly isAutomatic?: boolean;
 }
 
 const isSavedBranch = (value: unknown): value is SavedBranch =>
@@ -43,27 +46,37 @@ export function putSavedBranch(branch: SavedBranch): boolean {
   const isStored = savedBranches.change(({ branches }) => ({
     branches: [...branches.filter(({ id }) => id !== branch.id), branch].sort((a, b) => a.id - b.id),
   }));
-  if (!isStored) repeatSaveWarning();
+  // Bookmarks are saved with each keystroke, which mustn't bring back a warning that the reader has dismissed.
+  if (!isStored && !branch.isAutomatic) repeatSaveWarning();
   return isStored;
 }
 
-export function newSavedBranch(branch: Omit<RunBranch, keyof BranchName | 'seen'>): SavedBranch {
-  const { run, scenario, group, leftAt } = branch;
-  const { id = 0, name } = savedBranches.get().branches.at(-1) ?? {};
+export const removeSavedBranch = (id: number): boolean =>
+  savedBranches.change(({ branches }) => ({ branches: branches.filter((branch) => branch.id !== id) }));
+
+export const findSavedBranch = (id: number | null): SavedBranch | undefined =>
+  savedBranches.get().branches.find((branch) => branch.id === id);
+
+export function toSavedBranch(
+  { run, scenario, group, waiting }: OpenRun,
+  leftAt: Microseconds,
+  id: number,
+): SavedBranch {
+  const numbers = savedBranches.get().branches.map(({ name }) => Number(name) || 0);
   return {
-    id: Math.max(Date.now(), id + 1),
-    name: String((Number(name) || 0) + 1),
+    id,
+    name: findSavedBranch(id)?.name ?? String(Math.max(0, ...numbers) + 1),
     title: null,
     link: encodeAnyRun(run),
     scenario,
     group,
     leftAt: Math.floor(leftAt),
-    queue: queueOf(branch),
+    queue: waiting.map(({ isReady, perform, ...action }) => action),
   };
 }
 
 /** Saves the current run as a branch and continues. */
 export function branchHere(store: AppStore, session = store.getState().session, leftAt = store.time()): void {
-  const branch = newSavedBranch({ ...session, leftAt });
+  const branch = toSavedBranch(session, leftAt, newBranchId());
   if (putSavedBranch(branch)) store.notify({ type: 'branchMade', name: branch.name });
 }

@@ -8,8 +8,7 @@ import { roundestTimeBetween } from '../engine/share/link-time-format';
 import {
   type AnyAction,
   type AnyRun,
-  earliestDivergenceTime,
-  lastActionTime,
+  type Bookmark,
   type Microseconds,
   runOfRaftGroup,
   toRaftGroupAction,
@@ -33,15 +32,16 @@ import type { RaftTrace, Trace } from '../engine/trace/trace-types';
 import { errorResult, okResult, type Result } from '../engine/utils';
 import { violationBetween } from '../steps/safety-status';
 import { actionRefusalReason } from './action-refusal';
+import { branchesOf, newlyOpened, type RunBranch, type RunSession, type ScenarioClimaxState } from './app-state';
 import {
-  type BranchName,
-  newlyOpened,
-  type OpenRun,
-  type RunBranch,
-  type RunSession,
-  type ScenarioClimaxState,
-  type SessionBranches,
-} from './app-state';
+  branchesAfterChange,
+  branchesAfterSwitch,
+  branchesAfterUndo,
+  branchLeftBehind,
+  idForBookmarks,
+  openRunOf,
+  temporaryBranchWith,
+} from './branch-list';
 import { createNewClusterRun, type NewClusterOptions } from './new-cluster-run';
 import { actionOutcomeDeadline, actionOutcomeTime } from './playback/action-outcome-time';
 import {
@@ -55,6 +55,7 @@ import {
   setAutoSpeed,
 } from './playback/playback';
 import { MAX_PLAYHEAD_TIME, movePlayheadTo } from './playback/playhead';
+import { areRelated, isSameRun, isStartOf } from './run-relations';
 import {
   lastOwnAction,
   patchAppState,
@@ -88,8 +89,6 @@ const ALWAYS_ACTIVE_CLIMAX: ScenarioClimaxState = {
 };
 
 const UNDO_MAX = 100;
-/** The most branches that were saved automatically. Past that, the oldest one goes. */
-const AUTOMATIC_BRANCHES_MAX = 50;
 
 /**
  * Runs an action on the cluster at the play head, or shows why it's refused.
@@ -116,16 +115,16 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
   // Always keep a future that contains the scenario's climax, however short it is.
   const hasPoint = climax?.hasTriedSuggestion === false && time < climax.at && climax.at <= horizon;
   const isWorthKeeping = hasPoint || isFutureWorthSaving(session.run, horizon, time);
-  const kept = isWorthKeeping ? sessionWithRunAsBranch(core) : session;
+  const kept = isWorthKeeping ? branchesAfterChange(core, run) : session;
   const trace = forkTrace(playhead.trace, runOfRaftGroup(run, session.group));
   extendTrace(trace, time);
   if (!continued) core.past = undoStackWithCurrent(core);
   const waiting = session.waiting.filter(({ at }) => at <= playhead.time);
-  replaceSession(core, { ...kept, run, trace, waiting }, time);
+  replaceSession(core, { ...session, ...kept, run, trace, waiting }, time);
   if (core.hasRateOfPlayRequest) setAutoSpeed(core, true);
   // This action replaces the future that contained the climax.
   if (climax !== null && time < climax.from) patchAppState(core, 'playback', { climax: null });
-  const branch = isWorthKeeping ? kept.branches.at(-1) : undefined;
+  const branch = branchLeftBehind(session, kept);
   if (branch !== undefined) showNotice(core, { type: 'branchKept', branch: branch.id, name: branch.name });
   else if (!continued) patchAppState(core, 'view', { notice: null });
   if (playback.playing) {
@@ -199,50 +198,24 @@ export function undo(core: StoreInternals): void {
 }
 
 function restore(core: StoreInternals, last: UndoRecord): void {
-  const saved = savedBefore(core, last);
-  const { run } = core.state.getState().session;
+  const { session, view } = core.state.getState();
+  const { run } = session;
   const before = last.session.run;
   const isBookmarkEdit =
     core.opened === last.opened && run.actions === before.actions && run.bookmarks !== before.bookmarks;
+  const branches = { ...branchesAfterUndo(core, last), ...(isBookmarkEdit && { savedAs: idForBookmarks(session) }) };
+  // A compared branch would mistake the actions of an older run for new ones, and repeat them.
+  const isOlder = view.comparison?.run !== last.comparison?.run && run.actions !== before.actions;
+  const endsComparison = before.config !== run.config || (isOlder && view.comparison?.branch !== undefined);
   if (before.config !== run.config) resetView(core);
   core.past.pop();
   core.opened = last.opened;
   // Playback that the action started stops when it is undone.
   if (core.state.getState().playback.climax?.hasTriedSuggestion) pause(core);
-  replaceSession(core, { ...last.session, ...saved }, last.time);
+  replaceSession(core, { ...last.session, ...branches }, last.time, null, endsComparison);
   patchAppState(core, 'playback', { climax: last.climax });
   showNotice(core, isBookmarkEdit ? { type: 'bookmarkUndone' } : { type: 'undone', at: last.time });
   syncAfterSeek(core);
-}
-
-/** The branches after an undo. The undone future becomes a branch if the reader saw any of it. */
-function savedBefore(core: StoreInternals, last: UndoRecord): SessionBranches {
-  const { session } = core.state.getState();
-  const { run: before, branches, current } = last.session;
-  const isAction = session.run.actions !== before.actions && core.opened === last.opened;
-  if (!isAction) return { branches: withLaterBranches(last.session, session), current };
-  // Only the branch that the action itself saved is no longer needed.
-  const restored = session.branches.find(({ id, run }) => run === before && !branches.some((one) => one.id === id));
-  const others = session.branches.filter((branch) => branch !== restored);
-  const { horizon } = core.playhead.trace;
-  const undone = session.run.actions.at(-1);
-  const isSeen = undone !== undefined && undone.at < horizon && !isSaved(others, session.run);
-  const left = isSeen ? [branchOf(core, null)] : [];
-  return {
-    branches: withoutOldest([...others, ...left]),
-    current: current ?? (restored ? nameOf(restored) : session.current) ?? (isSeen ? nextBranchName(core) : null),
-  };
-}
-
-/** An earlier session's branches, plus those that the reader has gained since by undoing actions. */
-export function withLaterBranches({ run, branches, tree }: RunSession, now: RunSession): readonly RunBranch[] {
-  const later = now.branches.filter((one) => one.run !== run && !branches.some(({ id }) => id === one.id));
-  return now.tree === tree ? [...branches, ...later] : branches;
-}
-
-/** Whether one of the branches already contains all of the run's actions. */
-function isSaved(branches: readonly RunBranch[], run: AnyRun): boolean {
-  return branches.some((branch) => earliestDivergenceTime(branch.run, run) > lastActionTime(run));
 }
 
 function takeOut(core: StoreInternals, recorded: AnyRun['actions'][number]): void {
@@ -250,14 +223,14 @@ function takeOut(core: StoreInternals, recorded: AnyRun['actions'][number]): voi
   const { actions, bookmarks = [] } = session.run;
   // Later bookmarks describe what the action led to, so they stay with the original run.
   const earlier = bookmarks.filter(({ at }) => at < recorded.at);
-  // A run from a link cannot be reopened otherwise, so the original is saved as a branch.
-  const losesNothing = earlier.length === bookmarks.length && isSaved(session.branches, session.run);
-  const kept = losesNothing ? session : sessionWithRunAsBranch(core);
   const run = withBookmarks({ ...session.run, actions: actions.slice(0, -1) }, earlier);
+  // A run from a link cannot be reopened otherwise, so the original is saved as a branch.
+  const losesNothing = branchesOf(session).some((branch) => isStartOf(session.run, branch.run));
+  const kept = losesNothing ? { savedAs: null } : branchesAfterChange(core, run);
   const trace = forkTrace(core.playhead.trace, runOfRaftGroup(run, session.group));
   const time = Math.min(core.playhead.time, recorded.at - 1);
   extendTrace(trace, time);
-  replaceSession(core, { ...kept, run, trace, waiting: [] }, time);
+  replaceSession(core, { ...session, ...kept, run, trace, waiting: [] }, time);
   showNotice(core, { type: 'undone', at: time });
   syncAfterSeek(core);
 }
@@ -265,13 +238,13 @@ function takeOut(core: StoreInternals, recorded: AnyRun['actions'][number]): voi
 /** Clears whatever referred to the previous cluster. */
 function resetView(core: StoreInternals): void {
   patchAppState(core, 'playback', { loop: null, climax: null });
-  patchAppState(core, 'view', { selection: null, notice: null, comparison: null });
+  patchAppState(core, 'view', { selection: null, notice: null });
 }
 
-/** Pauses and switches to a session without branches. */
+/** Pauses and switches to another session, which by default has no branches. */
 function startSession(
   core: StoreInternals,
-  session: Pick<RunSession, 'run' | 'trace' | 'scenario'>,
+  session: Pick<RunSession, 'run' | 'trace' | 'scenario'> & Partial<RunSession>,
   past: UndoRecord[],
   goal: Microseconds | null = null,
 ): void {
@@ -280,22 +253,39 @@ function startSession(
   core.playRequest = null;
   core.others.clear();
   pause(core);
-  replaceSession(core, { ...newlyOpened(session.run), ...session, branches: [], current: null, tree: {} }, 0, goal);
+  const alone = { ...newlyOpened(session.run), branches: [], current: null, savedAs: null, tree: {} };
+  replaceSession(core, { ...alone, ...session }, 0, goal, true);
   resetView(core);
 }
 
-/** Opens another run, paused at the given time. The previous run is lost unless it's in `past`. */
+/**
+ * Opens another run, paused at the given time. The previous run is lost unless it's in `past`.
+ *
+ * @param kept the parts of the session that carry over
+ */
 export function openRun(
   core: StoreInternals,
   run: AnyRun,
   time: Microseconds,
   scenario: string | null = null,
   past: UndoRecord[] = [],
+  kept: Partial<RunSession> = {},
 ): void {
-  core.branches = 0;
+  if (kept.tree === undefined) core.branches = 0;
   core.isHeld = false;
-  startSession(core, { run, trace: createTrace(runOfRaftGroup(run, 1)), scenario }, past, time);
+  startSession(core, { run, trace: createTrace(runOfRaftGroup(run, 1)), scenario, ...kept }, past, time);
   syncAfterSeek(core);
+}
+
+/** What carries over to a run that a link or a file opens. If the run is related, that's like switching branches. */
+export function keptFor(core: StoreInternals, run: AnyRun, scenario: string | null): Partial<RunSession> {
+  const { session } = core.state.getState();
+  const { tree, branches, current, savedAs } = session;
+  const isRelated = [session, ...branches].some((one) => areRelated(one, { run, scenario }));
+  if (!isRelated || isImportedRecording(session.trace)) return {};
+  if (isSameRun(run, session.run)) return { tree, branches, current, savedAs };
+  const opened = temporaryBranchWith(branches, run);
+  return { tree, ...branchesAfterSwitch(core, run, opened), waiting: opened?.waiting ?? [] };
 }
 
 /** Pauses at the given time in a run, opening the run first if it isn't the current one. */
@@ -365,7 +355,7 @@ export function replaceRun(
     core.past.length + branches.length > 0 ||
     left.bookmarks !== undefined ||
     (scenarioId === null && left.actions.length > 0);
-  openRun(core, run, time, scenario, isOwn ? undoStackWithCurrent(core) : []);
+  openRun(core, run, time, scenario, isOwn ? undoStackWithCurrent(core) : [], keptFor(core, run, scenario));
   // A run that opens at a violation shows a notice that names it.
   const violation = violationBetween(core.playhead.trace, time - 1, time);
   if (violation !== null) showNotice(core, { type: 'broken', violation });
@@ -412,9 +402,9 @@ export function setDisabledRules(core: StoreInternals, off: readonly string[], i
     0,
     isInvited ? session.scenario : null,
     undoStackWithCurrent(core),
+    { branches: session.branches, current: session.current, tree: session.tree },
   );
   if (isInvited) patchAppState(core, 'playback', { climax: ALWAYS_ACTIVE_CLIMAX });
-  patchAppState(core, 'session', { branches: session.branches, current: session.current, tree: session.tree });
   playUnlessStill(core);
 }
 
@@ -423,34 +413,25 @@ function playUnlessStill(core: StoreInternals): void {
   else play(core);
 }
 
-/** Switches to a branch and saves the current run as one. */
-export function switchBranch(core: StoreInternals, id: number): void {
-  const branch = core.state.getState().session.branches.find((other) => other.id === id);
-  if (branch !== undefined) openBranch(core, branch);
-}
-
 /**
- * Makes a branch the current run, and adds the previous run as the newest branch. A branch from outside the session
- * opens as a copy without a name.
- *
- * @param isLeftSaved whether the reader has saved the previous run, in which case it doesn't need another branch
+ * Makes a branch the open run, and adds the previous run as the newest branch. A saved branch opens as a copy without a
+ * name.
  */
-export function openBranch(core: StoreInternals, branch: RunBranch, isLeftSaved = false): void {
+export function openBranch(core: StoreInternals, branch: RunBranch): void {
   const { session } = core.state.getState();
-  const others = session.branches.filter(({ id }) => id !== branch.id);
-  const current = others.length < session.branches.length ? nameOf(branch) : null;
-  const branches = isLeftSaved ? others : [...others, branchOf(core, session.current)];
+  const isSaved = session.saved.some(({ id }) => id === branch.id);
+  const opened = isSaved ? undefined : session.branches.find(({ id }) => id === branch.id);
+  const kept = branchesAfterSwitch(core, branch.run, opened, true);
   pause(core);
   core.past = undoStackWithCurrent(core);
   core.opened = {};
   const trace = forkTrace(core.playhead.trace, runOfRaftGroup(branch.run, branch.group));
-  patchAppState(core, 'view', { comparison: null });
-  replaceSession(core, { ...session, ...openRunOf(branch), trace, branches, current }, 0, branch.leftAt);
+  replaceSession(core, { ...session, ...openRunOf(branch), trace, ...kept }, 0, branch.leftAt, true);
   const climax = scenarioClimaxTime(core);
   if (climax === null) patchAppState(core, 'playback', { climax });
   else pauseAtScenarioClimax(core, climax);
   syncAfterSeek(core);
-  showNotice(core, { type: current === null ? 'branchCopied' : 'branchOpened', branch });
+  showNotice(core, { type: opened ? 'branchOpened' : 'branchCopied', branch });
 }
 
 /**
@@ -478,63 +459,12 @@ function isFutureWorthSaving({ actions, bookmarks = [] }: AnyRun, horizon: Micro
   return horizon - time > MIN_KEPT_FUTURE || [...actions, ...bookmarks].some(({ at }) => at >= time);
 }
 
-/**
- * Returns the session with the current run added as the newest branch. The continuing run gets a name if it has none.
- */
-function sessionWithRunAsBranch(core: StoreInternals): RunSession {
-  const { session } = core.state.getState();
-  // The future of a branch that the reader saved is theirs too.
-  const isKept = session.current?.isKept === true;
-  const branches = withoutOldest([...session.branches, { ...branchOf(core, null), isKept }]);
-  return { ...session, branches, current: session.current ?? nextBranchName(core) };
-}
-
-/** Drops the oldest branches past the limit, except those that the reader saved or put bookmarks in. */
-function withoutOldest(branches: readonly RunBranch[]): readonly RunBranch[] {
-  const dropped = branches.filter(({ isKept, run }) => !isKept && !run.bookmarks).slice(0, -AUTOMATIC_BRANCHES_MAX);
-  return branches.filter((branch) => !dropped.includes(branch));
-}
-
-/** The current run as a branch with the given name, or with a new name if that's null. */
-function branchOf(core: StoreInternals, name: BranchName | null): RunBranch {
-  const { time, trace } = core.playhead;
-  return {
-    ...(name ?? nextBranchName(core)),
-    ...openRunOf(core.state.getState().session),
-    leftAt: time,
-    seen: trace.horizon,
-  };
-}
-
-const openRunOf = ({ run, scenario, group, client, waiting }: OpenRun): OpenRun => ({
-  run,
-  scenario,
-  group,
-  client,
-  waiting,
-});
-
-const nameOf = ({ id, name, title, isKept }: BranchName): BranchName => ({ id, name, title, isKept });
-
-export function nextBranchName(core: StoreInternals): BranchName {
-  const { branches, current } = core.state.getState().session;
-  const id = 1 + Math.max(core.branches, current?.id ?? 0, ...branches.map((branch) => branch.id));
-  core.branches = id;
-  return { id, name: letters(id), title: null, isKept: false };
-}
-
-/** The nth name in the sequence A, B, …, Z, AA, AB, and so on, counting from 1. */
-function letters(n: number): string {
-  const last = String.fromCharCode(65 + ((n - 1) % 26));
-  return n <= 26 ? last : letters(Math.floor((n - 1) / 26)) + last;
-}
-
 /** The undo stack with the current session on top. Sessions share keyframes, so this is cheap. */
 export function undoStackWithCurrent(core: StoreInternals, onUndo?: () => void): UndoRecord[] {
-  const { session, playback } = core.state.getState();
+  const { session, playback, view } = core.state.getState();
   clearTraceCache(session.trace);
   const now = { opened: core.opened, session, time: core.playhead.time, climax: playback.climax, onUndo };
-  return [...core.past, now].slice(-UNDO_MAX);
+  return [...core.past, { ...now, comparison: view.comparison }].slice(-UNDO_MAX);
 }
 
 /**
@@ -546,4 +476,9 @@ export function changeSession(core: StoreInternals, changed: Partial<RunSession>
   if (!continued || core.past.length === 0) core.past = undoStackWithCurrent(core);
   patchAppState(core, 'session', { ...changed, undoable: true });
   syncAddressBar(core);
+}
+
+export function setBookmarks(core: StoreInternals, bookmarks: readonly Bookmark[], continued = false): void {
+  const { session } = core.state.getState();
+  changeSession(core, { run: withBookmarks(session.run, bookmarks), savedAs: idForBookmarks(session) }, continued);
 }

@@ -80,7 +80,7 @@ test('acting in the past leaves later waiting writes with their branch', () => {
   store.seek(1000);
   store.act({ type: 'crash', server: 1 });
   expect(waitingIn(store)).toBe('');
-  store.switchBranch(sessionOf(store).branches[0].id);
+  store.openBranch(sessionOf(store).branches[0]);
   expect(waitingIn(store)).toBe('bc');
 });
 

@@ -12,6 +12,7 @@ import type { PlayRequest } from '../steps/play-request';
 import { serializeAddress } from './address/serialize-address';
 import {
   type AppState,
+  type Comparison,
   DEFAULT_BREAKPOINTS,
   type NoticeContent,
   newlyOpened,
@@ -22,6 +23,7 @@ import type { StoreEnvironment } from './environment-types';
 import type { LinkCodec } from './link-codec-type';
 import { createFramePublisher, type FramePublisher } from './playback/frame-publisher';
 import { movePlayheadTo, type Playhead } from './playback/playhead';
+import { playsTheSame } from './run-relations';
 
 /** The time between URL updates during playback, in real milliseconds. Each update repaints the browser's toolbar. */
 const ADDRESS_INTERVAL = { usual: 1000, slow: 5000 };
@@ -75,6 +77,7 @@ export interface UndoRecord {
   readonly session: RunSession;
   readonly time: Microseconds;
   readonly climax: ScenarioClimaxState | null;
+  readonly comparison: Comparison | null;
   /** Reverts a change that didn't affect the run, so that undoing it leaves playback alone. */
   readonly onUndo?: () => void;
 }
@@ -95,6 +98,8 @@ export function createStoreInternals(
         trace,
         branches: [],
         current: null,
+        saved: [],
+        savedAs: null,
         tree: {},
         revision: 0,
         undoable: false,
@@ -247,7 +252,22 @@ export function syncAddressBar(core: StoreInternals): void {
   const address = runAddressAt(core, playhead.goal ?? playhead.time, links);
   if (address === core.address) return;
   core.address = address;
-  environment.replaceHash(address, core.state.getState().session.scenario);
+  const { session, view } = core.state.getState();
+  environment.replaceHash(address, { scenario: session.scenario, leftAt: view.comparison && returnTime(core) });
+}
+
+/** Lets Back return to the open run. Call this before replacing the run in a way that doesn't navigate. */
+export function keepInHistory(core: StoreInternals): void {
+  if (isImportedRecording(core.playhead.trace)) return;
+  syncAddressBar(core);
+  core.environment.addHistoryEntry?.();
+}
+
+/** Where the reader is in their own run. Watching a comparison doesn't move that place, but acting in one clears it. */
+export function returnTime({ state, playhead }: StoreInternals): Microseconds | null {
+  const { session, view } = state.getState();
+  if (view.comparison === null) return playhead.goal ?? playhead.time;
+  return playsTheSame(view.comparison.run, session.run) ? view.comparison.leftAt : null;
 }
 
 export function isAddressUpdateDue({ environment, addressedAt, publisher }: StoreInternals): boolean {
@@ -271,12 +291,14 @@ export function lastOwnAction(
  *
  * @param goal a time to seek to from `time` before subscribers are notified, so that synchronized windows get the run
  * together with its final position
+ * @param endsComparison closes the comparison in the same update, so that nobody sees it with the wrong run
  */
 export function replaceSession(
   core: StoreInternals,
-  next: Omit<RunSession, 'revision' | 'undoable' | 'watched'>,
+  next: Omit<RunSession, 'revision' | 'undoable' | 'watched' | 'saved'>,
   time: Microseconds,
   goal: Microseconds | null = null,
+  endsComparison = false,
 ): void {
   const { playhead, state } = core;
   if (core.environment.isOnStage()) setServerNames(next.trace);
@@ -287,6 +309,7 @@ export function replaceSession(
   playhead.goal = null;
   if (goal !== null) movePlayheadTo(playhead, goal);
   const undoable = core.past.length > 0 || lastOwnAction(core, next) !== null;
-  const { revision, watched } = state.getState().session;
-  patchAppState(core, 'session', { ...next, revision: revision + 1, watched, undoable });
+  const { revision, watched, tree, saved } = state.getState().session;
+  const session = { ...next, revision: revision + 1, watched, undoable, saved: next.tree === tree ? saved : [] };
+  state.setState(({ view }) => ({ session, view: endsComparison ? { ...view, comparison: null } : view }));
 }

@@ -163,7 +163,7 @@ test('branches stay when a run begins anew without a rule', async () => {
 
 test.each<[string, (store: AppStore, branch: RunBranch) => void]>([
   ['a bookmark', (store) => store.setBookmarks([{ at: MS, name: '', caption: '', notes: '' }])],
-  ['a switch of branches', (store, { id }) => store.switchBranch(id)],
+  ['a switch of branches', (store, branch) => store.openBranch(branch)],
   ['a deletion', (store, branch) => store.deleteBranch(branch)],
 ])('undoing %s keeps the branch that the previous Undo made', async (_, change) => {
   const store = await paused(600 * MS);
@@ -174,7 +174,7 @@ test.each<[string, (store: AppStore, branch: RunBranch) => void]>([
   store.seek(900 * MS);
   store.undo();
   store.undo();
-  expect(store.getState().session.branches.map(({ run }) => run)).toEqual([first.run, undone]);
+  expect(new Set(store.getState().session.branches.map(({ run }) => run))).toEqual(new Set([first.run, undone]));
 });
 
 test('Undo says when it took back a change to the bookmarks instead of an action', async () => {

@@ -6,7 +6,7 @@ import { cacheRecordedCalls, recordedCallsOf } from '../../engine/protocols/user
 import { hasServerStarted } from '../../engine/protocols/user-defined/user-protocol-kit';
 import { decompressUserCode } from '../../engine/share/compress-text';
 import { type AnyRun, type Microseconds, SECOND } from '../../engine/sim';
-import type { AppState, AppStore } from '../../store';
+import { type AppState, type AppStore, comparedBranch } from '../../store';
 import type { WorkerPool } from '../../workers';
 import { userCodeWorkerFaultOf } from '../code-editor/user-code-worker';
 import type { UserProtocolFault } from './draft-and-consent';
@@ -42,10 +42,10 @@ export function runUserProtocolInStore(
    * The next run that needs more recording. Only runs with the current run's code qualify, because that's the code that
    * the reader has allowed.
    */
-  const nextOf = ({ session: { run }, view }: AppState): AnyRun | undefined => {
+  const nextOf = (state: AppState): AnyRun | undefined => {
+    const { run } = state.session;
     const time = store.goal() ?? store.time();
-    const beside = view.comparison?.branch ? [view.comparison.branch.run] : [];
-    return [run, ...beside].find(
+    return [run, comparedBranch(state)?.run ?? run].find(
       (one) =>
         run.config.code !== undefined &&
         one.config.code === run.config.code &&

@@ -66,7 +66,8 @@ test('a branch beside the run is told as far as the run', async () => {
   const { run } = store.getState().session;
   const branch = { ...newlyOpened(run), id: 1, name: '1', title: null, isKept: true, leftAt: 0, seen: 0 };
   store.act({ type: 'crash', server: 3 });
-  store.compareWith({ branch });
+  store.restoreBranches({ branches: [branch], current: null, savedAs: null });
+  store.compareWith({ branch: branch.id });
   store.seek(13_000_000);
   await vi.waitUntil(
     () => {

@@ -3,7 +3,7 @@ import { createContext, type ReactNode, useContext, useEffect, useMemo, useRef, 
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import { useTexts } from '../../i18n';
 import type { Arrangement } from '../../picture/stage/stage-view';
-import { canShowAlgorithm, type SideView, useAppState, useAppStore } from '../../store';
+import { canShowAlgorithm, isComparing, type SideView, useAppState, useAppStore } from '../../store';
 import { historyState, updateHistoryState } from '../../store/address/url-writer';
 import { type MenuItem, usePanelMotion } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
@@ -59,10 +59,12 @@ function useChosenArrangement() {
   const [chosen, arrange] = useState(
     (historyState().arrangement as Arrangement | undefined) ?? chosenArrangements.get(store.getState().session.tree),
   );
+  const hasComparison = useAppState(isComparing);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a comparison's link starts a history entry with no state.
   useEffect(() => {
     updateHistoryState({ arrangement: chosen });
     return () => void chosenArrangements.set(store.getState().session.tree, chosen);
-  }, [chosen, store]);
+  }, [chosen, store, hasComparison]);
   return [chosen, arrange] as const;
 }
 

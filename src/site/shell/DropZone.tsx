@@ -2,7 +2,7 @@ import './drop-zone.css';
 import { useEffect, useState } from 'react';
 import { useTexts } from '../../i18n';
 import { useAppStore } from '../../store';
-import { navigate } from '../../store/address/url-writer';
+import { navigate, updateHistoryState } from '../../store/address/url-writer';
 import { captureDropData, type DroppedData, takeBufferedDrop } from '../../tools/files/buffer-early-drops';
 import { droppedFiles, openFiles, openPastedText, openScenario } from '../../tools/files/open-file';
 import { useSandboxContext } from '../../views/useSandboxContext';
@@ -34,8 +34,10 @@ function useDropping(isSandbox: boolean): boolean {
     const isForUs = ({ types }: DataTransfer) =>
       types.includes('Files') || (isSandbox && types.includes('text/uri-list'));
     const target = () => {
-      const store = isSandbox ? own : sandbox();
-      if (!isSandbox) navigate('#play');
+      if (isSandbox) return own;
+      const store = sandbox();
+      navigate('#play');
+      updateHistoryState({ awaitsFile: true });
       return store;
     };
     const open = (dropped: DroppedData) => {

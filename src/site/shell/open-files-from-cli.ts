@@ -1,7 +1,7 @@
 /** Opens the files that `raftarium open` offers. */
 
 import type { AppStore } from '../../store';
-import { replaceUrl } from '../../store/address/url-writer';
+import { replaceUrl, updateHistoryState } from '../../store/address/url-writer';
 import { openFiles } from '../../tools/files/open-file';
 
 /** Matches only a folder on the page's own host, because files from other hosts must never be read. */
@@ -11,6 +11,7 @@ export async function openFilesFromCli(store: AppStore, hash: string): Promise<v
   const folder = OFFER.exec(hash)?.[1];
   if (folder === undefined) return;
   store.pause();
+  updateHistoryState({ awaitsFile: true });
   const files = await fetchAll(folder).catch(() => null);
   if (files === null) store.notify({ type: 'notOpened', name: null, part: null, error: null });
   // Put the hash back, so that reloading opens the files again.

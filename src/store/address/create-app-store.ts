@@ -13,7 +13,14 @@ import { movePlayheadTo } from '../playback/playhead';
 import { showRaftGroup } from '../raft-groups';
 import { ALGORITHM_ADDRESS, SANDBOX_ADDRESS } from '../route';
 import { openNewCluster, replaceRun } from '../session-actions';
-import { patchAppState, type StoreInternals, showNotice, syncAddressBar, syncAfterSeek } from '../store-internals';
+import {
+  patchAppState,
+  returnTime,
+  type StoreInternals,
+  showNotice,
+  syncAddressBar,
+  syncAfterSeek,
+} from '../store-internals';
 import { parseAddress, protocolForNewCluster, sideViewOf } from './parse-address';
 
 /** Creates a store that opens the current URL and follows hash changes. An empty hash starts a new cluster. */
@@ -44,7 +51,8 @@ function openAddress(core: StoreInternals): void {
   patchAppState(core, 'view', { sideView: sideViewOf(hash) ?? kept });
   const address = parseAddress(hash, core.links ?? MISSING_LINK_CODEC);
   const { compared } = address;
-  const [left, leftAt] = [state.session.run, core.playhead.time];
+  const { scenario: startedAs, leftAt: storedTime } = core.environment.historyEntry?.() ?? {};
+  const [left, leftAt, now] = [state.session.run, returnTime(core), core.playhead.time];
   switch (address.type) {
     case 'none':
       openNewCluster(core, 5, null, { protocol: DEFAULT_PROTOCOL });
@@ -62,9 +70,9 @@ function openAddress(core: StoreInternals): void {
       if (isOpen(core, run) && (!isScenario || state.session.scenario === (found.id ?? scenario))) {
         // A lecture's Exit link doesn't know which side view the reader left open.
         if (compared === undefined) patchAppState(core, 'view', { sideView: sideViewOf(hash) ?? state.view.sideView });
-        returnTo(core, compared?.hasTime === false ? leftAt : time);
+        returnTo(core, compared?.hasTime === false ? now : time);
       } else if (isScenario) openScenario(core, found, time, scenario);
-      else replaceRun(core, run, time, core.environment.scenarioOfHash?.() ?? null);
+      else replaceRun(core, run, time, startedAs);
       showRaftGroup(core, group);
       break;
     }
@@ -84,8 +92,7 @@ function openAddress(core: StoreInternals): void {
         return;
       }
       const isReturn = address.time !== null || compared !== undefined;
-      if (isReturn && state.session.scenario !== null && isOpen(core, found.run))
-        returnTo(core, address.time ?? leftAt);
+      if (isReturn && state.session.scenario !== null && isOpen(core, found.run)) returnTo(core, address.time ?? now);
       else openScenario(core, found, address.time, address.id);
       break;
     }
@@ -94,7 +101,7 @@ function openAddress(core: StoreInternals): void {
   if (address.fault !== null) showNotice(core, { type: 'badLink', ...address.fault });
   else if (compared === undefined) return;
   else if (!canSwitchRule(run, compared.rule)) showNotice(core, { type: 'badLink', part: 'compare', error: null });
-  else openComparison(core, { rule: compared.rule }, run === left ? leftAt : null, !compared.hasTime);
+  else openComparison(core, { rule: compared.rule }, storedTime ?? (run === left ? leftAt : null), !compared.hasTime);
 }
 
 /** Whether a link's run is the one that's open. */

@@ -11,8 +11,8 @@ import { createNewClusterRun } from '../new-cluster-run';
 import { lastActionOutcomeTime } from '../playback/last-action-outcome-time';
 import { playIntoClimax, seek } from '../playback/playback';
 import { showRaftGroup } from '../raft-groups';
-import { openRun, undoStackWithCurrent } from '../session-actions';
-import { type StoreInternals, showNotice } from '../store-internals';
+import { keptFor, openRun, undoStackWithCurrent } from '../session-actions';
+import { keepInHistory, type StoreInternals, showNotice } from '../store-internals';
 import { parseAddress } from './parse-address';
 
 interface ImportedRun {
@@ -44,9 +44,11 @@ export async function importRun(core: StoreInternals, text: string | null, name:
     return false;
   }
   const time = found.time ?? timeInName(name);
-  openRun(core, found.run, time ?? 0, found.scenario, undoStackWithCurrent(core));
+  const { run, scenario } = found;
+  keepInHistory(core);
+  openRun(core, run, time ?? 0, scenario, undoStackWithCurrent(core), keptFor(core, run, scenario));
   showRaftGroup(core, Number(/&g=(\d)/.exec(linkFragmentOf(text ?? '') ?? '')?.[1] ?? 1));
-  if (time === null) seekLastOutcome(core, found.run);
+  if (time === null) seekLastOutcome(core, run);
   if (found.climax != null) playIntoClimax(core, found.climax);
   showNotice(core, { type: 'opened', name });
   return true;

@@ -53,6 +53,18 @@ export function navigate(address: string, { replace = false } = {}): void {
   else window.location.assign(address);
 }
 
+/** Repeats the current history entry, unless it was only made for the file that's about to replace it. */
+export function addHistoryEntry(): void {
+  const { awaitsFile } = historyState();
+  updateHistoryState({ awaitsFile: undefined });
+  flush();
+  try {
+    if (!awaitsFile) window.history.pushState(historyState(), '', currentUrl());
+  } catch {
+    // Safari's limit counts new entries too. Undo still returns to the previous run.
+  }
+}
+
 /** The page, chapter, puzzle, or challenge in a URL hash. For an anchor within the page, it's an empty string. */
 function placeOf(hash: string): string {
   const route = parseRoute(hash);

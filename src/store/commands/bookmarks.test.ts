@@ -72,7 +72,7 @@ describe('bookmarks', () => {
     expect(store.getState().session.run.actions[0].at).toBeGreaterThan(260_000);
     const [branch] = store.getState().session.branches;
     expect(branch.run.bookmarks?.map(({ at }) => at)).toEqual([100_000, 260_000, 900_000]);
-    store.switchBranch(branch.id);
+    store.openBranch(branch);
     expect(times()).toEqual([100_000, 260_000, 900_000]);
   });
 });

@@ -10,7 +10,7 @@ import type { UiCommandContext } from './ui-command';
  * The server that receives membership and leadership requests, which is the leader with the highest term that hasn't
  * crashed. Null if there's none.
  */
-function leaderOf({ store }: UiCommandContext): ServerView | null {
+function leaderOf({ store }: Pick<UiCommandContext, 'store'>): ServerView | null {
   return store
     .frame()
     .servers.filter(({ role, status }) => role === 'leader' && status !== 'crashed')
@@ -26,9 +26,8 @@ function membership(context: UiCommandContext): 0 | 1 {
   return leader === null || isIn(leader, commandTargetServer(context)) ? 0 : 1;
 }
 
-function changeMembership(context: UiCommandContext): Action | null {
+function changeMembership(context: Pick<UiCommandContext, 'store'>, id: ServerId | null): Action | null {
   const leader = leaderOf(context);
-  const id = commandTargetServer(context);
   if (leader === null || id === null) return null;
   const now = membersOf(leader.configuration);
   const voters = isIn(leader, id) ? now.filter((other) => other !== id) : [...now, id].sort((a, b) => a - b);
@@ -44,9 +43,9 @@ function addMember(context: UiCommandContext): void {
   else store.actWhenReady(joining, true);
 }
 
-export function waitingJoin(context: UiCommandContext, id: ServerId) {
+export function waitingJoin(context: Pick<UiCommandContext, 'store'>, id: ServerId) {
   const { store } = context;
-  const join = () => changeMembership({ ...context, target: { type: 'server', id } });
+  const join = () => changeMembership(context, id);
   // The reader may add the server in some other way while this waits.
   const hasJoined = () => isIn(leaderOf(context), id);
   const isReady = (action = join()) => hasJoined() || (action !== null && store.refusal(action) === null);
@@ -100,7 +99,7 @@ export const membershipUiCommands = [
     keys: ['u'],
     acts: ['changeMembers'],
     state: membership,
-    action: changeMembership,
+    action: (context) => changeMembership(context, commandTargetServer(context)),
   }),
   {
     ...defineActionCommand('network', {

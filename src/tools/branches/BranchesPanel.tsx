@@ -1,5 +1,5 @@
 import './branches.css';
-import { useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { flushSync } from 'react-dom';
 import { protocolInLink } from '../../engine/protocols/detect-protocol';
 import { earliestDivergenceTime, lastActionTime } from '../../engine/sim';
@@ -7,18 +7,12 @@ import { findForkPoints } from '../../engine/trace/fork-points';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
 import { useScenarioName } from '../../i18n/scenario-text-hooks';
-import { BRANCH_TITLE_MAX, queueOf, type RunBranch, useAppState, useAppStore } from '../../store';
+import { BRANCH_TITLE_MAX, branchesOf, type RunBranch, useAppState, useAppStore } from '../../store';
 import { branchHere, type SavedBranch, savedBranches } from '../../store/saved-branches';
 import { Button, Icon, IconButton, onSingleClick } from '../../ui';
 import { useSandboxContext } from '../../views/useSandboxContext';
 import { BranchTree, type TreeRow } from './BranchTree';
-import {
-  deleteListedBranch,
-  type ListedBranch,
-  listSavedBranches,
-  openListedBranch,
-  renameListedBranch,
-} from './listed-branches';
+import { deleteListedBranch, type ListedBranch, openListedBranch, renameListedBranch } from './listed-branches';
 import { useBranchName } from './useBranchName';
 
 /** Shows the tree of branches, and lets the reader switch to, compare, rename, or delete one. */
@@ -31,8 +25,8 @@ export function BranchesPanel() {
   const session = useAppState((state) => state.session);
   const { run, trace } = session;
   const saved = useSyncExternalStore(savedBranches.subscribe, savedBranches.get).branches;
-  const { here, elsewhere } = useMemo(() => listSavedBranches(session, saved), [session, saved]);
-  const branches = [...session.branches, ...here];
+  const branches = branchesOf(session);
+  const elsewhere = saved.filter(({ id }) => !branches.some((branch) => branch.id === id));
   const stored = new Set(savedBranches.getSaved().branches.map(({ id }) => id));
   const panel = useRef<HTMLDivElement>(null);
   const item = (branch: ListedBranch, facts: readonly string[]) => (
@@ -45,10 +39,10 @@ export function BranchesPanel() {
   );
   const dateOf = ({ id }: ListedBranch) =>
     new Date(id).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' });
-  const factsOf = ({ run: other, ...branch }: RunBranch) => [
+  const factsOf = ({ run: other, waiting }: RunBranch) => [
     texts.parts(earliestDivergenceTime(run, other)),
     words.actions(other.actions.length),
-    ...(queueOf(branch).length > 0 ? [texts.queued(queueOf(branch).length)] : []),
+    ...(waiting.length > 0 ? [texts.queued(waiting.length)] : []),
     ...(other.bookmarks ? [texts.bookmarks(other.bookmarks.length)] : []),
   ];
   const forks = findForkPoints([run, ...branches.map((branch) => branch.run)]);
@@ -126,7 +120,10 @@ function BranchItem({ branch, facts, onRemoved }: BranchItemProps) {
       </span>
       <span className="wrap">
         {'run' in branch && (
-          <Button aria-label={texts.besideOf(name)} onClick={onSingleClick(() => store.compareWith({ branch }))}>
+          <Button
+            aria-label={texts.besideOf(name)}
+            onClick={onSingleClick(() => store.compareWith({ branch: branch.id }))}
+          >
             {texts.beside}
           </Button>
         )}

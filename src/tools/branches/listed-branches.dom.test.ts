@@ -8,15 +8,24 @@ import { sendByHand } from '../../store/commands/send-by-hand';
 import { dismissSaveWarning, failedSaves, needsSaveWarning } from '../../store/failed-saves';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { branchHere, savedBranches } from '../../store/saved-branches';
-import { deleteListedBranch, listSavedBranches, openListedBranch, renameListedBranch } from './listed-branches';
-import { persistBranches } from './tab-branches';
+import { followSavedBranches } from './follow-saved-branches';
+import { deleteListedBranch, openListedBranch, renameListedBranch } from './listed-branches';
 
 const KEY = 'raftarium.saved-branches';
 const LINK = '#run=AQBAAP-4&t=600';
 
-const open = (hash = LINK) => createFakeEnvironment({ hash }).store;
+function openPage(hash = LINK) {
+  const opened = createFakeEnvironment({ hash });
+  onTestFinished(followSavedBranches(opened.store));
+  return opened;
+}
+
+const open = (hash = LINK) => openPage(hash).store;
 const sessionOf = (store: AppStore) => store.getState().session;
-const listOf = (store: AppStore) => listSavedBranches(sessionOf(store), savedBranches.get().branches);
+const listOf = (store: AppStore, here = sessionOf(store).saved) => ({
+  here,
+  elsewhere: savedBranches.get().branches.filter(({ id }) => !here.some((branch) => branch.id === id)),
+});
 const crash = (store: AppStore, server: number) => store.act({ type: 'crash', server });
 const storedTitles = () => savedBranches.getSaved().branches.map(({ title }) => title);
 
@@ -73,7 +82,7 @@ test.each([LINK, '#seed=8&t=1'])(
     branchHere(first);
     savedBranches.close();
 
-    const { store, page } = createFakeEnvironment({ hash });
+    const { store, page } = openPage(hash);
     onTestFinished(() => history.replaceState(null, '', '/'));
     const { here, elsewhere } = listOf(store);
     await openListedBranch(store, here[0] ?? elsewhere[0]);
@@ -98,39 +107,11 @@ test('naming a temporary branch saves it', () => {
   expect(savedBranches.getSaved().branches).toMatchObject([{ title: 'Calm', link: 'AQBAAP-4', leftAt: 300_000 }]);
 });
 
-test.each([
-  [200_000, 0, 'A'],
-  [500_000, 1, '1'],
-])('changing the past saves the old run only if that removes its bookmark at %i', async (at, count, name) => {
-  const store = open();
-  onTestFinished(persistBranches(store, null));
-  store.setBookmarks([{ at, name: 'Here', caption: '', notes: '' }]);
-  store.seek(300_000);
-  crash(store, 1);
-  await vi.dynamicImportSettled();
-  expect([storedTitles().length, sessionOf(store).branches.length]).toEqual([count, 1 - count]);
-  expect(store.getState().view.notice).toMatchObject({ type: 'branchKept', name });
-});
-
-test('opening another run saves the reader’s own bookmarks, but not those that came with a link', async () => {
-  const own = open();
-  onTestFinished(persistBranches(own, null));
-  own.setBookmarks([{ at: 200_000, name: 'Here', caption: '', notes: '' }]);
-  const linked = open(own.address()!);
-  onTestFinished(persistBranches(linked, null));
-  linked.newCluster(3, 8);
-  await vi.dynamicImportSettled();
-  expect(storedTitles()).toEqual([]);
-  own.newCluster(3, 8);
-  await vi.dynamicImportSettled();
-  expect(listOf(open()).here).toMatchObject([{ run: { bookmarks: [{ name: 'Here' }] } }]);
-});
-
 test('deleting a saved branch ends its comparison, and Undo puts the branch back in its place', () => {
   const store = open();
   const branch = saveAs(store, 'First');
   saveAs(store, 'Second');
-  store.compareWith({ branch });
+  store.compareWith({ branch: branch.id });
   expect(isComparing(store.getState())).toBe(true);
   deleteListedBranch(store, branch);
   expect([storedTitles(), isComparing(store.getState())]).toEqual([['Second'], false]);
@@ -189,8 +170,8 @@ test('a damaged branch doesn’t affect the others', () => {
         KEY,
         JSON.stringify({ version: 1, branches: [value, { ...intact, [field]: value }, intact] }),
       );
-      savedBranches.close();
-      expect(listOf(store).here.at(-1)).toMatchObject(intact);
+      window.dispatchEvent(new StorageEvent('storage', { key: KEY }));
+      expect(listOf(store).here.at(-1)).toMatchObject({ id: intact.id, title: 'Intact', run: sessionOf(store).run });
     }),
   );
 });

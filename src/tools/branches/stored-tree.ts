@@ -2,9 +2,10 @@
 
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
-import { type AnyRun, earliestDivergenceTime, lastActionTime } from '../../engine/sim';
 import { isRecord } from '../../engine/utils';
 import {
+  type AppState,
+  type AppStore,
   BRANCH_TITLE_MAX,
   type BranchName,
   type Comparison,
@@ -13,83 +14,97 @@ import {
   type RunBranch,
   type SessionBranches,
 } from '../../store';
-import type { RunSession } from '../../store/app-state';
+import { nameOf, newBranchId } from '../../store/branch-list';
+import { restoreQueue } from './restore-queue';
 
-/** `run` is the current branch, encoded as in a link. */
+/** The open run's fields are at the top level, and every `run` is encoded as in a link. */
 export type StoredTree = Readonly<Record<string, unknown>>;
 
-const NAME = /^[A-Z\d]{1,6}$/;
+type StoredRun = Omit<RunBranch, keyof BranchName>;
 
-/** @param run the current run, encoded as in a link */
-export function serializeBranches(
-  run: string,
-  { branches, current, waiting, trace }: RunSession,
-  comparison: Comparison | null = null,
-): StoredTree {
-  const compared = comparison?.branch && {
-    branch: serializeBranch(comparison.branch),
-    run: encodeAnyRun(comparison.run),
-    leftAt: comparison.leftAt,
-  };
-  return { run, current, branches: branches.map(serializeBranch), queue: waiting, compared, seen: trace.horizon };
+export interface Tree extends SessionBranches {
+  readonly open: StoredRun;
+  /** The comparison with a branch, which the URL can't hold. */
+  readonly comparison: Comparison | null;
 }
 
-const serializeBranch = ({ waiting, group, client, ...branch }: RunBranch) => ({
-  ...branch,
-  queue: branch.queue ?? waiting,
-  // Bookmarks are the reader's work too.
-  isKept: branch.isKept || branch.run.bookmarks !== undefined,
-  run: encodeAnyRun(branch.run),
+const NAME = /^[A-Z\d]{1,6}$/;
+/** Earlier versions numbered each run's temporary branches from 1, so those IDs aren't unique. */
+const OLD_ID_MAX = 1e9;
+
+const serializeRun = ({ run, scenario, group, waiting, leftAt, seen }: StoredRun) => ({
+  run: encodeAnyRun(run),
+  scenario,
+  group,
+  queue: waiting,
+  leftAt,
+  seen,
 });
 
-export function readComparison(value: unknown, { run, branches }: RunSession): Comparison | null {
-  if (!isRecord(value) || typeof value.run !== 'string') return null;
-  const [branch, before] = [readBranch(value.branch), decodeAnyRun(value.run)];
-  if (branch === null || !before.ok) return null;
+export function serializeTree({ session, view: { comparison }, playback }: AppState): StoredTree {
+  const { branches, current, savedAs, trace } = session;
   return {
-    // The store recognizes its own runs by identity.
-    branch: branches.find(({ id }) => id === branch.id) ?? branch,
-    run: value.run === encodeAnyRun(run) ? run : before.value,
-    leftAt: readInstant(value.leftAt),
-    isNew: false,
+    ...serializeRun({ ...session, leftAt: playback.time, seen: trace.horizon }),
+    current,
+    savedAs,
+    branches: branches.map((branch) => ({
+      ...nameOf(branch),
+      ...serializeRun(branch),
+      // Bookmarks are somebody's work too.
+      isKept: branch.isKept || branch.run.bookmarks !== undefined,
+    })),
+    compared: comparison?.branch && {
+      branch: { id: comparison.branch },
+      run: encodeAnyRun(comparison.run),
+      leftAt: comparison.leftAt,
+    },
   };
 }
 
-/**
- * The valid branches of a stored tree, or null if this run isn't part of it. The run may also be the start of one of
- * them, as when the reader opens their original link again. The run that they left is then one more branch.
- */
-export function parseBranches(saved: unknown, run: AnyRun): SessionBranches | null {
-  if (!isRecord(saved) || !Array.isArray(saved.branches)) return null;
-  const branches = saved.branches.flatMap((branch) => readBranch(branch) ?? []);
-  if (saved.run === encodeAnyRun(run)) return { branches, current: readName(saved.current) };
-  const left = readBranch({ ...readName(saved.current), run: saved.run, leftAt: 0, seen: 0 });
-  const all = left === null ? branches : [...branches, { ...left, leftAt: lastActionTime(left.run) }];
-  const isStartOf = (branch: RunBranch) => earliestDivergenceTime(branch.run, run) > lastActionTime(run);
-  return all.some(({ isKept }) => isKept) && all.some(isStartOf) ? { branches: all, current: null } : null;
+/** The valid parts of a stored tree, or null if its run can't be read. */
+export function parseTree(store: AppStore, tree: StoredTree): Tree | null {
+  const open = readRun(store, tree);
+  if (open === null || !Array.isArray(tree.branches)) return null;
+  const newIds = new Map<number, number>();
+  const unique = (id: number) => {
+    if (id < OLD_ID_MAX && !newIds.has(id)) newIds.set(id, newBranchId());
+    return newIds.get(id) ?? id;
+  };
+  const branches = tree.branches.flatMap((value) => {
+    const name = readName(value);
+    const branch = name && readRun(store, value);
+    return branch ? { ...branch, ...name, id: unique(name.id) } : [];
+  });
+  const current = readName(tree.current);
+  const { branch, run, leftAt } = isRecord(tree.compared) ? tree.compared : ({} as StoredTree);
+  const before = readRun(store, { run, leftAt });
+  return {
+    open,
+    branches,
+    current: current && { ...current, id: unique(current.id) },
+    savedAs: typeof tree.savedAs === 'number' ? tree.savedAs : null,
+    comparison:
+      before && isRecord(branch)
+        ? { branch: unique(Number(branch.id)), run: before.run, leftAt: before.leftAt, isNew: false }
+        : null,
+  };
 }
 
-function readBranch(value: unknown): RunBranch | null {
-  const name = readName(value);
-  if (name === null || !isRecord(value) || typeof value.run !== 'string') return null;
-  const scenario = typeof value.scenario === 'string' ? value.scenario : null;
-  const run = decodeAnyRun(value.run);
-  return run.ok
-    ? {
-        ...name,
-        ...newlyOpened(run.value, scenario),
-        leftAt: readInstant(value.leftAt),
-        seen: readInstant(value.seen),
-        queue: readQueue(value.queue),
-      }
-    : null;
+export function readRun(store: AppStore, value: StoredTree): StoredRun | null {
+  const run = typeof value.run === 'string' ? decodeAnyRun(value.run) : null;
+  if (!run?.ok) return null;
+  return {
+    ...newlyOpened(run.value, typeof value.scenario === 'string' ? value.scenario : null),
+    group: (isCount(value.group, run.value.config.groups ?? 1) && value.group) || 1,
+    leftAt: readInstant(value.leftAt),
+    seen: readInstant(value.seen),
+    waiting: restoreQueue(store, readQueue(value.queue)),
+  };
 }
 
 /** The store validates each action when its turn comes. */
-export const readQueue = (value: unknown) =>
-  Array.isArray(value) && value.length > 0 && value.every((one) => isCount(one?.group, RUN_LIMITS.groups))
-    ? (value as QueuedAction[])
-    : undefined;
+const readQueue = (value: unknown): readonly QueuedAction[] =>
+  Array.isArray(value) && value.every((one) => isCount(one?.group, RUN_LIMITS.groups)) ? value : [];
 
 export function readName(value: unknown): BranchName | null {
   if (!isRecord(value)) return null;
@@ -105,7 +120,7 @@ export function readName(value: unknown): BranchName | null {
 }
 
 /** Playback can stop between two microseconds. A bad time only affects where a branch opens, so it's no reason to drop one. */
-export function readInstant(value: unknown): number {
+function readInstant(value: unknown): number {
   const whole = typeof value === 'number' ? Math.floor(value) : null;
   return isCount(whole, RUN_LIMITS.time) ? whole : 0;
 }

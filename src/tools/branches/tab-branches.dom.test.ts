@@ -1,25 +1,25 @@
 import fc from 'fast-check';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { encodeAnyRun } from '../../engine/protocols/run-link';
-import { parseJson } from '../../engine/utils';
-import { type AppStore, createAppStore, type SessionBranches } from '../../store';
+import { isRecord, parseJson } from '../../engine/utils';
+import { type AppStore, comparedBranch, createAppStore, type SessionBranches } from '../../store';
 import { sendByHand } from '../../store/commands/send-by-hand';
 import { failedSaves } from '../../store/failed-saves';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { loadedScenario } from '../../store/loading/preload-for-address';
 import { changeThePast } from '../../testing/change-the-past';
 import { openListedBranch } from './listed-branches';
-import { parseBranches, serializeBranches } from './stored-tree';
+import { parseTree, serializeTree } from './stored-tree';
 import { persistBranches } from './tab-branches';
 
 const open = (hash: string): AppStore => createAppStore(createFakeEnvironment({ hash }).environment);
 
-const keptOf = ({ branches, current }: SessionBranches): SessionBranches => ({ branches, current });
+const keptOf = ({ branches, current }: SessionBranches) => ({ branches, current });
 
 /** Gives the newest branch a title, as released versions did before named branches moved to localStorage. */
 function nameNewest(store: AppStore, title: string): void {
-  const { branches, current } = store.getState().session;
-  store.restoreBranches({ branches: branches.with(-1, { ...branches.at(-1)!, title, isKept: true }), current }, []);
+  const newest = store.getState().session.branches.at(-1)!;
+  store.deleteBranch(newest);
+  store.restoreBranches({ branches: [{ ...newest, title, isKept: true }], current: null, savedAs: null });
 }
 
 /** A store in which the user has acted at an earlier time, and has named the branch that keeps the previous run. */
@@ -187,7 +187,7 @@ test('a branch that an action saved is reported if it can’t be stored, before 
 
 test('reaching a run in a second way keeps the branches from the first', () => {
   const first = open('#seed=7&t=900');
-  first.switchBranch(changeThePast(first).id);
+  first.openBranch(changeThePast(first));
   nameNewest(first, 'First');
   persistBranches(first)();
   const crashed = open('#seed=7&t=900');
@@ -197,7 +197,7 @@ test('reaching a run in a second way keeps the branches from the first', () => {
   second.undo();
   window.dispatchEvent(new Event('pagehide'));
   end();
-  for (const _ of ['reload', 'again']) expect(titlesOf(reopened('#seed=7&t=900'))).toEqual([null, 'First']);
+  for (const _ of ['reload', 'again']) expect(titlesOf(reopened('#seed=7&t=900'))).toEqual(['First', null, null]);
 });
 
 test('a branch with bookmarks outlasts the runs whose branches were only saved automatically', () => {
@@ -217,10 +217,11 @@ test('a branch made before the saved ones have loaded joins them', () => {
   const store = forked();
   persistBranches(store)();
   const hasty = open(store.address() ?? '');
-  hasty.switchBranch(changeThePast(hasty).id);
+  hasty.openBranch(changeThePast(hasty));
   persistBranches(hasty)();
-  expect(hasty.getState().session.branches).toMatchObject([{ name: 'A', title: 'Nobody crashes' }, { title: null }]);
-  expect(new Set(hasty.getState().session.branches.map(({ id }) => id)).size).toBe(2);
+  expect(hasty.getState().session.branches).toMatchObject([{ title: null }, { title: 'Nobody crashes' }]);
+  const { branches, current } = hasty.getState().session;
+  expect(new Set([...branches, current].map((branch) => branch?.name)).size).toBe(3);
 });
 
 test('a restored branch still names its scenario in the URL', async () => {
@@ -257,11 +258,16 @@ test('the page works without storage', () => {
 });
 
 test('unreadable data is ignored and never throws', () => {
-  const { session } = forked().getState();
-  const { run } = session;
-  const text = JSON.stringify(serializeBranches(encodeAnyRun(run), session));
-  expect(parseBranches(parseJson(text), run)).toEqual(keptOf(session));
-  expect(parseBranches(parseJson(text.replace('"name":"A"', '"name":"<b>"')), run)).toEqual({
+  const store = forked();
+  const { session } = store.getState();
+  const tree = serializeTree(store.getState());
+  const text = JSON.stringify(tree);
+  const parse = (json: string) => {
+    const value = parseJson(json);
+    return isRecord(value) ? parseTree(store, value) : null;
+  };
+  expect(parse(text)).toMatchObject(keptOf(session));
+  expect(parse(text.replace('"name":"A"', '"name":"<b>"'))).toMatchObject({
     branches: [],
     current: session.current,
   });
@@ -272,14 +278,13 @@ test('unreadable data is ignored and never throws', () => {
   expect(restore).toHaveBeenCalledOnce();
   fc.assert(
     fc.property(fc.nat(text.length - 1), fc.string({ maxLength: 3 }), (at, put) => {
-      const read = parseBranches(parseJson(text.slice(0, at) + put + text.slice(at + 1)), run);
+      const read = parse(text.slice(0, at) + put + text.slice(at + 1));
       expect(read?.branches.length ?? 0).toBeLessThanOrEqual(1);
     }),
   );
   fc.assert(
-    fc.property(fc.jsonValue(), fc.jsonValue(), (branches, current) => {
-      parseBranches({ run: encodeAnyRun(run), branches, current }, run);
-      parseBranches({ run: current, branches, current }, run);
+    fc.property(fc.constantFrom(...Object.keys(tree)), fc.jsonValue(), (field, value) => {
+      expect(() => parseTree(store, { ...tree, [field]: value })).not.toThrow();
     }),
   );
 });
@@ -288,8 +293,34 @@ test.each([
   [600_833.35, 600_833],
   [null, 0],
 ])('a branch that was seen up to %s is still restored', (seen, read) => {
-  const { session } = forked().getState();
-  const branches = session.branches.map((branch) => ({ ...branch, seen: seen as number }));
-  const tree = serializeBranches(encodeAnyRun(session.run), { ...session, branches });
-  expect(parseBranches(tree, session.run)?.branches).toMatchObject([{ name: 'A', seen: read }]);
+  const store = forked();
+  const tree = serializeTree(store.getState());
+  const branches = (tree.branches as object[]).map((branch) => ({ ...branch, seen }));
+  expect(parseTree(store, { ...tree, branches })?.branches).toMatchObject([{ name: 'A', seen: read }]);
+});
+
+test('branches that were numbered from 1 in each run open with their comparison, and get IDs of their own', () => {
+  const [lagging, crashed] = ['AQBQaG3Bq4wAACAhvkT4GMAe', 'AQBQaG3Bq4wAACAhvJ76Bhq-'];
+  const branch = {
+    id: 1,
+    name: 'A',
+    title: null,
+    isKept: false,
+    run: lagging,
+    scenario: null,
+    leftAt: 700_000,
+    queue: [],
+  };
+  const current = { id: 2, name: 'B', title: null, isKept: false };
+  const compared = { branch, run: crashed, leftAt: 700_000 };
+  const earlier = [
+    { run: lagging, current, branches: [{ ...branch, run: 'AQBQiUnBq4wAAAgIbqT4GxoSGACLiw' }], queue: [] },
+  ];
+  const stored = { version: 1, run: crashed, current, branches: [branch], queue: [], compared, seen: 0, earlier };
+  sessionStorage.setItem('raftarium.branches', JSON.stringify(stored));
+  const state = reopened(`#run=${crashed}&t=900`).getState();
+  expect(state.session.branches.map(({ run }) => run.actions.length)).toEqual([3, 4]);
+  expect(comparedBranch(state)).toMatchObject({ name: 'A', id: state.session.branches[0].id });
+  expect(state.session.branches[0].id).toBeGreaterThan(2);
+  expect(keptOf(reopened(`#run=${crashed}&t=900`).getState().session)).toEqual(keptOf(state.session));
 });

@@ -4,30 +4,20 @@ import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { SECOND } from '../../engine/sim';
 import { extendTrace, isImportedRecording } from '../../engine/trace/trace-operations';
 import { isRecord } from '../../engine/utils';
-import type { AppState, AppStore, RunBranch } from '../../store';
-import type { RunSession } from '../../store/app-state';
+import { type AppState, type AppStore, branchesOf, type RunSession } from '../../store';
+import { nameOf, newBranchId, temporaryBranchWith } from '../../store/branch-list';
 import { type StorageArea, storedJson } from '../../store/browser-storage';
-import { rescueBookmarks } from './rescue-bookmarks';
-import {
-  parseBranches,
-  readComparison,
-  readInstant,
-  readName,
-  readQueue,
-  type StoredTree,
-  serializeBranches,
-} from './stored-tree';
+import { areRelated, isSameRun, isStartOf } from '../../store/run-relations';
+import { followSavedBranches } from './follow-saved-branches';
+import { parseTree, readName, readRun, type StoredTree, serializeTree, type Tree } from './stored-tree';
 
 /** The latest tree's fields are at the top level, and the other trees are in `earlier`, newest first. */
 const stored = storedJson(
   'raftarium.branches',
   (saved): readonly StoredTree[] => {
     if (!isRecord(saved)) return [];
-    const { run, current, branches, queue, compared, seen, earlier } = saved;
-    return [
-      { run, current, branches, queue, compared, seen },
-      ...(Array.isArray(earlier) ? earlier.filter(isRecord) : []),
-    ];
+    const { version, earlier, ...latest } = saved;
+    return [latest, ...(Array.isArray(earlier) ? earlier.filter(isRecord) : [])];
   },
   1,
 );
@@ -38,102 +28,102 @@ const SAVE_DELAY_MS = 100;
 /** How far ahead a restored run is simulated, which blocks the page. */
 const RESTORED_FUTURE_MAX = 60 * SECOND;
 
-/** The JSON of the stored trees that each open tree replaces. A `run` can't identify them, because two trees may share one. */
-const storedAs = new WeakMap<RunSession['tree'], readonly string[]>();
+const hasKept = ({ current, branches }: StoredTree): boolean =>
+  [current, branches].flat().some((name) => readName(name)?.isKept);
 
-const isKept = (name: unknown): boolean => readName(name)?.isKept === true;
+/** Returns a test for whether a stored tree belongs with a session. */
+function belongsWith(store: AppStore, session: RunSession): (tree: StoredTree) => boolean {
+  const link = encodeAnyRun(session.run);
+  return (tree) => {
+    const open = readRun(store, tree);
+    const isBranch = [tree.branches].flat().some((branch) => isRecord(branch) && branch.run === link);
+    return isBranch || (open !== null && [session, ...session.branches].some((one) => areRelated(one, open)));
+  };
+}
 
-const hasKept = ({ current, branches }: StoredTree): boolean => [current, branches].flat().some(isKept);
+/** Continues where the reader left this run. */
+function resume(store: AppStore, { open, comparison, ...branches }: Tree): void {
+  store.restoreBranches(branches);
+  const { session, view } = store.getState();
+  // The timeline only shows what has been simulated, so the actions after a rewind would look lost.
+  if (store.goal() === null && session.trace.horizon < open.seen) {
+    extendTrace(session.trace, Math.min(open.seen, store.time() + RESTORED_FUTURE_MAX));
+    store.seek(store.time());
+  }
+  if (session.waiting.length === 0 && open.waiting.length > 0) store.restoreWaiting(open.waiting);
+  const hasBranch = branchesOf(session).some(({ id }) => id === comparison?.branch);
+  if (hasBranch && view.comparison === null && view.sideView === null) store.restoreComparison(comparison);
+}
+
+/** Adds the branches of a tree that the reader left in another run, which is now one more branch. */
+function join(store: AppStore, { open, current, branches }: Tree): void {
+  const { session } = store.getState();
+  const opened = temporaryBranchWith(branches, session.run);
+  const isSaved = session.saved.some(({ run }) => isSameRun(run, open.run));
+  const isNeeded = !isSaved && (current !== null || !isStartOf(open.run, session.run));
+  const left = isNeeded ? [{ ...open, ...(current ?? { id: newBranchId(), name: 'A', title: null }) }] : [];
+  store.restoreBranches({
+    branches: [...branches.filter((branch) => branch !== opened), ...left],
+    current: opened ? nameOf(opened) : null,
+    savedAs: null,
+  });
+  if (opened?.waiting.length && session.waiting.length === 0) store.restoreWaiting(opened.waiting);
+}
 
 /**
- * Restores the branches saved with this run. They're saved whenever they change, the page is hidden, or the run is
- * left.
+ * Restores the branches of this run and of related ones. They're saved whenever they change, the page is hidden, or the
+ * run is left.
  *
  * @returns a function that saves once more and stops listening
  */
 export function persistBranches(store: AppStore, storage: StorageArea = 'sessionStorage'): () => void {
-  const restore = () => {
-    const { run, trace, tree, branches, current } = store.getState().session;
-    if (isImportedRecording(trace)) return;
-    const own = storedAs.get(tree);
-    const link = encodeAnyRun(run);
-    // The reader can reach one run in several ways, and keep branches each time.
-    const related = stored
-      .load(storage)
-      .filter((one) => one.run === link || hasKept(one))
-      .toSorted((a, b) => Number(b.run === link) - Number(a.run === link))
-      .flatMap((one) => {
-        const json = JSON.stringify(one);
-        const saved = own?.includes(json) ? null : parseBranches(one, run);
-        return saved === null ? [] : { json, saved, one };
-      });
-    if (related.length === 0) return;
-    storedAs.set(tree, [...(own ?? []), ...related.map(({ json }) => json)]);
-    const [base, ...others] = [...(own ? [{ branches, current }] : []), ...related.map(({ saved }) => saved)];
-    const added = own ? [] : [...branches];
-    const keyOf = ({ run, title }: RunBranch) => `${encodeAnyRun(run)}${title ?? ''}`;
-    const known = new Set([link, ...base.branches.map(keyOf), ...added.map(keyOf)]);
-    for (const branch of others.flatMap((other) => other.branches)) {
-      const key = keyOf(branch);
-      if (!known.has(key)) added.push(branch);
-      known.add(key);
+  /** @param known an earlier state of this session, whose stored tree has nothing new */
+  const restore = (known?: RunSession) => {
+    const { session } = store.getState();
+    if (isImportedRecording(session.trace)) return;
+    const isKnown = known ? belongsWith(store, known) : () => false;
+    for (const one of stored.load(storage).filter(belongsWith(store, session))) {
+      const tree = isKnown(one) ? null : parseTree(store, one);
+      if (tree !== null) (isSameRun(tree.open.run, session.run) ? resume : join)(store, tree);
     }
-    store.restoreBranches(base, added);
-    const { one: latest } = related[0];
-    if (own || latest.run !== link) return;
-    // The timeline only shows what has been simulated, so the actions after a rewind would look lost.
-    if (store.goal() === null) {
-      extendTrace(trace, Math.min(readInstant(latest.seen), store.time() + RESTORED_FUTURE_MAX));
-      store.seek(store.time());
-    }
-    const { session, view } = store.getState();
-    const comparison = readComparison(latest.compared, session);
-    if (comparison !== null && view.comparison === null && view.sideView === null) store.restoreComparison(comparison);
-    const queue = readQueue(latest.queue);
-    if (queue)
-      import('./restore-queue').then(
-        ({ restoreQueue }) => {
-          const now = store.getState().session;
-          if (now.run === run && now.waiting.length === 0) restoreQueue(store, queue);
-        },
-        () => undefined,
-      );
   };
-  const saveSession = ({ session, view, playback }: AppState) => {
-    const { tree, branches, current, waiting } = session;
-    const isRewound = session.undoable && session.run.actions.some(({ at }) => at > playback.time);
-    const own = isRewound || branches.length + waiting.length > 0 || current?.isKept || view.comparison?.branch;
+  const saveState = (state: AppState) => {
+    const { session, view, playback } = state;
+    const { branches, current, savedAs, waiting } = session;
     // No URL leads back to a recording, so its branches couldn't be restored.
-    if (isImportedRecording(session.trace) || !(own || storedAs.has(tree))) return;
-    const added = own ? [serializeBranches(encodeAnyRun(session.run), session, view.comparison)] : [];
-    const isSaved = stored.update((trees) => {
-      const all = [...added, ...trees.filter((one) => !storedAs.get(tree)?.includes(JSON.stringify(one)))];
+    if (isImportedRecording(session.trace)) return;
+    const isRewound = session.undoable && session.run.actions.some(({ at }) => at > playback.time);
+    const own =
+      isRewound || branches.length + waiting.length > 0 || current?.isKept || savedAs || view.comparison?.branch;
+    const isReplaced = belongsWith(store, session);
+    stored.update((trees) => {
+      const others = trees.filter((one) => !isReplaced(one));
+      if (!own && others.length === trees.length) return undefined;
+      const all = own ? [serializeTree(state), ...others] : others;
       const [latest, ...earlier] = all.filter((one, i) => i < AUTOMATIC_TREES_MAX || hasKept(one));
       // `update` keeps the fields that are left out, and those would belong to another tree.
-      return latest === undefined
-        ? null
-        : { queue: undefined, compared: undefined, seen: undefined, ...latest, earlier };
+      const cleared = Object.fromEntries(Object.keys(trees[0] ?? {}).map((field) => [field, undefined]));
+      return latest === undefined ? null : { ...cleared, ...latest, earlier };
     }, storage);
-    if (isSaved)
-      storedAs.set(
-        tree,
-        added.map((one) => JSON.stringify(one)),
-      );
   };
-  const save = () => saveSession(store.getState());
+  const save = () => saveState(store.getState());
+  const stopFollowing = followSavedBranches(store);
   restore();
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const unsubscribe = store.subscribe((state, before) => {
-    rescueBookmarks(store, state, before);
+  let shown = store.getState();
+  const unsubscribe = store.subscribe((state) => {
+    // A listener that changes the store makes it report one change twice, so this remembers the last state itself.
+    const before = shown;
+    shown = state;
     const [{ session }, { session: left }] = [state, before];
     // Let the store finish opening the run first.
     if (session.tree !== left.tree)
       queueMicrotask(() => {
-        saveSession(before);
-        const { current, tree } = store.getState().session;
-        if (current === null || storedAs.has(tree)) restore();
+        saveState(before);
+        restore();
       });
-    else if (session.branches !== left.branches) {
+    else if (session.scenario !== left.scenario) restore(left);
+    if (session.branches !== left.branches) {
       clearTimeout(timer);
       timer = setTimeout(save, SAVE_DELAY_MS);
     }
@@ -146,5 +136,6 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
     clearTimeout(timer);
     for (const event of leaving) window.removeEventListener(event, save);
     save();
+    stopFollowing();
   };
 }

@@ -4,7 +4,7 @@ import { flushSync } from 'react-dom';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { estimateTextWidth } from '../../picture/primitives/geometry';
 import type { Arrangement } from '../../picture/stage/stage-view';
-import { latestViolationAt, queueOf, useAppState, useAppStore } from '../../store';
+import { latestViolationAt, useAppState, useAppStore } from '../../store';
 import { frameSourceAtPlayhead, useThrottledFrame } from '../../store/playback/synced-frame-source';
 import { Button, Icon, IconButton, onSingleClick } from '../../ui';
 import { announceRef } from '../../ui/announcer';
@@ -13,7 +13,6 @@ import { QuickActions } from '../../views/QuickActions';
 import { RunStage } from '../../views/RunStage';
 import { useCutGestures } from '../../views/useCutGestures';
 import { useStageMenu } from '../../views/useStageMenu';
-import { restoreQueue } from '../branches/restore-queue';
 import type { ComparedRuns } from './compared-runs';
 import { sideView } from './side-view';
 import { useComparedRuns, useSideTitles } from './useComparison';
@@ -101,12 +100,7 @@ function Side({ runs, side, arrangement }: SideProps) {
   const select: typeof handlers.onSelect = (target) => handlers.onSelect?.(target?.type === 'message' ? null : target);
   const openMenu: typeof handlers.onMenu = (target, anchor) =>
     target.type === 'server' && handlers.onMenu?.(target, anchor);
-  const keepOther = () => {
-    const branch = store.getState().view.comparison?.branch;
-    store.keepOtherRun(runs.run);
-    if (branch) restoreQueue(store, queueOf(branch));
-  };
-  const keep = isOwn ? store.closeComparison : keepOther;
+  const keep = isOwn ? store.closeComparison : () => store.keepOtherRun(runs.run);
   return (
     <section className="compare__side" aria-label={title}>
       <header>

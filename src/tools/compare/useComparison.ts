@@ -3,22 +3,27 @@ import { useMemo } from 'react';
 import { isRuleOn, optionOfRule } from '../../engine/protocols/rule-state';
 import type { Trace } from '../../engine/trace/trace-types';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { type AppState, queueOf, useAppState, useAppStore } from '../../store';
+import { type AppState, comparedBranch, useAppState, useAppStore } from '../../store';
+import { shallowEqual } from '../../store/shallow-equal';
 import { useBranchName } from '../branches/useBranchName';
 import { type ComparedRuns, compareRuns } from './compared-runs';
 
-/** The result for each of the reader's traces, because the pane and the export both ask for it. */
-const known = new WeakMap<Trace, { readonly of: unknown; readonly runs: ComparedRuns }>();
+/** The latest result for each of the reader's traces, because the pane and the export both ask for it. */
+const known = new WeakMap<Trace, { readonly inputs: readonly unknown[]; readonly runs: ComparedRuns }>();
 
-function comparedRunsOf({ session, view: { comparison } }: AppState): ComparedRuns | null {
-  const { run, trace, group } = session;
-  const branch = comparison?.branch?.run;
-  const rule = comparison?.rule ?? null;
+export function comparedRunsOf(state: AppState): ComparedRuns | null {
+  const { run, trace, group } = state.session;
+  const { comparison } = state.view;
+  const branch = comparedBranch(state)?.run;
+  const other = comparison?.rule
+    ? { rule: comparison.rule }
+    : branch && comparison && { branch, before: comparison.run };
+  if (!other) return null;
+  const inputs = [run, group, ...Object.values(other)];
   const cached = known.get(trace);
-  if (comparison === null) return null;
-  if (cached !== undefined && cached.of === (rule ?? branch)) return cached.runs;
-  const runs = compareRuns(run, group, trace, branch ? { branch, before: comparison.run } : { rule: rule ?? '' });
-  known.set(trace, { of: rule ?? branch, runs });
+  if (cached !== undefined && shallowEqual(cached.inputs, inputs)) return cached.runs;
+  const runs = compareRuns(run, group, trace, other);
+  known.set(trace, { inputs, runs });
   return runs;
 }
 
@@ -34,13 +39,13 @@ export function useComparedRuns(): ComparedRuns | null {
 export function useSideTitles(): readonly string[] {
   const { comparison: texts, switches, options } = useTexts(DIALOG_TEXTS);
   const nameOf = useBranchName();
-  const comparison = useAppState(({ view }) => view.comparison);
+  const rule = useAppState(({ view }) => view.comparison?.rule);
+  const branch = useAppState(comparedBranch);
   const run = useAppState(({ session }) => session.run);
-  const { rule, branch } = comparison ?? {};
   const option = rule === undefined ? undefined : optionOfRule(rule);
   const other =
     rule === undefined
-      ? branch && texts.branch(nameOf(branch), queueOf(branch).length)
+      ? branch && texts.branch(nameOf(branch), branch.waiting.length)
       : texts.title(rule, option ? options[option] : switches[rule].name, !isRuleOn(run, rule));
   return useMemo(() => [texts.yours, other ?? ''], [texts, other]);
 }

@@ -8,6 +8,7 @@ import { embedSnippet } from '../../../engine/share/embed-snippet';
 import { formatLinkTime } from '../../../engine/share/link-time-format';
 import { clusterHashAt, extendTrace } from '../../../engine/trace/trace-operations';
 import type { AppStore } from '../../../store';
+import { branchNumber } from '../../../store/branch-list';
 import { nextTurn } from '../../../store/next-turn';
 import { emitClusterEvents } from '../../protocol/cluster-events';
 import {
@@ -245,9 +246,14 @@ function act({ store }: EmbedModel, action: unknown): void {
 function branch({ store }: EmbedModel, id: number | null): unknown {
   const { branches } = store.getState().session;
   if (id === null)
-    return branches.map(({ id, name, leftAt }) => ({ branch: id, name, t: Number(formatLinkTime(leftAt)) }));
-  if (!branches.some((one) => one.id === id)) throw new Error('There is no such branch.');
-  return store.switchBranch(id);
+    return branches.map((one) => ({
+      branch: branchNumber(one),
+      name: one.name,
+      t: Number(formatLinkTime(one.leftAt)),
+    }));
+  const found = branches.find((one) => branchNumber(one) === id);
+  if (found === undefined) throw new Error('There is no such branch.');
+  return store.openBranch(found);
 }
 
 function stateOf(embed: EmbedModel): unknown {
