@@ -1,6 +1,6 @@
 /** A question that the class answers by phone. */
 import { readFileSync } from 'node:fs';
-import { type Browser, expect } from '@playwright/test';
+import { type Browser, expect, type Page } from '@playwright/test';
 import { en, slideCaptionOf, turnOf } from '../src/testing/wording';
 import { test } from './class-fixture.ts';
 
@@ -107,7 +107,7 @@ test('a second section gets its own vote, with a student who wanders off and an 
 
 /** Opens the poll on a slide of the first lecture, with one phone in the class. */
 async function openPoll(browser: Browser, { forPhones, forYou }: { forPhones: string; forYou: string }, cue: string) {
-  const projector = await browser.newPage({ serviceWorkers: 'block', reducedMotion: 'reduce' });
+  const projector = await (await browser.newContext({ serviceWorkers: 'block', reducedMotion: 'reduce' })).newPage();
   const phone = await browser.newPage({ serviceWorkers: 'block', viewport: { width: 390, height: 664 } });
   await phone.goto(forPhones);
   await projector.goto(forYou);
@@ -135,7 +135,7 @@ test('Ctrl+C resumes an open poll, and offers a new class after a closed one', a
   await classServer.restart();
   await expect(projector.getByText(earlier.onSlide(1))).toBeVisible();
   await phone.close();
-  await projector.close();
+  await projector.context().close();
 });
 
 test('a partial count says so, and the remote submits the tied show of hands that replaces it', async ({
@@ -166,5 +166,45 @@ test('a partial count says so, and the remote submits the tied show of hands tha
   await expect(projector.getByText(partial)).toHaveCount(0);
   await projector.getByRole('button', { name: en.classPoll.play(`A. ${wrong}`) }).click();
   await expect(projector.getByText(tied(wrong))).toBeVisible();
-  await projector.close();
+  await projector.context().close();
+});
+
+test('the phones stay with one window, and the presenter is asked about a new audience', async ({
+  browser,
+  classServer,
+}) => {
+  const { elsewhere, useThisWindow, earlier, answered } = en.classPoll;
+  const { projector, phone } = await openPoll(browser, classServer, 'tour-lacks');
+  const option = (page: Page) => page.getByRole('button', { name: /^B\. / });
+  const other = await projector.context().newPage();
+  await other.goto(new URL('#lecture=second-lecture', classServer.forYou).href);
+  await expect(other.getByText(elsewhere)).toBeVisible();
+  await other.getByRole('link', { name: en.lecture.leave }).press('Enter');
+  await expect(other).not.toHaveURL(/lecture=/);
+  await projector.reload();
+  await expect(projector.getByText(answered(1, 1))).toBeVisible();
+  await expect(option(phone)).toBeEnabled();
+
+  await other.goBack();
+  await other.getByRole('button', { name: useThisWindow }).click();
+  await expect(option(phone)).toBeHidden();
+  await other.close();
+  await projector.getByRole('button', { name: useThisWindow }).click();
+  await expect(option(phone)).toBeEnabled();
+
+  await phone.close();
+  const newcomer = await browser.newPage({ serviceWorkers: 'block' });
+  await newcomer.goto(classServer.forPhones);
+  await expect(projector.getByText(earlier.departed(1))).toBeVisible();
+  const opened = projector.waitForEvent('popup');
+  await projector.keyboard.press('s');
+  const presenter = await opened;
+  await expect(presenter.getByText(earlier.departed(1))).toBeVisible();
+  await expect(projector.getByText(earlier.departed(1))).toBeHidden();
+  await presenter.getByRole('button', { name: earlier.startNew }).click();
+  await expect(projector.getByText(answered(0, 1))).toBeVisible();
+  await option(newcomer).click();
+  await expect(projector.getByText(answered(1, 1))).toBeVisible();
+  await newcomer.close();
+  await projector.context().close();
 });

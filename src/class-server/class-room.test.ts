@@ -28,6 +28,7 @@ test('counts one ballot a phone, the latest, in each round', () => {
   expect(vote(room, 1, [[1], [4]])).toBe(true);
   const first = {
     answered: 2,
+    departed: 0,
     phones: 3,
     tally: [
       [0, 1, 1],
@@ -41,6 +42,7 @@ test('counts one ballot a phone, the latest, in each round', () => {
     first,
     {
       answered: 1,
+      departed: 0,
       phones: 3,
       tally: [
         [0, 1, 0],
@@ -195,17 +197,23 @@ test.each([
 });
 
 test.each([
-  ['a class after a trial', 3, 0, 40, 'ended'],
-  ['the second section', 40, 35, 30, 'ended'],
-  ['a few latecomers while all other phones are locked', 40, 40, 3, 'running'],
-  ['many latecomers', 40, 0, 30, 'running'],
-])('%s', (_, voters, gone, newcomers, status) => {
-  const room = roomAfterVote(voters);
-  for (let n = 1; n <= gone; n++) leave(room, n);
-  for (let n = 1; n <= newcomers; n++) join(room, voters + n);
-  expect(room.count().sitting.status).toBe(status);
-  change(room, 'continue');
-  expect(room.count().sitting.status).toBe('resumed');
+  ['a smaller second section', 7, 7, 3, 7],
+  ['a second section while some of the first are still connected', 40, 35, 30, 35],
+  ['locked phones with nobody new', 40, 40, 0, 0],
+  ['latecomers while nobody has left', 40, 0, 30, 0],
+])('%s', (_, voters, gone, newcomers, departed) => {
+  for (const isLeftOpen of [false, true]) {
+    const room = roomAfterVote(voters);
+    const round = () => room.count().votes[question.id][0];
+    if (isLeftOpen) steer(room, { question, look: null });
+    for (let n = 1; n <= gone; n++) leave(room, n);
+    for (let n = 1; n <= newcomers; n++) join(room, voters + n);
+    expect(round()).toMatchObject({ answered: voters, departed });
+    join(room, 1, 'again');
+    expect(round().departed).toBe(Math.max(0, departed - 1));
+    change(room, 'continue');
+    expect(round().departed).toBe(0);
+  }
 });
 
 test('a stop remembers the open question until the instructor acts, but takes no more votes', () => {

@@ -67,8 +67,8 @@ export class ClassRoomModel {
   private status: ClassSitting['status'] = 'running';
   private interrupted: ClassSitting['interrupted'];
   private isPresenting = false;
-  /** How many phones had ever joined when a poll was last open. Phones with higher numbers are newcomers. */
-  private audience = 0;
+  /** For each phone that has left, how many phones had ever joined by then. Phones with higher numbers came after it. */
+  private readonly knownAtLeaving = new Map<number, number>();
 
   /** Applies an event, and returns whether it was accepted. The same events in the same order give equal rooms. */
   applyEvent(event: ClassRoomEvent): boolean {
@@ -85,7 +85,7 @@ export class ClassRoomModel {
         this.changeSitting(event.change);
         return true;
       case 'restart':
-        this.open.clear();
+        for (const [phone, { connection }] of this.open) this.leave(phone, connection);
         if (this.isPresenting && this.status === 'running') this.status = 'resumed';
         return true;
     }
@@ -132,6 +132,7 @@ export class ClassRoomModel {
     const number = this.numbers.get(phone) ?? this.numbers.size + 1;
     this.numbers.set(phone, number);
     this.open.set(phone, { connection, server, number });
+    this.knownAtLeaving.delete(number);
     this.takeAttendance([number]);
     return true;
   }
@@ -143,13 +144,15 @@ export class ClassRoomModel {
 
   private takeAttendance(phones: readonly number[]): void {
     if (!this.steering.question?.isOpen) return;
-    this.audience = this.numbers.size;
     this.currentRound()?.see(phones, { connected: this.open.size, known: this.numbers.size });
   }
 
   /** Disconnects a phone, unless it has already reconnected. */
   private leave(phone: string, connection: string): boolean {
-    return this.open.get(phone)?.connection === connection && this.open.delete(phone);
+    const here = this.open.get(phone);
+    if (here?.connection !== connection) return false;
+    this.knownAtLeaving.set(here.number, this.numbers.size);
+    return this.open.delete(phone);
   }
 
   /** Applies the instructor's command, and returns whether it was valid. */
@@ -184,7 +187,7 @@ export class ClassRoomModel {
       if (question !== null) this.steering = NOTHING_SHOWN;
     } else if (change === 'continue') {
       this.status = 'resumed';
-      this.audience = this.numbers.size;
+      this.knownAtLeaving.clear();
     } else {
       this.steering = NOTHING_SHOWN;
       this.isPresenting = false;
@@ -192,16 +195,9 @@ export class ClassRoomModel {
     }
   }
 
-  /**
-   * Whether other students have taken the place of those who answered. A few latecomers don't count as a new audience,
-   * even while everyone else's phone is locked.
-   */
-  private hasNewAudience(): boolean {
-    const newcomers = this.numbers.size - this.audience;
-    const stayed = [...this.open.values()].filter(({ number }) => number <= this.audience).length;
-    const voters = Math.max(0, ...ballotsOf(this.polls).map(({ size }) => size));
-    return voters > 0 && newcomers > stayed && 2 * newcomers >= voters;
-  }
+  /** Whether a phone has left, and a new one has joined since. A locked phone looks the same, so only the instructor can tell. */
+  private readonly isReplaced = (phone: number): boolean =>
+    (this.knownAtLeaving.get(phone) ?? Infinity) < this.numbers.size;
 
   /** The vote's ballot, or null if it's invalid or this phone may not answer right now. */
   private ballotOf({ phone, ballot, question: answered }: Vote): PollBallot | null {
@@ -228,7 +224,7 @@ export class ClassRoomModel {
       ({ question }) => question.server === undefined || question.id === this.steering.question?.id,
     );
     const votes = Object.fromEntries(
-      kept.map(({ question, rounds }) => [question.id, rounds.map((round) => round.result(question))]),
+      kept.map(({ question, rounds }) => [question.id, rounds.map((round) => round.result(question, this.isReplaced))]),
     );
     const players = [...this.open.values()].map(({ server }) => server);
     const groups = Array.from(
@@ -241,7 +237,7 @@ export class ClassRoomModel {
       sitting: {
         number: this.sittingNumber,
         answers: answersIn(this.polls),
-        status: this.hasNewAudience() ? 'ended' : this.status,
+        status: this.status,
         ...(this.interrupted !== undefined && { interrupted: this.interrupted }),
       },
       votes,

@@ -18,12 +18,13 @@ export class PollRound {
     this.mostAtOnce = Math.max(this.mostAtOnce, connected);
   }
 
-  result({ parts }: ActivePollQuestion): PollRoundResult {
+  result({ parts }: ActivePollQuestion, isReplaced: (phone: number) => boolean): PollRoundResult {
     const tally = parts.map((choices) => Array.from({ length: choices }, () => 0));
     for (const ballot of this.ballots.values()) {
       for (const [part, places] of ballot.entries()) for (const place of places) tally[part][place] += 1;
     }
-    return { answered: this.ballots.size, phones: this.seen.size, tally };
+    const departed = [...this.ballots.keys()].filter(isReplaced).length;
+    return { answered: this.ballots.size, phones: this.seen.size, departed, tally };
   }
 
   /**

@@ -98,10 +98,13 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
     isEarlier,
     isPartial,
     rounds,
+    departed,
     ask,
+    askNewClass,
     close,
     countHands,
   } = useVotes(poll);
+  const { hasPresenter } = useLectureState();
   const [isCounting, setCounting] = useState(false);
   const isOpen = isReachable && phase.isOpen;
   const count = (tally: PollTally | null) => {
@@ -109,20 +112,21 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
     setCounting(false);
   };
   if (isCounting) return <HandCountForm poll={poll} words={words} onDone={count} />;
-  if (isEarlier && desk?.outage === null) {
-    return (
-      <div className="class-poll__acts is-needed wrap">
-        <p className="class-poll__earlier">{words.earlier.onSlide(desk.sitting.answers)}</p>
-        <Button variant="primary" onClick={onSingleClick(ask)}>
+  // The students shouldn't watch this being decided if the instructor has a window of their own.
+  const offer = (text: string, isNeeded: boolean) =>
+    hasPresenter ? null : (
+      <div className={`class-poll__acts class-poll__offer wrap${isNeeded ? ' is-needed' : ''}`}>
+        <p className="class-poll__earlier">{text}</p>
+        <Button variant={isEarlier ? 'primary' : 'outline'} onClick={onSingleClick(askNewClass)}>
           {words.earlier.startNew}
         </Button>
         <Button onClick={onSingleClick(() => changeSitting('continue').catch(() => undefined))}>
-          {words.earlier.resume}
+          {isEarlier ? words.earlier.resume : words.earlier.same}
         </Button>
       </div>
     );
-  }
-  return (
+  if (isEarlier && desk?.outage === null) return offer(words.earlier.onSlide(desk.sitting.answers), true);
+  const buttons = (
     <div className={`class-poll__acts wrap${isPartial || (phase.isOpen && !isReachable) ? ' is-needed' : ''}`}>
       {isOpen ? (
         <>
@@ -147,6 +151,13 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
         </>
       )}
     </div>
+  );
+  // Some phones lock during any vote, so the offer stands out only if they gave most of the answers.
+  return (
+    <>
+      {isReachable && departed > 0 && offer(words.earlier.departed(departed), 2 * departed > answered)}
+      {buttons}
+    </>
   );
 }
 

@@ -6,7 +6,7 @@ import type { ClassSitting } from './sync/class-messages';
 import type { LecturerState } from './sync/lecturer-client';
 
 const poll = { question: 'q.1', parts: [{ label: '', choices: ['A', 'B'], answer: [1] }] };
-const result = (a: number, b: number) => ({ answered: a + b, phones: 9, tally: [[a, b]] });
+const result = (a: number, b: number, departed = 0) => ({ answered: a + b, phones: 9, departed, tally: [[a, b]] });
 
 const deskOf = (status: ClassSitting['status'], fields: Partial<LecturerState> = {}): LecturerState => ({
   phones: 2,
@@ -54,6 +54,13 @@ test.each([
   ['that is opened where a trial stopped', {}, deskOf('running', { steering: closed }), true],
   ['whose results are up as students arrive', asked, deskOf('ended', { steering: closed }), false],
   ['that was left open for the next section', asked, deskOf('ended'), true],
+  [
+    'whose voters have all made way for others',
+    asked,
+    deskOf('resumed', { votes: { 'q.1': [result(1, 2, 3)] } }),
+    true,
+  ],
+  ['some of whose voters have left', asked, deskOf('running', { votes: { 'q.1': [result(1, 2, 2)] } }), false],
   ['that asked it in another class', { ...asked, sitting: 'other.1' }, deskOf('running'), true],
 ])('a lecture %s', (_, show, desk, isEarlier) => {
   expect(classPollStateOf(poll, sessionOf(show), desk)).toMatchObject({

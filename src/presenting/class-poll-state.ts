@@ -10,14 +10,15 @@ import { changeSitting, type LecturerState, useLecturerState } from './sync/lect
 type PollSession = Pick<LectureSession, 'state' | 'setPoll' | 'setHands' | 'enterSitting'>;
 
 /**
- * Whether the class's answers may be from an earlier sitting. They're the lecture's own if it asked the question, if
- * the vote is still open, or if the sitting was resumed.
+ * Whether a question's answers may all be from an earlier sitting. Unless their phones have all gone, they're the
+ * lecture's own if it asked the question or if the sitting was resumed.
  */
 function holdsEarlierAnswers(question: string, isAsked: boolean, { steering, sitting, votes }: LecturerState): boolean {
-  if (sitting.status === 'resumed') return false;
-  // Results that are on the projector don't vanish when more students join.
+  // An open vote, or results that are on the projector, don't vanish when more students join.
   if (steering.question?.id === question && (isAsked || steering.question.isOpen)) return false;
-  return sitting.status === 'ended' || (!isAsked && (votes[question] ?? []).some(({ answered }) => answered > 0));
+  const rounds = (votes[question] ?? []).filter(({ answered }) => answered > 0);
+  if (rounds.length > 0 && rounds.every(({ answered, departed }) => departed === answered)) return true;
+  return sitting.status !== 'resumed' && (sitting.status === 'ended' || (!isAsked && rounds.length > 0));
 }
 
 /** Whether the server was stopped in the middle of one of this lecture's polls, so the same class is still in the room. */
@@ -49,6 +50,15 @@ export function classPollStateOf({ question }: ClassPollQuestion, session: PollS
   const { answered = 0, phones = desk?.phones ?? 0 } = begun[phase.round - 1] ?? {};
   const isCutShort = phase.isOpen ? desk?.outage !== null : phase.isCutShort === true;
   const isPartial = isByPhone && isCutShort && answered > 0;
+  const askIn = async (isNewSitting: boolean) => {
+    if (isNewSitting) {
+      // A failure needs no message of its own, because the lecture warns of an outage.
+      const sitting = await changeSitting('new').catch(() => null);
+      if (sitting === null) return;
+      session.enterSitting(sitting);
+    }
+    session.setPoll(question, { round: isNewSitting ? 1 : votes.length + 1, isOpen: true });
+  };
   return {
     phase,
     answered,
@@ -56,19 +66,14 @@ export function classPollStateOf({ question }: ClassPollQuestion, session: PollS
     phones,
     isByPhone,
     isEarlier,
+    /** The most answers in one round whose phones have made way for new ones. */
+    departed: Math.max(0, ...votes.map(({ departed }) => departed)),
     /** Whether an outage may have kept some answers out of the last of the `rounds`. */
     isPartial,
     rounds,
     /** Opens a new round of voting. If the class holds earlier answers, this starts a new sitting first. */
-    ask: async () => {
-      if (isEarlier) {
-        // A failure needs no message of its own, because the lecture warns of an outage.
-        const sitting = await changeSitting('new').catch(() => null);
-        if (sitting === null) return;
-        session.enterSitting(sitting);
-      }
-      session.setPoll(question, { round: votes.length + 1, isOpen: true });
-    },
+    ask: () => askIn(isEarlier),
+    askNewClass: () => askIn(true),
     close: () => session.setPoll(question, { ...phase, isOpen: false, isCutShort }),
     /** Records a show of hands. It replaces a round by phone that's still open, or that an outage cut short. */
     countHands: (tally: PollTally) => {

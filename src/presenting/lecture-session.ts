@@ -46,6 +46,8 @@ export interface LectureState extends LectureOverlays {
   readonly improvised: boolean;
   /** Whether other windows are connected, and whether they're in sync with this one. */
   readonly others: 'none' | 'apart' | 'same';
+  /** Whether this window is for the audience, and another one shows the presenter view. */
+  readonly hasPresenter: boolean;
 }
 
 /** The minimum time between URL updates during playback and between laser pointer updates, in real milliseconds. */
@@ -140,7 +142,15 @@ export class LectureSession {
     if (first.now !== null) store.openRun(first.now, 0);
     if (first.time !== null) seekSynchronously(store, first.time);
     const saved = readSaved(environment.savedState);
-    this.current = { ...saved, ...this.position(), ink: [], laser: null, tool: null, others: 'none' };
+    this.current = {
+      ...saved,
+      ...this.position(),
+      ink: [],
+      laser: null,
+      tool: null,
+      others: 'none',
+      hasPresenter: false,
+    };
     this.endings = [
       store.subscribeTime(() => this.put(this.position())),
       environment.onLeave(() => this.sync?.leave()),
@@ -277,6 +287,8 @@ export class LectureSession {
     this.put({
       ...Object.fromEntries(overlays.map((name) => [name, sync.value(name)])),
       others: othersOf(sync, digest),
+      hasPresenter:
+        this.address.role === 'audience' && [...sync.peers().values()].some(({ role }) => role === 'presenter'),
     });
     if (changed.includes('place')) this.player.follow(sync.value('place') as StepPosition);
     if (changed.includes('show') || changed.includes('timer')) this.save();

@@ -10,6 +10,7 @@ import { loadedLinkCodec, preloadForAddress } from '../store/loading/preload-for
 import { useLatest } from '../ui/useLatest';
 import { classPollStateOf, wasInterrupted } from './class-poll-state';
 import { useLectureSession, useLectureState, useNarratedSlideStep } from './lecture-hooks';
+import { type PhoneOwnership, usePhoneOwnership } from './phone-ownership';
 import type { ClassPollQuestion } from './poll';
 import { CUSTOM_POLL_LIMITS, type CustomPollWording, LOOK_MAX, type PhoneDisplayState } from './sync/class-messages';
 import { changeSitting, sendPhoneDisplayState, useLecturerState } from './sync/lecturer-client';
@@ -142,14 +143,22 @@ function wordingOf(
  * @param mirrors whether the phones follow this window's slides. If not, it sends only polls, and only while there's
  * no other window to send them.
  */
-export function usePhoneMirroring(mirrors: boolean): void {
+export function usePhoneMirroring(mirrors: boolean): PhoneOwnership {
   const session = useLectureSession();
   const { steps } = session.plan;
-  const { improvised, others } = useLectureState();
+  const { improvised, others, show } = useLectureState();
   const slide = useNarratedSlideStep();
   const store = useAppStore();
   const desk = useLecturerState();
-  const leads = desk?.outage === null && (mirrors || others === 'none');
+  const isWanted = desk !== null && (mirrors || others === 'none');
+  const ownership = usePhoneOwnership(isWanted, slide);
+  const { owner, take } = ownership;
+  const leads = desk?.outage === null && owner === 'here';
+  // Asking a question shows which lecture the instructor is giving.
+  const isAsking = isWanted && slide.poll !== undefined && show.polls[slide.poll.question]?.isOpen === true;
+  useEffect(() => {
+    if (isAsking) take();
+  }, [isAsking, take]);
   const sittingId = desk?.sittingId;
   useLayoutEffect(() => {
     if (sittingId !== undefined) session.enterSitting(sittingId);
@@ -188,4 +197,5 @@ export function usePhoneMirroring(mirrors: boolean): void {
   });
   const question = slide.poll?.question;
   useEffect(() => (question === undefined ? undefined : () => leave.current(question)), [question]);
+  return ownership;
 }

@@ -54,6 +54,8 @@ export interface PollRoundResult {
   readonly answered: number;
   /** How many phones were connected at some point during the round, including any that have been locked since. */
   readonly phones: number;
+  /** How many answers are from phones that left before a new phone joined, and so may be from an earlier audience. */
+  readonly departed: number;
   readonly tally: PollTally;
 }
 
@@ -66,9 +68,9 @@ export interface ClassSitting {
   readonly number: number;
   readonly answers: number;
   /**
-   * `ended` means that the answers seem to be from an earlier audience, because the server was stopped or the phones
-   * have changed. `resumed` means that they belong to the next lecture that opens, because the server crashed in
-   * mid-lecture or the instructor said so.
+   * `ended` means that the answers seem to be from an earlier audience, because the server was stopped. `resumed`
+   * means that they belong to the next lecture that opens, because the server crashed in mid-lecture or the instructor
+   * said so.
    */
   readonly status: 'running' | 'ended' | 'resumed';
   /** The ID of the question that was open when the server was stopped. The lecture that asked it resumes the sitting. */

@@ -1,5 +1,10 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { BUFFERING_SUSPECTED_MS, SSE_KEEPALIVE_MS, subscribeToEventStream } from './server-sent-events';
+import {
+  BUFFERING_SUSPECTED_MS,
+  readServerSentEvents,
+  SSE_KEEPALIVE_MS,
+  subscribeToEventStream,
+} from './server-sent-events';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -15,6 +20,13 @@ const silentAfter = (text: string) =>
       },
     }),
   );
+
+test('the Unicode line and paragraph separators don’t end an event’s line', async () => {
+  const text = 'a\u2028b\u2029data: c';
+  const seen: unknown[] = [];
+  await readServerSentEvents(new Response(`data: ${JSON.stringify(text)}\n\n`), (message) => seen.push(message));
+  expect(seen).toEqual([text]);
+});
 
 test('a stream comes back after a 502, a 404, an end and a silence, and names each', async () => {
   vi.useFakeTimers();

@@ -46,7 +46,8 @@ export async function readServerSentEvents<Message>(
     rest = events.pop() ?? '';
     onBytes?.(rest !== '');
     for (const event of events) {
-      const data = /^data: (.*)$/m.exec(event)?.[1];
+      // A regular expression's `.` and `$` would also end a line at U+2028, which JSON doesn't escape.
+      const data = /(?:^|\n)data: ([^\r\n]*)/.exec(event)?.[1];
       if (data !== undefined) onMessage(JSON.parse(data));
     }
   }

@@ -10,6 +10,7 @@ import { decisionAnswerText, decisionPromptContent } from '../../activities/leve
 import { CLASS_POLL_TEXTS, LEVEL_TEXTS, useTexts } from '../../i18n';
 import { ClassConnectionWarning } from '../../presenting/ClassConnectionWarning';
 import { mirrorToPhones, type ProjectedRunState, parseProjectedRunState } from '../../presenting/phone-mirroring';
+import { type PhoneOwnership, usePhoneOwnership } from '../../presenting/phone-ownership';
 import type { PhoneDisplayState } from '../../presenting/sync/class-messages';
 import {
   changeSitting,
@@ -47,6 +48,8 @@ export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayP
   const [rolePlay, setRolePlay] = useState<ClassRolePlay | null>(null);
   const found = useLecturerState();
   const isMissing = useIsClassMissing();
+  const phones = usePhoneOwnership(found !== null);
+  const hasPhones = useLatest(phones.owner === 'here');
   const players = useLatest((found?.groups ?? []).flatMap((size, i) => (size > 0 ? [i + 1] : [])));
   useEffect(() => {
     saveLecturerKey(desk);
@@ -74,7 +77,7 @@ export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayP
       isOver = true;
       if (created !== null) leftAt.set(entry, { run: store.getState().session.run, time: store.time() });
       created?.dispose();
-      sendPhoneDisplayState({ question: null, look: null }).catch(() => undefined);
+      if (hasPhones.current) sendPhoneDisplayState({ question: null, look: null }).catch(() => undefined);
     };
   }, [store, first]);
   const isAsking = useSyncExternalStore(rolePlay?.subscribe ?? subscribeToNothing, () => rolePlay?.state().due != null);
@@ -89,11 +92,11 @@ export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayP
         <BackToListLink href={lecturerPageAddress(code, desk)}>{words.desk.title}</BackToListLink>
       </p>
       {rolePlay !== null ? (
-        <Turn rolePlay={rolePlay} store={store} openPoll={first?.question?.id} />
+        <Turn rolePlay={rolePlay} store={store} openPoll={first?.question?.id} phones={phones} />
       ) : first ? null : (
         <p role="status">{isMissing ? words.desk.missing : words.desk.connecting}</p>
       )}
-      <ClassConnectionWarning />
+      <ClassConnectionWarning phones={phones} />
     </EditorAndClusterLayout>
   );
 }
@@ -103,10 +106,11 @@ interface TurnProps {
   readonly store: AppStore;
   /** The ID of the poll that was open when the page loaded. Resuming it keeps its votes. */
   readonly openPoll: string | undefined;
+  readonly phones: PhoneOwnership;
 }
 
 /** Shows which group is being asked, how many have answered, and the last decision. */
-function Turn({ rolePlay, store, openPoll }: TurnProps) {
+function Turn({ rolePlay, store, openPoll, phones }: TurnProps) {
   const texts = useTexts();
   const words = useTexts(CLASS_POLL_TEXTS);
   const levels = useTexts(LEVEL_TEXTS);
@@ -122,7 +126,7 @@ function Turn({ rolePlay, store, openPoll }: TurnProps) {
   useEffect(() => {
     if (id !== null) resumable.current = undefined;
   }, [id]);
-  const isReachable = desk?.outage === null;
+  const isReachable = desk?.outage === null && phones.owner === 'here';
   useEffect(() => {
     if (!isReachable) return undefined;
     const question =
@@ -149,6 +153,7 @@ function Turn({ rolePlay, store, openPoll }: TurnProps) {
     const start = async () => {
       // Keeps these students' answers apart from those of an earlier audience.
       if (desk?.sitting.status === 'ended') await changeSitting('new').catch(() => undefined);
+      phones.take();
       rolePlay.start();
     };
     return (

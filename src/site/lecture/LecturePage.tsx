@@ -32,6 +32,7 @@ import { lazyComponent } from '../../store/loading/lazy-component';
 import { retryDownload } from '../../store/loading/retry-download';
 import { chapterAddress } from '../../store/route';
 import { Button, useStoreSelector } from '../../ui';
+import { useLatest } from '../../ui/useLatest';
 import { OpenPanel } from '../overlays/OpenPanel';
 import { PresenterView } from './PresenterView';
 import { slideRemoval } from './slide-removal';
@@ -196,22 +197,23 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
   const undo =
     address.source.type === 'named' && address.source.steps === removal?.link ? () => removal.undo(session) : undefined;
   useLectureKeys(session, isEditing ? allowsNothing : allows, edit, undo);
-  usePhoneMirroring(!isPresenter);
+  const phones = usePhoneMirroring(!isPresenter);
+  const hasPhones = useLatest(phones.owner === 'here');
   usePollRemoteControl(session);
   useEffect(
     () => () => {
-      // An edit or another language also replaces the session, but the lecture goes on.
-      if (!isLecture(currentHash()) && (!isPresenter || session.state().others === 'none')) exitLectureInClass();
+      // Opening another lecture may unmount this one too, but the class goes on.
+      if (!isLecture(currentHash()) && hasPhones.current) exitLectureInClass();
     },
-    [session, isPresenter],
+    [],
   );
   const isAlone = useSyncExternalStore(session.subscribe, () => session.state().others === 'none');
   // Mount the warning as soon as a class starts, because its texts couldn't be fetched during an outage. The projector
   // shows it only if there's no presenter view to do so.
   const outage =
-    useLecturerState() === null || !(isPresenter || isAlone) ? null : (
+    useLecturerState() === null || !(isPresenter || isAlone || phones.owner === 'elsewhere') ? null : (
       <LoadBoundary>
-        <ClassConnectionWarning isPrivate={isPresenter} />
+        <ClassConnectionWarning isPrivate={isPresenter} phones={phones} />
       </LoadBoundary>
     );
   useWakeLock();

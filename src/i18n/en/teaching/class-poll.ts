@@ -27,6 +27,8 @@ export const classPollTexts = {
     redisFull: 'Redis is full or is rejecting writes. Phones will hold on to their answers until it recovers.',
     redisAway: 'The class server can’t reach Redis. The class will resume when Redis is back.',
   },
+  elsewhere: 'The phones are following another window.',
+  useThisWindow: 'Use this window instead',
   notWritten: 'Can’t write to the class file. Save the answers from the “Your class” page before you end the class.',
   surplus: (answers: number, phones: number): string =>
     `This vote has ${formatNumber(answers)} answers, but only about ${formatNumber(phones)} phones seem to be in the room. Someone may be voting more than once.`,
@@ -36,6 +38,9 @@ export const classPollTexts = {
       `This class has ${answerCount(answers)} so far. For another section, or after a trial, start a new class. The link stays the same, and you can still save these answers.`,
     onSlide: (answers: number): string =>
       `This class holds ${answerCount(answers)} from earlier. Next starts a new class and opens the vote.`,
+    departed: (answers: number): string =>
+      `${answerCount(answers)} came from ${answers === 1 ? 'a phone that has' : 'phones that have'} left, and someone new has joined since. Is this a new class?`,
+    same: 'It’s the same class',
     startNew: 'Start a new class',
     resume: 'Continue the earlier class',
     started: (number: number): string =>

@@ -24,6 +24,8 @@ export const classPollTexts: typeof en = {
     redisFull: 'Redis 已满或拒绝写入。答案先留在手机上，恢复后会自动补发。',
     redisAway: '课堂服务器连不上 Redis，等 Redis 恢复就能继续。',
   },
+  elsewhere: '学生的手机正跟随另一个窗口。',
+  useThisWindow: '改用这个窗口',
   notWritten: '课堂文件写不进去了。下课前，请在你的课堂页面保存答案。',
   surplus: (answers, phones) =>
     `这次投票收到 ${formatNumber(answers)} 份答案，在场的手机却只有约 ${formatNumber(phones)} 台，可能有人重复投票。`,
@@ -31,6 +33,9 @@ export const classPollTexts: typeof en = {
     held: (answers) =>
       `这个课堂目前有 ${formatNumber(answers)} 份答案。如果换了一个班，或者刚才只是试用，请开始新课堂。地址不会变，这些答案也仍然可以保存。`,
     onSlide: (answers) => `课堂里有之前的 ${formatNumber(answers)} 份答案。按“下一步”会开始新课堂并发起投票。`,
+    departed: (answers) =>
+      `有 ${formatNumber(answers)} 份答案来自已经离开的手机，之后又有新的手机加入。是换了一个班吗？`,
+    same: '还是同一个班',
     startNew: '开始新课堂',
     resume: '继续之前的课堂',
     started: (number) => `第 ${number} 个课堂已经开始。保存 CSV 时，之前的答案也会包含在内。`,

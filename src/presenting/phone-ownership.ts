@@ -1,0 +1,62 @@
+/** Decides which of the instructor's windows the phones follow, so that opening a second one doesn't disturb a poll. */
+import { useCallback, useEffect, useRef, useState } from 'react';
+
+const LOCK = 'raftarium phones';
+
+/**
+ * How long to wait for a window that's just letting go. Waiting longer would hand the phones to a background tab
+ * whenever the projector reloads.
+ */
+const WAIT_MS = 1500;
+
+export interface PhoneOwnership {
+  /** The window that the phones follow, or null if this one doesn't need to know or doesn't know yet. */
+  readonly owner: 'here' | 'elsewhere' | null;
+  /** Takes the phones from any other window. */
+  readonly take: () => void;
+}
+
+/**
+ * Holds the phones while they're wanted, unless another window already does.
+ *
+ * @param activity changes when the instructor uses this window, which then checks whether the other one has closed
+ */
+export function usePhoneOwnership(isWanted: boolean, activity?: unknown): PhoneOwnership {
+  const [owner, setOwner] = useState<PhoneOwnership['owner']>(null);
+  /** The latest request for the lock, from when it's made until it's refused or the lock is lost. */
+  const latest = useRef<AbortController | null>(null);
+  const request = useCallback((steal: boolean) => {
+    // Browsers have locks only on localhost and with HTTPS.
+    if (!navigator.locks) return setOwner('here');
+    if (latest.current !== null && !steal) return;
+    latest.current?.abort();
+    const own = new AbortController();
+    latest.current = own;
+    const hold = () => {
+      if (own.signal.aborted) return;
+      setOwner('here');
+      return new Promise((release) => own.signal.addEventListener('abort', release));
+    };
+    navigator.locks.request(LOCK, steal ? { steal } : { signal: AbortSignal.timeout(WAIT_MS) }, hold).catch(() => {
+      if (latest.current !== own) return;
+      latest.current = null;
+      setOwner('elsewhere');
+    });
+  }, []);
+  useEffect(() => {
+    if (!isWanted) return;
+    const retry = () => request(false);
+    window.addEventListener('focus', retry);
+    return () => {
+      window.removeEventListener('focus', retry);
+      latest.current?.abort();
+      latest.current = null;
+      setOwner(null);
+    };
+  }, [isWanted, request]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each activity is a reason to try again.
+  useEffect(() => {
+    if (isWanted) request(false);
+  }, [isWanted, activity, request]);
+  return { owner, take: useCallback(() => request(true), [request]) };
+}
