@@ -45,6 +45,10 @@ test('a story starts with the state so far, and each caption stands above its st
 
 test('without a first step, the setup is drawn too', () => expect(mermaid(SNAPSHOT)).toContain('RequestVote'));
 
+test('a cluster of one server has no others to leave out', () => {
+  expect(mermaid('servers 1 / elect S1 / write x=1 at S1')).not.toContain('not shown');
+});
+
 test('focus leaves out the other servers, and keeps the messages from them that matter', () => {
   const text = mermaid('servers 3 / > S1 wins. / focus S1 / S1 times out');
   expect(text.match(/participant .*/g)).toEqual(['participant S1']);

@@ -24,9 +24,10 @@ export const firstThatFits = (texts: readonly string[], width: number, font: num
 
 /**
  * Where a line may break. A number stays with the word before it, and a Chinese character is never split off alone,
- * because most terms have two or three characters.
+ * because most terms have two or three characters. An opening bracket or quotation mark moves to the next line.
  */
-const BREAK = /(?<=[ -])(?!\d|ms\b)|(?<!\p{sc=Han})(?=\p{sc=Han})|(?<=\p{sc=Han}{2})(?=\p{sc=Han}{2})/u;
+const BREAK =
+  /(?<=[ -])(?!\d|ms\b)|(?=[（“‘《])|(?<![\p{sc=Han}\p{Ps}\p{Pi}])(?=\p{sc=Han})|(?<=\p{sc=Han}{2})(?=\p{sc=Han}{2})/u;
 
 /** Wraps text after a colon or comma if possible, and otherwise at spaces or between Chinese characters. */
 export function breakLines(text: string, width: number, font: number): string[] {

@@ -5,6 +5,7 @@ import { fitName } from '../marks/fit-text';
 import { termColorClassName } from '../primitives/canvas-styles';
 import { arrowsSentIn, isShortStub } from './arrange-rows';
 import { outsideLargestSide, partitionBetween } from './connectivity';
+import { isPassed, LOSS_DIP } from './lost-arrows';
 import { fateIn } from './row-texts';
 import {
   BANNER_GAP,
@@ -177,6 +178,7 @@ function ArrowShape({ arrow, start, end, layout: { grid, sequence, height } }: A
         : 'arrived';
   const wall = arrow.loss === 'cut' && end ? partitionBetween(end.state.links, arrow.from, arrow.to) : null;
   const lostAt = wall === null ? to - way * (arrow.loss === 'crashed' ? 0 : Math.min(16, pitch / 4)) : x(wall);
+  const dip = isLevel && fate === 'lost' && isPassed(arrow, start.row, start.state.links) ? LOSS_DIP : 0;
   const isShort = isLevel && isShortStub(start.row, arrow);
   const tip = {
     arrived: to - way * 3,
@@ -194,14 +196,14 @@ function ArrowShape({ arrow, start, end, layout: { grid, sequence, height } }: A
     <g className={arrow.isStale ? 'seq-stale' : termColorClassName(arrow.term)}>
       <path
         className={isReply ? 'seq-arrow seq-arrow--reply' : 'seq-arrow'}
-        d={isLevel ? `M${from} ${y}H${tip}` : leaves + lands}
+        d={isLevel ? `M${from} ${y}H${dip ? `${tip - way * 2 * dip}l${way * 2 * dip} ${dip}` : tip}` : leaves + lands}
         // Lines up the dashes of replies that overlap.
         strokeDashoffset={isReply ? way * from : undefined}
       />
       {start && <circle className={isShort ? 'seq-stub' : 'seq-head'} cx={from} cy={start.y} r={3} />}
       {fate === 'stub' && !isShort && <circle className="seq-stub" cx={to} cy={y} r={3.5} />}
       {fate === 'arrived' && <path className="seq-head" d={`M${tip + way} ${y}l${-way * 9} -4v8z`} />}
-      {fate === 'lost' && <path className="seq-lost" d={`M${tip - 4} ${y - 4}l8 8m0 -8l-8 8`} />}
+      {fate === 'lost' && <path className="seq-lost" d={`M${tip - 4} ${y + dip - 4}l8 8m0 -8l-8 8`} />}
     </g>
   );
 }

@@ -5,7 +5,7 @@ import type { Microseconds } from '../../engine/sim';
 import { arrangeRows } from './arrange-rows';
 import { repeatFolds } from './repeated-events';
 import { routineFolds } from './routine-messages';
-import { foldNote, openingNote } from './row-texts';
+import { foldNote, openingNote, unansweredNote } from './row-texts';
 import type { SequenceReader } from './sequence-reader';
 import {
   type BandEvent,
@@ -21,6 +21,9 @@ import { eventsOfStory } from './story-events';
 
 /** The run is read this far past what's shown, so that rows don't move as their messages arrive. */
 export const LOOKAHEAD: Microseconds = 500_000;
+
+/** The key of the last row, which sums up what's still open and so is never the latest event. */
+export const UNANSWERED = 'unanswered';
 
 /** Routine messages get a row of their own only if they go on for at least this long. */
 const MIN_ROUTINE: Microseconds = 40_000;
@@ -86,7 +89,11 @@ export function planSequence(
   const hasClients = events.some((event) => event.type !== 'band' && event.column === CLIENTS);
   const servers = sides.map((_, i) => i + 1).filter((id) => focus?.includes(id) ?? true);
   const columns = [...(hasClients || servers.length === 0 ? [CLIENTS] : []), ...servers];
-  const hiddenServers = sides.length - servers.length;
+  // The simulator pads a tiny cluster with spare servers, which the author never mentioned.
+  const voters = trace.run.config.voters || sides.length;
+  const isInStory = (id: number) =>
+    id <= voters || reader.events.some((event) => 'column' in event && event.column === id);
+  const hiddenServers = sides.filter((_, i) => !servers.includes(i + 1) && isInStory(i + 1)).length;
   return { ...wording, columns, start, rows, since, until, hasGaps, knowsLogs, hiddenServers };
 }
 
@@ -115,6 +122,8 @@ export function sequenceAt(planned: Sequence, until: Microseconds): Sequence {
             upcoming: row.events.filter(({ at }) => at > until),
           };
     });
+  const band = unansweredNote({ ...planned, rows, until });
+  if (band !== null) rows.push({ key: UNANSWERED, events: [], band, from: until, to: until });
   return withOpening({ ...planned, rows, until });
 }
 

@@ -8,7 +8,7 @@ import { CLIENTS, type Sequence, type SequenceArrow, type SequenceRow } from './
 export const MAX_MERMAID_LENGTH = 50_000;
 
 /** With Mermaid's default spacing, a diagram is very tall, and so wide that its text is too small to read in a post. */
-const SPACING = '%%{init: {"sequence": {"width": 90, "actorMargin": 10, "boxMargin": 4, "noteMargin": 4}}}%%';
+const SPACING = '%%{init: {"sequence": {"width": 90, "actorMargin": 10, "boxMargin": 4}}}%%';
 const COLUMN_WIDTH = 150;
 const FONT_SIZE = 16;
 

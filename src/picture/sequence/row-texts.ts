@@ -69,6 +69,31 @@ export function foldNote(fold: SequenceFold, until: Microseconds, wording: Seque
   return { kind: 'plain', text: texts.sentences(parts) };
 }
 
+/** A request that has waited this long is overdue. Newer ones would make the note flicker during playback. */
+const OVERDUE: Microseconds = 200_000;
+
+/** Ends a diagram with the requests whose clients are still waiting, because a missing arrow is easy to overlook. */
+export function unansweredNote(sequence: Sequence): SequenceNote | null {
+  const { rows, until, texts } = sequence;
+  const isOverdue = (arrow: SequenceArrow, { askedAt, returnedAt = Infinity }: SequenceCall) =>
+    returnedAt > until && (until - askedAt >= OVERDUE || isLostBy(arrow, until));
+  const calls = new Set(
+    rows
+      .flatMap(({ events }) => arrowsSentIn(events))
+      .flatMap((arrow) => (arrow.call && isOverdue(arrow, arrow.call) ? arrow.call : [])),
+  );
+  // A fold of repeated events names its own waiting requests.
+  const { fold, isOpen } = rows.at(-1) ?? {};
+  if (fold?.kind === 'repeats' && !isOpen)
+    for (const { call } of arrowsSentIn(fold.events)) if (call) calls.delete(call);
+  if (calls.size === 0) return null;
+  const operations = [...calls].map(({ operation }) => operationLabel(operation, sequence));
+  return {
+    kind: 'plain',
+    text: texts.band.unanswered(calls.size > MAX_LISTED ? [texts.fold.requests(calls.size)] : operations),
+  };
+}
+
 /** Where each server's log ends and what its snapshot covers, with equal servers named together. */
 function logSentences(sequence: Sequence): string[] {
   const { start, columns, texts, nameOf } = sequence;

@@ -3,6 +3,7 @@ import { breakLines, fitName, wrapText } from '../marks/fit-text';
 import { type Box, estimateTextWidth } from '../primitives/geometry';
 import { arrowsSentIn, endsIn, isShortStub } from './arrange-rows';
 import { statesOf } from './build-sequence';
+import { isPassed, LOSS_DIP } from './lost-arrows';
 import {
   CLIENTS,
   type Sequence,
@@ -249,7 +250,8 @@ export function layOutSequence(sequence: Sequence, grid: SequenceGrid, namesEver
       size = withNamesAbove(size, grid, sequence);
       namedAt = top;
     }
-    bottom += size.above + size.below;
+    const dips = arrowsSentIn(row.events).some((arrow) => isPassed(arrow, row, states[i].links));
+    bottom += size.above + size.below + (dips ? LOSS_DIP : 0);
     // Rows on different servers may be out of time order, so a row gets a time only if it's the latest so far.
     const isTimed =
       !row.fold &&

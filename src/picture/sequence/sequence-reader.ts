@@ -148,6 +148,7 @@ export class SequenceReader {
     let keepsLifeline = roleNote !== undefined;
     if (arrived !== undefined) {
       arrived.ended = transition;
+      if (arrived.call !== undefined && arrived.positive) arrived.call.returnedAt ??= at;
       arrived.meetsCaption = arrived.sent.at <= this.captionedAt && at - arrived.sent.at <= this.slow;
       this.readCheck(arrived, transition);
       arrived.matters = notes.length > 0 || WATCHED.some((field) => before?.[field] !== after?.[field]);
@@ -165,7 +166,10 @@ export class SequenceReader {
       if (event.type === 'send') this.readSend(transition, event.flight, exchanges, keepsLifeline);
       else if (event.type === 'duplicate') this.readDuplicate(transition, event.flight);
       else if (event.type === 'write') this.writes.set(transition.server, transition);
-      else if (event.type === 'return' && event.status === 'unknown') {
+      else if (event.type === 'return') {
+        const call = this.calls.get(`${event.client} ${event.serial}`);
+        if (call !== undefined) call.returnedAt ??= at;
+        if (event.status !== 'unknown') continue;
         const text = this.wording.texts.note.givesUp(operationLabel(event.operation, this.wording));
         this.events.push({ type: 'note', column: CLIENTS, transition, at, kind: 'stuck', text });
       } else if (event.type === 'lose') {

@@ -32,6 +32,8 @@ export interface SequenceCall {
   readonly newest: AppliedState;
   /** When a server first sent its result. */
   answeredAt?: Microseconds;
+  /** When the client got its result or gave up. */
+  returnedAt?: Microseconds;
 }
 
 /** One flight of a message. Its end is filled in when the run has been read that far. */

@@ -12,12 +12,14 @@ import { exportTrace } from '../../engine/trace/export/export-trace';
 import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import { sequenceDiagramTexts as zh } from '../../i18n/zh/sandbox/sequence-diagram';
 import { READER_RUN_LENGTH, readerRun, seedsOfTest, THEME_NAMES } from '../../testing/narration/reader-runs';
-import { diagramOf } from '../../testing/pictures/diagram-helpers';
+import { diagramOf, diagramOfLink } from '../../testing/pictures/diagram-helpers';
 import { findFalseRows } from '../../testing/pictures/find-false-rows';
 import { runsOf, sampleUnlessFull, TEST_SEED } from '../../testing/seeded-sample';
 import { en } from '../../testing/wording';
+import { arrowsSentIn } from './arrange-rows';
 import { planSequence, sequenceAt, sequenceRange } from './build-sequence';
 import { partitionBetween } from './connectivity';
+import { isPassed } from './lost-arrows';
 import { mermaidText } from './mermaid-text';
 import { describeRow, rowTimes, timeLabel } from './row-texts';
 import { layOutSequence, sequenceGrid } from './sequence-layout';
@@ -184,7 +186,7 @@ test('a duel of proposers is folded, and every ballot is counted', async () => {
   const ballots = transitionsBetween(trace, -1, SECOND).filter(({ rules }) => rules.includes('prepare'));
   const drawn = lines.filter((line) => line.includes('starts ballot'));
   expect(lines.length).toBeLessThan(30);
-  expect(lines.at(-1)).toContain(`S1 and S5 start ${ballots.length - drawn.length} more ballots`);
+  expect(lines.at(-2)).toContain(`S1 and S5 start ${ballots.length - drawn.length} more ballots`);
 });
 
 test('a safety violation has a row below its cause', async () => {
@@ -206,6 +208,29 @@ test('a range starts by saying how things stand', async () => {
     ),
     'The network heals.',
   ]);
+});
+
+const PARTITIONED_WRITES = '#run=AfDFePbQqNX2x8YCioq5fgmKmH_GAjrB1H_jAS1R736yHw';
+
+test('a diagram ends with the writes that have gone unanswered, and the checker rejects any other', () => {
+  const { sequence, trace } = diagramOfLink(`${PARTITIONED_WRITES}&t=1324.558`);
+  const last = sequence.rows.at(-1)!;
+  expect(last.band?.text).toBe(en.diagram.band.unanswered(['x←3', 'x←5']));
+  expect(findFalseRows(sequence, trace)).toEqual([]);
+  const answered = { ...last, band: { kind: 'plain', text: en.diagram.band.unanswered(['x←8']) } } as const;
+  expect(findFalseRows({ ...sequence, rows: sequence.rows.with(-1, answered) }, trace)).toHaveLength(1);
+  expect(diagramOfLink(`${PARTITIONED_WRITES}&t=340`).sequence.rows.at(-1)?.band).toBeUndefined();
+});
+
+test('a lost copy of a broadcast turns off the line that its other copies continue on', () => {
+  const { sequence } = diagramOfLink(`${PARTITIONED_WRITES}&t=700`);
+  const { rows } = layOutSequence(sequence, sequenceGrid(600, sequence.columns));
+  const passed = rows.flatMap(({ row, state }) =>
+    arrowsSentIn(row.events).flatMap((arrow) =>
+      arrow.loss && isPassed(arrow, row, state.links) ? `${arrow.type} ${arrow.from}→${arrow.to}` : [],
+    ),
+  );
+  expect(passed).toEqual(['RequestVote 5→3', 'RequestVote 5→4', 'AppendEntries 5→3', 'AppendEntries 5→4']);
 });
 
 test('a lost message passes the servers on its own side and ends at the partition', () => {

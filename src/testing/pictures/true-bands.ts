@@ -1,10 +1,10 @@
 /** What each English band across a sequence diagram claims. A sentence that isn't listed here is false. */
 import { directedLinkIndex, type LinkQuality } from '../../engine/sim';
-import { clusterAt } from '../../engine/trace/trace-operations';
+import { clusterAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { booleanOptionNames, ruleNames } from '../../i18n/en/sandbox/option-names';
 import { formatDuration } from '../../i18n/format-numbers';
-import { holds, namesEntries, numbersIn } from './true-labels';
+import { holds, namesEntries, numbersIn, wordsFor } from './true-labels';
 
 const keyNamed = (names: object, name: string) => Object.entries(names).find(([, text]) => text === name)?.[0];
 
@@ -31,6 +31,20 @@ export function isTrueBand(text: string, trace: Trace, time: number): boolean {
   const isTrue = (sentence: string) =>
     holds(
       [
+        [
+          /The client has no result yet for (.+)/,
+          (list) => {
+            const waiting = new Map<string, string>();
+            for (const event of transitionsBetween(trace, -1, time).flatMap(({ events }) => events)) {
+              if (event.type === 'invoke') waiting.set(`${event.client} ${event.serial}`, wordsFor(event.operation));
+              if (event.type === 'return') waiting.delete(`${event.client} ${event.serial}`);
+            }
+            const count = /^(\d+) requests$/.exec(list)?.[1];
+            return count
+              ? +count <= waiting.size
+              : list.split(/,? and |, /).every((one) => [...waiting.values()].includes(one));
+          },
+        ],
         [/The network heals/, () => pairs.every(isTogether) && !cuts.includes(true)],
         [/The partition ends/, () => pairs.every(isTogether)],
         [

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import { SEQUENCE_TEXTS, useTexts } from '../../i18n';
-import { LOOKAHEAD, planSequence, sequenceAt } from '../../picture/sequence/build-sequence';
+import { LOOKAHEAD, planSequence, sequenceAt, UNANSWERED } from '../../picture/sequence/build-sequence';
 import { rowTimes } from '../../picture/sequence/row-texts';
 import { SequenceReader } from '../../picture/sequence/sequence-reader';
 import type { Sequence, SequenceRow, SequenceStory } from '../../picture/sequence/sequence-types';
@@ -82,7 +82,8 @@ export function useSequence() {
   const times = useMemo(() => rowTimes(sequence), [sequence]);
   const current = useAtTime(() => {
     const time = now();
-    const isCurrent = ({ key, from }: SequenceRow) => (picked?.to === time ? key === picked.key : from <= time);
+    const isCurrent = ({ key, from }: SequenceRow) =>
+      picked?.to === time ? key === picked.key : from <= time && key !== UNANSWERED;
     return Math.max(0, sequence.rows.findLastIndex(isCurrent));
   });
 

@@ -178,6 +178,7 @@ export const sequenceDiagramTexts = {
         : `The priorities are now ${list(all.map(([server, priority]) => `${priority} for ${server}`))}`,
     group: (letter: string): string => `Raft group ${letter}`,
     violation: (property: string): string => ['Safety violation', VIOLATIONS[property]].filter(Boolean).join(': '),
+    unanswered: (operations: readonly string[]): string => `The client has no result yet for ${list(operations)}`,
     added: (server: string): string => `${server} starts up`,
     leader: (server: string, term: number | null): string =>
       `${server} is the leader${term === null ? '' : ` in term ${term}`}`,

@@ -149,6 +149,7 @@ export const sequenceDiagramTexts: typeof en = {
         : `优先级改为：${all.map(([server, priority]) => `${server} 是 ${priority}`).join('，')}`,
     group: (letter) => `Raft ${letter} 组`,
     violation: (property) => ['安全性被破坏', VIOLATIONS[property]].filter(Boolean).join('：'),
+    unanswered: (operations) => `客户端还没有等到结果：${list(operations)}`,
     added: (server) => `${server} 启动`,
     leader: (server, term) => `${server} 是${term === null ? '' : `任期 ${term} 的`}领导者`,
     candidate: (server, term) => `${server} 是任期 ${term} 的候选人`,
