@@ -54,6 +54,20 @@ test('at 200%, a slide’s caption grows, the arrows scroll, and a clicker still
   await expect(caption).toBeInViewport({ ratio: 0.99 });
 });
 
+test('on a 1920 × 1080 monitor, 200% enlarges a slide’s caption', async ({ browser }) => {
+  const pixelsAt = async (zoom: number) => {
+    const viewport = { width: 1920 / zoom, height: 1080 / zoom };
+    const page = await browser.newPage({ viewport, deviceScaleFactor: zoom, serviceWorkers: 'block' });
+    await openPage(page, '#lecture=45-minutes&cue=tour-five');
+    const caption = page.locator('.slide__caption p').first();
+    await expect(caption).toBeInViewport({ ratio: 0.99 });
+    const size = await caption.evaluate((one) => parseFloat(getComputedStyle(one).fontSize) * one.currentCSSZoom);
+    await page.close();
+    return size * zoom;
+  };
+  expect(await pixelsAt(2)).toBeGreaterThan(1.4 * (await pixelsAt(1)));
+});
+
 test('at 200%, the Algorithm pane shows whole names, and closing a side view keeps the focus', async ({ page }) => {
   await page.setViewportSize({ width: 640, height: 400 });
   await openPage(page, `${SPLIT}&view=algorithm`);

@@ -55,7 +55,7 @@ export function LectureSlide({ quiet = false }: { readonly quiet?: boolean }) {
   const zoom = size === null ? 0 : Math.min(size.width / WIDTH, size.height / HEIGHT);
   const height = size === null || quiet ? HEIGHT : Math.min(HEIGHT_MOST, Math.floor(size.height / zoom));
   const words = useTexts(LECTURE_TEXTS);
-  const isZoomedIn = !quiet && size !== null && zoom > 0 && isMagnified(innerHeight);
+  const isZoomedIn = !quiet && size !== null && zoom > 0 && isMagnified();
   const isNarrow = isZoomedIn || (!quiet && size !== null && size.width < NARROW && zoom < ZOOM_LEAST);
   useMagnifiedSlide(box, isZoomedIn, useNarratedSlideStep());
   return (

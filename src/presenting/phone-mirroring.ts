@@ -168,6 +168,7 @@ export function usePhoneMirroring(mirrors: boolean): PhoneOwnership {
     if (leads && wasInterrupted(session, desk)) changeSitting('continue').catch(() => undefined);
   }, [session, leads, desk]);
   const { round = 0, isOpen = false } = slide.poll ? classPollStateOf(slide.poll, session, desk).phase : {};
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new sitting clears the phones, so they're told again.
   useEffect(() => {
     const { poll, picture, heading } = slide;
     if (!leads || (round === 0 && !mirrors)) return;
@@ -187,7 +188,7 @@ export function usePhoneMirroring(mirrors: boolean): PhoneOwnership {
       const look = poll.text === undefined ? null : await writeLook(projection);
       return look !== null && look.length <= LOOK_MAX ? look : null;
     });
-  }, [session, store, leads, mirrors, round, isOpen, improvised, slide, steps]);
+  }, [session, store, leads, mirrors, round, isOpen, improvised, slide, steps, sittingId]);
 
   // A poll that closed without any answers starts over when the instructor comes back to it.
   const leave = useLatest((question: string) => {

@@ -3,10 +3,19 @@ import { type RefObject, useEffect } from 'react';
 
 /** No projector has fewer rows than this, so a shorter window on a computer is one that the reader has zoomed in on. */
 const SHORT = 480;
+/** The size of a 1920 × 1080 screen at 200%. Windows of laptops with dense screens are wider. */
+const DOUBLED = { width: 1000, height: 600 };
+/** An instructor who reads the site at a smaller zoom than this still wants the whole slide on the projector. */
+const LEAST_ZOOM = 1.75;
 
-/** Scaling the slide down to fit such a window would undo the zoom, so it gets the single-column layout instead. */
-export const isMagnified = (height: number): boolean =>
-  height < SHORT && window === top && matchMedia('(pointer: fine)').matches;
+/** Whether the reader has zoomed in. Scaling the slide to fit would undo that, so it gets the single-column layout instead. */
+export const isMagnified = (): boolean =>
+  window === top &&
+  matchMedia('(pointer: fine)').matches &&
+  (innerHeight < SHORT ||
+    (devicePixelRatio >= 2 && innerWidth < DOUBLED.width && innerHeight < DOUBLED.height) ||
+    // Chromium and Safari measure the window's outside without the zoom.
+    Math.min(outerWidth / innerWidth, outerHeight / innerHeight) >= LEAST_ZOOM);
 
 const ARROWS: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowDown: 1 };
 /** How far an arrow key scrolls, in pixels. */

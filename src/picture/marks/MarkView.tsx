@@ -50,7 +50,10 @@ export const MarkView = memo(function MarkView({
     return (
       <>
         <g {...placement} data-server={isAside ? undefined : id} className={`server ${classes}${selected}`}>
-          <Shape mark={mark} />
+          {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus. */}
+          <g aria-hidden="true">
+            <Shape mark={mark} />
+          </g>
           {hint ? <title>{hint}</title> : null}
           {isAside ? null : (
             <HitArea r={Math.max(18, r + 5)} description={description} reach={reach} isSelected={isSelected} />
@@ -80,7 +83,13 @@ export const MarkView = memo(function MarkView({
   }
   const r = 'width' in mark ? Math.min(26, Math.max(mark.width, mark.height, 26) / 2 + 3) : 15;
   return (
-    <g {...placement} data-message={message.key} className={hue + (selected || (isOnServer ? ' is-on-server' : ''))}>
+    // Messages come and go too quickly to select during playback, and announcing each one floods a screen reader.
+    <g
+      {...placement}
+      data-message={message.key}
+      className={hue + (selected || (isOnServer ? ' is-on-server' : ''))}
+      aria-hidden={reach === 'pointer' || undefined}
+    >
       {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus. */}
       <g aria-hidden="true">
         <Shape mark={mark} />

@@ -36,7 +36,7 @@ test('a description gives away nothing that the picture leaves out', () => {
 
 test('a tally says who counts and whether that is enough', () => {
   const { subject } = describeMarks(endOf(['servers 3', 'crash S1', 'crash S3', 'S2 times out']), { texts });
-  expect(subject).toContain('S2 has votes from S2. That’s 1 of 3, which is not a majority.');
+  expect(subject).toContain('S2 has only its own vote. That’s 1 of 3, which is not a majority.');
 });
 
 test.each([

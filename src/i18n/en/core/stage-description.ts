@@ -82,7 +82,9 @@ export const stageDescriptionTexts = {
   /** What a tally counts. `ids` are the servers that count toward it. */
   counts: {
     received: (id: number, what: string, ids: Ids): string =>
-      `${server(id)} has ${ids.length === 0 ? `no ${what}` : `${what} from ${servers(ids)}`}.`,
+      ids.length === 1 && ids[0] === id
+        ? `${server(id)} has only its own ${what.replace(/ies$/, 'y').replace(/s$/, '')}.`
+        : `${server(id)} has ${ids.length === 0 ? `no ${what}` : `${what} from ${servers(ids)}`}.`,
     acknowledged: (id: number, entry: string, ids: Ids): string => `${server(id)} knows that ${have(ids)} ${entry}.`,
     stored: (entry: string, ids: Ids): string => `${ids.length === 0 ? 'No server has' : have(ids)} ${entry}.`,
     running: (ids: Ids): string => (ids.length === 0 ? 'No server is running.' : `${are(ids)} running.`),

@@ -194,7 +194,8 @@ export const ruleExplanations = {
   ),
   winElection: defineExplanation(
     (f) => `Why is ${actingServerName(f)} the leader?`,
-    (f) => `${actingServerName(f)} has votes from ${servers(f.members)} in term ${f.term}. ${majoritySentence(f)}`,
+    (f) =>
+      `${actingServerName(f)} has ${f.members.length === 1 ? 'only its own vote' : `votes from ${servers(f.members)}`} in term ${f.term}. ${majoritySentence(f)}`,
     (f) =>
       `${f.count === f.majority && f.count > 1 && f.nextVoters.length === 0 ? `${capital(ORDINALS[f.count] ?? 'last')} vote arrived` : 'Majority reached'}, winning the election`,
     'A candidate becomes the leader when a majority of all voters vote for it in its current term. The total includes crashed servers.',

@@ -69,7 +69,9 @@ export const stageDescriptionTexts: typeof en = {
 
   counts: {
     received: (id, what, ids) =>
-      `${server(id)} ${ids.length === 0 ? `还没有${what}` : `的${what}来自 ${servers(ids)}`}。`,
+      ids.length === 1 && ids[0] === id
+        ? `${server(id)} 的${what}只来自它自己。`
+        : `${server(id)} ${ids.length === 0 ? `还没有${what}` : `的${what}来自 ${servers(ids)}`}。`,
     acknowledged: (id, entry, ids) => spaced(`据 ${server(id)} 所知，${servers(ids) || '没有节点'}存有${entry}。`),
     stored: (entry, ids) => spaced(`${servers(ids) || '没有节点'}存有${entry}。`),
     running: (ids) => spaced(`${servers(ids) || '没有节点'}在运行。`),

@@ -175,7 +175,8 @@ export const ruleExplanations: typeof en = {
   ),
   winElection: defineExplanation(
     (f) => `为什么 ${actingServerName(f)} 是领导者？`,
-    (f) => `${actingServerName(f)} 在任期 ${f.term} 得到 ${servers(f.members)} 的投票。${majoritySentence(f)}`,
+    (f) =>
+      `${actingServerName(f)} 在任期 ${f.term} ${f.members.length === 1 ? '只有自己的一票' : `得到 ${servers(f.members)} 的投票`}。${majoritySentence(f)}`,
     (f) =>
       f.count === f.majority && f.count > 1 && f.nextVoters.length === 0
         ? `第 ${f.count} 票到达：成为领导者`
