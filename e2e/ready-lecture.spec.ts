@@ -167,12 +167,15 @@ test('light slides are remembered, reach the other window, and still black out',
   await expect(slideIn(page)).toHaveCSS('background-color', black);
 });
 
-test('F2 edits the note that the presenter sees', async ({ page }) => {
+test('F2 edits the note that the presenter sees, and Esc asks before discarding it', async ({ page }) => {
   await openSlide(page, 'tour-term');
   await page.keyboard.press('F2');
   const notes = page.getByRole('textbox', { name: en.lectureEditor.notes });
   expect(await notes.inputValue()).toContain(script['tour-term']![1]);
   await notes.fill('Compare Lamport clocks.');
+  for (const _ of [1, 2, 3]) await page.keyboard.press('Escape');
+  await expect(page.getByRole('button', { name: en.lectureEditor.slide.discard })).toBeInViewport();
+  await expect(notes).toHaveValue('Compare Lamport clocks.');
   await click(page, en.lectureEditor.slide.save);
   await expect(page).toHaveURL(/lecture=named/);
   await page.goto(`${page.url()}&role=presenter`);

@@ -99,6 +99,11 @@ test('Undo never leaves a different step open for editing', async ({ page }) => 
   await button(page, undo).dblclick();
   await expect(page.locator('.editor__step')).toHaveCount(2);
   await expect(page.locator('.editor__words')).toHaveCount(0);
+
+  await button(page, removeStep(2)).click();
+  await expect(page.locator('.editor__step')).toHaveCount(1);
+  await page.keyboard.press('Control+z');
+  await expect(page.locator('.editor__step')).toHaveCount(2);
 });
 
 test('one part is embedded in a post that has only the files of the embed', async ({ page, browser }) => {

@@ -40,6 +40,8 @@ export function Dialog({ title, closeLabel, onClose, children, shape = 'usual', 
         event.preventDefault();
         onClose();
       }}
+      // Chromium closes a dialog at a second Esc even if the first was canceled, but its owner decides when it closes.
+      onClose={({ currentTarget }) => currentTarget.isConnected && !currentTarget.open && currentTarget.showModal()}
       onInput={({ target }) => {
         hasWriting.current ||= target instanceof HTMLTextAreaElement;
       }}

@@ -46,6 +46,13 @@ export function saveText(text: string, before: SavedText | null): SavedText | nu
   return { key, text };
 }
 
+/** Saves the texts that aren't here yet, without changing which one opens next. Returns whether all of them fit. */
+export function addTexts(texts: readonly string[]): boolean {
+  const latest = latestText();
+  if (latest !== null) storeText(LATEST_KEY, latest.key);
+  return texts.every((text) => savedTexts().some((one) => one.text === text) || storeText(freeKey(), text));
+}
+
 function freeKey(): string {
   let id = Date.now();
   while (loadText(`${FIRST_KEY}.${id}`) !== null) id++;

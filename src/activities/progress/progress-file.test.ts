@@ -2,6 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { changeDevice, giveEachTestADevice, stored } from '../../testing/teaching/reader-device';
 import { loadCodeDrafts, saveVerdict } from '../code-editor/code-drafts';
 import { isUnapproved, loadDraft, loadReplaced, saveDraft } from '../code-editor/saved-code';
+import { latestText, savedTexts, saveText } from '../example/saved-texts';
 import { PROTOCOL_STORAGE } from '../user-protocol/draft-and-consent';
 import { openProgressFile, progressFileText } from './progress-file';
 
@@ -61,4 +62,19 @@ test('a backup restores the reader’s protocol, or sets it aside if the device 
     'on the device',
     [{ source: 'in the file' }],
   ]);
+});
+
+test('a backup adds the reader’s examples once, and the device’s own still opens first', () => {
+  saveText('servers 3', null);
+  saveText('servers 5', null);
+  const file = progressFileText();
+  changeDevice();
+  saveText('servers 5', null);
+  for (const _ of [1, 2]) expect(openProgressFile(file)).toBe('opened');
+  expect([
+    savedTexts()
+      .map(({ text }) => text)
+      .sort(),
+    latestText()?.text,
+  ]).toEqual([['servers 3', 'servers 5'], 'servers 5']);
 });

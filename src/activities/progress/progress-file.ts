@@ -3,6 +3,7 @@ import { CHALLENGE_PROGRESS_FORMAT_VERSION, challengeProgressOf } from '../../co
 import { isRecord, parseJson } from '../../engine/utils';
 import { codeDraftsOf, loadCodeDrafts, mergeCodeDrafts } from '../code-editor/code-drafts';
 import { loadDraft, mergeCode } from '../code-editor/saved-code';
+import { addTexts, savedTexts } from '../example/saved-texts';
 import { PROTOCOL_STORAGE } from '../user-protocol/draft-and-consent';
 import { changeChallengeProgress, getChallengeProgress } from './challenge-record';
 import { changePractice, getPractice, PRACTICE_VERSION, type PracticeRecord, practiceOf } from './practice-record';
@@ -20,6 +21,7 @@ export const progressFileText = (): string =>
     games: wonGames(),
     code: loadCodeDrafts(),
     protocol: loadDraft(PROTOCOL_STORAGE),
+    examples: savedTexts().map(({ text }) => text),
     practice: { version: PRACTICE_VERSION, ...getPractice() },
   });
 
@@ -47,7 +49,8 @@ export function openProgressFile(text: string): OpeningResult {
   }));
   const isCodeSaved =
     mergeCodeDrafts(codeDraftsOf(file.code)) &&
-    (typeof file.protocol !== 'string' || mergeCode(PROTOCOL_STORAGE, file.protocol));
+    (typeof file.protocol !== 'string' || mergeCode(PROTOCOL_STORAGE, file.protocol)) &&
+    addTexts(Array.isArray(file.examples) ? file.examples.filter((text) => typeof text === 'string') : []);
   return isCodeSaved && isProgressSaved() ? 'opened' : 'notSaved';
 }
 

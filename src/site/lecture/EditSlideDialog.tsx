@@ -59,6 +59,8 @@ async function loadEditable({ source, plan }: LectureSession, { id }: SlideStep,
   };
 }
 
+const scrollIntoView = (button: HTMLElement | null) => button?.scrollIntoView({ block: 'nearest' });
+
 const openEditor = (id: string) => navigate(`#teach=${id}`);
 
 function present(session: LectureSession, { id, lecture, at }: Pick<SavedSlide, 'id' | 'lecture' | 'at'>): void {
@@ -94,6 +96,7 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
   const [addedTitle, setAddedTitle] = useState('');
   const [problem, setProblem] = useState<SlideProblem | { readonly type: 'failed' } | null>(null);
   const [isSaving, setSaving] = useState(false);
+  const [isLeaving, setLeaving] = useState(false);
   const fields = useRef<HTMLDivElement>(null);
   // Opening the dialog focuses its Close button, which overrides `autoFocus`.
   useEffect(() => {
@@ -144,7 +147,7 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
       : openEditor(presentedLecture(link ?? encodeLecture(whole))?.id ?? getSavedLectureStore().add(whole, origin));
   const field = { rows: 3, maxLength: LECTURE_LIMITS.caption };
   return (
-    <Dialog title={texts.title} closeLabel={app.close} onClose={onClose}>
+    <Dialog title={texts.title} closeLabel={app.close} onClose={() => (isChanged ? setLeaving(true) : onClose())}>
       <PanelBody label={texts.title}>
         <div ref={fields} className="sections">
           {isolated ? (
@@ -191,12 +194,18 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
                   ]}
             </p>
           )}
+          {isLeaving && isChanged && <p role="alert">{texts.unsaved}</p>}
           <div className="wrap">
             {isolated && (
               <>
                 <Button variant="primary" onClick={save}>
                   {texts.save}
                 </Button>
+                {isLeaving && isChanged && (
+                  <Button ref={scrollIntoView} onClick={onClose}>
+                    {texts.discard}
+                  </Button>
+                )}
                 {isolated.lecture.steps.length > 1 && <Button onClick={onSingleClick(remove)}>{texts.remove}</Button>}
               </>
             )}

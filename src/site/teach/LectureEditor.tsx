@@ -137,6 +137,32 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
     setOpen(-1);
     setPlace(null);
   };
+  const undo = () => {
+    change((latest) => undos[undoIndex](latest) ?? latest);
+    setUndos(undos.slice(0, undoIndex));
+    tools.say('');
+    setOpen(-1);
+    setPlace(null);
+  };
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      // Fields and dialogs have an undo of their own.
+      const isTaken =
+        event.target instanceof Element && event.target.closest('input, textarea, dialog, [contenteditable]');
+      if (
+        undoIndex < 0 ||
+        isTaken ||
+        event.key.toLowerCase() !== 'z' ||
+        !(event.ctrlKey || event.metaKey) ||
+        event.shiftKey
+      )
+        return;
+      event.preventDefault();
+      undo();
+    };
+    window.addEventListener('keydown', onKeyDown);
+    return () => window.removeEventListener('keydown', onKeyDown);
+  });
   const show = (step: number) => {
     setOpen(step === open ? -1 : step);
     setPlace(step === open ? null : step + 1);
@@ -148,16 +174,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
       <div className="lectures__said" role="status">
         {tools.statusMessage}
         {undoIndex >= 0 && (
-          <Button
-            icon={<Icon name="undo" />}
-            onClick={onSingleClick(() => {
-              change((latest) => undos[undoIndex](latest) ?? latest);
-              setUndos(undos.slice(0, undoIndex));
-              tools.say('');
-              setOpen(-1);
-              setPlace(null);
-            })}
-          >
+          <Button icon={<Icon name="undo" />} aria-keyshortcuts="Control+Z Meta+Z" onClick={onSingleClick(undo)}>
             {texts.undo}
           </Button>
         )}

@@ -24,6 +24,10 @@ const storageOf = (items: Map<string, string>) => ({
   getItem: (key: string) => items.get(key) ?? null,
   setItem: (key: string, text: string) => items.set(key, text),
   removeItem: (key: string) => items.delete(key),
+  key: (place: number) => [...items.keys()][place] ?? null,
+  get length() {
+    return items.size;
+  },
 });
 
 /** Gives each test in the file a new device, on day 1. */

@@ -118,6 +118,8 @@ S1 times out
       `In your saved copy, this slide’s notes have been changed to “${notes}”. Save again to replace them.`,
     gone: 'This slide isn’t in your saved copy. If you try again, your version of the lecture will be saved as a separate copy.',
     save: 'Save',
+    unsaved: 'You’ve changed this slide. Do you want to save your changes?',
+    discard: 'Discard changes',
     remove: 'Remove slide',
     whole: 'Edit the whole lecture',
   },

@@ -8,6 +8,7 @@ import type {
 } from '../../en/sandbox/notices';
 import { commonPhrases } from '../core/common-phrases';
 import { formatInstant } from '../core/format-times';
+import { invalidRunText } from './invalid-run';
 
 const { server } = commonPhrases;
 
@@ -86,7 +87,7 @@ const RUN_FAULTS = {
   noRun: () => '其中没有运行记录',
   noTime: () => '其中的时刻不是有效的时间',
   trace: () => '这是运行的轨迹；要打开的运行记录保存在另一个文件里',
-  invalid: ({ detail }: RunLinkError) => `内容不合规（${detail.replace(/\.$/, '')}）`,
+  invalid: ({ detail }: RunLinkError) => invalidRunText(detail),
 };
 
 export const noticeTexts: typeof enNotices = {
